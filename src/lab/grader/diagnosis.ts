@@ -9,7 +9,7 @@ import {
   type ProgramFault,
   replayTrace,
 } from '../harness/index.js';
-import { unsteadyExchanges } from './nondeterminism.js';
+import { divergentExchanges } from './nondeterminism.js';
 import type { ProgramSets } from './program-sets.js';
 import { type Exchange, runOfExchanges, transcribed } from './transcript.js';
 
@@ -33,10 +33,10 @@ export async function diagnose(
   trace: LabTrace,
   exchanges: readonly Exchange[],
 ): Promise<LabFailure | null> {
-  const unsteady = await unsteadyExchanges(sets, exchanges);
-  const found = failureOfRun(runOfExchanges(trace, unsteady ?? exchanges));
+  const divergent = await divergentExchanges(sets, exchanges);
+  const found = failureOfRun(runOfExchanges(trace, divergent ?? exchanges));
   // Hangs are not shrunk, because every attempt would wait for the full timeout.
-  if (unsteady || !found || faultOfFailure(found) === 'hang') return found;
+  if (divergent || !found || faultOfFailure(found) === 'hang') return found;
   return (await shrunkFailure(sets, trace)) ?? found;
 }
 
@@ -47,7 +47,7 @@ async function shrunkFailure(sets: ProgramSets, trace: LabTrace): Promise<LabFai
   });
   if (!shrunk) return null;
   const { failure, result, exchanges } = shrunk;
-  const unsteady = await unsteadyExchanges(sets, exchanges);
-  if (unsteady) return failureOfRun(runOfExchanges(failure.trace, unsteady));
+  const divergent = await divergentExchanges(sets, exchanges);
+  if (divergent) return failureOfRun(runOfExchanges(failure.trace, divergent));
   return result.harms.some(({ text }) => text === failure.harm.text) ? failure : null;
 }

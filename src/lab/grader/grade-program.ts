@@ -51,9 +51,9 @@ export type GradingNews =
 /** @throws {LetoError} LETO_DATA_UNWRITABLE without a temporary folder. On abort, throws `signal.reason`. */
 export function gradeProgram(
   options: LabCheckOptions,
-  tell: (news: GradingNews) => void = () => {},
+  notify: (news: GradingNews) => void = () => {},
 ): Promise<LabGrade> {
-  return ProgramSets.during(options, (sets) => new Grading(sets, options, tell).grade());
+  return ProgramSets.during(options, (sets) => new Grading(sets, options, notify).grade());
 }
 
 class Grading {
@@ -62,20 +62,20 @@ class Grading {
   readonly #stages: readonly LabStage[];
   readonly #seed: number;
   readonly #onProgress: LabCheckOptions['onProgress'];
-  readonly #tell: (news: GradingNews) => void;
+  readonly #notify: (news: GradingNews) => void;
   readonly #warnings: string[] = [];
   readonly #saved: SavedFailures | null;
   /** The result of replaying each stage's saved failure: the failing run, or null if it now passes. */
   readonly #replays = new Map<LabStage, HarmfulRun | null>();
 
-  constructor(sets: ProgramSets, options: LabCheckOptions, tell: (news: GradingNews) => void) {
+  constructor(sets: ProgramSets, options: LabCheckOptions, notify: (news: GradingNews) => void) {
     const { stages = labStages, seed = defaultLabSeed, failuresDir, onProgress } = options;
     this.#sets = sets;
     this.#workers = Array.from({ length: setsSideBySide }, () => sets.open());
     this.#stages = labStages.filter((stage) => stages.includes(stage));
     this.#seed = seed;
     this.#onProgress = onProgress;
-    this.#tell = tell;
+    this.#notify = notify;
     const warn = (message: string) => this.#warnings.push(message);
     this.#saved = failuresDir === undefined ? null : new SavedFailures(failuresDir, warn);
   }
@@ -89,7 +89,7 @@ class Grading {
     for (const [at, stage] of this.#stages.entries()) {
       const failure = await this.#failureIn(stage);
       if (failure) return this.#gradeOf(at, failure, await this.#save(stage, failure));
-      this.#tell({ type: 'passed', stage });
+      this.#notify({ type: 'passed', stage });
     }
     return this.#gradeOf(this.#stages.length, null, null);
   }
@@ -106,13 +106,13 @@ class Grading {
     const isFixed = result.harms.length === 0;
     this.#replays.set(stage, isFixed ? null : { trace, exchanges });
     if (isFixed) await this.#saved.remove(stage);
-    this.#tell({ type: 'replayed', file: this.#saved.fileOf(stage), isFixed });
+    this.#notify({ type: 'replayed', file: this.#saved.fileOf(stage), isFixed });
   }
 
   async #failureIn(stage: LabStage): Promise<LabFailure | null> {
     const harmful = this.#replays.get(stage) ?? (await this.#runTrials(stage));
     if (harmful) {
-      this.#tell({ type: 'shrinking', stage });
+      this.#notify({ type: 'shrinking', stage });
       const failure = await diagnose(this.#sets, harmful.trace, harmful.exchanges);
       return assertPresent(failure, 'a harmful run is a failure');
     }

@@ -41,7 +41,7 @@ export function sampleTraceOf(stage: LabStage, seed: number): LabTrace {
  * Checks determinism by replaying a transcript's inputs on fresh processes. Returns null if all answers match, and
  * otherwise a transcript that ends with the fault to report.
  */
-export async function unsteadyExchanges(
+export async function divergentExchanges(
   sets: ProgramSets,
   first: readonly Exchange[],
 ): Promise<readonly Exchange[] | null> {

@@ -3,7 +3,7 @@
 import { type LabTrace, replayTrace, stepSentences } from '../harness/index.js';
 import { failureOfRun } from './diagnosis.js';
 import { type LabFailureReport, reportOfFailure } from './grade.js';
-import { unsteadyExchanges } from './nondeterminism.js';
+import { divergentExchanges } from './nondeterminism.js';
 import { type LabProgram, ProgramSets } from './program-sets.js';
 import { runOfExchanges, transcribed } from './transcript.js';
 
@@ -28,8 +28,8 @@ export function replayOnProgram(options: LabReplayOptions): Promise<LabReplay> {
   const { trace } = options;
   return ProgramSets.during(options, async (sets) => {
     const first = await sets.fresh((set) => set.run(transcribed(replayTrace(trace))));
-    const unsteady = await unsteadyExchanges(sets, first.exchanges);
-    const run = unsteady ? runOfExchanges(trace, unsteady) : first.result;
+    const divergent = await divergentExchanges(sets, first.exchanges);
+    const run = divergent ? runOfExchanges(trace, divergent) : first.result;
     const failure = failureOfRun(run);
     const { failureDocument } = await import('../page/index.js');
     return {

@@ -26,7 +26,7 @@ interface Seat {
   /** The last message sent to this page, to skip identical updates such as after another viewer's vote. */
   sent: Buffer;
   windowEndMs: number;
-  wishes: number;
+  requests: number;
 }
 
 export class Classroom {
@@ -44,7 +44,7 @@ export class Classroom {
 
   /** Sends the lesson state to a page, and keeps it updated until the page disconnects. */
   add(page: WebSocket, mayAct: boolean): void {
-    const seat: Seat = { mayAct, voter: null, sent: Buffer.alloc(0), windowEndMs: 0, wishes: 0 };
+    const seat: Seat = { mayAct, voter: null, sent: Buffer.alloc(0), windowEndMs: 0, requests: 0 };
     this.#seats.set(page, seat);
     this.#show(page, seat);
     page.once('close', () => {
@@ -54,16 +54,17 @@ export class Classroom {
   }
 
   /** @throws {LetoError} LETO_NODE_STATE, LETO_BAD_OPTION */
-  take(page: WebSocket, wish: ViewerRequest): void {
+  take(page: WebSocket, request: ViewerRequest): void {
     const seat = this.#seats.get(page);
     if (!seat || seat.mayAct) throw refusal('only viewers vote');
     countRequest(seat);
-    if (wish.type === 'join') {
-      if ((seat.voter ?? wish.voter) !== wish.voter) throw refusal('a page votes under one name');
-      seat.voter = wish.voter;
+    if (request.type === 'join') {
+      if ((seat.voter ?? request.voter) !== request.voter)
+        throw refusal('a page votes under one name');
+      seat.voter = request.voter;
       this.#showSoon();
     } else if (seat.voter === null) throw refusal('this page has not joined');
-    else this.#lessons.vote(seat.voter, wish.step, wish.choice);
+    else this.#lessons.vote(seat.voter, request.step, request.choice);
   }
 
   close(): void {
@@ -106,10 +107,10 @@ function countRequest(seat: Seat): void {
   const nowMs = performance.now();
   if (nowMs >= seat.windowEndMs) {
     seat.windowEndMs = nowMs + viewerWindowMs;
-    seat.wishes = 0;
+    seat.requests = 0;
   }
-  seat.wishes += 1;
-  if (seat.wishes > viewerRequestsMax) throw refusal('too many votes; wait a few seconds');
+  seat.requests += 1;
+  if (seat.requests > viewerRequestsMax) throw refusal('too many votes; wait a few seconds');
 }
 
 function refusal(message: string): LetoError {

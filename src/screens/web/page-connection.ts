@@ -122,9 +122,9 @@ export class PageConnection {
   async #carryOut(request: PageRequest) {
     const { backend, classroom } = this.#options;
     if (request.type === 'ask') return backend.cluster.ask(request.question);
-    const wish = request.type === 'lesson' ? request.wish : null;
-    if (classroom && (wish?.type === 'join' || wish?.type === 'vote')) {
-      classroom.take(this.#socket, wish);
+    const lessonRequest = request.type === 'lesson' ? request.wish : null;
+    if (classroom && (lessonRequest?.type === 'join' || lessonRequest?.type === 'vote')) {
+      classroom.take(this.#socket, lessonRequest);
       return [];
     }
     if (this.#right !== 'act') throw new LetoError('LETO_NODE_STATE', 'this page only looks');

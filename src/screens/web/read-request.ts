@@ -23,7 +23,7 @@ const question = v.variant('type', [
   v.object({ type: v.literal('keys'), node, prefix: v.string(), max: whole }),
 ]);
 
-const wish = v.variant('type', [
+const lessonRequest = v.variant('type', [
   v.object({ type: v.literal('leave') }),
   v.object({ type: v.literal('predict'), choice: whole }),
   v.object({ type: v.literal('join'), voter: v.pipe(v.string(), v.regex(/^[0-9a-f]{32}$/)) }),
@@ -41,7 +41,7 @@ const request = v.variant('type', [
   v.object({ type: v.literal('act'), number: whole, line }),
   v.object({ type: v.literal('ask'), number: whole, question }),
   v.object({ type: v.literal('command'), number: whole, node, line }),
-  v.object({ type: v.literal('lesson'), number: whole, wish }),
+  v.object({ type: v.literal('lesson'), number: whole, wish: lessonRequest }),
 ]);
 
 /** Parses a `hello` message, or returns null. The token is optional, because another version may not send one. */

@@ -18,14 +18,14 @@ const safetyStepsMax = 20;
 export function assertCaught(NodeClass: LabNodeClass, stage: LabStage, seed: number): void {
   const { failure, explainInputs = 0 } = caught(NodeClass, stage, seed) ?? {};
   assert.ok(failure, `seed ${seed} misses it`);
-  const told = `seed ${seed}:\n${failureLines(failure).join('\n')}`;
+  const message = `seed ${seed}:\n${failureLines(failure).join('\n')}`;
   const { trace, records, harm, cause } = failure;
-  assert.equal(harm.step, trace.steps.length, told);
-  assert.ok(!records.some(({ isSkipped }) => isSkipped), told);
-  assert.ok(harm.guarantee === 'program' || cause, told);
+  assert.equal(harm.step, trace.steps.length, message);
+  assert.ok(!records.some(({ isSkipped }) => isSkipped), message);
+  assert.ok(harm.guarantee === 'program' || cause, message);
   if (harm.guarantee === 'progress' || harm.guarantee === 'program') return;
-  assert.ok(trace.steps.length <= safetyStepsMax, told);
-  assert.ok(explainInputs <= 40_000, told);
+  assert.ok(trace.steps.length <= safetyStepsMax, message);
+  assert.ok(explainInputs <= 40_000, message);
 }
 
 /** One random run does no harm, and would not be blamed on any rule if it did. */

@@ -63,8 +63,8 @@ test('a report can be read, and plays its run', options, async () => {
   await page.getByRole('button', { name: 'Play this run' }).click();
   await page.getByLabel(/^n1 .* leader$/).waitFor();
   await page.getByLabel('Go to a time').press('End');
-  const story = page.getByRole('region', { name: 'What happened' });
-  await story.getByText('n2 was killed').waitFor();
+  const events = page.getByRole('region', { name: 'What happened' });
+  await events.getByText('n2 was killed').waitFor();
   await page.getByRole('button', { name: 'Report' }).click();
   await page.getByRole('heading', { name: 'Timeline' }).waitFor();
 });
@@ -208,7 +208,7 @@ test(
 
 test('each press of "What next?" goes on to the next turning point', options, async () => {
   const page = await openPage(pageDocument(), '#world');
-  const forecast = page.locator('.foretold');
+  const forecast = page.locator('.prediction');
   const next = async () => {
     await page.getByRole('button', { name: 'What next?' }).click();
     await forecast.first().waitFor();
@@ -219,9 +219,9 @@ test('each press of "What next?" goes on to the next turning point', options, as
   // Who campaigns, and how often, depends on the moment of the kill.
   let victory: RegExpExecArray | null = null;
   while (!victory) {
-    const told = await next();
-    assert.match(told, /^Next: n\d will [^:]+: ./);
-    victory = /(n\d) will win (the election of term \d+)/.exec(told);
+    const prediction = await next();
+    assert.match(prediction, /^Next: n\d will [^:]+: ./);
+    victory = /(n\d) will win (the election of term \d+)/.exec(prediction);
   }
   const [, winner, election] = victory;
   await next();
@@ -229,22 +229,22 @@ test('each press of "What next?" goes on to the next turning point', options, as
 });
 
 test(
-  'what was foretold is not claimed of another moment, nor after something was done',
+  'what was predicted is not claimed of another moment, nor after something was done',
   options,
   async () => {
     const page = await openPage(pageDocument(), '#world');
     await page.getByRole('button', { name: 'Stop time' }).click();
     await page.keyboard.press('L');
     await page.getByRole('button', { name: 'What next?' }).click();
-    const told = page.locator('.foretold').first();
-    await told.waitFor();
+    const prediction = page.locator('.prediction').first();
+    await prediction.waitFor();
     await page.getByLabel('Go to a time').press('Home');
-    await told.waitFor({ state: 'detached' });
+    await prediction.waitFor({ state: 'detached' });
     await page.getByRole('button', { name: 'Back to the end' }).click();
-    const [, candidate = ''] = /(n\d) will/.exec((await told.textContent()) ?? '') ?? [];
+    const [, candidate = ''] = /(n\d) will/.exec((await prediction.textContent()) ?? '') ?? [];
     await page.locator(`[data-node=${candidate}]`).click();
     await page.getByRole('button', { name: 'Kill', exact: true }).click();
-    await told.waitFor({ state: 'detached' });
+    await prediction.waitFor({ state: 'detached' });
   },
 );
 

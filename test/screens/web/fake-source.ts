@@ -19,15 +19,15 @@ const lessonState: DeskState = {
 
 export class FakeSource implements PageBackend {
   readonly cluster = this;
-  readonly deeds: Intent[] = [];
-  readonly wishes: DeskRequest[] = [];
+  readonly actions: Intent[] = [];
+  readonly lessonRequests: DeskRequest[] = [];
   readonly lessons = {
     state: () => lessonState,
     viewerState: () => ({ ...lessonState, notes: [] }),
     vote: () => {},
     subscribe: () => () => true,
-    take: (wish: DeskRequest) => {
-      this.wishes.push(wish);
+    take: (request: DeskRequest) => {
+      this.lessonRequests.push(request);
     },
   };
   readonly #listeners = new Set<(telemetry: Telemetry) => void>();
@@ -49,7 +49,7 @@ export class FakeSource implements PageBackend {
   }
 
   async dispatch(intent: Intent) {
-    this.deeds.push(intent);
+    this.actions.push(intent);
     return ['n1'];
   }
 

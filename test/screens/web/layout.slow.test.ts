@@ -223,10 +223,10 @@ test('a projector shows a reply and the history of an entry whole', options, asy
   await page.getByText(/^leader n\d in term [2-9]/).waitFor();
   await button(page, 'Heal').click();
   await page.getByRole('button', { name: /dropped 2/ }).click();
-  await page.locator('.biography .dropped').waitFor();
+  await page.locator('.entry-history .dropped').waitFor();
   for (const screen of projectors) {
     await showOn(page, screen);
-    assert.equal(await clippedHeight(page, '.biography .stories'), 0, `${screen.width}`);
+    assert.equal(await clippedHeight(page, '.entry-history .panel-body'), 0, `${screen.width}`);
   }
 });
 

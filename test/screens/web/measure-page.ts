@@ -6,7 +6,7 @@ import type { Page } from 'playwright-core';
 const heightsMin = { '.stage': 220, '.narration': 110, '.history': 130 } as const;
 
 const parts =
-  'header, .welcome, .lesson, .toolbar, .stage, .node-panel, .narration, .biography, .legend, .history, .timeline';
+  'header, .welcome, .lesson, .toolbar, .stage, .node-panel, .narration, .entry-history, .legend, .history, .timeline';
 
 /** What is read of an element in the browser. */
 interface Shown {
@@ -45,7 +45,7 @@ export function boxesOf(page: Page, selector: string): Promise<Box[]> {
       return (elements as readonly Shown[]).map((element) => {
         const { left, right, top, bottom } = element.getBoundingClientRect();
         const part = nameOf(element.closest(within));
-        const isScrolled = element.closest('.scroll, .stories, .lesson-card') !== null;
+        const isScrolled = element.closest('.scroll, .panel-body, .lesson-card') !== null;
         return { name: nameOf(element), part, isScrolled, left, right, top, bottom };
       });
     }, parts);

@@ -155,7 +155,7 @@ async function write({ cluster, page }: Shown, line: string): Promise<void> {
   assert.equal(await reply.locator('.success, .failure, .uncertain').textContent(), 'OK');
 }
 
-test('a command is answered, is seen in the logs, and has a biography', options, async () => {
+test('a command is answered, is seen in the logs, and has a history', options, async () => {
   const { page } = await show();
   await write(await show(), 'set colour blue');
   await page.getByRole('region', { name: 'Client' }).getByText('SET colour blue').waitFor();

@@ -38,7 +38,7 @@ function tokenOf(address: string): string {
   return new URL(address).hash.slice(1);
 }
 
-/** A page that collects what it is told. */
+/** A page that collects the messages it receives. */
 class FakePage {
   readonly socket: WebSocket;
   readonly messages: ServerMessage[] = [];
@@ -60,7 +60,7 @@ class FakePage {
   }
 
   /** Resolves with the refusal, or with null. */
-  async wishes(wish: object): Promise<string | null> {
+  async requestLesson(wish: object): Promise<string | null> {
     this.#requests += 1;
     const number = this.#requests;
     this.say({ type: 'lesson', number, wish });
@@ -75,7 +75,7 @@ class FakePage {
     while (!latest().some(({ lessons }) => isSo(lessons))) await once(this.socket, 'message');
   }
 
-  async told<T extends ServerMessage['type']>(type: T, number?: number) {
+  async received<T extends ServerMessage['type']>(type: T, number?: number) {
     const isWanted = (one: ServerMessage) =>
       one.type === type && (number === undefined || ('number' in one && one.number === number));
     while (!this.messages.some(isWanted)) await once(this.socket, 'message');
@@ -131,18 +131,18 @@ test('the presenter acts, and a viewer only looks', async (t) => {
   const page = new FakePage(t, served);
   await page.greet(tokenOf(presenter));
   page.say({ type: 'act', number: 1, line: 'kill leader' });
-  assert.deepEqual((await page.told('answer', 1)).answer, ['n1']);
-  assert.deepEqual(served.source.deeds, [{ type: 'kill', target: 'leader' }]);
+  assert.deepEqual((await page.received('answer', 1)).answer, ['n1']);
+  assert.deepEqual(served.source.actions, [{ type: 'kill', target: 'leader' }]);
 
   const looking = new FakePage(t, served);
   await looking.greet(tokenOf(viewer));
-  assert.equal((await looking.told('welcome')).mayAct, false);
+  assert.equal((await looking.received('welcome')).mayAct, false);
   looking.say({ type: 'act', number: 1, line: 'kill leader' });
   looking.say({ type: 'command', number: 2, node: 'n1', line: 'flushall' });
   for (const number of [1, 2]) {
-    assert.match((await looking.told('failure', number)).error.message, /only looks/);
+    assert.match((await looking.received('failure', number)).error.message, /only looks/);
   }
-  assert.equal(served.source.deeds.length, 1);
+  assert.equal(served.source.actions.length, 1);
 });
 
 test('a viewer reads the lesson, but neither its notes nor its buttons work', async (t) => {
@@ -150,20 +150,23 @@ test('a viewer reads the lesson, but neither its notes nor its buttons work', as
   const { presenter, viewer } = served.server.address;
   const looking = new FakePage(t, served);
   await looking.greet(tokenOf(viewer));
-  assert.deepEqual((await looking.told('lessons')).lessons.notes, []);
+  assert.deepEqual((await looking.received('lessons')).lessons.notes, []);
   looking.say({ type: 'lesson', number: 1, wish: { type: 'leave' } });
-  assert.match((await looking.told('failure', 1)).error.message, /only looks/);
+  assert.match((await looking.received('failure', 1)).error.message, /only looks/);
 
   const page = new FakePage(t, served);
   await page.greet(tokenOf(presenter));
-  assert.equal((await page.told('lessons')).lessons.notes.length, 1);
+  assert.equal((await page.received('lessons')).lessons.notes.length, 1);
   for (const wish of [{ type: 'ask', request: 'go' }, { type: 'leave' }]) {
     page.say({ type: 'lesson', number: 2, wish });
   }
-  await page.told('answer', 2);
+  await page.received('answer', 2);
   page.say({ type: 'lesson', number: 3, wish: { type: 'ask', request: 'all' } });
   await once(page.socket, 'close');
-  assert.deepEqual(served.source.wishes, [{ type: 'ask', request: 'go' }, { type: 'leave' }]);
+  assert.deepEqual(served.source.lessonRequests, [
+    { type: 'ask', request: 'go' },
+    { type: 'leave' },
+  ]);
 });
 
 test('a class of 200 votes once each, also across a reconnect, and cannot move the lesson', async (t) => {
@@ -174,34 +177,36 @@ test('a class of 200 votes once each, also across a reconnect, and cannot move t
   const served = await serve(t, desk);
   const presenter = new FakePage(t, served);
   await presenter.greet(tokenOf(served.server.address.presenter));
-  await presenter.wishes({ type: 'begin', name: 'quiz' });
+  await presenter.requestLesson({ type: 'begin', name: 'quiz' });
   await presenter.sees(({ card }) => card?.isOpen === true);
   const nameOf = (at: number) => String(at).padStart(32, '0');
   const vote = (choice: number) => ({ type: 'vote', step: 1, choice });
   const join = async (at: number) => {
     const phone = new FakePage(t, served);
     await phone.greet(tokenOf(served.server.address.viewer));
-    await phone.wishes({ type: 'join', voter: nameOf(at) });
+    await phone.requestLesson({ type: 'join', voter: nameOf(at) });
     return phone;
   };
-  await Promise.all(Array.from({ length: 200 }, async (_, at) => (await join(at)).wishes(vote(0))));
+  await Promise.all(
+    Array.from({ length: 200 }, async (_, at) => (await join(at)).requestLesson(vote(0))),
+  );
   const again = await join(0);
   await again.sees(({ card }) => card?.choices[0]?.isChosen === true);
-  await again.wishes(vote(1));
+  await again.requestLesson(vote(1));
   await presenter.sees(({ card }) => String(card?.choices.map(({ votes }) => votes)) === '199,1');
   await presenter.sees(
     ({ audience }) => audience?.role === 'presenter' && audience.viewers === 200,
   );
 
-  assert.match(String(await again.wishes({ type: 'join', voter: nameOf(999) })), /one name/);
-  assert.match(String(await again.wishes({ type: 'predict', choice: 0 })), /only looks/);
-  assert.match(String(await presenter.wishes(vote(0))), /only viewers/);
+  assert.match(String(await again.requestLesson({ type: 'join', voter: nameOf(999) })), /one name/);
+  assert.match(String(await again.requestLesson({ type: 'predict', choice: 0 })), /only looks/);
+  assert.match(String(await presenter.requestLesson(vote(0))), /only viewers/);
   const flood = await Promise.all(
-    Array.from({ length: viewerRequestsMax + 1 }, () => again.wishes(vote(1))),
+    Array.from({ length: viewerRequestsMax + 1 }, () => again.requestLesson(vote(1))),
   );
   assert.match(String(flood), /too many votes/);
   assert.doesNotMatch(JSON.stringify(presenter.messages), new RegExp(nameOf(199)));
-  assert.deepEqual([desk.state().card?.phase, served.source.deeds], ['asking', []]);
+  assert.deepEqual([desk.state().card?.phase, served.source.actions], ['asking', []]);
 });
 
 test('viewers get an address that other devices reach, where the server has one', () => {
@@ -231,8 +236,8 @@ test('a page cannot choose a file for a recording', async (t) => {
   const page = new FakePage(t, served);
   await page.greet(tokenOf(served.server.address.presenter));
   page.say({ type: 'act', number: 1, line: 'record /tmp/anywhere' });
-  assert.match((await page.told('failure', 1)).error.message, /cannot choose a file/);
-  assert.deepEqual(served.source.deeds, []);
+  assert.match((await page.received('failure', 1)).error.message, /cannot choose a file/);
+  assert.deepEqual(served.source.actions, []);
 });
 
 test('what no page of ours sends closes the connection', async (t) => {
@@ -243,7 +248,7 @@ test('what no page of ours sends closes the connection', async (t) => {
   ]) {
     const page = new FakePage(t, served);
     await page.greet(tokenOf(served.server.address.presenter));
-    await page.told('view');
+    await page.received('view');
     page.socket.send(text);
     await once(page.socket, 'close');
   }

@@ -44,7 +44,7 @@ export class LiveEngine {
       case 'restart':
       case 'pause':
       case 'resume':
-        for (const id of order.nodes) yield* this.#changeLife(order.type, id);
+        for (const id of order.nodes) yield* this.#changeNodeState(order.type, id);
         return;
       case 'links':
         publishLinks(this.#board, faultyLinksWith(this.#board.view, order.settings));
@@ -76,7 +76,7 @@ export class LiveEngine {
     }
   }
 
-  *#changeLife(type: NodeIntent['type'], node: NodeId): LabTask<void> {
+  *#changeNodeState(type: NodeIntent['type'], node: NodeId): LabTask<void> {
     switch (type) {
       // A stop is just a kill: the paper's Raft has no leadership transfer, and a node has nothing to flush.
       case 'stop':

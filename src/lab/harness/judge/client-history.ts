@@ -28,7 +28,7 @@ function operationOf(
   };
 }
 
-function told({ command, node, reply }: LabCall): string {
+function callText({ command, node, reply }: LabCall): string {
   const asked = `${labCommandText(command)} at ${node}`;
   if (!reply?.ok) return `${asked} was not acknowledged`;
   if (command.op === 'set') return `${asked} was acknowledged`;
@@ -42,7 +42,7 @@ export function judgeCalls(calls: readonly LabCall[]): HarmSeen[] {
   const verdict = judge(seen.map(operationOf), bounds);
   if (verdict.type !== 'NOT linearizable') return [];
   const shown = seen.filter((_, at) => verdict.operations.some(({ process }) => process === at));
-  const text = `No order of the requests explains what the clients saw: ${joinNames(shown.map(told))}.`;
+  const text = `No order of the requests explains what the clients saw: ${joinNames(shown.map(callText))}.`;
   const losesWrite = shown.some(({ command, reply }) => command.op === 'set' && reply?.ok);
   return [{ guarantee: 'linearizability', text, losesWrite }];
 }

@@ -16,7 +16,7 @@ interface Decision {
   isAcknowledged: boolean;
 }
 
-function told({ index, entry, by, isAcknowledged }: Decision): string {
+function decisionText({ index, entry, by, isAcknowledged }: Decision): string {
   const what = `${labCommandText(entry.command)} (index ${index}, term ${entry.term})`;
   return `${what}, which ${by} had ${isAcknowledged ? 'acknowledged to its client' : 'committed'}`;
 }
@@ -51,7 +51,7 @@ export class SafetyJudge {
       ...this.#secondLeader(turn.after),
       ...this.#otherDecisions(turn),
       ...this.#takenBack(turn),
-      ...emptyPromises(turn, moment),
+      ...unloggedWrites(turn, moment),
     ]);
     const soundLengths = (nodes: readonly LabNodeState[]) => nodes.map((n) => this.#soundLength(n));
     const leaders = moment.nodes.filter(({ role }) => role === 'leader');
@@ -100,7 +100,7 @@ export class SafetyJudge {
       const first = this.#decisions.get(index) ?? made;
       this.#decisions.set(index, first);
       if (isSameLabEntry(first.entry, entry)) first.isAcknowledged ||= isAcknowledged;
-      else findings.push(disagreement(first, made, deedAt(index, before, after)));
+      else findings.push(disagreement(first, made, actionAt(index, before, after)));
     }
     return findings;
   }
@@ -119,7 +119,7 @@ export class SafetyJudge {
 }
 
 /** Detects acknowledged writes that are in no log. They have no index, so the checks by index would miss them. */
-function emptyPromises({ after, sent }: LabTurn, { nodes, calls }: LabMoment): HarmSeen[] {
+function unloggedWrites({ after, sent }: LabTurn, { nodes, calls }: LabMoment): HarmSeen[] {
   return sent.flatMap(({ dest, body }): HarmSeen[] => {
     if (body.type !== 'ClientReply' || !body.ok) return [];
     const command = calls.find((call) => call.command.client === dest)?.command;
@@ -131,18 +131,22 @@ function emptyPromises({ after, sent }: LabTurn, { nodes, calls }: LabMoment): H
 }
 
 /** Returns the verb for what a node just did with the entry at `index`, for the failure message. */
-function deedAt(index: number, before: LabNodeState, after: LabNodeState) {
+function actionAt(index: number, before: LabNodeState, after: LabNodeState) {
   if (index > before.lastApplied && index <= after.lastApplied) return 'applied';
   if (index > after.commitIndex) return 'acknowledged';
   return index > before.commitIndex ? 'committed' : 'stored';
 }
 
-function disagreement(first: Decision, other: Decision, deed: ReturnType<typeof deedAt>): HarmSeen {
+function disagreement(
+  first: Decision,
+  other: Decision,
+  action: ReturnType<typeof actionAt>,
+): HarmSeen {
   const differs = !isSameCommand(first.entry.command, other.entry.command);
   const what = `${labCommandText(other.entry.command)} (term ${other.entry.term})`;
   return {
-    guarantee: deed === 'applied' && differs ? 'state-machine-safety' : 'durability',
-    text: `${other.by} ${deed} ${what} in place of ${told(first)}.`,
+    guarantee: action === 'applied' && differs ? 'state-machine-safety' : 'durability',
+    text: `${other.by} ${action} ${what} in place of ${decisionText(first)}.`,
     losesWrite: first.isAcknowledged && differs,
   };
 }
@@ -150,13 +154,13 @@ function disagreement(first: Decision, other: Decision, deed: ReturnType<typeof 
 function lossOf(decision: Decision, { nodes }: LabMoment): HarmSeen[] {
   const losesWrite = decision.isAcknowledged;
   if (!nodes.some((node) => holds(node, decision))) {
-    return [{ guarantee: 'durability', text: `No log has ${told(decision)}.`, losesWrite }];
+    return [{ guarantee: 'durability', text: `No log has ${decisionText(decision)}.`, losesWrite }];
   }
   const leader = nodes.find(
     (node) =>
       node.role === 'leader' && node.currentTerm >= decision.inTerm && !holds(node, decision),
   );
   if (!leader) return [];
-  const text = `${leader.id} leads term ${leader.currentTerm} without ${told(decision)}.`;
+  const text = `${leader.id} leads term ${leader.currentTerm} without ${decisionText(decision)}.`;
   return [{ guarantee: 'leader-completeness', text, losesWrite }];
 }

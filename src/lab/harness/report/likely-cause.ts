@@ -24,13 +24,13 @@ export function likelyCause(records: readonly StepRecord[], harm: Harm): LikelyC
   for (const { turn, step } of turns) {
     // Stop at a crash, which has its own message. Only an earlier mistake can be its cause.
     if (turn.fault) return null;
-    memory.hear(turn);
+    memory.recordInput(turn);
     for (const { check, rule, section } of rules) {
-      const deed = check(turn, memory);
+      const violation = check(turn, memory);
       const node = turn.input.dest;
-      if (deed) return { step, node, text: `${node} ${deed}.`, rule, section };
+      if (violation) return { step, node, text: `${node} ${violation}.`, rule, section };
     }
-    memory.keep(turn);
+    memory.recordOutput(turn);
   }
   return null;
 }

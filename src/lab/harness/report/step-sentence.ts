@@ -94,7 +94,7 @@ function clientReplies({ number }: LabTurn, { calls }: LabMoment): string[] {
 }
 
 /** Lists what a node did in response to one input, as phrases without a subject. */
-function deeds(turn: LabTurn, moment: LabMoment): string[] {
+function actionPhrases(turn: LabTurn, moment: LabMoment): string[] {
   if (turn.fault) return ['fails'];
   const { before, after } = turn;
   const commits =
@@ -110,7 +110,7 @@ function deeds(turn: LabTurn, moment: LabMoment): string[] {
 }
 
 function outcome(turn: LabTurn | undefined, moment: LabMoment, subject = turn?.after.id): string {
-  const done = turn ? deeds(turn, moment) : [];
+  const done = turn ? actionPhrases(turn, moment) : [];
   return done.length === 0 ? '' : ` ${subject} ${joinNames(done)}.`;
 }
 

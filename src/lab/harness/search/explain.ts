@@ -20,11 +20,11 @@ const explainInputsMax = 33_000;
 const finishInputsMax = 6000;
 /** A longer trace is hard to follow, so the search looks for a different failing run. */
 const clearStepsMax = 20;
-const retellingsMax = 1000;
+const attemptsMax = 1000;
 const continuationEvery = 8;
 const needlessStepsMax = 3;
 /** The lower limit on attempts when the failure is already short, and only a more obvious one is sought. */
-const briefRetellingsMax = 150;
+const briefAttemptsMax = 150;
 
 const breaksSafety: HarmTest = ({ guarantee }) =>
   guarantee !== 'progress' && guarantee !== 'program';
@@ -52,7 +52,7 @@ function stepsOf(run: JudgedRun): number {
 }
 
 /** True for failures that are obvious without knowing Raft: a lost acknowledged write, or two leaders in a term. */
-function isVivid({ harms }: JudgedRun): boolean {
+function isObvious({ harms }: JudgedRun): boolean {
   return harms.some((harm) => harm.losesWrite || harm.guarantee === 'election-safety');
 }
 
@@ -88,11 +88,15 @@ function isPromising(run: JudgedRun, best: JudgedRun): boolean {
 }
 
 /** Looks for another run that is short enough and loses a write. */
-function* retold(first: JudgedRun, powers: SearchPowers, budget: InputBudget): LabTask<JudgedRun> {
+function* findClearerRun(
+  first: JudgedRun,
+  powers: SearchPowers,
+  budget: InputBudget,
+): LabTask<JudgedRun> {
   let best = first;
-  for (let attempt = 0; attempt < retellingsMax && !budget.isSpent; attempt += 1) {
+  for (let attempt = 0; attempt < attemptsMax && !budget.isSpent; attempt += 1) {
     const isShort = stepsOf(best) <= clearStepsMax;
-    if (isShort && (isVivid(best) || !powers.writes || attempt >= briefRetellingsMax)) break;
+    if (isShort && (isObvious(best) || !powers.writes || attempt >= briefAttemptsMax)) break;
     const isWanted = isShort ? losesWrite : breaksSafety;
     const run = yield* budget.spendOn(searchAgain(best.trace, isWanted, attempt, powers));
     const other = run && isPromising(run, best) && (yield* shrinkRoughly(run, isWanted, budget));
@@ -106,7 +110,7 @@ function* shrunk(found: JudgedRun, harm: Harm, budget: InputBudget): LabTask<Jud
   if (budget.isSpent || fault?.fault === 'nondeterminism') return found;
   if (!breaksSafety(harm)) return yield* shrinkRun(found, harmsLike(harm), budget);
   const rough = yield* shrinkRoughly(found, harmsLike(harm), budget);
-  const best = yield* retold(rough, powersUsedIn(found.trace), budget);
+  const best = yield* findClearerRun(rough, powersUsedIn(found.trace), budget);
   const isWanted = harmsLike(finalHarm(best) ?? harm);
   return yield* shrinkRun(best, isWanted, new InputBudget(finishInputsMax));
 }

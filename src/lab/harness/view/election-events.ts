@@ -4,9 +4,9 @@ import { logEndsText, nodeId } from '../../../core/control/index.js';
 import type { LogEnds, Term, VoteRefusal } from '../../../core/raft/index.js';
 import type { RequestVoteBody } from '../cluster/protocol.js';
 import type { LabNodeState } from '../cluster/state.js';
-import { occasionText, type SeenTurn, type Sighting, usualSighting } from './sighting.js';
+import { type LabEvent, occasionText, type SeenTurn, standardEvent } from './lab-event.js';
 
-export function electionEvents(turn: SeenTurn): Sighting[] {
+export function electionEvents(turn: SeenTurn): LabEvent[] {
   const { before, after } = turn;
   const isNew = before.role !== after.role || before.currentTerm !== after.currentTerm;
   const vote = voteEvent(turn);
@@ -29,42 +29,42 @@ function higherTermOf({ input: { src, body }, before }: SeenTurn) {
   return { type: 'higherTerm', term: body.term as Term, from: nodeId(src) } as const;
 }
 
-function defeatEvent(turn: SeenTurn): Sighting | null {
-  const { before, after, witness } = turn;
+function defeatEvent(turn: SeenTurn): LabEvent | null {
+  const { before, after, traffic } = turn;
   const term = before.currentTerm as Term;
   if (after.role === 'leader' && after.currentTerm === term) return null;
-  const tally = witness.tallyOf(before);
+  const tally = traffic.tallyOf(before);
   if (tally.granted.length < tally.needed) {
     const reason = { type: 'tooFewVotes', ...tally } as const;
-    return usualSighting(turn, { type: 'electionFailed', term, reason });
+    return standardEvent(turn, { type: 'electionFailed', term, reason });
   }
   const text = `${after.id} did not become leader of term ${term}, although it had ${votesText(turn, before)}`;
   return { event: 'electionFailed', term, text };
 }
 
-function stepDownEvent(turn: SeenTurn): Sighting {
+function stepDownEvent(turn: SeenTurn): LabEvent {
   const term = turn.before.currentTerm as Term;
   const reason = higherTermOf(turn);
-  if (reason) return usualSighting(turn, { type: 'steppedDown', term, reason });
+  if (reason) return standardEvent(turn, { type: 'steppedDown', term, reason });
   const text = `${turn.after.id} stepped down as leader of term ${term}, ${occasionText(turn)}`;
   return { event: 'steppedDown', term, text };
 }
 
 /** Reporting `leaderId` is optional, so the event names a leader only if the node does. */
-function followerEvent(turn: SeenTurn): Sighting {
+function followerEvent(turn: SeenTurn): LabEvent {
   const { id, currentTerm: term, leaderId } = turn.after;
   const { src, body } = turn.input;
   if (body.type === 'AppendEntries' && leaderId === src) {
     const leader = nodeId(src);
     const reason = { type: 'leaderHeard', leader } as const;
-    return usualSighting(turn, { type: 'becameFollower', term: term as Term, leader, reason });
+    return standardEvent(turn, { type: 'becameFollower', term: term as Term, leader, reason });
   }
   const text = `${id} is a follower in term ${term}, ${occasionText(turn)}`;
   return { event: 'becameFollower', term, leader: null, text };
 }
 
 /** The text avoids claiming that the leader was silent: a buggy node may have failed to reset its timer. */
-function candidateEvent(turn: SeenTurn): Sighting {
+function candidateEvent(turn: SeenTurn): LabEvent {
   const { before, after, input, atMs } = turn;
   const seen = { event: 'becameCandidate', term: after.currentTerm } as const;
   const vote = after.votedFor === after.id ? ' and votes for itself' : '';
@@ -80,24 +80,24 @@ function candidateEvent(turn: SeenTurn): Sighting {
   return { ...seen, reason: { type: 'electionTimeout', timeoutMs }, text };
 }
 
-function leaderEvent(turn: SeenTurn): Sighting {
-  const { after, witness } = turn;
+function leaderEvent(turn: SeenTurn): LabEvent {
+  const { after, traffic } = turn;
   const term = after.currentTerm as Term;
-  const tally = witness.tallyOf(after);
+  const tally = traffic.tallyOf(after);
   if (tally.granted.length >= tally.needed) {
     const reason = { type: 'majority', ...tally } as const;
-    return usualSighting(turn, { type: 'becameLeader', term, reason });
+    return standardEvent(turn, { type: 'becameLeader', term, reason });
   }
   const text = `${after.id} calls itself leader of term ${term}, with ${votesText(turn, after)} in that term`;
   return { event: 'becameLeader', term, text };
 }
 
-function votesText({ witness, nodes }: SeenTurn, node: LabNodeState): string {
-  const count = witness.tallyOf(node).granted.length;
+function votesText({ traffic, nodes }: SeenTurn, node: LabNodeState): string {
+  const count = traffic.tallyOf(node).granted.length;
   return `${count} ${count === 1 ? 'vote' : 'votes'} of ${nodes.length}`;
 }
 
-function voteEvent(turn: SeenTurn): Sighting | null {
+function voteEvent(turn: SeenTurn): LabEvent | null {
   const { src, body: request } = turn.input;
   if (request.type !== 'RequestVote') return null;
   const [isGranted] = turn.sent.flatMap(({ dest, body }) =>
@@ -109,16 +109,16 @@ function voteEvent(turn: SeenTurn): Sighting | null {
   const refusal = refusalDue(turn, request, ends);
   const { id, currentTerm } = turn.after;
   if (!isGranted) {
-    if (refusal) return usualSighting(turn, { type: 'voteRefused', ...vote, reason: refusal });
+    if (refusal) return standardEvent(turn, { type: 'voteRefused', ...vote, reason: refusal });
     const text = `${id} refused ${src} its vote in term ${vote.term}`;
     return { event: 'voteRefused', ...vote, text };
   }
   const objection = objectionTo(turn, request, refusal);
   const reason = { type: 'logUpToDate', ...ends } as const;
   const text = `${id} voted for ${src} in term ${vote.term}, although ${objection}`;
-  const seen: Sighting = objection
+  const seen: LabEvent = objection
     ? { event: 'votedFor', ...vote, text }
-    : usualSighting(turn, { type: 'votedFor', ...vote, reason });
+    : standardEvent(turn, { type: 'votedFor', ...vote, reason });
   // The UIs read `term` as the voter's term, not the request's.
   return { ...seen, term: currentTerm };
 }
@@ -150,13 +150,13 @@ function refusalDue(
 
 /** Returns why a granted vote was wrong, or null. Also considers an earlier vote that the node has forgotten. */
 function objectionTo(
-  { input: { src }, after, witness }: SeenTurn,
+  { input: { src }, after, traffic }: SeenTurn,
   { term }: RequestVoteBody,
   refusal: VoteRefusal | null,
 ): string | null {
   if (refusal?.type === 'staleTerm') return `it was in term ${refusal.currentTerm} already`;
   if (refusal?.type === 'logBehind') return logEndsText(src, refusal);
-  const earlier = refusal?.type === 'votedAlready' ? refusal.votedFor : witness.votedForIn(term);
+  const earlier = refusal?.type === 'votedAlready' ? refusal.votedFor : traffic.votedForIn(term);
   if (earlier === null || earlier === src) return null;
   return `it had voted for ${earlier === after.id ? 'itself' : earlier} in that term`;
 }

@@ -33,14 +33,14 @@ import type { LabMoment, LabTurn, WaitingMessage } from '../cluster/state.js';
 import type { StepRecord } from '../judge/harm.js';
 import { ClientNotes } from './client-notes.js';
 import { electionEvents } from './election-events.js';
+import type { LabEvent } from './lab-event.js';
 import { labSupport } from './lab-support.js';
 import { logEvents, unsavedParts } from './log-events.js';
 import { noteOfMessage } from './message-notes.js';
-import type { Sighting } from './sighting.js';
 import { WatchedNode } from './watched-node.js';
 
 /** The minimum interval between updates of a running timer, in real time. */
-const timerToldEveryMs = 50;
+const timerUpdateEveryMs = 50;
 
 interface WatcherOptions {
   readonly cluster: string;
@@ -133,7 +133,7 @@ export class LabWatcher {
   #seeTurn(turn: LabTurn): void {
     const { input, after, atMs, fault } = turn;
     const node = this.#node(after.id);
-    node.hearStderr(turn.stderr);
+    node.recordStderr(turn.stderr);
     this.#clients.see(turn);
     if (fault) {
       this.#fail(node, fault, atMs);
@@ -141,12 +141,12 @@ export class LabWatcher {
     }
     if (input.body.type === 'Init') this.#start(node, turn);
     node.become(after);
-    node.witness.hear(turn);
+    node.traffic.recordInput(turn);
     const nodes = [...this.#nodes.values()].map(({ state }) => state);
-    const seen = { ...turn, witness: node.witness, nodes };
+    const seen = { ...turn, traffic: node.traffic, nodes };
     for (const event of [...electionEvents(seen), ...logEvents(seen)])
-      this.#tell(node, event, atMs);
-    node.witness.overhear(turn);
+      this.#emit(node, event, atMs);
+    node.traffic.recordOutput(turn);
     const notes = turn.sent.flatMap(({ src, dest, body }) =>
       body.type === 'ClientReply'
         ? []
@@ -160,7 +160,7 @@ export class LabWatcher {
     const event = this.#viewOf(node).state === 'starting' ? 'started' : 'restarted';
     this.#change(node, { state: 'running', error: null, startedAtMs: this.#dateOf(atMs) });
     const text = `${node.id} ${event}`;
-    this.#tell(node, { event, term: after.currentTerm, reason: { type: 'requested' }, text }, atMs);
+    this.#emit(node, { event, term: after.currentTerm, reason: { type: 'requested' }, text }, atMs);
   }
 
   #kill(node: WatchedNode, event: 'killed' | 'stopped', atMs: number): void {
@@ -169,7 +169,7 @@ export class LabWatcher {
     const loss = unsaved.length === 0 ? '' : `, and had not persisted ${joinNames(unsaved)}`;
     const text = `${node.id} ${event === 'killed' ? 'was killed' : event}${loss}`;
     this.#die(node, null);
-    this.#tell(node, { event, reason: { type: 'requested' }, text }, atMs);
+    this.#emit(node, { event, reason: { type: 'requested' }, text }, atMs);
   }
 
   #fail(node: WatchedNode, fault: ProgramFault, atMs: number): void {
@@ -177,7 +177,7 @@ export class LabWatcher {
     const reason = { type: 'error', code: 'LETO_UNEXPECTED', message } as const;
     const text = message.startsWith(node.id) ? message : `${node.id} failed: ${message}`;
     this.#die(node, message);
-    this.#tell(node, { event: 'crashed', reason, text }, atMs);
+    this.#emit(node, { event: 'crashed', reason, text }, atMs);
   }
 
   #die(node: WatchedNode, error: string | null): void {
@@ -197,7 +197,7 @@ export class LabWatcher {
   #refresh(node: WatchedNode, nowMs: number): void {
     const requests = this.#clients.takeSample(node.id);
     const isPaused = this.#viewOf(node).state === 'paused';
-    const quietMs = timerToldEveryMs * this.#view.speed;
+    const quietMs = timerUpdateEveryMs * this.#view.speed;
     const change = {
       ...(!isPaused && node.takeChange(nowMs, quietMs)),
       ...(requests && { requests }),
@@ -214,8 +214,8 @@ export class LabWatcher {
     });
   }
 
-  #tell({ id }: WatchedNode, sighting: Sighting, atMs: number): void {
-    this.#publish({ type: 'event', event: { ...sighting, ...this.#place(id, atMs) } });
+  #emit({ id }: WatchedNode, event: LabEvent, atMs: number): void {
+    this.#publish({ type: 'event', event: { ...event, ...this.#place(id, atMs) } });
   }
 
   #place(node: NodeId | null, atMs: number) {

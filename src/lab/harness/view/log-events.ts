@@ -6,12 +6,12 @@ import type { LogIndex, Term } from '../../../core/raft/index.js';
 import type { LabEntry } from '../cluster/protocol.js';
 import type { LabNodeState } from '../cluster/state.js';
 import { isSameLabEntry } from '../judge/entries.js';
-import { occasionText, type SeenTurn, type Sighting, usualSighting } from './sighting.js';
+import { type LabEvent, occasionText, type SeenTurn, standardEvent } from './lab-event.js';
 
 /** The maximum number of terms that a truncation event lists. */
 const droppedTermsMax = 8;
 
-export function logEvents(turn: SeenTurn): Sighting[] {
+export function logEvents(turn: SeenTurn): LabEvent[] {
   return [dropEvent(turn), commitEvent(turn)].flatMap((event) => event ?? []);
 }
 
@@ -25,7 +25,7 @@ function rangeText(from: number, to: number): string {
   return from === to ? `entry ${from}` : `entries ${from} to ${to}`;
 }
 
-function dropEvent(turn: SeenTurn): Sighting | null {
+function dropEvent(turn: SeenTurn): LabEvent | null {
   const { before, after, input } = turn;
   const from = (sharedLength(before.log, after.log) + 1) as LogIndex;
   if (from > before.log.length) return null;
@@ -43,12 +43,12 @@ function dropEvent(turn: SeenTurn): Sighting | null {
   if (body.term < before.currentTerm) return { event: 'truncated', from, to, text: what };
   const leader = { leader: nodeId(input.src), leaderTerm: body.term as Term };
   const reason = { type: 'conflict', ...leader, droppedTerms, newTerm } as const;
-  return usualSighting(turn, { type: 'truncated', from, to, reason });
+  return standardEvent(turn, { type: 'truncated', from, to, reason });
 }
 
 /** As in a real cluster, the event's `term` is the leader's term. Its text names the entry's term. */
-function commitEvent(turn: SeenTurn): Sighting | null {
-  const { before, after, nodes, witness } = turn;
+function commitEvent(turn: SeenTurn): LabEvent | null {
+  const { before, after, nodes, traffic } = turn;
   const { id, commitIndex: index, currentTerm: term } = after;
   if (after.role !== 'leader' || index <= before.commitIndex) return null;
   const seen = { event: 'entryCommitted', index, term } as const;
@@ -60,7 +60,7 @@ function commitEvent(turn: SeenTurn): Sighting | null {
   const holders = nodes
     .filter(({ log }) => isSameLabEntry(log[index - 1], entry))
     .map((node) => nodeId(node.id));
-  const storedBy = holders.filter((one) => one === id || witness.hasAcknowledged(one, index));
+  const storedBy = holders.filter((one) => one === id || traffic.hasAcknowledged(one, index));
   const isKnown = 2 * storedBy.length > nodes.length;
   const named = isKnown ? storedBy : holders;
   const who = `${joinNames(named)} ${named.length === 1 ? 'has' : 'have'} it, ${named.length} of ${nodes.length}`;

@@ -18,7 +18,7 @@ export class NodeTraffic {
   }
 
   /** Records a message that the node received. Call before deriving the events for that input. */
-  hear({ input: { src, body }, before }: LabTurn): void {
+  recordInput({ input: { src, body }, before }: LabTurn): void {
     if (body.type === 'Init' || before.currentTerm !== this.#term) {
       this.#term = before.currentTerm;
       this.#votes.clear();
@@ -35,7 +35,7 @@ export class NodeTraffic {
   }
 
   /** Records the vote that the node cast, if any. Call after deriving the events for that input. */
-  overhear({ after, sent }: LabTurn): void {
+  recordOutput({ after, sent }: LabTurn): void {
     if (after.votedFor === after.id) this.#given = { term: after.currentTerm, candidate: after.id };
     for (const { dest, body } of sent) {
       if (body.type === 'RequestVoteReply' && body.voteGranted) {

@@ -27,7 +27,7 @@ const sampledKeysMax = 8;
 const charsMax = { sampled: 32, asked: 64, line: 500 } as const;
 
 /** The state as last reported to the UIs, kept to detect changes. */
-interface Told {
+interface Reported {
   readonly log: readonly LabEntry[] | null;
   readonly logTerms: readonly TermRun[];
   readonly report: string;
@@ -36,7 +36,7 @@ interface Told {
 
 export class WatchedNode {
   readonly id: NodeId;
-  readonly witness: NodeTraffic;
+  readonly traffic: NodeTraffic;
   readonly rate = new SendingRate();
   readonly #ids: readonly NodeId[];
   #state: LabNodeState;
@@ -44,12 +44,12 @@ export class WatchedNode {
   readonly #store = new Map<string, string>();
   #hasNewKeys = true;
   #lines: readonly string[] = [];
-  #told: Told = { log: null, logTerms: [], report: '', atMs: 0 };
+  #reported: Reported = { log: null, logTerms: [], report: '', atMs: 0 };
   #hasMoved = true;
 
   constructor(state: LabNodeState, ids: readonly string[]) {
     this.id = nodeId(state.id);
-    this.witness = new NodeTraffic(ids);
+    this.traffic = new NodeTraffic(ids);
     this.#ids = ids.map(nodeId);
     this.#state = state;
   }
@@ -62,7 +62,7 @@ export class WatchedNode {
     return this.#lines;
   }
 
-  hearStderr(text: string): void {
+  recordStderr(text: string): void {
     if (text === '') return;
     const lines = text.trimEnd().split(/\r?\n/).slice(-linesKeptMax);
     const shown = lines.map((line) => withVisibleControls(line.slice(0, charsMax.line)));
@@ -95,21 +95,21 @@ export class WatchedNode {
 
   /** Returns the changes since the last call. If only a timer is counting down, reports at most once per `quietMs`. */
   takeChange(nowMs: number, quietMs: number): Partial<NodeView> {
-    if (!this.#hasMoved && nowMs < this.#told.atMs + quietMs) return {};
+    if (!this.#hasMoved && nowMs < this.#reported.atMs + quietMs) return {};
     this.#hasMoved = false;
     const { log, isRunning } = this.#state;
-    const hasNewLog = log !== this.#told.log;
-    const logTerms = hasNewLog ? termRunsOf(log) : this.#told.logTerms;
+    const hasNewLog = log !== this.#reported.log;
+    const logTerms = hasNewLog ? termRunsOf(log) : this.#reported.logTerms;
     const report = this.#report(logTerms, nowMs);
     const text = JSON.stringify(report);
     const lastCommands =
       hasNewLog && log.slice(-lastCommandsMax).map((e) => shownCommand(e.command));
     const change = {
-      ...(text !== this.#told.report && { report }),
+      ...(text !== this.#reported.report && { report }),
       ...(lastCommands && { lastCommands }),
       ...(isRunning && this.#hasNewKeys && { store: this.#storeSample() }),
     };
-    this.#told = { log, logTerms, report: text, atMs: nowMs };
+    this.#reported = { log, logTerms, report: text, atMs: nowMs };
     this.#hasNewKeys = false;
     return change;
   }
@@ -154,7 +154,7 @@ export class WatchedNode {
   #report(logTerms: readonly TermRun[], nowMs: number): NodeReport {
     const state = this.#state;
     const { role, log, timerDueMs, electionTimerMs } = state;
-    const { granted, needed } = this.witness.tallyOf(state);
+    const { granted, needed } = this.traffic.tallyOf(state);
     const waits = role !== 'leader' && timerDueMs !== null && electionTimerMs !== null;
     return {
       role,

@@ -35,7 +35,7 @@ export function LabPicture({
   children,
 }: LabPictureProps): ReactNode {
   const mayAct = onIntent !== undefined;
-  const { view, world } = useMemo(() => worldAfter(records, at, mayAct), [records, at, mayAct]);
+  const { view, cluster } = useMemo(() => clusterAfter(records, at, mayAct), [records, at, mayAct]);
   const [selected, setSelected] = useState<string | null>(null);
   const node = records[at]?.after.nodes.find(({ id }) => id === selected);
   const act = (intent: Intent) => onIntent?.(intent);
@@ -51,7 +51,13 @@ export function LabPicture({
         {node && <NodeCard node={node} onClose={() => setSelected(null)} />}
       </div>
       {/* `held` is emptied because the drawing above already shows the pending messages. */}
-      <History view={{ ...view, held: [] }} world={world} onOpen={ignore} mayAct={false} act={act}>
+      <History
+        view={{ ...view, held: [] }}
+        cluster={cluster}
+        onOpen={ignore}
+        mayAct={false}
+        act={act}
+      >
         {null}
       </History>
       {children}
@@ -59,11 +65,11 @@ export function LabPicture({
   );
 }
 
-function worldAfter(
+function clusterAfter(
   records: readonly StepRecord[],
   at: number,
   mayAct: boolean,
-): { readonly view: ClusterView; readonly world: ShownCluster } {
+): { readonly view: ClusterView; readonly cluster: ShownCluster } {
   const supports = mayAct ? labSupport.challenge : labSupport.failure;
   const watcher = new LabWatcher({ cluster: 'lab', startDateMs: 0, supports });
   watcher.apply({ type: 'speed', speed: 0 });
@@ -73,11 +79,11 @@ function worldAfter(
   const view = { ...watcher.view, held: mayAct ? held : takenBy(records.slice(at + 1), held) };
   const state: ShownState = {
     ...{ view, mayAct, timersRun: false, course: '' },
-    ...{ trouble: null, playback: null, lessons: null, foretold: null },
+    ...{ trouble: null, playback: null, lessons: null, prediction: null },
   };
   const nowMs = () => moment?.nowMs ?? 0;
   const refuse = () => Promise.reject(badOption(unsupportedText('this')));
-  const world: ShownCluster = {
+  const cluster: ShownCluster = {
     state: () => state,
     subscribe: () => ignore,
     commands: new Map(),
@@ -88,7 +94,7 @@ function worldAfter(
     dispatch: refuse,
     send: refuse,
   };
-  return { view, world };
+  return { view, cluster };
 }
 
 /** Keeps only the messages that later steps deliver or drop, in that order. In a shrunk run, most never arrive. */

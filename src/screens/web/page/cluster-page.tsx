@@ -19,7 +19,7 @@ import type { ShownCluster, TeachingCluster } from './sources/shown-cluster.js';
 import { NodeStage } from './stage/node-stage.js';
 
 interface ClusterProps {
-  readonly world: ShownCluster;
+  readonly cluster: ShownCluster;
   readonly view: ClusterView;
   readonly mayAct: boolean;
   readonly timeline: ReactNode;
@@ -28,17 +28,17 @@ interface ClusterProps {
   /** The lesson panel, rendered beside the node drawing. */
   readonly lesson?: ReactNode;
   /** Set while a new simulation is still untouched, to show the welcome panel. */
-  readonly newWorld?: TeachingCluster | undefined;
+  readonly newCluster?: TeachingCluster | undefined;
 }
 
 export function ClusterPage(props: ClusterProps): ReactNode {
-  const { world, view, mayAct, timeline, lesson, newWorld } = props;
-  const controls = useControls(world, view, mayAct);
+  const { cluster, view, mayAct, timeline, lesson, newCluster } = props;
+  const controls = useControls(cluster, view, mayAct);
   useStageInView();
   const { chosen, set, side, act, press } = controls;
   const { node, isHelpOpen, note } = chosen;
-  const isRecorded = world.state().playback !== null;
-  const card = world.state().lessons?.card;
+  const isRecorded = cluster.state().playback !== null;
+  const card = cluster.state().lessons?.card;
   useLogsInView(card);
   const openEntry = (index: number) => side.open({ type: 'entry', index });
   return (
@@ -49,15 +49,15 @@ export function ClusterPage(props: ClusterProps): ReactNode {
     >
       <Header
         view={isRecorded ? asReplayed(view) : view}
-        nowMs={world.nowMs()}
+        nowMs={cluster.nowMs()}
         press={press}
         mayAct={mayAct}
         isPlayed={card?.phase === 'playing'}
       >
         <ViewButtons controls={controls} />
       </Header>
-      {newWorld && !side.wasWanted && (
-        <Welcome world={newWorld} onKillLeader={() => press('killLeader')} />
+      {newCluster && !side.wasWanted && (
+        <Welcome cluster={newCluster} onKillLeader={() => press('killLeader')} />
       )}
       {lesson}
       <NodeStage
@@ -66,10 +66,10 @@ export function ClusterPage(props: ClusterProps): ReactNode {
         onSelect={set.node}
         mayAct={mayAct}
         act={act}
-        timersRun={world.state().timersRun}
+        timersRun={cluster.state().timersRun}
       />
       {mayAct && <Toolbar view={view} controls={controls} />}
-      <History view={view} world={world} onOpen={openEntry} mayAct={mayAct} act={act}>
+      <History view={view} cluster={cluster} onOpen={openEntry} mayAct={mayAct} act={act}>
         <p className={note?.isFailure ? 'note failure' : 'note'} role="status">
           {note?.text ??
             (mayAct && isSupported(view, 'partition')
@@ -117,15 +117,20 @@ function ViewButtons({ controls: { side, set } }: { controls: PageControls }): R
 }
 
 function SideColumn(props: ClusterProps & { readonly controls: PageControls }): ReactNode {
-  const { world, view, mayAct, onGoBack, controls } = props;
+  const { cluster, view, mayAct, onGoBack, controls } = props;
   const { chosen, side, actOn, actOnNode, press } = controls;
   const { content } = side;
   // Used as a React key, to clear replies and entry histories after a rewind or a change of cluster.
-  const { course } = world.state();
+  const { course } = cluster.state();
   return (
     <aside ref={side.ref}>
       {content?.type === 'entry' && (
-        <EntryHistoryPanel key={course} world={world} index={content.index} onClose={side.close} />
+        <EntryHistoryPanel
+          key={course}
+          cluster={cluster}
+          index={content.index}
+          onClose={side.close}
+        />
       )}
       {content?.type === 'legend' && <Legend view={view} onClose={side.close} />}
       {/* Hidden rather than removed, so that the command line keeps its replies. */}
@@ -135,7 +140,7 @@ function SideColumn(props: ClusterProps & { readonly controls: PageControls }): 
             key={course}
             view={view}
             node={chosen.node}
-            world={world}
+            cluster={cluster}
             mayAct={mayAct}
             act={actOnNode}
             press={press}
@@ -144,9 +149,9 @@ function SideColumn(props: ClusterProps & { readonly controls: PageControls }): 
         )}
         <Narration
           events={view.events}
-          timeText={world.timeText}
-          foretold={world.state().foretold}
-          onForetell={mayAct ? world.foretell : undefined}
+          timeText={cluster.timeText}
+          prediction={cluster.state().prediction}
+          onPredict={mayAct ? cluster.predict : undefined}
           onGoBack={onGoBack}
         />
       </div>

@@ -21,16 +21,16 @@ interface Replaying {
   readonly atMs: number | null;
 }
 
-type Opening = { readonly world: SimulatedCluster; readonly problem: string | null } | Replaying;
+type Opening = { readonly cluster: SimulatedCluster; readonly problem: string | null } | Replaying;
 
 export function LinkedPage({ fragment, lessons }: LinkedPageProps): ReactNode {
   const [opening, setOpening] = useState<Opening | null>(null);
   useEffect(() => {
-    if (opening && 'world' in opening) return undefined;
+    if (opening && 'cluster' in opening) return undefined;
     let isWanted = true;
     const next = async () => (opening ? proceed(opening, lessons) : open(fragment, lessons));
     const timer = setTimeout(async () => {
-      const reached = await next().catch((error) => newWorldAfter(error, lessons));
+      const reached = await next().catch((error) => newClusterAfter(error, lessons));
       if (isWanted) setOpening(reached);
     });
     return () => {
@@ -39,9 +39,9 @@ export function LinkedPage({ fragment, lessons }: LinkedPageProps): ReactNode {
     };
   }, [opening, fragment, lessons]);
   if (!opening) return null;
-  if ('world' in opening) return <SimulatedPage {...opening} />;
+  if ('cluster' in opening) return <SimulatedPage {...opening} />;
   const { reachedMs, untilMs } = opening.replay;
-  const cancel = () => setOpening({ world: new SimulatedCluster(null, lessons), problem: null });
+  const cancel = () => setOpening({ cluster: new SimulatedCluster(null, lessons), problem: null });
   return (
     <p className="waiting replaying">
       Replaying this link …
@@ -62,20 +62,20 @@ async function open(fragment: string, lessons: readonly Lesson[]): Promise<Openi
   const lesson = fromLessonLink(fragment, lessons);
   const fields = fieldsOfLink(fragment);
   if (!lesson && fields.size > 0 && !fields.has('world')) throw damagedLinkError();
-  const world = new SimulatedCluster(null, lessons);
-  if (lesson) world.teach({ type: 'begin', ...lesson.bookmark });
-  return { world, problem: lesson?.problem ?? null };
+  const cluster = new SimulatedCluster(null, lessons);
+  if (lesson) cluster.teach({ type: 'begin', ...lesson.bookmark });
+  return { cluster, problem: lesson?.problem ?? null };
 }
 
 function proceed({ replay, atMs }: Replaying, lessons: readonly Lesson[]): Opening {
   const replayed = replay.proceed();
   if (!replayed) return { replay, atMs };
-  const world = new SimulatedCluster(replayed, lessons);
-  if (atMs !== null) world.seek(atMs);
-  return { world, problem: null };
+  const cluster = new SimulatedCluster(replayed, lessons);
+  if (atMs !== null) cluster.seek(atMs);
+  return { cluster, problem: null };
 }
 
-function newWorldAfter(error: unknown, lessons: readonly Lesson[]): Opening {
+function newClusterAfter(error: unknown, lessons: readonly Lesson[]): Opening {
   const problem = `This link does not work: ${thrownMessage(error)}. Here is a new world instead.`;
-  return { world: new SimulatedCluster(null, lessons), problem };
+  return { cluster: new SimulatedCluster(null, lessons), problem };
 }

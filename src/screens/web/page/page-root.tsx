@@ -14,25 +14,28 @@ export function PageRoot({ live }: { live: LiveCluster }): ReactNode {
   const goBack = useCallback(
     (dateMs: number) => {
       const { tape, commands } = live;
-      const world = recorded ?? (tape && open('tape', tape.text(), 0, commands));
-      world?.pauseAtDate(dateMs);
+      const cluster = recorded ?? (tape && open('tape', tape.text(), 0, commands));
+      cluster?.pauseAtDate(dateMs);
     },
     [live, recorded, open],
   );
-  const world = recorded ?? live;
-  const { view, trouble, mayAct, playback } = useSyncExternalStore(world.subscribe, world.state);
+  const cluster = recorded ?? live;
+  const { view, trouble, mayAct, playback } = useSyncExternalStore(
+    cluster.subscribe,
+    cluster.state,
+  );
   if (!view) return <p className="waiting">{trouble ?? 'Looking for the cluster …'}</p>;
   const timeline =
     recorded && playback ? (
       <PlaybackTimeline
-        world={recorded}
+        cluster={recorded}
         playback={playback}
         leaveText="Back to now"
         onLeave={leave}
       />
     ) : (
       <LiveTimeline
-        world={live}
+        cluster={live}
         events={view.events}
         onGoBack={(text, t) => open('tape', text, t, live.commands)}
       />
@@ -46,16 +49,16 @@ export function PageRoot({ live }: { live: LiveCluster }): ReactNode {
       )}
       {problem && !trouble && <Problem text={problem} onClose={closeProblem} />}
       <ClusterPage
-        world={world}
+        cluster={cluster}
         view={view}
         mayAct={mayAct}
         timeline={timeline}
         onGoBack={goBack}
         lesson={
           recorded ? (
-            <LessonAtPresent world={live} onReturn={leave} />
+            <LessonAtPresent cluster={live} onReturn={leave} />
           ) : (
-            <LessonPanel world={live} />
+            <LessonPanel cluster={live} />
           )
         }
       />

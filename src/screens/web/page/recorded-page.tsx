@@ -9,15 +9,16 @@ import { Playing } from './time/playing.js';
 export const recordingId = 'recording';
 
 export function RecordedPage({ recording }: { recording: HTMLElement }): ReactNode {
-  const [world, setWorld] = useState<RecordedCluster | null>(null);
+  const [cluster, setCluster] = useState<RecordedCluster | null>(null);
   const play = () =>
-    void unpackedText(recording.textContent).then((text) => setWorld(openReport(text)));
+    void unpackedText(recording.textContent).then((text) => setCluster(openReport(text)));
   // biome-ignore lint/correctness/useExhaustiveDependencies: #play starts the player only on load.
   useEffect(() => {
     if (location.hash === '#play') play();
   }, []);
-  useEffect(() => showReport(world === null), [world]);
-  if (world) return <Playing world={world} leaveText="Report" onLeave={() => setWorld(null)} />;
+  useEffect(() => showReport(cluster === null), [cluster]);
+  if (cluster)
+    return <Playing cluster={cluster} leaveText="Report" onLeave={() => setCluster(null)} />;
   return (
     <button type="button" className="play-report" onClick={play}>
       Play this run

@@ -254,11 +254,11 @@ export const leaderRules: readonly PaperRule[] = [
     isForProgress: true,
     check: (turn) => {
       const { before, after } = turn;
-      const told = acknowledged(turn).map(({ entry }) => entry);
+      const answered = acknowledged(turn).map(({ entry }) => entry);
       const silent = after.log
         .slice(before.lastApplied, after.lastApplied)
         .find(
-          (entry) => entry.command && entry.term === after.currentTerm && !told.includes(entry),
+          (entry) => entry.command && entry.term === after.currentTerm && !answered.includes(entry),
         );
       return (
         after.role === 'leader' &&

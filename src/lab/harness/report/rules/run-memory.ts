@@ -26,12 +26,12 @@ export class RunMemory {
   }
 
   /** Records the input that a node received. Call before checking the rules. */
-  hear({ input: { src, dest, body } }: LabTurn): void {
+  recordInput({ input: { src, dest, body } }: LabTurn): void {
     if (body.type === 'ClientRequest') this.#commands.set(src, body.command);
-    else if ('term' in body) this.#hearPeer({ src, dest, body });
+    else if ('term' in body) this.#recordPeerInput({ src, dest, body });
   }
 
-  #hearPeer({ src, dest, body }: Envelope<PeerBody>): void {
+  #recordPeerInput({ src, dest, body }: Envelope<PeerBody>): void {
     if (body.type === 'RequestVoteReply' && body.voteGranted) {
       const key = `${dest} ${body.term}`;
       this.#votesGot.set(key, (this.#votesGot.get(key) ?? new Set<string>()).add(src));
@@ -45,7 +45,7 @@ export class RunMemory {
   }
 
   /** Records the messages that the node sent. Call after checking the rules. */
-  keep({ input: { body: request }, sent }: LabTurn): void {
+  recordOutput({ input: { body: request }, sent }: LabTurn): void {
     for (const { src, dest, body } of sent) {
       if (body.type === 'RequestVote') this.#votesGiven.set(`${src} ${body.term}`, src);
       if (body.type === 'RequestVoteReply' && body.voteGranted) {

@@ -18,7 +18,7 @@ interface ActionNote {
   readonly isFailure: boolean;
 }
 
-export interface Deeds {
+export interface Actions {
   readonly act: (intent: Intent) => void;
   /** Parses and runs a command such as `kill leader`. */
   readonly actOn: (line: string) => void;
@@ -28,20 +28,20 @@ export interface Deeds {
   readonly note: ActionNote | null;
 }
 
-export function useActions(world: ShownCluster): Deeds {
+export function useActions(cluster: ShownCluster): Actions {
   const [latest, setLatest] = useState<{ note: ActionNote; course: string } | null>(null);
-  const setNote = (note: ActionNote) => setLatest({ note, course: world.state().course });
-  const note = latest?.course === world.state().course ? latest.note : null;
+  const setNote = (note: ActionNote) => setLatest({ note, course: cluster.state().course });
+  const note = latest?.course === cluster.state().course ? latest.note : null;
   const refuse = (why: string) => setNote({ text: why, isFailure: true });
   const fail = (error: unknown) => refuse(toErrorData(error).message);
   const act = (intent: Intent) => {
-    const { view } = world.state();
+    const { view } = cluster.state();
     if (!view) return;
     const text = isSupported(view, 'shell')
       ? commandLineOf(intent, view.cluster)
       : verbLineOf(intent);
     if (!isSupported(view, intent.type)) refuse(unsupportedText(intent.type, view));
-    else world.dispatch(intent).then(() => setNote({ text, isFailure: false }), fail);
+    else cluster.dispatch(intent).then(() => setNote({ text, isFailure: false }), fail);
   };
   const actOn = (line: string) => {
     try {

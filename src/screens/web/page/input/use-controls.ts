@@ -11,14 +11,14 @@ import {
 } from '../../../../core/control/index.js';
 import type { ShownCluster } from '../sources/shown-cluster.js';
 import { decideKey, type KeyDecision } from './decide-key.js';
-import { type Deeds, useActions } from './use-actions.js';
+import { type Actions, useActions } from './use-actions.js';
 import { useKeys } from './use-keys.js';
 import { type Side, useSide } from './use-side.js';
 import { useWrites } from './use-writes.js';
 
-export interface PageControls extends Pick<Deeds, 'act' | 'actOn' | 'refuse'> {
+export interface PageControls extends Pick<Actions, 'act' | 'actOn' | 'refuse'> {
   readonly side: Side;
-  readonly chosen: Pick<Deeds, 'note'> & {
+  readonly chosen: Pick<Actions, 'note'> & {
     readonly node: NodeView | null;
     readonly isHelpOpen: boolean;
     readonly isWriting: boolean;
@@ -29,24 +29,28 @@ export interface PageControls extends Pick<Deeds, 'act' | 'actOn' | 'refuse'> {
     readonly isWriting: (isOn: boolean) => void;
   };
   /** Like `act`, but also pins the selection to the current node. */
-  readonly actOnNode: Deeds['act'];
+  readonly actOnNode: Actions['act'];
   /** Runs an action as if its shortcut key had been pressed. */
   readonly press: (action: DirectAction) => void;
 }
 
-export function useControls(world: ShownCluster, view: ClusterView, mayAct: boolean): PageControls {
+export function useControls(
+  cluster: ShownCluster,
+  view: ClusterView,
+  mayAct: boolean,
+): PageControls {
   const [chosen, setChosen] = useState<string | null>(null);
-  const side = useSide(world.state().lessons);
+  const side = useSide(cluster.state().lessons);
   const select = (id: string) => {
     setChosen(id);
     side.unfold();
   };
   const [isHelpOpen, setHelpOpen] = useState(false);
   const [isWriting, setWriting] = useState(false);
-  useWrites(world, isWriting && mayAct);
+  useWrites(cluster, isWriting && mayAct);
   const node = view.nodes.find(({ id }) => id === chosen) ?? latestLeader(view);
 
-  const { act, actOn, refuse, note } = useActions(world);
+  const { act, actOn, refuse, note } = useActions(cluster);
   // Pin the selection, which otherwise follows the leader: the user wants to keep watching the affected node.
   const actOnNode = (intent: Intent) => {
     setChosen(node?.id ?? null);

@@ -2,7 +2,7 @@
 
 import { useEffect } from 'react';
 import type { LessonCard } from '../../../lesson/index.js';
-import { prefersStillness } from '../stage/use-flights.js';
+import { prefersReducedMotion } from '../stage/use-flights.js';
 import { hiddenShareMax } from './use-stage-in-view.js';
 
 /** On phones, scrolls the logs out from behind a lesson's answer about them, and back at the next step. */
@@ -12,7 +12,7 @@ export function useLogsInView(card: LessonCard | null | undefined): void {
     if (!answered) return;
     const top = scrollForLogs();
     if (top <= scrollY) return;
-    scrollTo({ top, behavior: prefersStillness() ? 'instant' : 'smooth' });
+    scrollTo({ top, behavior: prefersReducedMotion() ? 'instant' : 'smooth' });
     return () => scrollTo({ top: 0 });
   }, [answered]);
 }

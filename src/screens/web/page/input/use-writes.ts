@@ -3,13 +3,13 @@ import { BackgroundWriter } from '../../../picture/index.js';
 import type { ShownCluster } from '../sources/shown-cluster.js';
 
 /** Runs the background writes while `isOn`. */
-export function useWrites(world: ShownCluster, isOn: boolean): void {
+export function useWrites(cluster: ShownCluster, isOn: boolean): void {
   useEffect(() => {
     const writer = new BackgroundWriter({
-      view: () => world.state().view,
-      send: (node, words) => world.send(node, words.join(' ')),
+      view: () => cluster.state().view,
+      send: (node, words) => cluster.send(node, words.join(' ')),
     });
     writer.setRunning(isOn);
     return () => writer.setRunning(false);
-  }, [world, isOn]);
+  }, [cluster, isOn]);
 }

@@ -4,12 +4,12 @@ import { type ReactNode, useSyncExternalStore } from 'react';
 import type { TeachingCluster } from '../sources/shown-cluster.js';
 
 interface LessonAtPresentProps {
-  readonly world: TeachingCluster;
+  readonly cluster: TeachingCluster;
   readonly onReturn: () => void;
 }
 
-export function LessonAtPresent({ world, onReturn }: LessonAtPresentProps): ReactNode {
-  const lessons = useSyncExternalStore(world.subscribe, () => world.state().lessons);
+export function LessonAtPresent({ cluster, onReturn }: LessonAtPresentProps): ReactNode {
+  const lessons = useSyncExternalStore(cluster.subscribe, () => cluster.state().lessons);
   if (lessons?.current == null) return null;
   return (
     <section className="lesson" aria-label="Lesson">

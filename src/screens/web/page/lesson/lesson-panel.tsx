@@ -13,24 +13,24 @@ import { ProseView } from './prose-view.js';
 import { useFittedText } from './use-fitted-text.js';
 import { useVoter } from './use-voter.js';
 
-export function LessonPanel({ world }: { world: TeachingCluster }): ReactNode {
-  const lessons = useSyncExternalStore(world.subscribe, () => world.state().lessons);
-  return lessons?.current == null ? null : <Panel lessons={lessons} world={world} />;
+export function LessonPanel({ cluster }: { cluster: TeachingCluster }): ReactNode {
+  const lessons = useSyncExternalStore(cluster.subscribe, () => cluster.state().lessons);
+  return lessons?.current == null ? null : <Panel lessons={lessons} cluster={cluster} />;
 }
 
-function Panel({ lessons, world }: { lessons: DeskState; world: TeachingCluster }): ReactNode {
+function Panel({ lessons, cluster }: { lessons: DeskState; cluster: TeachingCluster }): ReactNode {
   const { card, current, audience } = lessons;
-  const mayAct = useSyncExternalStore(world.subscribe, () => world.state().mayAct);
+  const mayAct = useSyncExternalStore(cluster.subscribe, () => cluster.state().mayAct);
   const [hasNotes, setNotes] = useState(false);
   // The tally of each question stays hidden until it is asked for: this page is on the projector.
   const [tallied, setTallied] = useState('');
   const place = `${current} ${card?.number}`;
   const showsVotes = card?.phase === 'answered' || tallied === place;
-  const vote = useVoter(world, lessons);
+  const vote = useVoter(cluster, lessons);
   const actions = mayAct ? (card?.actions ?? []) : [];
   const take = ({ request }: CardAction) =>
-    world.teach(request === null ? { type: 'leave' } : { type: 'ask', request });
-  const choose = vote ?? ((choice: number) => world.teach({ type: 'predict', choice }));
+    cluster.teach(request === null ? { type: 'leave' } : { type: 'ask', request });
+  const choose = vote ?? ((choice: number) => cluster.teach({ type: 'predict', choice }));
   useKeys((key) => {
     const name = actionOf(key, 'lesson', 'page');
     const action = actions.find(({ request }) => (request ?? 'leave') === name);
@@ -41,7 +41,7 @@ function Panel({ lessons, world }: { lessons: DeskState; world: TeachingCluster 
     // Consume lesson keys even when they do nothing, such as during playback, so they do not move the timeline.
     return name !== null && (mayAct || name === 'predict');
   });
-  const notes = untoldNotes(lessons);
+  const notes = unshownNotes(lessons);
   const box = useFittedText(scaleOf(card), JSON.stringify([card, hasNotes, showsVotes]));
   return (
     <section
@@ -99,10 +99,10 @@ function scaleOf(card: LessonCard | null): number {
 }
 
 /** Returns the presenter's notes, minus those already on screen. None remain once the answer is shown. */
-function untoldNotes({ card, notes }: DeskState): DeskState['notes'] {
-  const told = card ? [card.question, card.text, ...card.news.map(({ text }) => text)] : [];
+function unshownNotes({ card, notes }: DeskState): DeskState['notes'] {
+  const shown = card ? [card.question, card.text, ...card.news.map(({ text }) => text)] : [];
   const isAnswered = card?.phase === 'answered';
-  return isAnswered ? [] : notes.filter((note) => !told.some((text) => text.includes(note.text)));
+  return isAnswered ? [] : notes.filter((note) => !shown.some((text) => text.includes(note.text)));
 }
 
 function Notes({ notes }: Pick<DeskState, 'notes'>): ReactNode {

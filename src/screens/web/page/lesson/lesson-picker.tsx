@@ -9,8 +9,8 @@ const groups = [
   { track: null, label: 'More lessons' },
 ] as const;
 
-export function LessonPicker({ world }: { world: TeachingCluster }): ReactNode {
-  const { lessons, mayAct } = useSyncExternalStore(world.subscribe, world.state);
+export function LessonPicker({ cluster }: { cluster: TeachingCluster }): ReactNode {
+  const { lessons, mayAct } = useSyncExternalStore(cluster.subscribe, cluster.state);
   if (!lessons || !mayAct) return null;
   return (
     <select
@@ -19,7 +19,7 @@ export function LessonPicker({ world }: { world: TeachingCluster }): ReactNode {
       value={lessons.current ?? ''}
       onChange={({ currentTarget }) => {
         const name = currentTarget.value;
-        world.teach(name === '' ? { type: 'leave' } : { type: 'begin', name });
+        cluster.teach(name === '' ? { type: 'leave' } : { type: 'begin', name });
       }}
     >
       <option value="">{lessons.current === null ? 'Start a lesson' : 'Leave the lesson'}</option>

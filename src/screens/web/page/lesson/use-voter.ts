@@ -10,16 +10,16 @@ let voter: string | null = null;
 
 /** Returns a function that casts a vote, or null unless this page is a viewer. */
 export function useVoter(
-  world: TeachingCluster,
+  cluster: TeachingCluster,
   { audience, card }: DeskState,
 ): ((choice: number) => void) | null {
   // `audience` is a new object in every message, so after a reconnect this retries until the server confirms.
   useEffect(() => {
     if (audience?.role === 'viewer' && !audience.hasJoined)
-      world.teach({ type: 'join', voter: voterName() });
-  }, [world, audience]);
+      cluster.teach({ type: 'join', voter: voterName() });
+  }, [cluster, audience]);
   if (audience?.role !== 'viewer') return null;
-  return (choice) => world.teach({ type: 'vote', step: card?.number ?? 0, choice });
+  return (choice) => cluster.teach({ type: 'vote', step: card?.number ?? 0, choice });
 }
 
 function voterName(): string {

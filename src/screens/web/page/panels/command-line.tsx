@@ -25,12 +25,12 @@ const exchangesShownMax = 3;
 
 interface CommandLineProps {
   readonly node: string;
-  readonly world: ShownCluster;
+  readonly cluster: ShownCluster;
   /** Runs a cluster command such as `kill leader`. */
   readonly actOn: (line: string) => void;
 }
 
-export function CommandLine({ node, world, actOn }: CommandLineProps): ReactNode {
+export function CommandLine({ node, cluster, actOn }: CommandLineProps): ReactNode {
   const [line, setLine] = useState('');
   const [exchanges, setExchanges] = useState<readonly Exchange[]>([]);
   const settle = (number: number, change: Pick<Exchange, 'lines' | 'isFailure'>) => {
@@ -49,7 +49,7 @@ export function CommandLine({ node, world, actOn }: CommandLineProps): ReactNode
   const onKey = (event: KeyboardEvent<HTMLInputElement>) => {
     const { key, currentTarget } = event;
     if (key === 'Escape' || (key === 'Enter' && line === '')) currentTarget.blur();
-    if (key === 'Tab') setLine(afterTab(event, line, world));
+    if (key === 'Tab') setLine(afterTab(event, line, cluster));
   };
   const send = (event: FormEvent) => {
     event.preventDefault();
@@ -67,7 +67,7 @@ export function CommandLine({ node, world, actOn }: CommandLineProps): ReactNode
     const asked = { number, command: shown, lines: null, isFailure: false };
     setExchanges([...exchanges, asked].slice(-exchangesShownMax));
     setLine('');
-    world.send(node, command).then(
+    cluster.send(node, command).then(
       (reply) => settle(number, reply),
       (error: Error) => settle(number, { lines: [error.message], isFailure: true }),
     );
@@ -106,8 +106,8 @@ export function CommandLine({ node, world, actOn }: CommandLineProps): ReactNode
 }
 
 /** Tab completes a cluster command. If there is nothing to complete, it moves the focus as usual. */
-function afterTab(event: KeyboardEvent, line: string, world: ShownCluster): string {
-  const { view } = world.state();
+function afterTab(event: KeyboardEvent, line: string, cluster: ShownCluster): string {
+  const { view } = cluster.state();
   const completed =
     view && !event.shiftKey ? completeWith(line, verbCompletions(line, view)) : line;
   if (completed !== line) event.preventDefault();

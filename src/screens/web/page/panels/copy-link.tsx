@@ -26,7 +26,7 @@ const copiedMs = 2000;
 export function CopyLink({ title, fragment, onProblem }: CopyLinkProps): ReactNode {
   const [isDone, setDone] = useState(false);
   const [doubtful, setDoubtful] = useState<MadeLink | null>(null);
-  const tell = (made: MadeLink) => {
+  const showResult = (made: MadeLink) => {
     if (!made.isCopied || made.isLocal || made.isLong) setDoubtful(made);
     else {
       setDone(true);
@@ -40,7 +40,7 @@ export function CopyLink({ title, fragment, onProblem }: CopyLinkProps): ReactNo
       <button
         type="button"
         title={title}
-        onClick={() => void copyLink(fragment()).then(tell, refuse)}
+        onClick={() => void copyLink(fragment()).then(showResult, refuse)}
       >
         {isDone ? 'Copied' : 'Copy link'}
       </button>

@@ -8,7 +8,7 @@ import { useFittedText } from '../lesson/use-fitted-text.js';
 import type { ShownCluster } from '../sources/shown-cluster.js';
 
 interface EntryHistoryPanelProps {
-  readonly world: ShownCluster;
+  readonly cluster: ShownCluster;
   readonly index: number;
   readonly onClose: () => void;
 }
@@ -16,33 +16,33 @@ interface EntryHistoryPanelProps {
 /** The polling interval. An entry's history can grow while the panel is open. */
 const askEveryMs = 1000;
 
-export function EntryHistoryPanel({ world, index, onClose }: EntryHistoryPanelProps): ReactNode {
-  const biography = useEntryHistory(world, index);
-  const box = useFittedText(1, JSON.stringify(biography));
+export function EntryHistoryPanel({ cluster, index, onClose }: EntryHistoryPanelProps): ReactNode {
+  const entryHistory = useEntryHistory(cluster, index);
+  const box = useFittedText(1, JSON.stringify(entryHistory));
   return (
-    <section className="biography" aria-label={`Entry ${index}`}>
+    <section className="entry-history" aria-label={`Entry ${index}`}>
       <h2>
         Entry {index}
         <button type="button" aria-label="Close" title="Esc" onClick={onClose}>
           ×
         </button>
       </h2>
-      <div className="stories" ref={box} {...scrolledByKeys}>
-        {biography?.entries.map((entry) => (
-          <Life key={entry.term} entry={entry} timeText={world.timeText} />
+      <div className="panel-body" ref={box} {...scrolledByKeys}>
+        {entryHistory?.entries.map((entry) => (
+          <EntrySteps key={entry.term} entry={entry} timeText={cluster.timeText} />
         ))}
-        {biography?.note && <p className="note">{biography.note}</p>}
+        {entryHistory?.note && <p className="note">{entryHistory.note}</p>}
       </div>
     </section>
   );
 }
 
-interface LifeProps {
+interface EntryStepsProps {
   readonly entry: EntryBiography;
   readonly timeText: ShownCluster['timeText'];
 }
 
-function Life({ entry, timeText }: LifeProps): ReactNode {
+function EntrySteps({ entry, timeText }: EntryStepsProps): ReactNode {
   return (
     <article data-term={termColour(entry.term)} className={entry.fate}>
       <h3>{entry.title}</h3>
@@ -59,26 +59,26 @@ function Life({ entry, timeText }: LifeProps): ReactNode {
   );
 }
 
-function useEntryHistory(world: ShownCluster, index: number): Biography | null {
-  const [biography, setBiography] = useState<Biography | null>(null);
+function useEntryHistory(cluster: ShownCluster, index: number): Biography | null {
+  const [entryHistory, setEntryHistory] = useState<Biography | null>(null);
   useEffect(() => {
     let timer: ReturnType<typeof setTimeout> | undefined;
     let isOver = false;
-    const tell = (told: Biography) => {
+    const show = (answer: Biography) => {
       if (isOver) return;
-      setBiography(told);
+      setEntryHistory(answer);
       timer = setTimeout(ask, askEveryMs);
     };
     const ask = () => {
-      world
+      cluster
         .ask({ type: 'why', node: null, index })
-        .then(tell, (error: Error) => tell({ index, entries: [], note: error.message }));
+        .then(show, (error: Error) => show({ index, entries: [], note: error.message }));
     };
     ask();
     return () => {
       isOver = true;
       clearTimeout(timer);
     };
-  }, [world, index]);
-  return biography?.index === index ? biography : null;
+  }, [cluster, index]);
+  return entryHistory?.index === index ? entryHistory : null;
 }

@@ -23,10 +23,10 @@ const growth = { share: 0.004, msMax: 1000 };
 
 interface FigureViewProps {
   readonly view: ClusterView;
-  readonly world: ShownCluster;
+  readonly cluster: ShownCluster;
 }
 
-export function SpaceTimeView({ view, world: { timeText } }: FigureViewProps): ReactNode {
+export function SpaceTimeView({ view, cluster: { timeText } }: FigureViewProps): ReactNode {
   const { events } = view;
   const ids = view.nodes.map(({ id }) => id).join(' ');
   return useMemo(
@@ -35,9 +35,9 @@ export function SpaceTimeView({ view, world: { timeText } }: FigureViewProps): R
   );
 }
 
-export function RolesView({ view, world }: FigureViewProps): ReactNode {
+export function RolesView({ view, cluster }: FigureViewProps): ReactNode {
   const [ref, size] = useSize<HTMLDivElement>();
-  const nowMs = world.dateMs();
+  const nowMs = cluster.dateMs();
   const fromMs = view.events[0] ? Date.parse(view.events[0].at) : nowMs;
   const stepMs = 2 ** Math.floor(Math.log2(Math.max(1, (nowMs - fromMs) * growth.share)));
   const untilMs = nowMs - (nowMs % Math.min(growth.msMax, stepMs));
@@ -46,12 +46,12 @@ export function RolesView({ view, world }: FigureViewProps): ReactNode {
     if (!ref.current || size.width === 0) return null;
     const history = roleHistoryOf(view, untilMs);
     const zoom = Number.parseFloat(getComputedStyle(ref.current).fontSize) / fontPx;
-    const timeText = (ms: number) => world.timeText(new Date(ms).toISOString());
+    const timeText = (ms: number) => cluster.timeText(new Date(ms).toISOString());
     const toMs = history.terms.at(-1)?.toMs ?? untilMs;
     // A scroll bar may take some of the width.
     const width = Math.floor(size.width / zoom) - 12;
     return <FigureView {...roleTimeline(history, { fromMs, toMs, width, timeText })} />;
-  }, [view.events, world, untilMs, size]);
+  }, [view.events, cluster, untilMs, size]);
   return <div ref={ref}>{figure}</div>;
 }
 

@@ -14,7 +14,7 @@ import { WaitingList } from './waiting-list.js';
 
 interface HistoryProps {
   readonly view: ClusterView;
-  readonly world: ShownCluster;
+  readonly cluster: ShownCluster;
   /** Called with a log index when the user opens that entry's history. */
   readonly onOpen: (index: number) => void;
   readonly mayAct: boolean;
@@ -34,9 +34,9 @@ const needs: Readonly<Record<Tab, readonly Capability[]>> = {
 };
 
 export function History(props: HistoryProps): ReactNode {
-  const { view, world, onOpen, mayAct, act, children } = props;
+  const { view, cluster, onOpen, mayAct, act, children } = props;
   const [wanted, setChosen] = useState<Tab>('Logs');
-  const { lessons } = world.state();
+  const { lessons } = cluster.state();
   const offered = tabs.filter((tab) => needs[tab].every((need) => isSupported(view, need)));
   const chosen = offered.includes(wanted) ? wanted : offered[0];
   const lookingStep = lessons?.card?.look ? `${lessons.current} ${lessons.step}` : null;
@@ -63,9 +63,9 @@ export function History(props: HistoryProps): ReactNode {
         <WaitingList view={view} mayAct={mayAct} act={act} />
         {children}
       </div>
-      {chosen === 'Logs' && <LogView view={view} world={world} onOpen={onOpen} />}
-      {chosen === 'Space and time' && <SpaceTimeView view={view} world={world} />}
-      {chosen === 'Roles' && <RolesView view={view} world={world} />}
+      {chosen === 'Logs' && <LogView view={view} cluster={cluster} onOpen={onOpen} />}
+      {chosen === 'Space and time' && <SpaceTimeView view={view} cluster={cluster} />}
+      {chosen === 'Roles' && <RolesView view={view} cluster={cluster} />}
     </section>
   );
 }

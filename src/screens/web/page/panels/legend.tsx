@@ -32,7 +32,7 @@ export function Legend({ view, onClose }: LegendProps): ReactNode {
           ×
         </button>
       </h2>
-      <div className="stories" {...scrolledByKeys}>
+      <div className="panel-body" {...scrolledByKeys}>
         <p>Red means a fault or a loss.</p>
         <StageLegend view={view} />
         {isSupported(view, 'log') && (

@@ -18,20 +18,20 @@ import { LogTableRow } from './log-table-row.js';
 
 interface LogViewProps {
   readonly view: ClusterView;
-  readonly world: ShownCluster;
+  readonly cluster: ShownCluster;
   readonly onOpen: (index: number) => void;
 }
 
-export function LogView({ view, world, onOpen: open }: LogViewProps): ReactNode {
+export function LogView({ view, cluster, onOpen: open }: LogViewProps): ReactNode {
   const onOpen = isSupported(view, 'why') ? open : null;
   const [ref, size] = useSize<HTMLDivElement>();
   const em = ref.current ? Number.parseFloat(getComputedStyle(ref.current).fontSize) : 1;
   const scroll = useLogScroll(ref);
-  const commandOf = commandsIn(view, world.commands);
+  const commandOf = commandsIn(view, cluster.commands);
   const layout = logTableLayout(view, size.width / em, scroll.focus, commandOf);
   const { grid, texts, hasNumbers } = layout;
   useEffect(() => scroll.shown(grid));
-  useLearning(world, grid);
+  useEntryCommands(cluster, grid);
   const style = { '--rows': grid.rows.length, '--gap': `${layout.gap}em` };
   return (
     <div className="logs" ref={ref} style={style as CSSProperties}>
@@ -72,15 +72,15 @@ export function LogView({ view, world, onOpen: open }: LogViewProps): ReactNode 
 }
 
 /** Fetches the commands of the visible entries. During a replay, only already cached commands are available. */
-function useLearning(world: ShownCluster, grid: LogGrid): void {
+function useEntryCommands(cluster: ShownCluster, grid: LogGrid): void {
   const [, redraw] = useReducer((count: number) => count + 1, 0);
   // A memo dependency, because `LiveCluster` replaces this cache when the server switches clusters.
-  const known = world.commands;
+  const known = cluster.commands;
   const commands = useMemo(
-    () => new EntryCommands(known, (question) => world.ask(question), redraw),
-    [world, known],
+    () => new EntryCommands(known, (question) => cluster.ask(question), redraw),
+    [cluster, known],
   );
-  useEffect(() => commands.follow(world.state().playback === null ? grid : null));
+  useEffect(() => commands.follow(cluster.state().playback === null ? grid : null));
   useEffect(() => () => commands.follow(null), [commands]);
 }
 

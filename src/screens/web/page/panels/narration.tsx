@@ -11,8 +11,8 @@ const runsShownMax = 120;
 interface NarrationProps extends Pick<ClusterView, 'events'> {
   readonly timeText: ShownCluster['timeText'];
   /** The predicted next events. Null unless "What next?" has stopped time just before them. */
-  readonly foretold: readonly string[] | null;
-  readonly onForetell: ShownCluster['foretell'];
+  readonly prediction: readonly string[] | null;
+  readonly onPredict: ShownCluster['predict'];
   /** Rewinds to the given timestamp, in milliseconds. */
   readonly onGoBack: (dateMs: number) => void;
 }
@@ -21,8 +21,8 @@ interface NarrationProps extends Pick<ClusterView, 'events'> {
 export const Narration = memo(function Narration({
   events,
   timeText,
-  foretold,
-  onForetell,
+  prediction,
+  onPredict,
   onGoBack,
 }: NarrationProps): ReactNode {
   const runs = eventRuns(events, '')
@@ -32,17 +32,17 @@ export const Narration = memo(function Narration({
     <section className="narration" aria-label="What happened">
       <h2>
         What happened
-        {onForetell && (
+        {onPredict && (
           <button
             type="button"
             title="runs until just before the next turning point, and says what is about to happen and why"
-            onClick={onForetell}
+            onClick={onPredict}
           >
             What next?
           </button>
         )}
       </h2>
-      <div className="stories" {...scrolledByKeys}>
+      <div className="panel-body" {...scrolledByKeys}>
         <ol aria-live="polite">
           {runs.map((run) => (
             <EventLine
@@ -56,13 +56,13 @@ export const Narration = memo(function Narration({
         </ol>
       </div>
       <div role="status">
-        {foretold?.length === 0 && (
-          <p className="foretold">
+        {prediction?.length === 0 && (
+          <p className="prediction">
             <b>Nothing changes by itself.</b> Kill a node or write a key, then ask again.
           </p>
         )}
-        {foretold?.map((text) => (
-          <p key={text} className="foretold">
+        {prediction?.map((text) => (
+          <p key={text} className="prediction">
             <b>Next: </b>
             {text}
           </p>
@@ -101,7 +101,7 @@ function EventLine({ run, isLatest, timeText, onGoBack }: EventLineProps): React
         title="Show the moment before this"
         onClick={({ currentTarget }) => {
           // After rewinding, the relevant events are at the end of the list, which is top 0 with column-reverse.
-          currentTarget.closest('.stories')?.scrollTo({ top: 0 });
+          currentTarget.closest('.panel-body')?.scrollTo({ top: 0 });
           onGoBack(Date.parse(last.at) - dateStepMs);
         }}
       >

@@ -21,7 +21,7 @@ import { CommandLine } from './command-line.js';
 interface NodePanelProps {
   readonly view: ClusterView;
   readonly node: NodeView;
-  readonly world: ShownCluster;
+  readonly cluster: ShownCluster;
   readonly mayAct: boolean;
   readonly act: (intent: Intent) => void;
   /** Runs an action as if its shortcut key had been pressed. */
@@ -31,7 +31,7 @@ interface NodePanelProps {
 }
 
 export function NodePanel(props: NodePanelProps): ReactNode {
-  const { view, node, world, mayAct, act, press, actOn } = props;
+  const { view, node, cluster, mayAct, act, press, actOn } = props;
   const { report } = node;
   const hasRaft = isSupported(view, 'raft');
   return (
@@ -75,7 +75,7 @@ export function NodePanel(props: NodePanelProps): ReactNode {
         </div>
       )}
       {mayAct && isSupported(view, 'getAndSet') && (
-        <CommandLine node={node.id} world={world} actOn={actOn} />
+        <CommandLine node={node.id} cluster={cluster} actOn={actOn} />
       )}
     </section>
   );

@@ -14,43 +14,43 @@ import { CopyLink } from './copy-link.js';
 import { Problem } from './problem.js';
 
 interface SimulatedPageProps {
-  readonly world: SimulatedCluster;
+  readonly cluster: SimulatedCluster;
   /** Why the simulation in the URL could not be opened as requested, or null. */
   readonly problem: string | null;
 }
 
 /** Shows the simulation, or pauses it while a dropped recording plays. */
-export function SimulatedPage({ world, problem: firstProblem }: SimulatedPageProps): ReactNode {
+export function SimulatedPage({ cluster, problem: firstProblem }: SimulatedPageProps): ReactNode {
   const { recorded, problem, leave, showProblem, closeProblem } = useRecording(firstProblem);
   return (
     <>
       {problem && <Problem text={problem} onClose={closeProblem} />}
       {recorded ? (
-        <Playing world={recorded} leaveText="Back to the simulation" onLeave={leave} />
+        <Playing cluster={recorded} leaveText="Back to the simulation" onLeave={leave} />
       ) : (
-        <Simulation world={world} onProblem={showProblem} />
+        <Simulation cluster={cluster} onProblem={showProblem} />
       )}
     </>
   );
 }
 
 interface SimulationProps {
-  readonly world: SimulatedCluster;
+  readonly cluster: SimulatedCluster;
   readonly onProblem: (text: string) => void;
 }
 
-function Simulation({ world, onProblem }: SimulationProps): ReactNode {
-  const { view, mayAct } = useSyncExternalStore(world.subscribe, world.state);
-  useEffect(() => keepAddress(world, onProblem), [world, onProblem]);
+function Simulation({ cluster, onProblem }: SimulationProps): ReactNode {
+  const { view, mayAct } = useSyncExternalStore(cluster.subscribe, cluster.state);
+  useEffect(() => keepAddress(cluster, onProblem), [cluster, onProblem]);
   if (!view) return null;
-  const { branch, branches, isPast, isTaught, sought } = world;
+  const { branch, branches, isPast, isTaught, sought } = cluster;
   const timeline = (
     <Timeline
-      positionMs={sought?.untilMs ?? world.nowMs()}
+      positionMs={sought?.untilMs ?? cluster.nowMs()}
       durationMs={branch.world.nowMs}
       startDateMs={0}
       events={view.events}
-      onSeek={(ms) => world.seek(ms)}
+      onSeek={(ms) => cluster.seek(ms)}
       format={secondsText}
     >
       <b className="live">simulated</b>
@@ -61,7 +61,7 @@ function Simulation({ world, onProblem }: SimulationProps): ReactNode {
           value={branches.indexOf(branch)}
           onChange={({ currentTarget }) => {
             const chosen = branches[Number(currentTarget.value)];
-            if (chosen) world.show(chosen);
+            if (chosen) cluster.show(chosen);
           }}
         >
           {branches.map(({ fromMs }, at) => (
@@ -74,40 +74,40 @@ function Simulation({ world, onProblem }: SimulationProps): ReactNode {
       {isPast && (
         <>
           {!isTaught && (
-            <button type="button" className="primary" onClick={() => world.goOn()}>
+            <button type="button" className="primary" onClick={() => cluster.goOn()}>
               Continue from here
             </button>
           )}
-          <button type="button" onClick={() => world.show(branch)}>
+          <button type="button" onClick={() => cluster.show(branch)}>
             Back to the end
           </button>
         </>
       )}
       <CopyLink
         title={
-          world.bookmark ? 'A link to this step, with your predictions' : 'A link to this moment'
+          cluster.bookmark ? 'A link to this step, with your predictions' : 'A link to this moment'
         }
-        fragment={() => fragmentOf(world)}
+        fragment={() => fragmentOf(cluster)}
         onProblem={onProblem}
       />
-      <LessonPicker world={world} />
+      <LessonPicker cluster={cluster} />
     </Timeline>
   );
   return (
     <ClusterPage
-      world={world}
+      cluster={cluster}
       view={view}
       mayAct={mayAct}
       timeline={timeline}
-      onGoBack={world.seek}
+      onGoBack={cluster.seek}
       lesson={
         isPast ? (
-          <LessonAtPresent world={world} onReturn={() => world.show(branch)} />
+          <LessonAtPresent cluster={cluster} onReturn={() => cluster.show(branch)} />
         ) : (
-          <LessonPanel world={world} />
+          <LessonPanel cluster={cluster} />
         )
       }
-      newWorld={world.isUntouched && !isPast ? world : undefined}
+      newCluster={cluster.isUntouched && !isPast ? cluster : undefined}
     />
   );
 }

@@ -5,12 +5,12 @@ import { challengesUrlName } from '../../lessons-id.js';
 import type { TeachingCluster } from '../sources/shown-cluster.js';
 
 interface WelcomeProps {
-  readonly world: TeachingCluster;
+  readonly cluster: TeachingCluster;
   readonly onKillLeader: () => void;
 }
 
-export function Welcome({ world, onKillLeader }: WelcomeProps): ReactNode {
-  const first = world.state().lessons?.lessons[0];
+export function Welcome({ cluster, onKillLeader }: WelcomeProps): ReactNode {
+  const first = cluster.state().lessons?.lessons[0];
   const challenges = document.querySelector<HTMLMetaElement>(`meta[name=${challengesUrlName}]`);
   return (
     <section className="welcome" aria-label="Welcome">
@@ -22,7 +22,7 @@ export function Welcome({ world, onKillLeader }: WelcomeProps): ReactNode {
             type="button"
             className="primary"
             title={first.title}
-            onClick={() => world.teach({ type: 'begin', name: first.name })}
+            onClick={() => cluster.teach({ type: 'begin', name: first.name })}
           >
             Start the first lesson
           </button>

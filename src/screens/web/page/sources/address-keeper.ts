@@ -12,9 +12,9 @@ import { linkToShare } from './world-link.js';
 const pauseMs = { min: 400, perCharacter: 0.25, max: 10_000 };
 
 /** Returns the URL fragment for what the simulation currently shows. @throws {LetoError} as `linkToShare` does */
-export async function fragmentOf(world: SimulatedCluster): Promise<string> {
-  const { bookmark, branch } = world;
-  return bookmark ? toLessonLink(bookmark) : linkToShare(branch.world.recipe, shownMsOf(world));
+export async function fragmentOf(cluster: SimulatedCluster): Promise<string> {
+  const { bookmark, branch } = cluster;
+  return bookmark ? toLessonLink(bookmark) : linkToShare(branch.world.recipe, shownMsOf(cluster));
 }
 
 /**
@@ -23,17 +23,17 @@ export async function fragmentOf(world: SimulatedCluster): Promise<string> {
  * failing.
  */
 export function keepAddress(
-  world: SimulatedCluster,
+  cluster: SimulatedCluster,
   onProblem: (text: string) => void,
 ): () => void {
-  const untouched = deedsOf(world);
+  const untouched = actionsKeyOf(cluster);
   let written: string | null = null;
   let { hash } = location;
   let isPausing = false;
   let isBehind = false;
   let isStopped = false;
   const write = async () => {
-    const fragment = await fragmentOf(world);
+    const fragment = await fragmentOf(cluster);
     // Do not overwrite a URL that the user has entered in the meantime.
     if (isStopped || location.hash !== hash) return;
     history.replaceState(null, '', fragment);
@@ -47,10 +47,10 @@ export function keepAddress(
   };
   const look = () => {
     if (isPausing || isStopped) return;
-    const deeds = deedsOf(world);
+    const actionsKey = actionsKeyOf(cluster);
     // Heartbeats do not count as events, so an idle cluster causes no URL updates.
-    const news = world.bookmark ? deeds : `${deeds} ${lastEventOf(world)}`;
-    if (written === null ? deeds === untouched : news === written) return;
+    const news = cluster.bookmark ? actionsKey : `${actionsKey} ${lastEventOf(cluster)}`;
+    if (written === null ? actionsKey === untouched : news === written) return;
     written = news;
     isPausing = true;
     void write().catch(complain).then(pause);
@@ -62,7 +62,7 @@ export function keepAddress(
     };
     setTimeout(resume, isBehind ? max : Math.min(max, min + hash.length * perCharacter));
   };
-  const unsubscribe = world.subscribe(look);
+  const unsubscribe = cluster.subscribe(look);
   return () => {
     isStopped = true;
     unsubscribe();
@@ -70,15 +70,15 @@ export function keepAddress(
 }
 
 /** Returns a fingerprint that changes with every user action. */
-function deedsOf(world: SimulatedCluster): string {
-  const { bookmark, branch, branches, isPast, sought } = world;
+function actionsKeyOf(cluster: SimulatedCluster): string {
+  const { bookmark, branch, branches, isPast, sought } = cluster;
   if (bookmark) return toLessonLink(bookmark);
-  const moment = isPast || sought ? shownMsOf(world) : 'end';
+  const moment = isPast || sought ? shownMsOf(cluster) : 'end';
   return `${branches.indexOf(branch)} ${branch.world.recipe.acts.length} ${moment}`;
 }
 
-function shownMsOf(world: SimulatedCluster): number {
-  return world.sought?.untilMs ?? world.nowMs();
+function shownMsOf(cluster: SimulatedCluster): number {
+  return cluster.sought?.untilMs ?? cluster.nowMs();
 }
 
 function lastEventOf({ branch }: SimulatedCluster): number {

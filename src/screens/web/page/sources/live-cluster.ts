@@ -72,7 +72,7 @@ export class LiveCluster implements ShownCluster, TeachingCluster {
     course: 'live 0',
     playback: null,
     lessons: null,
-    foretold: null,
+    prediction: null,
   };
 
   constructor(token: string) {
@@ -115,8 +115,8 @@ export class LiveCluster implements ShownCluster, TeachingCluster {
   }
 
   /** Sends a lesson request. Errors are ignored, because the page already reports a lost connection. */
-  teach(wish: DeskRequest): void {
-    this.#request({ type: 'lesson', wish }).catch(() => {});
+  teach(request: DeskRequest): void {
+    this.#request({ type: 'lesson', wish: request }).catch(() => {});
   }
 
   #connect(): void {

@@ -70,7 +70,7 @@ export class RecordedCluster implements ShownCluster {
       course: `recorded ${this.#rewinds}`,
       playback,
       lessons: null,
-      foretold: null,
+      prediction: null,
     };
   }
 }

@@ -20,7 +20,7 @@ export interface ShownState {
   /** Null if no lessons are available. */
   readonly lessons: DeskState | null;
   /** The upcoming events once `predict` has stopped time, or empty if there are none. Null at any other time. */
-  readonly foretold: readonly string[] | null;
+  readonly prediction: readonly string[] | null;
 }
 
 /** The state of the recording player. */
@@ -34,7 +34,7 @@ export interface PlaybackState {
 
 /** A cluster that can run lessons. */
 export interface TeachingCluster extends Pick<ShownCluster, 'state' | 'subscribe'> {
-  teach(wish: DeskRequest): void;
+  teach(request: DeskRequest): void;
 }
 
 /** A cluster handle, extended with the state that React renders. */
@@ -50,7 +50,7 @@ export interface ShownCluster extends Pick<ClusterHandle, 'nowMs' | 'dispatch' |
   /** The current date, in milliseconds. */
   readonly dateMs: () => number;
   /** Runs until just before the next notable event, and predicts it. Only simulations support this. */
-  readonly foretell?: () => void;
+  readonly predict?: () => void;
   /** Sends Redis commands as they were typed: to `node`, unless the line names another. */
   send(node: string, line: string): Promise<LineReply>;
 }

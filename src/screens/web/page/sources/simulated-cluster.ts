@@ -17,8 +17,8 @@ import {
 } from '../../../lesson/index.js';
 import { type LineReply, lastReplyText, lineReplyOf } from '../../../picture/index.js';
 import { SimulatedLessonCluster } from '../lesson/lesson-cluster.js';
-import { Foresight } from './foresight.js';
 import type { LessonBookmark } from './lesson-link.js';
+import { Predictor } from './predictor.js';
 import type { ShownCluster, ShownState, TeachingCluster } from './shown-cluster.js';
 import { SlicedReplay } from './sliced-replay.js';
 import { requestAll } from './world-client.js';
@@ -54,9 +54,9 @@ export class SimulatedCluster implements ShownCluster, TeachingCluster {
   #timer: ReturnType<typeof setInterval> | null = null;
   /** Counts rewinds and branch switches. */
   #jumps = 0;
-  readonly #foresight = new Foresight();
+  readonly #predictor = new Predictor();
   readonly #desk: LessonDesk | null;
-  #deeds: StudentAction[] = [];
+  #studentActions: StudentAction[] = [];
   /** A new simulation's setup action, to detect whether the user has acted since. Null if opened from a link. */
   readonly #firstAct: ClusterView['lastAct'];
   #state: ShownState;
@@ -129,14 +129,14 @@ export class SimulatedCluster implements ShownCluster, TeachingCluster {
     return lessons?.current != null && !lessons.isOver;
   }
 
-  readonly foretell = () => {
+  readonly predict = () => {
     this.goOn();
-    this.#foresight.setOut(this.#branch.world);
+    this.#predictor.start(this.#branch.world);
     this.#changed();
   };
 
-  teach(wish: DeskRequest): void {
-    this.#desk?.take(wish);
+  teach(request: DeskRequest): void {
+    this.#desk?.take(request);
   }
 
   /** Rewinds the view to `ms` of simulated time on the current branch. */
@@ -229,24 +229,24 @@ export class SimulatedCluster implements ShownCluster, TeachingCluster {
   #replace(world: World): void {
     const branch = { world, fromMs: 0 };
     this.#branches = [branch];
-    this.#deeds = [];
+    this.#studentActions = [];
     this.show(branch);
   }
 
   #addStudentAction(command: string, reply: string | null): void {
-    if (this.isTaught && this.#deeds.length < studentActionsMax)
-      this.#deeds.push({ command, reply });
+    if (this.isTaught && this.#studentActions.length < studentActionsMax)
+      this.#studentActions.push({ command, reply });
   }
 
   #takeStudentActions(): readonly StudentAction[] {
-    const deeds = this.#deeds;
-    this.#deeds = [];
-    return deeds;
+    const actions = this.#studentActions;
+    this.#studentActions = [];
+    return actions;
   }
 
   #advance(ms: number): void {
     const { world } = this.#branch;
-    if (this.#foresight.isUnderWayIn(world)) this.#foresight.advance(ms);
+    if (this.#predictor.isRunningIn(world)) this.#predictor.advance(ms);
     else if (world.view.speed > 0) world.advance(ms);
   }
 
@@ -272,7 +272,7 @@ export class SimulatedCluster implements ShownCluster, TeachingCluster {
     const lessons = this.#desk?.state() ?? null;
     // The past is read-only during a lesson, because acting there would branch away from the lesson.
     const mayAct = !this.#past || !this.isTaught;
-    const foretold = this.#foresight.forecastFor(this.#shown);
+    const prediction = this.#predictor.forecastFor(this.#shown);
     return {
       view: this.#shown.view,
       mayAct,
@@ -281,7 +281,7 @@ export class SimulatedCluster implements ShownCluster, TeachingCluster {
       course: `simulated ${this.#jumps}`,
       playback: null,
       lessons,
-      foretold,
+      prediction,
     };
   }
 }

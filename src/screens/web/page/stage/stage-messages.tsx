@@ -27,7 +27,7 @@ import type { Spot } from './message-spots.js';
 import { laneBetween, type StageLayout } from './stage-layout.js';
 import { ArrowHead } from './stage-links.js';
 import { messageName, TravellingMessage, translation } from './travelling-message.js';
-import { hopMs, isDead, prefersStillness, useFlights } from './use-flights.js';
+import { hopMs, isDead, prefersReducedMotion, useFlights } from './use-flights.js';
 
 /** How long a cross marks where a message was lost. */
 const crossMs = { running: 350, stopped: 2200 } as const;
@@ -189,7 +189,7 @@ function WaitingMark(props: WaitingMarkProps): ReactNode {
   const first = useRef({ translate: translation(start), opacity: 0, offset: 0 });
   // Slide in from the sender, delayed until the message that caused this one has nearly arrived.
   useLayoutEffect(() => {
-    if (prefersStillness()) return;
+    if (prefersReducedMotion()) return;
     const timing = {
       delay: hopMs / 2,
       duration: hopMs,

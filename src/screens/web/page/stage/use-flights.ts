@@ -34,7 +34,7 @@ export function useFlights(view: ClusterView, layout: StageLayout, isPresent: bo
   useLayoutEffect(() => {
     const before = last.current;
     last.current = { view, layout, spots };
-    if (before.view === view || prefersStillness()) return;
+    if (before.view === view || prefersReducedMotion()) return;
     const nowMs = performance.now();
     const notes = newNotes(before.view.notes, view.notes) ?? (isPresent ? view.notes : []);
     const released = releasedFlights(before.view, before.spots, view, nowMs);
@@ -59,7 +59,7 @@ export function useFlights(view: ClusterView, layout: StageLayout, isPresent: bo
   };
 }
 
-export function prefersStillness(): boolean {
+export function prefersReducedMotion(): boolean {
   return matchMedia('(prefers-reduced-motion: reduce)').matches;
 }
 

@@ -6,24 +6,29 @@ import type { RecordedCluster } from '../sources/recorded-cluster.js';
 import { PlaybackTimeline } from './timelines.js';
 
 interface PlayingProps {
-  readonly world: RecordedCluster;
+  readonly cluster: RecordedCluster;
   readonly leaveText: string;
   readonly onLeave: () => void;
 }
 
-export function Playing({ world, leaveText, onLeave }: PlayingProps): ReactNode {
-  const { view, playback } = useSyncExternalStore(world.subscribe, world.state);
+export function Playing({ cluster, leaveText, onLeave }: PlayingProps): ReactNode {
+  const { view, playback } = useSyncExternalStore(cluster.subscribe, cluster.state);
   if (!view || !playback) return null;
   const timeline = (
-    <PlaybackTimeline world={world} playback={playback} leaveText={leaveText} onLeave={onLeave} />
+    <PlaybackTimeline
+      cluster={cluster}
+      playback={playback}
+      leaveText={leaveText}
+      onLeave={onLeave}
+    />
   );
   return (
     <ClusterPage
-      world={world}
+      cluster={cluster}
       view={view}
       mayAct={false}
       timeline={timeline}
-      onGoBack={world.pauseAtDate}
+      onGoBack={cluster.pauseAtDate}
     />
   );
 }

@@ -12,14 +12,14 @@ import type { PlaybackState } from '../sources/shown-cluster.js';
 import { Timeline } from './timeline.js';
 
 interface LiveTimelineProps {
-  readonly world: LiveCluster;
+  readonly cluster: LiveCluster;
   readonly events: readonly ClusterEvent[];
   /** Called with a recording of what happened so far, and the time to go to. */
   readonly onGoBack: (recording: string, t: number) => void;
 }
 
-export function LiveTimeline({ world, events, onGoBack }: LiveTimelineProps): ReactNode {
-  const { tape } = world;
+export function LiveTimeline({ cluster, events, onGoBack }: LiveTimelineProps): ReactNode {
+  const { tape } = cluster;
   if (!tape) return null;
   return (
     <Timeline
@@ -29,22 +29,22 @@ export function LiveTimeline({ world, events, onGoBack }: LiveTimelineProps): Re
       events={events}
       onSeek={(t) => onGoBack(tape.text(), t)}
     >
-      {world.state().trouble ? <b className="ended">ended</b> : <b className="live">live</b>}
-      <LessonPicker world={world} />
+      {cluster.state().trouble ? <b className="ended">ended</b> : <b className="live">live</b>}
+      <LessonPicker cluster={cluster} />
     </Timeline>
   );
 }
 
 interface PlaybackTimelineProps {
-  readonly world: RecordedCluster;
+  readonly cluster: RecordedCluster;
   readonly playback: PlaybackState;
   readonly leaveText: string;
   readonly onLeave: () => void;
 }
 
 export function PlaybackTimeline(props: PlaybackTimelineProps): ReactNode {
-  const { world, playback, leaveText, onLeave } = props;
-  const { player } = world;
+  const { cluster, playback, leaveText, onLeave } = props;
+  const { player } = cluster;
   const { positionMs, durationMs, isPlaying, speed } = playback;
   useKeys((key) => {
     const action = actionOf(key, 'replay', 'page');

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { predictEvent } from '../../../src/core/control/index.js';
 import { createWorld, type World } from '../../../src/engines/world/index.js';
-import { Foresight } from '../../../src/screens/web/page/sources/foresight.js';
+import { Predictor } from '../../../src/screens/web/page/sources/predictor.js';
 
 function settledWorld(): World {
   const world = createWorld({ seed: 7 });
@@ -10,19 +10,19 @@ function settledWorld(): World {
   return world;
 }
 
-function whatNext(foresight: Foresight, world: World): readonly string[] | null {
-  foresight.setOut(world);
-  while (foresight.isUnderWayIn(world)) foresight.advance(40);
-  return foresight.forecastFor(world);
+function whatNext(predictor: Predictor, world: World): readonly string[] | null {
+  predictor.start(world);
+  while (predictor.isRunningIn(world)) predictor.advance(40);
+  return predictor.forecastFor(world);
 }
 
-test('each turning point is foretold once, before it happens, until the cluster is calm', () => {
-  const [world, foresight] = [settledWorld(), new Foresight()];
+test('each turning point is predicted once, before it happens, until the cluster is calm', () => {
+  const [world, predictor] = [settledWorld(), new Predictor()];
   world.act({ type: 'kill', target: 'leader' });
   const before = world.view.events.length;
   const happened = () => world.view.events.slice(before).flatMap((one) => predictEvent(one) ?? []);
   const told: string[] = [];
-  for (let next = whatNext(foresight, world); next?.length; next = whatNext(foresight, world)) {
+  for (let next = whatNext(predictor, world); next?.length; next = whatNext(predictor, world)) {
     assert.deepEqual(happened(), told);
     assert.equal(world.view.speed, 0);
     told.push(...next);
@@ -31,17 +31,17 @@ test('each turning point is foretold once, before it happens, until the cluster 
   assert.match(told.join('\n'), /will vote for.*will win.*will commit/s);
 });
 
-test('a calm cluster is stopped where it is, and nothing is foretold', () => {
+test('a calm cluster is stopped where it is, and nothing is predicted', () => {
   const world = settledWorld();
-  assert.deepEqual(whatNext(new Foresight(), world), []);
+  assert.deepEqual(whatNext(new Predictor(), world), []);
   assert.deepEqual([world.nowMs, world.view.speed], [2000, 0]);
 });
 
 test('a forecast ends when something is done, and is not claimed of another world', () => {
-  const [world, foresight] = [settledWorld(), new Foresight()];
+  const [world, predictor] = [settledWorld(), new Predictor()];
   world.act({ type: 'kill', target: 'leader' });
-  assert.equal(whatNext(foresight, world)?.length, 1);
-  assert.equal(foresight.forecastFor(world.fork()), null);
+  assert.equal(whatNext(predictor, world)?.length, 1);
+  assert.equal(predictor.forecastFor(world.fork()), null);
   world.act({ type: 'restart', target: 'all' });
-  assert.equal(foresight.forecastFor(world), null);
+  assert.equal(predictor.forecastFor(world), null);
 });

@@ -12,7 +12,7 @@ const horizon = { timeouts: 4, msMin: 3000 };
 /** The step by which the look-ahead copy of the simulation advances. */
 const lookStepMs = 50;
 /** The longest real time that reaching the predicted event may take, however slow the simulation speed is. */
-const wayMsMax = 1200;
+const approachMsMax = 1200;
 /** The simulation stops this long before the predicted event's timestamp, which is in whole milliseconds. */
 const marginMs = 0.001;
 
@@ -24,12 +24,12 @@ interface TurningPoint {
 }
 
 /** A simulation and its count of user actions, to detect when a further action invalidates a prediction. */
-interface Standpoint {
+interface WorldVersion {
   readonly world: World;
   readonly acts: number;
 }
 
-interface Way extends Standpoint {
+interface Approach extends WorldVersion {
   /** Events before this time are ignored, because they were already predicted. */
   readonly fromMs: number;
   readonly copying: SlicedReplay;
@@ -37,9 +37,9 @@ interface Way extends Standpoint {
   goal: (TurningPoint & { readonly msPerMs: number }) | null;
 }
 
-export class Foresight {
-  #way: Way | null = null;
-  #forecast: (Standpoint & TurningPoint) | null = null;
+export class Predictor {
+  #approach: Approach | null = null;
+  #forecast: (WorldVersion & TurningPoint) | null = null;
 
   /** Returns the predicted events if `world` is stopped just before them, and otherwise null. */
   forecastFor(world: World): readonly string[] | null {
@@ -47,36 +47,36 @@ export class Foresight {
   }
 
   /** Starts running towards the next notable event, past any that was already predicted. */
-  setOut(world: World): void {
+  start(world: World): void {
     // Starting and stopping the clock takes two actions, which must fit within `actsMax`.
-    if (this.isUnderWayIn(world) || world.recipe.acts.length + 2 > actsMax) return;
-    const told = this.#forecastOf(world);
+    if (this.isRunningIn(world) || world.recipe.acts.length + 2 > actsMax) return;
+    const predicted = this.#forecastOf(world);
     if (world.view.speed === 0) world.act({ type: 'speed', factor: latestSpeed(world) });
-    this.#way = wayFrom(world, told?.texts.length ? told.atMs + 1 : 0);
+    this.#approach = approachFrom(world, predicted?.texts.length ? predicted.atMs + 1 : 0);
     this.#forecast = null;
   }
 
   /** Whether `world` is running towards a predicted event. Cancels that if the user has stopped time. */
-  isUnderWayIn(world: World): boolean {
-    if (this.#way?.world === world && world.view.speed === 0) this.#way = null;
-    return this.#way?.world === world;
+  isRunningIn(world: World): boolean {
+    if (this.#approach?.world === world && world.view.speed === 0) this.#approach = null;
+    return this.#approach?.world === world;
   }
 
   /** Call instead of `World.advance` while running towards a predicted event. */
   advance(ms: number): void {
-    if (!this.#way) return;
-    const { world, fromMs } = this.#way;
+    if (!this.#approach) return;
+    const { world, fromMs } = this.#approach;
     // Predict again if the user has acted in the meantime.
-    if (!isCurrent(this.#way)) this.#way = wayFrom(world, fromMs);
-    this.#way.goal ??= goalOf(this.#way);
-    const { goal } = this.#way;
+    if (!isCurrent(this.#approach)) this.#approach = approachFrom(world, fromMs);
+    this.#approach.goal ??= goalOf(this.#approach);
+    const { goal } = this.#approach;
     // Do not advance until the prediction is ready, or the event could be missed.
     if (!goal) return;
     const leftMs = Math.max(0, goal.atMs - marginMs - world.nowMs);
     const stepMs = Math.min(leftMs, ms * goal.msPerMs);
     world.advance(stepMs / world.view.speed);
     if (stepMs < leftMs) return;
-    this.#way = null;
+    this.#approach = null;
     if (world.recipe.acts.length < actsMax) world.act({ type: 'speed', factor: 0 });
     this.#forecast = { ...goal, world, acts: world.recipe.acts.length };
   }
@@ -86,7 +86,7 @@ export class Foresight {
   }
 }
 
-function isCurrent({ world, acts }: Standpoint): boolean {
+function isCurrent({ world, acts }: WorldVersion): boolean {
   return world.recipe.acts.length === acts;
 }
 
@@ -94,34 +94,37 @@ function latestSpeed({ view }: World): number {
   return view.events.findLast(({ speed = 0 }) => speed > 0)?.speed ?? 1;
 }
 
-function wayFrom(world: World, fromMs: number): Way {
+function approachFrom(world: World, fromMs: number): Approach {
   const copying = new SlicedReplay(forkInSteps(world, world.nowMs), world.nowMs);
   return { world, acts: world.recipe.acts.length, fromMs, copying, goal: null };
 }
 
 /** Continues copying the simulation, and predicts the next event from the copy. Null until the copy is complete. */
-function goalOf({ world, fromMs, copying }: Way): Way['goal'] {
+function goalOf({ world, fromMs, copying }: Approach): Approach['goal'] {
   const copy = copying.proceed();
   if (!copy) return null;
   const point = nextTurningPoint(copy, fromMs) ?? { atMs: fromMs, texts: [] };
-  return { ...point, msPerMs: Math.max(world.view.speed, (point.atMs - world.nowMs) / wayMsMax) };
+  return {
+    ...point,
+    msPerMs: Math.max(world.view.speed, (point.atMs - world.nowMs) / approachMsMax),
+  };
 }
 
 /** Advances `world` to its next notable event. Returns null if there is none within `horizon`. */
 function nextTurningPoint(world: World, fromMs: number): TurningPoint | null {
   const timeouts = world.view.nodes.map(({ report }) => report?.electionTimer?.timeoutMs ?? 0);
   const endMs = world.nowMs + Math.max(horizon.msMin, horizon.timeouts * Math.max(0, ...timeouts));
-  const met: { readonly atMs: number; readonly text: string }[] = [];
+  const found: { readonly atMs: number; readonly text: string }[] = [];
   // Run past the first event's millisecond, because other events may have the same timestamp.
-  while (world.nowMs < (met[0] ? met[0].atMs + 1 : endMs)) {
+  while (world.nowMs < (found[0] ? found[0].atMs + 1 : endMs)) {
     world.advance(lookStepMs / world.view.speed);
     for (const change of world.takeChanges()) {
       if (change.type !== 'event') continue;
       const [atMs, text] = [Date.parse(change.event.at), predictEvent(change.event)];
-      if (text !== null && atMs >= fromMs) met.push({ atMs, text });
+      if (text !== null && atMs >= fromMs) found.push({ atMs, text });
     }
   }
-  const atMs = met[0]?.atMs;
+  const atMs = found[0]?.atMs;
   if (atMs === undefined) return null;
-  return { atMs, texts: met.filter((one) => one.atMs === atMs).map(({ text }) => text) };
+  return { atMs, texts: found.filter((one) => one.atMs === atMs).map(({ text }) => text) };
 }

@@ -12,17 +12,17 @@ import {
 import type { LabNodeState, LabTurn } from '../cluster/state.js';
 import type { NodeTraffic } from './node-traffic.js';
 
-export type Sighting = Omit<ClusterEvent, 'at' | 'order' | 'node'>;
+export type LabEvent = Omit<ClusterEvent, 'at' | 'order' | 'node'>;
 
 /** A node's handling of one input, with the context that is needed to derive events from it. */
 export interface SeenTurn extends LabTurn {
-  readonly witness: NodeTraffic;
+  readonly traffic: NodeTraffic;
   /** The state of all nodes after the input was handled. */
   readonly nodes: readonly LabNodeState[];
 }
 
 /** Returns the event with the same wording as in a real cluster. */
-export function usualSighting({ after }: LabTurn, event: RawEvent): Sighting {
+export function standardEvent({ after }: LabTurn, event: RawEvent): LabEvent {
   return toClusterEvent({ at: '', node: nodeId(after.id), order: 0 }, event);
 }
 
