@@ -4,6 +4,8 @@ import { assertPresent } from '../../core/base/index.js';
 import {
   type LabFailure,
   type LabStage,
+  type LabTrace,
+  type LabTrial,
   labStages,
   replayTrace,
   trialsOf,
@@ -14,8 +16,7 @@ import type { NodePrograms } from './node-programs.js';
 import { sampleTraceOf } from './nondeterminism.js';
 import { type LabProgram, ProgramSets } from './program-sets.js';
 import { SavedFailures } from './saved-failures.js';
-import { firstHarmfulRun, type HarmfulRun } from './stage-trials.js';
-import { transcribed } from './transcript.js';
+import { type Exchange, exchangesOfRun, transcribed } from './transcript.js';
 
 /** A fixed seed makes grades reproducible. */
 export const defaultLabSeed = 1;
@@ -145,4 +146,37 @@ class Grading {
     const warnings = this.#warnings;
     return { passed: !failure, seed: this.#seed, stages, failure: report, file, warnings };
   }
+}
+
+interface HarmfulRun {
+  readonly trace: LabTrace;
+  readonly exchanges: readonly Exchange[];
+}
+
+/**
+ * Runs the trials concurrently, and returns the run of the lowest-numbered one that fails. Each set of processes has a
+ * fixed share of the trials, so the result never depends on timing, even if a program leaks state between runs.
+ */
+async function firstHarmfulRun(
+  sets: readonly NodePrograms[],
+  trials: readonly LabTrial[],
+  onPassed: (count: number) => void,
+): Promise<HarmfulRun | null> {
+  let first: HarmfulRun | null = null;
+  let firstAt = trials.length;
+  let passed = 0;
+  const work = async (set: NodePrograms, share: number) => {
+    for (const [at, trial] of trials.entries()) {
+      if (at % sets.length !== share || at > firstAt) continue;
+      const { result: trace, exchanges } = await set.run(transcribed(trial()));
+      if (trace === null) {
+        passed += 1;
+        onPassed(passed);
+      } else if (at < firstAt) {
+        [first, firstAt] = [{ trace, exchanges: exchangesOfRun(trace, exchanges) }, at];
+      }
+    }
+  };
+  await Promise.all(sets.map(work));
+  return first;
 }

@@ -8,6 +8,7 @@ import type { FaultyLink } from '../../../core/control/index.js';
 import {
   guarantees,
   heldEventsOf,
+  type LabAnswer,
   LabCluster,
   type LabMoment,
   type LabTask,
@@ -15,13 +16,14 @@ import {
   nameOfMessage,
   nextDueStep,
   type PlainStep,
+  type ProgramFault,
   type RequestStep,
   SafetyJudge,
   type StepEffect,
   type WaitingMessage,
 } from '../../harness/index.js';
-import { withBoundedLogs } from './bounded-logs.js';
 import type { LiveBoard } from './live-board.js';
+import { liveLimits } from './live-limits.js';
 import { LiveLinks } from './live-links.js';
 import { LiveRequests, type Routes } from './live-requests.js';
 
@@ -163,4 +165,21 @@ export class LiveRun implements Routes {
       this.#board.showHarm(harm);
     }
   }
+}
+
+/** Twice the limit for client requests, to leave room for the no-op entries of new leaders. */
+const entriesMax = 2 * liveLimits.logEntriesMax;
+
+/** Fails a node whose log grows without bound. Client requests are refused long before they could cause that. */
+function* withBoundedLogs<Result>(task: LabTask<Result>): LabTask<Result> {
+  let next = task.next();
+  while (!next.done) next = task.next(bounded(next.value.dest, yield next.value));
+  return next.value;
+}
+
+function bounded(node: string, answer: LabAnswer | ProgramFault): LabAnswer | ProgramFault {
+  const log = 'fault' in answer ? undefined : answer.done.log;
+  if (!log || log.from + log.entries.length - 1 <= entriesMax) return answer;
+  const text = `${node} has more than ${entriesMax} entries in its log. Append one for each request, and at most one for each election.`;
+  return { fault: 'flood', text, stderr: answer.stderr };
 }

@@ -2,8 +2,9 @@
 
 import type { ReactNode } from 'react';
 import { createRoot } from 'react-dom/client';
+import { type Lesson, parseLesson } from '../../lesson/index.js';
+import { lessonsId } from '../lessons-id.js';
 import { freeKeysAfterClicks } from './input/use-keys.js';
-import { lessonsInDocument } from './lesson/lesson-texts.js';
 import { LinkedPage } from './linked-page.js';
 import { PageRoot } from './page-root.js';
 import { RecordedPage, recordingId } from './recorded-page.js';
@@ -24,6 +25,13 @@ function contents(): ReactNode {
     return <LinkedPage fragment={hash} lessons={lessons} />;
   }
   return <PageRoot live={new LiveCluster(tokenOfTab())} />;
+}
+
+/** Parses the lessons embedded in the HTML document, which the page runs on a simulated cluster. */
+function lessonsInDocument(): readonly Lesson[] {
+  const text = document.getElementById(lessonsId)?.textContent ?? '{}';
+  const files = Object.entries(JSON.parse(text) as Record<string, string>);
+  return files.map(([name, file]) => parseLesson(file, name, name));
 }
 
 freeKeysAfterClicks();

@@ -1,6 +1,6 @@
 /** The page's UI state, such as the selected node, and the handlers for its keys and buttons. */
 
-import { useRef, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import {
   type ClusterView,
   type DirectAction,
@@ -9,12 +9,12 @@ import {
   leaderOf,
   type NodeView,
 } from '../../../../core/control/index.js';
+import { BackgroundWriter } from '../../../picture/index.js';
 import type { ShownCluster } from '../sources/shown-cluster.js';
 import { decideKey, type KeyDecision } from './decide-key.js';
 import { type Actions, useActions } from './use-actions.js';
 import { useKeys } from './use-keys.js';
 import { type Side, useSide } from './use-side.js';
-import { useWrites } from './use-writes.js';
 
 export interface PageControls extends Pick<Actions, 'act' | 'actOn' | 'refuse'> {
   readonly side: Side;
@@ -90,4 +90,16 @@ export function useControls(
 function latestLeader(view: ClusterView): NodeView | null {
   const led = view.events.findLast(({ event }) => event === 'becameLeader')?.node;
   return leaderOf(view) ?? view.nodes.find(({ id }) => id === led) ?? view.nodes[0] ?? null;
+}
+
+/** Runs the background writes while `isOn`. */
+function useWrites(cluster: ShownCluster, isOn: boolean): void {
+  useEffect(() => {
+    const writer = new BackgroundWriter({
+      view: () => cluster.state().view,
+      send: (node, words) => cluster.send(node, words.join(' ')),
+    });
+    writer.setRunning(isOn);
+    return () => writer.setRunning(false);
+  }, [cluster, isOn]);
 }

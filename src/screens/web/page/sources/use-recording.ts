@@ -1,8 +1,8 @@
 /** Opens a recording in place of the current cluster: either a dropped file, or the page's own for rewinding. */
 
-import { useCallback, useState } from 'react';
-import { useDroppedFile } from '../input/use-dropped-file.js';
-import { droppedText } from './dropped-text.js';
+import { useCallback, useEffect, useRef, useState } from 'react';
+import { decodeText, textFormOf } from '../../../../core/base/index.js';
+import { recordingInMemoryBytesMax } from '../../../../engines/recording/index.js';
 import { RecordedCluster } from './recorded-cluster.js';
 
 interface OpenRecording {
@@ -49,4 +49,39 @@ export function useRecording(firstProblem: string | null = null): OpenRecording 
     showProblem: setProblem,
     closeProblem: () => setProblem(null),
   };
+}
+
+/** Calls `onFile` when a file is dropped onto the page. */
+function useDroppedFile(onFile: (file: File) => void): void {
+  const latest = useRef(onFile);
+  latest.current = onFile;
+  useEffect(() => {
+    const allow = (event: DragEvent) => event.preventDefault();
+    const take = (event: DragEvent) => {
+      event.preventDefault();
+      const file = event.dataTransfer?.files[0];
+      if (file) latest.current(file);
+    };
+    addEventListener('dragover', allow);
+    addEventListener('drop', take);
+    return () => {
+      removeEventListener('dragover', allow);
+      removeEventListener('drop', take);
+    };
+  }, []);
+}
+
+/** Reads a dropped recording. Rejects with an error whose message completes the sentence "<file> ...". */
+async function droppedText(file: Blob): Promise<string> {
+  if (file.size > recordingInMemoryBytesMax) {
+    const limit = `${recordingInMemoryBytesMax / 1024 ** 2} MiB`;
+    throw new Error(`is larger than ${limit}; play it with leto-cluster replay`);
+  }
+  const buffer = await file.arrayBuffer().catch(() => {
+    throw new Error("can't be read; drop the file of a recording, not a folder");
+  });
+  const bytes = new Uint8Array(buffer);
+  const { problem } = textFormOf(bytes);
+  if (problem !== null) throw new Error(problem);
+  return decodeText(bytes);
 }
