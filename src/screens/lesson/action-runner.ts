@@ -1,6 +1,6 @@
 /**
- * Performs the actions of a step for the student, and judges the replies. Temporary failures are
- * reported and left to the caller (run-lesson.ts) to retry; an unexpected reply fails the lesson.
+ * Performs the actions of a lesson step on the student's behalf, and checks the replies. Temporary failures are
+ * reported and left to the caller (step-run.ts) to retry; an unexpected reply fails the lesson.
  */
 
 import { LetoError, toErrorData } from '../../core/base/index.js';
@@ -10,7 +10,7 @@ import type { Action, CommandAction, IntentAction } from './lesson.js';
 import type { LessonCluster, LessonUi, SentCommands } from './lesson-environment.js';
 import { type StepPlayback, settle } from './playback.js';
 
-/** Replies to conditions that pass by themselves: the step is performed again. */
+/** Matches the error replies that are temporary, after which the step's actions are retried. */
 const transientReply = /^\(error\) (not leader|READONLY|MOVED|CLUSTERDOWN|BUSY|UNCERTAIN)/;
 const transientCodes: readonly string[] = [
   'LETO_NODE_STATE',
@@ -18,22 +18,22 @@ const transientCodes: readonly string[] = [
   'LETO_TIMED_OUT',
 ];
 
-/** The intents that are done only after messages have travelled. */
+/** Cluster operations that finish only after messages are exchanged, so time must advance for them. */
 const slowIntents: readonly string[] = ['add', 'promote', 'remove', 'transfer', 'snapshot', 'stop'];
 
-/** One unexpected reply is tolerated: the cluster may just have changed, as by an election. */
+/** One unexpected reply is tolerated, because an election or similar may just have changed the cluster. */
 const unexpectedRepliesMax = 1;
 
 export class ActionRunner {
-  /** Why the latest failed attempt failed; null while none has. */
+  /** The reason for the most recent failed attempt. Null if no attempt has failed. */
   lastFailure: string | null = null;
-  /** The latest reply that a client had to wait for, which a later step may expect. */
+  /** The most recent reply to a command that was left pending. A later step may check it. */
   lateReply: string | null = null;
   readonly #cluster: LessonCluster;
   #ui: Pick<LessonUi, 'emit'>;
   readonly #signal: AbortSignal;
   #unexpectedReplies = 0;
-  /** True while the actions of the last attempt are tried again, which is shown only once. */
+  /** True while failed actions are being retried. Their commands are not shown to the student again. */
   #isRetry = false;
   #deferred: Promise<void> = Promise.resolve();
 
@@ -43,16 +43,15 @@ export class ActionRunner {
     this.#signal = signal;
   }
 
-  /** Commands that still wait for their replies report to `ui` too. */
+  /** Sends all further events to `ui`, including the replies to commands that are still pending. */
   reportTo(ui: Pick<LessonUi, 'emit'>): void {
     this.#ui = ui;
   }
 
   /**
-   * Performs the actions in order. Resolves with the last reply to each command action that is not
-   * deferred, or with null as soon as an action cannot be performed at present. Rejects with the
-   * signal's reason, and performs no further action, once the signal has aborted. `playback` lets time pass
-   * for them in a lesson that controls it.
+   * Performs the actions in order. Resolves with the last reply of each non-deferred command action, or with null on
+   * the first temporary failure. Once the signal aborts, rejects with its reason and performs no further action.
+   * `playback` advances the cluster's clock in lessons that keep it stopped.
    * @throws {LetoError} LETO_LESSON_FAILED when a reply is not the one that the lesson expects
    */
   async perform(
@@ -74,8 +73,8 @@ export class ActionRunner {
   }
 
   /**
-   * Resolves when every reply that is deferred at present has arrived as expected.
-   * @throws {LetoError} LETO_LESSON_FAILED when one of them is not the expected reply
+   * Resolves when all commands left pending so far have received their expected replies.
+   * @throws {LetoError} LETO_LESSON_FAILED when a reply is not the expected one
    */
   deferredReplies(): Promise<void> {
     return this.#deferred;
@@ -134,7 +133,7 @@ export class ActionRunner {
     return sent.replies;
   }
 
-  /** The step that causes the reply judges it. */
+  /** Leaves a command pending. Its reply is stored in `lateReply`, to be checked by the step that causes it. */
   async #leaveWaiting({ arrived, replies }: SentCommands, command: string): Promise<void> {
     const report = (text: string) => {
       if (this.#signal.aborted) return;

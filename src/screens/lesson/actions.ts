@@ -1,4 +1,4 @@
-/** The shell commands that do the same as the actions of a lesson. action-runner.ts performs them. */
+/** Formats a lesson's actions as the equivalent shell commands. action-runner.ts performs the actions. */
 
 import {
   type ClusterView,
@@ -16,20 +16,20 @@ export function shellCommandOf(action: Action, view: ClusterView): string {
   return port === null ? lessonLine(action) : clientCommand(action, port, view.cluster);
 }
 
-/** What a typed line would read as a quote, an escape or the end of a command. */
+/** Characters that the page's command line would parse as a quote, an escape or a command separator. */
 const specialCharacter = /^['"]|[;\\]/g;
 
-/** No shell reaches a simulated node, so what it is sent is written as it is typed on the page. */
+/** Formats a command for the web page's command line. Used for simulated nodes, which have no port. */
 function lessonLine({ node, commands, times }: CommandAction): string {
   return clientLineText(node, writeSendLine(commands, specialCharacter), times);
 }
 
-/** No shell reads anything special into such a word. */
+/** Matches words that need no quoting in any shell. */
 const plainWord = /^[\p{L}\p{N}_][\p{L}\p{N}_:./-]*$/u;
 
 /**
- * What redis-cli could do only with pipes or quotes, which differ between shells, goes through `send`. That also tells
- * the lesson the reply.
+ * Formats a Redis command for the shell. Uses `leto-cluster send` instead of redis-cli if the lesson must see the
+ * reply, or if redis-cli would need pipes or quotes, which differ between shells.
  */
 function clientCommand(action: CommandAction, port: number, cluster: string): string {
   const { node, commands, times } = action;

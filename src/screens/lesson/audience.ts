@@ -1,19 +1,19 @@
-/** The class around a lesson, as the server of a real cluster tells each page. */
+/** Classroom types: the role (presenter or viewer) that the server gives each page, and viewers' requests. */
 
 export type Audience =
   | {
       readonly role: 'presenter';
-      /** The view-only addresses, the most likely one first. */
+      /** The view-only addresses for viewers to open, with the one most likely to work first. */
       readonly addresses: readonly string[];
-      /** False when only this computer can open them. */
+      /** False when the addresses can be opened only from this computer. */
       readonly isReachable: boolean;
       /** The number of different viewers that are connected. */
       readonly viewers: number;
     }
-  /** `hasJoined` once this connection has said under which name it votes. */
+  /** `hasJoined` is true once this connection has sent its voter name. */
   | { readonly role: 'viewer'; readonly hasJoined: boolean };
 
-/** What a viewer wants. Neither reaches the cluster, or moves the lesson. */
+/** A request from a viewer. Viewers can neither change the cluster nor advance the lesson. */
 export type ViewerRequest =
   | { readonly type: 'join'; readonly voter: string }
   | { readonly type: 'vote'; readonly step: number; readonly choice: number };

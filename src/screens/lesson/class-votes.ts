@@ -1,13 +1,13 @@
 /**
- * Counts the votes of the viewers of one lesson. A voter is known only by a random name that the browser chose,
- * and that name goes into no event.
+ * Counts the viewers' votes in one lesson. A voter is identified only by a random name that the browser chose, and that
+ * name never appears in a lesson event.
  */
 
 import { LetoError } from '../../core/base/index.js';
 import type { LessonEvent } from './lesson-events.js';
 import type { Score } from './predictions.js';
 
-/** The number of different voters in one lesson. */
+/** The maximum number of distinct voters in one lesson. */
 export const votersMax = 1000;
 
 export class ClassVotes {
@@ -31,8 +31,8 @@ export class ClassVotes {
   }
 
   /**
-   * Takes the place of an earlier vote of that voter.
-   * @throws {LetoError} LETO_BAD_OPTION, LETO_NODE_STATE when there are too many voters
+   * Records a vote, replacing the voter's earlier vote on this step.
+   * @throws {LetoError} LETO_BAD_OPTION for an unknown choice, LETO_NODE_STATE when there are too many voters
    */
   cast(voter: string, choice: number): void {
     if (this.#tally[choice] === undefined) {
@@ -49,7 +49,7 @@ export class ClassVotes {
     );
   }
 
-  /** Follows the lesson, and returns the events that go before this one. */
+  /** Updates the tally and scores for a lesson event. Returns the `voted` event to insert before it, if any. */
   follow(event: LessonEvent): readonly LessonEvent[] {
     if (event.type === 'step') {
       this.#votes.clear();

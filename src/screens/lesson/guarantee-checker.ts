@@ -1,12 +1,12 @@
 /**
- * Watches Raft's guarantees (3.2) while a lesson runs, whatever the lesson or the student does. It
- * sees only what nodes report; the full invariant checks are those of test/core/sim.
+ * Checks Raft's safety guarantees (3.2) throughout a lesson, whatever the lesson or the student does. It sees only what
+ * nodes report; the full invariant checks are in test/core/sim.
  */
 
 import type { LogEntryView } from '../../core/control/index.js';
 import { type LessonScene, runningIn } from './lesson-scene.js';
 
-/** The number of entries to remember: more than any lesson makes. */
+/** The maximum number of applied entries to remember. No lesson creates this many. */
 const entriesMax = 10_000;
 
 interface AppliedEntry extends LogEntryView {
@@ -14,11 +14,11 @@ interface AppliedEntry extends LogEntryView {
 }
 
 export class GuaranteeChecker {
-  /** True once a disk has lied: votes and applied entries may vanish then. */
+  /** True once any disk has been set to fake its fsyncs. From then on, votes and applied entries may be lost. */
   #hasLied = false;
-  /** The highest term by life of a node: a term that was not synced is lost with the life. */
+  /** The highest term seen, keyed by node and start time, because a restart may lose an unsynced term. */
   readonly #terms = new Map<string, number>();
-  /** The first applied entry that was seen at each index. */
+  /** The applied entry seen at each log index, for comparison across nodes. */
   readonly #applied = new Map<number, AppliedEntry>();
   /** The leader of each term. */
   readonly #leaders = new Map<number, string>();
@@ -31,7 +31,7 @@ export class GuaranteeChecker {
     return this.#findLeaderViolation(scene) ?? this.#findLogViolation(scene);
   }
 
-  /** Describes the guarantees that have held so far, one a line. */
+  /** Returns one line of text for each guarantee that has held so far. */
   heldGuarantees(): string[] {
     const leaders = [...this.#leaders].sort(([a], [b]) => a - b);
     const led = leaders.map(([term, id]) => `${id} in term ${term}`).join(', ');

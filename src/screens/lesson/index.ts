@@ -1,4 +1,4 @@
-/** The public API of the guided lessons and of the runner. It runs in browsers too. */
+/** The public API of the guided lessons and their runner. This code also runs in browsers. */
 
 export type { Audience, ViewerRequest } from './audience.js';
 export { type Lesson, type LessonSettings, needsRedis } from './lesson.js';

@@ -1,6 +1,6 @@
 /**
- * What a lesson shows beside its cluster, in the terminal and on the page. It follows from the events of the
- * lesson and from what has been chosen. The text for the console is in programs/cli/cluster/lesson/lesson-text.ts.
+ * Builds the lesson card: the panel shown beside the cluster in the terminal UI and on the page. It is derived from the
+ * lesson's events and the user's choices. Plain console output is in programs/cli/cluster/lesson/lesson-text.ts.
  */
 
 import { unreachable } from '../../core/base/index.js';
@@ -15,36 +15,36 @@ import { typedHere } from './typed-command.js';
 
 export interface LessonCard {
   readonly title: string;
-  /** The step with its number, as in `2/5 Kill the leader`. Empty before the first one. */
+  /** The step's number and title, such as `2/5 Kill the leader`. Empty before the first step. */
   readonly step: string;
   /** The number of the step. 0 before the first one. */
   readonly number: number;
   readonly phase: 'starting' | 'asking' | 'playing' | 'answered' | 'ended';
-  /** What a small screen must show. Null when the step does not say. */
+  /** The panel that must stay visible on a small screen. Null when the step specifies none. */
   readonly look: Look | null;
   /** Requests of clients up to this `order` belong to hidden steps, and are not drawn. */
   readonly hiddenOrder?: number;
-  /** What to do, or the answer once the step is done, as prose.ts reads it. */
+  /** The instructions, or the answer once the step is done, in the Markdown subset of prose.ts. */
   readonly text: string;
   readonly question: string;
   readonly choices: readonly CardChoice[];
   /** True while a choice can be made or changed. */
   readonly isOpen: boolean;
-  /** How the prediction went, or at the end all of them. Null when there is none. */
+  /** Whether the student's prediction was right, or the total score at the end. Null without a prediction. */
   readonly verdict: string | null;
   readonly commands: readonly string[];
-  /** What has come of the step so far. */
+  /** Feedback on the step so far: the latest hint, reply and unmet condition. */
   readonly news: readonly CardNews[];
-  /** What the lesson found in the cluster. */
+  /** The observed cluster state that completed the step, or at the end the guarantees that held. */
   readonly evidence: readonly string[];
-  /** What the student can ask for now. */
+  /** The controls currently offered to the student, such as next, hint and back. */
   readonly actions: readonly CardAction[];
 }
 
 export interface CardChoice {
   readonly text: string;
   readonly isChosen: boolean;
-  /** Null until the answer is shown, and in a poll. */
+  /** Null until the answer is revealed, and for a poll, which has no right answer. */
   readonly isRight: boolean | null;
   /** Null while nobody has voted, and for viewers until the answer is shown. */
   readonly votes: number | null;
@@ -52,18 +52,18 @@ export interface CardChoice {
 
 interface CardNews {
   readonly text: string;
-  /** True for what is missing or has failed. */
+  /** True if the text describes an unmet condition or a failure. */
   readonly isAlert: boolean;
 }
 
 export interface CardAction {
   readonly key: string;
   readonly text: string;
-  /** Null for the way out of the lesson. */
+  /** Null for the action that leaves the lesson. */
   readonly request: LessonRequest | null;
 }
 
-/** The part of a card that depends on who reads it. */
+/** The choice, votes and score on a card, which differ between the presenter and each viewer. */
 interface Choosing {
   readonly isOpen: boolean;
   readonly chosen: number | null;
@@ -96,7 +96,7 @@ const wayBack: readonly CardAction[] = [
   wayOut,
 ];
 
-/** Returns the card after these events, or null before the first step. `goKey` is the key that goes on. */
+/** Builds the card from the events so far, or returns null before the first step. `goKey` advances the lesson. */
 export function lessonCard(
   events: readonly LessonEvent[],
   view: ClusterView,
@@ -105,7 +105,7 @@ export function lessonCard(
 ): LessonCard | null {
   const last = events.findLast(beginsCard);
   if (!last) return null;
-  // Without a cluster the lesson has ended before it began.
+  // There is no `lesson` event if the cluster failed to start.
   const lesson = events.find((event) => event.type === 'lesson');
   const step = events.findLast((event) => event.type === 'step');
   const blank = {
@@ -138,7 +138,7 @@ function startText({ number, isReplayed }: LessonEventOf<'newCluster'>): string 
   return `A new cluster starts for step ${number}${before} ...`;
 }
 
-/** What to do, the commands that do it now, and what has come of it so far. */
+/** Builds the card for an unfinished step: its instructions, current commands and feedback so far. */
 function stepBody(
   step: LessonEventOf<'step'>,
   since: readonly LessonEvent[],
@@ -156,7 +156,7 @@ function stepBody(
     phase: 'asking',
     isOpen: choosing.isOpen,
     commands: commands.map((command) => typedHere(command, view)),
-    // A frame says in its own words what the client gets.
+    // Hide replies in steps that are only read, because their text already describes what the client gets.
     news: newsIn(since.filter(({ type }) => type !== 'reply' || !step.isDiscussion)),
     actions: [go(goText(step, choosing)), ...(step.isDiscussion ? [] : [askForHint]), ...wayBack],
   };
@@ -183,7 +183,7 @@ function choicesOf(
   }));
 }
 
-/** The latest news of each kind: a hint, a reply, and what is missing. */
+/** Returns the latest hint, the latest reply, and the latest reason why the step is not complete. */
 function newsIn(since: readonly LessonEvent[]): CardNews[] {
   const hint = since.findLast((event) => event.type === 'hint');
   const reply = since.findLast((event) => event.type === 'reply');
@@ -207,7 +207,7 @@ function answerBody(
   const isMarked = chosen !== null && correct !== null;
   return {
     phase: 'answered',
-    // A step without an answer keeps its words, which describe what has just happened.
+    // A step without an answer keeps showing its instructions, which describe what has just happened.
     text: answer === '' ? (step?.words ?? '') : answer,
     question: step?.question ?? '',
     choices: step ? choicesOf(step, choosing, correct) : [],

@@ -1,6 +1,6 @@
 /**
- * Gives lessons one after the other, as a student of a page chooses them. run-lesson.ts runs each of them.
- * The page of a real cluster and that of a simulated one both have a desk.
+ * Manages lessons for the web page, on both real and simulated clusters: starts the lesson that the student picks,
+ * handles the student's requests, and publishes the state to show. run-lesson.ts runs each lesson.
  */
 
 import { LetoError, toErrorData, unreachable } from '../../core/base/index.js';
@@ -17,31 +17,31 @@ import { type PresenterNote, presenterNotes } from './presenter-notes.js';
 import { renderLessonReport } from './report.js';
 import { runLesson } from './run-lesson.js';
 
-/** What a page shows of its lessons. */
+/** The lesson state that the web page renders. */
 export interface DeskState {
   /** The lessons that can be chosen. */
   readonly lessons: Course;
-  /** The name of the lesson that is given. Null when there is none. */
+  /** The name of the current lesson, or null if there is none. */
   readonly current: string | null;
   /** The number of the step that is shown, or that the lesson will begin with. 0 when there is no lesson. */
   readonly step: number;
-  /** The student's predictions that count. */
+  /** The student's scored predictions: only the first attempt at each step counts. */
   readonly predictions: PredictionsByStep;
-  /** True once that lesson has ended: it looks at its cluster no more. */
+  /** True once the current lesson has ended and no longer watches its cluster. */
   readonly isOver: boolean;
-  /** Null while no lesson is given, and while its cluster starts. */
+  /** Null when there is no current lesson, and while its cluster is starting. */
   readonly card: LessonCard | null;
-  /** For the presenter alone: they tell the answer. */
+  /** Sent only to the presenter, because the notes reveal the answer. */
   readonly notes: readonly PresenterNote[];
   /** The report of the lesson as Markdown, once it has ended. */
   readonly report: string | null;
-  /** Absent where nobody else can watch. */
+  /** This page's role in the classroom. Absent when no viewers can connect. */
   readonly audience?: Audience;
 }
 
-/** What a student wants of the desk. */
+/** A request from the web page to begin, control, vote in or leave a lesson. */
 export type DeskRequest =
-  /** `step` and `predictions` resume an earlier visit. */
+  /** `step` and `predictions` resume a lesson from where the student left it. */
   | {
       readonly type: 'begin';
       readonly name: string;
@@ -56,12 +56,12 @@ export type DeskRequest =
 interface DeskOptions {
   readonly lessons: readonly Lesson[];
   readonly cluster: LessonCluster;
-  /** Null when a student sets the pace. */
+  /** The timer that advances the lesson with `--auto`. Null when the student advances it by hand. */
   readonly pace: LessonPace | null;
   readonly onEvent?: (event: TimedLessonEvent) => void;
 }
 
-/** A lesson from when it is chosen until it is left. */
+/** The state of one lesson, from when the student picks it until the student leaves it. */
 interface Visit {
   readonly lesson: Lesson;
   readonly board: LessonDisplay;
@@ -76,7 +76,7 @@ export class LessonDesk {
   readonly #options: DeskOptions;
   readonly #listeners = new Set<() => void>();
   #visit: Visit | null = null;
-  /** Settles when nothing runs any more on the cluster. */
+  /** Settles once no lesson is running on the cluster. The next lesson waits for it. */
   #work: Promise<LessonOutcome | null> = Promise.resolve(null);
   #state: DeskState;
 
@@ -85,10 +85,10 @@ export class LessonDesk {
     this.#state = this.#current();
   }
 
-  /** Returns the same object until something has changed. */
+  /** Returns the current state. The object's identity changes only when the state does. */
   readonly state = () => this.#state;
 
-  /** Returns the way out. */
+  /** Calls the listener after each state change. Returns a function that unsubscribes it. */
   readonly subscribe = (listener: () => void) => {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
@@ -118,33 +118,33 @@ export class LessonDesk {
     }
   }
 
-  /** Returns what somebody who only looks and votes may know: nothing in it tells an answer early. */
+  /** Returns the state for a view-only participant, without anything that would reveal an answer early. */
   viewerState(voter: string | null): DeskState {
     const card = this.#visit?.board.viewerCard(voter) ?? null;
     return { ...this.#state, card, predictions: {}, notes: [], report: null };
   }
 
-  /** @throws {LetoError} LETO_NODE_STATE when that step takes no votes now, LETO_BAD_OPTION */
+  /** @throws {LetoError} LETO_NODE_STATE when voting on `step` is closed, LETO_BAD_OPTION for an unknown choice */
   vote(voter: string, step: number, choice: number): void {
     if (!this.#visit) throw new LetoError('LETO_NODE_STATE', 'no lesson is given');
     this.#visit.board.vote(voter, step, choice);
   }
 
-  /** Gives a lesson on the cluster as it is, which must be new and ready, and resolves with its outcome. */
+  /** Runs a lesson on the existing cluster, which must be fresh and ready, and resolves with its outcome. */
   teach(lesson: Lesson): Promise<LessonOutcome> {
     const outcome = this.#run(this.#enter(lesson));
     this.#work = outcome.catch(() => null);
     return outcome;
   }
 
-  /** Ends the lesson, and resolves with its outcome. Null when it was left long before, or never begun. */
+  /** Aborts the lesson and resolves with its outcome, or with null if it produced none or never started. */
   close(): Promise<LessonOutcome | null> {
     this.#visit?.ending.abort();
     return this.#work;
   }
 
   #begin(lesson: Lesson, step = 1, predictions: PredictionsByStep = {}): void {
-    // A link may be older than its lesson.
+    // Fall back to step 1 if the step does not exist: a saved URL may predate an edit to the lesson.
     const visit = this.#enter(lesson, lesson.steps[step - 1] ? step : 1, predictions);
     const { signal } = visit.ending;
     const { cluster } = this.#options;
@@ -186,7 +186,7 @@ export class LessonDesk {
     return runLesson(lesson, cluster, board, options);
   }
 
-  /** From the end of a lesson to the next one. */
+  /** Begins the next lesson of the course, or leaves after the last one. */
   #goOn(): void {
     const next = this.#next();
     if (next) this.#begin(next);

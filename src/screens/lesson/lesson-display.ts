@@ -1,6 +1,6 @@
 /**
- * Keeps what one lesson has shown and what its student has asked for. The terminal and the page both show
- * the card that follows from it (lesson-card.ts).
+ * Holds the UI state of one running lesson: its events and the student's pending request. The terminal UI and the web
+ * page both render the card derived from this state (lesson-card.ts).
  */
 
 import { LetoError } from '../../core/base/index.js';
@@ -15,10 +15,10 @@ import { scoreOf } from './predictions.js';
 
 interface BoardOptions {
   readonly view: () => ClusterView;
-  /** Null when a student sets the pace. */
+  /** The timer that advances the lesson with `--auto`. Null when the student advances it by hand. */
   readonly pace: LessonPace | null;
   readonly course: Course;
-  /** The key that goes on. */
+  /** The name of the key that advances the lesson. */
   readonly goKey?: string;
   readonly onEvent?: ((event: TimedLessonEvent) => void) | undefined;
 }
@@ -46,7 +46,7 @@ export class LessonDisplay implements LessonUi {
     return this.#card;
   }
 
-  /** Returns the card of somebody who only looks and votes. A voter is null until the browser has named it. */
+  /** Returns the card for a view-only participant. `voter` is null until the browser has sent its voter name. */
   viewerCard(voter: string | null): LessonCard | null {
     const { predictions, votes } = this.journal;
     const card = lessonCard(this.events, this.#options.view(), '', {
@@ -56,13 +56,13 @@ export class LessonDisplay implements LessonUi {
       score: votes.scoreOf(voter ?? ''),
     });
     if (!card) return null;
-    // What a step still waits for can name its answer.
+    // Hide feedback in multiple-choice steps, because an unmet condition can give away the answer.
     const news = card.choices.length > 0 ? [] : card.news;
     return { ...card, actions: [], news, hiddenOrder: this.#hiddenOrder };
   }
 
   emit(event: LessonEvent): void {
-    // A key that was pressed before the answer was there must not skip it.
+    // Discard a `go` pressed before the answer appeared, so that the answer is not skipped.
     if (event.type === 'evidence' && this.#request === 'go') this.#request = null;
     this.#hideRequests(event);
     for (const added of this.journal.add(event)) this.#options.onEvent?.(added);
@@ -76,19 +76,19 @@ export class LessonDisplay implements LessonUi {
       this.#hiddenOrder = latestOrderIn(this.#options.view());
   }
 
-  /** Notes what the student wants. The lesson looks at it soon. */
+  /** Stores the student's request until the runner polls for it. `go` is ignored while a step is playing. */
   ask(request: LessonRequest): void {
     if (request !== 'go' || this.#card?.phase !== 'playing') this.#request = request;
   }
 
-  /** Returns false when the step has no such choice, or has been played. */
+  /** Records the student's prediction. Returns false if the step has no such choice or has already run. */
   predict(choice: number): boolean {
     const isTaken = this.journal.predictions.choose(choice);
     if (isTaken) this.changed();
     return isTaken;
   }
 
-  /** @throws {LetoError} LETO_NODE_STATE when that step takes no votes now, and as `ClassVotes.cast` */
+  /** @throws {LetoError} LETO_NODE_STATE when voting on `step` is closed, and the errors of `ClassVotes.cast` */
   vote(voter: string, step: number, choice: number): void {
     if (!this.journal.predictions.isOpen || step !== this.#card?.number) {
       throw new LetoError('LETO_NODE_STATE', 'the vote on this step is closed');
@@ -104,7 +104,7 @@ export class LessonDisplay implements LessonUi {
     return request;
   }
 
-  /** Calls the listener after each change of the card. Returns the way out. */
+  /** Calls the listener after each change to the card. Returns a function that unsubscribes it. */
   subscribe(listener: () => void): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);

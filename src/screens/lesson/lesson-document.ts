@@ -36,16 +36,16 @@ interface OpenSection {
   readonly items: { key: string; lines: string[]; line: number }[];
 }
 
-// Without the flag `s`, a stray carriage return would make these fail only after quadratic backtracking.
+// Without the `s` flag, a stray carriage return would cause quadratic backtracking in these patterns.
 const heading = /^(#+)\s*(.*)$/s;
 const item = /^[-*]\s+(?:([A-Za-z][A-Za-z ]*):(?:\s+(.*))?|.*)$/s;
 const continuation = /^\s+(\S.*)$/s;
 
-/** Splits a file into its sections. `keys` are those of items. Never throws: what does not fit is a mistake. */
+/** Splits a file into sections. `keys` are the valid item keys. Never throws: errors are returned in `mistakes`. */
 export function readLessonDocument(text: string, keys: readonly string[]): LessonDocument {
   const reader = new DocumentReader(keys);
   for (const [at, line] of withoutComments(text).split(/\r?\n/).entries()) {
-    // Text that is copied from a page has no-break spaces, and some editors keep tabs.
+    // Normalize whitespace: text copied from a web page has no-break spaces, and some editors keep tabs.
     reader.read(line.replace(/[\t\u00a0\u202f]/g, ' ').trimEnd(), at + 1);
   }
   return reader.end();
@@ -53,7 +53,7 @@ export function readLessonDocument(text: string, keys: readonly string[]): Lesso
 
 /** Blanks comments out, and keeps their line breaks, so that later lines keep their numbers. */
 function withoutComments(text: string): string {
-  // An unclosed comment stays text. It matches too, so that the rest is not searched again for each `<!--` in it.
+  // An unclosed comment is kept as text. The pattern still consumes it, to avoid a rescan for each later `<!--`.
   return text.replace(/<!--.*?(-->|$)/gs, (comment, end) =>
     end === '' ? comment : comment.replace(/[^\n]+/g, ''),
   );
@@ -103,7 +103,7 @@ class DocumentReader {
     const last = section?.items.at(-1);
     const words = item.exec(text);
     const [, more] = continuation.exec(text) ?? [];
-    // Without a title the parser of lessons complains, once for the whole file.
+    // Ignore text before the first heading. parse-lesson.ts reports a missing title once for the whole file.
     if (!section) return;
     if (words && (last || words[1] !== undefined || this.#beginsWithKey(text))) {
       const [, key, value = ''] = words;
@@ -115,7 +115,7 @@ class DocumentReader {
     } else section.text.push(text.trim());
   }
 
-  /** Such a line is an item without its colon, not a part of a list. */
+  /** True if a bullet starts with an item key, which makes it a malformed `- key: value` item rather than prose. */
   #beginsWithKey(text: string): boolean {
     const words = `${text.replace(/^[-*]\s+/, '')} `;
     return this.#keys.some((key) => words.startsWith(`${key} `) || words.startsWith(`${key}:`));
@@ -144,7 +144,7 @@ function asProse(lines: readonly string[]): string {
 }
 
 function withWrappedLinesJoined(paragraph: string): string {
-  // As in Markdown, only the number 1 interrupts a paragraph: a wrapped sentence may end in any other.
+  // As in Markdown, only `1.` starts a numbered list mid-paragraph: other numbers may just end a wrapped sentence.
   const listAt = paragraph.search(/^\d+\. |(?<=^|\n)(?:[-*]|1\.) /);
   if (listAt < 0) return paragraph.replaceAll('\n', ' ');
   const text = paragraph.slice(0, listAt).trim().replaceAll('\n', ' ');

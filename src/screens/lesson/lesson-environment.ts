@@ -1,4 +1,4 @@
-/** What a lesson needs from outside: a cluster to run on, and a student to talk to. */
+/** The interfaces that the lesson runner depends on: the cluster and the user interface. */
 
 import type { ClusterHandle, NodeId } from '../../core/control/index.js';
 import type { LessonSettings } from './lesson.js';
@@ -7,61 +7,57 @@ import type { NodeContents } from './lesson-scene.js';
 
 /** The cluster that a lesson runs on. */
 export interface LessonCluster extends Pick<ClusterHandle, 'view' | 'dispatch'> {
-  /** Resolves with null when the node does not answer. */
+  /** Reads a node's log entries and key values. Resolves with null when the node does not answer. */
   readContents(node: NodeId): Promise<NodeContents | null>;
-  /**
-   * Sends commands on one connection. With `isDeferred` it waits for their replies for as long as a student may take
-   * over a step.
-   */
+  /** Sends commands on one connection. `isDeferred` extends the reply timeout to cover a student's whole step. */
   sendCommands(
     node: NodeId,
     commands: readonly (readonly string[])[],
     isDeferred: boolean,
   ): SentCommands;
   /**
-   * While time is stopped: moves it on by at most `ms`, and stops short of the next message or timer. Disks finish
-   * their writes meanwhile.
+   * Advances the stopped clock by at most `ms`, stopping short of the next message or timer. Pending disk writes
+   * complete during that time.
    */
   passTime(ms: number): Promise<void>;
   /**
-   * Resolves when the view or the contents of a node may have changed: soon while something is
-   * expected, later while a student reads.
+   * Resolves when the cluster view or a node's contents may have changed. The wait is short if `isExpected`, and longer
+   * otherwise, such as while the student reads.
    */
   untilChange(isExpected: boolean): Promise<void>;
-  /** Replaces the cluster by a new one, and resolves when that is ready. */
+  /** Replaces the cluster with a fresh one, and resolves when the new cluster is ready. */
   renew(settings: LessonSettings): Promise<void>;
   /** Returns what the student has done since the last call, oldest first. */
   takeStudentActions(): readonly StudentAction[];
 }
 
 export interface SentCommands {
-  /** Resolves when the node has the commands, or cannot get them. */
+  /** Resolves when the commands have reached the node, or delivery has failed. */
   readonly arrived: Promise<void>;
-  /** As redis-cli shows them. Rejects when the node does not answer. */
+  /** The replies, formatted as by redis-cli. Rejects when the node does not answer. */
   readonly replies: Promise<readonly string[]>;
 }
 
-/** A command of the student. One that goes to a node is a deed when it is sent, and again with its reply. */
+/** A command run by the student. A Redis command is reported twice: when sent, and again with its reply. */
 export interface StudentAction {
   readonly command: string;
   readonly reply: string | null;
 }
 
 /**
- * What a student asks for: `go` has the step performed, or goes on to the next one; `repeat` and
- * `back` begin this step or the one before it again, on a new cluster.
+ * A student's request. `go` performs the step, or advances to the next one. `repeat` restarts the current step and
+ * `back` the previous step, both on a fresh cluster.
  */
 export type LessonRequest = 'go' | 'hint' | 'repeat' | 'back';
 
-/** The student's terminal, or whatever stands in for it. */
+/** The user interface of a lesson: it receives the runner's events and supplies the student's requests. */
 export interface LessonUi {
-  /** True when the student asks for the next step, so that there is time to read the answer. */
+  /** True if the lesson waits for a `go` request after each step, leaving time to read the answer. */
   readonly pausesAfterSteps: boolean;
   emit(event: LessonEvent): void;
   /**
-   * Returns what the student has asked for since the last call, or null. Without a student it is
-   * always `go`.
-   * @throws {LetoError} when the student can ask for nothing any more
+   * Returns the student's request since the last call, or null. An unattended run always returns `go`.
+   * @throws {LetoError} when no further input can arrive
    */
   takeRequest(): LessonRequest | null;
 }

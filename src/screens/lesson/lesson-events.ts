@@ -1,6 +1,6 @@
 /**
- * The events of a running lesson: one JSON object a line with `--json`, the input of the report
- * (report.ts), and what the lesson's part of the screen shows.
+ * The events of a running lesson. They drive the lesson's UI, are the input of the report (report.ts), and are printed
+ * as JSON lines with `--json`.
  */
 
 import type { NodeId } from '../../core/control/index.js';
@@ -24,40 +24,40 @@ export type LessonEvent =
       readonly question: string;
       readonly choices: readonly string[];
       readonly look: Look | null;
-      /** Such a step has no commands, and its evidence is empty. Without an answer, it has no evidence event. */
+      /** True for a step that is only read: no commands, and an `evidence` event only if it has an answer. */
       readonly isDiscussion: boolean;
-      /** Present when hidden steps have been performed for this one. */
+      /** Present when hidden setup steps ran before this step. */
       readonly isPrepared?: true;
       readonly commands: readonly string[];
-      /** True when the step must be done here: done in another terminal it would leave no trace. */
+      /** True when the step must be run from the lesson's own UI, because it cannot be detected otherwise. */
       readonly isDoneHere: boolean;
-      /** True when the step was complete before anybody did anything in it. */
+      /** True when the step's conditions already held when it was first shown. */
       readonly isComplete: boolean;
     }
-  /** The commands of the step have changed, as when another node leads. */
+  /** The step's suggested commands have changed, for example because there is a new leader. */
   | { readonly type: 'commands'; readonly commands: readonly string[] }
-  /** The lesson lets time run, until the step is complete. */
+  /** The lesson has begun advancing the cluster's clock, and continues until the step is complete. */
   | { readonly type: 'playing' }
-  /** Someone performs a command. */
+  /** The student or the program ran a command. */
   | { readonly type: 'did'; readonly command: string; readonly by: DoneBy }
   | { readonly type: 'reply'; readonly command: string; readonly text: string }
   /** A command failed temporarily, and is retried. */
   | { readonly type: 'trouble'; readonly message: string }
-  /** What keeps the step from being complete, as soon as it changes. */
+  /** The reason why the step is not complete yet. Emitted when the reason changes. */
   | { readonly type: 'notYet'; readonly why: string }
   | { readonly type: 'hint'; readonly text: string }
-  /** The student's prediction that counts, just before the first evidence of its step. */
+  /** The student's scored prediction. Emitted just before the step's first `evidence` event. */
   | {
       readonly type: 'predicted';
       readonly number: number;
       readonly question: string;
-      /** The position among the choices of the step, from 0 on. */
+      /** The zero-based index into the step's choices. */
       readonly choice: number;
       readonly text: string;
-      /** Null in a poll. */
+      /** Null for a poll, which has no right answer. */
       readonly isRight: boolean | null;
     }
-  /** How many viewers voted for each choice, just before the evidence. */
+  /** How many viewers voted for each choice. Emitted just before the `evidence` event. */
   | { readonly type: 'voted'; readonly number: number; readonly votes: readonly number[] }
   | {
       readonly type: 'evidence';
@@ -65,14 +65,14 @@ export type LessonEvent =
       readonly by: DoneBy;
       readonly text: string;
       readonly answer: string;
-      /** The position of the right one among the choices of the step, or null. */
+      /** The index of the correct choice, or null if there is none. */
       readonly correct: number | null;
       /** The title of the next step. Null after the last one. */
       readonly next: string | null;
     }
-  /** A new cluster starts for a step. `isReplayed` when earlier steps are done again on it. */
+  /** A fresh cluster is starting for a step. `isReplayed` is true if earlier steps are replayed on it first. */
   | { readonly type: 'newCluster'; readonly number: number; readonly isReplayed: boolean }
-  /** Just before the end of a finished lesson: `right` of the `made` predictions were right. */
+  /** The final score: `right` out of `made` predictions. Emitted just before `end` in a completed lesson. */
   | {
       readonly type: 'summary';
       readonly right: number;

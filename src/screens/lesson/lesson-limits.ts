@@ -1,16 +1,16 @@
-/** The limits of a lesson, far above what teaching needs. A lesson may come from anybody. */
+/** Size limits for lesson files, which are untrusted input. The limits are far above what teaching needs. */
 
 import type { Mistake, Section } from './lesson-document.js';
 
 export const lessonLimits = {
   stepsMax: 200,
-  /** The items under one heading. */
+  /** The maximum number of `- key: value` items under one heading. */
   itemsMax: 100,
   choicesMin: 2,
   choicesMax: 5,
-  /** The characters of a heading, of the text under it, or of one item. */
+  /** The maximum length in characters of a heading, the text under it, or one item. */
   textLengthMax: 10_000,
-  /** The items `remember` of a lesson, and the name in one. */
+  /** The maximum number of `remember` items in a lesson, and the maximum length of the name that each defines. */
   namesMax: 200,
   nameLengthMax: 64,
 } as const;

@@ -1,4 +1,4 @@
-/** The student's part with `--auto`: asks for the next thing at a pace. */
+/** The timer that advances a lesson at a fixed pace with `--auto`, in place of a student. */
 
 import type { LessonEvent } from './lesson-events.js';
 
@@ -10,7 +10,7 @@ export class LessonPace {
     this.#paceMs = paceMs;
   }
 
-  /** Gives the audience time to read what has just been shown. */
+  /** Restarts the timer whenever new text is shown, to give the audience time to read it. */
   follow({ type }: LessonEvent): void {
     if (type === 'step' || type === 'evidence' || type === 'end') this.#beganMs = performance.now();
   }

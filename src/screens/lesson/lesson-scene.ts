@@ -1,6 +1,6 @@
 /**
- * The state of a cluster and a lesson at one moment, and the questions that conditions ask about it.
- * The functions are pure; run-lesson.ts collects the scenes.
+ * Defines a scene, the state of the cluster and the lesson at one moment, and the pure queries that lesson conditions
+ * run on it. scene-reader.ts collects the scenes.
  */
 
 import { joinNames } from '../../core/base/index.js';
@@ -14,16 +14,16 @@ import {
   type NodeView,
 } from '../../core/control/index.js';
 
-/** Everything that a condition may look at. */
+/** The state of the cluster and the lesson at one moment, against which conditions are evaluated. */
 export interface LessonScene {
   readonly view: ClusterView;
-  /** The view when the step began. */
+  /** The cluster view at the start of the step. */
   readonly before: ClusterView;
   /** The log and the values of each running node, as that node itself reports them. */
   readonly contents: ReadonlyMap<string, NodeContents>;
   /** The replies to the commands of this step, oldest first, as redis-cli shows them. */
   readonly replies: readonly string[];
-  /** The nodes that earlier steps gave a name. */
+  /** Node aliases defined by the `remember` items of earlier steps. */
   readonly memory: Readonly<Record<string, NodeId>>;
 }
 
@@ -43,7 +43,7 @@ export function runningIn({ view }: Pick<LessonScene, 'view'>): readonly Reporti
   );
 }
 
-/** Returns the running leader of the highest term: an older one may not know of its successor. */
+/** Returns the running leader with the highest term. A deposed leader may still believe that it leads. */
 export function leaderIn(scene: Pick<LessonScene, 'view'>): ReportingNode | null {
   const leader = leaderOf(scene.view);
   return runningIn(scene).find(({ id }) => id === leader?.id) ?? null;
@@ -68,7 +68,7 @@ export function entryOf(scene: LessonScene, id: string, command: string): LogEnt
   return scene.contents.get(id)?.entries.findLast((entry) => isCommand(entry, command));
 }
 
-/** The name of a command may have any letter case. Keys and values may not. */
+/** True if the entry holds `command`. The command name is case-insensitive; keys and values are not. */
 export function isCommand(entry: LogEntryView, command: string): boolean {
   const withCapitals = (text: string) => text.replace(/^\S+/, (name) => name.toUpperCase());
   return withCapitals(entry.command) === withCapitals(command);
@@ -79,7 +79,7 @@ export function nodesHolding(scene: LessonScene, command: string): readonly Node
   return runningIn(scene).flatMap(({ id }) => (entryOf(scene, id, command) ? [id] : []));
 }
 
-/** Returns the entry once the leader knows that it is committed. */
+/** Returns the leader's entry for `command` if the leader knows it to be committed, and otherwise null. */
 export function committedIn(scene: LessonScene, command: string): LogEntryView | null {
   const leader = leaderIn(scene);
   const entry = leader ? entryOf(scene, leader.id, command) : undefined;

@@ -5,8 +5,8 @@ import type { LessonCluster } from './lesson-environment.js';
 import { StepPlayback, settle } from './playback.js';
 
 /**
- * Plays the first election of a cluster that has started with time stopped. n1 campaigns first, and no timer of another
- * node can expire meanwhile, however busy the machine is. So a lesson can name nodes and terms.
+ * Runs the first election of a cluster that started with time stopped. n1 campaigns first, and no other node's timer
+ * can expire meanwhile, however busy the machine is. Lessons can therefore rely on specific nodes and terms.
  */
 export async function playFirstElection(
   cluster: LessonCluster,
@@ -17,7 +17,7 @@ export async function playFirstElection(
   while (!isAtRest(cluster.view()) && !playback.isExhausted) await playback.advance();
 }
 
-/** Somebody may have started time, or killed a node, before the first step. */
+/** True once the first election has settled. Allows for a user who has already resumed time or killed a node. */
 function isAtRest({ nodes, held, speed }: ClusterView): boolean {
   const isBehind = nodes.some(({ state, report }) => state !== 'dead' && !report?.commitIndex);
   return speed > 0 || (!isBehind && held.every(({ type }) => type === 'timer'));

@@ -1,6 +1,6 @@
 /**
- * The events of one lesson with their times: those of the runner, and between them what the student predicted and
- * how the class voted. Every user interface of a lesson keeps one.
+ * The timestamped event log of one lesson: the runner's events, interleaved with the student's predictions and the
+ * viewers' votes. Every lesson UI keeps a transcript.
  */
 
 import { ClassVotes } from './class-votes.js';
@@ -22,12 +22,12 @@ export class LessonTranscript {
     this.#course = course;
   }
 
-  /** Takes over the predictions of an earlier visit. Call it before the lesson runs. */
+  /** Restores the predictions saved from an earlier session. Call this before the lesson runs. */
   resume(lesson: Lesson, predictions: PredictionsByStep, firstStep: number): void {
     this.#restored = this.predictions.restore(lesson, predictions, firstStep);
   }
 
-  /** Adds an event of the runner, and returns all that were added with it. */
+  /** Appends a runner event and any prediction, vote or summary events it triggers. Returns all appended events. */
   add(event: LessonEvent): readonly TimedLessonEvent[] {
     const at = new Date().toISOString();
     const added = [

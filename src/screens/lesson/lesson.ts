@@ -1,6 +1,6 @@
 /**
- * The shape of a lesson. parse-lesson.ts makes it from a text file, and run-lesson.ts runs it; the
- * runner knows nothing of any particular lesson.
+ * The types of a parsed lesson. parse-lesson.ts builds a lesson from a text file, and run-lesson.ts runs it; the runner
+ * knows nothing about any particular lesson.
  */
 
 import type { ClusterOptions, Intent, NodeId } from '../../core/control/index.js';
@@ -22,11 +22,11 @@ export type LessonSettings = Pick<
 export const tracks = ['core', 'advanced'] as const;
 type Track = (typeof tracks)[number];
 
-/** The parts of the picture that a step can be about. */
+/** The panels that a step can direct attention to with its `look` item. */
 export const looks = ['logs', 'messages', 'events', 'keys', 'nodes'] as const;
 export type Look = (typeof looks)[number];
 
-/** How a lesson lets time pass in a step: see playback.ts. */
+/** The modes in which a step can advance the cluster's clock. See playback.ts. */
 export const plays = ['slow', 'fast', 'real time', 'hidden'] as const;
 export type Play = (typeof plays)[number];
 
@@ -37,15 +37,15 @@ export interface Lesson {
   readonly teaches: string;
   /** The section of Ongaro's dissertation. Empty when the lesson names none. */
   readonly section: string;
-  /** The core lessons are a course, and the advanced ones can be taken in any order. Null when it names none. */
+  /** Core lessons are taken in sequence, advanced lessons in any order. Null when the file specifies no track. */
   readonly track: Track | null;
-  /** True when time is stopped whenever the lesson waits for people. Otherwise its actions say when. */
+  /** True if the cluster's clock stops whenever the lesson waits for the user. Otherwise actions set the speed. */
   readonly controlsTime: boolean;
   readonly settings: LessonSettings;
   readonly steps: readonly Step[];
 }
 
-/** True for a lesson that starts a real Redis, which the simulated cluster of a page cannot stand in for. */
+/** True for a lesson that starts a real Redis, and so cannot run on the web page's simulated cluster. */
 export function needsRedis({ settings, steps }: Pick<Lesson, 'settings' | 'steps'>): boolean {
   const all = [settings, ...steps.map(({ newCluster }) => newCluster)];
   return all.some((each) => each?.engine === 'sentinel');
@@ -53,52 +53,52 @@ export function needsRedis({ settings, steps }: Pick<Lesson, 'settings' | 'steps
 
 export interface Step {
   readonly title: string;
-  /** What the student reads first: where the cluster stands, and what to do. */
+  /** The text that the student reads first: the state of the cluster, and what to do. */
   readonly instructions: string;
   /** What the student is asked before the step is done. Empty when nothing is asked. */
   readonly question: string;
-  /** The answers among which the student predicts. Empty when the step offers none. */
+  /** The multiple-choice options for the student's prediction. Empty when the step offers none. */
   readonly choices: readonly string[];
-  /** The position of the right choice, from 0 on. Null without choices, and where opinions may differ. */
+  /** The zero-based index of the correct choice. Null if there are no choices, or the question is a poll. */
   readonly correct: number | null;
-  /** What a small screen must show during the step. Null when the lesson does not say. */
+  /** The panel that must stay visible on a small screen. Null when the step specifies none. */
   readonly look: Look | null;
   /** True when the step does nothing and waits for nothing: it is read or discussed. */
   readonly isDiscussion: boolean;
-  /** True when the step is performed as soon as it is shown, and has no answer. */
+  /** True for a step without a question or answer, which runs as soon as it is shown, like an animation frame. */
   readonly isFrame: boolean;
-  /** Null in a lesson that does not control time. */
+  /** How the cluster's clock advances during the step. Null in a lesson that does not control time. */
   readonly play: Play | null;
   /** The hidden steps that are performed before this one is shown. */
   readonly preparation: readonly Step[];
   /** What the student reads once the step is done. */
   readonly answer: string;
-  /** What helps a student who is stuck. Empty when the commands of the step say it all. */
+  /** Help for a student who is stuck. Empty when the step's commands are help enough. */
   readonly hint: string;
   /** When set, the step begins on a new cluster with these settings. */
   readonly newCluster?: LessonSettings;
-  /** Must hold before the actions are possible. */
+  /** Preconditions that must hold before the step's actions can run. */
   readonly when: readonly Condition[];
-  /** Returns what to do in this scene, or null when it cannot be done yet. */
+  /** Returns the step's actions for the current cluster state, or null if they cannot run yet. */
   readonly actions: (scene: LessonScene) => readonly Action[] | null;
-  /** True when the step changes nothing that its conditions could see, so it must be done here. */
+  /** True if the step's effect cannot be seen in the cluster, so it must be run from the lesson's own UI. */
   readonly leavesNoTrace: boolean;
-  /** What is done after the actions, again and again until the step is complete. */
+  /** Returns the actions that run after `actions`, repeatedly, until the step is complete. */
   readonly repeated: (scene: LessonScene) => readonly Action[] | null;
-  /** The step is complete once all of them hold. What they find is the evidence. */
+  /** The step is complete once all these conditions hold. Their result texts are shown as evidence. */
   readonly until: readonly Condition[];
-  /** What they find is shown with the evidence, whether they hold or not. */
+  /** Extra conditions whose result texts are shown when the step completes, whether they hold or not. */
   readonly show: readonly Condition[];
-  /** Names for later steps, and the word for the node that each one stands for. */
+  /** Node aliases for later steps: maps each alias to a node name such as `leader`, resolved when the step ends. */
   readonly remember: Readonly<Record<string, string>>;
 }
 
-/** A question about a scene. Pure. */
+/** A pure check of the cluster's state, which also describes what it found. */
 export type Condition = (scene: LessonScene) => Finding;
 
 export interface Finding {
   readonly holds: boolean;
-  /** What is so now, whether the condition holds or not; without a full stop at the end. */
+  /** Describes the actual state, whether the condition holds or not. Has no trailing full stop. */
   readonly text: string;
   /** The condition as its author wrote it. */
   readonly wanted?: string;
@@ -106,7 +106,7 @@ export interface Finding {
 
 export type Action = IntentAction | CommandAction;
 
-/** What a verb of leto-cluster does. */
+/** A cluster operation, equivalent to a leto-cluster subcommand such as `kill`. */
 export interface IntentAction {
   readonly type: 'intent';
   readonly intent: Intent;
@@ -117,12 +117,12 @@ export interface CommandAction {
   readonly type: 'command';
   readonly node: NodeId;
   readonly commands: readonly (readonly string[])[];
-  /** How often the commands are sent, one round after the other. */
+  /** How many times the whole list of commands is sent. */
   readonly times: number;
   /** Matches the expected last reply, as redis-cli shows it. */
   readonly expects: RegExp;
   /** True when the reply arrives only during a later step, which causes it. */
   readonly isDeferred: boolean;
-  /** True when the lesson must hear the reply, also if a student sends the command from another terminal. */
+  /** True when the lesson must see the reply, even if the student sends the command from another terminal. */
   readonly mustBeHeard?: boolean;
 }

@@ -18,7 +18,7 @@ const codeIndent = '    ';
 
 export function toMarkdown(blocks: readonly MarkdownBlock[]): string {
   const texts = blocks.map((block, at) => {
-    // Directly below a paragraph, an indented line would continue it instead of being code.
+    // Only code lines and list items are joined. Without a blank line, indented code would continue a paragraph.
     const isJoined =
       ['code', 'item', 'numbered'].includes(block.type) && blocks[at - 1]?.type === block.type;
     return `${at === 0 || isJoined ? '' : '\n'}${blockText(block)}\n`;
@@ -46,7 +46,7 @@ function lineText(parts: readonly Inline[]): string {
   return withoutBlockMark(parts.map(inlineText).join('').trim());
 }
 
-/** Escapes what would begin a quote, a list or a rule. */
+/** Escapes leading characters that would start a block quote, a list or a horizontal rule. */
 function withoutBlockMark(line: string): string {
   return line
     .replace(/^(?:[>+-]|\*(?=\s)|[*_](?=[*_\s]*$))/, '\\$&')
@@ -68,10 +68,10 @@ function inlineText(part: Inline): string {
   return pieces.map((piece, at) => (at % 2 === 1 ? piece : escaped(piece))).join('');
 }
 
-/** Includes the syntax of common extensions: tables, strikethrough, math, attributes and bare addresses. */
+/** Markdown syntax to escape, including common extensions: tables, strikethrough, math, attributes, autolinks. */
 const syntax = /[\\`[\]|~${]|(?<!\S)#|:(?=\/\/)|(?<=www)\.|(?<=\S)@/gi;
 
-/** Not every renderer accepts a backslash before `<` and `&`. */
+/** Escapes Markdown syntax. `<` and `&` become entities, because some renderers ignore a backslash before them. */
 function escaped(text: string): string {
   return text
     .replace(syntax, '\\$&')

@@ -1,4 +1,4 @@
-/** The kinds of message that a lesson tells apart. */
+/** Classifies Raft messages into the kinds that lesson conditions can name. */
 
 import { unreachable } from '../../core/base/index.js';
 import type { MessageNote } from '../../core/control/index.js';
@@ -15,7 +15,7 @@ export const messageKinds = [
   'InstallSnapshot',
 ] as const;
 
-/** Returns null for the other messages. A heartbeat is an AppendEntries without entries. */
+/** Returns a message's kind, or null if lessons have no name for it. A heartbeat is an empty AppendEntries. */
 export function lessonKindOf({ type, details }: MessageNote): (typeof messageKinds)[number] | null {
   switch (type) {
     case 'AppendEntries':
@@ -40,7 +40,7 @@ export function lessonKindOf({ type, details }: MessageNote): (typeof messageKin
   }
 }
 
-/** True for what travels all the time in a cluster at rest. */
+/** True for heartbeats and acknowledgements, the constant traffic of an idle cluster. */
 export function isRoutine(message: MessageNote): boolean {
   const kind = lessonKindOf(message);
   return kind === 'heartbeat' || kind === 'acknowledgement';

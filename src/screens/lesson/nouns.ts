@@ -11,7 +11,7 @@ interface Noun {
 const roleIs = (scene: LessonScene, role: string) =>
   runningIn(scene).filter(({ report }) => report.role === role);
 
-/** The words, in the order of docs/teaching/writing-lessons.md. Only the plural ones stand for several nodes. */
+/** The built-in node selectors, ordered as in docs/teaching/writing-lessons.md. Only plurals match several nodes. */
 export const nouns: Readonly<Record<string, Noun>> = {
   leader: { means: 'the leader', find: (scene) => [leaderIn(scene) ?? []].flat() },
   follower: {
@@ -43,7 +43,7 @@ export const nouns: Readonly<Record<string, Noun>> = {
   nodes: { means: 'all nodes', find: ({ view }) => view.nodes },
 };
 
-/** Returns the nodes that a word stands for at present; none when there is no such node. */
+/** Resolves a selector (`leader`), an alias or a node id to the nodes that currently match, possibly none. */
 export function nodesCalled(scene: LessonScene, word: string): readonly NodeView[] {
   const ids = scene.view.nodes.map(({ id }) => id);
   const name = matchName(word, [
@@ -55,7 +55,7 @@ export function nodesCalled(scene: LessonScene, word: string): readonly NodeView
   return scene.view.nodes.filter((node) => node.id === id);
 }
 
-/** Returns the ids of the nodes that a word stands for at present. */
+/** Like `nodesCalled`, but returns only the node ids. */
 export function idsCalled(scene: LessonScene, name: string): readonly NodeId[] {
   return nodesCalled(scene, name).map(({ id }) => id);
 }

@@ -1,11 +1,11 @@
 /**
- * Says in words why something has not happened yet, such as a node that is dead. Students read it
- * when they have left the path of a lesson.
+ * Explains why a lesson condition does not hold yet, for example because a node is dead. Students see these texts when
+ * they have deviated from the lesson's instructions.
  */
 
 import { type LessonScene, leaderIn, runningIn, subjectOf } from './lesson-scene.js';
 
-/** Says which nodes do not run, or null when all do. */
+/** Describes the nodes that are not running, or returns null if all are. */
 function missingNodes({ view }: LessonScene): string | null {
   const texts = (['dead', 'paused', 'starting'] as const).flatMap((state) => {
     const ids = view.nodes.filter((node) => node.state === state).map(({ id }) => id);
@@ -14,7 +14,7 @@ function missingNodes({ view }: LessonScene): string | null {
   return texts.length === 0 ? null : texts.join('; ');
 }
 
-/** Says why there is no leader. */
+/** Returns an explanation for the student of why there is no leader. */
 export function whyNoLeader(scene: LessonScene): string {
   const { nodes, speed, links } = scene.view;
   const running = runningIn(scene).length;
@@ -27,7 +27,7 @@ export function whyNoLeader(scene: LessonScene): string {
   return isCut ? 'there is no leader, and links are cut' : 'there is no leader yet';
 }
 
-/** Says what keeps the nodes from all following one leader, or null when they do. */
+/** Explains why the nodes do not all follow one leader, or returns null if they do. */
 export function whyNotUnited(scene: LessonScene): string | null {
   const missing = missingNodes(scene);
   const leader = leaderIn(scene);

@@ -1,4 +1,4 @@
-/** Reads what a step does: a verb of leto-cluster, or a command that a client sends to a node. */
+/** Parses the actions of a lesson step: leto-cluster subcommands, and Redis commands sent to a node. */
 
 import { badOption } from '../../core/base/index.js';
 import {
@@ -12,7 +12,7 @@ import type { Action, CommandAction } from './lesson.js';
 import { type LessonScene, leaderIn } from './lesson-scene.js';
 import { idsCalled } from './nouns.js';
 
-/** Returns the actions of one line in a scene, or null when its nodes are not there. */
+/** Resolves one parsed line to actions for the current cluster state. Returns null if a named node is missing. */
 export type ActionLine = (scene: LessonScene) => readonly Action[] | null;
 
 /** What is expected of the replies to the commands of a step. */
@@ -43,8 +43,8 @@ export function parseActionLine(
 }
 
 /**
- * A real Redis can reach other hosts and write files, as with MIGRATE, REPLICAOF and DEBUG, and so can its scripts.
- * Lessons come from other people, so they get only commands that stay inside the server.
+ * The commands that a lesson may send to a real Redis. Lessons are untrusted, and other commands (MIGRATE, REPLICAOF,
+ * DEBUG, scripts) could reach other hosts or write files.
  */
 const commandsOnRedis = [
   ...['GET', 'SET', 'DEL', 'INCR', 'EXPIRE', 'TTL', 'HGET', 'HSET', 'LPOP', 'LRANGE', 'RPUSH'],
@@ -84,26 +84,26 @@ function parseVerb(line: string, checkNode: (name: string) => void): ActionLine 
 }
 
 /**
- * A recording contains text of the lesson. A lesson that could choose any name could create a file that another program
- * runs, such as the profile of a shell. The name is changed instead of refused, because older lessons have any name.
+ * Sanitizes the file name of a `record` action. A recording contains lesson text, so an arbitrary name could create a
+ * file that gets executed, such as a shell profile. Rejecting names instead would break older lessons.
  */
 function withSafeFile(intent: Intent): Intent {
   if (intent.type !== 'record' || intent.file === undefined) return intent;
-  // On Windows, two leading separators name another host.
+  // On Windows, two leading separators form a UNC path to another host.
   const local = intent.file.replace(/^[/\\]{2,}/, '/');
   const file = local.replace(/[^\p{L}\p{M}\p{N}_ .:~/\\+-]/gu, '_');
   return { ...intent, file: /\.(jsonl|ndjson|log|rec)$/i.test(file) ? file : `${file}.jsonl` };
 }
 
-/** The lesson shows each verb for copying into a shell, and shells do not agree on how to quote other words. */
+/** Requires `event` to be a plain word: commands are shown for pasting into a shell, and quoting is not portable. */
 function checkHeldName(intent: Intent): void {
   if (!('event' in intent) || /^\w+$/.test(intent.event)) return;
   throw badOption(`${intent.type} needs the number of a message or a node, not ${intent.event}`);
 }
 
 /**
- * True for a change of the members that has happened since the step began. Repeated after a
- * time-out, it would add or remove another node.
+ * True if this membership change has already happened during the step. Retrying it after a timeout would add or remove
+ * a second node.
  */
 function isDone({ type }: Intent, scene: LessonScene): boolean {
   const voters = (view: LessonScene['view']) => leaderIn({ view })?.report.voters.length ?? 0;

@@ -1,6 +1,6 @@
 /**
- * Makes a lesson from a text file, and finds its mistakes with their lines. The keys and sentences
- * are explained in docs/teaching/writing-lessons.md.
+ * Parses a lesson file, and reports its mistakes with line numbers. The format is documented in
+ * docs/teaching/writing-lessons.md.
  */
 
 import {
@@ -39,9 +39,9 @@ import {
 import { parseClusterItem, parseNodesItem } from './parse-settings.js';
 import { expectedReply, replyCondition } from './replies.js';
 
-/** The version of the language. A file without the item `version` has version 1. */
+/** The latest version of the lesson file format. A file without a `version` item has version 1. */
 const lessonVersion = 2;
-/** From this version on, a lesson controls time. */
+/** From this format version on, lessons keep the cluster's clock stopped and advance it themselves. */
 const controlledTimeVersion = 2;
 
 const headKeys = ['section', 'nodes', 'cluster', 'version', 'track'] as const;
@@ -77,7 +77,7 @@ const repeatableKeys: readonly string[] = [
   'remember',
 ];
 
-/** The number of mistakes that one message tells. */
+/** The maximum number of mistakes listed in one error message. */
 const mistakesShownMax = 10;
 const mistakeLengthMax = 500;
 
@@ -178,7 +178,7 @@ class LessonParser {
       this.#try(item, () => checkLineOnRedis(item.value));
   }
 
-  /** Makes hidden steps a part of the next step that is shown. */
+  /** Moves each hidden step into the `preparation` of the next visible step. */
   #withPreparation(all: readonly Step[]): readonly Step[] {
     const steps: Step[] = [];
     let preparation: Step[] = [];
@@ -348,7 +348,7 @@ class LessonParser {
     return settings;
   }
 
-  /** Returns the items with known keys, and complains of the others. */
+  /** Returns the non-empty items with known keys. Records a mistake for each unknown, empty or duplicate item. */
   #itemsOf({ items }: Section, known: readonly string[]): readonly Item[] {
     const seen = new Set<string>();
     for (const { key, value, line } of items) {

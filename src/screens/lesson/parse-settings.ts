@@ -1,10 +1,10 @@
-/** Reads the values of the items `nodes` and `cluster`, which say how the cluster of a lesson starts. */
+/** Parses the `nodes` and `cluster` items of a lesson file, which configure the lesson's cluster. */
 
 import { badOption } from '../../core/base/index.js';
 import { checkDashes, nodesMax } from '../../core/control/index.js';
 import type { LessonSettings } from './lesson.js';
 
-/** `default` resets the others. */
+/** The flags allowed in a `cluster` item, and their settings. `default` resets all the other flags. */
 const clusterFlags: Readonly<Record<string, LessonSettings>> = {
   default: {
     engine: 'raft',

@@ -1,6 +1,6 @@
 /**
- * Lets time pass in a lesson that controls it. The clock stays stopped, and messages and timers are released one by
- * one. So a step ends at the very event that completes it, however slow the machine or the student is.
+ * Advances time in a lesson that controls it. The clock stays stopped, and messages and timers are released one by one,
+ * so a step ends at exactly the event that completes it, however slow the machine or the student is.
  */
 
 import { LetoError, toErrorData } from '../../core/base/index.js';
@@ -9,30 +9,30 @@ import type { Play } from './lesson.js';
 import type { LessonCluster } from './lesson-environment.js';
 import { isRoutine } from './message-kinds.js';
 
-/** The pauses of slow play, counted in waits of `untilChange`, which last about 50 ms. */
+/** Pause lengths in slow playback, as numbers of `untilChange` calls, each of which lasts about 50 ms. */
 const pauses = { news: 18, timer: 3, routine: 2 } as const;
-/** The first waves are slow whatever they carry, because they follow from what has just been done. */
+/** The first few waves (batches of in-flight messages) always get a long pause: they show the action's effect. */
 const openingWaves = 3;
-/** After so many waves without news there is nothing to watch, and the rest runs without pauses. */
+/** After this many consecutive message batches with only heartbeat traffic, playback stops pausing. */
 const routineWavesMax = 60;
 
-/** All in milliseconds of the cluster's time. A timer that is further away than `nearMs` runs down visibly. */
+/** In ms of cluster time. A timer more than `nearMs` away counts down visibly, in increments of `sliceMs`. */
 const nearMs = 60;
 const sliceMs = 30;
 const diskMs = 4;
-/** Longer than any timeout of a node. */
+/** The most cluster time that one step may use. Longer than any node timeout. */
 const playMsMax = 12_000;
-/** Enough for two elections. */
+/** The shorter time limit for when the student has deviated from the instructions. Enough for two elections. */
 const strayPlayMsMax = 1500;
-/** What a wait counts for in which nothing can be released, so that such waits end too: after about two minutes. */
+/** Charged against the time limit by each wait with no event to release, so idling ends after about two minutes. */
 const idleMs = 5;
 
-/** Stops time, if it runs. */
+/** Stops the cluster's clock if it is running. */
 export async function stopTime(cluster: LessonCluster): Promise<void> {
   if (cluster.view().speed > 0) await cluster.dispatch({ type: 'speed', factor: 0 });
 }
 
-/** Lets nodes and disks finish what they have begun, and releases nothing. */
+/** Lets nodes and disks finish their pending work, without delivering a message or firing a timer. */
 export function settle(cluster: LessonCluster): Promise<void> {
   return cluster.passTime(diskMs);
 }
@@ -45,14 +45,14 @@ export class StepPlayback {
   #playMsMax = playMsMax;
   #hasBegun = false;
   #playedMs = 0;
-  /** The messages that were on their way together, and so arrive together. Null between two waves. */
+  /** The current wave: messages that were in flight together, and are delivered with no pause. Null between waves. */
   #wave: ReadonlySet<number> | null = null;
   #waves = 0;
   #routineWaves = 0;
   #pausesLeft = 0;
   #picture = '';
 
-  /** `onBegin` is called when time is first needed. */
+  /** `onBegin` is called on the first call to `advance`. */
   constructor(cluster: LessonCluster, play: Play, signal: AbortSignal, onBegin = () => {}) {
     this.#cluster = cluster;
     this.#play = play;
@@ -60,23 +60,23 @@ export class StepPlayback {
     this.#onBegin = onBegin;
   }
 
-  /** True when so much time has passed that more would change nothing. */
+  /** True once the step has used up its limit of cluster time, after which more time would not help. */
   get isExhausted(): boolean {
     return this.#playedMs >= this.#playMsMax;
   }
 
-  /** Gives up sooner, because the student has left the path of the lesson and may need to hear that. */
+  /** Lowers the time limit, so that a student who has deviated from the instructions gets feedback sooner. */
   shorten(): void {
     this.#playMsMax = strayPlayMsMax;
   }
 
-  /** Leaves out the pauses from now on. */
+  /** Skips all remaining pauses of slow playback. */
   hurry(): void {
     if (this.#play === 'slow') this.#play = 'fast';
     this.#pausesLeft = 0;
   }
 
-  /** Waits for a moment, or releases one event. Returns false when the waiting is not its own choice. */
+  /** Pauses briefly, or releases one message or timer. Returns false if it had to wait with nothing to release. */
   async advance(): Promise<boolean> {
     this.#signal.throwIfAborted();
     if (!this.#hasBegun) await this.#begin();
@@ -155,7 +155,7 @@ export class StepPlayback {
     try {
       await this.#cluster.dispatch({ type: 'step', count: 1 });
     } catch (error) {
-      // The student may just have started time, or killed the last node.
+      // Ignore the error if the student has just resumed time or killed the last node.
       const { speed, held } = this.#cluster.view();
       if (toErrorData(error).code === 'LETO_CLUSTER_GONE' || (speed === 0 && held.length > 0))
         throw error;
@@ -167,7 +167,7 @@ function isFar(event: HeldEvent): boolean {
   return event.type === 'timer' && event.inMs > nearMs;
 }
 
-/** What a class needs time to look at when it changes. */
+/** Returns a fingerprint of the nodes' visible state. Slow playback pauses when it changes. */
 function pictureOf({ nodes }: ClusterView): string {
   return JSON.stringify(
     nodes.map(({ state, report: own }) => [

@@ -1,12 +1,12 @@
 /**
- * Keeps the predictions of the student of one lesson. A choice can be changed until its step is played, and only
- * the first time that a step is played counts.
+ * Tracks the student's predictions in one lesson. A choice can be changed until its step runs, and only the first run
+ * of each step counts towards the score.
  */
 
 import type { Lesson } from './lesson.js';
 import type { LessonEvent, LessonEventOf } from './lesson-events.js';
 
-/** The position of the chosen answer, from 0 on, by the number of its step. */
+/** Maps a step number to the zero-based index of the chosen answer. */
 export type PredictionsByStep = Readonly<Record<number, number>>;
 
 export class Predictions {
@@ -22,7 +22,7 @@ export class Predictions {
     return this.#isOpen;
   }
 
-  /** The choice in the step that is shown, whether it counts or not. */
+  /** The student's choice in the current step, whether or not it counts towards the score. */
   get chosen(): number | null {
     return this.#chosen;
   }
@@ -31,14 +31,14 @@ export class Predictions {
     return Object.fromEntries(this.#counted);
   }
 
-  /** Returns false when the step has no such choice, or has been played. */
+  /** Selects a choice. Returns false if the step has no such choice or has already run. */
   choose(choice: number): boolean {
     if (!this.#isOpen || this.#step?.choices[choice] === undefined) return false;
     this.#chosen = choice;
     return true;
   }
 
-  /** The step is played. Returns true when that has ended the choosing. */
+  /** Locks in the choice when the step starts to run. Returns false if choosing was already closed. */
   commit(): boolean {
     if (!this.#isOpen || !this.#step) return false;
     this.#isOpen = false;
@@ -48,7 +48,7 @@ export class Predictions {
     return true;
   }
 
-  /** Follows the lesson, and returns the events that go before this one. */
+  /** Updates the state for a lesson event. Returns the `predicted` event to insert before it, if any. */
   follow(event: LessonEvent): readonly LessonEvent[] {
     if (event.type === 'step') {
       this.#step = event;
@@ -61,8 +61,8 @@ export class Predictions {
   }
 
   /**
-   * Takes over the predictions of an earlier visit, and returns the events of those before `firstStep`. Choices
-   * that the lesson does not have are dropped: they come from a link, and the lesson may have changed.
+   * Restores saved predictions, and returns `predicted` events for the steps before `firstStep`. Unknown choices are
+   * dropped: the predictions come from a URL, and the lesson may have changed.
    */
   restore({ steps }: Lesson, earlier: PredictionsByStep, firstStep: number): LessonEvent[] {
     return steps.flatMap((step, at) => {
@@ -92,7 +92,7 @@ function isPlayed(event: LessonEvent): boolean {
 
 export interface Score {
   readonly right: number;
-  /** The predictions that could be right or wrong: a poll is not among them. */
+  /** The number of predictions made, excluding polls, which have no right answer. */
   readonly made: number;
 }
 

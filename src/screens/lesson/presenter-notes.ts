@@ -7,7 +7,7 @@ export interface PresenterNote {
   readonly text: string;
 }
 
-/** Returns the notes in the order in which they are needed. A step without a hint has none for trouble. */
+/** Returns a step's non-empty presenter notes in speaking order. docs/teaching/workshop.md prints the same notes. */
 export function presenterNotes({ question, answer, hint }: Step): readonly PresenterNote[] {
   const notes: readonly PresenterNote[] = [
     { label: 'Ask', text: question },

@@ -1,6 +1,6 @@
 /**
- * Reads the little Markdown that the text of a lesson may use: paragraphs, lists, emphasis and code. Everything
- * else, HTML and links too, stays text.
+ * Parses the Markdown subset allowed in lesson text: paragraphs, lists, emphasis and code. Everything else, including
+ * HTML and links, is treated as plain text.
  */
 
 interface ProseSpan {
@@ -9,9 +9,9 @@ interface ProseSpan {
 }
 
 export interface ProseBlock {
-  /** `-` or a number with its full stop for an item of a list. Null for a paragraph. */
+  /** The list marker, such as `-` or `1.`. Null for a paragraph. */
   readonly marker: string | null;
-  /** One line, with its inline marks. */
+  /** The block's text as one line, still containing its inline Markdown. */
   readonly text: string;
 }
 
@@ -28,7 +28,7 @@ export function proseBlocks(text: string): ProseBlock[] {
     }));
 }
 
-/** A mark inside a word or beside a space is text, as in `a_b_c` and `2 * 3 * 4`. */
+/** Matches code and emphasis. A delimiter inside a word or between spaces is literal: `a_b_c`, `2 * 3 * 4`. */
 const markedSpan =
   /(`[^`]+`|(?<![\w*])(?:\*\*[^\s*](?:[^*]*[^\s*])?\*\*|\*[^\s*](?:[^*]*[^\s*])?\*|_[^\s_](?:[^_]*[^\s_])?_)(?![\w*]))/;
 

@@ -2,12 +2,12 @@
 
 import type { Condition } from './lesson.js';
 
-/** Any reply but an error. */
+/** Matches any reply except an error. */
 const anySuccess = /^(?!\(error\))/;
 
 /**
- * Returns the pattern of an expected reply, such as `10` or `not leader or UNCERTAIN`. Without one,
- * every reply but an error will do. A reply may go on after the expected words.
+ * Compiles an expected reply, such as `10` or `not leader or UNCERTAIN`, to a pattern that matches the start of a
+ * reply. An empty string matches every reply except an error.
  */
 export function expectedReply(expected: string): RegExp {
   if (expected === '') return anySuccess;
@@ -15,7 +15,7 @@ export function expectedReply(expected: string): RegExp {
   return new RegExp(`^(?:\\((?:error|integer)\\) |")?(?:${choices.join('|')})(?!\\w)`);
 }
 
-/** Holds once a node has replied so in this step. */
+/** Returns a condition that holds once any reply in the current step matches `expected`. */
 export function replyCondition(expected: string): Condition {
   const pattern = expectedReply(expected);
   return ({ replies }) => {

@@ -15,7 +15,7 @@ export function renderLessonReport(events: readonly TimedLessonEvent[]): string 
     if (event.type === 'step') place.step = event;
     place.predictions.push(...[event].filter((one) => one.type === 'predicted'));
     const added = blocksOf(event, place);
-    // Below a list, indented lines would belong to its last item.
+    // Insert a paragraph, because indented code directly after a list would become part of its last item.
     const followsList = ['item', 'numbered'].includes(blocks.at(-1)?.type ?? '');
     if (followsList && added[0]?.type === 'code') blocks.push(paragraph('What was done:'));
     blocks.push(...added);
@@ -23,7 +23,7 @@ export function renderLessonReport(events: readonly TimedLessonEvent[]): string 
   return toMarkdown(blocks);
 }
 
-/** Where in its lesson an event stands. */
+/** The context for rendering an event: the current step and the predictions so far. */
 interface Place {
   step: LessonEventOf<'step'> | null;
   readonly predictions: LessonEventOf<'predicted'>[];
@@ -72,7 +72,7 @@ function stepBlocks({
   question,
   choices,
 }: LessonEventOf<'step'>): MarkdownBlock[] {
-  // Emphasis within emphasis would turn itself off.
+  // Italicize the question unless it already has emphasis, because nested `*` would cancel out.
   const asked = question.includes('*') ? question : `*${question}*`;
   return [
     heading(`Step ${number}: `, { prose: title }),
@@ -98,7 +98,7 @@ function answerBlocks(
   ];
 }
 
-/** The student's own answers stand together, because a resumed lesson lacks the steps of the earlier ones. */
+/** Lists all predictions in one section, because the report of a resumed lesson omits the earlier steps. */
 function predictionBlocks(predictions: Place['predictions']): MarkdownBlock[] {
   if (predictions.length === 0) return [];
   const score = scoreText(scoreOf(predictions));

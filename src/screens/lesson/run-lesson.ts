@@ -1,6 +1,6 @@
 /**
- * Runs a lesson step by step: announces each step, waits until the student has done it or performs
- * it on request (step-run.ts), and goes on, back or over it again.
+ * Runs a lesson step by step. Each step (step-run.ts) is shown, and then done by the student or performed on request.
+ * The student can then advance, go back or repeat the step.
  */
 
 import { LetoError } from '../../core/base/index.js';
@@ -14,9 +14,9 @@ import { abortable, SceneReader } from './scene-reader.js';
 import { type LessonOptions, StepRun } from './step-run.js';
 
 /**
- * Runs a lesson on a cluster that is ready, and resolves with its outcome. A lesson that fails or
- * times out is an outcome, not an error.
- * @throws {LetoError} for errors that waiting does not cure, such as LETO_CLUSTER_GONE
+ * Runs a lesson on a cluster that is ready, and resolves with its outcome. A lesson that fails or times out is an
+ * outcome, not an error.
+ * @throws {LetoError} for unrecoverable errors, such as LETO_CLUSTER_GONE
  */
 export async function runLesson(
   lesson: Lesson,
@@ -36,9 +36,9 @@ class LessonRun {
   readonly #options: LessonOptions;
   #reader: SceneReader;
   #runner: ActionRunner;
-  /** The step that the lesson is at, from 0 on. */
+  /** The zero-based index of the current step. */
   #at = 0;
-  /** The step with which the cluster began, from 0 on. */
+  /** The zero-based index of the step at which the current cluster was started. */
   #clusterStart = 0;
 
   constructor(lesson: Lesson, cluster: LessonCluster, ui: LessonUi, options: LessonOptions) {
@@ -72,7 +72,7 @@ class LessonRun {
     if (step.newCluster && this.#at !== this.#clusterStart) await this.#renew(this.#at);
     await this.#prepare(step).catch(async (error: unknown) => {
       if (this.#options.isAuto || !isOffPath(error)) throw error;
-      // The class has changed the cluster while it read the last answer.
+      // Setup timed out because the user changed the cluster after the previous step. Retry on a fresh cluster.
       await this.#goBackTo(this.#at);
       await this.#prepare(step);
     });
@@ -98,8 +98,8 @@ class LessonRun {
   }
 
   /**
-   * Begins a step again. The log of a cluster cannot be turned back, so a new cluster is brought to
-   * where the step began.
+   * Restarts the lesson at step `target`. A cluster cannot be rewound, so this starts a fresh cluster and silently
+   * replays the earlier steps.
    */
   async #goBackTo(target: number): Promise<void> {
     const { steps } = this.#lesson;
@@ -112,12 +112,12 @@ class LessonRun {
     }
   }
 
-  /** Starts the cluster that the step `at` begins with, on the way to the step `target`. */
+  /** Starts a fresh cluster with the settings of step `at`. The caller then replays the steps up to `target`. */
   async #renew(at: number, target = at): Promise<void> {
     const { signal } = this.#options;
     this.#ui.emit({ type: 'newCluster', number: target + 1, isReplayed: at < target });
     const settings = this.#lesson.steps[at]?.newCluster ?? this.#lesson.settings;
-    // The commands that still wait end with their cluster.
+    // Pending commands will fail when the old cluster stops, so hide their replies.
     this.#runner.reportTo(quietUi);
     await abortable(this.#cluster.renew(settings), signal);
     this.#clusterStart = at;
@@ -146,7 +146,7 @@ function isOffPath(error: unknown): boolean {
   return error instanceof LetoError && error.code === 'LETO_TIMED_OUT';
 }
 
-/** Stands in for the student while earlier steps are done again. */
+/** A UI that shows nothing and always continues, for hidden and replayed steps. */
 const quietUi: LessonUi = {
   pausesAfterSteps: false,
   emit: () => {},

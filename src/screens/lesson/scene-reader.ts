@@ -1,4 +1,4 @@
-/** Collects the scenes of a lesson, and watches Raft's guarantees (guarantee-checker.ts) in each of them. */
+/** Reads the cluster's state for a lesson, and checks Raft's guarantees (guarantee-checker.ts) on every read. */
 
 import { LetoError } from '../../core/base/index.js';
 import { type ClusterView, isSupported } from '../../core/control/index.js';
@@ -9,9 +9,9 @@ import { type LessonScene, type NodeContents, runningIn } from './lesson-scene.j
 export class SceneReader {
   readonly cluster: LessonCluster;
   readonly witness = new GuaranteeChecker();
-  /** The nodes that steps gave a name. */
+  /** Node aliases defined by the `remember` items of earlier steps. */
   memory: LessonScene['memory'] = {};
-  /** The view when the current step began. */
+  /** The cluster view at the start of the current step. */
   before: ClusterView;
   readonly #signal: AbortSignal;
 

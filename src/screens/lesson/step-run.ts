@@ -1,6 +1,6 @@
 /**
- * One step of a lesson, from its announcement until the student leaves it. The student may do it in
- * any way, or ask for it to be done (action-runner.ts).
+ * Runs one step of a lesson, from showing it until the student leaves it. The student may complete the step in any way,
+ * or ask the program to perform it (action-runner.ts).
  */
 
 import { LetoError, toErrorData } from '../../core/base/index.js';
@@ -26,7 +26,7 @@ export interface LessonOptions {
   readonly firstStep?: number;
 }
 
-/** How long a step waits for its commands to be possible, or for its end, before it says what is missing. */
+/** How long to wait for a step's preconditions, or for its completion, before showing what is missing. */
 const patienceMs = 3000;
 
 export class StepRun {
@@ -37,21 +37,21 @@ export class StepRun {
   readonly #ui: LessonUi;
   readonly #options: LessonOptions;
   readonly #student: StudentsPart;
-  /** The replies in this step to commands of the program. */
+  /** The replies to the commands that the program (not the student) sent in this step. */
   #replies: string[] = [];
-  /** Null while the lesson lets no time pass. */
+  /** Advances the cluster's clock. Null unless the step is playing. */
   #playback: StepPlayback | null = null;
-  /** The actions with which the step was shown. */
+  /** The step's actions as resolved when the step was first shown. */
   #firstActions: readonly Action[] = [];
   /** True once the program has performed the step. */
   #isPerformed = false;
-  /** True while the program still has to perform it. */
+  /** True while the program has been asked to perform the step's actions but has not yet done so. */
   #isDue = false;
-  /** The end of the time in which the program must complete the step. Null before it is asked to. */
+  /** The wall-clock deadline for completing the step. Null while waiting for the student. */
   #deadlineMs: number | null = null;
   #requested: LessonRequest | null = null;
   #shownCommands = '';
-  /** What kept the step from being complete when it was last looked at. Null before that. */
+  /** The first unmet condition at the most recent check, or null. */
   #obstacle: Finding | null = null;
   #toldObstacle: string | null = null;
 
@@ -83,7 +83,7 @@ export class StepRun {
     const scene = isDiscussion ? await this.#read() : await this.#untilComplete();
     if (scene === null) return this.#requested ?? 'repeat';
     if (play !== null) await stopTime(this.#reader.cluster);
-    // No write is given up while time is stopped, so its reply comes in a later step.
+    // Await pending writes only if time runs: with it stopped they never time out, and reply in a later step.
     else if (scene.view.speed > 0) await this.#awaitDeferred(deferred);
     const isSilent = isFrame || (isDiscussion && answer === '' && choices.length === 0);
     if (!isSilent) this.#showEvidence(scene);
@@ -106,7 +106,7 @@ export class StepRun {
     return this.#reader.read([...late, ...this.#student.replies, ...this.#replies]);
   }
 
-  /** Shows the step once it can be done, since its commands depend on the scene. */
+  /** Shows the step once its preconditions hold, because its commands depend on the cluster's state. */
   async #announce(): Promise<void> {
     const { title, instructions: words, question, choices, look, isFrame } = this.#step;
     const scene = await this.#untilPossible();
@@ -115,7 +115,7 @@ export class StepRun {
     this.#student.follow([], scene.view, false);
     const commands = this.#commandsIn(scene);
     this.#shownCommands = String(commands);
-    // What was asked for before the step is shown does not concern it.
+    // Discard any request made before the step was shown.
     this.#ui.takeRequest();
     this.#ui.emit({
       ...{ type: 'step', number: this.#place.number, title, words, question, choices, look },
@@ -160,7 +160,7 @@ export class StepRun {
     return this.#step.until.every((condition) => condition(scene).holds);
   }
 
-  /** Resolves with the scene that completes the step, or with null when the student leaves it. */
+  /** Resolves with the cluster state that completes the step, or with null if the student goes back or repeats. */
   async #untilComplete(): Promise<LessonScene | null> {
     for (;;) {
       const hasActed = await this.#followStudent();
@@ -175,7 +175,7 @@ export class StepRun {
     }
   }
 
-  /** In stopped time a step waits for the student even if nothing is left to do: the question comes first. */
+  /** With time stopped, even an already complete step waits for the student, so that its question is not skipped. */
   #mayEnd(): boolean {
     if (this.#isPerformed || this.#options.isAuto) return this.#isPerformed;
     return this.#step.play === null || this.#student.hasActed;
@@ -186,7 +186,7 @@ export class StepRun {
     return isWaiting && this.#student.isEnoughFor(this.#firstActions);
   }
 
-  /** Shows what the student has done, and returns whether that is anything. */
+  /** Emits events for the student's new commands and replies. Returns true if there was any activity. */
   async #followStudent(): Promise<boolean> {
     const { cluster } = this.#reader;
     const deeds = cluster.takeStudentActions();
@@ -204,18 +204,18 @@ export class StepRun {
   }
 
   /**
-   * Says what is missing once the student has done something or the wait is long, and shows new commands when the
-   * old ones no longer fit the scene.
+   * Reports the unmet condition after the student acts or after a long wait, and updates the suggested commands when
+   * the cluster's state has changed them.
    */
   #showProgress(scene: LessonScene, hasActed: boolean): void {
     const { when, until } = this.#step;
-    // Until the program has performed the step, what makes that impossible is worth more.
+    // Until the program has performed the step, an unmet precondition is the more useful one to report.
     const conditions = this.#isPerformed ? until : [...when, ...until];
     const missing = conditions.map((condition) => condition(scene)).find((one) => !one.holds);
     const before = this.#obstacle;
     this.#obstacle = missing ?? null;
     const isNews = hasActed || (before !== null && before.text !== missing?.text);
-    // A student who has typed the first of several commands has missed nothing.
+    // Report no unmet condition while the student is partway through the suggested commands.
     const isHalfway =
       this.#step.play !== null && this.#student.isOnPath(this.#firstActions, scene.view);
     if (missing && this.#playback === null && !isHalfway) {
@@ -251,13 +251,13 @@ export class StepRun {
     this.#requested = request;
     if (request === 'hint') this.#ui.emit({ type: 'hint', text: this.#hintText() });
     if (request !== 'go') return;
-    // Who asks again gets another attempt; with `--auto` nobody does.
+    // Each `go` starts a new attempt, except during playback. With `--auto` there is only one attempt.
     if (this.#playback && this.#step.isFrame) this.#playback.hurry();
     else if (!this.#playback && !(this.#options.isAuto && this.#deadlineMs !== null))
       this.#begin(true);
   }
 
-  /** Begins to work towards the end of the step. With `isDue` the program performs its actions first. */
+  /** Starts the step's deadline and playback. With `isDue`, the program first performs the step's actions. */
   #begin(isDue: boolean): void {
     const { play, isFrame } = this.#step;
     const { stepTimeoutMs, signal } = this.#options;
@@ -269,7 +269,7 @@ export class StepRun {
     const { cluster } = this.#reader;
     if (!isDue && !this.#student.isOnPath(this.#firstActions, cluster.view()))
       this.#playback.shorten();
-    // Without pauses nobody watches a picture.
+    // A UI that does not pause between steps has nobody watching, so skip the slow motion.
     if (!this.#ui.pausesAfterSteps) this.#playback.hurry();
   }
 
@@ -279,8 +279,8 @@ export class StepRun {
   }
 
   /**
-   * A student gets another try when the program cannot complete the step, which a student may have
-   * made impossible. With `--auto` the lesson fails.
+   * Runs `perform`. A failure or timeout is shown so that the student, who may have made the step impossible, can try
+   * again. With `--auto` it fails the lesson instead.
    */
   async #orExplain(perform: () => Promise<void>): Promise<void> {
     try {
@@ -296,10 +296,10 @@ export class StepRun {
     }
   }
 
-  /** Performs the step if it is due. */
+  /** Performs the step's outstanding or repeated actions, or waits for the cluster if there are none. */
   async #performIfDue(scene: LessonScene): Promise<void> {
     this.#checkDeadline(this.#deadlineMs ?? 0);
-    // Somebody may have started time, and the moment that completes the step would pass unseen.
+    // Stop time in case the user resumed it, or the state that completes the step could be missed.
     if (this.#playback && this.#isDue && this.#step.play !== 'real time')
       await stopTime(this.#reader.cluster);
     const all = this.#actionsIn(scene);
@@ -316,7 +316,7 @@ export class StepRun {
     } else if (!this.#hasNewMessages(scene)) await this.#wait();
   }
 
-  /** A message that arrived while the scene was read may complete the step, so it must be seen before it is released. */
+  /** True if a message was sent after `view` was read. It may complete the step, so check before delivering it. */
   #hasNewMessages({ view }: LessonScene): boolean {
     const seen = view.held.map(heldName);
     const { held } = this.#reader.cluster.view();
@@ -325,7 +325,7 @@ export class StepRun {
 
   async #wait(): Promise<void> {
     if (!this.#playback) return this.#reader.cluster.untilChange(true);
-    // A playback has its own limit, in the cluster's time, which a slow or sleeping machine does not use up.
+    // Extend the deadline: playback has its own limit in cluster time, which a slow or sleeping machine cannot use up.
     if (await this.#playback.advance()) {
       this.#deadlineMs = performance.now() + this.#options.stepTimeoutMs;
     }
@@ -345,7 +345,7 @@ export class StepRun {
     throw new LetoError('LETO_TIMED_OUT', `timed out after ${seconds} s${last}${missing}`);
   }
 
-  /** Waits for the deferred replies of earlier steps, which this step has caused. */
+  /** Waits for the replies to commands that earlier steps left pending and this step has unblocked. */
   async #awaitDeferred(deferred: Promise<void>): Promise<void> {
     const deadlineMs = performance.now() + this.#options.stepTimeoutMs;
     let isSettled = false;
@@ -367,7 +367,7 @@ export class StepRun {
     this.#ui.emit({ type: 'evidence', by, text, answer, correct, ...this.#place });
   }
 
-  /** Keeps what later steps need. */
+  /** Saves the step's node aliases and its final cluster view for later steps. */
   #remember(scene: LessonScene): void {
     const names = Object.entries(this.#step.remember).flatMap(([name, noun]) => {
       const [id] = idsCalled(scene, noun);

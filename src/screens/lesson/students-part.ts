@@ -1,4 +1,4 @@
-/** What the student has done in one step, and whether that is enough to let time run. */
+/** Tracks what the student has done in one step, and whether that is enough to start advancing the clock. */
 
 import type { ClusterView } from '../../core/control/index.js';
 import { shellCommandOf } from './actions.js';
@@ -11,7 +11,7 @@ const timeVerb = /^leto-cluster (?:--name \S+ )?(?:speed|step|run|delay)\b/;
 export class StudentsPart {
   /** The replies to the student's commands. */
   readonly replies: string[] = [];
-  /** Without those that only move time. */
+  /** The commands that the student has run, excluding time controls such as `speed` and `step`. */
   readonly #commands = new Set<string>();
   #entries: number;
   #count = 0;
@@ -26,8 +26,8 @@ export class StudentsPart {
   }
 
   /**
-   * Returns true when the student has done something since the last call. `isWaiting` is true while the lesson
-   * holds time still: a log that grows then was written to by a client in another terminal.
+   * Records the student's actions, and returns true if there was any activity since the last call. `isWaiting` means
+   * that the lesson has stopped time, so any log growth must come from a client in another terminal.
    */
   follow(deeds: readonly StudentAction[], view: ClusterView, isWaiting: boolean): boolean {
     const known = this.#commands.size;
@@ -38,21 +38,21 @@ export class StudentsPart {
     const written = isWaiting ? entriesIn(view) - this.#entries : 0;
     this.#entries = entriesIn(view);
     this.#count += deeds.length > 0 ? this.#commands.size - known : Math.max(0, written);
-    // A reply may belong to a command of an earlier step.
+    // A reply alone does not count as acting, because it may answer a command from an earlier step.
     this.#hasActed ||= written > 0 || deeds.some(({ reply }) => reply === null);
     return deeds.length > 0 || written > 0;
   }
 
   /**
-   * True when the student has done as many things as these actions, in whichever way. A command that waits for its
-   * reply needs time before the student can do the next thing.
+   * True when the student has run at least as many commands, of any kind, as there are `actions`. The count ends at the
+   * first Redis command that blocks on its reply, because time must advance before the student can continue.
    */
   isEnoughFor(actions: readonly Action[]): boolean {
     const waiting = actions.findIndex((action) => action.type === 'command' && !action.isDeferred);
     return this.#count > 0 && this.#count >= (waiting < 0 ? actions.length : waiting + 1);
   }
 
-  /** True when the student has typed the first of these actions, or done exactly what it does. */
+  /** True when the student has run the command for the first action, or there are no actions. */
   isOnPath([first]: readonly Action[], view: ClusterView): boolean {
     return !first || this.hasDone(first, view);
   }
@@ -61,7 +61,7 @@ export class StudentsPart {
     return this.#commands.has(typedHere(shellCommandOf(action, view), view));
   }
 
-  /** Returns the actions that the student has not done yet, and forgets the others. */
+  /** Returns the actions that the student has not done. Each recorded command cancels an action only once. */
   takeRest(actions: readonly Action[], view: ClusterView): readonly Action[] {
     return actions.filter(
       (action) => !this.#commands.delete(typedHere(shellCommandOf(action, view), view)),

@@ -1,10 +1,10 @@
-/** The commands of a lesson as they are typed beside it, in the terminal UI and on the page. */
+/** Converts a lesson's shell commands to the syntax of the command line in the terminal UI and the web page. */
 
 import { type ClusterView, clientLineText, namesNode } from '../../core/control/index.js';
 
 /**
- * Returns how to type a command of actions.ts beside the lesson. The colon is the key that opens the command line,
- * which also takes it as part of the line.
+ * Converts a shell command from actions.ts to what the user types in the UI. The leading colon is the key that opens
+ * the UI's command line, which also accepts it as part of the text.
  */
 export function typedHere(command: string, { nodes }: ClusterView): string {
   const verb = /^leto-cluster (?:--name \S+ )?(.+)$/s.exec(command)?.[1];

@@ -1,6 +1,6 @@
 /**
- * The root component: follows the view and the UI state, passes keys to Controls and draws the
- * panels where arrange.ts places them.
+ * The root component of the terminal UI. It subscribes to the cluster view and the UI state, passes input to Controls,
+ * and draws the panels where arrange.ts places them.
  */
 
 import { Box } from 'ink';
@@ -21,7 +21,7 @@ import { Lines, PaintContext } from './text/lines.js';
 import type { Playback, TuiOptions } from './tui-options.js';
 import { useExternalStore } from './use-external-store.js';
 
-/** Where the input of the user comes from. */
+/** A source of user input: keys, pasted text and mouse events. */
 interface InputSource {
   /** Returns a function that unsubscribes the listener. */
   subscribe(listener: (input: TerminalInput) => void): () => void;
@@ -93,7 +93,7 @@ export function App(props: AppProps): ReactNode {
   );
 }
 
-/** True for the keys that work on a screen that is too small to show what the others do. */
+/** True for quit and suspend, the only keys that stay enabled while the terminal is too small for the UI. */
 function worksWhenSmall(key: string): boolean {
   const action = actionOf(key, 'cluster', 'terminal');
   return action === 'quit' || action === 'suspend';

@@ -1,6 +1,6 @@
 /**
- * A value that a React hook can follow. `current` must return the same object until listeners have
- * been called.
+ * An observable value for React's useSyncExternalStore. `current` must keep returning the same object until the
+ * listeners have been notified.
  */
 export interface ExternalStore<T> {
   current(): T;

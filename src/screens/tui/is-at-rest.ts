@@ -1,6 +1,6 @@
 import type { ClusterView, NodeView } from '../../core/control/index.js';
 
-/** The fields that change only when something happens. */
+/** The fields of the cluster view that stay unchanged while the cluster is idle. */
 const eventfulFields = [
   'events',
   'dropped',
@@ -13,7 +13,7 @@ const eventfulFields = [
 
 const reportFields = ['role', 'term', 'votedFor', 'lastLogIndex', 'commitIndex'] as const;
 
-/** True when nothing but heartbeats, clocks and message counts lies between two views. */
+/** True if the cluster was idle between two views: only heartbeats, clocks and message counts differ. */
 export function isAtRest(before: ClusterView, after: ClusterView): boolean {
   return (
     eventfulFields.every((field) => before[field] === after[field]) &&
@@ -22,7 +22,7 @@ export function isAtRest(before: ClusterView, after: ClusterView): boolean {
   );
 }
 
-/** A timer that runs down is watched eagerly: heartbeats keep it in its upper half. */
+/** A node whose election timer is more than half expired is not idle: heartbeats would have reset the timer. */
 function isNodeAtRest(before: NodeView | undefined, node: NodeView): boolean {
   const { id, state, report, requests, store } = node;
   if (before?.id !== id || before.state !== state) return false;

@@ -14,14 +14,14 @@ import { type Theme, themeFor } from './terminal/theme.js';
 import { frameMs, ThrottledView } from './throttled-view.js';
 import type { TuiOptions } from './tui-options.js';
 
-/** The signals that end the UI as `q` does. The caller then stops the rest. */
+/** The signals that quit the UI, as `q` does. The caller then shuts down everything else. */
 const quittingSignals = [...endingSignals, 'SIGQUIT'] as const;
 
 /**
  * Shows the cluster until the user quits, a signal arrives or the terminal closes.
  *
- * The terminal is restored before this resolves or rejects, and when the process exits first. What is
- * written to stderr meanwhile appears then.
+ * The terminal is restored before the promise settles, or on process exit if that comes first. Output to stderr is
+ * buffered until then.
  * @throws {LetoError} LETO_ASSERTION when stdin or stdout is not a terminal
  */
 export async function runTui(options: TuiOptions): Promise<void> {

@@ -1,7 +1,4 @@
-/**
- * The state that the panels draw: the cluster's view and the UI state. decide.ts changes the UI
- * state.
- */
+/** The state that the panels render: the cluster view, and the UI state that input/decide.ts updates. */
 
 import {
   type Biography,
@@ -12,26 +9,26 @@ import {
   type Supporting,
 } from '../../core/control/index.js';
 
-/** Everything that panels draw from. */
+/** All the data that the panels need to render one frame. */
 export interface Scene {
   readonly view: ClusterView;
   readonly ui: UiState;
   readonly version: string;
-  /** The current time, on the clock of the views' `startedAtMs`. */
+  /** The current time, on the same clock as each node's `startedAtMs`. */
   readonly nowMs: number;
   /** The position in the recording that is played. Absent for a live cluster. */
   readonly playback?: string | undefined;
-  /** True while a guide is shown, whose keys go before those of the panels. */
+  /** True while the lesson pane is shown. Its key bindings take precedence over those of the panels. */
   readonly isGuided?: boolean;
-  /** What the guide is about at present. Null or absent for the logs. */
+  /** The panel that the current lesson step is about. Null or absent means the log panel. */
   readonly look?: GuideLook | null;
-  /** The answered requests up to this `order` are not the guide's subject. */
+  /** Answered client requests up to this sequence number (`order`) were lesson setup, and are not shown. */
   readonly hiddenOrder?: number | undefined;
 }
 
 export type GuideLook = 'logs' | 'messages' | 'events' | 'keys' | 'nodes';
 
-/** The panels that can have the focus. Their keys are their positions here, from 1. */
+/** The panels that can have the focus. A panel's shortcut key is its 1-based position in this list. */
 export const panelNames = [
   'nodes',
   'log',
@@ -44,7 +41,7 @@ export const panelNames = [
 
 export type PanelName = (typeof panelNames)[number];
 
-/** False for a panel in which this cluster has nothing to show. The others keep their numbers. */
+/** False for a panel that this kind of cluster does not support. Other panels keep their shortcut digits. */
 export function hasPanel(view: Supporting, name: PanelName): boolean {
   if (name === 'links') return isSupported(view, 'messages') || isSupported(view, 'heal');
   return (name !== 'log' && name !== 'messages') || isSupported(view, name);
@@ -55,7 +52,7 @@ type NodeId = NodeView['id'];
 /** What `q` does to the cluster: stop it, stop it and delete its data, or leave it running. */
 export type QuitMode = 'stop' | 'delete' | 'detach';
 
-/** What the user has chosen, and the results of the last actions. */
+/** The terminal UI's own state: selections, scroll positions, prompts and the results of recent actions. */
 export interface UiState {
   readonly quitMode: QuitMode;
   /** Null until the user selects a node; `selectedNode` then falls back to the first. */
@@ -64,7 +61,7 @@ export interface UiState {
   readonly focus: PanelName;
   /** The panel below nodes and log on a small terminal: the last one that had the focus. */
   readonly lower: PanelName;
-  /** The panel that the user has chosen in place of what a guide is about, until its next step. */
+  /** The panel that the user chose instead of the one that the lesson step shows. Reset at the next step. */
   readonly picked: PanelName | null;
   /** True while the focused panel fills the screen. */
   readonly isZoomed: boolean;
@@ -75,21 +72,19 @@ export interface UiState {
   readonly note: StatusNote | null;
   /** The open question or text input. Null when there is none. */
   readonly prompt: Prompt | null;
-  /** The held event under the cursor, by its name in intents. Null for the first one. */
+  /** The `heldName` of the pending message or timer under the cursor. Null selects the first in the list. */
   readonly heldEvent: string | null;
-  /** The words that shown events contain, in any order. Empty shows all events. */
+  /** The event filter: words that an event must contain, in any order. Empty shows all events. */
   readonly filter: string;
   /** The prefix of the keys that the inspector shows. */
   readonly prefix: string;
-  /**
-   * How far each panel is scrolled back, in lines. Absent or 0 follows the newest.
-   */
+  /** How many lines each panel is scrolled back. Absent or 0 keeps the newest line in view. */
   readonly scroll: Readonly<Partial<Record<PanelName, number>>>;
-  /** The index of the entry under the cursor in the log. Null while the log follows its end. */
+  /** The index of the entry under the log panel's cursor. Null while the panel is tailing the log. */
   readonly entry: number | null;
-  /** The commands of the entries that the log has shown, by `index term`. */
+  /** A cache of the commands of entries shown in the log panel, keyed by `<index> <term>`. */
   readonly commands: ReadonlyMap<string, string>;
-  /** The story of that entry. Null while it is closed. */
+  /** The history panel for the entry under the log cursor. Null while that panel is closed. */
   readonly story: Story | null;
   /** The latest `exchangesKeptMax` commands and replies, oldest first. */
   readonly transcript: readonly ClientExchange[];
@@ -102,7 +97,7 @@ export interface UiState {
   readonly speedBefore: number;
 }
 
-/** The open story of an entry. */
+/** The state of the open panel that shows the history of one log entry. */
 export interface Story {
   /** Null until the nodes have answered. */
   readonly biography: Biography | null;
@@ -117,7 +112,7 @@ export interface StatusNote {
 
 export type Prompt = ChoicePrompt | RemovalPrompt | QuitPrompt | TextPrompt;
 
-/** Asks which link of `node` to cut or to break, or which fault to set on it or on its disk. */
+/** A menu for choosing one of `node`'s links to cut or degrade, or a fault for a link or the node's disk. */
 export interface ChoicePrompt {
   readonly type: 'cut' | 'cutOneWay' | 'link' | 'linkFault' | 'disk';
   readonly node: NodeId;
@@ -139,14 +134,11 @@ export interface QuitPrompt {
   readonly type: 'quit';
 }
 
-/**
- * Takes text: a filter of events, a prefix of keys, the groups of a partition, or a command: a verb, or
- * one for the selected node.
- */
+/** A text input: an event filter, a key prefix, the groups of a partition, or a command line. */
 export interface TextPrompt {
   readonly type: 'filter' | 'prefix' | 'partition' | 'command';
   readonly text: string;
-  /** The text as typed, to return to from the history. */
+  /** The text being typed, restored when the user returns from browsing the command history. */
   readonly draft: string;
   /** The position in the history, counted back from the newest command. 0 is the draft. */
   readonly historyOffset: number;
@@ -163,7 +155,7 @@ export interface ClientExchange {
 export const exchangesKeptMax = 100;
 export const historyLinesMax = 100;
 
-/** What a node has answered about itself beyond the view. */
+/** The data that the inspector panel fetches from a node, in addition to the cluster view. */
 export interface Inspection {
   readonly node: NodeId;
   /** The last log lines of the node, oldest first. */
@@ -213,13 +205,13 @@ export function selectedNode({ nodes }: ClusterView, { selected }: UiState): Nod
   return nodes.find(({ id }) => id === selected) ?? nodes[0] ?? null;
 }
 
-/** Returns the position of the selected node among all. */
+/** Returns the index of the selected node in `view.nodes`. */
 export function selectedAt({ view, ui }: Scene): number {
   const selected = selectedNode(view, ui);
   return selected ? view.nodes.indexOf(selected) : 0;
 }
 
-/** Returns how many keys the cluster holds, without the one of the background writes. */
+/** Returns how many keys the cluster holds, excluding the key used by the UI's background writes. */
 export function keysWritten({ backgroundWrites }: UiState, { nodes }: ClusterView): number {
   const keys = Math.max(0, ...nodes.map(({ report }) => report?.keys ?? 0));
   return Math.max(0, keys - (backgroundWrites.acknowledged > 0 ? 1 : 0));

@@ -1,7 +1,4 @@
-/**
- * The cluster's view, updated only when something has changed, and not more often than people can see
- * or care for.
- */
+/** Throttles updates of the cluster view for rendering: fast while the cluster is changing, slow while it is idle. */
 
 import type { ClusterHandle, ClusterView } from '../../core/control/index.js';
 import type { ExternalStore } from './external-store.js';
@@ -10,10 +7,10 @@ import { isActShown } from './panels/title-line.js';
 
 /** The minimum interval between frames. A cluster may change a thousand times a second. */
 export const frameMs = 100;
-/** The interval while only heartbeats and clocks go on. */
+/** The interval between frames while the cluster is idle, with only heartbeats and clocks changing. */
 export const restFrameMs = 1000;
 
-/** For how long frames follow each other fast after something has happened. */
+/** How long the fast frame rate continues after the last change to the cluster. */
 const livelyMs = 2000;
 
 export class ThrottledView implements ExternalStore<ClusterView> {
@@ -45,7 +42,7 @@ export class ThrottledView implements ExternalStore<ClusterView> {
       timer = null;
       isSoon = false;
       const view = this.#cluster.view();
-      // A copy has the screen drawn again where only a clock has moved.
+      // Copy an unchanged view to force a re-render, because displayed times may still have advanced.
       this.#view = view === this.#view ? { ...view } : view;
       listener();
       if (this.#hasClock()) schedule(this.#restFrameMs);
@@ -69,7 +66,7 @@ export class ThrottledView implements ExternalStore<ClusterView> {
     return nowMs < this.#livelyUntilMs;
   }
 
-  /** True while the title shows a time, or something that fades, though the cluster may be still. */
+  /** True while the title needs redrawing even in an idle cluster: it shows a recording timer or a fading action. */
   #hasClock(): boolean {
     const { lastAct, faults } = this.#view;
     return faults.recording !== null || isActShown(lastAct, this.#cluster.nowMs());

@@ -19,28 +19,26 @@ export interface TuiOptions {
   readonly quitMode: QuitMode;
   readonly stdin: NodeJS.ReadStream;
   /**
-   * The caller must handle its errors and then end the UI by `signal`. The threads of nodes write
-   * to it too, each with an error listener, so one more here would trigger Node's leak warning.
+   * The caller must handle this stream's errors by aborting `signal`. Each node's worker thread already adds an error
+   * listener to it, so another one from the UI would trigger Node's listener leak warning.
    */
   readonly stdout: NodeJS.WriteStream;
   /** False leaves the mouse to the terminal, for example to select text. */
   readonly hasMouse: boolean;
-  /** False for plain text, with the same information. */
+  /** False renders plain text without colours. No information is lost. */
   readonly colour: boolean;
-  /** Without it, the theme follows the background of the terminal. */
+  /** Defaults to the theme that suits the terminal's background colour. */
   readonly theme?: Theme | undefined;
   readonly version: string;
   /** Shown below the panels until the user does something. */
   readonly greeting?: string | undefined;
-  /**
-   * The controls of the recording that is shown. Some keys then control it, and none acts on nodes.
-   */
+  /** Set when showing a recording. Keys then control the playback, and cannot act on nodes. */
   readonly playback?: Playback | undefined;
-  /** True for a terminal that only looks: keys that would change the cluster are refused. */
+  /** True for read-only mode: keys that would change the cluster are refused. */
   readonly isWatcher?: boolean;
-  /** A text below the panels, such as a lesson. Its keys go before those of the panels. */
+  /** A text pane below the panels, such as a lesson. Its key bindings take precedence over those of the panels. */
   readonly guide?: Guide;
-  /** Returns the step of the guide: the same object until the next one begins. */
+  /** Returns the current lesson step. Must return the same object until the next step begins. */
   readonly currentStep?: () => { readonly look: GuideLook | null } | undefined;
   /** Ends the UI as `q` does, for example when the cluster stops by itself. */
   readonly signal?: AbortSignal;

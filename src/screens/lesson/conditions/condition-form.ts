@@ -1,6 +1,6 @@
 /**
- * Conditions are sentences of fixed forms, such as `<node> is the leader`. This file matches a
- * sentence with a form; the forms themselves are in the files beside it.
+ * A lesson's conditions are sentences that follow fixed templates ("forms"), such as `<node> is the leader`. This file
+ * matches a sentence against a form. The other files in this folder define the forms.
  */
 
 import type { ClusterEvent, NodeReport, NodeView } from '../../../core/control/index.js';
@@ -9,12 +9,12 @@ import { type LessonScene, subjectOf } from '../lesson-scene.js';
 import { messageKinds } from '../message-kinds.js';
 import { nodesCalled } from '../nouns.js';
 
-/** What a form finds in a scene. `words` stand in the places of the form, in order. */
+/** Evaluates a condition against the cluster's state. `words` are the values of its placeholders, in order. */
 export type ReadCondition = (scene: LessonScene, ...words: readonly string[]) => Finding;
 
 /**
- * Forms and what they find. The places of a form are `<node>`, `<event>`, `<message>`, `<number>`, `<count>` (as in `no`,
- * `all`, `2` or `at least 2`), words to choose from as in `<dead|paused>`, and any text in backquotes.
+ * Maps each sentence template to its evaluator. The placeholders are `<node>`, `<event>`, `<message>`, `<number>`,
+ * `<count>` (`no`, `all`, `2` or `at least 2`), alternatives such as `<dead|paused>`, and any text in backquotes.
  */
 export type ConditionForms = Readonly<Record<string, ReadCondition>>;
 
@@ -49,7 +49,7 @@ const places: Readonly<Record<string, string>> = {
   message: `(${messageKinds.join('|')})`,
 };
 
-/** Returns the pattern of a form. It accepts one `node is` where the form says `nodes are`. */
+/** Compiles a sentence template to a regex. Singulars match too, such as `node is` for `nodes are`. */
 export function patternOf(form: string): RegExp {
   const source = form
     .replace(/[.?()]/g, '\\$&')
@@ -63,7 +63,7 @@ export function patternOf(form: string): RegExp {
   return new RegExp(`^${source}\\.?$`, 'i');
 }
 
-/** Returns what stands in each place of a form, in the letter case that the form has for it. */
+/** Returns the value matched for each placeholder of a template, normalized to the template's letter case. */
 export function wordsIn(form: string, match: RegExpExecArray): readonly string[] {
   return (form.match(/`?<[^>]+>/g) ?? []).map((place, at) => {
     const word = match[at + 1] ?? '';
@@ -72,7 +72,7 @@ export function wordsIn(form: string, match: RegExpExecArray): readonly string[]
     const known = (places[name] ?? name).match(/\w[\w ]*/g) ?? [];
     const lower = word.toLowerCase();
     const same = known.find((one) => [lower, `${lower}s`].includes(one.toLowerCase()));
-    // A name that a lesson gave keeps its case.
+    // Node names keep their case, because lessons can define their own.
     return name === 'node' && !lower.includes(' ')
       ? word
       : name === 'count'
@@ -81,7 +81,7 @@ export function wordsIn(form: string, match: RegExpExecArray): readonly string[]
   });
 }
 
-/** Binds the words of a sentence to its form. */
+/** Builds a condition from an evaluator and its placeholder values. `wanted` is the original sentence. */
 export function conditionOf(
   read: ReadCondition,
   words: readonly string[],
@@ -94,7 +94,7 @@ export function conditionOf(
   };
 }
 
-/** Holds when `read` holds for every node that the word stands for. */
+/** Holds when `read` holds for every node that `name` refers to, or for at least one if `name` is `any`. */
 export function readEachNode(
   scene: LessonScene,
   name: string,
@@ -114,7 +114,7 @@ export function readEachNode(
   };
 }
 
-/** True when `actual` of `total` things are as many as the words say. */
+/** True when `actual` out of `total` satisfies a count phrase: `no`, `all`, `2` or `at least 2`. */
 export function isCount(words: string, actual: number, total: number): boolean {
   if (words === 'no') return actual === 0;
   if (words === 'all') return actual === total;
@@ -123,8 +123,8 @@ export function isCount(words: string, actual: number, total: number): boolean {
 }
 
 /**
- * Returns whether as many nodes as the words say are what `verbs` tell, and which: `n1 and n2 are dead`. Where
- * more are wanted, it is `only n1 is dead`, since that would otherwise read as what is wrong.
+ * Checks the number of `ids` against the count phrase `words`, and describes them: `n1 and n2 are dead`. With too few,
+ * the text is `only n1 is dead`, because `n1 is dead` would read as if that were the problem.
  */
 export function countNodes(
   words: string,

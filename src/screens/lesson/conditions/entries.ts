@@ -1,4 +1,4 @@
-/** Conditions about the entries of logs, and about the keys that nodes hold. */
+/** Lesson conditions about individual log entries, and about the keys stored on nodes. */
 
 import { joinNames } from '../../../core/base/index.js';
 import type { LogEntryView } from '../../../core/control/index.js';
@@ -98,7 +98,7 @@ function textOfLatest(scene: LessonScene, command: string): string {
   return entry ? entryText(entry) : command;
 }
 
-/** All nodes run, follow one leader, and have applied the entry that the leader has. */
+/** Holds when all nodes are running, follow one leader, and have applied the leader's entry for `command`. */
 function readAppliedByAll(scene: LessonScene, command = ''): Finding {
   if (!leaderIn(scene)) return missing(whyNoLeader(scene));
   const entry = committedIn(scene, command);
@@ -128,7 +128,7 @@ function readRepeats(scene: LessonScene, command = '', count = '', name = ''): F
   return { holds: isCount(count, same.length, entries.length), text };
 }
 
-/** The leader has committed another entry where some node has, or had, the command. */
+/** Holds when the leader has committed a different entry at the index where another node has `command`. */
 function readRival(scene: LessonScene, command = ''): Finding {
   const leader = leaderIn(scene);
   if (!leader) return missing(whyNoLeader(scene));
@@ -141,7 +141,7 @@ function readRival(scene: LessonScene, command = ''): Finding {
   return found(`${place}; there ${leader.id} has committed ${rival.command} of term ${rival.term}`);
 }
 
-/** No log has the entry after the node's last one any more. */
+/** Holds when all other running nodes have compacted away the next entry that the named node needs. */
 function readSnapshotNeed(scene: LessonScene, name = ''): Finding {
   const [node] = nodesCalled(scene, name);
   if (!node?.report) return missing(`there is no ${name}`);
@@ -155,7 +155,7 @@ function readSnapshotNeed(scene: LessonScene, name = ''): Finding {
   return { holds: isGone, text };
 }
 
-/** The log of a node is less up to date than that of every other node that runs (3.6.1). */
+/** Holds when the named node's log is less up to date than that of every other running node (3.6.1). */
 function readLogBehind(scene: LessonScene, name = ''): Finding {
   const [node] = nodesCalled(scene, name);
   if (!node?.report) return missing(`there is no ${name}`);

@@ -1,4 +1,4 @@
-/** Conditions about leaders, terms and members. */
+/** Lesson conditions about leaders, terms and membership. */
 
 import { joinNames } from '../../../core/base/index.js';
 import { inEngineWords, termOf } from '../../../core/control/index.js';
@@ -66,7 +66,7 @@ export const leadershipForms: ConditionForms = Object.fromEntries(
   ]),
 );
 
-/** A leader of a later term than the one that led when the step began. */
+/** Holds when the current leader has a higher term than the leader at the start of the step. */
 function readNewLeader(scene: LessonScene): Finding {
   const leader = leaderIn(scene);
   if (!leader) return { holds: false, text: whyNoLeader(scene) };
@@ -83,7 +83,7 @@ function readNewLeader(scene: LessonScene): Finding {
   return { holds: true, text: `${leader.id} leads term ${term}${after}${how}` };
 }
 
-/** By the node's own account, whatever the others know. */
+/** Checks the role that the node itself reports, so a deposed leader may still count as a leader. */
 function readRole(scene: LessonScene, name: string, role: string): Finding {
   return readEachNode(scene, name, ({ id, state, report }) => {
     if (state !== 'running') return { holds: false, text: `${id} is ${state}` };
@@ -106,7 +106,7 @@ function readRoles(scene: LessonScene, count = '', plural = ''): Finding {
   return { holds, text: `${text}${when}` };
 }
 
-/** The voters of a committed configuration, with which all nodes agree. */
+/** Holds when the leader's configuration has `count` voters, is committed, and all nodes follow that leader. */
 function readVoters(scene: LessonScene, count: string | undefined): Finding {
   const leader = leaderIn(scene);
   if (!leader) return { holds: false, text: whyNoLeader(scene) };

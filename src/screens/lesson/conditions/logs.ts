@@ -1,4 +1,4 @@
-/** Conditions about whole logs. entries.ts has those about one entry. */
+/** Lesson conditions about whole logs. Conditions about a single entry are in entries.ts. */
 
 import { joinNames } from '../../../core/base/index.js';
 import type { NodeReport } from '../../../core/control/index.js';
@@ -6,7 +6,7 @@ import type { Finding } from '../lesson.js';
 import type { LessonScene } from '../lesson-scene.js';
 import { type ConditionForms, readEachNode } from './condition-form.js';
 
-/** A finding names the terms of the last entries only. */
+/** Only the terms of this many entries at the end of a log are compared and shown. */
 const termsShownMax = 100;
 
 export const logForms: ConditionForms = {
@@ -28,7 +28,7 @@ export const logForms: ConditionForms = {
     })),
 };
 
-/** Logs that end with the same index and term are equal (Log Matching). A dead node has a log too. */
+/** Logs that end with the same index and term are equal (Log Matching). Dead nodes' logs are compared too. */
 function readEqualLogs({ view }: LessonScene): Finding {
   const ends = new Map<string, string[]>();
   for (const { id, report } of view.nodes) {

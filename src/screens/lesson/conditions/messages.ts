@@ -1,4 +1,4 @@
-/** Conditions about the messages that wait while time is stopped. */
+/** Lesson conditions about the messages that are held in flight while time is stopped. */
 
 import type { MessageNote } from '../../../core/control/index.js';
 import type { Finding } from '../lesson.js';

@@ -1,4 +1,4 @@
-/** Reads a condition from a sentence of a lesson file. */
+/** Parses a sentence of a lesson file into a condition. */
 
 import { LetoError } from '../../../core/base/index.js';
 import type { Condition } from '../lesson.js';
@@ -17,7 +17,7 @@ const allForms: ConditionForms = {
   ...messageForms,
 };
 
-/** Every form of a condition, as docs/teaching/writing-lessons.md lists them. */
+/** All sentence templates for conditions, as listed in docs/teaching/writing-lessons.md. */
 export const conditionForms: readonly string[] = Object.keys(allForms);
 
 const readers = Object.entries(allForms).map(([form, read]) => ({
@@ -32,9 +32,9 @@ const nodePlaces = new Map([
 ]);
 
 /**
- * Reads a sentence such as `n1 is not the leader`; ` not` turns any form around. `checkNode` is
- * called with each word for a node, and throws when it stands for none.
- * @throws {LetoError} LETO_BAD_OPTION when no form fits
+ * Parses a sentence such as `n1 is not the leader`; ` not` negates any condition. `checkNode` is called with each node
+ * name in the sentence, and should throw if the name is unknown.
+ * @throws {LetoError} LETO_BAD_OPTION when the sentence matches no template
  */
 export function parseCondition(sentence: string, checkNode: (name: string) => void): Condition {
   const outsideQuotes = /^((?:[^`]|`[^`]*`)*?) not\b/i;
@@ -57,7 +57,7 @@ function placesOf(form: string): readonly string[] {
   return form.match(/<[^>]+>/g) ?? [];
 }
 
-/** Returns the form that shares the most words with a sentence. */
+/** Returns the condition template that shares the most words with a sentence, to suggest in an error. */
 function nearestForm(sentence: string): string {
   const words = new Set(
     sentence

@@ -1,4 +1,4 @@
-/** Conditions about nodes, links, disks and time, and about events since the step began. */
+/** Lesson conditions about nodes, links, disks and time, and about events since the step began. */
 
 import type { ClusterEvent, NodeId } from '../../../core/control/index.js';
 import { speedText } from '../../../core/control/index.js';
@@ -65,7 +65,7 @@ function diskFaultOf({ view }: LessonScene, id: NodeId): string {
   return view.events.findLast(isOfDisk)?.fault ?? 'ok';
 }
 
-/** An event of that type since the step began, on every node that the word stands for. */
+/** Holds when an event of `type` has occurred during this step on every node that `name` refers to. */
 function readEvent(scene: LessonScene, type = '', name = ''): Finding {
   const isAny = name === 'any';
   const ids = isAny ? scene.view.nodes.map(({ id }) => id) : idsCalled(scene, name);
@@ -74,7 +74,7 @@ function readEvent(scene: LessonScene, type = '', name = ''): Finding {
   return { holds, text: textOfEvents(found, type) };
 }
 
-/** Returns the latest event of that type on each node, since the step began. */
+/** Returns each node's latest event of the given type since the step began. */
 function latestEvents(
   scene: LessonScene,
   type: string,

@@ -1,16 +1,16 @@
-/** Completes what is typed after `:`: the verbs of src/core/control, and the words of this program. */
+/** Tab completion for the `:` command line, covering leto-cluster subcommands and the UI's own commands. */
 
 import { type ClusterView, completeWith, verbCompletions } from '../../../core/control/index.js';
 
-/** The words that only this program understands. decide-command.ts carries them out. */
+/** Commands that exist only in the terminal UI. decide-command.ts handles them. */
 export const uiWords: readonly string[] = ['help', 'q', 'quit'];
 
-/** Returns the words that the last one of `text` may become. Empty for a command to a node. */
+/** Returns the possible completions of the last word in `text`. Empty for a Redis command. */
 export function completionsOf(text: string, view: ClusterView): string[] {
   return verbCompletions(text, view, uiWords);
 }
 
-/** Returns the text with its last word completed as far as all candidates agree. */
+/** Extends the last word of `text` to the longest common prefix of its completions. */
 export function complete(text: string, view: ClusterView): string {
   return completeWith(text, completionsOf(text, view));
 }

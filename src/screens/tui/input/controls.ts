@@ -1,6 +1,6 @@
 /**
- * Holds the UI state and carries out the decision for each key: dispatches intents, sends commands,
- * starts background writes. decide.ts, which is pure, makes the decision.
+ * Holds the UI state and performs the side effects of each key press: dispatching cluster operations, sending Redis
+ * commands, starting background writes. The pure functions in decide.ts determine what a key does.
  */
 
 import { isDeepStrictEqual } from 'node:util';
@@ -81,7 +81,7 @@ export class Controls implements ExternalStore<UiState> {
     });
     this.#logReader = new LogReader(ask, (commands) => this.#show({ ...this.#ui, commands }));
     this.#inspector = new Inspector(ask, (inspection) => {
-      // Most polls bring nothing new, and a frame for each would double the CPU time at rest.
+      // Skip unchanged results: redrawing after every poll would double the idle CPU usage.
       if (isDeepStrictEqual(inspection, this.#ui.inspection)) return;
       this.#show({ ...this.#ui, inspection });
     });
@@ -103,8 +103,8 @@ export class Controls implements ExternalStore<UiState> {
   }
 
   /**
-   * Hands a key to the guide, unless a prompt or the help takes all keys. In the log Enter belongs to
-   * the chosen entry.
+   * Offers a key to the lesson pane, and returns true if it was handled. An open prompt or help screen keeps all keys,
+   * and the focused log panel keeps Enter, which explains the selected entry.
    */
   #isForGuide(key: string): boolean {
     const { prompt, isHelpOpen, focus } = this.#ui;
@@ -112,7 +112,7 @@ export class Controls implements ExternalStore<UiState> {
     return prompt === null && !isHelpOpen && this.#options.guide?.press(key) === true;
   }
 
-  /** Handles the mouse on the screen that shows `scene`. */
+  /** Handles a mouse event. `scene` and `bands` are the state and layout currently on screen. */
   point(mouse: MouseInput, scene: Scene, bands: readonly Band[]): void {
     this.#perform(decideMouse(mouse, { ...scene, ui: this.#ui }, bands));
   }
@@ -131,7 +131,7 @@ export class Controls implements ExternalStore<UiState> {
     else this.press(typed);
   }
 
-  /** Call with false while no panel marks the selected node. The keys that act on it are then refused. */
+  /** Sets whether any visible panel marks the selected node. If none does, keys that act on that node are refused. */
   showMark(isShown: boolean): void {
     this.#isMarkShown = isShown;
   }
@@ -141,12 +141,12 @@ export class Controls implements ExternalStore<UiState> {
     this.#inspector.watch(isShown ? () => this.#inspectionTarget() : null);
   }
 
-  /** Asks for the commands of the entries that the log shows; call with null while it is hidden. */
+  /** Fetches the commands of the entries visible in the log panel. Pass null while the panel is hidden. */
   readLog(grid: LogGrid | null): void {
     if (!this.#options.playback) this.#logReader.follow(this.#view(), grid);
   }
 
-  /** Call when a guide begins a step. */
+  /** Resets the focus, scrolling and status message. Called when a lesson begins a step. */
   beginStep(): void {
     this.#perform({ type: 'update', ui: { ...followGuide(this.#ui), note: null } });
   }
@@ -201,7 +201,7 @@ export class Controls implements ExternalStore<UiState> {
       one === exchange ? { ...one, reply, isFailure } : one,
     );
     this.#show({ ...this.#ui, transcript: answered });
-    // Beside a guide there is no room for the transcript, and its line for the client knows only reads and writes.
+    // In a lesson, use the status line: the client panel is hidden, and the client row shows only reads and writes.
     if (this.#options.guide)
       this.#setNote({ text: `${line.text} → ${reply.join('; ')}`, isFailure });
   }

@@ -1,6 +1,6 @@
 /**
- * Decides what a line typed after `:` does: a verb acts on the cluster, as in a shell, and anything
- * else goes to a node. core/control/verbs/typed-line.ts reads the line.
+ * Decides what a line typed after `:` does. A leto-cluster subcommand acts on the cluster, as in a shell, and anything
+ * else is sent to a node as a Redis command. core/control/verbs/typed-line.ts parses the line.
  */
 
 import { LetoError } from '../../../core/base/index.js';
@@ -17,13 +17,13 @@ import { uiWords } from './complete.js';
 import { quit } from './quit.js';
 import { dispatchIntent, refuse, type UiDecision, updateUi } from './ui-decision.js';
 
-/** True when the line goes to a node, as it is typed now. */
+/** True if the text typed so far would be sent to a node as a Redis command. */
 export function isForNode(text: string): boolean {
   const [first = ''] = text.trimStart().split(' ', 1);
   return typedVerb(text) === null && !uiWords.includes(first);
 }
 
-/** Returns the decision for a line that was entered. `before` has no prompt any more. */
+/** Decides what a submitted command line does. `before` is the UI state with the prompt already closed. */
 export function decideCommand(text: string, before: UiState, view: ClusterView): UiDecision {
   const line = text.trim();
   if (/^:?>?$/.test(line)) return updateUi(before, {});
@@ -42,7 +42,7 @@ export function decideCommand(text: string, before: UiState, view: ClusterView):
   }
 }
 
-/** The reply comes into view, but the focus stays: the arrows must go on doing what they did. */
+/** Shows the client panel for the reply without focusing it, so that the arrow keys keep their function. */
 function sendToNode(text: string, ui: UiState, view: ClusterView): UiDecision {
   const line = readClientLine(text, selectedNode(view, ui)?.id ?? '', view);
   const scroll = { ...ui.scroll, client: 0 };

@@ -1,6 +1,6 @@
 /**
- * Decides how the UI responds to a key in the panel of messages while time is stopped: a cursor chooses
- * one of the held events, which then runs, is lost or waits longer.
+ * Handles keys in the messages panel while time is stopped. A cursor selects one of the held events (pending messages
+ * and timers), which the user can then run, drop or delay.
  */
 
 import {
@@ -13,12 +13,12 @@ import {
 import type { UiState } from '../scene.js';
 import { dispatchIntent, refuse, type UiDecision, updateUi } from './ui-decision.js';
 
-/** True while the cursor in the held events can be seen. */
+/** True while the messages panel shows a cursor in its list of pending messages and timers. */
 export function hasHeldCursor({ focus }: UiState, { speed, held }: ClusterView): boolean {
   return focus === 'messages' && speed === 0 && held.length > 0;
 }
 
-/** Returns the position of the chosen event: the first one, unless the user has moved the cursor. */
+/** Returns the index of the selected event in `view.held`: 0 unless the user has moved the cursor. */
 export function heldCursor({ heldEvent }: UiState, { held }: ClusterView): number {
   return Math.max(
     0,
@@ -26,7 +26,7 @@ export function heldCursor({ heldEvent }: UiState, { held }: ClusterView): numbe
   );
 }
 
-/** Returns null for keys that mean nothing special here. */
+/** Handles a key for the list of pending messages and timers. Returns null if the list does not use the key. */
 export function decideHeld(key: string, ui: UiState, view: ClusterView): UiDecision | null {
   if (!hasHeldCursor(ui, view)) return null;
   const at = heldCursor(ui, view);

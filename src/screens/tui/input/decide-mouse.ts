@@ -1,6 +1,6 @@
 /**
- * Decides how the UI responds to the mouse. A click only chooses: a panel, and what is under the
- * pointer. It never acts on the cluster.
+ * Decides how the UI responds to the mouse. A click only focuses a panel and selects the item under the pointer. It
+ * never changes the cluster.
  */
 
 import type { Band } from '../layout/arrange.js';
@@ -11,10 +11,10 @@ import type { MouseInput } from '../terminal/input-parser.js';
 import { panelAt } from './panel-at.js';
 import { type UiDecision, updateUi } from './ui-decision.js';
 
-/** The lines by which one turn of the wheel scrolls. */
+/** The number of lines scrolled per mouse wheel event. */
 const wheelLines = 3;
 
-/** Returns the decision for the mouse on a screen with these panels. Prompts and the help ignore it. */
+/** Decides what a mouse event does in the given layout. It is ignored while a prompt or the help is open. */
 export function decideMouse(
   { type, column, row }: MouseInput,
   scene: Scene,
@@ -31,7 +31,7 @@ export function decideMouse(
   return updateUi(hasNodeRows(name) ? ui : scrollBy(focusOn(ui, name), view, by), {});
 }
 
-/** These panels show all of their rows. */
+/** True for the panels that have one row per node and do not scroll. */
 function hasNodeRows(name: PanelName): boolean {
   return name === 'nodes' || name === 'links';
 }

@@ -58,7 +58,7 @@ function choose(key: string, prompt: ChoicePrompt, ui: UiState, view: ClusterVie
   return updateUi(ui, { prompt: { ...prompt, at } });
 }
 
-/** The key for an option: the number of a peer, otherwise the position from 1. */
+/** Returns the digit key that selects an option: `2` for peer n2, and otherwise the option's 1-based position. */
 export function digitOf({ type }: ChoicePrompt, option: string, at: number): string {
   const isPeer = type !== 'disk' && type !== 'linkFault';
   return isPeer ? option.replace(/^n/, '') : String(at + 1);
@@ -69,7 +69,7 @@ function stepOf(key: string): number {
   return ['k', '↑', '←', 'h', 'Shift-Tab'].includes(key) ? -1 : 0;
 }
 
-/** The faults of a link to choose from. `:link` takes any. */
+/** The preset link faults offered in the menu. The `:link` command accepts arbitrary values. */
 const linkFaults = {
   healthy: { drop: 0, delayMs: 0 },
   'loses 30%': { drop: 0.3, delayMs: 0 },
@@ -140,8 +140,8 @@ function edit(key: string, prompt: TextPrompt, ui: UiState, view: ClusterView): 
 }
 
 /**
- * Returns the decision for pasted text. It is never taken as keys, each `x` in it would kill a node. A
- * prompt for text takes its first line, and a command with its colon, as lessons show it, opens one.
+ * Handles pasted text. It is never treated as key presses, because each `x` would kill a node. An open text prompt
+ * receives the first line, and text that starts with `:`, as commands in lessons do, opens the command prompt.
  */
 export function decidePaste(text: string, ui: UiState): UiDecision {
   const { prompt } = ui;

@@ -1,7 +1,7 @@
 /**
- * Decides how the UI responds to a key: a change of the UI state, an intent, a command or a request
- * to the terminal. It is pure; Controls carries the decision out. decide-prompt.ts handles keys
- * while a prompt is open, playback.ts while a recording is played.
+ * Maps a key press to a decision: a UI state change, a cluster operation, a Redis command or a terminal action. The
+ * functions are pure; Controls executes the decision. decide-prompt.ts handles keys while a prompt is open, and
+ * playback.ts while a recording is playing.
  */
 
 import {
@@ -24,7 +24,7 @@ import { decidePrompt, emptyPrompt } from './decide-prompt.js';
 import { quit } from './quit.js';
 import { dispatchIntent, refuse, type UiDecision, updateUi } from './ui-decision.js';
 
-/** Returns the decision for a key, by its name from keys.ts, in the given state. */
+/** Decides what a key does in the given state. `key` is a key name from terminal/keys.ts. */
 export function decide(key: string, ui: UiState, view: ClusterView): UiDecision {
   if (ui.prompt) return decidePrompt(key, ui, view);
   const held = ui.isHelpOpen ? null : decideHeld(key, ui, view);
@@ -42,12 +42,12 @@ const actionsOnSelected: readonly (KeyAction | null)[] = [
   ...(['timeout', 'promote', 'isolate'] as const),
 ];
 
-/** True for a key that acts on the selected node immediately. The others name the node in their question. */
+/** True for a key that acts on the selected node immediately, without first opening a prompt that names the node. */
 export function actsOnSelected(key: string, { prompt, isHelpOpen }: UiState): boolean {
   return !prompt && !isHelpOpen && actionsOnSelected.includes(actionOf(key, 'cluster', 'terminal'));
 }
 
-/** Decides the keys whose meaning the page shares. */
+/** Handles the keys that act the same way in the terminal UI and on the web page. */
 function decideDirect(action: DirectAction, ui: UiState, view: ClusterView): UiDecision {
   const speedBefore = view.speed > 0 ? view.speed : ui.speedBefore;
   const outcome = keyOutcomeOf(action, { view, node: selectedNode(view, ui), speedBefore });
@@ -120,10 +120,7 @@ function onSelectedNode(
   };
 }
 
-/**
- * Moves the selection in panels with a row per node. Scrolls an open story, and other panels, where up
- * means back.
- */
+/** Handles up and down: scrolls an open entry history, selects another node, or scrolls the focused panel. */
 function move(ui: UiState, view: ClusterView, step: 1 | -1): UiDecision {
   const { story } = ui;
   if (story) return updateUi(ui, { story: { ...story, top: Math.max(0, story.top + step) } });
@@ -159,9 +156,7 @@ function toggleBackgroundWrites(ui: UiState): UiDecision {
   return updateUi(ui, { backgroundWrites });
 }
 
-/**
- * In the inspector the filter is a prefix of the keys. In any other panel it filters the events.
- */
+/** Opens the filter prompt: for a key prefix in the inspector, and for an event filter in any other panel. */
 function askForFilter(ui: UiState): UiDecision {
   const isInspector = ui.focus === 'inspector';
   const text = isInspector ? ui.prefix : ui.filter;

@@ -1,4 +1,4 @@
-/** Asks the nodes what happened to the entry whose story is open, and again while it may go on. */
+/** Polls the nodes for the history of one log entry while the entry history panel is open. */
 
 import { toErrorData } from '../../../core/base/index.js';
 import type { Biography, ClusterHandle } from '../../../core/control/index.js';
@@ -16,7 +16,7 @@ export class HistoryReader {
     this.#onTold = onTold;
   }
 
-  /** Tells about the entry at this index, at once and then every second. Null stops that. */
+  /** Fetches the history of the entry at `index` now, and then every second. Null stops the polling. */
   tell(index: number | null): void {
     if (index === this.#index) return;
     this.#index = index;

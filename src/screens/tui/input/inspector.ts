@@ -1,14 +1,11 @@
-/**
- * Polls a node for what the view lacks: its log lines and its keys. inspector-panel.tsx shows them,
- * and inspector-facts.ts what the view has.
- */
+/** Polls a node for the inspector panel's data that the cluster view lacks: its log output and its keys. */
 
 import { isDeepStrictEqual } from 'node:util';
 import type { ClusterHandle, NodeView } from '../../../core/control/index.js';
 import type { Inspection } from '../scene.js';
 
 const askEveryMs = 1000;
-/** The maximum number of keys per answer. */
+/** The maximum number of keys fetched per poll. */
 const keysMax = 100;
 
 type InspectionTarget = Pick<Inspection, 'node' | 'prefix'>;
@@ -25,7 +22,7 @@ export class Inspector {
     this.#onInspected = onInspected;
   }
 
-  /** Polls what `findTarget` returns at the time, at once and every second. Null stops that. */
+  /** Polls now and then every second, calling `findTarget` each time to pick the node. Null stops the polling. */
   watch(findTarget: (() => InspectionTarget | null) | null): void {
     this.#findTarget = findTarget;
     if (this.#timer) clearInterval(this.#timer);
@@ -33,7 +30,7 @@ export class Inspector {
     void this.refresh();
   }
 
-  /** Asks again at once, for example since the user has selected another node. */
+  /** Polls immediately, for example because the user has selected another node. */
   async refresh(): Promise<void> {
     const target = this.#findTarget?.();
     if (!target || this.#isAsking) return;

@@ -1,4 +1,4 @@
-/** Keeps the commands of the entries that the log panel shows. */
+/** Fetches and caches the commands of the entries that the log panel shows. */
 
 import type { ClusterHandle, ClusterView } from '../../../core/control/index.js';
 import { EntryCommands, type LogGrid } from '../../picture/index.js';
@@ -6,7 +6,7 @@ import { EntryCommands, type LogGrid } from '../../picture/index.js';
 export class LogReader {
   readonly #known = new Map<string, string>();
   readonly #commands: EntryCommands;
-  /** The time of the cluster's first event. */
+  /** The time of the cluster's first event, used to detect that the cluster was replaced. */
   #beganAt: string | null = null;
   #isStopped = false;
 
@@ -15,7 +15,7 @@ export class LogReader {
   }
 
   follow({ events: [first] }: ClusterView, grid: LogGrid | null): void {
-    // A lesson that goes back starts another cluster, which has other entries under the same indexes and terms.
+    // Clear the cache for a new cluster (going back in a lesson starts one): it reuses the indexes and terms.
     if (first?.order === 1 && first.at !== this.#beganAt) {
       this.#beganAt = first.at;
       this.#known.clear();

@@ -7,7 +7,7 @@ interface PlacedCell extends PanelCell {
   readonly panel: Panel;
 }
 
-/** Returns null between the panels and below the last one. */
+/** Returns the panel at a screen position, and the position within it. Null between and below the panels. */
 export function panelAt(bands: readonly Band[], column: number, row: number): PlacedCell | null {
   let top = 0;
   for (const band of bands) {

@@ -1,6 +1,6 @@
 /**
- * Decides how the UI responds to a key while a recording is played: it controls the playback, or
- * only changes what is shown. decide.ts does so for a live cluster.
+ * Handles keys while a recording is playing, when they can only control the playback or change what is shown. decide.ts
+ * handles keys for a live cluster.
  */
 
 import type { ClusterView } from '../../../core/control/index.js';
@@ -44,7 +44,7 @@ export function decideInPlayback(
 ): UiDecision {
   if (ui.prompt || ui.isHelpOpen) return decide(key, ui, view);
   const action = actionOf(key, 'cluster', 'terminal');
-  // In the log the arrows choose an entry; `,` and `.` go back and forward in time too.
+  // In the log panel the arrow keys select an entry instead of seeking. `,` and `.` still seek.
   if (ui.focus === 'log' && (action === 'left' || action === 'right')) return decide(key, ui, view);
   const replayAction = actionOf(key, 'replay', 'terminal');
   if (replayAction) {

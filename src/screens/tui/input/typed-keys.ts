@@ -1,6 +1,6 @@
 /**
- * Tells typing from pasting where characters arrive together and the terminal does not say which it was. Moving
- * about and writing into a prompt do no harm either way. What acts must look like typing, and most of all what kills.
+ * Guesses whether characters that arrived together were typed or pasted, for terminals without bracketed paste.
+ * Navigation and prompt text are harmless either way. Keys that change the cluster, especially kills, must look typed.
  */
 
 import { actionOf, type KeyAction } from '../../../core/control/index.js';
@@ -8,9 +8,9 @@ import type { Scene } from '../scene.js';
 import { decide } from './decide.js';
 import type { UiDecision } from './ui-decision.js';
 
-/** A key and the answer to its question, as in `c2`. */
+/** The longest run of cluster-changing keys that counts as typed: a key and its prompt's answer, such as `c2`. */
 const actingKeysMax = 2;
-/** The end of a line and its Enter, typed while the screen was busy. */
+/** The longest burst that may submit a destructive command: its last keys and Enter, typed while the UI was busy. */
 const lineEndKeysMax = 3;
 
 const harmless: readonly (KeyAction | null)[] = [
@@ -20,7 +20,7 @@ const harmless: readonly (KeyAction | null)[] = [
 
 type Seen = Pick<Scene, 'view' | 'ui' | 'isGuided'>;
 
-/** Returns the keys at the beginning of a burst that may count as typed. */
+/** Given keys that arrived in one read, returns the prefix that is safe to treat as typed rather than pasted. */
 export function typedKeysOf(keys: readonly string[], seen: Seen): readonly string[] {
   if (keys.includes('Ctrl-C')) return ['Ctrl-C'];
   let { ui } = seen;
@@ -36,7 +36,7 @@ export function typedKeysOf(keys: readonly string[], seen: Seen): readonly strin
   return keys;
 }
 
-/** Judges the key at a position. The keys of a lesson do its steps, so they may kill too. */
+/** True if the key at `at` looks typed, not pasted. Lesson keys never pass, because a step may kill a node. */
 function looksTyped(
   keys: readonly string[],
   at: number,
@@ -62,7 +62,7 @@ function isSelecting(action: KeyAction | null): boolean {
   return action === 'up' || action === 'down';
 }
 
-/** True for what ends a node or the cluster. */
+/** True for a decision that kills or removes a node, or quits. */
 function isFatal(decision: UiDecision): boolean {
   const type = decision.type === 'dispatch' ? decision.intent.type : decision.type;
   return type === 'kill' || type === 'remove' || type === 'quit';

@@ -1,9 +1,9 @@
-/** The decisions that decide.ts and its companions return. Controls carries them out. */
+/** The result type of the input handlers (decide*.ts), and its constructors. Controls executes the results. */
 
 import type { ClientLine, Intent } from '../../../core/control/index.js';
 import type { UiState } from '../scene.js';
 
-/** The decision for a key. Variants with `ui` also set the UI state. */
+/** What to do in response to user input. Variants with `ui` also replace the UI state. */
 export type UiDecision =
   | { readonly type: 'update'; readonly ui: UiState }
   | { readonly type: 'dispatch'; readonly intent: Intent; readonly ui: UiState }
@@ -22,7 +22,7 @@ export function refuse(ui: UiState, text: string): UiDecision {
   return updateUi(ui, { note: { text, isFailure: true } });
 }
 
-/** Asks the cluster for an action. */
+/** Returns a decision that runs a cluster operation, such as killing a node. */
 export function dispatchIntent(ui: UiState, intent: Intent): UiDecision {
   return { type: 'dispatch', intent, ui };
 }

@@ -10,7 +10,7 @@ export function decideAsWatcher(key: string, ui: UiState, view: ClusterView): Ui
   return asWatcher(decide(key, ui, view), ui);
 }
 
-/** Returns the decision, unless it would change the cluster. `ui` is the state before it. */
+/** Enforces read-only mode (`attach --watch`): refuses a decision that would change the cluster. */
 export function asWatcher(decision: UiDecision, ui: UiState): UiDecision {
   if (!changesCluster(decision)) return decision;
   return refuse({ ...ui, prompt: null }, 'you are watching: this terminal changes nothing');

@@ -1,6 +1,6 @@
 /**
- * Chooses the panels above a lesson. The choice depends on the step, the user and the size alone, never on whether
- * time runs: a lesson stops and steps it several times a second.
+ * Chooses the panels shown above a lesson. The choice depends only on the step, the user's selection and the terminal
+ * size, and never on whether time is running, because a lesson stops and steps time several times a second.
  */
 
 import { keysPanel } from '../panels/keys-panel.js';
@@ -23,13 +23,13 @@ const panelOfLook: Readonly<Record<GuideLook, Panel>> = {
   events: panels.events,
 };
 
-/** The panels that have a row for each node, and what stands in for them and the nodes where rows are scarce. */
+/** Variants of the log and keys panels that include node roles, and replace the nodes panel on short screens. */
 const mergedPanels = new Map([panels.log, keysPanel].map((panel) => [panel, withRoles(panel)]));
 
-/** The rows of a list, such as the events: the fewest that are of use, and enough. */
+/** Height thresholds, in rows, for list panels such as the events panel. */
 const listRows = { min: 3, good: 4, ample: 7 };
 
-/** Returns the panels from top to bottom. They take all of the rows. */
+/** Returns the panels from top to bottom, with heights that add up to `rows`. */
 export function lessonPanels({ view, ui, look }: Scene, rows: number): PlacedPanel[] {
   const wanted = ui.picked ? panels[ui.picked] : panelOfLook[look ?? 'logs'];
   const lacking = (['log', 'messages'] as const).filter((name) => !hasPanel(view, name));
@@ -46,7 +46,7 @@ export function lessonPanels({ view, ui, look }: Scene, rows: number): PlacedPan
   return all.filter((one) => one.rows > 0);
 }
 
-/** The rows of a panel with a row for each node, those that the log may take, and all that there are. */
+/** Row counts: the height of a per-node table, the maximum height of the log panel, and the total available. */
 type Room = Readonly<Record<'tableRows' | 'logRowsMax' | 'free', number>>;
 
 function withTable(
@@ -58,7 +58,7 @@ function withTable(
   const left = free - client.rows - 2 * tableRows;
   if (left < 0) return [{ panel: merged, rows: free - client.rows }, client];
   const logRows = table !== panels.log && left >= tableRows ? logRowsMax : 0;
-  // One row is for the legend of the log.
+  // Reserve one row for the log panel's legend.
   const eventRows = left - logRows > listRows.good ? left - logRows - 1 : 0;
   return [
     { panel: panels.nodes, rows: tableRows },

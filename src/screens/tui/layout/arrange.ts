@@ -24,10 +24,10 @@ export interface PanelStack {
   readonly panels: readonly PlacedPanel[];
 }
 
-/** Stacks side by side. The bands of a screen are stacked vertically. */
+/** A horizontal strip of the screen, with panel stacks side by side. A screen is a vertical list of bands. */
 export type Band = readonly PanelStack[];
 
-/** The size from which on all panels are shown. */
+/** The minimum terminal size at which all panels are shown. */
 const wideSize: Size = { columns: 110, rows: 32 };
 
 const all = Number.POSITIVE_INFINITY;
@@ -66,7 +66,7 @@ function demandOf(panel: Panel, scene: Scene, columns: number): PanelDemand {
   return { panel, priority: panel.priority, heights: panel.heights(scene, columns) };
 }
 
-/** A demand for all remaining rows. */
+/** Requests all remaining rows for one panel. */
 function wholeScreen(panel: Panel): PanelDemand {
   return { panel, priority: 4, heights: [1, all] };
 }
@@ -92,12 +92,12 @@ function stackOf(demands: readonly PanelDemand[], columns: number, rows: number)
 /** The rows that the lower panel gets before the log is shown above it. */
 const lowerRowsPreferred = 6;
 
-/** The rows without which the events do not share the lower part with a client. */
+/** The minimum height at which the events panel is shown below the client panel. */
 const eventRowsMin = 3;
 
 /**
- * The panel below nodes and log. While time is stopped it is the messages, with the held events,
- * unless the lower panel has the focus.
+ * Returns the panel to show below the nodes and log panels. While time is stopped, the messages panel takes that place,
+ * unless the current lower panel has the focus or is the client panel.
  */
 function lowerPanel({ view, ui }: Scene): PanelName {
   const { focus, lower } = ui;
@@ -122,7 +122,7 @@ function lowerPanels(scene: Scene, size: Size): PanelDemand[] {
   return focus === 'log' && isLogHidden ? [nodes, below('log')] : demands;
 }
 
-/** What a client was told, and below it what happened, as far as there is room for both. */
+/** Lays out the client panel, with the events panel below it if there is room for both. */
 function clientAndEvents(scene: Scene, { columns }: Size): PanelDemand[] {
   const rows = clientLines(scene, columns, Number.POSITIVE_INFINITY).length;
   const heights = [1, Math.min(lowerRowsPreferred, rows), rows];
@@ -132,10 +132,10 @@ function clientAndEvents(scene: Scene, { columns }: Size): PanelDemand[] {
   ];
 }
 
-/** The heights of a story. It has the last but one before the nodes are shown. */
+/** The entry history panel's height in each allocation round. It gets 18 rows before the nodes panel gets any. */
 const storyHeights = [6, 9, 12, 15, 18, 18, all];
 
-/** The story of an entry below the log, and the nodes only if there is room for all three. */
+/** Lays out the entry history below the log panel. The nodes panel is shown only if all three fit. */
 function storyPanels(scene: Scene, { columns }: Size): PanelDemand[] {
   const nodes = demandOf(panels.nodes, scene, columns);
   const late = storyHeights.slice(2).map(() => 0);
@@ -149,7 +149,7 @@ function storyPanels(scene: Scene, { columns }: Size): PanelDemand[] {
 const left: readonly PanelName[] = ['links', 'events'];
 const right: readonly PanelName[] = ['messages', 'inspector', 'client'];
 
-/** The heights of the two columns below the full-width panels. */
+/** The candidate heights of the two-column area below the full-width panels. */
 const bodyHeights = [3, 9, 15, 20, all];
 
 function wideScreen(scene: Scene, { columns, rows }: Size): Band[] {
@@ -176,7 +176,7 @@ function wideScreen(scene: Scene, { columns, rows }: Size): Band[] {
   ];
 }
 
-/** The columns between two stacks. */
+/** The horizontal gap between side-by-side panels, in character cells. */
 export const gapColumns = 1;
 
 function twoColumns(scene: Scene, columns: number, rows: number): Band {
@@ -185,13 +185,13 @@ function twoColumns(scene: Scene, columns: number, rows: number): Band {
   return [column(scene, left, leftColumns, rows), column(scene, right, rightColumns, rows)];
 }
 
-/** The maximum rows of a panel that shares a column, and of one while time is stopped. */
+/** Height limits for the non-growing panels of a column: normally, and while time is stopped. */
 const columnRowsMax = 8;
 const stoppedTimeRowsMax = 3;
 
 /**
- * A column of which one panel takes the rows that the others leave: the one chosen last, or else
- * events (left) or the first (right).
+ * Lays out one column of the wide screen. One panel grows to fill the spare rows: the most recently focused, or by
+ * default the events panel (left column) or the first panel (right column).
  */
 function column(
   scene: Scene,

@@ -2,8 +2,8 @@ import type { Supporting } from '../../../core/control/index.js';
 import { hasPanel, type PanelName, panelNames, type UiState } from '../scene.js';
 
 /**
- * Focuses a panel. Any panel but nodes and log also becomes the lower panel. The story of an entry is
- * open only while the log has the focus.
+ * Focuses a panel. Any panel other than nodes and log also takes the lower slot on small terminals. The entry history
+ * closes when the log panel loses the focus.
  */
 export function focusOn(ui: UiState, focus: PanelName): UiState {
   const lower = focus === 'nodes' || focus === 'log' ? ui.lower : focus;
@@ -11,12 +11,12 @@ export function focusOn(ui: UiState, focus: PanelName): UiState {
   return { ...ui, focus, lower, story, picked: focus === 'nodes' ? ui.picked : focus };
 }
 
-/** Gives the screen back to a guide, which shows what its step is about. */
+/** Resets the user's panel choice, zoom and scrolling, so that the lesson step determines what is shown. */
 export function followGuide(ui: UiState): UiState {
   return { ...focusOn(ui, 'nodes'), picked: null, isZoomed: false, entry: null, scroll: {} };
 }
 
-/** Brings a panel into view without giving it the keys. They go back to the nodes if it hides the focused one. */
+/** Shows a panel without focusing it. If this hides the focused panel, the focus moves to the nodes panel. */
 export function showBelow(ui: UiState, lower: PanelName): UiState {
   const isKept = ui.focus === 'log' || ui.focus === lower;
   const isZoomed = ui.isZoomed && ui.focus === lower;

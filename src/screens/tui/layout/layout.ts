@@ -14,15 +14,15 @@ export function isTooSmall({ columns, rows }: Size): boolean {
   return columns < columnsMin || rows < rowsMin;
 }
 
-/** Leaves the last row free, since a terminal scrolls when its last cell is written. */
+/** Leaves the last row free, because a terminal scrolls when its last cell is written. */
 export function rowsFor({ rows }: Size): number {
   return Math.max(1, rows - 1);
 }
 
-/** The rows of a usual text below the panels. */
+/** The rows reserved below the panels for lesson text of typical length. */
 const guideRowsKept = 11;
 
-/** A shorter text keeps the rows of a usual one, so that the panels above it stay in place. */
+/** Returns the rows for the lesson text. Short text still gets the usual height, so the panels above do not move. */
 export function rowsForGuide(lines: number, screenRows: number): number {
   return Math.max(lines, Math.min(guideRowsKept, Math.floor(screenRows / 2)));
 }
@@ -30,7 +30,7 @@ export function rowsForGuide(lines: number, screenRows: number): number {
 export interface RowDemand {
   /** Higher numbers are served first when rows are scarce. */
   readonly priority: number;
-  /** Useful heights, lowest first. The last may be Infinity, for all remaining rows. */
+  /** The heights that the panel can use, smallest first. The last may be Infinity, for all remaining rows. */
   readonly heights: readonly number[];
 }
 

@@ -1,4 +1,4 @@
-/** Scrolls the focused panel, within the limits of what it has. */
+/** Scrolls the focused panel within its content, and moves the cursor in the log panel. */
 
 import { unreachable } from '../../../core/base/index.js';
 import { type ClusterView, ledgerEntriesMin } from '../../../core/control/index.js';
@@ -6,10 +6,7 @@ import { eventRuns } from '../../picture/index.js';
 import type { PanelName, UiState } from '../scene.js';
 import { focusOn } from './focus.js';
 
-/**
- * Scrolls the focused panel back by `by` lines, or forward when negative. In the log it moves the cursor by
- * so many entries.
- */
+/** Scrolls the focused panel back `by` lines (forward if negative). In the log panel, moves the cursor instead. */
 export function scrollBy(ui: UiState, view: ClusterView, by: number): UiState {
   if (ui.focus === 'log') return moveCursor(ui, view, by);
   const back = (ui.scroll[ui.focus] ?? 0) + by;
@@ -17,7 +14,7 @@ export function scrollBy(ui: UiState, view: ClusterView, by: number): UiState {
   return { ...ui, scroll: { ...ui.scroll, [ui.focus]: Math.max(0, Math.min(back, max)) } };
 }
 
-/** Beyond the newest entry there is no cursor, and the log follows its end. */
+/** Moves the log cursor back `by` entries. Moving past the newest entry clears the cursor and resumes tailing. */
 function moveCursor(ui: UiState, view: ClusterView, by: number): UiState {
   const last = lastEntry(view);
   const entry = Math.max((ui.entry ?? last + 1) - by, last - ledgerEntriesMin, 1);
@@ -31,8 +28,8 @@ function lastEntry({ nodes }: ClusterView): number {
 }
 
 /**
- * Opens the story of the entry under the cursor. Without a cursor it is the entry that was dropped last,
- * which nobody sees any more, or else the newest one.
+ * Opens the history of the entry under the log cursor. Without a cursor, uses the most recently dropped entry, which is
+ * no longer visible in the log, or else the newest entry.
  */
 export function openStory(ui: UiState, view: ClusterView): UiState {
   const entry = ui.entry ?? view.dropped.at(-1)?.index ?? lastEntry(view);
@@ -40,7 +37,7 @@ export function openStory(ui: UiState, view: ClusterView): UiState {
   return { ...focusOn(ui, 'log'), entry, story: { biography: null, top: 0 } };
 }
 
-/** An upper bound of what a panel can scroll. The panel itself stops at its oldest line. */
+/** Returns an upper bound for a panel's scroll offset. The panel itself clamps to its oldest line. */
 function scrollMax(ui: UiState, view: ClusterView, panel: PanelName): number {
   switch (panel) {
     case 'messages':

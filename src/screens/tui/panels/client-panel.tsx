@@ -34,7 +34,7 @@ export function clientLines({ view, ui }: Scene, columns: number, rows: number):
   return [head, ...body].slice(0, rows);
 }
 
-/** The maximum number of lines per reply. The rest is only counted. */
+/** The maximum number of lines shown per reply. The rest appear as "and N more lines". */
 const replyLinesMax = 200;
 
 function exchangeLines({ command, reply, isFailure }: ClientExchange, columns: number): Line[] {

@@ -62,7 +62,7 @@ export function eventLines({ view, ui }: Scene, columns: number, rows: number): 
   return [...head, ...lines];
 }
 
-/** Returns how many of the oldest runs fit, which limits how far back the panel scrolls. */
+/** Returns how many of the oldest event groups fit in the panel, which limits how far back it scrolls. */
 function countFittingRuns(runs: readonly EventRun[], columns: number, linesMax: number): number {
   let left = linesMax;
   const beyond = runs.findIndex((run) => {

@@ -1,6 +1,6 @@
 /**
- * A guide: a text below the panels that goes with what happens above, such as a lesson. It has keys
- * of its own. What it says is the business of whoever passes it in.
+ * Renders a guide: a text pane below the panels, such as a lesson, with its own key bindings. The caller supplies the
+ * content.
  */
 
 import { keyOf } from '../../../core/control/index.js';
@@ -13,49 +13,49 @@ import { headLine, tintTerms } from '../text/format.js';
 export interface GuideText {
   readonly heading: string;
   readonly paragraphs: readonly GuideParagraph[];
-  /** What stays in view below each page of the paragraphs. */
+  /** Paragraphs that stay visible at the bottom of every page of `paragraphs`. */
   readonly pinned: readonly GuideParagraph[];
-  /** What follows on pages of its own. */
+  /** What the lesson observed in the cluster. Shown on separate pages after the main text. */
   readonly evidence: readonly GuideParagraph[];
-  /** How often the page was turned. The first one follows the last. */
+  /** How many times the user has turned the page. Paging wraps around to the first page. */
   readonly page: number;
-  /** The keys of the guide, each followed by what it does: `H hint`. */
+  /** Key hints, each a key followed by what it does: `H hint`. */
   readonly keys: readonly string[];
-  /** The answered requests up to this `order` only prepared the cluster, and are not shown. */
+  /** Answered client requests up to this sequence number (`order`) were lesson setup, and are not shown. */
   readonly hiddenOrder?: number | undefined;
 }
 
 export interface GuideParagraph {
-  /** Stands before the first line, and indents the others. */
+  /** Printed before the first line, such as a bullet. Later lines are indented by its width. */
   readonly prefix?: string;
   readonly spans: Line;
 }
 
-/** The current text is null while there is nothing to say. */
+/** The content and key handler of the text pane below the panels. The text is null while there is none to show. */
 export interface Guide extends ExternalStore<GuideText | null> {
-  /** Handles a key; returns false when the key means nothing to the guide. */
+  /** Handles a key. Returns false if the guide has no binding for it. */
   press(key: string): boolean;
 }
 
-/** Stands in where there is no guide. */
+/** An empty guide, used when no lesson is shown. */
 export const noGuide: Guide = {
   current: () => null,
   subscribe: () => () => {},
   press: () => false,
 };
 
-/** The rows that the panels above keep, whatever the guide has to say. */
+/** The minimum number of rows left for the panels, however long the lesson text is. */
 const panelRowsMin = 7;
-/** The rows that they keep unless what is pinned needs more: the logs of five nodes fit in them. */
+/** The rows normally left for the panels, enough for five nodes' logs. Pinned lesson text may take some. */
 const panelRowsUsual = 12;
-/** The height below which the guide does not shrink, so that the panels above stay in place. */
+/** The usual height of the lesson pane. Shorter text is padded, so that the panels above do not move. */
 const usualRows = 11;
-/** The heading and the keys. */
+/** The rows taken by the heading and the line of key hints. */
 const frameRows = 2;
-/** The rows of a page above what is pinned. */
+/** The minimum number of text rows per page, above the pinned paragraphs. */
 const pageRowsMin = 2;
 
-/** Returns the lines of a guide on a screen of that size. A text that is too long is shown in pages. */
+/** Renders the lesson pane for the given terminal size. Text that is too long is split into pages. */
 export function guideLines(text: GuideText | null, size: Size): readonly Line[] {
   if (text === null) return [];
   const linesOf = (paragraphs: readonly GuideParagraph[]) =>
@@ -92,7 +92,7 @@ function pagesOf(lines: readonly Line[], rows: number): Line[][] {
   return Array.from({ length }, (_, page) => lines.slice(page * rows, (page + 1) * rows));
 }
 
-/** Wraps the text of the spans, and gives each piece the style that it had. */
+/** Word-wraps a paragraph, preserving the style of each span. */
 function paragraphLines({ prefix = '', spans }: GuideParagraph, columns: number): Line[] {
   const text = spans.map((span) => span.text).join('');
   const indent = widthOf(prefix);
@@ -116,7 +116,7 @@ function spansBetween(spans: Line, start: number, end: number): Line {
 const keyGap = '  ';
 const hintColumnsMin = 12;
 
-/** The longest hint, which may hold the title of a step, gives way to the others. */
+/** Renders the key hints. If they do not fit, the longest hint, which may contain a step title, is truncated. */
 function keyLine(keys: readonly string[], columns: number): Line {
   const excess = widthOf(keys.join(keyGap)) - columns;
   const longest = Math.max(...keys.map(widthOf));

@@ -37,7 +37,7 @@ const panelDescriptions: Readonly<Record<PanelName, string>> = {
   client: 'the commands that you sent to nodes, and their replies',
 };
 
-/** For nodes that are only asked for their state. */
+/** Panel descriptions for clusters whose messages cannot be observed, and whose nodes are only polled. */
 const plainDescriptions: Partial<Record<PanelName, string>> = {
   nodes: 'what each node answers when it is asked for its state',
   links: 'the faults of each link, by direction',
@@ -67,7 +67,7 @@ export function helpLines(scene: Scene, columns: number, rows: number): Line[] {
 
 const scrolling: readonly PanelName[] = ['log', 'messages', 'events', 'inspector', 'client'];
 
-/** The panels whose help lists the keys of a topic first. */
+/** Maps each topic of key bindings to the panels whose help lists that topic first. */
 const panelsOfTopics: Readonly<Record<KeyTopic, readonly PanelName[]>> = {
   selection: ['nodes', ...scrolling],
   nodes: ['nodes'],

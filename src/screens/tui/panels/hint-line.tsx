@@ -32,7 +32,7 @@ export function hintsOf({ view, ui, playback, isGuided }: Scene, columns: number
   if (ui.prompt) return toLine(hintsOfPrompts[ui.prompt.type], columns);
   if (ui.isHelpOpen) return toLine(hintsInHelp, columns);
   if (ui.story) return toLine(hintsInStory, columns);
-  // Beside a guide Enter is the log's only while that has the focus.
+  // During a lesson, Enter explains an entry only while the log panel has the focus.
   const isEnterFree = !isGuided || ui.focus === 'log';
   const why = view.dropped.length > 0 && isEnterFree ? [keyHint('explain', 'why it vanished')] : [];
   if (playback !== undefined) return toLine([...why, ...hintsInPlayback], columns);
@@ -57,7 +57,7 @@ const hintsOfPrompts: Readonly<Record<Prompt['type'], readonly string[]>> = {
   command: ['Enter send', 'Tab complete', '↑↓ history', 'Esc cancel'],
 };
 
-/** Returns the hint for a key whose usual one does not fit the state. */
+/** Builds a hint from an action's key and a custom label. */
 function keyHint(action: KeyAction, words: string): string {
   return `${keyOf(action, 'cluster')} ${words}`;
 }
@@ -66,7 +66,7 @@ function hintsOfMode(mode: KeyMode, view: Supporting = {}): string[] {
   return keyBindings(mode, 'terminal', view).flatMap((binding) => binding.hint ?? []);
 }
 
-/** Where no node can be killed there is room for the keys that otherwise only the help lists. */
+/** Returns the default hints. If nodes cannot be killed, the spare room shows the transfer and snapshot keys. */
 function hintsOfCluster(view: Supporting): string[] {
   const hints = hintsOfMode('cluster', view);
   if (keyRefusal('kill', view) === null) return hints;

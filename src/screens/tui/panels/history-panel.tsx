@@ -1,4 +1,4 @@
-/** The panel that tells what happened to one entry, below the log. The story is told by src/core/control. */
+/** The panel below the log that shows what happened to one entry. core/control/why builds that history. */
 
 import type { ReactNode } from 'react';
 import type { Biography, EntryBiography } from '../../../core/control/index.js';
@@ -21,10 +21,10 @@ function HistoryPanel({ scene, columns, rows }: PanelProps): ReactNode {
   return <Lines lines={storyLines(scene, columns, rows)} columns={columns} rows={rows} />;
 }
 
-/** A longer sentence is cut. */
+/** The maximum number of lines per sentence. The rest is truncated. */
 const linesPerTextMax = 6;
 
-/** Returns the lines of the panel, scrolled down by the `top` of the story. */
+/** Returns the lines of the panel at its current scroll position. */
 function storyLines({ ui }: Scene, columns: number, rows: number): Line[] {
   const { entry, story } = ui;
   const biography = story?.biography;
@@ -49,7 +49,7 @@ function entryLines({ title, fate, steps, because }: EntryBiography, columns: nu
   ];
 }
 
-/** With milliseconds, since most of a story happens within a few of them. */
+/** Formats a time with milliseconds, because most of an entry's history happens within a few milliseconds. */
 function timeOf(at: string): string {
   return timeOfDay(at) + at.slice('2026-01-02T03:04:05'.length, -1);
 }

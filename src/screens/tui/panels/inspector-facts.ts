@@ -1,7 +1,4 @@
-/**
- * The part of the inspector that comes from the view: state, ports, election, log, members and
- * peers.
- */
+/** Formats the inspector panel's facts about a node: state, ports, election, log, members and peers. */
 
 import {
   type ElectionTimer,
@@ -23,9 +20,7 @@ const nameColumns = 9;
 
 type Fact = readonly [name: string, text: string];
 
-/**
- * Returns the facts about a node, one or more lines each. `nowMs` is on the clock of `startedAtMs`.
- */
+/** Renders the facts about a node, one or more lines each. `nowMs` uses the same clock as `node.startedAtMs`. */
 export function factLines(
   node: NodeView,
   nowMs: number,

@@ -1,6 +1,6 @@
 /**
- * The panel of the selected node in detail. inspector-facts.ts writes the facts; inspector.ts
- * fetches the rest.
+ * The inspector panel, which shows the selected node in detail. inspector-facts.ts formats the node's state, and
+ * input/inspector.ts fetches its keys and log output.
  */
 
 import type { ReactNode } from 'react';
@@ -27,7 +27,7 @@ function InspectorPanel({ scene, columns, rows }: PanelProps): ReactNode {
   return <Lines lines={inspectorLines(scene, columns, rows)} columns={columns} rows={rows} />;
 }
 
-/** The width from which on the keys are beside the facts. */
+/** The minimum width at which a node's keys are shown beside its state instead of below it. */
 const columnsForTwo = 100;
 
 /** Returns the lines of the panel: the facts, the keys and the last log lines of the node. */
@@ -52,16 +52,14 @@ interface InspectedNode {
   readonly nowMs: number;
 }
 
-/** The rows that keys and log lines get at least when rows are scarce: the lower of the two. */
+/** The space reserved for a node's keys and log output: 6 rows or 40% of the panel, whichever is less. */
 const rowsBelowFactsMin = 6;
 const shareBelowFactsMin = 0.4;
 
 /** A section needs a heading and one line below it. */
 const sectionRowsMin = 2;
 
-/**
- * Keys and log lines share the rows below the facts. Rows that one does not need go to the other.
- */
+/** The narrow layout: node state, then keys, then log output. The last two share the remaining rows. */
 function stacked(inspected: InspectedNode, columns: number, rows: number): Line[] {
   const { view, node, inspection, nowMs } = inspected;
   const all = factLines(node, nowMs, columns, view);
@@ -72,7 +70,7 @@ function stacked(inspected: InspectedNode, columns: number, rows: number): Line[
   const half = Math.floor(left / 2);
   const lineRows = 1 + (inspection?.lines.length ?? 0);
   const share = Math.max(half, left - lineRows);
-  // Not enough for both: show the keys only while the user searches them.
+  // If there is no room for both keys and log output, show the keys only while a prefix filter is set.
   const scarce = inspection?.prefix ? left : 0;
   const room = share < sectionRowsMin ? scarce : share;
   const keyRows = Math.min(keyRowsWanted(inspection), room);
@@ -89,7 +87,7 @@ function factRowsMax(rows: number): number {
 
 const gap = ' │ ';
 
-/** Facts and keys side by side. The log lines are long and get the full width below. */
+/** The wide layout: node state and keys side by side, and the long log lines at full width below them. */
 function sideBySide(inspected: InspectedNode, columns: number, rows: number): Line[] {
   const { view, node, inspection, nowMs } = inspected;
   const width = Math.floor((columns - gap.length) / 2);
@@ -132,7 +130,7 @@ function unknownKeys({ id, state }: NodeView): string {
 
 type Pair = NonNullable<Inspection['keys']>['pairs'][number];
 
-/** The value gets the columns that the key leaves, and at least half of the line. */
+/** Renders `key = value`, truncating the key so that the value gets at least half of the line. */
 function pairLine({ key, value }: Pair, columns: number): Line {
   const name = cut(oneLine(key), Math.floor(columns / 2) - 3);
   const text = cut(oneLine(value), columns - name.length - 3);

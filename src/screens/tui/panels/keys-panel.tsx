@@ -1,4 +1,4 @@
-/** The panel of a lesson's step that is about keys: the few that each node has applied last, with their values. */
+/** The keys panel, used in lessons: the most recently written keys on each node, with their values. */
 
 import type { ReactNode } from 'react';
 import type { NodeView } from '../../../core/control/index.js';
@@ -31,7 +31,7 @@ function keyLines(scene: Scene, columns: number, rows: number): Line[] {
   return [headLine('   keys', columns), ...visibleNodeRows(body, selected, rows - 1)];
 }
 
-/** In the order of the keys, so that the same key stands in the same place on every node. */
+/** Renders a node's key-value pairs, sorted by key so that they line up across nodes. */
 function pairSpans({ state, store }: NodeView): Line {
   if (!store) return [{ text: state === 'dead' ? '  its memory is gone' : '', tone: 'quiet' }];
   if (store.count === 0) return [{ text: '  no keys', tone: 'quiet' }];

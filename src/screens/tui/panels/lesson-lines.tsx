@@ -1,4 +1,4 @@
-/** The single lines around the panels of a lesson. Each keeps its height, and says nothing of stopped time. */
+/** The title, client and status lines of a lesson. They have fixed heights and never mention stopped time. */
 
 import {
   armedFaultTexts,
@@ -29,7 +29,7 @@ function linePanel(name: Panel['name'], lines: NonNullable<Panel['lines']>): Pan
   };
 }
 
-/** Who leads and what is broken, and whether clients are served if there is room. */
+/** The title line: the leader, the active faults and, if there is room, whether the cluster is serving clients. */
 export const lessonTitle = linePanel('title', ({ view, nowMs }, columns) => {
   const status = toStatus(view, nowMs);
   const faults = armedFaultTexts(view, nowMs).map((text) => `  ${text}`);
@@ -43,14 +43,14 @@ export const lessonTitle = linePanel('title', ({ view, nowMs }, columns) => {
   return [lengthOf(all) <= columns ? all : cutLine(facts, columns)];
 });
 
-/** The prompt or the last note, and the hints in a row that those leave free. */
+/** The bottom lines: the open prompt or the last status message, then the key hints if a row is left. */
 export const footLines = linePanel('status', (scene, columns, rows) => {
   const status = statusLines(scene, columns, rows);
   const blanks = Array.from({ length: Math.max(0, rows - 1 - status.length) }, () => []);
   return [...status, ...blanks, hintsOf(scene, columns)].slice(0, rows);
 });
 
-/** The client, and the messages that are on their way if there is room. */
+/** One line with the latest client request and, if there is room, the messages in flight. */
 export const requestLine = linePanel('request', (scene, columns) => {
   const messages = messagesText(scene);
   const client = clientSpans(scene, columns);
@@ -83,7 +83,7 @@ function messagesText({ view }: Scene): string {
   return groups.map(({ from, to, label }) => `${list(from)}→${list(to)} ${label}`).join('  ');
 }
 
-/** The latest request, and before it an older one that still waits. */
+/** Renders the latest client request, preceded by an older pending request if both fit. */
 function clientSpans(scene: Scene, columns: number): Line {
   const requests = requestsIn(scene);
   const last = requests.at(-1);
@@ -96,7 +96,7 @@ function clientSpans(scene: Scene, columns: number): Line {
   return cutLine(lengthOf(both) <= columns ? both : [label, ...requestSpans(last)], columns);
 }
 
-/** Where nodes do not report their requests, only what was typed here is known. */
+/** Renders the last command typed in this UI. Used when the nodes do not report their client requests. */
 function typedSpans({ ui }: Scene, label: Span): Line {
   const last = ui.transcript.at(-1);
   if (!last) return [];

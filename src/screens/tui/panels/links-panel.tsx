@@ -64,7 +64,7 @@ export function linkLines(scene: Scene, columns: number, rows: number): Line[] {
   return [head, ...matrix, ...text].slice(0, rows);
 }
 
-/** The faults to describe in words. A cut link is clear from its cell. */
+/** Returns the faults that need a description below the matrix. A cut link is already clear from its cell. */
 function faultsToDescribe({ links }: ClusterView): readonly LinkFault[] {
   return diffLinks([], links).filter(({ cut }) => !cut);
 }
@@ -126,7 +126,7 @@ function linkBetween(view: ClusterView, from: NodeView, to: NodeView): LinkCell 
   };
 }
 
-/** A link with a dead or paused end is shown as quiet: it carries nothing, faulty or not. */
+/** A link to or from a dead or paused node is dimmed, because it carries no traffic, faulty or not. */
 function cellOf(link: LinkCell, width: number): Span {
   const text = cut(textThatFits(link, width - 1), width - 1).padEnd(width);
   const isAlive = link.from.state === 'running' && link.to.state === 'running';

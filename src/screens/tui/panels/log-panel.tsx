@@ -38,7 +38,7 @@ export const logPanel: Panel = {
   }),
 };
 
-/** Puts the cursor on the entry whose cell was clicked. The story of another one is closed. */
+/** Moves the cursor to the clicked entry, and closes the entry history. */
 function pickEntry({ grid, starts }: LogLayout, column: number): Partial<UiState> {
   const picked = grid.columns[starts.findLastIndex((start) => start <= column)];
   return picked ? { entry: picked.to, story: null } : {};
@@ -48,24 +48,24 @@ function LogPanel({ scene, columns, rows }: PanelProps): ReactNode {
   return <Lines lines={logLines(scene, columns, rows)} columns={columns} rows={rows} />;
 }
 
-/** The grid, and its geometry in columns of the screen. */
+/** The grid of log entries, with its horizontal geometry in character cells. */
 interface LogLayout extends ReturnType<typeof logLabels> {
   readonly grid: LogGrid;
   readonly idColumns: number;
-  /** The digits of a term. */
+  /** The number of digits reserved for a term. */
   readonly digits: number;
-  /** Where the gap before each cell is, and then where the last cell ends. */
+  /** The screen column where each cell starts, including its leading gap, followed by the end of the last cell. */
   readonly starts: readonly number[];
-  /** The headings of matchIndex and nextIndex. None for a single node. */
+  /** The column headings for matchIndex and nextIndex. Empty in a single-node cluster. */
   readonly numbers: readonly string[];
 }
 
-/** Marks stand in the gap before a cell, and that of matchIndex in the gap after it. */
+/** The marks drawn between log cells: matchIndex after its entry, and the others before theirs. */
 const glyphs: Readonly<Record<LogMark, string>> = { dropped: '×', nextIndex: '▸', matchIndex: '•' };
 
-/** The width from which on the headings have their whole names. */
+/** The minimum width at which the headings read `matchIndex` and `nextIndex` instead of `match` and `next`. */
 const wholeNamesColumnsMin = 76;
-/** The characters of a usual command. */
+/** The length of a typical command, used to size the log cells. */
 const commandChars = 12;
 
 export function logLayoutOf({ view, ui, playback }: Scene, columns: number): LogLayout {
@@ -76,9 +76,9 @@ export function logLayoutOf({ view, ui, playback }: Scene, columns: number): Log
   const headings = [`${glyphs.matchIndex}match${suffix}`, ` ${glyphs.nextIndex}next${suffix}`];
   const numbers = view.nodes.length > 1 ? headings : [];
   const width = columns - indent - numbers.join('').length;
-  // A gap, and the term between two edges.
+  // The narrowest cell: a gap, the term's digits and two border characters.
   const cell = digits + 3;
-  // A recording has hardly any commands.
+  // Recordings contain hardly any command text, so reserve no room for it.
   const usualChars = playback === undefined ? commandChars : 0;
   const countOf = (each: number) => Math.max(1, Math.floor(width / each));
   const grid = logGrid(view, { narrow: countOf(cell), wide: countOf(cell + usualChars) }, ui.entry);
@@ -99,7 +99,7 @@ export function logLines(scene: Scene, columns: number, rows: number): Line[] {
   return lines.slice(0, rows).map((line) => cutLine(line, columns));
 }
 
-/** The heading, with the indexes above their cells in place of its rule. */
+/** Renders the panel's heading, with the log indexes drawn over its horizontal rule, above their cells. */
 function headOf({ ui }: Scene, layout: LogLayout, columns: number): Line {
   const [first, rule] = panelHead(ui, 'log', 'log', columns);
   if (!first || !rule) return first ? [first] : [];
@@ -124,7 +124,7 @@ interface IndexLabel extends Span {
   readonly start: number;
 }
 
-/** As many labels as fit from `left` to `right`, those that matter most first. Each ends above its term. */
+/** Places as many index labels as fit between `left` and `right`, by priority, each right-aligned above its term. */
 function indexLabels(
   { grid, starts, digits }: LogLayout,
   cursor: number | null,
@@ -183,14 +183,14 @@ function nodeLine(
   return [{ text: label, isHighlighted: isSelected }, ...body];
 }
 
-/** A gap has room for one mark. The numbers at the end of the row tell what it leaves out. */
+/** Picks the one mark that fits between two cells. matchIndex and nextIndex also appear at the end of the row. */
 function gapOf(before: readonly LogMark[], after: readonly LogMark[]): Span {
   if (after.includes('dropped')) return { text: glyphs.dropped, tone: 'alert' };
   if (after.includes('nextIndex')) return { text: glyphs.nextIndex, tone: 'strong' };
   return { text: before.includes('matchIndex') ? glyphs.matchIndex : ' ' };
 }
 
-/** `text` is what an entry shows between its edges. */
+/** Renders one log cell: `text` between borders that show whether the entry is committed or in a snapshot. */
 function cellSpans(cell: LogCell, text: string, digits: number): Span[] {
   if (cell.type !== 'held') {
     const width = widthOf(text) + 2;

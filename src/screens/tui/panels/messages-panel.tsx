@@ -1,4 +1,4 @@
-/** The panel of messages between nodes and, while time is stopped, of the held events. */
+/** The panel of messages between nodes. While time is stopped, it also lists pending messages and timers. */
 
 import type { ReactNode } from 'react';
 import { type HeldEvent, heldName, type MessageNote } from '../../../core/control/index.js';
@@ -27,7 +27,7 @@ function MessagesPanel({ scene, columns, rows }: PanelProps): ReactNode {
   return <Lines lines={messageLines(scene, columns, rows)} columns={columns} rows={rows} />;
 }
 
-/** The share of rows for held events while time is stopped: more than for past messages. */
+/** The fraction of rows for pending messages and timers while time is stopped. Past messages get the rest. */
 const heldShare = 0.6;
 const heldRowsPreferred = 9;
 
@@ -35,7 +35,7 @@ function heldRows(rows: number): number {
   return Math.max(Math.ceil(rows * heldShare), Math.min(rows, heldRowsPreferred));
 }
 
-/** The rate above which repeated messages are grouped: nobody can follow more line by line. */
+/** Above this many messages per second, repeats are grouped, because single lines would scroll by too fast. */
 const perSecondReadableMax = 20;
 
 /**
@@ -46,7 +46,7 @@ export function messageLines(scene: Scene, columns: number, rows: number): Line[
   const { view, ui } = scene;
   const back = ui.scroll.messages ?? 0;
   const perSecond = view.rates.reduce((sum, rate) => sum + rate.perSecond, 0);
-  // A lesson steps time itself, so the rate and the held events are only for a user who asks for them.
+  // A lesson steps time itself, so hide the rate and the pending events unless the user focuses this panel.
   const isPlain = scene.isGuided === true && ui.focus !== 'messages';
   const isCounted = isPlain || perSecond > perSecondReadableMax;
   const heading = headText(perSecond, view.notes.length, isCounted) + scrollLabel(back, 'messages');
@@ -79,7 +79,7 @@ const countColumns = '×200 '.length;
 
 /** The maximum number of lines per message. A longer one is cut. */
 const linesPerMessageMax = 2;
-/** The width from which on the message types are padded to a column. */
+/** The minimum panel width at which message types are padded so that the fields after them line up. */
 const columnsAligned = 100;
 const typeColumns = 'InstallSnapshotReply'.length;
 
@@ -98,11 +98,11 @@ function textOf({ type, term, details, isLost }: MessageNote, columns: number): 
   return `${lost}${typeText}  term ${term}  ${oneLine(details)}`.trimEnd();
 }
 
-/** The events that `n` will run, in that order. The one under the cursor is highlighted. */
+/** Renders the pending events in the order in which the `n` key runs them, highlighting the selected event. */
 function heldLines({ view, ui }: Scene, columns: number, rows: number): Line[] {
   const { held } = view;
   if (rows < 1) return [];
-  // The next event is worth more than a line with the number of the others.
+  // With few rows, show the next event instead of an "and N more" line.
   const isTight = rows < 3 && held.length > 1;
   const these = isTight ? held.length : 'these';
   const hint = held.length === 0 ? 'nothing is held' : `n runs the first of ${these}`;
@@ -124,14 +124,14 @@ function heldLines({ view, ui }: Scene, columns: number, rows: number): Line[] {
   return [title, ...lines, ...more].slice(0, rows);
 }
 
-/** Returns which held events are shown below the title, so that the cursor is among them. */
+/** Returns the range of pending events to show, scrolled so that the cursor is visible. */
 function heldRange(held: number, cursor: number, rows: number): { from: number; count: number } {
   const room = rows - 1;
   const count = held > room ? Math.max(1, room - 1) : room;
   return { from: Math.max(0, cursor - count + 1), count };
 }
 
-/** The held events begin below the heading and their title. */
+/** The row of the first pending event, below the panel's heading and the "time is stopped" line. */
 const firstHeldRow = 2;
 
 function pickHeld({ view, ui, isGuided }: Scene, { row, rows }: PanelCell): Partial<UiState> {

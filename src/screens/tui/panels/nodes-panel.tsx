@@ -1,4 +1,4 @@
-/** The panel of nodes: a table whose columns depend on the width, or the reason for a crash. */
+/** The nodes panel: a table whose columns depend on the terminal width. A crashed node's row shows its error. */
 
 import type { ReactNode } from 'react';
 import {
@@ -40,7 +40,7 @@ export const nodesPanel: Panel = {
   priority: 4,
   heights: (scene, columns) => {
     const table = 1 + scene.view.nodes.length;
-    // Full reasons have the last height, so that the other panels get a good one first.
+    // Ask for room for full crash messages only in the last round, after the other panels have a good height.
     return [table, table, nodeLines(scene, columns, reasonLinesMax).length];
   },
   Show: NodesPanel,
@@ -59,7 +59,7 @@ function linesThatFit(scene: Scene, columns: number, rows: number): Line[] {
   return [head, ...visibleNodeRows(body, selectedAt(scene), rows - 1)];
 }
 
-/** Returns the heading and a line per node. The reason for a crash may take `reasonLines`. */
+/** Returns the heading and one line per node. A crash message may take up to `reasonLines` lines. */
 export function nodeLines(
   { view, ui, nowMs }: Scene,
   columns: number,
@@ -100,12 +100,12 @@ type NodeColumn = Column<Row> & { readonly needs?: Capability };
 /** The columns that a crashed node keeps: its id and its state. */
 const columnsKeptWithReason = 2;
 
-/** An unreachable node keeps its last report, if it has ever answered. */
+/** True if a node's row shows its error. An unreachable node shows its last report instead, if there is one. */
 function showsReason({ state, error, report }: NodeView): boolean {
   return error !== null && (state === 'dead' || (state === 'unreachable' && !report));
 }
 
-/** The reason for a crash replaces the last report, which matters less. */
+/** Replaces all cells of a node's row except the first two with its error message. */
 function withReason(
   cells: Line,
   { state, error }: NodeView,
@@ -168,7 +168,7 @@ const term: NodeColumn = {
   },
 };
 
-/** A candidate has voted for itself, so that its row tells more: how many votes it has. */
+/** For a candidate, which always votes for itself, this column shows the vote count instead. */
 const vote = reportColumn('vote', 6, 'left', ({ votedFor, votes }) =>
   votes ? `${votes.granted} of ${votes.needed}` : (votedFor ?? noValue),
 );
@@ -235,7 +235,7 @@ const faults: NodeColumn = {
 
 const indexes = (width: number) => [last(width), commit(width), applied(width)];
 
-/** Id and state come first: a crashed node keeps these two. */
+/** The table layouts, widest first. Each starts with id and state, the two columns that a crashed node keeps. */
 const columnLayouts: readonly (readonly NodeColumn[])[] = [
   [
     ...[id, state, role, leader, term, vote, timer(16), ...indexes(8)],
@@ -259,7 +259,7 @@ const redisLayouts: readonly (readonly NodeColumn[])[] = [
   [id, roleOrState, master, epoch, offset, port],
 ];
 
-/** The faults take the place of the address when there is no room for both. */
+/** Returns two variants of a layout: with a faults column appended, and with it in place of the address. */
 function withFaults(layout: readonly NodeColumn[]): readonly (readonly NodeColumn[])[] {
   return [
     [...layout, faults],
@@ -276,7 +276,7 @@ function reportColumn(
   return { title, columnsMin, align, cell: ({ node }) => reportedCell(node, textOf) };
 }
 
-/** The last report of a dead or unreachable node is shown dimmed, since it no longer holds. */
+/** The last report of a dead or unreachable node is dimmed, because it is out of date. */
 function reportedCell({ state, report }: NodeView, textOf: (report: NodeReport) => string): Span {
   if (!report) return { text: noValue, tone: 'quiet' };
   return isOutdated({ state }) ? { text: textOf(report), tone: 'quiet' } : { text: textOf(report) };

@@ -2,10 +2,7 @@ import { type PanelName, panelNames, type UiState } from '../scene.js';
 import type { Line } from '../terminal/paint.js';
 import { headLine } from '../text/format.js';
 
-/**
- * Returns the heading of a panel: the number of its key, its text and a rule. The panel with the
- * focus has a mark and is highlighted.
- */
+/** Renders a panel's heading: its shortcut digit, its title and a rule. The focused panel's is highlighted. */
 export function panelHead(
   { focus }: UiState,
   name: PanelName,

@@ -1,4 +1,4 @@
-/** The interface of the parts of the screen. */
+/** The interface that every panel of the terminal UI implements. */
 
 import type { ReactNode } from 'react';
 import type { PanelName, Scene, UiState } from '../scene.js';
@@ -10,13 +10,13 @@ export interface PanelProps {
   readonly rows: number;
 }
 
-/** A cell of a panel of that size. The top left one is at 0, 0. */
+/** A position within a panel, together with the panel's size. The top left cell is at 0, 0. */
 export interface PanelCell extends Omit<PanelProps, 'scene'> {
   readonly column: number;
   readonly row: number;
 }
 
-/** A part of the screen. A new panel needs a file of its own and a line in panels.ts. */
+/** A rectangular part of the screen. To add a panel, create a file for it and list it in panels.ts. */
 export interface Panel {
   /** Panels with a `PanelName` can have the focus. */
   readonly name: PanelName | 'story' | 'keys' | 'request' | 'title' | 'help' | 'status' | 'hint';
@@ -24,11 +24,11 @@ export interface Panel {
   readonly title: string;
   /** Higher numbers get rows first when they are scarce. */
   readonly priority: number;
-  /** The useful heights, as in `RowDemand`. Empty when there is nothing to show. */
+  /** The heights that the panel can use, smallest first. Empty when there is nothing to show. */
   readonly heights: (scene: Scene, columns: number) => readonly number[];
   readonly Show: (props: PanelProps) => ReactNode;
-  /** The lines that `Show` draws, for a panel that another one builds on. */
+  /** Returns the lines that `Show` draws. Needed only by panels that `withRoles` wraps. */
   readonly lines?: (scene: Scene, columns: number, rows: number) => Line[];
-  /** Returns what a click on a cell of the panel chooses. */
+  /** Returns the change to the UI state, such as a new selection, for a click at the given position. */
   readonly pick?: (scene: Scene, cell: PanelCell) => Partial<UiState>;
 }

@@ -1,4 +1,4 @@
-/** Lists all parts of the screen. */
+/** The registry of the terminal UI's panels. */
 
 import type { PanelName } from '../scene.js';
 import { clientPanel } from './client-panel.js';

@@ -1,10 +1,7 @@
 import type { ClusterView, NodeView } from '../../../core/control/index.js';
 import { type Line, paintPlain } from '../terminal/paint.js';
 
-/**
- * Returns the choice of the node whose row was clicked, in a panel with a row for each node. The lines
- * below a row that name no node belong to it.
- */
+/** Selects the node whose row was clicked. A line without a node name belongs to the nearest node above it. */
 export function pickNode(
   view: ClusterView,
   lines: readonly Line[],
@@ -17,7 +14,7 @@ export function pickNode(
   return {};
 }
 
-/** Returns the node with whose name a line begins. */
+/** Returns the node whose name starts the line, if any. */
 export function nodeOfLine({ nodes }: ClusterView, line: Line): NodeView | undefined {
   const name = /^[> ] (\w+) /.exec(paintPlain(line))?.[1];
   return nodes.find(({ id }) => id === name);

@@ -77,7 +77,7 @@ function promptLine({ view, ui }: Scene, prompt: Prompt, columns: number): Line 
   }
 }
 
-/** The label says who gets the line, and the words that may follow stand behind the cursor. */
+/** Renders the command prompt, labelled with its target (a node or leto-cluster), and any completions after it. */
 function commandLine(view: ClusterView, ui: UiState, text: string, columns: number): Line {
   if (namesNode(text)) return typedLine(':', text.replace(/^:/, ''), columns);
   if (isForNode(text)) {
@@ -87,7 +87,7 @@ function commandLine(view: ClusterView, ui: UiState, text: string, columns: numb
   return [...typed, { text: ` ${completionsOf(text, view).join(' ')}`, tone: 'quiet' }];
 }
 
-/** Shows the groups as they will be. Nodes that are not named form one more. */
+/** Renders the partition prompt with a preview of the groups. Nodes that are not named form one extra group. */
 function partitionLine({ nodes }: ClusterView, text: string, columns: number): Line {
   const groups = groupsOf(text);
   const named = groups.flat();
@@ -100,13 +100,13 @@ function partitionLine({ nodes }: ClusterView, text: string, columns: number): L
 
 const cursor: Span = { text: '_', isHighlighted: true };
 
-/** Shows the end of a long text, where the user types. */
+/** Renders a label, the typed text and the cursor. Long text is truncated at the start. */
 function typedLine(label: string, text: string, columns: number): Line {
   const shown = cutStart(text, columns - label.length - 1);
   return [{ text: label, tone: 'strong' }, { text: shown }, cursor];
 }
 
-/** Puts the chosen option in brackets, so that it does not depend on colour. */
+/** Renders a menu. The selected option is in brackets, so that it can be recognized without colour. */
 function choiceLine(question: string, prompt: ChoicePrompt): Line {
   const options = prompt.options.map((option, at): Span => {
     const key = digitOf(prompt, option, at);

@@ -1,6 +1,6 @@
 /**
- * The top of the screen: who leads, whether clients are served, speed and background writes, what was
- * done last, and every fault that is switched on.
+ * The title line at the top of the screen: the leader, whether clients are being served, the speed, background writes,
+ * the last user action and all active faults.
  */
 
 import type { ReactNode } from 'react';
@@ -41,7 +41,7 @@ export function titleLines(scene: Scene, columns: number): Line[] {
 
 const harmLinesMax = 3;
 
-/** A bar across the screen, which stays. */
+/** Renders a permanent full-width alert that describes a violated guarantee, if there is one. */
 function harmLines(harm: string | undefined, columns: number): Line[] {
   if (harm === undefined) return [];
   return wrap(oneLine(harm), columns - 2, harmLinesMax).map((line) => [
@@ -81,7 +81,7 @@ function factsOf({ view, ui, playback, nowMs }: Scene): Line {
   ];
 }
 
-/** What is not always there: nodes in other terms, and faults. */
+/** Renders the optional part of the title: nodes whose term differs from the leader's, and active faults. */
 function moreOf({ view, nowMs, playback }: Scene): Line {
   const [, ...others] = describeLeader(toStatus(view, nowMs), view).split('; ');
   const shown = playback === undefined ? view : asReplayed(view);
@@ -92,7 +92,7 @@ function moreOf({ view, nowMs, playback }: Scene): Line {
   ];
 }
 
-/** The first line. For a moment the last act stands in place of the cluster's name. */
+/** Renders the first title line. After a user action, that action briefly replaces the cluster's name. */
 function withName(scene: Scene, facts: Line, columns: number): Line {
   const { view, version, nowMs } = scene;
   const room = columns - lengthOf(facts);
@@ -109,11 +109,11 @@ function nameOf(cluster: string, columns: number): string {
   return cut(isWide ? program + cluster : cluster, columns);
 }
 
-/** How long the last act is shown, and how long of that in full strength. */
+/** How long the title shows the last user action, and how long it is highlighted before it dims. */
 const actShownMs = 6000;
 const actStrongMs = 4000;
 
-/** True while the title shows what was done last. `nowMs` is on the clock of `atMs`. */
+/** True while the title still shows the last user action. `nowMs` uses the same clock as `act.atMs`. */
 export function isActShown(act: Act | null, nowMs: number): boolean {
   return act !== null && nowMs >= act.atMs && nowMs < act.atMs + actShownMs;
 }

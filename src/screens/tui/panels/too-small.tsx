@@ -6,7 +6,7 @@ import { Lines } from '../text/lines.js';
 import type { PanelProps } from './panel.js';
 import { statusLines } from './status-line.js';
 
-/** Says how large the terminal must be, above the open prompt. */
+/** Replaces the UI in a terminal that is too small. Shows the minimum size, and any open prompt. */
 export function TooSmall({ scene, columns, rows }: PanelProps): ReactNode {
   const needed = `leto-cluster needs a terminal of at least ${columnsMin}x${rowsMin}`;
   const text = `${needed}; this one is ${columns}x${rows}`;

@@ -6,9 +6,7 @@ export function visibleItems<T>(items: readonly T[], rows: number, back: number)
   return items.slice(Math.max(0, end - rows), end);
 }
 
-/**
- * Returns the lines of the last items that fit whole into `rows`, scrolled back by `back` items.
- */
+/** Like `visibleItems`, for multi-line items: returns the lines of the last items that fit completely. */
 export function visibleWholeItems<T>(
   items: readonly (readonly T[])[],
   rows: number,
@@ -23,10 +21,7 @@ export function visibleWholeItems<T>(
   return lines;
 }
 
-/**
- * Returns the rows of nodes that fit, the selected one among them. When some do not, the last line says
- * how many.
- */
+/** Returns the node rows that fit, including the selected node. A last line counts any rows left out. */
 export function visibleNodeRows(lines: readonly Line[], selectedAt: number, rows: number): Line[] {
   if (lines.length <= rows) return [...lines];
   const count = Math.max(0, rows - 1);
@@ -35,7 +30,7 @@ export function visibleNodeRows(lines: readonly Line[], selectedAt: number, rows
   return [...lines.slice(from, from + count), [{ text, tone: 'quiet' } as const]].slice(0, rows);
 }
 
-/** Returns the addition to a heading, for example `, 3 lines back`. */
+/** Returns the heading suffix for a scrolled panel, for example `, 3 lines back`. */
 export function scrollLabel(back: number, unit: string): string {
   return back > 0 ? `, ${back} ${unit} back` : '';
 }

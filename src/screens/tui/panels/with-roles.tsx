@@ -1,4 +1,4 @@
-/** Adds each node's role and term to a panel that has a row for each node, so that it can stand in for the nodes. */
+/** Adds role and term columns to a panel with one row per node, so that it can replace the nodes panel. */
 
 import { inEngineWords, type NodeView, type Supporting } from '../../../core/control/index.js';
 import { cut, phaseOf } from '../../picture/index.js';
@@ -12,7 +12,7 @@ const roleColumns = 'candidate'.length;
 const termColumns = 3;
 const addedColumns = 1 + roleColumns + termColumns + 1;
 
-/** The first span of each of the panel's lines must be its heading, or the label of a node. */
+/** Inserts the role and term after each line's first span, which must be the panel's heading or a node's label. */
 export function withRoles(panel: Panel): Panel {
   const linesOf = (scene: Scene, columns: number, rows: number) =>
     (panel.lines?.(scene, columns - addedColumns, rows) ?? []).map((line, at) => {
@@ -36,7 +36,7 @@ export function withRoles(panel: Panel): Panel {
 /** The width of `> n1 ★`. */
 const labelColumns = 6;
 
-/** The word `term` ends above the terms, however long the heading is. */
+/** Renders the `term` heading, right-aligned with the term column whatever the length of the panel's title. */
 function headSpans(head: Line, view: Supporting): Line {
   const before = paintPlain(head.slice(0, 1)).length - labelColumns;
   return [

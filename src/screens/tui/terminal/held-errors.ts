@@ -1,12 +1,12 @@
 /**
- * Keeps what is written to stderr off the screen of the UI: warnings of Node, also from the threads of nodes,
- * and whatever else a library prints. It is written when the screen is given back.
+ * Buffers stderr while the UI owns the terminal, so that Node warnings (including those from worker threads) and
+ * library output do not corrupt the screen. The buffer is flushed when the terminal is restored.
  */
 
-/** Later output is dropped: the first of it says what went wrong. */
+/** The buffer size. Later output is dropped, because the first error is the informative one. */
 const heldBytesMax = 64 * 1024;
 
-/** Holds back what is written to the stream. Returns a function that writes it, and holds back no more. */
+/** Buffers writes to the stream. Returns a function that flushes the buffer and restores normal writing. */
 export function holdErrors(stderr: Pick<NodeJS.WriteStream, 'write' | 'isTTY'>): () => void {
   if (!stderr.isTTY) return () => {};
   const { write } = stderr;

@@ -1,11 +1,11 @@
 /**
- * Tells apart what a terminal sends: keys, pasted text, the mouse, and answers to questions. It
- * knows nothing of what keys do, and reads no stream: terminal-reader.ts does.
+ * Parses terminal input into keys, pasted text, mouse events and responses to terminal queries. It does no I/O (see
+ * terminal-reader.ts) and knows nothing about key bindings.
  */
 
 import { keyNames, keyOfSequence } from './keys.js';
 
-/** Something that the user did at the terminal, or that the terminal answered. */
+/** One parsed input: a user action, or the terminal's response to a query. */
 export type TerminalInput =
   /** The names of keys, as in keys.ts. */
   | { readonly type: 'keys'; readonly keys: readonly string[] }
@@ -13,9 +13,9 @@ export type TerminalInput =
   /** Characters that arrived together: typed fast, or pasted in a terminal that does not mark pastes. */
   | { readonly type: 'burst'; readonly keys: readonly string[] }
   | MouseInput
-  /** The answer to the question for the background colour: its parts, from 0 to 1. */
+  /** The response to the background colour query (OSC 11), with each channel from 0 to 1. */
   | { readonly type: 'background'; readonly rgb: readonly [number, number, number] }
-  /** The answer to `attributesQuestion`, which every terminal gives. */
+  /** The response to the device attributes query, which every terminal answers. */
   | { readonly type: 'attributes' };
 
 /** The left button was pressed, or the wheel turned. The top left cell is at 0, 0. */
@@ -35,13 +35,10 @@ export const attributesQuestion = '\x1b[c';
 const pasteBegin = '\x1b[200~';
 const pasteEnd = '\x1b[201~';
 
-/** The length of pasted text that is kept. It is longer than any command. */
+/** Pasted text is truncated to this length, which is longer than any command. */
 const pasteCharsMax = 4096;
 
-/**
- * Text of this length in one read was pasted, in a terminal that does not mark pastes. Nobody types
- * as fast.
- */
+/** More characters than this in one read cannot have been typed, and count as a paste even if not bracketed. */
 const typedCharsMax = 32;
 
 const [bell, esc] = ['\x07', '\x1b'];
@@ -51,7 +48,7 @@ const sequence = new RegExp(
 );
 const unfinishedSequence = new RegExp(`^${esc}(?:\\[\\[?[0-?]*[ -/]*|O|${words}${esc}?)?$`);
 
-/** A longer sequence is not one that a terminal sends. */
+/** An unterminated escape sequence is abandoned at this length, because terminals send none that long. */
 const sequenceCharsMax = 128;
 
 const mouseTypes: Readonly<Record<string, MouseInput['type']>> = {
@@ -61,17 +58,17 @@ const mouseTypes: Readonly<Record<string, MouseInput['type']>> = {
 };
 
 export class InputParser {
-  /** The beginning of a sequence whose rest may follow. */
+  /** An incomplete escape sequence, which the next read may continue. */
   #unfinished = '';
-  /** The text pasted so far. Null while nothing is pasted. */
+  /** The text of the bracketed paste in progress. Null outside a paste. */
   #pasted: string | null = null;
 
-  /** True when the last key may be Esc, or the beginning of a sequence. `finish` decides. */
+  /** True if the buffered input could be the Esc key or the start of an escape sequence. `finish` treats it as Esc. */
   get mayBeEsc(): boolean {
     return this.#pasted === null && this.#unfinished.length > 0 && this.#unfinished.length <= 2;
   }
 
-  /** Returns what the text of one read stands for. */
+  /** Parses one chunk read from the terminal, and returns the complete inputs. */
   push(text: string): TerminalInput[] {
     const inputs: TerminalInput[] = [];
     let rest = this.#unfinished + text;
@@ -85,7 +82,7 @@ export class InputParser {
     return joinKeys(inputs);
   }
 
-  /** Returns the keys of a sequence that did not go on: Esc, and perhaps another one. */
+  /** Flushes an escape sequence that was never completed as plain keys: Esc, and possibly one more. */
   finish(): TerminalInput[] {
     if (!this.mayBeEsc) return [];
     const keys = keyNames(this.#unfinished);
@@ -93,7 +90,7 @@ export class InputParser {
     return [{ type: 'keys', keys }];
   }
 
-  /** Returns how many characters were understood; 0 when more must follow. */
+  /** Parses the next input into `inputs`. Returns the number of characters consumed, or 0 if more are needed. */
   #take(text: string, inputs: TerminalInput[]): number {
     const sequenceAt = text.indexOf(esc);
     if (sequenceAt !== 0) {
@@ -119,7 +116,7 @@ export class InputParser {
 
   #paste(text: string, inputs: TerminalInput[]): number {
     const end = text.indexOf(pasteEnd);
-    // A key press of its own: it must work even when a terminal never ends a paste.
+    // A lone Ctrl-C aborts the paste, so that it works even if the terminal never sends the end marker.
     if (text === '\x03') {
       this.#pasted = null;
       return this.#take(text, inputs);
@@ -139,7 +136,7 @@ function pasteOf(text: string): TerminalInput {
   return { type: 'paste', text: text.slice(0, pasteCharsMax) };
 }
 
-/** Returns the length of the part of `pasteEnd` with which the text ends. */
+/** Returns the length of the longest suffix of `text` that could be the start of the `pasteEnd` marker. */
 function beginningOfEnd(text: string): number {
   let length = Math.min(text.length, pasteEnd.length - 1);
   while (!pasteEnd.startsWith(text.slice(text.length - length))) length -= 1;
@@ -163,7 +160,7 @@ function meaningOf(found: string): TerminalInput[] {
   return key === null ? [] : [{ type: 'keys', keys: [key] }];
 }
 
-/** Returns a hexadecimal number of any length as a share of the highest one: `ff` and `ffff` are 1. */
+/** Scales a hexadecimal number of any length to the range 0 to 1: `ff` and `ffff` are both 1. */
 function shareOf(digits: string): number {
   return Number.parseInt(digits, 16) / (16 ** digits.length - 1);
 }

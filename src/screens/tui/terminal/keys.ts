@@ -9,7 +9,7 @@ const namesOfControls: Readonly<Record<string, string>> = {
   '\x1b': 'Esc',
 };
 
-/** The last character of a key's sequence, as in `\x1b[A`, `\x1bOA` and `\x1b[1;5A`. */
+/** Key names by the last character of the escape sequence, as in `\x1b[A`, `\x1bOA` and `\x1b[1;5A`. */
 const namesOfFinals: Readonly<Record<string, string>> = {
   A: '↑',
   B: '↓',
@@ -21,7 +21,7 @@ const namesOfFinals: Readonly<Record<string, string>> = {
   Z: 'Shift-Tab',
 };
 
-/** The number in a key's sequence, as in `\x1b[5~`. */
+/** Key names by the number in the escape sequence, as in `\x1b[5~`. */
 const namesOfNumbers: Readonly<Record<string, string>> = {
   1: 'Home',
   3: 'Backspace',
@@ -32,9 +32,7 @@ const namesOfNumbers: Readonly<Record<string, string>> = {
   8: 'End',
 };
 
-/**
- * Returns the name of each character: its own, or a name such as `Enter`, `Esc` or `Ctrl-C`.
- */
+/** Returns the key name for each character: the character itself, or a name such as `Enter` or `Ctrl-C`. */
 export function keyNames(text: string): string[] {
   return [...text].map(charName);
 }

@@ -2,10 +2,10 @@
 
 import { type Palette, paletteFor, type Theme } from './theme.js';
 
-/** Tones only emphasise: the text alone carries the information. */
+/** A text style. Styles only add emphasis: all information must also be readable in plain text. */
 export type Tone = 'strong' | 'quiet' | 'alert';
 
-/** A piece of a line. With `term`, it has the colour of that term. */
+/** A styled piece of a line. If `term` is set, the text gets the colour assigned to that Raft term. */
 export interface Span {
   readonly text: string;
   readonly tone?: Tone;

@@ -1,6 +1,4 @@
-/**
- * Takes over and restores the terminal, and writes frames to it with as little output as possible.
- */
+/** Takes over and restores the terminal, and writes frames to it with as little output as possible. */
 
 import { Writable } from 'node:stream';
 import { type Instance, render } from 'ink';
@@ -9,27 +7,24 @@ import type { TuiOptions } from '../tui-options.js';
 import { holdErrors } from './held-errors.js';
 import { terminalSizeOf } from './terminal-size.js';
 
-/**
- * Switches to the alternate screen, disables line wrapping, hides the cursor and has pasted text
- * marked.
- */
+/** Switches to the alternate screen, disables line wrapping, hides the cursor and enables bracketed paste. */
 const acquireSequence = '\x1b[?1049h\x1b[?7l\x1b[?25l\x1b[?2004h';
 const restoreSequence = '\x1b[0m\x1b[?1006l\x1b[?1000l\x1b[?2004l\x1b[?25h\x1b[?7h\x1b[?1049l';
-/** The terminal reports clicks and the wheel, with the column and row in decimal numbers. */
+/** Enables reporting of mouse clicks and the wheel, in SGR format (decimal coordinates). */
 const mouseSequence = '\x1b[?1000h\x1b[?1006h';
 const clearSequence = '\x1b[2J';
 
-/** Terminals that support these sequences show what is between them at once, without tearing. */
+/** Synchronized output: supporting terminals draw everything between these sequences atomically, without tearing. */
 const beginFrame = '\x1b[?2026h';
 const endFrame = '\x1b[?2026l';
 
-/** The terminals that the UI has taken over, with the stream of their keys. */
+/** Maps the stdout of each terminal that the UI has taken over to its stdin. */
 const acquiredScreens = new Map<NodeJS.WriteStream, NodeJS.ReadStream>();
 
-/** Writes what stderr got while a screen was taken. Null while none is. */
+/** Flushes the stderr output buffered while the UI owned the terminal. Null when nothing is being buffered. */
 let releaseErrors: (() => void) | null = null;
 
-/** Takes over the terminal, also one that was taken over before. `restoreScreen` undoes it. */
+/** Takes over the terminal for the UI. Safe to call repeatedly. `restoreScreen` undoes it. */
 export function acquireScreen({
   stdin,
   stdout,
@@ -37,7 +32,7 @@ export function acquireScreen({
 }: Pick<TuiOptions, 'stdin' | 'stdout' | 'hasMouse'>): void {
   acquiredScreens.set(stdout, stdin);
   releaseErrors ??= holdErrors(process.stderr);
-  // Another program may have changed the mode, and setting it to the same value does nothing.
+  // Toggle raw mode to force it: another program may have changed it, and setting the same value is a no-op.
   stdin.setRawMode(false);
   stdin.setRawMode(true);
   stdout.write(acquireSequence + (hasMouse ? mouseSequence : ''));
@@ -57,7 +52,7 @@ export function restoreScreen(stdout: NodeJS.WriteStream): void {
   releaseErrors = null;
 }
 
-/** Has ink draw `app` on a terminal. `debug` makes it write every frame in full. */
+/** Renders `app` with ink. The `debug` option makes ink write every frame in full. */
 export function renderOn(frames: FrameStream, app: ReactNode): Instance {
   return render(app, {
     stdout: frames as unknown as NodeJS.WriteStream,
@@ -69,16 +64,16 @@ export function renderOn(frames: FrameStream, app: ReactNode): Instance {
 }
 
 /**
- * The stream that ink writes full frames to. Only lines that differ reach the terminal, each at its
- * absolute position. Nothing is written once the screen is restored.
+ * The stream that ink writes full frames to. Only changed lines reach the terminal, each at its absolute position.
+ * Nothing is written once the screen is restored.
  *
- * ink's own `incrementalRendering` does not replace it: it draws nothing where `CI` is set, and it
- * places lines relative to the cursor, which leaves stale rows in ink 6.8.
+ * ink's `incrementalRendering` option is no substitute: it draws nothing when `CI` is set, and it places lines relative
+ * to the cursor, which leaves stale rows in ink 6.8.
  */
 export class FrameStream extends Writable {
   readonly #stdout: NodeJS.WriteStream;
   #frame: readonly string[] = [];
-  /** The lines on the terminal. Null when it must be cleared. */
+  /** The lines currently on screen. Null when the next draw must clear the screen first. */
   #shown: readonly string[] | null = null;
 
   constructor(stdout: NodeJS.WriteStream) {

@@ -1,4 +1,4 @@
-/** Lets the shell stop the program, and shows the screen again when it continues. */
+/** Job control: restores the terminal when the program is suspended (Ctrl-Z), and redraws when it resumes. */
 
 import { hasJobControl } from '../../../node/platform/index.js';
 
@@ -9,10 +9,10 @@ interface Suspended {
   readonly comeBack: () => void;
 }
 
-/** How long to wait for the stop. The signal does nothing without a shell that could continue. */
+/** The UI resumes after this long if SIGTSTP had no effect, as happens without a job-control shell. */
 const stopMsMax = 200;
 
-/** Handles SIGTSTP, which Ctrl-Z stands for, and SIGCONT, until `dispose`. */
+/** Handles SIGTSTP (Ctrl-Z) and SIGCONT until `dispose` is called. */
 export class Suspension {
   readonly #suspended: Suspended;
   #timer: NodeJS.Timeout | null = null;
@@ -28,7 +28,7 @@ export class Suspension {
     this.#suspended.leave();
     process.off('SIGTSTP', this.suspend);
     this.#timer = setTimeout(this.#comeBack, stopMsMax);
-    // The whole group: npm and the shells before this program must stop too.
+    // Signal the whole process group, because parent processes such as npm and its shell must stop too.
     process.kill(0, 'SIGTSTP');
   };
 

@@ -1,4 +1,4 @@
-/** Asks the terminal about itself before the first frame. */
+/** Queries the terminal's background colour before the first frame is drawn. */
 
 import { attributesQuestion, backgroundQuestion, type TerminalInput } from './input-parser.js';
 import type { TerminalReader } from './terminal-reader.js';
@@ -9,8 +9,8 @@ const answerMsMax = 500;
 type Background = Extract<TerminalInput, { readonly type: 'background' }>['rgb'];
 
 /**
- * Returns the background colour, or null when the terminal does not tell it. What was typed before
- * the answer is dropped: it was meant for the shell.
+ * Returns the background colour, or null if the terminal does not report it. Keys typed before the response are
+ * discarded, because they were meant for the shell.
  */
 export function askBackground(
   reader: TerminalReader,
@@ -26,7 +26,7 @@ export function askBackground(
     const timer = setTimeout(finish, answerMsMax);
     const stop = reader.subscribe((input) => {
       if (input.type === 'background') background = input.rgb;
-      // Terminals answer in order, and all of them answer this question, which is the last one.
+      // Terminals respond in order, and all support the attributes query, so no more responses will follow.
       if (input.type === 'attributes') finish();
     });
     stdout.write(backgroundQuestion + attributesQuestion);

@@ -1,11 +1,11 @@
-/** Reads what the user does at the terminal. input-parser.ts understands it. */
+/** Reads stdin, parses it with input-parser.ts, and passes the inputs to listeners. */
 
 import { InputParser, type TerminalInput } from './input-parser.js';
 
-/** How long after Esc the rest of a sequence may arrive, over a slow connection too. */
+/** How long to wait after Esc for the rest of an escape sequence, allowing for slow connections. */
 const escMs = 50;
 
-/** Reads stdin from its creation to `close`. The terminal must be in raw mode. */
+/** Reads stdin from construction until `close`. The terminal must be in raw mode. */
 export class TerminalReader {
   readonly #stdin: NodeJS.ReadStream;
   readonly #parser = new InputParser();
@@ -19,7 +19,7 @@ export class TerminalReader {
     stdin.on('data', this.#onData);
   }
 
-  /** Returns a function that unsubscribes. What comes without a listener is lost. */
+  /** Returns a function that unsubscribes. Input that arrives while there is no listener is discarded. */
   subscribe(listener: (input: TerminalInput) => void): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);

@@ -1,4 +1,4 @@
-/** Follows the size of the terminal. */
+/** Tracks the size of the terminal. */
 
 import type { ExternalStore } from '../external-store.js';
 import type { Size } from '../layout/layout.js';

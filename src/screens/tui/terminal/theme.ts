@@ -3,7 +3,7 @@
 /** `mono` has no colours, only bold and inverse text, as for a projector or a printout. */
 export type Theme = 'light' | 'dark' | 'mono';
 
-/** SGR parameters: `38;5;n` chooses one of 256 colours, whose values are the same everywhere. */
+/** Colours as SGR parameters. `38;5;n` selects from the 256-colour palette, which is the same in all terminals. */
 export interface Palette {
   readonly terms: readonly string[];
   readonly alert: string;
@@ -13,8 +13,8 @@ export interface Palette {
 const none: Palette = { terms: [''], alert: '', quiet: '' };
 
 /**
- * The six colours of terms were searched for: each has a contrast of 4.5 or more, and any two, the
- * alert and plain text differ as much as possible for people with any colour vision.
+ * The six colours for Raft terms were found by a search: each has a contrast ratio of at least 4.5, and they differ as
+ * much as possible from each other, from alerts and from plain text, including for colour-blind users.
  */
 const palettes256: Readonly<Record<Theme, Palette>> = {
   dark: {
@@ -30,7 +30,7 @@ const palettes256: Readonly<Record<Theme, Palette>> = {
   mono: none,
 };
 
-/** For terminals with 16 colours, as xterm defines them. Few of them can be read on white. */
+/** Palettes for terminals with xterm's 16 colours, few of which are readable on a white background. */
 const palettes16: Readonly<Record<Theme, Palette>> = {
   dark: { terms: ['36', '33', '32', '95', '97'], alert: '91', quiet: '90' },
   light: { terms: ['34', '35', ''], alert: '31', quiet: '' },
@@ -45,12 +45,12 @@ export function paletteFor(theme: Theme, depth: number): Palette {
 /** A background colour: red, green and blue, from 0 to 1. */
 type Background = readonly [number, number, number];
 
-/** The colours of COLORFGBG that are light: white, and the bright ones but for dark grey. */
+/** The light colour numbers in COLORFGBG: white, and all bright colours except dark grey. */
 const lightColours: ReadonlySet<string> = new Set(['7', '9', '10', '11', '12', '13', '14', '15']);
 
 /**
- * Returns the theme that suits the background: by the terminal's answer, else by COLORFGBG, which some
- * terminals set to `foreground;background`, else the dark one.
+ * Picks the theme from the background colour that the terminal reported. Falls back to COLORFGBG, which some terminals
+ * set to `foreground;background`, and then to the dark theme.
  */
 export function themeFor(background: Background | null, colorFgBg: string | undefined): Theme {
   if (background) {

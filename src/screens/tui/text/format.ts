@@ -1,6 +1,4 @@
-/**
- * Turns values of a view into text and fits text into columns. quantities.ts formats numbers.
- */
+/** Formats cluster state as text, and fits text into columns. quantities.ts formats numbers. */
 
 import {
   formatAddress,
@@ -42,10 +40,7 @@ export function portOf({ respPort }: NodeView): string {
   return respPort === null ? noValue : `:${respPort}`;
 }
 
-/**
- * Replaces line ends, tabs and control characters by spaces: in foreign text they could corrupt the
- * screen.
- */
+/** Replaces line breaks, tabs and control characters with spaces, so untrusted text cannot corrupt the screen. */
 export function oneLine(text: string): string {
   return text.replace(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\s]+/gu, ' ').trim();
 }

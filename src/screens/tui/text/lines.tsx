@@ -21,7 +21,7 @@ export function Lines({ lines, columns, rows }: LinesProps): ReactNode {
   return <PaintedLines text={painted.join('\n')} rows={rows} />;
 }
 
-/** A control character would be a command to the terminal, whoever wrote it. */
+/** Removes control characters from all text, because the terminal would interpret them as commands. */
 function asText(line: Line): Line {
   return line.map((span) => ({ ...span, text: withoutControls(span.text) }));
 }
@@ -32,10 +32,10 @@ interface PaintedLinesProps {
 }
 
 /**
- * It is memoised because ink draws the whole screen whenever any component changes.
+ * Draws already styled text. Memoised because ink redraws the whole screen whenever any component changes.
  *
- * ink keeps every text that it has measured in a cache without a limit, so numbers that change all
- * day would leak memory. It therefore measures blank rows, and `Transform` fills them as ink draws.
+ * ink keeps every text that it measures in an unbounded cache, so constantly changing numbers would leak memory. This
+ * component therefore gives ink blank rows to measure, and `Transform` fills in the text as ink draws.
  */
 const PaintedLines = memo(({ text, rows }: PaintedLinesProps): ReactNode => {
   const lines = text.split('\n');

@@ -1,4 +1,4 @@
-/** Formats numbers for people. format.ts formats the other values. */
+/** Formats counts, sizes and durations in human-readable form. format.ts formats other values. */
 
 /** Formats a number in at most four characters: `999`, `1.2k`, `34k`, `1.2M`. */
 export function shortNumber(value: number): string {
