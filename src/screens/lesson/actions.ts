@@ -34,7 +34,7 @@ const plainWord = /^[\p{L}\p{N}_][\p{L}\p{N}_:./-]*$/u;
 function clientCommand(action: CommandAction, port: number, cluster: string): string {
   const { node, commands, times } = action;
   const [words = []] = commands;
-  if (!action.mustBeHeard && commands.length === 1 && words.every((word) => plainWord.test(word)))
+  if (!action.needsReply && commands.length === 1 && words.every((word) => plainWord.test(word)))
     return `redis-cli -p ${port}${times === 1 ? '' : ` -r ${times}`} ${words.join(' ')}`;
   const repeat = times === 1 ? '' : ` --repeat ${times}`;
   return commandLineFor(cluster, `send ${node} "${writeSendLine(commands)}"${repeat}`);

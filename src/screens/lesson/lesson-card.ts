@@ -88,12 +88,16 @@ function beginsCard(
   return ['step', 'evidence', 'newCluster', 'end'].includes(event.type);
 }
 
-export const wayOut: CardAction = { key: keyOf('leave', 'lesson'), text: 'leave', request: null };
+export const leaveAction: CardAction = {
+  key: keyOf('leave', 'lesson'),
+  text: 'leave',
+  request: null,
+};
 const askForHint: CardAction = { key: keyOf('hint', 'lesson'), text: 'hint', request: 'hint' };
-const wayBack: readonly CardAction[] = [
+const navigationActions: readonly CardAction[] = [
   { key: keyOf('back', 'lesson'), text: 'back', request: 'back' },
   { key: keyOf('repeat', 'lesson'), text: 'repeat', request: 'repeat' },
-  wayOut,
+  leaveAction,
 ];
 
 /** Builds the card from the events so far, or returns null before the first step. `goKey` advances the lesson. */
@@ -127,7 +131,7 @@ export function lessonCard(
     case 'end':
       return { ...blank, ...endBody(last, events, choosing, go) };
     case 'newCluster':
-      return { ...blank, phase: 'starting', text: startText(last), actions: [wayOut] };
+      return { ...blank, phase: 'starting', text: startText(last), actions: [leaveAction] };
     default:
       return unreachable(last);
   }
@@ -149,7 +153,7 @@ function stepBody(
   const { words: text, question } = step;
   const asked = { text, question, choices: choicesOf(step, choosing, null) };
   const turn = since.findLast(({ type }) => type === 'playing' || type === 'trouble');
-  if (turn?.type === 'playing') return { ...asked, phase: 'playing', actions: wayBack };
+  if (turn?.type === 'playing') return { ...asked, phase: 'playing', actions: navigationActions };
   const { commands } = since.findLast((event) => event.type === 'commands') ?? step;
   return {
     ...asked,
@@ -158,7 +162,11 @@ function stepBody(
     commands: commands.map((command) => typedHere(command, view)),
     // Hide replies in steps that are only read, because their text already describes what the client gets.
     news: newsIn(since.filter(({ type }) => type !== 'reply' || !step.isDiscussion)),
-    actions: [go(goText(step, choosing)), ...(step.isDiscussion ? [] : [askForHint]), ...wayBack],
+    actions: [
+      go(goText(step, choosing)),
+      ...(step.isDiscussion ? [] : [askForHint]),
+      ...navigationActions,
+    ],
   };
 }
 
@@ -213,7 +221,7 @@ function answerBody(
     choices: step ? choicesOf(step, choosing, correct) : [],
     verdict: isMarked ? verdictText(chosen === correct) : null,
     evidence: text === '' ? [] : [text],
-    actions: [go(next === null ? 'finish' : `next: ${next}`), ...wayBack],
+    actions: [go(next === null ? 'finish' : `next: ${next}`), ...navigationActions],
   };
 }
 

@@ -6,7 +6,7 @@
 import { LetoError, toErrorData, unreachable } from '../../core/base/index.js';
 import type { Audience, ViewerRequest } from './audience.js';
 import type { Lesson } from './lesson.js';
-import { type LessonCard, wayOut } from './lesson-card.js';
+import { type LessonCard, leaveAction } from './lesson-card.js';
 import { LessonDisplay } from './lesson-display.js';
 import type { LessonCluster, LessonRequest } from './lesson-environment.js';
 import type { LessonOutcome, TimedLessonEvent } from './lesson-events.js';
@@ -64,7 +64,7 @@ interface DeskOptions {
 /** The state of one lesson, from when the student picks it until the student leaves it. */
 interface Visit {
   readonly lesson: Lesson;
-  readonly board: LessonDisplay;
+  readonly display: LessonDisplay;
   readonly ending: AbortController;
   readonly firstStep: number;
 }
@@ -95,17 +95,17 @@ export class LessonDesk {
   };
 
   /** @throws {LetoError} LETO_BAD_OPTION for an unknown lesson */
-  take(wish: DeskRequest): void {
-    switch (wish.type) {
+  take(request: DeskRequest): void {
+    switch (request.type) {
       case 'begin':
-        this.#begin(this.#find(wish.name), wish.step, wish.predictions);
+        this.#begin(this.#find(request.name), request.step, request.predictions);
         break;
       case 'ask':
-        if (this.#visit && isOver(this.#visit)) this.#goOn();
-        else this.#visit?.board.ask(wish.request);
+        if (this.#visit && isOver(this.#visit)) this.#beginNext();
+        else this.#visit?.display.ask(request.request);
         break;
       case 'predict':
-        this.#visit?.board.predict(wish.choice);
+        this.#visit?.display.predict(request.choice);
         break;
       case 'join':
       case 'vote':
@@ -114,20 +114,20 @@ export class LessonDesk {
         this.#leave();
         break;
       default:
-        unreachable(wish);
+        unreachable(request);
     }
   }
 
   /** Returns the state for a view-only participant, without anything that would reveal an answer early. */
   viewerState(voter: string | null): DeskState {
-    const card = this.#visit?.board.viewerCard(voter) ?? null;
+    const card = this.#visit?.display.viewerCard(voter) ?? null;
     return { ...this.#state, card, predictions: {}, notes: [], report: null };
   }
 
   /** @throws {LetoError} LETO_NODE_STATE when voting on `step` is closed, LETO_BAD_OPTION for an unknown choice */
   vote(voter: string, step: number, choice: number): void {
     if (!this.#visit) throw new LetoError('LETO_NODE_STATE', 'no lesson is given');
-    this.#visit.board.vote(voter, step, choice);
+    this.#visit.display.vote(voter, step, choice);
   }
 
   /** Runs a lesson on the existing cluster, which must be fresh and ready, and resolves with its outcome. */
@@ -155,7 +155,7 @@ export class LessonDesk {
         return signal.aborted ? null : await this.#run(visit);
       } catch (error) {
         const outcome = { type: 'failed', why: toErrorData(error).message } as const;
-        if (!signal.aborted) visit.board.emit({ type: 'end', outcome });
+        if (!signal.aborted) visit.display.emit({ type: 'end', outcome });
         return outcome;
       }
     });
@@ -164,12 +164,12 @@ export class LessonDesk {
   #enter(lesson: Lesson, firstStep = 1, predictions: PredictionsByStep = {}): Visit {
     this.#leave();
     const { cluster, pace, onEvent, lessons: course } = this.#options;
-    const board = new LessonDisplay({ view: () => cluster.view(), pace, course, onEvent });
-    board.journal.resume(lesson, predictions, firstStep);
-    board.subscribe(() => {
-      if (board === this.#visit?.board) this.#changed();
+    const display = new LessonDisplay({ view: () => cluster.view(), pace, course, onEvent });
+    display.transcript.resume(lesson, predictions, firstStep);
+    display.subscribe(() => {
+      if (display === this.#visit?.display) this.#changed();
     });
-    this.#visit = { lesson, board, ending: new AbortController(), firstStep };
+    this.#visit = { lesson, display, ending: new AbortController(), firstStep };
     this.#changed();
     return this.#visit;
   }
@@ -180,14 +180,14 @@ export class LessonDesk {
     this.#changed();
   }
 
-  #run({ lesson, board, ending: { signal }, firstStep }: Visit): Promise<LessonOutcome> {
+  #run({ lesson, display, ending: { signal }, firstStep }: Visit): Promise<LessonOutcome> {
     const { cluster, pace } = this.#options;
     const options = { isAuto: pace !== null, stepTimeoutMs, signal, firstStep };
-    return runLesson(lesson, cluster, board, options);
+    return runLesson(lesson, cluster, display, options);
   }
 
   /** Begins the next lesson of the course, or leaves after the last one. */
-  #goOn(): void {
+  #beginNext(): void {
     const next = this.#next();
     if (next) this.#begin(next);
     else this.#leave();
@@ -224,21 +224,21 @@ export class LessonDesk {
         notes: [],
         report: null,
       };
-    const { lesson, board } = visit;
-    const card = isOver(visit) ? this.#withNextLesson(board.card) : board.card;
+    const { lesson, display } = visit;
+    const card = isOver(visit) ? this.#withNextLesson(display.card) : display.card;
     const { number = visit.firstStep } =
-      board.events.findLast((event) => event.type === 'step') ?? {};
+      display.events.findLast((event) => event.type === 'step') ?? {};
     const step = isOver(visit) ? undefined : lesson.steps[number - 1];
     const notes = step ? presenterNotes(step) : [];
     return {
       lessons,
       current: lesson.name,
       step: number,
-      predictions: board.journal.predictions.counted,
+      predictions: display.transcript.predictions.counted,
       isOver: isOver(visit),
       card,
       notes,
-      report: isOver(visit) ? renderLessonReport(board.events) : null,
+      report: isOver(visit) ? renderLessonReport(display.events) : null,
     };
   }
 
@@ -248,10 +248,10 @@ export class LessonDesk {
     const actions = card.actions.map((action) => {
       return action.request === 'go' ? { ...action, text: `next lesson: ${next.title}` } : action;
     });
-    return { ...card, actions: [...actions, wayOut] };
+    return { ...card, actions: [...actions, leaveAction] };
   }
 }
 
-function isOver({ board }: Visit): boolean {
-  return board.events.at(-1)?.type === 'end';
+function isOver({ display }: Visit): boolean {
+  return display.events.at(-1)?.type === 'end';
 }

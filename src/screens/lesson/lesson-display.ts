@@ -13,7 +13,7 @@ import type { LessonPace } from './lesson-pace.js';
 import { type Course, LessonTranscript } from './lesson-transcript.js';
 import { scoreOf } from './predictions.js';
 
-interface BoardOptions {
+interface DisplayOptions {
   readonly view: () => ClusterView;
   /** The timer that advances the lesson with `--auto`. Null when the student advances it by hand. */
   readonly pace: LessonPace | null;
@@ -25,20 +25,20 @@ interface BoardOptions {
 
 export class LessonDisplay implements LessonUi {
   readonly pausesAfterSteps = true;
-  readonly journal: LessonTranscript;
-  readonly #options: BoardOptions;
+  readonly transcript: LessonTranscript;
+  readonly #options: DisplayOptions;
   readonly #listeners = new Set<() => void>();
   #request: LessonRequest | null = null;
   #card: LessonCard | null = null;
   #hiddenOrder = 0;
 
-  constructor(options: BoardOptions) {
+  constructor(options: DisplayOptions) {
     this.#options = options;
-    this.journal = new LessonTranscript(options.course);
+    this.transcript = new LessonTranscript(options.course);
   }
 
   get events(): readonly TimedLessonEvent[] {
-    return this.journal.events;
+    return this.transcript.events;
   }
 
   /** Null before the first step. */
@@ -48,7 +48,7 @@ export class LessonDisplay implements LessonUi {
 
   /** Returns the card for a view-only participant. `voter` is null until the browser has sent its voter name. */
   viewerCard(voter: string | null): LessonCard | null {
-    const { predictions, votes } = this.journal;
+    const { predictions, votes } = this.transcript;
     const card = lessonCard(this.events, this.#options.view(), '', {
       isOpen: predictions.isOpen,
       chosen: votes.voteOf(voter ?? ''),
@@ -65,7 +65,7 @@ export class LessonDisplay implements LessonUi {
     // Discard a `go` pressed before the answer appeared, so that the answer is not skipped.
     if (event.type === 'evidence' && this.#request === 'go') this.#request = null;
     this.#hideRequests(event);
-    for (const added of this.journal.add(event)) this.#options.onEvent?.(added);
+    for (const added of this.transcript.add(event)) this.#options.onEvent?.(added);
     this.#options.pace?.follow(event);
     this.changed();
   }
@@ -83,24 +83,24 @@ export class LessonDisplay implements LessonUi {
 
   /** Records the student's prediction. Returns false if the step has no such choice or has already run. */
   predict(choice: number): boolean {
-    const isTaken = this.journal.predictions.choose(choice);
+    const isTaken = this.transcript.predictions.choose(choice);
     if (isTaken) this.changed();
     return isTaken;
   }
 
   /** @throws {LetoError} LETO_NODE_STATE when voting on `step` is closed, and the errors of `ClassVotes.cast` */
   vote(voter: string, step: number, choice: number): void {
-    if (!this.journal.predictions.isOpen || step !== this.#card?.number) {
+    if (!this.transcript.predictions.isOpen || step !== this.#card?.number) {
       throw new LetoError('LETO_NODE_STATE', 'the vote on this step is closed');
     }
-    this.journal.votes.cast(voter, choice);
+    this.transcript.votes.cast(voter, choice);
     this.changed();
   }
 
   takeRequest(): LessonRequest | null {
     const request = this.#request ?? (this.#options.pace?.isOver() ? 'go' : null);
     this.#request = null;
-    if (request === 'go' && this.journal.predictions.commit()) this.changed();
+    if (request === 'go' && this.transcript.predictions.commit()) this.changed();
     return request;
   }
 
@@ -112,11 +112,11 @@ export class LessonDisplay implements LessonUi {
 
   protected changed(): void {
     const { view, goKey = keyOf('go', 'lesson') } = this.#options;
-    const { isOpen, chosen } = this.journal.predictions;
+    const { isOpen, chosen } = this.transcript.predictions;
     const choosing = {
       isOpen,
       chosen,
-      votes: this.journal.votes.tally,
+      votes: this.transcript.votes.tally,
       score: scoreOf(this.events),
     };
     const card = lessonCard(this.events, view(), goKey, choosing);

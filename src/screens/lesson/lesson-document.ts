@@ -86,11 +86,11 @@ class DocumentReader {
 
   #open(level: number, title: string, line: number): void {
     const isFirst = this.#sections.length === 0;
-    if (title === '') this.#complain(line, 'the heading has no words');
+    if (title === '') this.#addMistake(line, 'the heading has no words');
     else if (isFirst && level !== 1) {
-      this.#complain(line, 'the first heading is the title of the lesson, with a single #');
+      this.#addMistake(line, 'the first heading is the title of the lesson, with a single #');
     } else if (!isFirst && level !== 2) {
-      this.#complain(
+      this.#addMistake(
         line,
         'a step begins with ##; the lesson has one title, and no other headings',
       );
@@ -107,11 +107,11 @@ class DocumentReader {
     if (!section) return;
     if (words && (last || words[1] !== undefined || this.#beginsWithKey(text))) {
       const [, key, value = ''] = words;
-      if (key === undefined) this.#complain(line, 'write an item as: - key: value');
+      if (key === undefined) this.#addMistake(line, 'write an item as: - key: value');
       else section.items.push({ key: key.trim().toLowerCase(), lines: [value.trim()], line });
     } else if (last && more !== undefined) last.lines.push(more);
     else if (last) {
-      this.#complain(line, 'text comes before the items; indent the second line of an item');
+      this.#addMistake(line, 'text comes before the items; indent the second line of an item');
     } else section.text.push(text.trim());
   }
 
@@ -121,7 +121,7 @@ class DocumentReader {
     return this.#keys.some((key) => words.startsWith(`${key} `) || words.startsWith(`${key}:`));
   }
 
-  #complain(line: number, message: string): void {
+  #addMistake(line: number, message: string): void {
     this.#mistakes.push({ line, message });
   }
 }

@@ -124,5 +124,5 @@ export interface CommandAction {
   /** True when the reply arrives only during a later step, which causes it. */
   readonly isDeferred: boolean;
   /** True when the lesson must see the reply, even if the student sends the command from another terminal. */
-  readonly mustBeHeard?: boolean;
+  readonly needsReply?: boolean;
 }

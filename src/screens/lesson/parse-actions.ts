@@ -16,7 +16,7 @@ import { idsCalled } from './nouns.js';
 export type ActionLine = (scene: LessonScene) => readonly Action[] | null;
 
 /** What is expected of the replies to the commands of a step. */
-export type Expectation = Pick<CommandAction, 'expects' | 'isDeferred' | 'mustBeHeard'>;
+export type Expectation = Pick<CommandAction, 'expects' | 'isDeferred' | 'needsReply'>;
 
 const clientLine = /^(?:(\d+) x )?(\w+)> (.+)$/;
 

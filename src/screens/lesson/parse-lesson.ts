@@ -126,7 +126,8 @@ class LessonParser {
     if (!item?.value) return;
     this.#controlsTime = Number(item.value) >= controlledTimeVersion;
     if (/^[1-9]\d*$/.test(item.value)) checkFormatVersion(file, Number(item.value), lessonVersion);
-    else this.#complain(item.line, `version is ${item.value}; write: - version: ${lessonVersion}`);
+    else
+      this.#addMistake(item.line, `version is ${item.value}; write: - version: ${lessonVersion}`);
   }
 
   checkLimits(file: string): void {
@@ -138,7 +139,7 @@ class LessonParser {
     const { title, text, line } = this.#head;
     if (title === '') {
       this.mistakes.splice(0);
-      this.#complain(1, 'the file begins with a title, as in: # My lesson');
+      this.#addMistake(1, 'the file begins with a title, as in: # My lesson');
       return {
         name,
         title,
@@ -154,8 +155,9 @@ class LessonParser {
     const settings = { ...this.#settingsOf(items), ...(this.#controlsTime ? { speed: 0 } : {}) };
     for (let at = 1; at <= nodesMax; at += 1) this.#names.add(`n${at}`);
     if (text === '')
-      this.#complain(line, 'say in a sentence under the title what the lesson teaches');
-    if (this.#sections.length === 0) this.#complain(line, 'the lesson needs a step: ## What to do');
+      this.#addMistake(line, 'say in a sentence under the title what the lesson teaches');
+    if (this.#sections.length === 0)
+      this.#addMistake(line, 'the lesson needs a step: ## What to do');
     const section = textOf(items, 'section');
     const steps = this.#withPreparation(this.#sections.map((one) => this.#stepOf(one, settings)));
     if (needsRedis({ settings, steps })) this.#checkCommandsOnRedis();
@@ -185,7 +187,7 @@ class LessonParser {
     for (const [at, step] of all.entries()) {
       const line = this.#sections[at]?.line ?? 1;
       if (step.newCluster && preparation.length > 0) {
-        this.#complain(
+        this.#addMistake(
           line,
           'a new cluster would undo the hidden steps before it; start it in the first of them',
         );
@@ -195,21 +197,21 @@ class LessonParser {
         steps.push({ ...step, preparation, ...(newCluster ? { newCluster } : {}) });
         preparation = [];
       } else if (at < all.length - 1) preparation.push(step);
-      else this.#complain(line, 'a hidden step prepares the next one, so it cannot be the last');
+      else this.#addMistake(line, 'a hidden step prepares the next one, so it cannot be the last');
     }
     return steps;
   }
 
   #stepOf(section: Section, settings: LessonSettings): Step {
     const items = this.#itemsOf(section, stepKeys);
-    if (section.text === '') this.#complain(section.line, 'say under the heading what to do');
+    if (section.text === '') this.#addMistake(section.line, 'say under the heading what to do');
     const conditions = (key: Key) => itemsWith(items, key).flatMap((one) => this.#conditionOf(one));
     const reply = textOf(items, 'reply');
     const until = conditions('until');
     const has = (...keys: readonly Key[]) => keys.some((key) => itemsWith(items, key).length > 0);
     const isDiscussion = !has('until', 'reply');
     if (isDiscussion && has('do', 'repeat')) {
-      this.#complain(
+      this.#addMistake(
         section.line,
         'the step needs an item until or reply, which says when it is done',
       );
@@ -249,12 +251,12 @@ class LessonParser {
     const [item] = itemsWith(items, 'play');
     if (!this.#controlsTime) {
       if (item)
-        this.#complain(item.line, `play needs this under the title: - version: ${lessonVersion}`);
+        this.#addMistake(item.line, `play needs this under the title: - version: ${lessonVersion}`);
       return null;
     }
     const actions = [...itemsWith(items, 'do'), ...itemsWith(items, 'repeat')];
     for (const { line } of actions.filter(({ value }) => /^speed\b/i.test(value))) {
-      this.#complain(
+      this.#addMistake(
         line,
         `this lesson controls time; instead of speed, use play: ${plays.join(', ')}`,
       );
@@ -268,26 +270,26 @@ class LessonParser {
     const [first] = choices;
     if (!first) return;
     if (choices.length < choicesMin || choices.length > choicesMax) {
-      this.#complain(
+      this.#addMistake(
         (choices[choicesMax] ?? first).line,
         `a step offers ${choicesMin} to ${choicesMax} choices`,
       );
     }
     if (textOf(items, 'question') === '')
-      this.#complain(first.line, 'choices need an item question');
+      this.#addMistake(first.line, 'choices need an item question');
   }
 
   #oneOf<T extends string>(items: readonly Item[], key: Key, words: readonly T[]): T | null {
     const [item] = itemsWith(items, key);
     const word = words.find((one) => one === item?.value.toLowerCase());
     if (item && !word)
-      this.#complain(item.line, `${key} can't be ${item.value}; use ${words.join(', ')}`);
+      this.#addMistake(item.line, `${key} can't be ${item.value}; use ${words.join(', ')}`);
     return word ?? null;
   }
 
   #checkQuestion(items: readonly Item[]): void {
     const [[question], [answer]] = [itemsWith(items, 'question'), itemsWith(items, 'answer')];
-    if (question && !answer) this.#complain(question.line, 'the question needs an item answer');
+    if (question && !answer) this.#addMistake(question.line, 'the question needs an item answer');
   }
 
   #actionLinesOf(items: readonly Item[], key: Key, reply: string): readonly ActionLine[] {
@@ -295,7 +297,7 @@ class LessonParser {
     const expectation: Expectation = {
       expects: expectedReply(late === '' ? reply : late),
       isDeferred: late !== '',
-      ...(this.#controlsTime && late + reply !== '' ? { mustBeHeard: true } : {}),
+      ...(this.#controlsTime && late + reply !== '' ? { needsReply: true } : {}),
     };
     return itemsWith(items, key).flatMap((one) =>
       this.#try(one, () => parseActionLine(one.value, expectation, this.#checkNode)),
@@ -343,7 +345,7 @@ class LessonParser {
     );
     if (settings.engine === 'sentinel' && this.#controlsTime) {
       const line = itemsWith(items, 'cluster')[0]?.line ?? 1;
-      this.#complain(line, "Redis's time cannot be stopped; leave out the item version");
+      this.#addMistake(line, "Redis's time cannot be stopped; leave out the item version");
     }
     return settings;
   }
@@ -353,10 +355,10 @@ class LessonParser {
     const seen = new Set<string>();
     for (const { key, value, line } of items) {
       if (!known.includes(key)) {
-        this.#complain(line, `there is no item ${key} here; use ${known.join(', ')}`);
-      } else if (value === '') this.#complain(line, `${key} is empty`);
+        this.#addMistake(line, `there is no item ${key} here; use ${known.join(', ')}`);
+      } else if (value === '') this.#addMistake(line, `${key} is empty`);
       else if (seen.has(key) && !repeatableKeys.includes(key)) {
-        this.#complain(line, `${key} is there twice`);
+        this.#addMistake(line, `${key} is there twice`);
       }
       seen.add(key);
     }
@@ -368,12 +370,12 @@ class LessonParser {
       return [parse()];
     } catch (error) {
       if (!(error instanceof LetoError)) throw error;
-      this.#complain(line, toErrorData(error).message);
+      this.#addMistake(line, toErrorData(error).message);
       return [];
     }
   }
 
-  #complain(line: number, message: string): void {
+  #addMistake(line: number, message: string): void {
     this.mistakes.push({ line, message });
   }
 }

@@ -60,7 +60,7 @@ class LessonRun {
       else await this.#takeControl();
       while (this.#at < steps.length) await this.#runCurrentStep();
       const isRaft = isSupported(this.#cluster.view(), 'guarantees');
-      return { type: 'done', promises: isRaft ? this.#reader.witness.heldGuarantees() : [] };
+      return { type: 'done', promises: isRaft ? this.#reader.checker.heldGuarantees() : [] };
     } catch (error) {
       return this.#outcomeOf(error);
     }

@@ -8,7 +8,7 @@ import { type LessonScene, type NodeContents, runningIn } from './lesson-scene.j
 
 export class SceneReader {
   readonly cluster: LessonCluster;
-  readonly witness = new GuaranteeChecker();
+  readonly checker = new GuaranteeChecker();
   /** Node aliases defined by the `remember` items of earlier steps. */
   memory: LessonScene['memory'] = {};
   /** The cluster view at the start of the current step. */
@@ -32,7 +32,7 @@ export class SceneReader {
       if (own) contents.set(id, own);
     }
     if (!isSupported(scene.view, 'guarantees')) return scene;
-    const violation = this.witness.findViolation(scene);
+    const violation = this.checker.findViolation(scene);
     if (violation === null) return scene;
     throw new LetoError('LETO_LESSON_FAILED', `a guarantee of Raft is violated: ${violation}`);
   }

@@ -14,7 +14,7 @@ import type { LessonScene } from './lesson-scene.js';
 import { idsCalled } from './nouns.js';
 import { StepPlayback, settle, stopTime } from './playback.js';
 import { abortable, type SceneReader } from './scene-reader.js';
-import { StudentsPart } from './students-part.js';
+import { StudentProgress } from './student-progress.js';
 
 export interface LessonOptions {
   /** True when the program performs every step, even one that is already complete. */
@@ -36,7 +36,7 @@ export class StepRun {
   readonly #runner: ActionRunner;
   readonly #ui: LessonUi;
   readonly #options: LessonOptions;
-  readonly #student: StudentsPart;
+  readonly #student: StudentProgress;
   /** The replies to the commands that the program (not the student) sent in this step. */
   #replies: string[] = [];
   /** Advances the cluster's clock. Null unless the step is playing. */
@@ -53,7 +53,7 @@ export class StepRun {
   #shownCommands = '';
   /** The first unmet condition at the most recent check, or null. */
   #obstacle: Finding | null = null;
-  #toldObstacle: string | null = null;
+  #reportedObstacle: string | null = null;
 
   constructor(
     step: Step,
@@ -69,7 +69,7 @@ export class StepRun {
     this.#runner = runner;
     this.#ui = ui;
     this.#options = options;
-    this.#student = new StudentsPart(reader.cluster.view());
+    this.#student = new StudentProgress(reader.cluster.view());
   }
 
   /** Resolves with the request that leaves the step: `go`, `repeat` or `back`. */
@@ -189,9 +189,9 @@ export class StepRun {
   /** Emits events for the student's new commands and replies. Returns true if there was any activity. */
   async #followStudent(): Promise<boolean> {
     const { cluster } = this.#reader;
-    const deeds = cluster.takeStudentActions();
+    const actions = cluster.takeStudentActions();
     const isControlled = this.#step.play !== null;
-    for (const { command, reply } of deeds) {
+    for (const { command, reply } of actions) {
       if (reply === null) {
         this.#ui.emit({ type: 'did', command, by: 'student' });
         continue;
@@ -199,8 +199,8 @@ export class StepRun {
       this.#ui.emit({ type: 'reply', command, text: reply });
       if (isControlled) this.#runner.lateReply = reply;
     }
-    if (isControlled && deeds.length > 0) await settle(cluster);
-    return this.#student.follow(deeds, cluster.view(), isControlled && this.#playback === null);
+    if (isControlled && actions.length > 0) await settle(cluster);
+    return this.#student.follow(actions, cluster.view(), isControlled && this.#playback === null);
   }
 
   /**
@@ -219,7 +219,7 @@ export class StepRun {
     const isHalfway =
       this.#step.play !== null && this.#student.isOnPath(this.#firstActions, scene.view);
     if (missing && this.#playback === null && !isHalfway) {
-      if (this.#isWaitLong()) this.#tellObstacle(this.#obstacleText());
+      if (this.#isWaitLong()) this.#reportObstacle(this.#obstacleText());
       else if (isNews && !this.#options.isAuto)
         this.#ui.emit({ type: 'notYet', why: missing.text });
     }
@@ -235,9 +235,9 @@ export class StepRun {
     return performance.now() >= this.#deadlineMs - this.#options.stepTimeoutMs + patienceMs;
   }
 
-  #tellObstacle(why: string): void {
-    if (why !== this.#toldObstacle) this.#ui.emit({ type: 'notYet', why });
-    this.#toldObstacle = why;
+  #reportObstacle(why: string): void {
+    if (why !== this.#reportedObstacle) this.#ui.emit({ type: 'notYet', why });
+    this.#reportedObstacle = why;
   }
 
   #obstacleText(): string {
@@ -287,8 +287,8 @@ export class StepRun {
       await perform();
     } catch (error) {
       const { code, message } = toErrorData(error);
-      const isCurable = code === 'LETO_LESSON_FAILED' || code === 'LETO_TIMED_OUT';
-      if (this.#options.isAuto || !isCurable) throw error;
+      const isRecoverable = code === 'LETO_LESSON_FAILED' || code === 'LETO_TIMED_OUT';
+      if (this.#options.isAuto || !isRecoverable) throw error;
       if (this.#playback) await stopTime(this.#reader.cluster);
       this.#ui.emit({ type: 'trouble', message });
       this.#deadlineMs = null;

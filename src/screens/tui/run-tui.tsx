@@ -34,7 +34,7 @@ export async function runTui(options: TuiOptions): Promise<void> {
   const reader = new TerminalReader(stdin);
   const suspension = new Suspension({
     leave: restore,
-    comeBack: () => {
+    resume: () => {
       acquireScreen(options);
       frames.redraw();
     },

@@ -85,7 +85,7 @@ export interface UiState {
   /** A cache of the commands of entries shown in the log panel, keyed by `<index> <term>`. */
   readonly commands: ReadonlyMap<string, string>;
   /** The history panel for the entry under the log cursor. Null while that panel is closed. */
-  readonly story: Story | null;
+  readonly entryHistory: EntryHistoryState | null;
   /** The latest `exchangesKeptMax` commands and replies, oldest first. */
   readonly transcript: readonly ClientExchange[];
   /** The latest lines that were entered after `:`, oldest first. */
@@ -98,9 +98,9 @@ export interface UiState {
 }
 
 /** The state of the open panel that shows the history of one log entry. */
-export interface Story {
+export interface EntryHistoryState {
   /** Null until the nodes have answered. */
-  readonly biography: Biography | null;
+  readonly result: Biography | null;
   /** The number of lines scrolled off the top. */
   readonly top: number;
 }
@@ -189,7 +189,7 @@ export const initialUi: UiState = {
   scroll: {},
   entry: null,
   commands: new Map(),
-  story: null,
+  entryHistory: null,
   transcript: [],
   history: [],
   inspection: null,

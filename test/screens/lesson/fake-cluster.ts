@@ -20,7 +20,7 @@ export class FakeCluster implements LessonCluster {
   readonly sent: string[] = [];
   readonly renewed: LessonSettings[] = [];
   /** What the student has done, until the lesson looks at it. */
-  readonly deeds: StudentAction[] = [];
+  readonly studentActions: StudentAction[] = [];
   currentView: ClusterView = clusterView();
   onDispatch: (intent: Intent) => void = () => {};
   /** Returns the reply to a command. */
@@ -66,7 +66,7 @@ export class FakeCluster implements LessonCluster {
   }
 
   takeStudentActions(): readonly StudentAction[] {
-    return this.deeds.splice(0);
+    return this.studentActions.splice(0);
   }
 }
 

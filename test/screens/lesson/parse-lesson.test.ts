@@ -156,14 +156,14 @@ test('what a file lacks is said where it belongs', () => {
   says(`${head}\nDo it.\n\n- until: there is a leader\n- question: Why?`, /^x\.md:10: .* answer/);
 });
 
-test('a file with very many mistakes tells the first ten', () => {
+test('a file with very many mistakes reports the first ten', () => {
   const text = `# Title\n\nTeaches.\n\n## Step\n\nDo it.\n${'\n- until: x'.repeat(30)}`;
   assert.throws(() => parseLesson(text, 'x.md', 'x'), {
     message: /\nx\.md:18: .*\nand 20 more$/,
   });
 });
 
-test('all mistakes of a file are told at once, in the order of their lines', () => {
+test('all mistakes of a file are reported together, in the order of their lines', () => {
   const text = '# Title\n\nTeaches.\n\n## Step\n\nDo it.\n\n- until: x\n- do: y\n';
   assert.throws(() => parseLesson(text, 'x.md', 'x'), {
     message: /^x\.md:9: there is no condition "x".*\nx\.md:10: unknown command 'y'/,

@@ -1,4 +1,4 @@
-/** Tests of predictions and votes, from the wishes of a page to the card, the events and the report. */
+/** Tests of predictions and votes, from the requests of a page to the card, the events and the report. */
 
 import assert from 'node:assert/strict';
 import { PassThrough } from 'node:stream';

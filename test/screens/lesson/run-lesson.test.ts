@@ -336,12 +336,12 @@ test('a student who does something else reads what is missing, and a reply count
   );
   await ui.shows('step', 1);
   assert.ok(!ui.lines().some((line) => line.startsWith('not yet')));
-  cluster.deeds.push({ command: 'kill n3', reply: null });
+  cluster.studentActions.push({ command: 'kill n3', reply: null });
   await ui.says('student did kill n3');
   await ui.says('not yet: 0 replies');
   ui.press('hint');
   await ui.says('hint: GET it.');
-  cluster.deeds.push({ command: 'get a', reply: '"10"' });
+  cluster.studentActions.push({ command: 'get a', reply: '"10"' });
   assert.equal((await run).type, 'done');
   assert.equal(ui.lines().at(-2), 'student 1: 1 replies');
 });

@@ -47,12 +47,12 @@ for (const focus of panelNames) {
       for (const view of views) {
         for (const isZoomed of [false, true]) {
           const bands = arrange(sceneOf(view, { ...focused(focus), isZoomed }), size);
-          const told = `${size.columns}x${size.rows}, ${view.nodes.length} nodes`;
-          assert.ok(rowsOf(bands) <= size.rows - 1, told);
-          for (const band of bands) assert.ok(columnsOf(band) <= size.columns, told);
-          assert.ok(isPanelShown(bands, focus), told);
-          assert.equal(namesOf(bands).length, new Set(namesOf(bands)).size, told);
-          assert.ok(namesOf(bands).includes('status') && namesOf(bands).includes('hint'), told);
+          const label = `${size.columns}x${size.rows}, ${view.nodes.length} nodes`;
+          assert.ok(rowsOf(bands) <= size.rows - 1, label);
+          for (const band of bands) assert.ok(columnsOf(band) <= size.columns, label);
+          assert.ok(isPanelShown(bands, focus), label);
+          assert.equal(namesOf(bands).length, new Set(namesOf(bands)).size, label);
+          assert.ok(namesOf(bands).includes('status') && namesOf(bands).includes('hint'), label);
         }
       }
     }

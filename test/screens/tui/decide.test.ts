@@ -248,22 +248,26 @@ test('in the log the arrows choose an entry, and beyond the newest one the log f
   assert.equal(entryAfter('←', 'Esc'), null);
 });
 
-test('Enter opens the story of the chosen entry, and else that of the last one dropped', () => {
+test('Enter opens the history of the chosen entry, and else that of the last one dropped', () => {
   const chosen = uiAfter(['2', '←', '←', 'Enter']);
-  assert.deepEqual([chosen.entry, chosen.story], [1206, { biography: null, top: 0 }]);
+  assert.deepEqual([chosen.entry, chosen.entryHistory], [1206, { result: null, top: 0 }]);
   const dropped = ['SET a 1', 'SET b 2'].map((command, at) =>
     droppedBiography(7 + at, command, '2026-01-02T03:04:05.000Z'),
   );
   const view = { ...healthy(), dropped };
-  const told = uiAfter(['Enter'], {}, view);
-  assert.deepEqual([told.focus, told.entry], ['log', 8]);
+  const opened = uiAfter(['Enter'], {}, view);
+  assert.deepEqual([opened.focus, opened.entry], ['log', 8]);
   assert.equal(uiAfter(['Enter']).entry, 1207);
-  const scrolled = uiAfter(['j', 'j', 'k'], told, view);
-  assert.deepEqual([scrolled.story?.top, scrolled.selected], [1, null]);
-  assert.equal(uiAfter(['←'], scrolled, view).story?.top, 0, 'another entry has another story');
-  assert.equal(uiAfter(['Esc'], told, view).story, null);
-  assert.equal(uiAfter(['5'], told, view).story, null);
-  assert.equal(uiAfter(['Enter'], {}, empty).story, null);
+  const scrolled = uiAfter(['j', 'j', 'k'], opened, view);
+  assert.deepEqual([scrolled.entryHistory?.top, scrolled.selected], [1, null]);
+  assert.equal(
+    uiAfter(['←'], scrolled, view).entryHistory?.top,
+    0,
+    'another entry has another history',
+  );
+  assert.equal(uiAfter(['Esc'], opened, view).entryHistory, null);
+  assert.equal(uiAfter(['5'], opened, view).entryHistory, null);
+  assert.equal(uiAfter(['Enter'], {}, empty).entryHistory, null);
 });
 
 for (const panel of panelNames.filter((name) => name !== 'log')) {

@@ -1,7 +1,7 @@
 /** Two streams that behave like those of a terminal. */
 
 import { PassThrough } from 'node:stream';
-import { attributesQuestion } from '../../../src/screens/tui/terminal/input-parser.js';
+import { attributesQuery } from '../../../src/screens/tui/terminal/input-parser.js';
 
 export class FakeTerminal {
   readonly stdin: NodeJS.ReadStream;
@@ -33,7 +33,7 @@ export class FakeTerminal {
         this.written += text;
         this.#draw(text);
         forward(text);
-        if (text.endsWith(attributesQuestion)) this.press('\x1b[?6c');
+        if (text.endsWith(attributesQuery)) this.press('\x1b[?6c');
         return true;
       },
     }) as unknown as NodeJS.WriteStream;

@@ -215,7 +215,7 @@ export class FakeCluster implements ClusterHandle {
     for (const listener of this.#listeners) listener();
   }
 
-  tell(telemetry: Telemetry): void {
+  report(telemetry: Telemetry): void {
     this.become(foldTelemetry(this.#view, telemetry));
   }
 

@@ -51,7 +51,7 @@ const scenarios: readonly Scenario[] = [
   { name: 'messages', view: stoppedElection(), keys: '4', seen: '▶4 messages' },
   { name: 'events', view: healthy(), keys: '/won', seen: 'events matching won' },
   { name: 'inspector', view: healthy(), keys: 'j6', seen: 'n2 follows' },
-  { name: 'story', view: withDrop(), keys: '\r', seen: 'was dropped' },
+  { name: 'entry-history', view: withDrop(), keys: '\r', seen: 'was dropped' },
   { name: 'client', view: healthy(), keys: ':get a\r', seen: 'OK' },
 ];
 

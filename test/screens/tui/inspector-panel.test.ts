@@ -37,8 +37,10 @@ test('facts, keys and log lines share scarce rows', () => {
 
 test('with very few rows, log lines are shown, or keys while the user searches them', () => {
   const textWith = (prefix: string) => {
-    const told = { ...inspection, prefix };
-    return textOf(inspectorLines(sceneOf(partitioned(), { selected, inspection: told }), 80, 8));
+    const filtered = { ...inspection, prefix };
+    return textOf(
+      inspectorLines(sceneOf(partitioned(), { selected, inspection: filtered }), 80, 8),
+    );
   };
   assert.match(textWith(''), /logs n2/);
   assert.doesNotMatch(textWith(''), /keys ─/);

@@ -22,38 +22,38 @@ test('the screen leaves one row of the terminal free, if it has two', () => {
 });
 
 test('every demand gets its lowest height before any gets a better one', () => {
-  const wishes = [
+  const demands = [
     { priority: 2, heights: [2, 6] },
     { priority: 1, heights: [1, 5] },
   ];
-  assert.deepEqual(allocateRows(3, wishes), [2, 1]);
-  assert.deepEqual(allocateRows(7, wishes), [6, 1]);
-  assert.deepEqual(allocateRows(11, wishes), [6, 5]);
+  assert.deepEqual(allocateRows(3, demands), [2, 1]);
+  assert.deepEqual(allocateRows(7, demands), [6, 1]);
+  assert.deepEqual(allocateRows(11, demands), [6, 5]);
 });
 
 test('higher priorities are served first, whatever their position', () => {
-  const wishes = [
+  const demands = [
     { priority: 1, heights: [3] },
     { priority: 2, heights: [3] },
   ];
-  assert.deepEqual(allocateRows(5, wishes), [0, 3]);
+  assert.deepEqual(allocateRows(5, demands), [0, 3]);
 });
 
 test('rows that are too few for one demand go to one that needs less', () => {
-  const wishes = [
+  const demands = [
     { priority: 2, heights: [9] },
     { priority: 1, heights: [4] },
   ];
-  assert.deepEqual(allocateRows(5, wishes), [0, 4]);
+  assert.deepEqual(allocateRows(5, demands), [0, 4]);
 });
 
 test('an infinite height takes all remaining rows', () => {
-  const wishes = [
+  const demands = [
     { priority: 2, heights: [4] },
     { priority: 1, heights: [1, 3, all] },
   ];
-  assert.deepEqual(allocateRows(20, wishes), [4, 16]);
-  assert.deepEqual(allocateRows(6, wishes), [4, 2]);
+  assert.deepEqual(allocateRows(20, demands), [4, 16]);
+  assert.deepEqual(allocateRows(6, demands), [4, 2]);
 });
 
 test('a demand without heights gets no rows', () => {

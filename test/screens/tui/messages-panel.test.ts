@@ -83,8 +83,13 @@ test('control characters in details do not corrupt the screen', () => {
 
 test('repeated messages of a link are one run, at its first message', () => {
   const runs = noteRuns([beat('n3'), beat('n2'), ...round, append, beat('n2'), ...round]);
-  const told = runs.map(({ note, count }) => [note.from, note.to, note.details.slice(0, 9), count]);
-  assert.deepEqual(told, [
+  const summary = runs.map(({ note, count }) => [
+    note.from,
+    note.to,
+    note.details.slice(0, 9),
+    count,
+  ]);
+  assert.deepEqual(summary, [
     ['n1', 'n2', 'heartbeat', 2],
     ['n1', 'n3', 'heartbeat', 3],
     ['n2', 'n1', 'match 14', 2],

@@ -157,11 +157,14 @@ test('while time is stopped the hints begin with the step key', () => {
   assert.match(hints, /^n step {2}space resume/);
 });
 
-test('the hints say that Enter tells why an entry vanished, unless a lesson takes that key', () => {
+test('the hints say that Enter explains why an entry vanished, unless a lesson takes that key', () => {
   const view = { ...healthy(), dropped: [{}] as never };
-  const told = (isGuided: boolean, ui: Partial<UiState> = {}) =>
+  const hasHint = (isGuided: boolean, ui: Partial<UiState> = {}) =>
     paintPlain(hintsOf({ ...sceneOf(view, ui), isGuided }, 80)).includes('Enter why it vanished');
-  assert.deepEqual([told(false), told(true), told(true, { focus: 'log' })], [true, false, true]);
+  assert.deepEqual(
+    [hasHint(false), hasHint(true), hasHint(true, { focus: 'log' })],
+    [true, false, true],
+  );
 });
 
 test('a prompt shows its options, the chosen one in brackets', () => {

@@ -14,15 +14,15 @@ import { healthy } from './fixtures.js';
 class FakePlayback implements Playback {
   readonly calls: string[] = [];
   statusText = () => 'REPLAY 0:34 / 2:10';
-  playOrPause = () => this.#tell('playOrPause');
-  faster = () => this.#tell('faster');
-  slower = () => this.#tell('slower');
-  moveBy = (ms: number) => this.#tell(`moveBy ${ms}`);
-  toStart = () => this.#tell('toStart');
-  toEnd = () => this.#tell('toEnd');
-  toNextEvent = () => this.#tell('toNextEvent');
+  playOrPause = () => this.#record('playOrPause');
+  faster = () => this.#record('faster');
+  slower = () => this.#record('slower');
+  moveBy = (ms: number) => this.#record(`moveBy ${ms}`);
+  toStart = () => this.#record('toStart');
+  toEnd = () => this.#record('toEnd');
+  toNextEvent = () => this.#record('toNextEvent');
 
-  #tell(what: string): void {
+  #record(what: string): void {
     this.calls.push(what);
   }
 }

@@ -75,9 +75,9 @@ export class Controls implements ExternalStore<UiState> {
       onWritten: (outcome) => this.#countBackgroundWrite(outcome),
     });
     const ask: ClusterHandle['ask'] = (question) => options.cluster.ask(question);
-    this.#historyReader = new HistoryReader(ask, (biography) => {
-      const { story } = this.#ui;
-      if (story) this.#show({ ...this.#ui, story: { ...story, biography } });
+    this.#historyReader = new HistoryReader(ask, (result) => {
+      const { entryHistory } = this.#ui;
+      if (entryHistory) this.#show({ ...this.#ui, entryHistory: { ...entryHistory, result } });
     });
     this.#logReader = new LogReader(ask, (commands) => this.#show({ ...this.#ui, commands }));
     this.#inspector = new Inspector(ask, (inspection) => {
@@ -155,7 +155,7 @@ export class Controls implements ExternalStore<UiState> {
   stop(): void {
     this.#backgroundWriter.setRunning(false);
     this.#inspector.watch(null);
-    this.#historyReader.tell(null);
+    this.#historyReader.watch(null);
     this.#logReader.stop();
   }
 
@@ -175,7 +175,7 @@ export class Controls implements ExternalStore<UiState> {
     else if (decision.type === 'sendCommand') void this.#sendCommand(decision.line);
     else if (decision.type !== 'update') this.#terminal[decision.type]();
     this.#backgroundWriter.setRunning(this.#ui.backgroundWrites.isOn);
-    this.#historyReader.tell(this.#ui.story && this.#ui.entry);
+    this.#historyReader.watch(this.#ui.entryHistory && this.#ui.entry);
   }
 
   async #dispatch(intent: Intent): Promise<void> {

@@ -17,7 +17,7 @@ import {
 } from '../../../core/control/index.js';
 import { diskChoices } from '../../picture/index.js';
 import { focusOn, focusOnNext } from '../layout/focus.js';
-import { openStory, scrollBy } from '../layout/scroll.js';
+import { openEntryHistory, scrollBy } from '../layout/scroll.js';
 import { hasPanel, panelNames, selectedNode, type UiState } from '../scene.js';
 import { decideHeld } from './decide-held.js';
 import { decidePrompt, emptyPrompt } from './decide-prompt.js';
@@ -81,7 +81,7 @@ const decisions: Readonly<Record<Exclude<KeyAction, DirectAction>, Decide>> = {
   link: askForPeer('link'),
   disk: onSelectedNode(askForFault),
   backgroundWrites: toggleBackgroundWrites,
-  explain: (ui, view) => updateUi(openStory(ui, view), {}),
+  explain: (ui, view) => updateUi(openEntryHistory(ui, view), {}),
   command: (ui) => updateUi(ui, { prompt: { ...emptyPrompt, type: 'command' } }),
   nodeCommand: (ui) =>
     updateUi(ui, { prompt: { ...emptyPrompt, type: 'command', text: '>', draft: '>' } }),
@@ -122,8 +122,11 @@ function onSelectedNode(
 
 /** Handles up and down: scrolls an open entry history, selects another node, or scrolls the focused panel. */
 function move(ui: UiState, view: ClusterView, step: 1 | -1): UiDecision {
-  const { story } = ui;
-  if (story) return updateUi(ui, { story: { ...story, top: Math.max(0, story.top + step) } });
+  const { entryHistory } = ui;
+  if (entryHistory)
+    return updateUi(ui, {
+      entryHistory: { ...entryHistory, top: Math.max(0, entryHistory.top + step) },
+    });
   const hasNodeRows = ui.focus === 'nodes' || ui.focus === 'links' || ui.focus === 'log';
   if (!hasNodeRows) return updateUi(scrollBy(ui, view, -step), {});
   return updateUi(ui, { selected: neighbour(ui, view, step) });
@@ -165,7 +168,7 @@ function askForFilter(ui: UiState): UiDecision {
 }
 
 function goBack(ui: UiState): Partial<UiState> {
-  if (ui.story) return { story: null };
+  if (ui.entryHistory) return { entryHistory: null };
   if (ui.isZoomed) return { isZoomed: false };
   const hasCursor = ui.focus === 'log' && ui.entry !== null;
   if (hasCursor) return { entry: null };

@@ -7,17 +7,17 @@ const askEveryMs = 1000;
 
 export class HistoryReader {
   readonly #ask: ClusterHandle['ask'];
-  readonly #onTold: (biography: Biography) => void;
+  readonly #onRead: (result: Biography) => void;
   #index: number | null = null;
   #timer: NodeJS.Timeout | null = null;
 
-  constructor(ask: ClusterHandle['ask'], onTold: (biography: Biography) => void) {
+  constructor(ask: ClusterHandle['ask'], onRead: (result: Biography) => void) {
     this.#ask = ask;
-    this.#onTold = onTold;
+    this.#onRead = onRead;
   }
 
   /** Fetches the history of the entry at `index` now, and then every second. Null stops the polling. */
-  tell(index: number | null): void {
+  watch(index: number | null): void {
     if (index === this.#index) return;
     this.#index = index;
     if (this.#timer) clearTimeout(this.#timer);
@@ -25,9 +25,9 @@ export class HistoryReader {
   }
 
   async #askAbout(index: number): Promise<void> {
-    const biography = await this.#entryHistoryOf(index);
+    const result = await this.#entryHistoryOf(index);
     if (index !== this.#index) return;
-    this.#onTold(biography);
+    this.#onRead(result);
     this.#timer = setTimeout(() => void this.#askAbout(index), askEveryMs).unref();
   }
 

@@ -9,9 +9,9 @@ import type { Panel } from '../panels/panel.js';
 import {
   helpPanel,
   hintLine,
+  historyPanel,
   panels,
   statusLine,
-  storyPanel,
   titleLine,
 } from '../panels/panels.js';
 import { hasPanel, type PanelName, type Scene } from '../scene.js';
@@ -35,10 +35,10 @@ const all = Number.POSITIVE_INFINITY;
 /** Returns the visible panels, from top to bottom, with their sizes. */
 export function arrange(scene: Scene, size: Size): readonly Band[] {
   const rows = rowsFor(size);
-  const { isHelpOpen, isZoomed, focus, story } = scene.ui;
+  const { isHelpOpen, isZoomed, focus, entryHistory } = scene.ui;
   if (isHelpOpen) return oneStack(scene, size, [wholeScreen(helpPanel)]);
-  if (story && isZoomed) return oneStack(scene, size, [wholeScreen(storyPanel)]);
-  if (story) return oneStack(scene, size, storyPanels(scene, size));
+  if (entryHistory && isZoomed) return oneStack(scene, size, [wholeScreen(historyPanel)]);
+  if (entryHistory) return oneStack(scene, size, historyPanels(scene, size));
   if (isZoomed) return oneStack(scene, size, [wholeScreen(panels[focus])]);
   if (scene.isGuided) return [[{ columns: size.columns, panels: lessonPanels(scene, rows) }]];
   const isWide = size.columns >= wideSize.columns && size.rows >= wideSize.rows;
@@ -133,16 +133,16 @@ function clientAndEvents(scene: Scene, { columns }: Size): PanelDemand[] {
 }
 
 /** The entry history panel's height in each allocation round. It gets 18 rows before the nodes panel gets any. */
-const storyHeights = [6, 9, 12, 15, 18, 18, all];
+const historyHeights = [6, 9, 12, 15, 18, 18, all];
 
 /** Lays out the entry history below the log panel. The nodes panel is shown only if all three fit. */
-function storyPanels(scene: Scene, { columns }: Size): PanelDemand[] {
+function historyPanels(scene: Scene, { columns }: Size): PanelDemand[] {
   const nodes = demandOf(panels.nodes, scene, columns);
-  const late = storyHeights.slice(2).map(() => 0);
+  const late = historyHeights.slice(2).map(() => 0);
   return [
     { ...nodes, priority: 1, heights: [...late, Math.max(0, ...nodes.heights)] },
     demandOf(panels.log, scene, columns),
-    { panel: storyPanel, priority: storyPanel.priority, heights: storyHeights },
+    { panel: historyPanel, priority: historyPanel.priority, heights: historyHeights },
   ];
 }
 

@@ -7,8 +7,8 @@ import { hasPanel, type PanelName, panelNames, type UiState } from '../scene.js'
  */
 export function focusOn(ui: UiState, focus: PanelName): UiState {
   const lower = focus === 'nodes' || focus === 'log' ? ui.lower : focus;
-  const story = focus === 'log' ? ui.story : null;
-  return { ...ui, focus, lower, story, picked: focus === 'nodes' ? ui.picked : focus };
+  const entryHistory = focus === 'log' ? ui.entryHistory : null;
+  return { ...ui, focus, lower, entryHistory, picked: focus === 'nodes' ? ui.picked : focus };
 }
 
 /** Resets the user's panel choice, zoom and scrolling, so that the lesson step determines what is shown. */
@@ -20,7 +20,7 @@ export function followGuide(ui: UiState): UiState {
 export function showBelow(ui: UiState, lower: PanelName): UiState {
   const isKept = ui.focus === 'log' || ui.focus === lower;
   const isZoomed = ui.isZoomed && ui.focus === lower;
-  return { ...ui, lower, focus: isKept ? ui.focus : 'nodes', isZoomed, story: null };
+  return { ...ui, lower, focus: isKept ? ui.focus : 'nodes', isZoomed, entryHistory: null };
 }
 
 /** Focuses the next or previous panel, wrapping around. */

@@ -18,8 +18,8 @@ export function scrollBy(ui: UiState, view: ClusterView, by: number): UiState {
 function moveCursor(ui: UiState, view: ClusterView, by: number): UiState {
   const last = lastEntry(view);
   const entry = Math.max((ui.entry ?? last + 1) - by, last - ledgerEntriesMin, 1);
-  if (entry > last) return { ...ui, entry: null, story: null };
-  return { ...ui, entry, story: ui.story && { biography: null, top: 0 } };
+  if (entry > last) return { ...ui, entry: null, entryHistory: null };
+  return { ...ui, entry, entryHistory: ui.entryHistory && { result: null, top: 0 } };
 }
 
 /** Returns the index of the newest entry of any log. */
@@ -31,10 +31,10 @@ function lastEntry({ nodes }: ClusterView): number {
  * Opens the history of the entry under the log cursor. Without a cursor, uses the most recently dropped entry, which is
  * no longer visible in the log, or else the newest entry.
  */
-export function openStory(ui: UiState, view: ClusterView): UiState {
+export function openEntryHistory(ui: UiState, view: ClusterView): UiState {
   const entry = ui.entry ?? view.dropped.at(-1)?.index ?? lastEntry(view);
   if (entry === 0) return ui;
-  return { ...focusOn(ui, 'log'), entry, story: { biography: null, top: 0 } };
+  return { ...focusOn(ui, 'log'), entry, entryHistory: { result: null, top: 0 } };
 }
 
 /** Returns an upper bound for a panel's scroll offset. The panel itself clamps to its oldest line. */

@@ -31,7 +31,7 @@ function HintLine({ scene, columns, rows }: PanelProps): ReactNode {
 export function hintsOf({ view, ui, playback, isGuided }: Scene, columns: number): Line {
   if (ui.prompt) return toLine(hintsOfPrompts[ui.prompt.type], columns);
   if (ui.isHelpOpen) return toLine(hintsInHelp, columns);
-  if (ui.story) return toLine(hintsInStory, columns);
+  if (ui.entryHistory) return toLine(hintsInHistory, columns);
   // During a lesson, Enter explains an entry only while the log panel has the focus.
   const isEnterFree = !isGuided || ui.focus === 'log';
   const why = view.dropped.length > 0 && isEnterFree ? [keyHint('explain', 'why it vanished')] : [];
@@ -92,7 +92,7 @@ const hintsInLesson = [
 ];
 const scrollHint = '↑↓ scroll';
 const hintsInHelp = [keyHint('help', 'close'), scrollHint, keyHint('quit', 'quit')];
-const hintsInStory = [
+const hintsInHistory = [
   '←→ entry',
   scrollHint,
   keyHint('back', 'close'),

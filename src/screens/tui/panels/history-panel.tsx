@@ -9,8 +9,8 @@ import { headLine, oneLine, tintTerms } from '../text/format.js';
 import { Lines } from '../text/lines.js';
 import type { Panel, PanelProps } from './panel.js';
 
-export const storyPanel: Panel = {
-  name: 'story',
+export const historyPanel: Panel = {
+  name: 'history',
   title: 'entry history',
   priority: 3,
   heights: () => [6, Number.POSITIVE_INFINITY],
@@ -18,18 +18,18 @@ export const storyPanel: Panel = {
 };
 
 function HistoryPanel({ scene, columns, rows }: PanelProps): ReactNode {
-  return <Lines lines={storyLines(scene, columns, rows)} columns={columns} rows={rows} />;
+  return <Lines lines={historyLines(scene, columns, rows)} columns={columns} rows={rows} />;
 }
 
 /** The maximum number of lines per sentence. The rest is truncated. */
 const linesPerTextMax = 6;
 
 /** Returns the lines of the panel at its current scroll position. */
-function storyLines({ ui }: Scene, columns: number, rows: number): Line[] {
-  const { entry, story } = ui;
-  const biography = story?.biography;
-  const lines = biography ? linesOf(biography, columns) : [[{ text: 'asking the nodes ...' }]];
-  const top = Math.min(story?.top ?? 0, Math.max(0, lines.length - rows + 1));
+function historyLines({ ui }: Scene, columns: number, rows: number): Line[] {
+  const { entry, entryHistory } = ui;
+  const result = entryHistory?.result;
+  const lines = result ? linesOf(result, columns) : [[{ text: 'asking the nodes ...' }]];
+  const top = Math.min(entryHistory?.top ?? 0, Math.max(0, lines.length - rows + 1));
   const more = lines.length - top > rows - 1 ? ', ↓ for more' : '';
   const head = headLine(`why entry ${entry}${more}`, columns);
   return [head, ...lines.slice(top, top + rows - 1)];

@@ -41,7 +41,7 @@ export const logPanel: Panel = {
 /** Moves the cursor to the clicked entry, and closes the entry history. */
 function pickEntry({ grid, starts }: LogLayout, column: number): Partial<UiState> {
   const picked = grid.columns[starts.findLastIndex((start) => start <= column)];
-  return picked ? { entry: picked.to, story: null } : {};
+  return picked ? { entry: picked.to, entryHistory: null } : {};
 }
 
 function LogPanel({ scene, columns, rows }: PanelProps): ReactNode {

@@ -19,7 +19,7 @@ export interface PanelCell extends Omit<PanelProps, 'scene'> {
 /** A rectangular part of the screen. To add a panel, create a file for it and list it in panels.ts. */
 export interface Panel {
   /** Panels with a `PanelName` can have the focus. */
-  readonly name: PanelName | 'story' | 'keys' | 'request' | 'title' | 'help' | 'status' | 'hint';
+  readonly name: PanelName | 'history' | 'keys' | 'request' | 'title' | 'help' | 'status' | 'hint';
   /** The name that users see. */
   readonly title: string;
   /** Higher numbers get rows first when they are scarce. */

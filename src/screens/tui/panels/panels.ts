@@ -23,6 +23,6 @@ export const panels: Readonly<Record<PanelName, Panel>> = {
 
 export { helpPanel } from './help.js';
 export { hintLine } from './hint-line.js';
-export { storyPanel } from './history-panel.js';
+export { historyPanel } from './history-panel.js';
 export { statusLine } from './status-line.js';
 export { titleLine } from './title-line.js';

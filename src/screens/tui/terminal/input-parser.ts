@@ -29,8 +29,8 @@ export function isMouse(input: TerminalInput): input is MouseInput {
   return input.type === 'click' || input.type === 'wheelUp' || input.type === 'wheelDown';
 }
 
-export const backgroundQuestion = '\x1b]11;?\x1b\\';
-export const attributesQuestion = '\x1b[c';
+export const backgroundQuery = '\x1b]11;?\x1b\\';
+export const attributesQuery = '\x1b[c';
 
 const pasteBegin = '\x1b[200~';
 const pasteEnd = '\x1b[201~';

@@ -6,7 +6,7 @@ interface Suspended {
   /** Gives the terminal back to the shell. */
   readonly leave: () => void;
   /** Takes the terminal over again. */
-  readonly comeBack: () => void;
+  readonly resume: () => void;
 }
 
 /** The UI resumes after this long if SIGTSTP had no effect, as happens without a job-control shell. */
@@ -20,14 +20,14 @@ export class Suspension {
   constructor(suspended: Suspended) {
     this.#suspended = suspended;
     process.on('SIGTSTP', this.suspend);
-    process.on('SIGCONT', this.#comeBack);
+    process.on('SIGCONT', this.#resume);
   }
 
   readonly suspend = () => {
     if (!hasJobControl) return;
     this.#suspended.leave();
     process.off('SIGTSTP', this.suspend);
-    this.#timer = setTimeout(this.#comeBack, stopMsMax);
+    this.#timer = setTimeout(this.#resume, stopMsMax);
     // Signal the whole process group, because parent processes such as npm and its shell must stop too.
     process.kill(0, 'SIGTSTP');
   };
@@ -35,14 +35,14 @@ export class Suspension {
   dispose(): void {
     if (this.#timer) clearTimeout(this.#timer);
     process.off('SIGTSTP', this.suspend);
-    process.off('SIGCONT', this.#comeBack);
+    process.off('SIGCONT', this.#resume);
   }
 
-  readonly #comeBack = () => {
+  readonly #resume = () => {
     if (this.#timer) clearTimeout(this.#timer);
     this.#timer = null;
     process.off('SIGTSTP', this.suspend);
     process.on('SIGTSTP', this.suspend);
-    this.#suspended.comeBack();
+    this.#suspended.resume();
   };
 }

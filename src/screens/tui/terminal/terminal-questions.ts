@@ -1,6 +1,6 @@
 /** Queries the terminal's background colour before the first frame is drawn. */
 
-import { attributesQuestion, backgroundQuestion, type TerminalInput } from './input-parser.js';
+import { attributesQuery, backgroundQuery, type TerminalInput } from './input-parser.js';
 import type { TerminalReader } from './terminal-reader.js';
 
 /** How long to wait for a terminal that does not answer. */
@@ -29,6 +29,6 @@ export function askBackground(
       // Terminals respond in order, and all support the attributes query, so no more responses will follow.
       if (input.type === 'attributes') finish();
     });
-    stdout.write(backgroundQuestion + attributesQuestion);
+    stdout.write(backgroundQuery + attributesQuery);
   });
 }

@@ -8,7 +8,7 @@ import { typedHere } from './typed-command.js';
 
 const timeVerb = /^leto-cluster (?:--name \S+ )?(?:speed|step|run|delay)\b/;
 
-export class StudentsPart {
+export class StudentProgress {
   /** The replies to the student's commands. */
   readonly replies: string[] = [];
   /** The commands that the student has run, excluding time controls such as `speed` and `step`. */
@@ -29,18 +29,18 @@ export class StudentsPart {
    * Records the student's actions, and returns true if there was any activity since the last call. `isWaiting` means
    * that the lesson has stopped time, so any log growth must come from a client in another terminal.
    */
-  follow(deeds: readonly StudentAction[], view: ClusterView, isWaiting: boolean): boolean {
+  follow(actions: readonly StudentAction[], view: ClusterView, isWaiting: boolean): boolean {
     const known = this.#commands.size;
-    for (const { command, reply } of deeds) {
+    for (const { command, reply } of actions) {
       if (reply !== null) this.replies.push(reply);
       else if (!timeVerb.test(command)) this.#commands.add(typedHere(command, view));
     }
     const written = isWaiting ? entriesIn(view) - this.#entries : 0;
     this.#entries = entriesIn(view);
-    this.#count += deeds.length > 0 ? this.#commands.size - known : Math.max(0, written);
+    this.#count += actions.length > 0 ? this.#commands.size - known : Math.max(0, written);
     // A reply alone does not count as acting, because it may answer a command from an earlier step.
-    this.#hasActed ||= written > 0 || deeds.some(({ reply }) => reply === null);
-    return deeds.length > 0 || written > 0;
+    this.#hasActed ||= written > 0 || actions.some(({ reply }) => reply === null);
+    return actions.length > 0 || written > 0;
   }
 
   /**

@@ -1,4 +1,4 @@
-/** Tests of the watch on Raft's guarantees during a lesson. */
+/** Tests of the checker of Raft's guarantees during a lesson. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -25,41 +25,41 @@ function inTerm(term: number, startedAtMs = 1000): LessonScene['view'] {
 }
 
 test('a term that falls within a life is a violation; after a restart it may be lower', () => {
-  const witness = new GuaranteeChecker();
-  assert.equal(witness.findViolation(sceneOf(inTerm(4))), null);
-  assert.equal(witness.findViolation(sceneOf(inTerm(3, 2000))), null);
+  const checker = new GuaranteeChecker();
+  assert.equal(checker.findViolation(sceneOf(inTerm(4))), null);
+  assert.equal(checker.findViolation(sceneOf(inTerm(3, 2000))), null);
   assert.equal(
-    witness.findViolation(sceneOf(inTerm(2, 2000))),
+    checker.findViolation(sceneOf(inTerm(2, 2000))),
     'n2 went back from term 3 to term 2',
   );
 });
 
 test('different commands that two nodes applied at one index are a violation', () => {
-  const witness = new GuaranteeChecker();
+  const checker = new GuaranteeChecker();
   const logs = { n1: [entry(1, 1, 'SET a 1')], n2: [entry(1, 2, 'SET a 2', false)] };
-  assert.equal(witness.findViolation(sceneOf(clusterView(), logs)), null);
+  assert.equal(checker.findViolation(sceneOf(clusterView(), logs)), null);
   const applied = { n2: [entry(1, 2, 'SET a 2')] };
   assert.match(
-    witness.findViolation(sceneOf(clusterView(), applied)) ?? '',
+    checker.findViolation(sceneOf(clusterView(), applied)) ?? '',
     /^at index 1, n1 applied SET a 1 \(term 1\), but n2 applied SET a 2 \(term 2\)$/,
   );
 });
 
 test('entries may vanish once a disk has lied', () => {
   const events = [{ at: '', node: 'n1', event: 'diskChanged', fault: 'lying' } as never];
-  const witness = new GuaranteeChecker();
+  const checker = new GuaranteeChecker();
   const logs = { n1: [entry(1, 1, 'SET a 1')], n2: [entry(1, 2, 'SET a 2')] };
-  assert.equal(witness.findViolation(sceneOf({ ...clusterView(), events }, logs)), null);
-  assert.equal(witness.heldGuarantees().length, 2);
+  assert.equal(checker.findViolation(sceneOf({ ...clusterView(), events }, logs)), null);
+  assert.equal(checker.heldGuarantees().length, 2);
 });
 
 test('the guarantees that held are described', () => {
-  const witness = new GuaranteeChecker();
+  const checker = new GuaranteeChecker();
   const leads = { at: '', node: 'n1', event: 'becameLeader', term: 2 } as never;
-  witness.findViolation(
+  checker.findViolation(
     sceneOf({ ...clusterView(), events: [leads] }, { n1: [entry(1, 1, 'no-op')] }),
   );
-  assert.deepEqual(witness.heldGuarantees(), [
+  assert.deepEqual(checker.heldGuarantees(), [
     'each term had at most one leader: n1 in term 2',
     'no node went back to a lower term while it ran',
     'no applied entry changed, and no two nodes applied different commands at the same index (indexes compared: 1)',
