@@ -5,7 +5,7 @@
 
 import { LetoError, toErrorData, unreachable } from '../../core/base/index.js';
 import type { Audience, ViewerRequest } from './audience.js';
-import type { Lesson } from './lesson.js';
+import type { Lesson, Step } from './lesson.js';
 import { type LessonCard, leaveAction } from './lesson-card.js';
 import { LessonDisplay } from './lesson-display.js';
 import type { LessonCluster, LessonRequest } from './lesson-environment.js';
@@ -13,7 +13,6 @@ import type { LessonOutcome, TimedLessonEvent } from './lesson-events.js';
 import type { LessonPace } from './lesson-pace.js';
 import type { Course } from './lesson-transcript.js';
 import type { PredictionsByStep } from './predictions.js';
-import { type PresenterNote, presenterNotes } from './presenter-notes.js';
 import { renderLessonReport } from './report.js';
 import { runLesson } from './run-lesson.js';
 
@@ -254,4 +253,19 @@ export class LessonDesk {
 
 function isOver({ display }: Visit): boolean {
   return display.events.at(-1)?.type === 'end';
+}
+
+interface PresenterNote {
+  readonly label: 'Ask' | 'Say' | 'If it goes wrong';
+  readonly text: string;
+}
+
+/** Returns a step's non-empty presenter notes in speaking order. docs/teaching/workshop.md prints the same notes. */
+function presenterNotes({ question, answer, hint }: Step): readonly PresenterNote[] {
+  const notes: readonly PresenterNote[] = [
+    { label: 'Ask', text: question },
+    { label: 'Say', text: answer },
+    { label: 'If it goes wrong', text: hint },
+  ];
+  return notes.filter(({ text }) => text !== '');
 }

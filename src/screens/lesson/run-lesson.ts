@@ -4,12 +4,12 @@
  */
 
 import { LetoError } from '../../core/base/index.js';
-import { isSupported } from '../../core/control/index.js';
+import { type ClusterView, isSupported } from '../../core/control/index.js';
 import { ActionRunner } from './action-runner.js';
 import type { Lesson, Step } from './lesson.js';
 import type { LessonCluster, LessonRequest, LessonUi } from './lesson-environment.js';
 import type { LessonOutcome } from './lesson-events.js';
-import { playFirstElection } from './lesson-start.js';
+import { StepPlayback, settle } from './playback.js';
 import { abortable, SceneReader } from './scene-reader.js';
 import { type LessonOptions, StepRun } from './step-run.js';
 
@@ -152,3 +152,19 @@ const quietUi: LessonUi = {
   emit: () => {},
   takeRequest: () => 'go',
 };
+
+/**
+ * Runs the first election of a cluster that started with time stopped. n1 campaigns first, and no other node's timer
+ * can expire meanwhile, however busy the machine is. Lessons can therefore rely on specific nodes and terms.
+ */
+async function playFirstElection(cluster: LessonCluster, signal: AbortSignal): Promise<void> {
+  const playback = new StepPlayback(cluster, 'fast', signal);
+  await settle(cluster);
+  while (!isAtRest(cluster.view()) && !playback.isExhausted) await playback.advance();
+}
+
+/** True once the first election has settled. Allows for a user who has already resumed time or killed a node. */
+function isAtRest({ nodes, held, speed }: ClusterView): boolean {
+  const isBehind = nodes.some(({ state, report }) => state !== 'dead' && !report?.commitIndex);
+  return speed > 0 || (!isBehind && held.every(({ type }) => type === 'timer'));
+}

@@ -4,22 +4,30 @@
  */
 
 import { Box } from 'ink';
-import { type ReactNode, useEffect } from 'react';
+import { type ReactNode, useCallback, useEffect, useSyncExternalStore } from 'react';
 import type { ClusterView } from '../../core/control/index.js';
 import { actionOf } from '../../core/control/index.js';
+import { wrap } from '../picture/index.js';
 import type { ExternalStore } from './external-store.js';
 import type { Controls } from './input/controls.js';
 import { arrange, type Band, gapColumns, isPanelShown, showsSelection } from './layout/arrange.js';
-import { isTooSmall, rowsFor, rowsForGuide, type Size } from './layout/layout.js';
+import {
+  columnsMin,
+  isTooSmall,
+  rowsFor,
+  rowsForGuide,
+  rowsMin,
+  type Size,
+} from './layout/layout.js';
 import { type Guide, guideLines, noGuide } from './panels/guide.js';
 import { logLayoutOf } from './panels/log-panel.js';
-import { TooSmall } from './panels/too-small.js';
+import type { PanelProps } from './panels/panel.js';
+import { statusLines } from './panels/status-line.js';
 import type { Scene } from './scene.js';
 import { isMouse, type TerminalInput } from './terminal/input-parser.js';
-import type { Paint } from './terminal/paint.js';
+import type { Line, Paint } from './terminal/paint.js';
 import { Lines, PaintContext } from './text/lines.js';
 import type { Playback, TuiOptions } from './tui-options.js';
-import { useExternalStore } from './use-external-store.js';
 
 /** A source of user input: keys, pasted text and mouse events. */
 interface InputSource {
@@ -111,4 +119,20 @@ function Stacks({ band, scene }: { readonly band: Band; readonly scene: Scene })
       ))}
     </Box>
   );
+}
+
+/** Replaces the UI in a terminal that is too small. Shows the minimum size, and any open prompt. */
+function TooSmall({ scene, columns, rows }: PanelProps): ReactNode {
+  const needed = `leto-cluster needs a terminal of at least ${columnsMin}x${rowsMin}`;
+  const text = `${needed}; this one is ${columns}x${rows}`;
+  const prompt = scene.ui.prompt ? statusLines(scene, columns, 1) : [];
+  const lines = wrap(text, columns, Math.max(1, rows - 1 - prompt.length));
+  const all = [...lines.map((line): Line => [{ text: line }]), ...prompt];
+  return <Lines lines={all} columns={columns} rows={all.length} />;
+}
+
+/** Returns the value of a store. The component is rendered again when it changes. */
+function useExternalStore<T>(store: ExternalStore<T>): T {
+  const subscribe = useCallback((listener: () => void) => store.subscribe(listener), [store]);
+  return useSyncExternalStore(subscribe, () => store.current());
 }

@@ -4,10 +4,10 @@ import { assert } from '../../core/base/index.js';
 import { endingSignals } from '../../node/platform/index.js';
 import { App } from './app.js';
 import { Controls } from './input/controls.js';
+import { attributesQuery, backgroundQuery, type TerminalInput } from './terminal/input-parser.js';
 import { paintFor, paintPlain } from './terminal/paint.js';
 import { acquireScreen, FrameStream, renderOn, restoreScreen } from './terminal/screen.js';
 import { Suspension } from './terminal/suspension.js';
-import { askBackground } from './terminal/terminal-questions.js';
 import { TerminalReader } from './terminal/terminal-reader.js';
 import { TerminalSize } from './terminal/terminal-size.js';
 import { type Theme, themeFor } from './terminal/theme.js';
@@ -101,4 +101,34 @@ async function runUntilQuit(
 function quitWhenTerminalCloses({ stdin }: TuiOptions, quit: () => void): void {
   stdin.once('end', quit);
   stdin.on('error', quit);
+}
+
+/** How long to wait for a terminal that does not answer. */
+const answerMsMax = 500;
+
+type Background = Extract<TerminalInput, { readonly type: 'background' }>['rgb'];
+
+/**
+ * Returns the background colour, or null if the terminal does not report it. Keys typed before the response are
+ * discarded, because they were meant for the shell.
+ */
+function askBackground(
+  reader: TerminalReader,
+  stdout: NodeJS.WriteStream,
+): Promise<Background | null> {
+  return new Promise((resolve) => {
+    let background: Background | null = null;
+    const finish = () => {
+      clearTimeout(timer);
+      stop();
+      resolve(background);
+    };
+    const timer = setTimeout(finish, answerMsMax);
+    const stop = reader.subscribe((input) => {
+      if (input.type === 'background') background = input.rgb;
+      // Terminals respond in order, and all support the attributes query, so no more responses will follow.
+      if (input.type === 'attributes') finish();
+    });
+    stdout.write(backgroundQuery + attributesQuery);
+  });
 }

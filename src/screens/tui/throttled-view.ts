@@ -1,8 +1,7 @@
 /** Throttles updates of the cluster view for rendering: fast while the cluster is changing, slow while it is idle. */
 
-import type { ClusterHandle, ClusterView } from '../../core/control/index.js';
+import type { ClusterHandle, ClusterView, NodeView } from '../../core/control/index.js';
 import type { ExternalStore } from './external-store.js';
-import { isAtRest } from './is-at-rest.js';
 import { isActShown } from './panels/title-line.js';
 
 /** The minimum interval between frames. A cluster may change a thousand times a second. */
@@ -71,4 +70,36 @@ export class ThrottledView implements ExternalStore<ClusterView> {
     const { lastAct, faults } = this.#view;
     return faults.recording !== null || isActShown(lastAct, this.#cluster.nowMs());
   }
+}
+
+/** The fields of the cluster view that stay unchanged while the cluster is idle. */
+const eventfulFields = [
+  'events',
+  'dropped',
+  'links',
+  'faults',
+  'lastAct',
+  'held',
+  'speed',
+] as const;
+
+const reportFields = ['role', 'term', 'votedFor', 'lastLogIndex', 'commitIndex'] as const;
+
+/** True if the cluster was idle between two views: only heartbeats, clocks and message counts differ. */
+function isAtRest(before: ClusterView, after: ClusterView): boolean {
+  return (
+    eventfulFields.every((field) => before[field] === after[field]) &&
+    before.nodes.length === after.nodes.length &&
+    after.nodes.every((node, at) => isNodeAtRest(before.nodes[at], node))
+  );
+}
+
+/** A node whose election timer is more than half expired is not idle: heartbeats would have reset the timer. */
+function isNodeAtRest(before: NodeView | undefined, node: NodeView): boolean {
+  const { id, state, report, requests, store } = node;
+  if (before?.id !== id || before.state !== state) return false;
+  if (before.requests !== requests || before.store !== store) return false;
+  const timer = report?.electionTimer;
+  const isWaiting = state === 'running' && timer && timer.leftMs < timer.timeoutMs / 2;
+  return !isWaiting && reportFields.every((field) => before.report?.[field] === report?.[field]);
 }

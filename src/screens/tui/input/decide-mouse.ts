@@ -3,12 +3,12 @@
  * never changes the cluster.
  */
 
-import type { Band } from '../layout/arrange.js';
+import { type Band, gapColumns } from '../layout/arrange.js';
 import { focusOn } from '../layout/focus.js';
 import { scrollBy } from '../layout/scroll.js';
+import type { Panel, PanelCell } from '../panels/panel.js';
 import { type PanelName, panelNames, type Scene } from '../scene.js';
 import type { MouseInput } from '../terminal/input-parser.js';
-import { panelAt } from './panel-at.js';
 import { type UiDecision, updateUi } from './ui-decision.js';
 
 /** The number of lines scrolled per mouse wheel event. */
@@ -34,4 +34,36 @@ export function decideMouse(
 /** True for the panels that have one row per node and do not scroll. */
 function hasNodeRows(name: PanelName): boolean {
   return name === 'nodes' || name === 'links';
+}
+
+interface PlacedCell extends PanelCell {
+  readonly panel: Panel;
+}
+
+/** Returns the panel at a screen position, and the position within it. Null between and below the panels. */
+function panelAt(bands: readonly Band[], column: number, row: number): PlacedCell | null {
+  let top = 0;
+  for (const band of bands) {
+    const heights = band.map(({ panels }) => panels.reduce((sum, { rows }) => sum + rows, 0));
+    const height = Math.max(0, ...heights);
+    if (row < top + height) return cellIn(band, column, row - top);
+    top += height;
+  }
+  return null;
+}
+
+function cellIn(band: Band, column: number, row: number): PlacedCell | null {
+  let left = 0;
+  for (const { columns, panels } of band) {
+    if (column >= left && column < left + columns) {
+      let top = 0;
+      for (const { panel, rows } of panels) {
+        if (row < top + rows)
+          return { panel, columns, rows, column: column - left, row: row - top };
+        top += rows;
+      }
+    }
+    left += columns + gapColumns;
+  }
+  return null;
 }

@@ -1,4 +1,4 @@
-/** Lets a terminal look at a cluster and change nothing, as with `attach --watch`. */
+/** Read-only mode (`attach --watch`): refuses any input that would change the cluster. */
 
 import type { ClusterView } from '../../../core/control/index.js';
 import type { UiState } from '../scene.js';
@@ -10,7 +10,7 @@ export function decideAsWatcher(key: string, ui: UiState, view: ClusterView): Ui
   return asWatcher(decide(key, ui, view), ui);
 }
 
-/** Enforces read-only mode (`attach --watch`): refuses a decision that would change the cluster. */
+/** Replaces a decision that would change the cluster with a refusal. `ui` is the state before the decision. */
 export function asWatcher(decision: UiDecision, ui: UiState): UiDecision {
   if (!changesCluster(decision)) return decision;
   return refuse({ ...ui, prompt: null }, 'you are watching: this terminal changes nothing');
