@@ -37,21 +37,21 @@ const loads = [
   { clients: 200, pipeline: 64 },
 ] as const;
 
-/** All kinds of load. For each size the SET cells come before the GET cells. */
+/** Every load that `bench` measures. For each value size, the SET loads come before the GET loads. */
 export const benchCells: readonly BenchCell[] = [64, 1024].flatMap((valueBytes) =>
   (['set', 'get'] as const).flatMap((op) => loads.map((load) => ({ op, ...load, valueBytes }))),
 );
 
 const keyCount = 10_000;
 const keysPerFill = 500;
-/** How many writes of a GET cell's keys may fail, as in an election, before the server counts as unfit. */
+/** How many writes may fail (in an election, say) while filling the keys for a GET load, before giving up. */
 const fillRefusalsMax = 100;
 const replyTimeoutMs = 10_000;
 const randomBytesPerDraw = 64 * 1024;
 
 /**
- * Loads a server for `seconds` seconds. A GET cell writes its keys first.
- * @throws {LetoError} LETO_NODE_STATE when a command is refused permanently, or as `findServer`
+ * Puts a server under one load for `seconds` seconds. A GET load writes its keys first.
+ * @throws {LetoError} LETO_NODE_STATE when a command is refused permanently, or whatever `findServer` throws
  */
 export async function runCell(
   findServer: FindServer,
@@ -75,7 +75,7 @@ export async function runCell(
   };
 }
 
-/** Gives another value each time, because a repeated one flatters a server that compresses. */
+/** Generates a fresh value for each write: repeated values would favour a server that compresses. */
 class RandomValues {
   #unused: ByteString = '';
 
@@ -130,7 +130,7 @@ class CellLoad {
     }
   }
 
-  /** True once the time is over, but not before one pipeline was tried, on the slowest machine. */
+  /** True after the deadline, but only once a pipeline has been tried, so that a slow machine gets a result too. */
   #isOver(deadlineMs: number): boolean {
     return performance.now() >= deadlineMs && this.latenciesMs.length + this.refused > 0;
   }
@@ -146,8 +146,8 @@ class CellLoad {
 }
 
 /**
- * Writes all keys. After an election it goes on at the next leader.
- * @throws {LetoError} LETO_NODE_STATE when the server takes no writes
+ * Writes all benchmark keys. After an election, continues on the new leader.
+ * @throws {LetoError} LETO_NODE_STATE when the server keeps refusing writes
  */
 async function fill(findServer: FindServer, cell: BenchCell): Promise<void> {
   const values = new RandomValues();

@@ -1,6 +1,6 @@
 /**
- * A client of a check run: draws operations from the workload, performs them through a Requester
- * (requester.ts), and finds the leader by the refusals.
+ * One client of a `check` run. It draws operations from the workload, performs them through a Requester (requester.ts),
+ * and finds the leader by following redirects.
  */
 
 import type { Prng } from '../../core/base/index.js';
@@ -18,7 +18,7 @@ const thinkMsMax = 5;
 /** The pause after a refusal that does not name the leader, or a failed connection. */
 const retryMsMin = 10;
 const retryMsMax = 60;
-/** Each client draws its own timeout, so that some of them outlast the pause of a node. */
+/** Each client picks a random timeout in this range, so that some still wait when a paused node resumes. */
 const replyTimeoutMsMin = 300;
 const replyTimeoutMsMax = 3000;
 
@@ -27,7 +27,7 @@ interface ClientOptions {
   readonly workload: Workload;
   readonly recorder: HistoryRecorder;
   readonly prng: Prng;
-  /** True when each acknowledged write is read at once through another node. */
+  /** If true, each acknowledged write is immediately read back through another node. */
   readonly probesWrites: boolean;
 }
 
@@ -86,9 +86,7 @@ export class Client {
   }
 }
 
-/**
- * Returns the address of the leader after an operation. Null when the outcome does not show it.
- */
+/** Returns the leader's address if the operation's outcome reveals it, and otherwise null. */
 function leaderAfter(operation: Operation | null, address: Address): Address | null {
   if (!operation) return null;
   return operation.ok ? address : parseLeaderAddress(operation.result ?? '');

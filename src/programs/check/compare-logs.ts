@@ -1,6 +1,6 @@
 /**
- * Compares the logs of nodes entry by entry, a range of indexes at a time. compare-states.ts
- * compares the keys, compare-raft-statuses.ts the positions in the log.
+ * Compares the logs of nodes entry by entry, one range of indexes at a time. verify.ts compares their keys, and
+ * compare-raft-statuses.ts their log positions.
  */
 
 /** An entry as RAFT LOG shows it. */
@@ -18,8 +18,8 @@ export interface NodeLogSlice {
 }
 
 /**
- * Compares ranges in ascending order. A node does not show an entry that is in its snapshot or only on its disk. So
- * the comparison starts where all nodes have the entries in memory; `range` shows what was compared.
+ * Compares log ranges, which must come in ascending order. RAFT LOG omits entries that are in a snapshot or only on
+ * disk, so the comparison starts at the first index that all nodes have in memory.
  */
 export class LogComparison {
   /** The first and the last compared index; null when no entry was compared. */

@@ -18,7 +18,7 @@ export interface RaftStatus {
 
 const comparedFields = ['term', 'lastLogIndex', 'lastLogTerm', 'commitIndex'] as const;
 
-/** Returns what is not yet committed or applied, and where the nodes differ from the first. */
+/** Returns a message for each node with uncommitted or unapplied entries, and each mismatch with the first node. */
 export function compareRaftStatuses(statuses: readonly RaftStatus[]): string[] {
   return statuses.flatMap((status) => [
     ...findLag(status),

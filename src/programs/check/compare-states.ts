@@ -5,7 +5,7 @@ import type { StressEntry } from './stress-entries.js';
 
 const shownCharsMax = 120;
 
-/** Returns what differs from the inserted entries; `values` are in the order of `entries`. */
+/** Returns a message for each missing or wrong value. `values` is in the order of `entries`. */
 export function compareValues(
   node: string,
   values: readonly (ByteString | null)[],
@@ -20,7 +20,7 @@ export function compareValues(
   });
 }
 
-/** Finds keys that were never inserted, by the number of keys. */
+/** Compares a node's key count with the expected count, to detect keys that were never inserted. */
 export function compareSizes(node: string, size: number, expected: number): string[] {
   return size === expected ? [] : [`${node}: ${size} keys, not ${expected}`];
 }

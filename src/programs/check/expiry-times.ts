@@ -1,7 +1,7 @@
 /**
- * Says when the keys of a run may expire, and by when they must have expired, from what its clients
- * saw. The cluster promises the second only while it works: a key that is due without a leader, or
- * while time runs slowly, expires afterwards.
+ * Computes, from a run's history, the earliest and latest time at which each key with a TTL may expire. The latest time
+ * counts only periods in which the cluster works normally: a key that falls due while there is no leader, or while the
+ * cluster's clock is slowed, expires later.
  */
 
 import type { Expiry, Operation } from '../../core/linearizability/index.js';
@@ -12,22 +12,22 @@ export interface SpeedChange {
   readonly speed: number;
 }
 
-/** From `fromNs` to `toNs` the cluster was told to break or to mend something. */
+/** The interval during which a fault was being injected or undone. */
 export interface FaultChange {
   readonly fromNs: number;
   readonly toNs: number;
 }
 
-/** The log time of a new leader may be ahead of the old one's by this much. */
+/** How early a key may expire: a new leader's clock for log entries may be this far ahead of the old leader's. */
 const earlyMsMax = 500;
-/** A key is gone within this time of its deadline. */
+/** How late a key may expire after its deadline. */
 const lateMsMax = 1000;
-/** A longer time without an acknowledged write may be one without a leader. */
+/** If no write is acknowledged for longer than this, the cluster may have had no leader. */
 const pauseMsMax = 250;
 
 /**
- * Adds the `expiry` to each write with a lifetime. `speeds` begins at 0, and is in order. An alignment of
- * timers stops time for a moment, and so a change of the faults counts as a stop.
+ * Adds an `expiry` window to each write with a TTL. `speeds` is sorted and starts at time 0. The intervals in `changes`
+ * count as stopped time, because the `align` fault briefly stops the cluster's clock.
  */
 export function withExpiries(
   history: readonly Operation[],
@@ -44,7 +44,10 @@ export function withExpiries(
   });
 }
 
-/** While time is stopped, steps may move it on by any amount. Otherwise it is never fast. */
+/**
+ * Returns the earliest possible expiry. The cluster's clock never runs fast, but once it is stopped, single-stepping
+ * can advance it by any amount.
+ */
 function earliestNs(startNs: number, dueNs: number, speeds: readonly SpeedChange[]): number {
   const stop = speeds.find(({ speed }, at) => {
     const endNs = speeds[at + 1]?.fromNs ?? Number.POSITIVE_INFINITY;
@@ -53,9 +56,9 @@ function earliestNs(startNs: number, dueNs: number, speeds: readonly SpeedChange
   return Math.min(dueNs, Math.max(startNs, stop?.fromNs ?? dueNs));
 }
 
-/** The time during which the cluster acknowledged writes without a pause, at normal speed. */
+/** A clock that advances only while the cluster acknowledges writes without a gap, at normal speed. */
 class SteadyTime {
-  /** When writes were acknowledged, in order, and the steady time by then. */
+  /** The sorted times of write acknowledgements. `#steadyNs` holds this clock's reading at each of them. */
   readonly #acknowledgedNs: readonly number[];
   readonly #steadyNs: number[] = [];
 
@@ -80,7 +83,7 @@ class SteadyTime {
     }
   }
 
-  /** Returns when `durationNs` of steady time have passed since `sinceNs`; null if they have not. */
+  /** Returns the time by which this clock has advanced `durationNs` beyond `sinceNs`; null if it never does. */
   after(sinceNs: number, durationNs: number): number | null {
     const first = lowerBound(this.#acknowledgedNs, sinceNs);
     const since = this.#steadyNs[first];

@@ -8,9 +8,7 @@ import { type FaultName, faultGenerators } from './faults.js';
 import { sleep } from './sleep.js';
 
 const idleMsMin = 300;
-/**
- * The longest pause per kind of fault. More kinds pause longer, so that the cluster makes progress.
- */
+/** The maximum pause between faults is this times the number of fault kinds, so the cluster can make progress. */
 const idleMsMaxPerKind = 1000;
 const faultMsMin = 200;
 const faultMsMax = 2500;
@@ -41,7 +39,7 @@ export class FaultRunner {
 
   /** Injects faults until the signal aborts. Resolves when all faults are undone. */
   async run(signal: AbortSignal): Promise<void> {
-    // Every kind of fault listens to this signal; Node would warn of a leak.
+    // Every kind of fault listens to this signal, so raise the limit to avoid Node's leak warning.
     setMaxListeners(this.#names.length, signal);
     await Promise.all(this.#names.map((name) => this.#runKind(name, signal)));
   }
@@ -63,9 +61,7 @@ export class FaultRunner {
     }
   }
 
-  /**
-   * Resolves with false when the cluster has changed, so that the intent has no target any more.
-   */
+  /** Resolves with false if the intent no longer applies because its target node has changed state or gone. */
   async #dispatch(intent: Intent): Promise<boolean> {
     try {
       await this.#cluster.dispatch(intent);

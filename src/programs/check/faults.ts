@@ -1,6 +1,6 @@
 /**
- * The faults that `check` injects, each as a random intent with the intent that undoes it.
- * fault-runner.ts decides when.
+ * The faults that `check` injects. Each generator returns random intents (actions on the cluster) and the intent that
+ * undoes them. fault-runner.ts schedules them.
  */
 
 import type { Prng } from '../../core/base/index.js';
@@ -12,7 +12,7 @@ import {
   type Supporting,
 } from '../../core/control/index.js';
 
-/** The intents of a fault, and the one that undoes it; null when the fault passes by itself. */
+/** The intents that inject a fault, and the intent that undoes it (null if there is nothing to undo). */
 interface FaultInjection {
   readonly intents: readonly Intent[];
   readonly undo: Intent | null;
@@ -41,8 +41,8 @@ const membersMax = 7;
 const stepsMax = 50;
 
 /**
- * The faults by their names in `--faults`. Raft must survive all of them. That excludes disks that
- * lie, and disk errors that stop the node.
+ * The faults, keyed by their names in `--faults`. Raft must survive all of them, so there are no disks that lose synced
+ * writes, and no disk errors that stop the node.
  */
 export const faultGenerators: Readonly<Record<FaultName, FaultGenerator>> = {
   kill: (prng, status) => {
@@ -130,8 +130,8 @@ export const faultNames = Object.keys(faultGenerators) as FaultName[];
 export const defaultFaults: readonly FaultName[] = ['kill', 'pause', 'partition', 'link'];
 
 /**
- * Returns the faults that were asked for, or the default ones that the engine supports.
- * @throws {LetoError} LETO_BAD_OPTION when it does not support one that was asked for
+ * Returns the requested faults, or those of the default faults that the engine supports.
+ * @throws {LetoError} LETO_BAD_OPTION when the engine does not support a requested fault
  */
 export function faultsFor(engine: Supporting, asked: readonly FaultName[]): readonly FaultName[] {
   const needOf = (name: FaultName) =>
@@ -145,14 +145,14 @@ function injectionOf(intent: Intent, undo: Intent | null): FaultInjection {
   return { intents: [intent], undo };
 }
 
-/** Picks the leader half of the time, since its failure is the hardest to survive. */
+/** Picks a running node, biased towards the leader, whose failure is the hardest to survive. */
 function drawNode(prng: Prng, { nodes, leader }: Status): string | null {
   const running = nodes.filter(({ state }) => state === 'running').map(({ id }) => id);
   if (running.length === 0) return null;
   return leader !== null && prng.chance(0.5) ? leader : prng.pick(running);
 }
 
-/** Returns the id that the next added node gets, or null at the maximum. */
+/** Returns the id that the next added node will get, or null if the cluster has `membersMax` members. */
 function nextFreeNodeId({ nodes }: Status): string | null {
   const ids = nodes.map(({ id }) => id);
   for (let number = 1; number <= membersMax; number += 1) {

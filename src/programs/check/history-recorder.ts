@@ -23,7 +23,7 @@ export class HistoryRecorder {
     return Number(process.hrtime.bigint() - this.#startedAt);
   }
 
-  /** Returns the number of a new process; see `Operation.process`. */
+  /** Allocates the id of a new logical client; see `Operation.process`. */
   newProcess(): number {
     this.#processes += 1;
     return this.#processes - 1;

@@ -4,7 +4,7 @@ import * as v from 'valibot';
 import { type ByteString, checkFormatVersion, LetoError } from '../../core/base/index.js';
 import type { Operation, OperationKind } from '../../core/linearizability/index.js';
 
-/** Lines of version 1 have no `formatVersion`; those of any later version must. */
+/** The file format version. Lines of version 1 omit `formatVersion`; later versions must include it. */
 const historyVersion = 1;
 
 /** An operation in the format of history files and reports. */
@@ -14,7 +14,7 @@ export interface HistoryRecord
   readonly expected?: ByteString | null;
   readonly start_ns: number;
   readonly end_ns: number;
-  /** Present for writes that give their key a lifetime, with the time in which it must expire. */
+  /** Present only for writes with a TTL. `expires_ns` is the window in which the key must expire. */
   readonly ttl_ms?: number;
   readonly expires_ns?: readonly [from: number, to: number | null];
 }

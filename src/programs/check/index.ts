@@ -1,4 +1,4 @@
-/** The public API of the load and the faults behind `check`, `stress` and `bench`. */
+/** Load generation, fault injection and verification for the `check`, `stress` and `bench` subcommands. */
 
 export type { BenchCell, CellResult } from './bench-cell.js';
 export type { ClusterUnderTest } from './cluster-under-test.js';

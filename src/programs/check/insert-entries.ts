@@ -21,9 +21,9 @@ export interface Insertion {
 }
 
 /**
- * Inserts all entries, with each client sending one batch at a time. The first client that fails
- * stops the others.
- * @throws {LetoError} as `Inserter.insert`; or rejects with the signal's reason
+ * Inserts all entries, with each client sending one batch at a time. The first client that fails stops the others.
+ * Rejects with the signal's reason on abort.
+ * @throws {LetoError} whatever `Inserter.insert` throws
  */
 export async function insertEntries(
   nodes: readonly Address[],
@@ -33,7 +33,7 @@ export async function insertEntries(
 ): Promise<Insertion> {
   const stopping = new AbortController();
   const stopSignal = AbortSignal.any([signal, stopping.signal]);
-  // Every client listens to this signal; Node would warn of a leak.
+  // Every client listens to this signal, so raise the limit to avoid Node's leak warning.
   setMaxListeners(clients, stopSignal);
   let next = 0;
   let done = 0;

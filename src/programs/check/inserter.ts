@@ -10,9 +10,9 @@ import { isTransient, parseLeaderAddress } from './requests.js';
 import { sleep } from './sleep.js';
 import type { StressEntry } from './stress-entries.js';
 
-/** A node that has no quorum replies UNCERTAIN within 5 s. */
+/** Twice the 5 s within which a node without a quorum replies UNCERTAIN. */
 const replyTimeoutMs = 10_000;
-/** The time limit for a batch; a cluster that recovers needs less. */
+/** The time limit for a batch, including retries. It is long enough for the cluster to recover. */
 const batchMsMax = 60_000;
 const retryMs = 20;
 
@@ -26,7 +26,7 @@ export class Inserter {
   #connection: ClientConnection | null = null;
   #lastRefusal = 'no node can be reached';
 
-  /** Starts with the first of the nodes. */
+  /** The first batch is sent to `nodes[0]`. */
   constructor(nodes: readonly Address[], signal: AbortSignal) {
     this.#nodes = nodes;
     this.#signal = signal;

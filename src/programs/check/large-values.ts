@@ -1,15 +1,15 @@
 /**
- * Values so large that the cluster cuts them into several log entries. A history holds their short
- * names, such as `v17*600000`, because it stays in memory; clients send and compare all the bytes.
+ * Values so large that the cluster splits them over several log entries. To save memory, the history records only a
+ * short name, such as `v17*600000`; clients send and compare the full bytes.
  */
 
 import { type ByteString, crc32cOfString } from '../../core/base/index.js';
 
-/** Smaller values stand in a history as they are. */
+/** Values below this size are recorded in the history verbatim. */
 const largeBytesMin = 64 * 1024;
 const shownBytesMax = 40;
 const shortNamePattern = /^v\d+\*(\d+)$/;
-/** Each block tells its value and its position, so parts that are mixed up make another value. */
+/** Each block of a large value starts with the value's name and the block number, so mixed-up parts are detected. */
 const blockBytes = 1024;
 
 /** Returns the short name of a value of `bytes` bytes. */
@@ -17,7 +17,7 @@ export function nameLargeValue(value: ByteString, bytes: number): ByteString {
   return `${value}*${bytes}`;
 }
 
-/** Returns the bytes to send for a value of a history. */
+/** Expands the short name of a large value to its full bytes. Other values are returned unchanged. */
 export function toSentValue(value: ByteString): ByteString {
   const [, bytes] = shortNamePattern.exec(value) ?? [];
   if (bytes === undefined) return value;
@@ -27,7 +27,7 @@ export function toSentValue(value: ByteString): ByteString {
   return blocks.join('').slice(0, Number(bytes));
 }
 
-/** Returns how a history shows a value that was read. A damaged one is unlike all written ones. */
+/** Shortens a large value that was read, for the history. A corrupt value gets a name that matches no write. */
 export function toShortValue(bytes: ByteString): ByteString {
   if (bytes.length < largeBytesMin) return bytes;
   const name = bytes.slice(0, Math.max(0, bytes.indexOf(' ')));

@@ -11,13 +11,13 @@ import type { LoggedEntry, NodeLogSlice } from './compare-logs.js';
 import type { RaftStatus } from './compare-raft-statuses.js';
 import { isTransient } from './requests.js';
 
-/** A node replies with an error within 5 s when it cannot answer. */
+/** Twice the 5 s within which a node that cannot serve a command replies with an error. */
 const replyTimeoutMs = 10_000;
-/** How long a question is repeated while the node cannot answer it. */
+/** How long a command is retried while the node cannot serve it. */
 const answerMsMax = 30_000;
 const retryMs = 50;
 
-/** Every read rejects with LETO_TIMED_OUT after 30 s, or LETO_NODE_STATE when refused for good. */
+/** Every read rejects with LETO_TIMED_OUT after 30 s, or with LETO_NODE_STATE on a permanent refusal. */
 export class NodeReader {
   readonly node: string;
   readonly #address: Address;
@@ -37,7 +37,7 @@ export class NodeReader {
   /** Resolves with the entries `from` to `to` of the node's log; RAFT LOG returns at most 1000. */
   async logSlice(from: number, to: number): Promise<NodeLogSlice> {
     const entries = await this.#ask(['RAFT', 'LOG', String(from), String(to)]);
-    // Asked after the log, so that entries which have left the memory meanwhile do not count as missing.
+    // Read the status after the log, so that entries evicted from memory in between do not count as missing.
     const { firstLogIndex } = await this.raftStatus();
     return { node: this.node, firstLogIndex, entries: itemsOf(entries).map(toLoggedEntry) };
   }

@@ -9,7 +9,7 @@ import { ClientConnection } from '../../node/client/index.js';
 import type { HistoryRecorder } from './history-recorder.js';
 import { commandOf, type OperationOutcome, outcomeOf, type PlannedOperation } from './requests.js';
 
-/** A process of the history, with one operation at a time. */
+/** A logical client (a `process` in the history), with at most one operation in flight. */
 export class Requester {
   readonly #recorder: HistoryRecorder;
   readonly #replyTimeoutMs: number;
@@ -31,7 +31,7 @@ export class Requester {
     const outcome = await ask(connection, plan);
     const operation = { process, ...plan, ...outcome, startNs, endNs: this.#recorder.nowNs() };
     this.#recorder.add(operation);
-    // An operation with an unknown outcome may still be in progress.
+    // An operation with an unknown outcome may still be in flight, so continue under a new process id.
     if (operation.ok === null) this.#process = this.#recorder.newProcess();
     return operation;
   }

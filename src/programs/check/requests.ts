@@ -35,7 +35,7 @@ export function commandOf({ op, key, value, ttlMs }: PlannedOperation): ByteStri
 
 /** The only errors which say that the command did not happen and will not. */
 const notExecutedErrors = /^(not leader|READONLY|MOVED|CLUSTERDOWN|BUSY|OOM)\b/;
-/** INCR of a value that is not a number is executed, with this error as its answer. */
+/** These INCR errors mean that the command was executed, with the error as its result. */
 const executedErrors = /^ERR (value is not an integer|increment or decrement would overflow)/;
 
 /** Returns the outcome of an operation from its reply. */
@@ -71,7 +71,7 @@ export function parseLeaderAddress(refusal: string): Address | null {
   return host === undefined ? null : { host, port: Number(port) };
 }
 
-/** True for errors that may pass by themselves. After UNCERTAIN the command may have happened. */
+/** True for errors that a retry may resolve. After UNCERTAIN, the command may have been executed. */
 export function isTransient(text: string): boolean {
   return /^(not leader|READONLY|MOVED|CLUSTERDOWN|BUSY|UNCERTAIN)\b/.test(text);
 }

@@ -4,8 +4,8 @@ import { type Address, isSupported } from '../../core/control/index.js';
 import type { ClusterUnderTest } from './cluster-under-test.js';
 
 /**
- * The addresses of all members that have ever run, dead or alive. Nobody promises that a replica of Redis is up to
- * date, so there it is only the address of the latest master, as a client of Sentinel knows it.
+ * The client addresses of all members that have ever run, dead or alive. For Redis with Sentinel, only the latest
+ * master is listed, as a Sentinel client would see it, because Redis replicas may be stale.
  */
 export class RespAddresses {
   #all: readonly Address[] = [];

@@ -1,4 +1,4 @@
-/** Runs `bench`: every cell of bench-cell.ts in rounds, and then the failovers of bench-failover.ts. */
+/** Runs `bench`: measures each load of bench-cell.ts several times, then failovers (bench-failover.ts). */
 
 import { assertPresent, percentile } from '../../core/base/index.js';
 import type { Address } from '../../core/control/index.js';
@@ -16,7 +16,7 @@ import { leaderAddressOf, untilReady } from './until-ready.js';
 
 interface BenchOptions {
   readonly secondsPerCell: number;
-  /** How often each cell is measured. The round with the median throughput counts. */
+  /** How many times each load is measured. The round with the median throughput is reported. */
   readonly rounds: number;
   /** Another server that gets the same load, in turn with the cluster. Null for none. */
   readonly against: Address | null;
@@ -24,7 +24,7 @@ interface BenchOptions {
 
 export interface BenchRun {
   readonly throughput: readonly CellResult[];
-  /** The figures of the other server for the same cells; null without one. */
+  /** The comparison server's results for the same loads; null if there is no such server. */
   readonly against: readonly CellResult[] | null;
   readonly failover: { readonly kills: number; readonly p50Ms: number; readonly maxMs: number };
 }
@@ -32,8 +32,8 @@ export interface BenchRun {
 const kills = 10;
 
 /**
- * Loads that are not measured, so that the first cells do not pay for code that V8 has yet to compile. One client
- * takes other paths than many do, and needs some thousand commands until they are fast.
+ * Unmeasured warm-up loads, so that the first measurements do not include V8's JIT compilation. A single client
+ * exercises different code paths than many do, and needs a few thousand commands to warm them up.
  */
 const warmUpCells = benchCells.filter(
   ({ clients, pipeline, valueBytes }) =>
@@ -42,8 +42,8 @@ const warmUpCells = benchCells.filter(
 const warmUpRounds = 4;
 
 /**
- * Measures a cluster that has no other load. Rejects with the signal's reason when that aborts.
- * @throws {LetoError} when the cluster does not recover, or a server refuses a command for good
+ * Measures a cluster that has no other load. Rejects with the signal's reason on abort.
+ * @throws {LetoError} when the cluster does not recover, or a server refuses a command permanently
  */
 export async function runBench(
   cluster: ClusterUnderTest,
@@ -69,8 +69,8 @@ export async function runBench(
 }
 
 /**
- * Measures one cell at each server in turn, round after round, so that a machine whose speed changes
- * is fair to all. Returns the median round of each server.
+ * Measures one load on each server, alternating between them so that changes in the machine's speed affect all alike.
+ * Returns the median round of each server.
  */
 async function compareServers(
   servers: readonly FindServer[],

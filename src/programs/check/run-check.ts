@@ -1,6 +1,6 @@
 /**
- * Runs `check`: puts a cluster under load (client.ts) and faults (fault-runner.ts), reads every key
- * at the end, and returns the history. judge.ts judges it.
+ * Runs `check`: puts a cluster under load (client.ts) and faults (fault-runner.ts), reads every key at the end, and
+ * returns the history. src/core/linearizability checks that history.
  */
 
 import { setMaxListeners } from 'node:events';
@@ -28,7 +28,7 @@ export interface CheckOptions {
    * Seeds the workload and the faults, but not the cluster's timing, so runs are not repeatable.
    */
   readonly seed: number;
-  /** True when each acknowledged write is read at once through another node. */
+  /** If true, each acknowledged write is immediately read back through another node. */
   readonly probesWrites: boolean;
   /** The prefix of all keys, to keep runs on the same cluster apart. */
   readonly keyPrefix: string;
@@ -39,13 +39,13 @@ export interface CheckProgress {
   readonly faults: Readonly<Partial<Record<FaultName, number>>>;
 }
 
-/** The result of a run, to be judged. */
+/** The result of a run, before its history is checked for linearizability. */
 export interface CheckRun extends CheckProgress {
   readonly history: readonly Operation[];
   readonly longestMsWithoutWrite: number;
   /** One line for each crash of a node, with its reason. */
   readonly crashes: readonly string[];
-  /** The number of keys that could not be read at the end, without faults. */
+  /** The number of keys that could not be read at the end, after all faults were undone. */
   readonly unreadKeys: number;
 }
 
@@ -58,10 +58,9 @@ const finalRetryMs = 50;
 const pollIntervalMs = 500;
 
 /**
- * Puts a cluster under load and faults, and then reads every key, from one node after the other. An
- * abort of the signal ends the load early.
- * @throws {LetoError} LETO_NODE_STATE when no node serves clients; or the error that ended the
- * faults
+ * Puts a cluster under load and faults, then reads every key, using the nodes round-robin. Aborting the signal ends the
+ * load early.
+ * @throws {LetoError} LETO_NODE_STATE when no node serves clients, or any error from injecting a fault
  */
 export async function runCheck(
   cluster: ClusterUnderTest,
@@ -164,7 +163,7 @@ async function runLoadAndFaults(
   ];
   signal.addEventListener('abort', stopAll);
   if (signal.aborted) stopAll();
-  // Every client listens to this signal; Node would warn of a leak.
+  // Every client listens to this signal, so raise the limit to avoid Node's leak warning.
   setMaxListeners(load.length, loadStopping.signal);
   const tasks = [faults(faultsStopping.signal), ...load.map((task) => task(loadStopping.signal))];
   const stopOnFailure = (error: unknown) => {

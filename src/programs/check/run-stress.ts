@@ -13,16 +13,16 @@ import type { StressProgress } from './stress-progress.js';
 import { addressesOf, untilReady } from './until-ready.js';
 import { type Verification, verify } from './verify.js';
 
-/** A verification, and what happened before it. */
+/** One phase of a stress run: what was done to the cluster, and how the nodes compared afterwards. */
 export interface Stage extends Verification {
-  /** A noun phrase or clause that follows "after". */
+  /** What was done before the comparison, worded to follow "after" in the report: "the inserts". */
   readonly after: string;
 }
 
 export interface StressRun {
   /** Null when not all entries were inserted. */
   readonly insertion: Insertion | null;
-  /** The run stops after the first stage in which something differs. */
+  /** The phases in order. The run stops after the first phase in which the nodes differ. */
   readonly stages: readonly Stage[];
   /** Errors and crashes during the run. */
   readonly failures: readonly string[];

@@ -2,7 +2,7 @@
 
 import type { ByteString } from '../../core/base/index.js';
 
-/** RAFT LOG shows this much of an argument, so whole values are compared in the logs. */
+/** RAFT LOG truncates arguments to this length, so values of this size are compared in full in the logs. */
 const valueBytes = 64;
 
 /** An entry with its own key, and a value derived from it. */

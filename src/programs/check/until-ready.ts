@@ -9,8 +9,7 @@ const readyMsMax = 60_000;
 const pollIntervalMs = 20;
 
 /**
- * Resolves with the status once the cluster is ready. Rejects with the signal's reason when that
- * aborts.
+ * Resolves with the status once the cluster is ready. Rejects with the signal's reason on abort.
  * @throws {LetoError} LETO_TIMED_OUT after 60 s
  */
 export async function untilReady(cluster: ClusterUnderTest, signal: AbortSignal): Promise<Status> {

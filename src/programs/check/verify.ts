@@ -24,7 +24,7 @@ export interface Verification {
   readonly nodes: readonly string[];
   readonly commitIndex: number;
   readonly term: number;
-  /** The entries that every node has in memory. Earlier ones are in snapshots, or only on disks. */
+  /** The range of log entries that was compared: those that every node still has in memory. Null if none. */
   readonly log: { readonly from: number; readonly to: number } | null;
   /** The number of keys that every node must hold. */
   readonly keys: number;
@@ -33,10 +33,9 @@ export interface Verification {
 }
 
 /**
- * Verifies that all entries are committed and applied, that all logs are equal with terms that
- * never fall, and that linearizable reads on every node return the `entryCount` inserted keys and
- * no other.
- * @throws {LetoError} as the methods of `NodeReader`
+ * Verifies that all entries are committed and applied, that all logs are equal with non-decreasing terms, and that
+ * linearizable reads on every node return exactly the `entryCount` inserted keys.
+ * @throws {LetoError} whatever `NodeReader` throws
  */
 export async function verify(
   readers: readonly NodeReader[],
@@ -69,7 +68,7 @@ export async function verify(
   };
 }
 
-/** Waits until the nodes agree. Resolves with what still differs if they do not in time. */
+/** Waits until the nodes' Raft statuses agree. On timeout, `found` lists the remaining differences. */
 async function untilConverged(readers: readonly NodeReader[], signal: AbortSignal) {
   const deadlineMs = performance.now() + convergeMsMax;
   for (;;) {

@@ -1,28 +1,28 @@
-/** The operations that the clients of a check run draw. */
+/** Generates the random operations that the clients of a `check` run perform. */
 
 import type { ByteString, Prng } from '../../core/base/index.js';
 import type { OperationKind } from '../../core/linearizability/index.js';
 import { nameLargeValue } from './large-values.js';
 import type { PlannedOperation } from './requests.js';
 
-/** Some values are cut into several entries of the log, which hold up to 256 KiB of a command. */
+/** Some values are large enough to span several log entries, each of which holds up to 256 KiB of a command. */
 const largeValueChance = 0.01;
 const largeValueBytesMin = 300_000;
 const largeValueBytesMax = 1_200_000;
 
-/** Longer than the time by which a key may expire early, shorter than most faults. */
+/** TTLs are longer than the tolerance for early expiry (expiry-times.ts), and shorter than most faults. */
 const ttlMsMin = 700;
 const ttlMsMax = 2000;
 
-/** The operations on a kind of key, with their shares in a thousand. */
+/** A kind of key and its mix of operations. The shares add up to 1000. */
 interface KeyKind {
   readonly letter: string;
-  /** A key is replaced after this many operations: short histories are judged faster. */
+  /** A key is replaced after this many operations, because short histories are faster to check. */
   readonly operationsMax: number;
   readonly shares: readonly (readonly [kind: OperationKind, share: number])[];
 }
 
-/** The keys of this kind have a lifetime, unless `set` writes them. */
+/** The name prefix of lock keys. They get a TTL when `cas` writes them, but not when `set` does. */
 const lockLetter = 'l';
 
 const keyKinds: readonly KeyKind[] = [
@@ -56,7 +56,7 @@ const keyKinds: readonly KeyKind[] = [
   },
   {
     letter: lockLetter,
-    // Few of them write, and a lock must live long enough to expire several times.
+    // A higher limit: few lock operations write, and the key must stay in use long enough to expire several times.
     operationsMax: 4000,
     shares: [
       ['get', 600],
@@ -96,7 +96,6 @@ export class Workload {
     });
   }
 
-  /** Draws the next operation. */
   draw(prng: Prng): PlannedOperation {
     const slot = prng.pick(this.#slots);
     const op = drawKind(prng, slot.kind);

@@ -1,13 +1,13 @@
 /**
- * The entry points of the two programs. Each program is loaded when it runs, so that neither waits
- * for the packages of the other.
+ * The entry points of `leto-cluster` and `leto`. Each is imported lazily, so that neither loads the other's
+ * dependencies.
  */
 
 /** Runs `leto-cluster` with `process.argv`; sets the exit code. */
 export async function runLetoCluster(argv: readonly string[]): Promise<void> {
   // Otherwise React loads its development build, which is slower and keeps a record of every frame.
   process.env.NODE_ENV = 'production';
-  // Otherwise ink, when it is `true`, looks for React's developer tools and fails.
+  // With DEV=true, ink tries to load React's developer tools and fails.
   delete process.env.DEV;
   const { main } = await import('./cluster/main.js');
   await main(argv);

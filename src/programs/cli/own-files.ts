@@ -3,13 +3,13 @@
 import { readFileSync } from 'node:fs';
 import { packageFile } from '../../node/platform/index.js';
 
-/** The code of a disk thread. */
+/** The entry script of the worker thread that does a node's disk I/O. */
 export const diskWorker = packageFile('dist/app/storage/disk-worker.js');
 
 /** The lessons that come with the program. */
 export const lessonsFolder = packageFile('lessons/');
 
-/** What `lab init` writes. */
+/** The templates of the starter projects that `lab init` writes. */
 export const startersFolder = packageFile('starters/');
 
 const manifest: { version: string } = JSON.parse(readFileSync(packageFile('package.json'), 'utf8'));

@@ -1,4 +1,4 @@
-/** Copies a source to a target: first a rehearsal that writes nothing, then the copy, then the check of the counts. */
+/** Copies Redis data from a source to a target in three passes: a dry run, the copy, and a check of the key counts. */
 
 import { LetoError } from '../../core/base/index.js';
 import {
@@ -16,14 +16,14 @@ import {
 
 interface CopyProgress {
   readonly step: 'checking' | 'copying';
-  /** In keys. */
+  /** The number of keys processed so far. */
   readonly done: number;
   readonly total: number;
 }
 
 export interface CopyResult {
   readonly keys: number;
-  /** How many of the keys had expired when the transfer ended. */
+  /** How many of the keys had expired when the copy ended. */
   readonly expired: number;
   /** The number of databases that have keys. */
   readonly databases: number;
@@ -32,19 +32,19 @@ export interface CopyResult {
 }
 
 interface CopyOptions {
-  /** True to leave out what cannot be moved, with a warning. Otherwise it ends the transfer. */
+  /** If true, data that cannot be copied is skipped with a warning. Otherwise it makes the copy fail. */
   readonly skipsUnsupported: boolean;
   readonly onProgress: (progress: CopyProgress) => void;
 }
 
-/** A node stops reading from a connection that has more unanswered. */
+/** The maximum pipeline length. A node stops reading from a connection with more unanswered commands than this. */
 const pipelineCommandsMax = 1024;
 
 export class DataCopy {
   readonly #source: CopySource;
   readonly #target: CopyTarget;
   readonly #options: CopyOptions;
-  /** For each kind of omission, the first one and their number. */
+  /** For each kind of data that cannot be copied: its first occurrence, and how many there are. */
   readonly #omissions = new Map<string, Omission & { count: number }>();
   #counts = { keys: 0, databases: 0, libraries: 0 };
 
@@ -54,7 +54,7 @@ export class DataCopy {
     this.#options = options;
   }
 
-  /** @throws {LetoError} whose message ends with what the target holds now */
+  /** Runs the copy. @throws {LetoError} with a message that ends by describing the state of the target */
   async run(): Promise<CopyResult> {
     try {
       return await this.#run();
@@ -84,7 +84,7 @@ export class DataCopy {
     return { ...this.#counts, expired, warnings };
   }
 
-  /** Reads the whole source. The last pipeline may be empty. */
+  /** Reads the whole source, and yields its commands in bounded pipelines. The last one may be empty. */
   async *#pipelines(step: CopyProgress['step'], total: number): AsyncGenerator<CommandWords[]> {
     this.#omissions.clear();
     this.#counts = { keys: 0, databases: 0, libraries: 0 };
@@ -104,7 +104,7 @@ export class DataCopy {
     yield commands;
   }
 
-  /** Counts a step, and returns the command that the target gets for it. */
+  /** Adapts a step to the target and updates the counts. Returns the command to write, or null for none. */
   #accept(given: CopyStep): CommandWords | null {
     const step = isCommandStep(given) ? this.#target.adapt(given) : given;
     if (step === null) return null;

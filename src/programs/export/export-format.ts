@@ -8,11 +8,11 @@ import type { CommandWords } from './steps.js';
 export const exportFormatName = 'leto-export';
 export const exportFormatVersion = 1;
 
-/** What the last command says about those before it. */
+/** The totals in an export file's trailer, which cover all commands before it. */
 export interface ExportTotals {
   keys: number;
   bytes: number;
-  /** The CRC-32C of all these bytes. */
+  /** The CRC-32C of all bytes before the trailer. */
   checksum: number;
 }
 
@@ -25,7 +25,7 @@ export function exportTrailer({ keys, bytes, checksum }: ExportTotals): CommandW
   return ['ECHO', JSON.stringify({ keys, bytes, checksum })];
 }
 
-/** Returns the fields of a header. Anything else has none. */
+/** Parses the JSON of an export file's header. Returns an empty object for any other command. */
 export function headerFields([name, text = '']: CommandWords): Record<string, unknown> {
   try {
     return name === 'ECHO' ? Object(JSON.parse(text)) : {};
@@ -38,7 +38,7 @@ const dataCommands = new Set(
   'DEL SET APPEND RPUSH HMSET SADD ZADD XADD XDEL XTRIM XGROUP XSETID'.split(' '),
 );
 
-/** A file may come from anybody, so it may hold only what an export writes: no FLUSHALL, ACL or script. */
+/** True for the commands that an export writes. Files are untrusted, so FLUSHALL, ACL and EVAL are not allowed. */
 export function isExportCommand(command: CommandWords): boolean {
   const [name = '', first = '', second = ''] = command;
   if (name === 'SELECT') return /^\d{1,9}$/.test(first);
@@ -48,5 +48,5 @@ export function isExportCommand(command: CommandWords): boolean {
   return dataCommands.has(name);
 }
 
-/** The place of the delivery date among the words of an XCLAIM. */
+/** The index of the delivery time (the value of TIME) in an exported XCLAIM command. */
 export const claimDateAt = 7;

@@ -1,4 +1,4 @@
-/** Reads an exported file. All of it is checked when it is opened, so a bad file changes no target. */
+/** Reads an export file. The whole file is validated on opening, so a bad file never changes the target. */
 
 import { type FileHandle, open, stat } from 'node:fs/promises';
 import { checkFormatVersion, crc32cOfString, LetoError } from '../../core/base/index.js';
@@ -32,7 +32,7 @@ export class ExportReader implements CopySource {
 
   /** @throws {LetoError} LETO_FILE_UNREADABLE, LETO_DATA_FOREIGN or LETO_DATA_DAMAGED */
   static async open(path: string): Promise<ExportReader> {
-    // Opening a pipe would wait for its writer.
+    // Check the file type first, because opening a pipe would block until it has a writer.
     if (!(await orUnreadable(path, stat(path))).isFile()) {
       const message = `${path} is not a regular file; an import checks all of a file before it writes, so save it first`;
       throw new LetoError('LETO_FILE_UNREADABLE', message);
@@ -74,7 +74,7 @@ export class ExportReader implements CopySource {
     return this.#file.close();
   }
 
-  /** Adds a command to what was read. Apart from data, only the header and the right trailer may come. */
+  /** Adds a command to the totals in `read`. Throws unless it is data, the header, or a trailer that matches. */
   #check(command: CommandWords, read: ExportTotals & { hasEnded: boolean }): void {
     if (read.hasEnded) throw this.#damaged('bytes follow its end');
     const text = encodeRequest(command);

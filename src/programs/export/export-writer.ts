@@ -1,4 +1,4 @@
-/** Writes an export under a temporary name, and gives it its own name once it is on the disk and has been read back. */
+/** Writes an export to a temporary file, and moves it into place once it is synced and has been read back. */
 
 import { randomBytes } from 'node:crypto';
 import { existsSync, statSync } from 'node:fs';
@@ -88,14 +88,14 @@ export class ExportWriter implements CopyTarget {
     return `${this.label} was not written`;
   }
 
-  /** Deletes what is unfinished. */
+  /** Closes the temporary file, and deletes it if it still exists. */
   async close(): Promise<void> {
     await this.#file.close().catch(() => {});
     await deleteFile(this.#temporaryPath);
     keepAtExit(this.#temporaryPath);
   }
 
-  /** A link fails when another program has made the file meanwhile. Some file systems have no links. */
+  /** Moves the file into place. Unless replacing, uses a hard link (where supported), which cannot overwrite a file. */
   async #publish(): Promise<void> {
     const path = this.label;
     if (!this.#options.replaces) {

@@ -1,4 +1,4 @@
-/** Recognizes the files that people mistake for each other, and says what to do with each. */
+/** Detects easily confused data files (RDB, backup, export, raw RESP), and names the command that loads each. */
 
 import { open } from 'node:fs/promises';
 import { exportFormatName } from './export-format.js';
@@ -21,7 +21,7 @@ const kinds = [
   },
 ];
 
-/** Completes the sentence "<path> is ...". Null for any other file, and for one that cannot be read. */
+/** Returns the file's kind and advice, worded to follow "<path> is". Null for an unknown or unreadable file. */
 export async function describeDataFile(path: string): Promise<string | null> {
   try {
     const file = await open(path, 'r');

@@ -1,4 +1,4 @@
-/** Turns the keys of the selected database into commands. Small keys share their round trips. */
+/** Reads keys from a server and yields the commands that recreate them. Small keys are read in shared pipelines. */
 
 import type { ByteString } from '../../core/base/index.js';
 import type { RespReply } from '../../node/client/index.js';
@@ -19,25 +19,25 @@ import { type FoundKey, type PieceForm, valueForms, writingCommands } from './va
 type Steps = AsyncGenerator<readonly CopyStep[]>;
 
 interface SizedKey extends FoundKey {
-  /** An estimate of its first piece. */
+  /** The estimated size of the first chunk of the key's value. */
   readonly pieceBytes: number;
 }
 
-/** The first piece of a value and its expiry date, which were asked for together with those of other keys. */
+/** The first chunk of a key's value and its expiry time, prefetched in one pipeline with other keys. */
 interface Head {
   readonly reply: RespReply | undefined;
   readonly expiry: ByteString | null;
 }
 
-/** How often a key is read that changes its type, or loses a group, each time. */
+/** How many times to try a key that changes its type, or loses a consumer group, while it is being read. */
 const keyAttemptsMax = 5;
-/** For a server that does not tell the size of a key. */
+/** The assumed size of an element when the server does not answer MEMORY USAGE. */
 const elementBytesDefault = 256;
-/** The date that ends a key which has vanished while it was read. */
+/** A PEXPIREAT time in the past, used to delete a key from the target if it vanished while being read. */
 const longAgo = '1';
 
 export class KeyReader {
-  /** The number of keys that did not hold what their server had announced. */
+  /** The number of keys whose type or length changed while they were being read. */
   changedCount = 0;
   readonly #source: Responder;
   readonly #hasExpiryDates: boolean;
@@ -75,7 +75,7 @@ export class KeyReader {
     throw copyError(`${name} changes whenever it is read; stop the clients that write it`);
   }
 
-  /** Leaves out the keys that are gone. */
+  /** Fetches each key's type, length and size, to choose its chunk size. Skips keys that no longer exist. */
   async #measure(keys: readonly ByteString[]): Promise<SizedKey[]> {
     const source = this.#source;
     const types = await source.askAll(keys.map((key) => ['TYPE', key]));
@@ -95,7 +95,7 @@ export class KeyReader {
     let at = 0;
     return typed.map(({ key, type }, index) => {
       const [length, usage] = (questions[index] ?? []).map(() => replies[at++]);
-      // Whatever has refused the length also refuses the value, and is dealt with then.
+      // Ignore an error reply here: reading the value will fail in the same way, and is handled there.
       const count = length?.type === 'integer' ? Number(length.value) : 0;
       const bytes = usage?.type === 'integer' ? Number(usage.value) : count * elementBytesDefault;
       const elementBytes = type === 'string' ? 1 : Math.max(1, bytes / Math.max(1, count));
@@ -120,7 +120,7 @@ export class KeyReader {
     return [['TIME'], ...keys.map((key) => [name, key])];
   }
 
-  /** Returns dates by the clock of the source, and null for keys that do not expire. */
+  /** Converts the replies to absolute expiry times on the source's clock; null for keys that do not expire. */
   #expiriesIn([time, ...replies]: readonly RespReply[]): (ByteString | null)[] {
     const startMs = BigInt(this.#hasExpiryDates ? 0 : dateOfTime(time));
     const [, request = []] = this.#expiryRequests(['']);
@@ -145,7 +145,7 @@ export class KeyReader {
     if (expiry) yield [['PEXPIREAT', key, expiry]];
   }
 
-  /** Returns true when the first piece was the only one. */
+  /** Yields the commands that recreate a value, chunk by chunk. Returns true if the first chunk was the whole value. */
   async *#readValue(
     found: FoundKey,
     form: PieceForm,

@@ -1,10 +1,10 @@
-/** Tells the errors that a key causes by changing while it is read from those that end a transfer. */
+/** Classifies error replies: a key that changed while being read is retried, and any other error ends the copy. */
 
 import type { RespReply } from '../../node/client/index.js';
 import { type Responder, refusalBy } from './responder.js';
 import type { CommandWords } from './steps.js';
 
-/** The key has got another type, or has lost a stream or a group, since its reading began. */
+/** Thrown when a key changes its type, disappears or loses a consumer group while it is being read. */
 export class KeyChanged extends Error {}
 
 /** @throws {KeyChanged} or LETO_TRANSFER_FAILED for an error reply */

@@ -1,18 +1,18 @@
 /** Counts the keys that were written to one database, to say how many it must hold at the end. */
 
-/** Later expiry dates are not tracked, which bounds the memory: no transfer lasts so long. */
+/** Expiry times further ahead than this are not tracked, to bound memory. No copy takes that long. */
 const trackedMsMax = 7 * 24 * 3_600_000;
-/** The clock of the target is known only so well. */
+/** The margin of error in our estimate of the target server's clock. */
 const clockErrorMs = 1000;
 
 export class KeyTally {
   readonly #startMs: number;
   #count = 0;
   #expiredAtStart = 0;
-  /** How many keys expire in each second after the start. */
+  /** The number of keys that expire in each second, keyed by Unix time. */
   readonly #bySecond = new Map<number, number>();
 
-  /** All dates are by the clock of the target. */
+  /** `startMs` and all other times are on the target server's clock. */
   constructor(startMs: number) {
     this.#startMs = startMs;
   }
@@ -28,14 +28,14 @@ export class KeyTally {
       this.#bySecond.set(second, (this.#bySecond.get(second) ?? 0) + 1);
   }
 
-  /** The keys that have certainly expired by then. */
+  /** Returns the number of keys that have certainly expired by `nowMs`. */
   expiredBy(nowMs: number): number {
     let count = this.#expiredAtStart;
     for (const [second, keys] of this.#bySecond) if ((second + 1) * 1000 <= nowMs) count += keys;
     return count;
   }
 
-  /** The keys that certainly have not. */
+  /** Returns the number of keys that have certainly not expired by `nowMs`. */
   remainingAt(nowMs: number): number {
     return this.#count - this.expiredBy(nowMs + clockErrorMs + 1000);
   }

@@ -1,4 +1,4 @@
-/** Reads the argument of `export` and `import`. No message repeats a URL, which may contain a password. */
+/** Parses the URL or file argument of `export` and `import`. Errors never quote a URL: it may hold a password. */
 
 import { badOption } from '../../core/base/index.js';
 import { type Address, parseAddress } from '../../core/control/index.js';

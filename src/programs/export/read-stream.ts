@@ -1,6 +1,6 @@
 /**
- * Turns a stream into commands: its groups and consumers, its entries with what is pending, and last its counters.
- * What only Redis 7 knows is in commands of its own, so that an older server can take the rest.
+ * Yields the commands that recreate a Redis stream: first groups and consumers, then entries and their pending state,
+ * then counters. Redis 7 features go into separate commands, so that an older server can accept the rest.
  */
 
 import type { ByteString } from '../../core/base/index.js';
@@ -13,7 +13,7 @@ import type { FoundKey } from './value-forms.js';
 
 type Fields = ReadonlyMap<string, RespReply>;
 
-/** The command that restores an entry, or its being pending in a group. */
+/** A command that restores a stream entry (XADD) or its pending state in a group (XCLAIM). */
 interface Restoring {
   readonly id: bigint;
   readonly command: CommandWords;
@@ -36,7 +36,7 @@ class Pages {
   readonly #count: number;
   readonly #lastId: bigint;
   readonly #read: (range: CommandWords) => Promise<Restoring[]>;
-  /** In reverse order. */
+  /** The rest of the current page, reversed so that `pop` returns the next item. */
   #page: Restoring[] = [];
   #from = 0n;
 
@@ -46,7 +46,7 @@ class Pages {
     this.#read = read;
   }
 
-  /** The next ID, after `fill`. Above all IDs at the end. */
+  /** The next ID; call `fill` first if needed. When the range is exhausted, a value above every valid ID. */
   get nextId(): bigint {
     return this.#page.at(-1)?.id ?? highestId + 1n;
   }
@@ -67,14 +67,14 @@ class Pages {
   }
 }
 
-/** Yields nothing that was added after the call, so a busy stream ends too. */
+/** Yields the commands that recreate a stream. Skips entries added after the call, so it ends on a busy stream. */
 export async function* readStream(source: Responder, found: FoundKey): AsyncGenerator<CopyStep[]> {
   const { key } = found;
   const stream = replyFields(await askAboutKey(source, ['XINFO', 'STREAM', key]));
   const groups = replyItems(await askAboutKey(source, ['XINFO', 'GROUPS', key])).map(replyFields);
   const lastIdText = replyText(stream.get('last-generated-id'));
   const lastId = idOfText(lastIdText);
-  // Only a group can create a stream without adding an entry.
+  // Create the empty stream through a temporary group: MKSTREAM is the only way to do so without an entry.
   yield [
     ['XGROUP', 'CREATE', key, 'leto', '0', 'MKSTREAM'],
     ['XGROUP', 'DESTROY', key, 'leto'],
@@ -93,10 +93,10 @@ export async function* readStream(source: Responder, found: FoundKey): AsyncGene
   yield [setId];
   if (!stream.has('entries-added')) return;
   const deletedId = counter('max-deleted-entry-id');
-  // Redis lets XSETID lower the last ID below that of a deleted entry, but not name both.
+  // The last ID may have been set below the highest deleted ID, but XSETID rejects such a MAXDELETEDID.
   const deleted = idOfText(deletedId) <= lastId ? ['MAXDELETEDID', deletedId] : [];
   yield [[...setId, 'ENTRIESADDED', counter('entries-added'), ...deleted]];
-  // These come last, because Redis 8 lowers ENTRIESREAD to the number of entries added so far.
+  // Set the groups' read counters last, because Redis 8 caps ENTRIESREAD at the number of entries added so far.
   yield groups.filter((group) => group.has('entries-read')).map((group) => readCount(key, group));
 }
 
@@ -174,9 +174,9 @@ async function* mergeEntries(
   }
 }
 
-/** XCLAIM needs the entry. So one that is deleted but still pending is added for a moment. */
+/** Restores a deleted but still pending entry. XCLAIM needs it to exist, so add it, claim it, then remove it. */
 function aroundDeleted(key: ByteString, id: bigint, claims: CommandWords[], isBeforeAll: boolean) {
-  // Unlike XDEL, trimming leaves the highest deleted ID alone, which XSETID cannot reset to 0-0.
+  // Prefer XTRIM where possible: XDEL raises the highest deleted ID, which XSETID cannot reset to 0-0.
   const removal = isBeforeAll ? ['XTRIM', key, 'MAXLEN', '0'] : ['XDEL', key, textOfId(id)];
   return [['XADD', key, textOfId(id), 'deleted', ''], ...claims, removal];
 }

@@ -1,4 +1,4 @@
-/** A connection to a Redis, a Valkey or a node of a cluster, and what kind of server it is. */
+/** A connection to Redis, Valkey or a leto node for export and import. Detects the server's kind and clock offset. */
 
 import type { ConnectionOptions } from 'node:tls';
 import { badOption, printable, thrownMessage, toUtf8 } from '../../core/base/index.js';
@@ -18,7 +18,7 @@ export interface ServerAccess extends Address, Passwords {
   readonly label: string;
   readonly user: string | null;
   readonly tls: ConnectionOptions | null;
-  /** The options to name when the password or TLS is wrong. */
+  /** Hints for error messages: which command-line options to check when authentication or TLS fails. */
   readonly advice: { readonly password: string; readonly tls: string };
 }
 
@@ -31,7 +31,7 @@ export class RedisServer implements Responder {
   readonly label: string;
   /** True for a node of a leto cluster. */
   isNode = false;
-  /** How far its clock is ahead of this machine's. */
+  /** How far the server's clock is ahead of this machine's. */
   clockAheadMs = 0;
   readonly #access: ServerAccess;
   #connection: ClientConnection | null = null;
@@ -55,7 +55,7 @@ export class RedisServer implements Responder {
     }
   }
 
-  /** For use after a long pause, in which either side may have closed the connection. It selects database 0. */
+  /** Opens a new connection, on database 0. Call it after a long pause, in which the old one may have been closed. */
   async reconnect(): Promise<void> {
     this.close();
     const deadline = new AbortController();
@@ -64,7 +64,7 @@ export class RedisServer implements Responder {
       this.#connection = await ClientConnection.open(this.#access, silenceMsMax, deadline.signal);
       await this.#logIn(this.#connection);
     } catch (thrown) {
-      // A server without TLS waits in silence for the rest of a handshake.
+      // With TLS, a timeout may mean that the server is plain text: such a server never answers the handshake.
       const silence = this.#access.tls ? 'no answer to the TLS handshake' : 'no answer';
       const error = deadline.signal.aborted ? new Error(silence) : thrown;
       const reason = printable(thrownMessage(error).trim(), shownReasonBytesMax);
@@ -73,7 +73,7 @@ export class RedisServer implements Responder {
       clearTimeout(timer);
     }
     this.isNode = await knowsCommand(this, 'RAFT');
-    // Any member will do then, and so will a leader that steps down.
+    // Have followers proxy commands to the leader, so that any member works, even after a leader change.
     if (this.isNode) await askOrFail(this, ['RAFT', 'FOLLOWER', 'proxy']);
   }
 
@@ -86,9 +86,9 @@ export class RedisServer implements Responder {
     });
   }
 
-  /** The fields of INFO. There are none when the user may not ask. */
+  /** Returns the fields of INFO, or an empty map if the ACL user is not allowed to run it. */
   async info(): Promise<ReadonlyMap<string, string>> {
-    // A node answers a read only once it knows its leader and the date of its log, which INFO then shows.
+    // DBSIZE is a barrier: a node answers it only once it knows its leader and its log's start time, which INFO shows.
     const replies = await this.askAll([['DBSIZE'], ['INFO']]);
     return infoFields(replies[1]);
   }
@@ -164,7 +164,7 @@ export class RedisServer implements Responder {
     }
   }
 
-  /** The quickest round trip gives the best reading. */
+  /** Estimates the server's clock offset from several TIME calls, using the one with the shortest round trip. */
   async #readClock(): Promise<void> {
     let tripMsMin = Number.POSITIVE_INFINITY;
     for (let reading = 0; reading < clockReadings; reading += 1) {

@@ -1,4 +1,4 @@
-/** Takes RESP2 replies apart. */
+/** Extracts text, numbers, lists and fields from RESP2 replies. */
 
 import type { ByteString } from '../../core/base/index.js';
 import type { RespReply } from '../../node/client/index.js';
@@ -10,7 +10,7 @@ export function errorTextOf(reply: Given): string | null {
   return reply?.type === 'error' ? reply.text : null;
 }
 
-/** Integers keep all their digits. */
+/** Returns a string or integer reply as text. Integers keep their full precision. */
 export function replyText(reply: Given): ByteString {
   if (reply?.type === 'bulk') return reply.bytes;
   if (reply?.type === 'simple') return reply.text;
@@ -39,7 +39,7 @@ export function replyFields(reply: Given): ReadonlyMap<string, RespReply> {
   return fields;
 }
 
-/** Reads the reply to INFO. It has no fields when the user may not ask. */
+/** Parses the reply to INFO. Returns an empty map for an error reply, such as NOPERM. */
 export function infoFields(reply: Given): ReadonlyMap<string, string> {
   const text = reply?.type === 'bulk' ? reply.bytes : '';
   return new Map(
@@ -47,7 +47,7 @@ export function infoFields(reply: Given): ReadonlyMap<string, string> {
   );
 }
 
-/** Reads the reply to TIME, in ms since 1970. This machine's date stands in when the user may not ask. */
+/** Parses the reply to TIME as Unix milliseconds. Falls back to the local clock if TIME was refused. */
 export function dateOfTime(reply: Given): number {
   if (reply?.type !== 'array') return Date.now();
   const [seconds, microseconds] = reply.items;

@@ -1,4 +1,4 @@
-/** The questions that are put both to a server and to a cluster's snapshot, which answers like one. */
+/** A common interface and queries for anything that answers Redis commands: a live server, or a loaded snapshot. */
 
 import { printable } from '../../core/base/index.js';
 import type { RespReply } from '../../node/client/index.js';
@@ -7,7 +7,7 @@ import { type CommandWords, copyError } from './steps.js';
 
 export interface Responder {
   readonly label: string;
-  /** Sends a pipeline, which may be empty. An error reply is a reply. */
+  /** Sends a pipeline, which may be empty. Error replies are returned, not thrown. */
   askAll(commands: readonly CommandWords[]): Promise<readonly RespReply[]>;
 }
 
@@ -15,7 +15,7 @@ const databasesPerPipeline = 32;
 const databasesMax = 2 ** 20;
 const shownReplyBytesMax = 300;
 
-/** Redis repeats the arguments of a command that it does not know, and those may be a user's values. */
+/** Builds the error for a refused command. Strips the arguments that Redis echoes, which may be user data. */
 export function refusalBy({ label }: Responder, [name]: CommandWords, text: string): Error {
   const [reason = ''] = text.split(', with args beginning');
   return copyError(`${label} refused ${name}: ${printable(reason, shownReplyBytesMax)}`);
@@ -28,13 +28,13 @@ export async function askOrFail(responder: Responder, command: CommandWords): Pr
   return reply as RespReply;
 }
 
-/** Asks for a command that needs arguments without any. Version numbers differ between products, and need INFO. */
+/** Probes for a command by sending it without its required arguments. (Versions vary by product, and need INFO.) */
 export async function knowsCommand(responder: Responder, name: string): Promise<boolean> {
   const [reply] = await responder.askAll([[name]]);
   return !/unknown command/i.test(errorTextOf(reply) ?? '');
 }
 
-/** Returns the number of keys in each database that exists. It asks each, because INFO and CONFIG are often denied. */
+/** Returns the key count of each database. Uses SELECT and DBSIZE, because INFO and CONFIG are often denied. */
 export async function keysByDatabase(responder: Responder): Promise<number[]> {
   const counts: number[] = [];
   for (let isOver = false; !isOver && counts.length < databasesMax; ) {

@@ -1,4 +1,4 @@
-/** Reads all data of a running server, or of a cluster's snapshot, with the commands that any client has. */
+/** Reads all data from a running server or a cluster's snapshot, using only ordinary client commands. */
 
 import { KeyReader } from './key-reader.js';
 import type { RedisServer } from './redis-server.js';
@@ -26,7 +26,7 @@ export class ServerSource implements CopySource {
     return new ServerSource(server, server, server.clockAheadMs);
   }
 
-  /** For a source in which nothing changes, not even the time. */
+  /** Creates a source for a snapshot, whose data and clock never change. */
   static frozen(responder: Responder, clockAheadMs: number): ServerSource {
     return new ServerSource(responder, null, clockAheadMs);
   }
@@ -59,7 +59,7 @@ export class ServerSource implements CopySource {
     ];
   }
 
-  /** Returns the number of keys that the scan has found. */
+  /** Yields the commands for every key in the selected database, and returns the number of keys scanned. */
   async *#readDatabase(reader: KeyReader): AsyncGenerator<readonly CopyStep[], number> {
     let [cursor, count] = ['0', 0];
     do {
@@ -72,7 +72,7 @@ export class ServerSource implements CopySource {
     return count;
   }
 
-  /** A number that writes raise; 0 when the server does not tell. */
+  /** Returns the server's change counter, to detect concurrent writes; 0 if it is not available. */
   async #countWrites(): Promise<number> {
     return Number((await this.#server?.info())?.get('rdb_changes_since_last_save') ?? 0);
   }
@@ -90,7 +90,7 @@ export class ServerSource implements CopySource {
       .map((code) => ['FUNCTION', 'LOAD', 'REPLACE', code]);
   }
 
-  /** The search module keeps its indexes outside the keys. */
+  /** Reports RediSearch indexes as not copyable: they are stored outside the keyspace. */
   async #findIndexes(): Promise<CopyStep[]> {
     const [reply] = await this.#responder.askAll([['FT._LIST']]);
     const names = reply?.type === 'array' ? reply.items.map(replyText) : [];

@@ -17,7 +17,7 @@ import {
 } from './steps.js';
 import { TargetFit } from './target-fit.js';
 
-/** Clocks that differ by less count as equal, so that dates arrive unchanged. */
+/** Source and target clocks within this tolerance count as equal, so expiry times are copied without a shift. */
 const sameClockMsMax = 100;
 const dateMsMax = 2n ** 63n - 1n;
 
@@ -41,7 +41,10 @@ export class ServerTarget implements CopyTarget {
     this.#mayHoldData = mayHoldData;
   }
 
-  /** @throws {LetoError} LETO_BAD_OPTION for a replica; LETO_TRANSFER_FAILED, also when it holds data and may not */
+  /**
+   * @throws {LetoError} LETO_BAD_OPTION for a replica; LETO_TRANSFER_FAILED, as for a target that must be empty but is
+   * not
+   */
   static async open(server: RedisServer, mayHoldData: boolean): Promise<ServerTarget> {
     if (!server.isNode && (await server.describe()).isReplica)
       throw badOption(`${server.label} is a replica; name its master`);
@@ -81,7 +84,7 @@ export class ServerTarget implements CopyTarget {
     this.#infoBefore = await this.#server.info();
   }
 
-  /** Each SELECT is confirmed first, because Redis would put what follows a refused one into the wrong database. */
+  /** Writes commands, waiting for each SELECT's reply: after a failed SELECT, they would go to the wrong database. */
   async write(commands: readonly CommandWords[]): Promise<void> {
     for (let from = 0; from < commands.length; ) {
       const select = commands.findIndex(([name], at) => at >= from && name === 'SELECT');
@@ -138,7 +141,7 @@ export class ServerTarget implements CopyTarget {
       this.#tallies.set(Number(first), this.#tally);
     } else if (name === 'DEL') {
       this.#confirmedKeys += 1;
-      // A scan of a live server may return a key twice.
+      // SCAN on a live source may return a key twice, so count the key only if DEL found no earlier copy.
       if (!this.#source.isLive || replyNumber(reply) === 0) this.#tally.addKey();
     } else if (name === 'PEXPIREAT') this.#tally.addExpiry(Number(second));
     else if (name === 'XCLAIM') this.#takeClaim(command, reply);
@@ -147,7 +150,7 @@ export class ServerTarget implements CopyTarget {
   #takeClaim(command: CommandWords, reply: RespReply | undefined): void {
     if (replyItems(reply).length !== 1)
       throw copyError(`${this.label} ignored ${commandText(command)}`);
-    // A cluster has no date before the start of its log.
+    // A leto cluster cannot store a delivery time from before its log began. Count such claims for a warning.
     const startMs = Number(this.#infoBefore.get('raft_log_start_ms') ?? 0);
     if (Number(command[claimDateAt]) < startMs) this.#youngerClaims += 1;
   }

@@ -1,8 +1,7 @@
 /**
- * What travels from a source to a target: the commands that build the data again.
- *
- * Libraries come first, then each database after its SELECT. Each key begins with DEL, so that it may be written twice,
- * and ends with PEXPIREAT if it expires, so that it cannot expire while it is half written.
+ * The interfaces of a copy's source and target, and the stream between them: commands that recreate the data.
+ * | Function libraries come first, then each database after its SELECT. Each key begins with DEL, so that it may be
+ * written twice, and ends with PEXPIREAT if it expires, so that it cannot expire while it is half written.
  */
 
 import { type ByteString, LetoError, printable } from '../../core/base/index.js';
@@ -11,9 +10,9 @@ export type CommandWords = readonly ByteString[];
 
 /** Something in the source that plain commands cannot carry, or that the target cannot hold. */
 export interface Omission {
-  /** A plural, such as `TTLs of hash fields`. */
+  /** The kind of data that is left out, as a plural for messages, such as `TTLs of hash fields`. */
   readonly what: string;
-  /** The key or library in which it was found. */
+  /** The name of the affected key or function library. */
   readonly name: ByteString | null;
 }
 
@@ -24,38 +23,40 @@ export function isCommandStep(step: CopyStep): step is CommandWords {
 }
 
 export interface CopySource {
-  /** What messages call it. It never contains a password. */
+  /** The source's name in messages. It never contains a password. */
   readonly label: string;
-  /** True when clients may change it while it is read, so that a key may even come twice. */
+  /** True if clients may change the source while it is read, so that a key may even appear twice. */
   readonly isLive: boolean;
-  /** How far its clock is ahead of this machine's. Null for a file, whose dates are taken as they are. */
+  /** How far the source's clock is ahead of this machine's. Null for a file, whose times are used unchanged. */
   readonly clockAheadMs: number | null;
-  /** The number of keys, as far as it is known before they are read. */
+  /** Returns the expected number of keys, before they are read. */
   countKeys(): Promise<number>;
   /** Yields all data in pieces of bounded size, from the beginning at each call. */
   read(): AsyncIterable<readonly CopyStep[]>;
-  /** What the user should know about the last reading. */
+  /** Warnings for the user from the latest `read`. */
   readonly warnings: readonly string[];
 }
 
 export interface CopyTarget {
   readonly label: string;
-  /** Null when the target takes everything. Otherwise it sees all commands before any is written, and may throw. */
+  /**
+   * The dry run: called with every command before any is written, and may throw. Null if the target accepts anything.
+   */
   readonly rehearse: ((command: CommandWords) => void) | null;
   /** Returns the command in the form that this target takes; null when it is not needed. */
   adapt(command: CommandWords): CopyStep | null;
   begin(source: CopySource): Promise<void>;
   write(commands: readonly CommandWords[]): Promise<void>;
-  /** Verifies what was written. Returns the number of keys that have expired on the way. */
+  /** Verifies what was written. Returns the number of keys that have expired by the end of the copy. */
   finish(): Promise<number>;
-  /** Says what a transfer that ends now leaves behind. */
+  /** Describes the state that the target is left in if the copy stops now, for error messages. */
   describeRemains(): string;
   readonly warnings: readonly string[];
 }
 
-/** About so many bytes are asked for, put into a command, or sent in a pipeline. One element may be larger. */
+/** The approximate size limit of one read, one command or one pipeline. A single element may be larger. */
 export const pieceBytesMax = 1024 ** 2;
-/** The elements of a collection in one request or command. */
+/** The maximum number of a collection's elements in one request or command. */
 export const pieceElementsMax = 512;
 
 export function bytesOfWords(words: CommandWords): number {

@@ -1,4 +1,4 @@
-/** What a target server can hold: which commands it is too old for, and which data is too large for it. */
+/** Adapts commands to the Redis version of a copy's target, and checks that the data fits the target's limits. */
 
 import { commandBytesMax, valueBytesMax } from '../../core/base/index.js';
 import { requestLimits } from '../../node/resp/index.js';
@@ -8,16 +8,16 @@ import { bytesOfWords, type CommandWords, type CopyStep, copyError, quotedName }
 
 interface TargetFacts {
   readonly databaseCount: number;
-  /** Null for Redis, whose compact encodings may hold more than their size. */
+  /** A leto node's memory limit. Null for Redis, where compact encodings can fit more raw data than the limit. */
   readonly memoryBytesMax: number | null;
   readonly hasStreams: boolean;
   readonly createsConsumers: boolean;
-  /** Redis 7 brought both functions and the counters of streams. */
+  /** Also implies support for stream counters, because both arrived in Redis 7. */
   readonly hasFunctions: boolean;
 }
 
 export class TargetFit {
-  /** True once a stream's counters were dropped, for which an older server has no use. */
+  /** True once stream counters were dropped because the target is older than Redis 7. */
   hasDroppedCounters = false;
   readonly #server: RedisServer;
   readonly #facts: TargetFacts;
@@ -34,7 +34,7 @@ export class TargetFit {
       databaseCount,
       memoryBytesMax: (server.isNode && Number((await server.info()).get('maxmemory'))) || null,
       hasStreams: await knowsCommand(server, 'XADD'),
-      // Both came with Redis 6.2.
+      // Probe for XAUTOCLAIM, which arrived in Redis 6.2 together with XGROUP CREATECONSUMER.
       createsConsumers: await knowsCommand(server, 'XAUTOCLAIM'),
       hasFunctions: await knowsCommand(server, 'FUNCTION'),
     });
@@ -61,7 +61,7 @@ export class TargetFit {
     return null;
   }
 
-  /** Must see each command once. @throws {LetoError} LETO_TRANSFER_FAILED when the data cannot fit */
+  /** Call once per command, because it sums their sizes. @throws {LetoError} LETO_TRANSFER_FAILED if data cannot fit */
   check(command: CommandWords): void {
     const { label, isNode } = this.#server;
     const { databaseCount, memoryBytesMax } = this.#facts;
@@ -92,7 +92,10 @@ export class TargetFit {
   }
 }
 
-/** A stream begins with a group that is created and destroyed. Its key is then counted as one that has expired. */
+/**
+ * Drops stream commands for a target older than Redis 5. The XGROUP CREATE that starts a stream becomes an expiry, so
+ * that the key counts still match, and the XGROUP DESTROY after it reports the omission.
+ */
 function withoutStreams(command: CommandWords): CopyStep | null {
   const [name, subcommand, key = ''] = command;
   if (name !== 'XGROUP') return null;
@@ -100,7 +103,7 @@ function withoutStreams(command: CommandWords): CopyStep | null {
   return command[5] === 'MKSTREAM' ? ['PEXPIREAT', key, '1'] : null;
 }
 
-/** Their arguments take at least their own length in a node's memory. */
+/** Commands whose arguments are stored, so that their length is a lower bound on a node's memory use. */
 const storingCommands = new Set(['SET', 'APPEND', 'RPUSH', 'HMSET', 'SADD', 'ZADD', 'XADD']);
 
 function mebibytes(bytes: number): string {

@@ -6,18 +6,18 @@ import { KeyChanged } from './key-replies.js';
 import { replyItems, replyText } from './replies.js';
 import { type CommandWords, pieceBytesMax } from './steps.js';
 
-/** A key, as it was just before it is read. */
+/** A key with its type and length, measured just before its value is read. */
 export interface FoundKey {
   readonly key: ByteString;
   readonly type: string;
-  /** The elements of a collection, or the bytes of a string. */
+  /** The number of elements in a collection, or of bytes in a string. */
   readonly length: number;
-  /** How many of them to ask for at a time. */
+  /** How many elements or bytes to request at a time. */
   readonly step: number;
 }
 
 interface ValuePiece {
-  /** The words of all elements, in the order in which they are written. */
+  /** The elements, flattened into arguments in the order that the write command expects. */
   readonly words: readonly ByteString[];
   /** Where the next piece begins; null after the last one. */
   readonly next: string | null;
@@ -27,7 +27,7 @@ export interface PieceForm {
   readonly lengthCommand: string;
   readonly writeCommand: string;
   readonly wordsPerElement: number;
-  /** The first piece is at cursor 0. */
+  /** Returns the command that reads the piece of the value at `cursor`, which starts at 0. */
   request(found: FoundKey, cursor: string): CommandWords;
   piece(found: FoundKey, cursor: string, reply: RespReply): ValuePiece;
 }
@@ -40,7 +40,7 @@ function afterRange({ step }: FoundKey, cursor: string, count: number): string |
   return count < step ? null : `${Number(cursor) + count}`;
 }
 
-/** A scan returns every element that stays, whatever else is written meanwhile. Reading by rank would not. */
+/** Reads with a SCAN-family command, which unlike reading by rank misses no element during concurrent writes. */
 function scanned(name: string, arrange = (words: ByteString[]) => words) {
   return {
     request: ({ key, step }: FoundKey, cursor: string) => [name, key, cursor, 'COUNT', `${step}`],
@@ -53,12 +53,12 @@ function scanned(name: string, arrange = (words: ByteString[]) => words) {
   };
 }
 
-/** Scores stay text, so no digit is lost. */
+/** Swaps ZSCAN's member-score pairs into ZADD's order. Scores stay strings, so no precision is lost. */
 function withScoresFirst(words: ByteString[]): ByteString[] {
   return words.map((_, at) => words[at % 2 === 0 ? at + 1 : at - 1] as ByteString);
 }
 
-/** Bitmaps and HyperLogLogs are strings, with the same bytes on both sides. */
+/** Also covers bitmaps and HyperLogLogs, which are strings with the same encoding in Redis and leto. */
 const stringForm: PieceForm = {
   lengthCommand: 'STRLEN',
   writeCommand: 'APPEND',
@@ -80,7 +80,7 @@ const listForm: PieceForm = {
   request: (found, cursor) => rangeRequest('LRANGE', found, cursor),
   piece: (found, cursor, reply) => {
     const words = replyItems(reply).map(replyText);
-    // A list that grows faster than it is read must end nevertheless.
+    // Stop at the initial length, so that reading ends even if the list grows faster than it is read.
     const isAll = Number(cursor) + words.length >= found.length;
     return { words, next: isAll ? null : afterRange(found, cursor, words.length) };
   },
@@ -89,7 +89,7 @@ const listForm: PieceForm = {
 export const valueForms: ReadonlyMap<string, PieceForm> = new Map([
   ['string', stringForm],
   ['list', listForm],
-  // HSET takes several fields only since Redis 4.
+  // Use HMSET, because HSET accepts several fields only from Redis 4 on.
   [
     'hash',
     { lengthCommand: 'HLEN', writeCommand: 'HMSET', wordsPerElement: 2, ...scanned('HSCAN') },
@@ -109,7 +109,7 @@ export const valueForms: ReadonlyMap<string, PieceForm> = new Map([
   ],
 ]);
 
-/** A small hash or set comes whole, whatever COUNT says, and its server decides what is small. */
+/** Limits a write command's arguments, because scanning a compact hash or set returns all of it, ignoring COUNT. */
 const commandWordsMax = 2048;
 
 /** Returns the commands that add the words of a piece to a key. */

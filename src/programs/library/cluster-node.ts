@@ -12,13 +12,13 @@ import {
 } from '../../core/control/index.js';
 import type { ClusterVerbs, MetNodes } from '../../engines/cluster/index.js';
 
-/** What a node needs of its cluster. */
+/** The part of the cluster's API that a ClusterNode delegates to. */
 export interface NodeOwner {
   readonly verbs: ClusterVerbs;
   view(): ClusterView;
   status(): Status;
   ask<Q extends Question>(question: Q): Promise<AnswerTo<Q>>;
-  /** Returns the URL of a port for clients. */
+  /** Returns the Redis URL for a node's client port. */
   urlOf(port: number): string;
 }
 

@@ -1,6 +1,6 @@
 /**
- * The cluster as users of the library see it. It only adds to the methods of src/engines/cluster what a test
- * wants: handles of nodes, URLs, waits, and faults that end with a function.
+ * The library's public Cluster class. It wraps src/engines/cluster and adds conveniences for tests: node handles, URLs,
+ * wait helpers, and faults that last for the duration of a callback.
  */
 
 import type { Redis } from 'ioredis';
@@ -51,7 +51,7 @@ export class Cluster extends DeprecatedMethods {
   readonly #cluster: LocalCluster;
   readonly #access: ClientAccess;
   readonly #owner: NodeOwner;
-  /** How to take back each fault, by the object that its method resolved with. */
+  /** The undo function of each injected fault, keyed by the result of the method that injected it, for `during`. */
   readonly #undos = new WeakMap<MetNodes, () => Promise<void>>();
 
   /** @internal */
@@ -75,7 +75,7 @@ export class Cluster extends DeprecatedMethods {
     return met;
   }
 
-  /** The option `name`, or `default`. */
+  /** The cluster's name: the `name` option, or `default` if none was given. */
   get name(): string {
     return this.#cluster.name;
   }
@@ -114,7 +114,7 @@ export class Cluster extends DeprecatedMethods {
   }
 
   /**
-   * Where a client finds the Sentinels, on either engine. The master is `mymaster`, or the option `masterName`.
+   * The addresses for Sentinel clients, with any `engine`. The master's name is `mymaster`, or the option `masterName`.
    * @example const client = new Redis({ sentinels: cluster.sentinels, name: 'mymaster' });
    */
   get sentinels(): { host: string; port: number }[] {
@@ -331,14 +331,14 @@ function toWaitOptions<T extends WaitOptions>(options: T | number): Partial<T> {
   return typeof options === 'number' ? ({ timeoutMs: options } as T) : options;
 }
 
-/** Returns the leader if it has committed an entry of its term, as a deposed one never will. */
+/** Returns the leader if it has committed an entry of its own term, and so serves clients. Otherwise null. */
 function servingLeaderIn(view: ClusterView): NodeView | null {
   const leader = leaderOf(view);
   const { termStartIndex = null, commitIndex = 0 } = leader?.report ?? {};
   return termStartIndex !== null && commitIndex >= termStartIndex ? leader : null;
 }
 
-/** Keeps the process alive until the work is done, and says its errors in the words of the library. */
+/** Keeps the process alive until `work` is done, and rewords its errors from CLI terms to library terms. */
 async function perform<T>(work: () => Promise<T>): Promise<T> {
   try {
     return await keepAliveDuring(work);
@@ -347,7 +347,7 @@ async function perform<T>(work: () => Promise<T>): Promise<T> {
   }
 }
 
-/** A promise would count as true, whatever it resolves with. */
+/** Converts a predicate's result to a boolean. Throws for a promise, which would always be truthy. */
 function checkAnswer(answer: unknown): boolean {
   if (!(answer instanceof Promise)) return Boolean(answer);
   const message = 'the predicate returned a promise; it must say true or false at once';

@@ -1,6 +1,6 @@
 /**
- * The deprecated part of the library. A release published each of these names, so they keep working;
- * each says what to use instead. They only pass calls on, and new code does not use them.
+ * The library's deprecated API. These names were published in a release, so they keep working as thin wrappers. Each
+ * documents its replacement, and new code must not use them.
  */
 
 import type {
@@ -40,7 +40,7 @@ export function toViewChange(telemetry: Telemetry): ViewChange {
   return telemetry.type === 'event' ? { ...telemetry, later: 0 } : telemetry;
 }
 
-/** The base class of `Cluster`. */
+/** The base class of `Cluster`, which holds its deprecated methods. */
 export abstract class DeprecatedMethods extends ClusterVerbs {
   readonly #cluster: LocalCluster;
 
@@ -179,7 +179,7 @@ class PublicControlServer {
 /** @deprecated Use `startCluster`, which opens the disks of its nodes, and `cluster.disk` for their faults. */
 class PublicDiskThread extends DiskHandle {}
 
-// Within src these three names belong to classes of src/engines/cluster.
+// Export the wrappers under their published names. The Public prefix sets them apart from the internal classes.
 export {
   PublicControlClient as ControlClient,
   PublicControlServer as ControlServer,

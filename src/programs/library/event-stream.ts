@@ -1,12 +1,14 @@
-/** The events of a cluster as an async iterator. The reader's code never runs inside the cluster. */
+/**
+ * Exposes a cluster's events as an async iterator. They are buffered, so consumer code never runs inside the cluster.
+ */
 
 import { type ClusterEvent, isEndOfCluster } from '../../core/control/index.js';
 import type { LocalCluster } from '../../engines/cluster/index.js';
 
-/** A reader that falls further behind loses the oldest events. */
+/** The buffer size. A consumer that falls further behind loses the oldest events. */
 export const unreadEventsMax = 10_000;
 
-/** Returns the events from this call on; it ends with the cluster. */
+/** Returns an iterator over all events from now on. It ends when the cluster closes. */
 export function eventStream(
   cluster: Pick<LocalCluster, 'onEvent' | 'isClosed'>,
 ): AsyncIterableIterator<ClusterEvent> {

@@ -1,6 +1,6 @@
 /**
- * A client for tests that follows the leader through failovers. It is the ioredis of the user's project,
- * which this package does not bring along.
+ * A client for tests that follows the leader through failovers. It uses the ioredis installed in the user's project,
+ * because this package does not bundle ioredis.
  */
 
 import { createRequire } from 'node:module';
@@ -11,7 +11,7 @@ import type { LocalCluster } from '../../engines/cluster/index.js';
 import { leaderConnector, retryMs } from './leader-connector.js';
 import { UnansweredCommands } from './unanswered-commands.js';
 
-/** What a node that does not lead answers to a write, by the cluster's option `follower`. */
+/** The errors with which a non-leader rejects a write, depending on the cluster's `follower` option. */
 const notLeading = /^(not leader|READONLY|MOVED|CLUSTERDOWN)/;
 
 /**
@@ -27,9 +27,9 @@ export function followingClient(cluster: LocalCluster, access: ClientAccess): Re
 
     constructor(options: Omit<RedisOptions, 'replyMapping'>) {
       super(options);
-      // A failover is no error for this client: it connects again.
+      // Swallow connection errors: they are expected in a failover, and the client reconnects.
       this.on('error', () => {});
-      // Its timer for the next attempt may be one that the test mocks. This attempt is the last one.
+      // When the cluster closes, force a last failing connect to end the client: the test may mock its retry timer.
       cluster.onEvent((event) => {
         if (isEndOfCluster(event)) this.connect().catch(() => {});
       });
@@ -40,7 +40,7 @@ export function followingClient(cluster: LocalCluster, access: ClientAccess): Re
       return super.sendCommand(...args);
     }
 
-    /** Libraries duplicate a client to subscribe or to wait. */
+    /** Makes duplicates follow the leader too. Libraries duplicate a client for pub/sub and blocking commands. */
     override duplicate(override?: Partial<RedisOptions>): never {
       return new FollowingClient({ ...this.options, ...override }) as never;
     }

@@ -75,7 +75,7 @@ export function readReplayOptions(options: LabReplayOptions): LabReplayOptions {
 function checkAgainst(checks: v.ObjectEntries, options: unknown): void {
   if (!v.is(v.looseObject({}), options) || Array.isArray(options))
     throw badOption("the options must be an object, such as { command: ['python3', 'raft.py'] }");
-  // A missing option gets the advice of its own check.
+  // Set missing options to undefined, so that each fails its own check with a specific message.
   const missing = Object.fromEntries(Object.keys(checks).map((name) => [name, undefined]));
   const { issues = [] } = v.safeParse(v.strictObject(checks), { ...missing, ...options });
   const issue = issues.find(({ expected }) => expected === 'never') ?? issues[0];

@@ -51,7 +51,7 @@ export async function checkLab(options: LabCheckOptions): Promise<LabGrade> {
 }
 
 /**
- * Runs one trace on a program under the same judge, without shrinking it.
+ * Replays one trace on a program, with the same checks as `checkLab`. A failing trace is not shrunk.
  * @throws {LetoError} LETO_BAD_OPTION; LETO_DATA_UNWRITABLE without a temporary folder
  * @example
  * const { passed, html } = await replayLab({

@@ -1,6 +1,6 @@
 /**
- * Connects ioredis to the node that leads. It asks the cluster, which is in the same process. ioredis finds a
- * connector in its options, so the duplicates of a client have one too.
+ * An ioredis connector that connects to the current leader, which it looks up in the in-process cluster. The connector
+ * is part of the client's options, so duplicates of the client inherit it.
  */
 
 import { connect, type Socket } from 'node:net';
@@ -17,7 +17,7 @@ import type { LocalCluster } from '../../engines/cluster/index.js';
 /** The longest pause of a client between two attempts to connect. */
 export const retryMs = 50;
 
-/** The message by which ioredis and the libraries that use it know the end of a client. */
+/** The error message by which ioredis, and libraries built on it, recognize a closed client. */
 export const closedMessage = 'Connection is closed.';
 
 export function leaderConnector(
@@ -27,7 +27,7 @@ export function leaderConnector(
 ): new () => AbstractConnector {
   function open({ respPort }: NodeView): Socket {
     const address = { host: '127.0.0.1', port: respPort ?? 0 };
-    // A certificate of the cluster's CA is enough, whatever name it contains.
+    // Accept any certificate signed by the cluster's CA, without checking its host name.
     return tls
       ? connectTls({ ...address, ...tls, checkServerIdentity: () => undefined })
       : connect(address);
@@ -35,7 +35,7 @@ export function leaderConnector(
 
   return class LeaderConnector extends Connector {
     constructor() {
-      // A connection to a dead node is not waited for, since that would keep the process alive.
+      // Use a short disconnect timeout: waiting for a dead node's connection to close would keep the process alive.
       super(retryMs);
     }
 
@@ -47,7 +47,7 @@ export function leaderConnector(
         if (leader) {
           const stream = open(leader).unref();
           this.stream = stream;
-          // ioredis listens a moment later, and looks here for what it missed.
+          // ioredis attaches its error listener a moment later, and reads `firstError` for an error that it missed.
           stream.once('error', (error) => {
             this.firstError = error;
           });
@@ -60,7 +60,7 @@ export function leaderConnector(
   };
 }
 
-/** A paused node answers nothing, yet its connections stay open. */
+/** Drops the connection if its node is paused and another leads. A paused node keeps connections open but silent. */
 function closeWhenReplaced(stream: Socket, { id }: NodeView, cluster: LocalCluster): void {
   const isPaused = ({ nodes }: ClusterView) =>
     nodes.some((node) => node.id === id && node.state === 'paused');

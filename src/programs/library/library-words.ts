@@ -1,6 +1,6 @@
 /**
- * Says errors in the words of the library. The messages of the cluster name the flags and verbs of the
- * programs; an option has the name of its flag, and a method that of its verb.
+ * Rewords error messages for library users. The cluster's messages mention CLI flags and subcommands, which become the
+ * options and methods of the same names.
  */
 
 import { LetoError } from '../../core/base/index.js';

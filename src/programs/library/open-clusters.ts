@@ -1,7 +1,6 @@
 /**
- * The clusters of the library that are not closed. They keep the process alive only for a call in
- * progress or a listener, so that a test that fails before its `close()` ends the run; what is left then is
- * closed here.
+ * Tracks the library's open clusters. A cluster keeps the process alive only while a call is pending or a listener is
+ * attached, so a test that fails before `close()` does not hang. Clusters left open are closed before exit.
  */
 
 import { isEndOfCluster } from '../../core/control/index.js';
@@ -10,7 +9,7 @@ import type { LocalCluster } from '../../engines/cluster/index.js';
 /** The clusters, each with the place in the user's code where it was started. */
 const open = new Map<LocalCluster, string>();
 
-/** `place` is where it was started, as `placeOfCaller` returns it. */
+/** Registers an open cluster. `place` is the source location that started it, from `placeOfCaller`. */
 export function addOpenCluster(cluster: LocalCluster, place: string): void {
   if (open.size === 0) process.on('beforeExit', closeForgotten);
   open.set(cluster, place);
@@ -35,7 +34,7 @@ function closeForgotten(): void {
   }
 }
 
-/** Keeps the process alive until the work is done, because nothing of a cluster does. */
+/** Keeps the process alive until `work` is done. The cluster's own threads and sockets do not. */
 export async function keepAliveDuring<T>(work: () => Promise<T>): Promise<T> {
   const release = keepAlive();
   try {
@@ -52,9 +51,9 @@ function keepAlive(): () => void {
 }
 
 /**
- * Adds a user's listener with `add`, and returns a function that removes it. The process stays alive until
- * then, or until the cluster is closed. What the listener throws is an uncaught exception, and never
- * interrupts the cluster in the middle of a change.
+ * Adds a user's listener with `add`, and returns a function that removes it. The process stays alive until then, or
+ * until the cluster is closed. An error from the listener is rethrown on the next tick as an uncaught exception, so
+ * that it cannot interrupt the cluster in the middle of an update.
  */
 export function subscribe<A extends unknown[]>(
   cluster: LocalCluster,

@@ -1,4 +1,4 @@
-/** What the checks of the library's options share. */
+/** Shared helpers for validating the options of the library's functions. */
 
 import { closest } from 'fastest-levenshtein';
 import * as v from 'valibot';
@@ -8,7 +8,7 @@ export const abortSignalOption = v.custom<AbortSignal>(
   'an AbortSignal',
 );
 
-/** The text of each check ends the sentence "<option> is <value>; it must be ...". */
+/** Formats a validation issue as "<option> is <value>; it must be ...", or suggests a name for an unknown option. */
 export function optionComplaint(issue: v.BaseIssue<unknown>, names: readonly string[]): string {
   const { expected, message, path, received } = issue;
   const name = String(path?.[0]?.key ?? 'options');

@@ -13,7 +13,7 @@ import { abortSignalOption, optionComplaint } from './option-checks.js';
 /** The options of `startCluster`. Each has a default; `port` is 0, which takes free ports. */
 export interface StartOptions extends ClusterOptions {
   /**
-   * Closes the cluster immediately when it aborts.
+   * Aborting this signal closes the cluster immediately.
    * @example await startCluster({ signal: t.signal });
    */
   readonly signal?: AbortSignal;
@@ -28,7 +28,7 @@ function oneOf<const T extends readonly string[]>(...names: T) {
   return v.picklist(names, `one of ${names.join(', ')}`);
 }
 
-/** The text of each check ends the sentence "<option> is <value>; it must be ...". */
+/** The schema of each option. Its message completes the sentence "<option> is <value>; it must be ...". */
 const checks = {
   name: text,
   engine: oneOf(...engineNames),
@@ -67,7 +67,7 @@ const checks = {
 const schema = v.strictObject(v.entriesFromObjects([v.partial(v.object(checks))]), 'an object');
 
 /**
- * Checks names and types, and leaves out what is undefined, or null where that means none.
+ * Validates option names and types, and returns the options without those that are undefined or null.
  * @throws {LetoError} LETO_BAD_OPTION
  */
 export function checkOptions(options: StartOptions): StartOptions {

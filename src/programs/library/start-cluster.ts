@@ -7,9 +7,9 @@ import { toLibraryError } from './library-words.js';
 import { addOpenCluster, closeCluster, keepAliveDuring, placeOfCaller } from './open-clusters.js';
 import { checkOptions, type StartOptions } from './options.js';
 
-/** How long a start may take, unless its elections need longer. */
+/** The startup timeout. It is extended if `electionsMax` election timeouts take longer. */
 const readyMsMax = 30_000;
-/** How many election timeouts a start may take. They are long when the options say so, or time runs slowly. */
+/** Startup may take this many election timeouts, which matters with long timeouts or a low `speed`. */
 const electionsMax = 5;
 
 /**
@@ -36,7 +36,7 @@ export async function startCluster(options: StartOptions = {}): Promise<Cluster>
   }
 }
 
-/** Closes the cluster when it does not get ready, or when the signal aborts now or later. */
+/** Waits until the cluster is ready. Closes it if that fails, or whenever the signal aborts, even later. */
 async function untilReady(
   cluster: LocalCluster,
   options: StartOptions,

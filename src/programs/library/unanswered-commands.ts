@@ -1,6 +1,6 @@
 /**
- * Keeps the process alive while a client awaits answers, and no longer. ioredis forgets some commands when a
- * connection breaks before it is ready, and never settles them. This file sends nothing; following-client.ts does.
+ * Tracks the commands in flight of an ioredis client (following-client.ts), and keeps the process alive only while
+ * there are any. Also handles the commands that ioredis never settles when a connection breaks during its handshake.
  */
 
 import type { Redis } from 'ioredis';
@@ -10,7 +10,7 @@ import { keepAliveDuring } from './open-clusters.js';
 type Command = Pick<Parameters<Redis['sendCommand']>[0], 'resolve' | 'reject'>;
 
 export class UnansweredCommands {
-  /** Each command with the function that lets the process end. */
+  /** Maps each command in flight to the function that stops it from keeping the process alive. */
   readonly #releases = new Map<Command, () => void>();
   #isInHandshake = false;
 
@@ -22,7 +22,7 @@ export class UnansweredCommands {
       this.#isInHandshake = false;
     });
     client.on('close', () => {
-      // The next connection has a handshake of its own.
+      // Stop waiting for the commands of an interrupted handshake: the next connection sends new ones.
       if (this.#isInHandshake)
         for (const { command } of client.commandQueue.toArray()) this.#release(command);
       this.#isInHandshake = false;
@@ -30,17 +30,17 @@ export class UnansweredCommands {
     client.on('end', () => {
       // The event comes a tick late, and the client may have begun to connect again.
       if (client.status !== 'end') return;
-      // These were to be sent again after a handshake that never ended.
+      // Reject the remaining commands: ioredis would have resent them after a handshake that never completed.
       for (const command of this.#releases.keys()) command.reject(new Error(closedMessage));
     });
   }
 
   /**
-   * Must be called whenever a command is sent. It leaves the promise of the command alone: one derived from it
-   * would reject a second time, where nobody can catch it.
+   * Must be called whenever a command is sent. Wraps its resolve and reject rather than chaining on its promise,
+   * because a derived promise would cause an unhandled rejection.
    */
   add(command: Command): void {
-    // A command that waited for a connection is sent a second time.
+    // ioredis calls `sendCommand` again for a command that was queued while it was offline.
     if (this.#releases.has(command)) return;
     void keepAliveDuring(
       () => new Promise<void>((release) => this.#releases.set(command, release)),

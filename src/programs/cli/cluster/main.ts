@@ -10,7 +10,7 @@ import { adviceOnOtherClusters } from './other-clusters.js';
 import { buildProgram } from './program.js';
 import { notifyParentOfFailure } from './up/up.js';
 
-/** Runs `leto-cluster` with `process.argv`; sets the exit code and leaves the end to Node. */
+/** Runs `leto-cluster` with `process.argv`. Sets the exit code and lets the process exit naturally. */
 export async function main(argv: readonly string[]): Promise<void> {
   ignoreLostErrors();
   onOutputLost((loss) => process.exit(loss === 'diskFull' ? exitCodes.failed : exitCodes.done));

@@ -9,7 +9,7 @@ import { badOption } from '../../../core/base/index.js';
 const advice =
   'put your options after "node bin/leto-cluster.js up" instead, which works in every shell';
 
-/** npm has these settings too, so their values may come from an .npmrc file. */
+/** Flags that npm also has. Their values may come from an .npmrc file, so they only cause a warning. */
 const sharedWithNpm = [
   { flag: '-d', setting: 'loglevel', value: 'info' },
   { flag: '--json', setting: 'json', value: 'true' },
@@ -17,15 +17,15 @@ const sharedWithNpm = [
 ];
 
 /**
- * Returns a warning if an option may have been lost, otherwise null. `args` begin with the verb.
- * @throws {LetoError} if an option was certainly lost
+ * Returns a warning if npm may have swallowed an option, otherwise null. `args` starts with the subcommand.
+ * @throws {LetoError} if npm certainly swallowed an option
  */
 export function checkNpmStart(
   program: Command,
   args: readonly string[],
   env: NodeJS.ProcessEnv,
 ): string | null {
-  // The scripts of other projects may use such variables on purpose.
+  // Check only this package's `npm start`: other projects' scripts may set npm_config_* variables on purpose.
   if (env.npm_lifecycle_event !== 'start' || env.npm_package_name !== program.name()) return null;
   const [verb, first = '-'] = args;
   const options = program.commands.find((command) => command.name() === verb)?.options ?? [];

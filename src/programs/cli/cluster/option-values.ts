@@ -1,6 +1,6 @@
 /**
- * Turns the kinds of values in src/core/control into parsers of options. They throw commander's
- * InvalidArgumentError, which becomes a usage error that names the option.
+ * Parsers for option values (numbers, durations, sizes), built on the value types of src/core/control. They throw
+ * commander's InvalidArgumentError, which becomes a usage error that names the option.
  */
 
 import { InvalidArgumentError, type Option } from 'commander';
@@ -47,7 +47,7 @@ export const readRange = withUnit(parserOf(durationRange));
 /** Parses a time such as `1m30s`, and returns whole milliseconds. */
 export const readTime = withUnit(parserOf(wholeDuration));
 
-/** A size, and how it was written, which shows whether it had a unit. */
+/** A size in bytes, with the text that the user typed, so that a missing unit can be warned about. */
 export interface TypedSize {
   readonly bytes: number;
   readonly text: string;
@@ -63,7 +63,7 @@ export function readWhole(min: number, max: number): Parser<number> {
   };
 }
 
-/** Parses a port; 0 stands for any free one. */
+/** Parses a port number; 0 means any free port. */
 export const readPort = readWhole(0, 65_535);
 
 export function readSeconds(min: number, max: number, { isWhole = false } = {}): Parser<number> {

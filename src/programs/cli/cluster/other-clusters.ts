@@ -1,4 +1,4 @@
-/** Helps a user who gave no `--name` to the clusters that do run, such as that of a lesson. */
+/** Suggests running clusters, such as a lesson's, when the user gave no `--name` and the default is not running. */
 
 import { commandLineFor, quoteWord } from '../../../core/control/index.js';
 import { isClusterRunning, knownClusterNames } from '../../../engines/cluster/index.js';
@@ -6,14 +6,14 @@ import { isClusterRunning, knownClusterNames } from '../../../engines/cluster/in
 const namesShownMax = 3;
 
 /**
- * Returns what to type so that the same words reach a running cluster, or null when none runs. The verb is not
- * redirected by itself: a script's `kill leader` must not hit the lesson that a class is watching.
+ * Returns advice on how to repeat the command line `words` on a running cluster, or null if none runs. The command is
+ * never redirected automatically: a script's `kill leader` must not hit the lesson that a class is watching.
  */
 export async function adviceOnOtherClusters(words: readonly string[]): Promise<string | null> {
   if (words.some((word) => /^--name(?:=|$)/.test(word))) return null;
   const names: string[] = [];
   for (const name of (await knownClusterNames().catch(() => [])).sort()) {
-    // A cluster that cannot be reached is of no help.
+    // Do not suggest a cluster that cannot be reached.
     const isReached = await isClusterRunning(name).catch(() => false);
     if (isReached && names.push(name) === namesShownMax) break;
   }

@@ -1,10 +1,10 @@
-/** Expands `~` in every option and argument of a verb that names a file or a folder. */
+/** Expands `~` in every option and argument of a subcommand that names a file or a folder. */
 
 import type { Command } from 'commander';
 import { userPath } from '../../../node/platform/index.js';
 import { printError } from '../shell/output.js';
 
-/** What the help calls a value that may be a path. */
+/** Placeholder names, as in `--out <page>`, that mark an option or argument as a possible path. */
 const pathNames = ['file', 'folder', 'dir', 'page', 'lesson'];
 
 export function readPath(text: string): string {

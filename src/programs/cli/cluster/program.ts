@@ -38,7 +38,7 @@ import { defineSend } from './verbs/send-verb.js';
 import { addGlobalOptions, globalOptionsOf } from './verbs/verb.js';
 import { defineWhy } from './verbs/why-verb.js';
 
-/** Each adds the arguments, options and action of a verb that runs only in a shell. */
+/** The shell-only subcommands. Each function adds that subcommand's arguments, options and action. */
 const shellVerbs: Record<ShellVerbName, (verb: Command, argv: readonly string[]) => void> = {
   up: defineUp,
   down: defineDown,
@@ -65,14 +65,14 @@ const shellVerbs: Record<ShellVerbName, (verb: Command, argv: readonly string[])
   bench: defineBench,
 };
 
-/** The examples with which `leto-cluster --help` opens. */
+/** The examples at the top of `leto-cluster --help`. */
 const firstSteps = [
   ['up', 'start three nodes and watch them'],
   ['kill leader', 'in another terminal: force an election'],
   ['lesson election', 'follow a guided lesson'],
 ] as const;
 
-/** Returns the program for `process.argv`. `act` gets the intent of a verb that has one. */
+/** Builds the program for `process.argv`. `act` executes the subcommands that act on a cluster, such as `kill`. */
 export function buildProgram(argv: readonly string[], act = carryOut): Command {
   const program = addGlobalOptions(new TolerantCommand('leto-cluster'))
     .usage('[options] <verb>')

@@ -5,8 +5,8 @@ import { LocalCluster } from '../../../engines/cluster/index.js';
 import { setV8Flags } from '../shell/v8-flags.js';
 
 /**
- * `whileLoading` is called when the threads begin to load their code, and this thread has nothing to do.
- * @throws {LetoError} as `LocalCluster.start` does
+ * `whileLoading` is called when the node threads start loading their code, while this thread is idle.
+ * @throws {LetoError} whatever `LocalCluster.start` throws
  */
 export function startLocalCluster(
   options: ClusterOptions,

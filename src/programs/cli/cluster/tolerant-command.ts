@@ -1,11 +1,11 @@
-/** Prepares a command line that was typed by hand or copied from a slide, before commander parses it. */
+/** Preprocesses the command line for commander: detects pasted typographic dashes, and joins `5 s` into one value. */
 
 import { existsSync } from 'node:fs';
 import { Command, type Option, type ParseOptionsResult } from 'commander';
 import { checkDashes, withUnitsJoined } from '../../../core/control/index.js';
 import { takesUnit } from './option-values.js';
 
-/** The top command, which sees the words of all verbs. */
+/** The root command. It preprocesses the arguments of all subcommands. */
 export class TolerantCommand extends Command {
   /** @throws {LetoError} LETO_BAD_OPTION for a flag with a typographic dash */
   override parseOptions(words: string[]): ParseOptionsResult {
@@ -16,7 +16,7 @@ export class TolerantCommand extends Command {
     const withUnits = options.filter(takesUnit).map(({ long }) => long);
     const isValue = (at: number) =>
       withUnits.some((flag) => words[at - 1] === flag || words[at]?.startsWith(`${flag}=`));
-    // In `replay --at 5 s`, the last word may be the recording.
+    // Do not take an existing file for a unit: in `replay --at 5 s`, `s` may be the recording.
     const mayJoin = (at: number) => isValue(at) && !existsSync(words[at + 1] ?? '');
     return super.parseOptions(withUnitsJoined(words, mayJoin));
   }

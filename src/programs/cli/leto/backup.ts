@@ -1,4 +1,4 @@
-/** What `leto -backup` does, and the beginning of `leto -restore`. */
+/** Implements `leto -backup`, and the step of `leto -restore` that creates the node's data. */
 
 import { randomUUID } from 'node:crypto';
 import { backupFolder, toTlsDialOptions, writeBackup } from '../../../node/runtime/index.js';
@@ -11,7 +11,7 @@ import { withRespPort } from './join.js';
 import { type BackupPlan, initialMembers, type LetoPlan } from './plan.js';
 import { restoredClusterId } from './static-members.js';
 
-/** @throws {LetoError} as `writeBackup`, `backupMember` and `backupFolder` do */
+/** @throws {LetoError} whatever `writeBackup`, `backupMember` and `backupFolder` throw */
 export async function backUp(plan: BackupPlan): Promise<void> {
   const { file, folder, beforeIndex } = plan;
   const member = plan.member && (await withRespPort(plan.member));
@@ -29,9 +29,9 @@ export async function backUp(plan: BackupPlan): Promise<void> {
 }
 
 /**
- * Creates the data of a node of a new cluster: that of its only member, or of one of --cluster. The
- * clusterId is new too, so that no node of the old cluster takes it for its own. Returns a report.
- * @throws {LetoError} as `restoreBackup` does
+ * Creates a node's data from a backup, as a new cluster's only member or as one member of --cluster. The cluster id is
+ * new, so that nodes of the old cluster do not mistake this node for a peer. Returns a summary to print.
+ * @throws {LetoError} whatever `restoreBackup` throws
  */
 export async function restore(plan: LetoPlan, file: string): Promise<string> {
   const { folder, id: nodeId, cluster } = plan;

@@ -26,7 +26,7 @@ const configKind = {
   bytesMax: typedFileBytesMax,
   code: 'LETO_BAD_OPTION',
 } as const;
-/** Twice the longest path of Linux. It also bounds the work that one line causes. */
+/** The line length limit: twice Linux's PATH_MAX. It also bounds the time to parse a line. */
 export const configLineCharsMax = 8192;
 
 const configVersion = 1;
@@ -84,7 +84,7 @@ function settingLines(file: string, text: string): (SettingLine & { readonly pla
   });
 }
 
-/** Letter case, `-` and `_` do not matter: `PasswordFile` is `password-file`. */
+/** Returns the canonical flag name, ignoring case, `-` and `_`: `PasswordFile` becomes `password-file`. */
 function knownName(written: string): string {
   const letters = (name: string) => name.toLowerCase().replace(/[-_]/g, '');
   return [...flagNames, 'version'].find((name) => letters(name) === letters(written)) ?? written;

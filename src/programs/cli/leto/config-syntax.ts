@@ -5,7 +5,7 @@
 
 /** One line that is neither blank nor a comment. */
 export interface SettingLine {
-  /** As it was written, without dashes, quotes and a separator. */
+  /** The name as written, without leading dashes, quotes or the separator. */
   readonly name: string;
   readonly value: string;
   /** The quotes around the value. As in a shell, single quotes take `$` literally. */
@@ -14,13 +14,13 @@ export interface SettingLine {
   readonly mistake: string | null;
 }
 
-/** Editors choose smart quotes by language, and often get the direction wrong. */
+/** Any of these may open or close a value: editors pick smart quotes by language, often in the wrong direction. */
 const quoteMarks = { single: "'‘’‚‹›`", double: '"“”„«»' } as const;
 
-/** Characters without width, which come with text that is copied from a page or a terminal. */
+/** Zero-width and control characters, which creep in when text is pasted from a web page or a terminal. */
 const invisible = /[\u200b\u2060\ufeff]|[^\P{Cc}\s]/gu;
 const commentLine = /^(?:#|;|\/\/|-{3}$)/;
-/** A colon that touches the value belongs to it, as in `listen :5379`. */
+/** Matches the name and its separator. The colon in `listen :5379` is part of the value, not a separator. */
 const nameForm =
   /^[-–—]{0,2}(["']?)([a-z][\w-]*)\1(?:\s*(?::=|=[=>]?)|:(?!\d+(?:\s|$))|\s+:(?=\s|$)|(?=[\s:]|$))/i;
 const afterQuote = /^(?:[,;]?$|,?\s*(?:#|;|\/\/|\\$))/;
@@ -36,7 +36,7 @@ export function parseSettingLine(written: string): SettingLine | null {
     const mistake = 'this is not a setting; write a name and its value, as in: listen :5379';
     return { name: '', value: '', quotes: 'none', mistake };
   }
-  // Semicolons separate the members of a cluster.
+  // In the value of `cluster`, semicolons separate members instead of starting a comment.
   const isList = name.toLowerCase() === 'cluster';
   return { name, ...parseValue(line.slice(start.length).trim(), isList) };
 }
@@ -59,8 +59,8 @@ function parseValue(text: string, isList: boolean): Omit<SettingLine, 'name'> {
 }
 
 /**
- * Returns the values of a file by their names when only blanks separate the two, and only double quotes are special.
- * Releases read files in this way, and created folders with such names as `data # my keys`.
+ * Parses a settings file as earlier releases did: whitespace separates name and value, and only double quotes are
+ * special. This finds the folders that those releases created, with names such as `data # my keys`.
  */
 export function literalValues(text: string): ReadonlyMap<string, string> {
   const pairs = text.split('\n').map((line) => {

@@ -1,7 +1,7 @@
 /**
- * Finds the members that have moved while this node was away. As long as it knows no leader, it asks
- * the node of -join, and every node whose client address it knows, for the addresses of the members.
- * node/runtime/member-links.ts decides which addresses it then dials.
+ * Finds members whose addresses changed while this node was down. While the node knows no leader, it polls the -join
+ * member, and every node whose client address it knows, for the members' addresses. src/node/runtime/member-links.ts
+ * then decides which addresses to dial.
  */
 
 import { setTimeout } from 'node:timers/promises';
@@ -15,7 +15,7 @@ interface FindOptions {
   /** Ends the search. */
   readonly signal: AbortSignal;
   hasLeader(): boolean;
-  /** Where to ask; the answer may change. */
+  /** Returns the members to ask. Called in every round, because the list may change. */
   endpoints(): readonly MemberEndpoint[];
   onFound(addresses: ReadonlyMap<NodeId, Address>): void;
 }

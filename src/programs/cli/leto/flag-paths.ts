@@ -1,4 +1,4 @@
-/** Decides which file or folder a flag of `leto` means, on the command line or in a settings file. */
+/** Resolves the paths in the flags of `leto`, whether given on the command line or in a settings file. */
 
 import { sep } from 'node:path';
 import { badOption } from '../../../core/base/index.js';
@@ -27,8 +27,8 @@ export function withUserPaths(given: FlagValues, care: PathCare): FlagValues {
 }
 
 /**
- * Returns the path that a line of a settings file means. `literal` is how a release read the line, if it could. Whatever
- * the line says, a node never leaves data that is there, and never creates a folder from a slip of syntax.
+ * Resolves the path in a line of a settings file. `literal` is the value as earlier releases parsed it, if they could.
+ * Existing data at that path is never abandoned, and a syntax mistake never creates a folder.
  * @throws {LetoError} LETO_BAD_OPTION
  */
 export function pathOfSetting(
@@ -50,7 +50,7 @@ export function pathOfSetting(
   return !literal || literal === value ? path : choosePath(literal, path, care);
 }
 
-/** Finds what would be legal in a path, but was hardly meant as part of one. */
+/** Returns an error message if the value is a legal path but probably a mistake, such as an unexpanded `$HOME`. */
 function slipIn({ name, value, quotes }: SettingLine): string | null {
   if (value === '') return `${name} needs a path; put one that begins with # in quotes`;
   if (quotes === 'single') return null;
@@ -67,7 +67,7 @@ function slipIn({ name, value, quotes }: SettingLine): string | null {
   return /^[=:[{<]|["'”’]$/.test(value) ? `"${value}" does not look like a path; ${advice}` : null;
 }
 
-/** `isInUse` looks for the data of a node, so it does not apply to files. */
+/** Drops `isInUse` for flags that name a file, because that callback checks a folder for node data. */
 function careFor(name: string, care: PathCare): PathCare {
   const { isInUse: _, ...forFiles } = care;
   return argumentOf(name) === 'folder' ? care : forFiles;

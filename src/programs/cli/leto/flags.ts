@@ -1,7 +1,7 @@
 /**
- * The flags of `leto`, parsed as Go's flag package does: `-name value`, `-name=value`, `-name`
- * alone for a switch, and two dashes in place of one. As in raftd, a word that is no flag is the data
- * directory. What the values mean is decided in plan.ts.
+ * The flags of `leto`, parsed as Go's flag package does: `-name value`, `-name=value`, `-name` alone for a switch, and
+ * two dashes in place of one. As in goraft's raftd, a positional argument is the data directory. plan.ts interprets the
+ * values.
  */
 
 import { LetoError } from '../../../core/base/index.js';
@@ -17,8 +17,8 @@ export interface Flag {
 }
 
 /**
- * The default of -p, and how far above it the other two ports lie. A hundred nodes with consecutive ports
- * do not collide, and the ports stay clear of those that the system gives to outgoing connections.
+ * The default HTTP port (-p), and the offsets from it of the Redis and Raft ports. Up to 100 nodes with consecutive
+ * ports do not collide, and all ports stay below the ephemeral range.
  */
 export const raftdPorts = { http: 4001, listenOffset: 100, raftOffset: 200 } as const;
 
@@ -209,12 +209,12 @@ function splitFlag(word: string): { readonly name: string | null; readonly given
   return given === undefined ? { name } : { name, given };
 }
 
-/** In raftd, `-h` is followed by a host. */
+/** True for `-help`, and for `-h` without a value. With a value, `-h` sets the host, as in raftd. */
 function asksForHelp(name: string, next = '-'): boolean {
   return name === 'help' || (name === 'h' && next.startsWith('-'));
 }
 
-/** A stray word, as in `leto status`, `-v true` or a forgotten -join, must not become a new cluster's folder. */
+/** Sets -raftdir from the positional argument. Rejects likely mistakes: `leto status`, `-v true`, a bare host:port. */
 function withFolder(values: FlagValues, words: readonly string[]): FlagValues {
   const [folder, another] = words;
   if (folder === undefined) return values;
@@ -229,7 +229,7 @@ function withFolder(values: FlagValues, words: readonly string[]): FlagValues {
 }
 
 /**
- * Returns the value of a flag that a file sets by its name. Null when there is no such flag.
+ * Parses the value of a flag from a settings file. Returns null when there is no such flag.
  * @throws {LetoError} LETO_BAD_OPTION
  */
 export function parseSetting(name: string, text: string): string | null {

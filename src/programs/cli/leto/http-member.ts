@@ -1,6 +1,6 @@
 /**
- * Asks the HTTP port of a member where it serves Redis clients, because users of raftd pass that port to
- * -join. The join itself stays on the Redis port, with its checks. This request has the same password and TLS.
+ * Finds a member's Redis port by querying its HTTP port, because users of raftd pass the HTTP port to -join. The join
+ * itself, with its checks, always uses the Redis port. Both use the same password and TLS settings.
  */
 
 import { once } from 'node:events';
@@ -16,19 +16,19 @@ import {
 import type { Passwords } from '../../../node/client/index.js';
 import { toTlsDialOptions } from '../../../node/runtime/index.js';
 
-/** The address at which a member serves Redis or HTTP clients, and the means to get in. */
+/** A member's Redis or HTTP address, with the password and TLS settings to connect to it. */
 export interface MemberEndpoint extends Address, Passwords {
   readonly tls: TlsSettings | null;
 }
 
-/** The status of a node has a few hundred bytes for each peer. */
+/** The size limit of a /status response, which needs only a few hundred bytes per peer. */
 const statusBytesMax = 1024 * 1024;
 const answerMsMax = 5000;
 
 /**
- * Returns the member with its Redis port. The host stays, so no answer can send the password elsewhere.
+ * Returns the member with its Redis port. The host is kept, so a response cannot redirect the password elsewhere.
  * @throws {LetoError} LETO_NODE_STATE for a wrong password, LETO_BAD_OPTION when the server is not a node
- * @throws the error of the connection, or of a server that may answer later
+ * @throws a plain Error, worth a retry, for a connection failure or HTTP status 429 or 5xx
  */
 export async function askForRespPort(
   member: MemberEndpoint,
@@ -58,7 +58,7 @@ async function getStatus({ host, port, password, tls }: MemberEndpoint, signal: 
     host,
     port,
     path: '/status',
-    // A node accepts this name, whichever name reaches it.
+    // A node always accepts `Host: localhost`, whatever name was used to reach it.
     headers: { host: 'localhost' },
     agent: false,
     signal,

@@ -1,6 +1,6 @@
 /**
- * What `leto -init` does. It makes the creation of a cluster a step of its own, so that the nodes can all
- * run with -cluster-id and -join, with which none of them ever creates one.
+ * Implements `leto -init`, which makes creating a cluster a separate step. All nodes can then run with -cluster-id and
+ * -join, and so never create a second cluster by accident.
  */
 
 import { randomUUID } from 'node:crypto';

@@ -1,6 +1,6 @@
 /**
- * Asks a member of a cluster, as a Redis client, for what a node must know, and to let it join.
- * What a refusal means for the process is decided in leto-node.ts.
+ * The client side of joining: asks an existing member, over the Redis protocol, for the cluster's id and members, and
+ * to add this node. leto-node.ts decides how the process reacts to a refusal.
  */
 
 import { setTimeout } from 'node:timers/promises';
@@ -32,7 +32,7 @@ export type { MemberEndpoint };
 export interface RetryLimits {
   readonly retryMsMax: number;
   readonly signal: AbortSignal;
-  /** Called with the reason of each failed attempt that another one follows. */
+  /** Called before each retry, with the reason why the last attempt failed. */
   readonly onRetry?: (reason: string) => void;
 }
 
@@ -40,13 +40,13 @@ export interface RetryLimits {
 export type JoinAttempt<T> = { readonly result: T } | { readonly retryReason: string };
 
 const statusCommand = ['raft', 'status'];
-/** A read: the answer shows that the node has applied all that was committed before (6.4). */
+/** A linearizable read, used as a barrier: once it is answered, the node has applied all earlier commits (6.4). */
 const catchUpCommand = ['exists', 'leto'];
 
 /**
- * Asks a member for the id of its cluster, until it knows.
- * @throws {LetoError} LETO_TIMED_OUT; LETO_NODE_STATE when the member refuses for good; LETO_BAD_OPTION
- * when the address is not one for clients
+ * Asks a member for its cluster id, and retries until it has one.
+ * @throws {LetoError} LETO_TIMED_OUT; LETO_NODE_STATE on a permanent refusal; LETO_BAD_OPTION when the address is not a
+ * client port
  */
 export function askForCluster(member: MemberEndpoint, limits: RetryLimits): Promise<string> {
   const { signal } = limits;
@@ -61,7 +61,7 @@ export function askForCluster(member: MemberEndpoint, limits: RetryLimits): Prom
   });
 }
 
-/** A Raft port hangs up on a Redis client without a word. Throws `error` again for any other port. */
+/** Throws a helpful error if the connection closed silently because it went to a Raft port; else rethrows `error`. */
 async function explainHangUp(
   member: MemberEndpoint,
   error: unknown,
@@ -76,8 +76,8 @@ async function explainHangUp(
 }
 
 /**
- * Returns the member with its Redis port, for a caller that connects by itself and reports what fails then.
- * @throws {LetoError} as `askForRespPort` does
+ * If `member` is an HTTP port, returns it with its Redis port. Connection errors are left for the caller to hit.
+ * @throws {LetoError} whatever `askForRespPort` throws
  */
 export async function withRespPort(member: MemberEndpoint): Promise<MemberEndpoint> {
   const { signal } = new AbortController();
@@ -92,7 +92,7 @@ export async function withRespPort(member: MemberEndpoint): Promise<MemberEndpoi
   });
 }
 
-/** What a member knows of its cluster. The members are those of its log, committed or not. */
+/** A member's view of its cluster. The membership is the latest in its log, committed or not. */
 export interface MemberStatus {
   readonly clusterId: string | null;
   readonly voters: readonly string[];
@@ -105,10 +105,10 @@ export interface MemberStatus {
 }
 
 /**
- * Asks a member once for its status. The member must have caught up first: if it did not know the
- * latest members, one of them that has lost its data would be taken for a new node.
- * @throws {LetoError} LETO_NODE_STATE when the member refuses for good
- * @throws the error of the connection
+ * Asks a member once for its status, after a read that makes it catch up. With a stale membership, an existing member
+ * that has lost its data would be mistaken for a new node.
+ * @throws {LetoError} LETO_NODE_STATE on a permanent refusal
+ * @throws any connection error
  */
 export async function askForStatus(
   member: MemberEndpoint,
@@ -135,7 +135,7 @@ export async function askForStatus(
 
 /**
  * Sends JOIN or LEAVE once to a member, which passes it on to the leader.
- * @throws as `askForStatus` does
+ * @throws whatever `askForStatus` throws
  */
 export async function askForChange(
   member: MemberEndpoint,
@@ -148,10 +148,10 @@ export async function askForChange(
 }
 
 /**
- * Asks a member once for the Raft addresses of all members; the one of the member itself is where
- * it runs now. Returns null when it belongs to another cluster, or to none yet.
- * @throws {LetoError} LETO_NODE_STATE when the member refuses for good
- * @throws the error of the connection
+ * Asks a member once for the Raft addresses of all members. For the member itself, its current address overrides the
+ * recorded one. Returns null when it belongs to another cluster, or to none yet.
+ * @throws {LetoError} LETO_NODE_STATE on a permanent refusal
+ * @throws any connection error
  */
 export async function askForAddresses(
   member: MemberEndpoint,
@@ -174,8 +174,8 @@ export async function askForAddresses(
 }
 
 /**
- * Sends JOIN to a member, which passes it on to the leader, until the node is a voter.
- * @throws {LetoError} LETO_TIMED_OUT; LETO_NODE_STATE when the join is refused for good
+ * Sends JOIN to a member, which forwards it to the leader. Retries until this node is a voter.
+ * @throws {LetoError} LETO_TIMED_OUT; LETO_NODE_STATE on a permanent refusal
  */
 export function askToJoin(
   member: MemberEndpoint,
@@ -207,7 +207,7 @@ export async function retryUntilDeadline<T>(
     const hasTime = performance.now() + backoffMs < deadlineMs;
     if (hasTime) onRetry?.(outcome.retryReason);
     if (hasTime) await setTimeout(backoffMs, null, { signal });
-    // After a late wake-up too little may be left for an answer, and the last reason says more.
+    // Also give up if the timer fired late: a rushed attempt would only replace the real reason with a timeout.
     if (!hasTime || performance.now() + backoffMsMin >= deadlineMs)
       throw joinTimeoutError(member, outcome.retryReason);
   }
@@ -245,8 +245,8 @@ function isFromHttpPort(error: unknown): boolean {
 }
 
 /**
- * Asks at either port of a member. Redis comes first, because an HTTP port answers it with a plain 400, while a
- * Redis port logs HTTP as an attack.
+ * Sends commands to a member whose address may be its Redis or its HTTP port. Tries Redis first, because an HTTP port
+ * answers that with a plain 400, whereas a Redis port logs an HTTP request as an attack.
  */
 async function ask(
   member: MemberEndpoint,
@@ -268,7 +268,7 @@ async function ask(
 
 /**
  * Sends the commands in order; returns the last reply, or the first that is an error.
- * @throws {LetoError} LETO_NODE_STATE when the member refuses for good
+ * @throws {LetoError} LETO_NODE_STATE on a permanent refusal
  */
 async function askRespPort(
   member: MemberEndpoint,
@@ -277,7 +277,7 @@ async function askRespPort(
   signal: AbortSignal,
 ): Promise<RespReply> {
   signal.throwIfAborted();
-  // A connection never removes its listener from a signal, so each gets a signal of its own.
+  // Use a separate signal per connection, because a connection never removes its abort listener.
   const connectionAbort = new AbortController();
   const hangUp = () => connectionAbort.abort();
   signal.addEventListener('abort', hangUp);
@@ -302,8 +302,7 @@ async function askRespPort(
 }
 
 /**
- * Returns the reply unless it is final: `ERR`, NOAUTH and WRONGPASS will not change with another
- * attempt, while other error words describe a passing state.
+ * Throws on the permanent errors ERR, NOAUTH and WRONGPASS. Returns any other reply, including transient errors.
  * @throws {LetoError} LETO_NODE_STATE
  */
 function checkFinal(member: Address, reply: RespReply): RespReply {
@@ -320,7 +319,7 @@ function textOf(reply: RespReply): string {
   return 'text' in reply ? reply.text : `unexpected reply of type ${reply.type}`;
 }
 
-/** Reads a map as RESP2 has it: an array of names and values in turn. */
+/** Reads a RESP2 map: a flat array of alternating names and values. */
 function toFields(reply: RespReply | undefined): Map<string, RespReply> {
   const items = reply?.type === 'array' ? reply.items : [];
   const fields = new Map<string, RespReply>();

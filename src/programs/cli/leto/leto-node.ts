@@ -1,7 +1,6 @@
 /**
- * Runs one node as the process `leto`: starts its disk thread, joins or creates the cluster, and
- * hands leadership over at the end. The protocol of joining is in join.ts, what the flags mean in
- * plan.ts.
+ * Runs one node as the `leto` process: starts its disk thread, joins or creates the cluster, and transfers leadership
+ * at shutdown. The join protocol is in join.ts, and plan.ts interprets the flags.
  */
 
 import { randomUUID } from 'node:crypto';
@@ -66,7 +65,7 @@ export class LetoNode implements Closable {
   #node: Node | null = null;
   #ports: NodePorts | null = null;
   #report: NodeReport | null = null;
-  /** True when the cluster has refused to let this node join. After a time-out it may still do so. */
+  /** True if the cluster refused this node's join. A timeout does not count, because that join may still succeed. */
   #isRefused = false;
   #started: Promise<void> = Promise.resolve();
   #closed: Promise<void> | null = null;
@@ -74,7 +73,7 @@ export class LetoNode implements Closable {
   /** Never resolves; rejects with the error that crashed the node. */
   readonly failed: Promise<never>;
 
-  /** `signal` aborts what `start` waits for; the caller must still call `close` then. */
+  /** Aborting `signal` cancels a pending `start`. The caller must still call `close`. */
   constructor(plan: LetoPlan, log: LetoLog, signal: AbortSignal) {
     this.#plan = plan;
     this.#log = log;
@@ -95,7 +94,7 @@ export class LetoNode implements Closable {
     return this.#started;
   }
 
-  /** Uses another password and other certificates from now on; the secret stays, and so does TLS. */
+  /** Switches to a new password and new certificates. The peer secret, and whether TLS is on, cannot change. */
   protect({ password, passwordAlias, tls }: LetoProtection): void {
     const { protection } = this.#plan;
     const next = {
@@ -140,11 +139,11 @@ export class LetoNode implements Closable {
     if (this.#node) await this.#handOver(this.#node);
     await this.#node?.stop();
     await this.#disk?.close();
-    // Empty data would bind the next start to this id and cluster, which may have been the mistake.
+    // After a refused join, delete the empty data: it would tie the next start to a possibly wrong id or cluster.
     if (this.#isRefused && this.#node?.isBlank) await deleteUnusedData(this.#plan.folder);
   }
 
-  /** Gives up after a while: the others elect a leader even when the successor does not answer. */
+  /** Transfers leadership and compacts the log, with a timeout. If the transfer fails, the others hold an election. */
   async #handOver(node: Node): Promise<void> {
     const { signal } = this.#forced;
     if (signal.aborted) return;
@@ -153,7 +152,7 @@ export class LetoNode implements Closable {
     this.#forced.abort();
   }
 
-  /** Returns the cluster id of the data; without data, that of the cluster to join or to create. */
+  /** Returns the cluster id stored in the node's data or, without data, the id of the cluster to join or create. */
   async #findClusterId(): Promise<string> {
     const { folder, id, cluster } = this.#plan;
     const join = this.#joinMember;
@@ -164,7 +163,7 @@ export class LetoNode implements Closable {
       if (join) await this.#checkCluster(own, join);
       return own;
     }
-    // Without LevelDB, the wait for other members would be in vain.
+    // Load LevelDB first, so that a failure to load it is reported before the wait for other members.
     if (join || cluster) await loadLevelDb(folder);
     if (!join) return cluster ? this.#waitForMembers(cluster) : randomUUID();
     this.#log.notice(`${id} has no data in ${folder} yet, and contacts ${formatAddress(join)}`);
@@ -176,7 +175,7 @@ export class LetoNode implements Closable {
     return clusterId;
   }
 
-  /** `own` is the cluster of the node's data. */
+  /** Prepares to run in the cluster named by -cluster-id. `own` is the cluster id in the node's data, if any. */
   async #enterNamedCluster(clusterId: string, own: string | null): Promise<string> {
     checkOwnData(this.#plan, own);
     if (own !== null) return own;
@@ -192,7 +191,7 @@ export class LetoNode implements Closable {
     return new NamedCluster(this.#plan, join, this.#signal, (text) => this.#log.notice(text));
   }
 
-  /** Accepts a member that does not answer: a node that has data starts without its help. */
+  /** Throws if the -join member is in another cluster. If it is unreachable, a node with data starts anyway. */
   async #checkCluster(own: string, join: MemberEndpoint): Promise<void> {
     const signal = this.#signal;
     const joined = await askForCluster(join, { retryMsMax: 0, signal }).catch(() => null);
@@ -200,7 +199,7 @@ export class LetoNode implements Closable {
     throw otherClusterDataError(this.#plan.folder, formatAddress(join));
   }
 
-  /** Waits for all other members, since a static cluster is created by all of them together. */
+  /** Waits for all other members, because a static cluster is created by all of them together. */
   async #waitForMembers({ clusterId, members }: StaticCluster): Promise<string> {
     const { id, folder } = this.#plan;
     const others = [...members].filter(([member]) => member !== id);
@@ -227,7 +226,7 @@ export class LetoNode implements Closable {
     });
   }
 
-  /** Where other members serve clients, as far as this node was told. */
+  /** Returns the -join member, and the client endpoints that this node has learned for the other members. */
   #knownEndpoints({ clientAddresses }: Node): MemberEndpoint[] {
     const { id, protection } = this.#plan;
     const others = [...clientAddresses].filter(([member]) => member !== id);
@@ -247,7 +246,7 @@ export class LetoNode implements Closable {
       this.#node = await this.#startNode(disk, clusterId);
     } catch (error) {
       await disk.close();
-      // The other members of a static cluster have begun, and expect this one with its data.
+      // Delete the new data, except in a static cluster, whose other members have started and expect it to exist.
       if (!hadData && !cluster) await deleteUnusedData(folder);
       throw error;
     }

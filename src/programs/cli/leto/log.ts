@@ -1,6 +1,6 @@
 /**
- * The log of `leto`: one JSON object a line, chosen by -v, -debug and -trace. The sentences come
- * from src/node/runtime; values of keys are never in them.
+ * The log output of `leto`: one JSON object per line, filtered by -v, -debug and -trace. The message texts come from
+ * src/node/runtime, and never contain the values of keys.
  */
 
 import { pino } from 'pino';
@@ -81,7 +81,7 @@ export class LetoLog implements NodeObserver {
     this.#logger.level = minSeverity[level];
   }
 
-  /** Logs a line at every level. */
+  /** Logs a line regardless of the log level. */
   notice(text: string): void {
     this.#logger.notice(text);
   }

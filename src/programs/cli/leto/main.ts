@@ -25,11 +25,11 @@ import { readAgain } from './read-again.js';
 
 const privateMask = 0o077;
 
-/** Runs `leto` with `process.argv`; sets the exit code and leaves the end to Node. */
+/** Runs `leto` with `process.argv`. Sets the exit code and lets the process exit naturally. */
 export async function leto(argv: readonly string[]): Promise<void> {
-  // LevelDB creates its files readable for everybody.
+  // Without this umask, LevelDB would create world-readable files.
   process.umask(privateMask);
-  // Neither ends a node: it goes on without the reader of its output and of its log.
+  // Keep the node running when stdout or stderr can no longer be written.
   ignoreLostErrors();
   onOutputLost((loss) => {
     if (loss === 'diskFull') process.exitCode = exitCodes.failed;
@@ -44,8 +44,8 @@ export async function leto(argv: readonly string[]): Promise<void> {
 }
 
 /**
- * Returns what the flags ask for: the usage, a check or a backup of the data, a new cluster, or a running
- * node, which may begin with a backup.
+ * Returns the action that the flags select: print the usage, verify or back up the data, create a cluster, or run a
+ * node, optionally after restoring a backup.
  */
 async function chooseAction(args: readonly string[]): Promise<() => Promise<void>> {
   const given = parseFlags(args);
@@ -82,7 +82,7 @@ async function verify({ id, folder }: Pick<LetoPlan, 'id' | 'folder'>): Promise<
   print((await describeData(id, folder)).join('\n'));
 }
 
-/** `given` are the flags of the command line, without those of a file, and `warnings` come from reading both. */
+/** Runs the node until shutdown. `given` holds only the command-line flags, for reloading the settings on SIGHUP. */
 async function runNode(plan: LetoPlan, given: FlagValues, warnings: string[]): Promise<void> {
   const { stderr } = process;
   const write = (line: string) => stderr.write(stderr.isTTY ? humanLine(line) : line);
@@ -98,7 +98,7 @@ async function runNode(plan: LetoPlan, given: FlagValues, warnings: string[]): P
     await Promise.race([shutdown.untilRequested(), node.failed]);
     log.notice(`${plan.id} is stopping`);
   } catch (error) {
-    // A node that is told to stop while it still waits for others ends its start with an error.
+    // A shutdown makes `start` reject if it is still waiting for other members. That is not a failure.
     if (shutdown.signal.aborted) return;
     reportError(error, 'leto');
     process.exitCode = exitCodeOf(error);

@@ -1,7 +1,7 @@
 /**
- * How a node with -cluster-id enters its cluster. An empty folder cannot tell a first start from a lost disk,
- * and the peers that could tell may be down. So such a node never creates a cluster: it waits for the one that
- * the id names, however long that takes. init-cluster.ts creates it.
+ * Joins the cluster that -cluster-id names. A node with an empty folder cannot distinguish a first start from a lost
+ * disk, and the peers that would know may be down. So with -cluster-id a node never creates a cluster: it waits
+ * indefinitely for the named one, which `leto -init` creates (init-cluster.ts).
  */
 
 import { LetoError } from '../../../core/base/index.js';
@@ -23,7 +23,7 @@ const changeMsMax = 60_000;
 const reasonsMax = 10;
 
 /**
- * Checks that a node with -cluster-id can run. `own` is the cluster of its data, and null without data.
+ * Checks that a node with -cluster-id can run. `own` is the cluster id in its data, or null without data.
  * @throws {LetoError} LETO_DATA_FOREIGN; LETO_NODE_STATE when it has neither data nor -join
  */
 export function checkOwnData({ clusterId, folder, join }: LetoPlan, own: string | null): void {
@@ -39,7 +39,7 @@ export function checkOwnData({ clusterId, folder, join }: LetoPlan, own: string 
   throw new LetoError('LETO_NODE_STATE', message);
 }
 
-/** A voter that has lost its data could vote twice in one term (3.8). */
+/** The error for a member that has lost its data. It must not start: it could vote twice in one term (3.8). */
 export function alreadyMemberError({ id, folder }: LetoPlan): LetoError {
   const message =
     `${id} is already a member of that cluster, but its data is not in ${folder}; give the ` +
@@ -73,8 +73,8 @@ export class NamedCluster {
   }
 
   /**
-   * Resolves when a node without data may start: a committed configuration lacks it. If it is a member,
-   * it has lost its data and is removed first, which takes a majority without it.
+   * Waits until a committed configuration excludes this node, so that it can safely start without data. If it is still
+   * a member, it has lost its data and is removed first, which needs a majority without this node.
    * @throws {LetoError} LETO_NODE_STATE when a member at another address has its id, or that member still runs
    */
   untilNoMember(): Promise<void> {
@@ -89,7 +89,7 @@ export class NamedCluster {
         firstAbsence = null;
         return this.#leave(status);
       }
-      // A removal that is only in the log can still be overwritten, but not within its term.
+      // Wait for the removal to commit. A new term may overwrite an uncommitted removal, so start over then.
       if (firstAbsence?.term !== status.term) firstAbsence = status;
       if (status.commitIndex >= firstAbsence.lastLogIndex) return { result: undefined };
       return { retryReason: 'its latest entries are not committed yet' };
@@ -97,8 +97,8 @@ export class NamedCluster {
   }
 
   /**
-   * Resolves when the running node is a voter. Its own data may say so wrongly, because it may have been
-   * removed while it was down.
+   * Resolves when the running node is a voter, rejoining if necessary. Until it knows a leader, its own configuration
+   * is not trusted, because it may have been removed while it was down.
    */
   untilVoter(report: () => NodeReport | null): Promise<void> {
     const { id, advertised } = this.#plan;
@@ -116,16 +116,16 @@ export class NamedCluster {
 
   async #leave({ addresses }: MemberStatus): Promise<JoinAttempt<never>> {
     const { id, advertised } = this.#plan;
-    // Settings that were copied to another machine must not push out the node that they came from.
+    // Check the address, so that settings copied to another machine do not evict the original node.
     if (addresses.get(id) !== formatAddress(advertised.raft)) throw alreadyMemberError(this.#plan);
-    // Nor must a second start with another -raftdir. It would find its ports taken only after the removal.
+    // Do not evict a running node when it is started twice with another -raftdir. The port clash would come too late.
     if (await isRaftPort(advertised.raft, this.#member.tls)) throw stillRunningError(this.#plan);
     const left = await this.#change('leave', id);
     if (!('result' in left)) return left;
     return { retryReason: `${id} has lost its data, so it was removed and joins as a new member` };
   }
 
-  /** The address may be that of a load balancer, with a node of another cluster behind it. */
+  /** Fetches the status, and asks for a retry if another cluster answers, as it may behind a load balancer. */
   async #askForStatus(): Promise<JoinAttempt<MemberStatus>> {
     const asked = await askForStatus(this.#member, this.#signal);
     if (!('result' in asked) || asked.result.clusterId === this.#plan.clusterId) return asked;

@@ -48,7 +48,7 @@ export interface LetoPlan {
   readonly advertised: NonNullable<NodeSettings['advertised']>;
   /** Null unless the node is a member of a static cluster. */
   readonly cluster: StaticCluster | null;
-  /** The only cluster in which the node may run; absent when any will do. */
+  /** From -cluster-id: the only cluster in which the node may run. Absent without that flag. */
   readonly clusterId?: string;
   /** The Redis or HTTP address of a member of the cluster to join; null when there is none. */
   readonly join: Address | null;
@@ -57,15 +57,15 @@ export interface LetoPlan {
   /** Present when -master-name is given. */
   readonly masterName?: string;
   readonly level: LogLevel;
-  /** Sentences that are logged before the node starts. */
+  /** Warnings to log before the node starts. */
   readonly warnings: readonly string[];
 }
 
 const seedMax = 2 ** 48 - 1;
 
 /**
- * Returns the id in the node's data when the flags leave the id to it, as raftd's do; otherwise null.
- * @throws {LetoError} LETO_BAD_OPTION, or as `nodeIdIn` does
+ * With raftd-style flags that give no id, returns the node id stored in the data folder. Otherwise returns null.
+ * @throws {LetoError} LETO_BAD_OPTION, or whatever `nodeIdIn` throws
  */
 export async function readStoredId(flags: FlagValues): Promise<string | null> {
   if (!isRaftdStyle(flags) || flags.has('id') || flags.has('node')) return null;
@@ -132,12 +132,12 @@ export interface BackupPlan {
   readonly file: string;
   readonly member: MemberEndpoint | null;
   readonly folder: string;
-  /** The first entry of the folder's log that is left out. */
+  /** The log entries from this index on are left out of the backup of a folder. */
   readonly beforeIndex?: number;
 }
 
 /**
- * Returns what `-backup` writes where; ignores the flags of a running node.
+ * Returns the source and the destination of `-backup`. Ignores flags that only apply to a running node.
  * @throws {LetoError} LETO_BAD_OPTION
  */
 export function planBackup(flags: FlagValues, file: string): BackupPlan {
@@ -155,7 +155,7 @@ function beforeIndexOf(flags: FlagValues): Pick<BackupPlan, 'beforeIndex'> {
 }
 
 /**
- * Refuses -before-index wherever it would have no effect: an operator would take the entry for skipped.
+ * Rejects -before-index where it has no effect, so that an operator does not believe entries were left out.
  * @throws {LetoError} LETO_BAD_OPTION
  */
 export function checkBeforeIndex(flags: FlagValues): void {
@@ -176,7 +176,7 @@ export function checkRestore({ join, clusterId }: LetoPlan): void {
 }
 
 /**
- * Refuses -init beside a flag that asks for something else.
+ * Rejects -init in combination with -backup, -verify or -cluster.
  * @throws {LetoError} LETO_BAD_OPTION
  */
 export function checkInit(flags: FlagValues): void {
@@ -203,7 +203,7 @@ function folderOf(
   return resolve(userPath(flags.get('raftdir') ?? initial, { warn }));
 }
 
-/** The scheme of a URL never turns TLS off: the node's own flags decide, and the member says its protocol. */
+/** Parses -join, which may be a URL. The scheme never disables TLS or picks the protocol, which is detected. */
 function joinAddressOf(flags: FlagValues, { tls }: LetoProtection): Address {
   const text = flags.get('join') ?? '';
   if (text.includes('@'))
@@ -216,10 +216,10 @@ function joinAddressOf(flags: FlagValues, { tls }: LetoProtection): Address {
   throw badFlag('join', `is "${text}"; it must be host:port, as in localhost:4001, or such a URL`);
 }
 
-/** The users of a static cluster use HTTP, so no fixed port is taken for Redis clients. */
+/** The default Redis address in a static cluster: any free port, because its clients normally use HTTP. */
 const anyPort: Address = { host: '127.0.0.1', port: 0 };
 
-/** The error texts are goraft's, which writes its flags with two dashes. */
+/** Parses the flags of a static cluster, if any. The error texts match goraft's, including its double dashes. */
 function staticClusterOf(flags: FlagValues): StaticCluster | null {
   if (!flags.has('cluster') && !flags.has('node')) return null;
   if (!flags.has('node')) throw missing('--node $index');
@@ -342,7 +342,7 @@ export function toLetoNodeSettings(plan: LetoPlan, clusterId: string): NodeSetti
       http: plan.usesPortFlag ? '-p' : '-http',
     },
     advertised,
-    // Members of a static cluster start at any time, and none of them is the first.
+    // In a static cluster no member campaigns early: they start in any order, with no designated first node.
     campaignsFirst: cluster === null,
     ...protection,
     dataDir: folder,

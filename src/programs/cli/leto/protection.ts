@@ -1,6 +1,6 @@
 /**
- * Reads what protects the ports of a node, and refuses to open an unprotected port to other
- * machines. The files of TLS are checked in ../shell/tls-files.ts.
+ * Reads a node's password, peer secret and TLS files, and refuses to expose an unprotected port to other machines. The
+ * TLS files are validated in ../shell/tls-files.ts.
  */
 
 import { LetoError } from '../../../core/base/index.js';

@@ -1,6 +1,6 @@
 /**
- * Translates the command line of raftd, `-h host -p port folder`, into the flags of `leto`. raftd has one
- * port and invents a name, so the other two ports and the id are derived, the same way at every start.
+ * Translates the command line of goraft's raftd, `-h host -p port folder`, into `leto` flags. raftd takes one port and
+ * no id, so the other two ports and the node id are derived deterministically.
  */
 
 import { badOption } from '../../../core/base/index.js';
@@ -10,17 +10,17 @@ import { type FlagValues, folderArgument, raftdPorts } from './flags.js';
 const portMax = 65_535;
 const idLengthMax = 64;
 
-/** Flags that say who the node is, or where it listens, in the terms of Leto or goraft. */
+/** Flags that set the node's id or address in the style of Leto or goraft, and so rule out raftd's defaults. */
 const otherStyleFlags = ['id', 'node', 'listen', 'http'];
 
-/** True when the node takes its id from its data, or invents one, unless -id names it. */
+/** True for a raftd-style command line, where the node id is read from the data or generated unless -id is given. */
 export function isRaftdStyle(flags: FlagValues): boolean {
   if (flags.has('p') || flags.has('h')) return true;
   return flags.has(folderArgument) && !otherStyleFlags.some((name) => flags.has(name));
 }
 
 /**
- * Adds the flags that raftd's imply; those that were given stay. `storedId` is the id in the node's data.
+ * Adds the flags that a raftd-style command line implies; explicit flags win. `storedId` is the id in the data.
  * @throws {LetoError} LETO_BAD_OPTION
  */
 export function withRaftdFlags(flags: FlagValues, storedId: string | null): FlagValues {
@@ -28,13 +28,13 @@ export function withRaftdFlags(flags: FlagValues, storedId: string | null): Flag
   if (flags.has('http')) throw badOption('-p and -h set the same as -http; give only one of them');
   const [host, port] = [hostOf(flags), portOf(flags)];
   const at = (offset: number) => formatAddress({ host, port: port + offset });
-  // A static cluster has its own rules for the rest.
+  // In a static cluster, -p sets only the HTTP address. plan.ts derives the other settings from --cluster.
   if (flags.has('node')) return new Map([['http', at(0)], ...flags]);
   const name = host === loopback ? 'node' : host.replace(/[^A-Za-z0-9_-]/g, '-');
   const invented = `${name}-${port}`.slice(-idLengthMax);
   return new Map([
     ['id', storedId ?? invented],
-    // Adding -p to a command line with -id must not move the node away from its data.
+    // With -id, keep the default -raftdir, so that adding -p does not point the node at a different folder.
     ...(flags.has('id') ? [] : [['raftdir', invented] as const]),
     ['http', at(0)],
     ['listen', at(raftdPorts.listenOffset)],
@@ -43,7 +43,7 @@ export function withRaftdFlags(flags: FlagValues, storedId: string | null): Flag
   ]);
 }
 
-/** `localhost` may resolve to ::1 first, where clients of 127.0.0.1 would not find the node. */
+/** Used in place of `localhost`, which may resolve to ::1, where clients of 127.0.0.1 would not find the node. */
 const loopback = '127.0.0.1';
 
 function hostOf(flags: FlagValues): string {

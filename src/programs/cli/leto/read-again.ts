@@ -1,4 +1,4 @@
-/** What a running `leto` does on SIGHUP: it reads its certificates, password and log level again. */
+/** Handles SIGHUP in a running `leto`: reloads the certificates, the password and the log level. */
 
 import { toErrorData } from '../../../core/base/index.js';
 import { holdsNodeData } from '../../../node/runtime/index.js';
@@ -36,7 +36,7 @@ export function readAgain(
   }
 }
 
-/** Names what differs from the start, but cannot change while the node runs. */
+/** Returns the names of the changed settings that only take effect after a restart. */
 function fixedChanges(started: LetoPlan, plan: LetoPlan): string[] {
   const texts = (of: LetoPlan): (readonly [name: string, text: string | null])[] => [
     ['its id', of.id],

@@ -1,4 +1,4 @@
-/** Parses the value of --cluster: the members of a static cluster, as goraft's kvapi has it. */
+/** Parses --cluster, the member list of a static cluster, in the syntax of goraft's kvapi example. */
 
 import { createHash } from 'node:crypto';
 import { LetoError } from '../../../core/base/index.js';
@@ -21,7 +21,7 @@ export interface StaticCluster {
 
 /** How many hexadecimal digits of the SHA-256 digest go into a clusterId. */
 const digestChars = 32;
-/** A larger cluster is slow to find a majority; goraft has no limit. */
+/** The size limit of a static cluster. goraft has none, but larger clusters are slow to reach a majority. */
 export const staticMembersMax = 9;
 
 /**
@@ -50,14 +50,14 @@ export function parseStaticCluster(text: string): StaticCluster {
 }
 
 /**
- * Returns the clusterId of these members with the state of a backup. It differs from that of the
- * cluster that was lost, and is the same for each member that is restored from that backup.
+ * Returns the id of a static cluster that is restored from a backup. It differs from the original cluster's id, and is
+ * the same on every member that restores the same backup.
  */
 export function restoredClusterId({ clusterId }: StaticCluster, takenAt: string): string {
   return `${clusterId}-${Date.parse(takenAt)}`;
 }
 
-/** True when `clusterId` is that of these members, restored from a backup or not. */
+/** True if `other` is this static cluster's id, or the id that it gets when restored from a backup. */
 export function isClusterOf({ clusterId }: StaticCluster, other: string): boolean {
   return other === clusterId || other.startsWith(`${clusterId}-`);
 }

@@ -1,6 +1,6 @@
 /**
- * Takes a backup of a running member, as one of its Redis clients: the member writes a snapshot to its
- * disk as it often does, and gives it away chunk by chunk. Its clients are served meanwhile.
+ * Backs up a running member over the Redis protocol: makes it take an ordinary snapshot, then downloads that snapshot
+ * chunk by chunk. The member keeps serving its clients meanwhile.
  */
 
 import type { ConnectionOptions } from 'node:tls';
@@ -16,15 +16,15 @@ import type { BackupHeader, BackupWriter } from '../../../node/runtime/index.js'
 
 /** How long a reply may take. A member answers SNAPSHOT within a minute. */
 const replyMsMax = 75_000;
-/** How often SNAPSHOT is repeated, since a large snapshot may take longer than a minute. */
+/** How many times SNAPSHOT is sent. It times out after a minute, and a large snapshot may take longer. */
 const snapshotAttemptsMax = 10;
-/** How often a backup starts over, because the member was sent a newer snapshot by its leader. */
+/** How many times the download is tried. It starts over when the leader sends the member a newer snapshot. */
 const readAttemptsMax = 5;
 
-/** Takes the chunks of a snapshot: a file, or the memory of an export. */
+/** Receives the chunks of a snapshot: a backup file, or the in-memory state that `export` reads from. */
 type ChunkTaker = Pick<BackupWriter, 'begin' | 'add'>;
 
-/** Where a member serves Redis clients, and the means to get in. */
+/** A member's Redis address, with the password and TLS options to connect to it. */
 interface BackupSource extends Address, Passwords {
   readonly tls: ConnectionOptions | null;
 }
@@ -88,7 +88,7 @@ class Member {
     });
   }
 
-  /** A linearizable read: then the member has applied all that was confirmed before (6.4). */
+  /** Does a linearizable read, after which the member has applied every write acknowledged earlier (6.4). */
   async catchUp(): Promise<void> {
     await this.ask('raft', 'reads', 'linearizable');
     await this.ask('exists', 'leto');
@@ -116,7 +116,7 @@ class Member {
     throw backupRefused(this.#place, 'it has no data yet');
   }
 
-  /** Returns false when another snapshot came into force meanwhile. */
+  /** Downloads the snapshot at `index` into `writer`. Returns false if a newer snapshot replaced it meanwhile. */
   async copySnapshot(index: number, writer: ChunkTaker): Promise<boolean> {
     for (let number = 0; ; number += 1) {
       const reply = await this.ask('raft', 'chunk', `${index}`, `${number}`);

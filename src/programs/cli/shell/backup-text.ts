@@ -1,4 +1,4 @@
-/** What both programs say about a backup that was taken or restored. */
+/** The messages that `leto` and `leto-cluster` print after taking or restoring a backup. */
 
 import type { BackupContent, BackupHeader } from '../../../node/runtime/index.js';
 

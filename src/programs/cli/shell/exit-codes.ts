@@ -1,4 +1,4 @@
-/** The exit codes of both programs, and which error leads to which. */
+/** The exit codes of `leto` and `leto-cluster`, and the mapping from errors to them. */
 
 import { type ErrorCode, LetoError } from '../../../core/base/index.js';
 
@@ -11,7 +11,7 @@ const byErrorCode: Partial<Record<ErrorCode, number>> = {
   LETO_TIMED_OUT: exitCodes.timedOut,
 };
 
-/** Returns the exit code for an error; `failed` for an error without a code of its own. */
+/** Returns the exit code for an error. The default is `failed`. */
 export function exitCodeOf(error: unknown): number {
   const code = error instanceof LetoError ? byErrorCode[error.code] : undefined;
   return code ?? exitCodes.failed;

@@ -1,6 +1,6 @@
 /**
- * A file that a command writes at its end, after minutes of work. So it is opened at the beginning,
- * where an unwritable path costs nothing.
+ * A result file that a command writes after minutes of work. It is created up front, so that an unwritable path fails
+ * before the work begins.
  */
 
 import { existsSync } from 'node:fs';
@@ -26,11 +26,11 @@ export class OutputFile {
   }
 
   /**
-   * Opens the file that the user gave with `flag`, and keeps what it holds until `write`.
+   * Checks that the file given with `flag` is writable. Existing content is kept until `write`.
    * @throws {LetoError} LETO_DATA_UNWRITABLE
    */
   static async open(path: string, flag: string): Promise<OutputFile> {
-    // Opening a pipe twice would end its reader.
+    // Do not probe a pipe or device: opening and closing a pipe would send EOF to its reader.
     if (isDevice(path)) return new OutputFile(path, flag, false);
     const file = new OutputFile(path, flag, !existsSync(path));
     await file.#orExplain(touch(path));

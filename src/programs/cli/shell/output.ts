@@ -1,4 +1,4 @@
-/** How both programs write results, errors and progress to stdout and stderr. */
+/** Writes the results, errors and progress of `leto` and `leto-cluster` to stdout and stderr. */
 
 import {
   LetoError,
@@ -8,12 +8,15 @@ import {
   withVisibleControls,
 } from '../../../core/base/index.js';
 
-/** Writes lines for people. Control characters are spelled out, also in a pipe, which often ends in a terminal. */
+/** Prints text to stdout. Control characters are escaped even in a pipe, which often ends in a terminal. */
 export function print(text: string): void {
   process.stdout.write(`${withVisibleControls(text, '\n\t')}\n`);
 }
 
-/** Why stdout takes no more: its reader has gone, as in `events -f | head`, or its disk is full. */
+/**
+ * Why writing to stdout failed: its reader has gone, as in `events -f
+ * head`, or the disk is full.
+ */
 type OutputLoss = 'readerGone' | 'diskFull';
 
 const diskFullCodes = ['ENOSPC', 'EDQUOT', 'EFBIG'];
@@ -34,7 +37,7 @@ export function onOutputLost(
   });
 }
 
-/** Lets the program go on, with the right exit code, where nobody can be told what is wrong. */
+/** Ignores write errors on stderr, so that the program continues and exits with the right code. */
 export function ignoreLostErrors(): void {
   process.stderr.on('error', () => {});
 }
@@ -57,7 +60,7 @@ function messageLine(message: string): string {
   return withVisibleControls(line);
 }
 
-/** Writes a LetoError as one line for each mistake, and any other error with its stack, since it is a bug. */
+/** Prints a LetoError as one line per problem. Any other error is a bug, and is printed with its stack. */
 export function reportError(error: unknown, program: Program = 'leto-cluster'): void {
   if (error instanceof MistakeList) for (const line of error.lines) printError(line, program);
   else if (error instanceof LetoError) printError(error.message, program);

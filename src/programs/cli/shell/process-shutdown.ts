@@ -1,12 +1,12 @@
-/** Handles the signals that end the process; what is closed then is the target's business. */
+/** Handles termination signals, by exiting immediately or by closing a cluster or node gracefully. */
 
 import { once } from 'node:events';
 import { constants } from 'node:os';
 import { endingSignals } from '../../../node/platform/index.js';
 
 /**
- * For a command that may end at any time: it exits at a signal as the signal itself would end it, but first
- * what it has made in part is deleted.
+ * For commands that can be interrupted at any time: on a signal, exits with the usual code 128 + n. Going through
+ * `process.exit` lets the exit handlers delete partly written files.
  */
 export function exitAtSignals(beforeExit?: () => void): void {
   for (const signal of endingSignals)
@@ -16,14 +16,14 @@ export function exitAtSignals(beforeExit?: () => void): void {
     });
 }
 
-/** Something that closes gracefully, or at once with `force`, also during a graceful close. */
+/** A cluster or node that closes gracefully, or immediately with `force`, even during a graceful close. */
 export interface Closable {
   close(options: { readonly force: boolean }): Promise<void>;
 }
 
 /**
- * Ends a cluster or node in the foreground on a signal, a key or `down`. A second signal forces the
- * end; a third exits without waiting for the disks.
+ * Shuts down a cluster or node on a signal, the quit key or `leto-cluster down`. A second signal forces the close; a
+ * third exits without waiting for the disks.
  */
 export class ProcessShutdown {
   readonly #signals: readonly NodeJS.Signals[];
@@ -41,7 +41,7 @@ export class ProcessShutdown {
     for (const signal of signals) process.on(signal, this.#onSignal);
   }
 
-  /** Aborts when the end has been requested. */
+  /** Aborts when shutdown has been requested. */
   get signal(): AbortSignal {
     return this.#controller.signal;
   }

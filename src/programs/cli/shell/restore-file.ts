@@ -1,9 +1,9 @@
-/** Restores a backup for both programs, and says what to do with a file that is meant for `import`. */
+/** Restores a backup. If the file is of another kind, such as an export, the error names the command to use. */
 
 import { LetoError } from '../../../core/base/index.js';
 import type { restoreBackup } from '../../../node/runtime/index.js';
 
-/** @throws {LetoError} as `restoreBackup` does */
+/** @throws {LetoError} whatever `restoreBackup` throws */
 export const restoreFile: typeof restoreBackup = async (file, nodesOf) => {
   const node = await import('../../../node/runtime/index.js');
   try {

@@ -1,9 +1,8 @@
 /**
- * Reads the password of the clients and the secret of the nodes.
- *
- * A file with a byte order mark, or in UTF-16, has two readings: its bytes taken as UTF-8, and what an editor shows.
- * Older nodes, and clients that read the same file, use the first. People type the second. So a node accepts both, and
- * offers the first one first. No message contains either.
+ * Reads the client password and the nodes' shared secret from files.
+ * | A file with a byte order mark, or in UTF-16, can be decoded in two ways: as raw UTF-8, or as an editor shows it.
+ * Older nodes, and clients that read the same file, use the raw form, while people type the editor's form. So a node
+ * accepts both, and tries the raw form first when it authenticates. No error message contains either.
  */
 
 import { isUtf8 } from 'node:buffer';
@@ -21,9 +20,9 @@ const secretCharsMin = 16;
 
 /** A password or a secret. */
 interface Credential {
-  /** The reading of the bytes as UTF-8. */
+  /** The value when the file's bytes are decoded as raw UTF-8. */
   readonly value: string;
-  /** What an editor shows, if that differs. */
+  /** The value as a text editor shows it (honouring a BOM or UTF-16), if that differs. It is accepted too. */
   readonly alias: string | null;
   readonly warnings: readonly string[];
 }
@@ -51,16 +50,16 @@ export function readSecret(file: string, flag: string): Credential {
 }
 
 /**
- * Reads the password of the clients: the first line of the file.
- * @throws {LetoError} LETO_BAD_OPTION when the file cannot be read, when other users may read it,
- * or when its first line is no password
+ * Reads the client password: the first line of the file.
+ * @throws {LetoError} LETO_BAD_OPTION when the file cannot be read, when other users may read it, or when its first
+ * line is empty or an RTF header
  */
 export function readPassword(file: string, flag: string): Credential {
   const kind = kindOf(flag);
   const bytes = readPrivateFile(file, kind);
   const [value = ''] = bytes.toString('utf8').split(/\r?\n/, 1);
   const { problem } = textFormOf(bytes);
-  // The first line of RTF is the same in everybody's files.
+  // Reject RTF files: their first line is a standard header, which would be a guessable password.
   if (problem !== null && value.startsWith('{\\rtf')) throw fileError(file, kind, problem);
   const [shown = ''] = shownText(bytes)?.split('\n', 1) ?? [value];
   if (value === '' || shown === '')
@@ -73,13 +72,13 @@ export function readPassword(file: string, flag: string): Credential {
   };
 }
 
-/** Returns null for random bytes: a CR among them is no line end, and must not yield a shorter password. */
+/** Decodes the file as an editor would. Null for binary data, where a stray CR must not shorten the password. */
 function shownText(bytes: Buffer): string | null {
   const text = decodeText(bytes);
   return /[^\P{Cc}\t\n]/u.test(text) ? null : text;
 }
 
-/** Outside ASCII, the bytes of another encoding lose much of their meaning when they are taken as UTF-8. */
+/** Returns a warning for non-ASCII text that is not UTF-8: decoding it as UTF-8 is lossy, and so easier to guess. */
 function encodingDoubt(bytes: Buffer, value: string, shown: string): string | null {
   const { encoding } = textFormOf(bytes);
   const isUnicode = encoding !== 'utf-8';
@@ -94,7 +93,7 @@ const spellings: readonly (readonly [form: RegExp, what: string])[] = [
   [/(?:^|\s)#\s/, 'a comment'],
 ];
 
-/** `echo "horse" > file` in cmd.exe writes the quotes and the space. They may also be meant. */
+/** Warns of quotes, spaces or a comment that may be unintended, as cmd.exe writes for `echo "horse" > file`. */
 function spellingDoubt(password: string): string | null {
   const [, what] = spellings.find(([form]) => form.test(password)) ?? [];
   if (what === undefined) return null;

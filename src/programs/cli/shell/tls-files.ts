@@ -1,6 +1,6 @@
 /**
- * Reads and checks the files of -tls-cert, -tls-key and -tls-ca, for both programs. How they are used in a connection
- * is decided in src/node/runtime and src/node/transport.
+ * Reads and validates the files of -tls-cert, -tls-key and -tls-ca, for `leto` and `leto-cluster`. The connections that
+ * use them are set up in src/node/runtime and src/node/transport.
  */
 
 import { createPrivateKey, type KeyObject, X509Certificate } from 'node:crypto';
@@ -8,7 +8,7 @@ import { LetoError } from '../../../core/base/index.js';
 import type { TlsSettings } from '../../../core/control/index.js';
 import { isOpenToOthers, readUserFile, textOfFile } from '../../../node/platform/index.js';
 
-/** A bundle of all public CAs has about 200 KiB. */
+/** The size limit of a PEM file. A bundle of all public CAs takes about 200 KiB. */
 export const pemBytesMax = 4 * 1024 ** 2;
 
 /** The paths of the PEM files; undefined where an option was not given. */
@@ -19,7 +19,7 @@ interface ReadTls {
   readonly warnings: readonly string[];
 }
 
-/** Returns the names of the options, with as many dashes as the program writes. */
+/** Returns the TLS option names for error messages. `leto` uses one dash, and `leto-cluster` two. */
 function optionsWith(dashes: '-' | '--') {
   return { cert: `${dashes}tls-cert`, key: `${dashes}tls-key`, ca: `${dashes}tls-ca` };
 }
@@ -65,7 +65,7 @@ function readAll(files: TlsSettings, options: TlsSettings, nowMs: number): ReadT
   return { tls: { cert, key, ca }, warnings: isReadableByOthers ? [readableKeyWarning] : [] };
 }
 
-/** OpenSSL rejects PEM that was indented when it was copied from a page or a manifest. */
+/** Reads a PEM file and trims its lines, because OpenSSL rejects PEM that was pasted with indentation. */
 export function readPem(
   file: string,
   label: string,
@@ -91,7 +91,7 @@ function certificatesIn(text: string, label: string): X509Certificate[] {
   }
 }
 
-/** Hides OpenSSL's reason, which might show parts of the key. */
+/** Parses a private key. OpenSSL's error is not passed on, because it might contain parts of the key. */
 function keyIn(text: string, label: string): KeyObject {
   try {
     return createPrivateKey(text);

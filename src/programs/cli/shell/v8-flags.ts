@@ -1,5 +1,5 @@
 /**
- * How V8 collects garbage and optimizes code in the threads that the programs start. The limit on a thread's young
+ * Tunes V8's garbage collector and optimizer for the threads that run nodes. The size limit of a thread's young
  * generation is set where that thread is started.
  */
 
@@ -7,20 +7,20 @@ import { availableParallelism } from 'node:os';
 import { setFlagsFromString } from 'node:v8';
 
 /**
- * How far an old generation grows before it is collected. V8 would let it grow to four times its size, so that most
- * of a cluster's memory would be garbage. With 50 a node under load takes a tenth more time.
+ * How much the old generation may grow before the next major GC. By default V8 lets it reach four times its size, so
+ * most of a cluster's memory would be garbage. A value of 50 costs a node under load 10 % more time.
  */
 const heapGrowthPercent = 100;
 
 /**
- * The nodes of a cluster keep so many cores busy. There a minor collection wakes up no other threads to help, and
- * a write takes a twentieth less processor time.
+ * Up to this many cores, a cluster's nodes keep all of them busy, so parallel scavenging is turned off. That saves 5 %
+ * of the CPU time per write.
  */
 const busyCoresMax = 4;
 
 /**
- * How many shapes of objects one place in the code may see and stay fast. V8 allows four, and there are more kinds of
- * inputs and messages. With this a read of a single client takes a tenth less time.
+ * How many object shapes an inline cache may see before it goes megamorphic. V8's default is 4, but there are more
+ * kinds of inputs and messages. Raising it cuts the time of a single client's read by 10 %.
  */
 const shapesMax = 16;
 

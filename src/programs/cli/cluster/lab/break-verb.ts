@@ -1,4 +1,4 @@
-/** The verb `lab break`: it serves the page with the challenges, or writes it to a file. */
+/** The `lab break` subcommand: serves the web page of Raft challenges, or writes it to a file. */
 
 import type { Command } from 'commander';
 import { badOption, joinNames, shortened } from '../../../../core/base/index.js';
@@ -22,7 +22,7 @@ export function defineLabBreak(verb: Command): void {
         throw badOption('the file of --out has all challenges; omit the name of one');
       }
       const fragment = wanted === undefined ? '' : `#challenge=${await challengeName(wanted)}`;
-      // Loaded on demand: most verbs need no page.
+      // Loaded on demand: most subcommands do not need the web UI.
       const { challengesDocument } = await import('../../../../lab/page/index.js');
       const document = challengesDocument(baseUrl);
       const options = globalOptionsOf(command);

@@ -1,4 +1,4 @@
-/** What `lab check` shows to a person: progress on stderr, and results on stdout. */
+/** The human-readable output of `lab check`: progress on stderr, and results on stdout. */
 
 import { resolve } from 'node:path';
 import { unreachable, withVisibleControls } from '../../../../core/base/index.js';
@@ -16,7 +16,7 @@ export class CheckDisplay {
   readonly #bar = new ProgressBar(process.stderr);
   readonly #isJson: boolean;
 
-  /** With JSON, stdout is left to it. */
+  /** If `isJson` is set, no status lines are printed to stdout, which is reserved for the JSON result. */
   constructor(isJson: boolean) {
     this.#isJson = isJson;
   }
@@ -77,7 +77,7 @@ export class CheckDisplay {
   }
 }
 
-/** Wraps a sentence below its own first word. A node's stderr stays as it was written, and so does all text in a pipe. */
+/** Wraps a line to the terminal with a hanging indent. Piped output and a node's quoted stderr are not wrapped. */
 function fitted(line: string): string[] {
   const { isTTY, columns } = process.stdout;
   if (!isTTY || /^ +n\d \| /.test(line)) return [line];

@@ -1,4 +1,4 @@
-/** The verb `lab check`: it grades a student's node. The work is done in src/lab/grader. */
+/** The subcommand `lab check`: it grades a student's node. The work is done in src/lab/grader. */
 
 import { type Command, Option } from 'commander';
 import { badOption } from '../../../../core/base/index.js';
@@ -35,7 +35,7 @@ export function defineLabCheck(verb: Command, argv: readonly string[]): void {
     });
 }
 
-/** Without `--`, the flags of the student's program would be taken for ours. */
+/** Requires the student's command to follow `--`; otherwise its flags would be parsed as ours. */
 function checkCommand(command: readonly string[], argv: readonly string[]): void {
   const example = 'leto-cluster lab check --stage election -- node raft.mjs';
   const start = argv.indexOf('--') + 1;
@@ -53,7 +53,7 @@ function checkCommand(command: readonly string[], argv: readonly string[]): void
 
 async function labCheck(command: string[], flags: LabCheckFlags, isJson: boolean): Promise<void> {
   exitAtSignals();
-  // A check that is cut short has not passed.
+  // Assume failure until grading ends, so that an interrupted check does not exit with 0.
   process.exitCode = exitCodes.failed;
   onOutputLost(() => process.exit());
   const { stage, seed, save } = flags;

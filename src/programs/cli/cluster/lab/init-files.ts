@@ -17,7 +17,7 @@ export async function writeNewFiles(
   try {
     refuseClashes(folder, [...files.keys()]);
     checkPathNames(folder);
-    // Not with `createFolder`: source code gets the user's usual permissions.
+    // Use mkdir rather than `createFolder`, so that source folders get the user's default permissions.
     for (const missing of newFolders.toReversed()) await mkdir(missing);
     for (const [name, text] of files) {
       const file = await open(join(folder, name), 'wx');
@@ -26,14 +26,14 @@ export async function writeNewFiles(
     }
   } catch (error) {
     await Promise.allSettled(newFiles.map((file) => deleteFile(file)));
-    // One that was never created, or that somebody has filled meanwhile, stays as it is.
+    // Ignore rmdir errors: the folder may never have been created, or someone may have added files to it.
     for (const created of newFolders) await rmdir(created).catch(() => {});
     if (error instanceof LetoError) throw error;
     throw refusal(`can't write to ${folder} (${codeOrMessageOf(error)})`);
   }
 }
 
-/** Innermost first. */
+/** Returns the folders along `path` that do not exist yet, innermost first. */
 function missingFolders(path: string): string[] {
   return existsSync(path) || dirname(path) === path ? [] : [path, ...missingFolders(dirname(path))];
 }

@@ -1,4 +1,4 @@
-/** The files of a starter, made from the folder `starters` of the package. */
+/** Builds the starter project for a student's Raft node from the templates in the package's `starters` folder. */
 
 import { readFileSync } from 'node:fs';
 import { pythonName } from '../../../../node/platform/index.js';
@@ -31,7 +31,7 @@ function read(name: string): string {
   return readFileSync(new URL(name, startersFolder), 'utf8');
 }
 
-/** `{{a¦b}}` is a in JavaScript and b in Python. `{{someName}}` is some_name in Python. */
+/** Expands placeholders: to the first alternative for JavaScript; to the second, or else snake_case, for Python. */
 function inLanguage(text: string, language: StarterLanguage): string {
   return text.replaceAll(/\{\{(.*?)(?:¦(.*?))?\}\}(?!\})/gs, (_, js: string, python?: string) =>
     language === 'js' ? js : (python ?? js.replaceAll(/[A-Z]/g, (big) => `_${big.toLowerCase()}`)),

@@ -1,4 +1,4 @@
-/** The verb `lab init`: it writes a starter, and says what to type next. */
+/** The `lab init` subcommand: writes a starter project for a Raft node, and prints the commands to run next. */
 
 import { isAbsolute, resolve } from 'node:path';
 import { type Command, Option } from 'commander';
@@ -40,12 +40,12 @@ export function defineLabInit(verb: Command, argv: readonly string[]): void {
     });
 }
 
-/** `cd` would take a leading dash for an option. */
+/** Quotes a folder for `cd`, adding `./` if its leading dash would be read as an option. */
 function folderWord(dir: string): string {
   return shellWord(!isAbsolute(dir) && dir.startsWith('-') ? `./${dir}` : dir);
 }
 
-/** Returns words that start this program from any folder. */
+/** Returns a shell command that starts this program from any folder. */
 function ownCommand([, script = '']: readonly string[]): string {
   const name = npmProgramName('leto-cluster');
   return isOnPath(name) ? name : `node ${shellWord(script)}`;

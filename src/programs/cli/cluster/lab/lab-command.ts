@@ -1,4 +1,4 @@
-/** The verb `lab`, which has verbs of its own. */
+/** The `lab` command and its subcommands. */
 
 import type { Command } from 'commander';
 import { expandPaths } from '../path-options.js';
@@ -9,8 +9,8 @@ import { defineLabInit } from './init-verb.js';
 import { defineLabUp } from './up-verb.js';
 
 /**
- * In the order of the help. Each adds its description, arguments, options and action. The first paragraph of a
- * description is the summary. The examples are in the table of verbs.
+ * The subcommands in help order. Each function adds a description, arguments, options and an action. The first
+ * paragraph of the description becomes the summary. The usage examples are in the table of verbs.
  */
 const labVerbs: Record<string, (verb: Command, argv: readonly string[]) => void> = {
   break: defineLabBreak,

@@ -1,4 +1,4 @@
-/** The verb `lab up`: a student's nodes in the terminal UI and the page. The nodes run in src/lab/grader/live. */
+/** The `lab up` subcommand: runs a student's nodes (src/lab/grader/live) and shows them in the terminal or web UI. */
 
 import type { Command } from 'commander';
 import { LetoError, withVisibleControls } from '../../../../core/base/index.js';
@@ -46,7 +46,7 @@ async function labUp(command: string[], flags: LabUpFlags, globals: GlobalOption
   const lab = new LiveLab(command, plan, clusterHome(plan.name));
   const isTui = showsTui(flags, globals);
   const start = async (whileLoading: () => void, shutdown: AbortSignal) => {
-    // A program may take long to start, or never answer.
+    // Allow a shutdown during startup: the student's program may be slow to start, or never answer.
     shutdown.addEventListener('abort', () => void lab.close());
     if (isTui) print(`starting ${command.join(' ')} ...`);
     whileLoading();

@@ -16,7 +16,7 @@ import {
 } from '../../../../screens/lesson/index.js';
 import { readLessons } from './lesson-files.js';
 
-/** What a student may type. */
+/** Maps each line that a student may type to its request. The empty line is Enter alone. */
 const requests: Readonly<Record<string, LessonRequest>> = {
   '': 'go',
   h: 'hint',
@@ -35,12 +35,12 @@ export class ConsoleLessonUi implements LessonUi {
   readonly #journal = new LessonTranscript(readLessons());
   readonly #show: (event: TimedLessonEvent) => void;
   readonly #pace: LessonPace | null;
-  /** Null when no input is read, since the program sets the pace. */
+  /** Null with `--auto`, where the lesson advances on a timer and reads no input. */
   readonly #lines: Interface | null;
   #request: LessonRequest | null = null;
   #hasEnded = false;
 
-  /** Takes requests from `input`, or from `pace` with `--auto`. */
+  /** `input` is the stream that the student types into or, with `--auto`, the timer that advances the lesson. */
   constructor(input: Readable | LessonPace, show: (event: TimedLessonEvent) => void) {
     this.#show = show;
     this.#pace = input instanceof LessonPace ? input : null;
@@ -61,7 +61,7 @@ export class ConsoleLessonUi implements LessonUi {
     for (const added of this.#journal.add(event)) this.#show(added);
   }
 
-  /** @throws {LetoError} LETO_BAD_OPTION when the input has ended, since nobody can press Enter */
+  /** @throws {LetoError} LETO_BAD_OPTION when the input has ended, because nobody can press Enter then */
   takeRequest(): LessonRequest | null {
     if (this.#pace) return this.#pace.isOver() ? 'go' : null;
     const request = this.#request;
@@ -79,7 +79,7 @@ export class ConsoleLessonUi implements LessonUi {
     const { predictions } = this.#journal;
     if (Object.hasOwn(requests, line)) this.#request = requests[line] ?? null;
     else if (!/^\d+$/.test(line)) this.emit({ type: 'hint', text: usage });
-    // The line has its Enter already, so a choice plays the step.
+    // The student has already pressed Enter to submit the choice, so run the step too.
     else if (predictions.choose(Number(line) - 1)) this.#request = 'go';
     else this.emit({ type: 'hint', text: predictions.isOpen ? noSuchChoice : nothingToChoose });
   }

@@ -1,4 +1,4 @@
-/** Gives a lesson access to its cluster: the view, the verbs, and client commands. */
+/** Gives a lesson access to its cluster: reading its state, acting on nodes, and sending Redis commands. */
 
 import { setTimeout as pause } from 'node:timers/promises';
 import { toUtf8 } from '../../../../core/base/index.js';
@@ -15,16 +15,16 @@ import type { LessonHost } from './lesson-host.js';
 
 /** How long to wait for a reply: longer than a write may wait for a majority. */
 const replyTimeoutMs = 30_000;
-/** How long a student may take for the step that leads to a deferred reply. */
+/** The timeout for a reply that arrives only in a later step, which the student may take hours to reach. */
 const deferredReplyTimeoutMs = 24 * 3_600_000;
-/** How often to look at the nodes while something happens, and while a student reads. */
+/** How often the nodes are polled: `busy` while a change is expected, `quiet` while the student reads. */
 const lookIntervalMs = { busy: 50, quiet: 200 };
 
-/** A node accepts the connection, reads the commands, and appends them. */
+/** Event loop turns that a node needs to accept a connection, read its commands, and append them to the log. */
 const readingTurns = 3;
 const readingTurnMs = 10;
 
-/** Adapts the stage; `signal` aborts the commands that wait for a reply. */
+/** Adapts a LessonHost to the interface that lessons use. `signal` aborts commands that wait for a reply. */
 export function toLessonCluster(stage: LessonHost, signal: AbortSignal): LessonCluster {
   return {
     view: () => stage.cluster.view(),
@@ -87,7 +87,10 @@ function sendCommands(
   return { replies, arrived: arrived.then(ignore, ignore) };
 }
 
-/** A node confirms no command that it cannot answer yet. But each question takes a turn of its event loop. */
+/**
+ * Gives a node time to read the commands just sent. A pending command has no receipt to wait for, so this sends a few
+ * queries, each of which takes a turn of the node's event loop.
+ */
 async function untilRead(cluster: LocalCluster, node: NodeId): Promise<void> {
   for (let turn = 0; turn < readingTurns; turn += 1) {
     await pause(readingTurnMs);

@@ -1,7 +1,4 @@
-/**
- * Finds lessons: those of this package, which are the files of the folder lessons, in the order of
- * their numbers, and those that a teacher has written.
- */
+/** Finds and reads lessons: the numbered built-in ones in the `lessons` folder, and files written by teachers. */
 
 import { readdirSync } from 'node:fs';
 import { basename } from 'node:path';
@@ -16,13 +13,13 @@ export function readLessons(): readonly Lesson[] {
   return filesOfLessons().map((file) => readLesson(pathOf(file)));
 }
 
-/** Returns the files of the lessons of this package, by their names, in teaching order. */
+/** Returns the source text of each built-in lesson, keyed by lesson name, in teaching order. */
 export function readLessonTexts(): Readonly<Record<string, string>> {
   const files = filesOfLessons();
   return Object.fromEntries(files.map((file) => [nameOf(file), textOf(pathOf(file))]));
 }
 
-/** Returns those of `readLessonTexts` that a simulated cluster can give. */
+/** Like `readLessonTexts`, but only the lessons that run on a simulated cluster, without a real Redis. */
 export function readWorldLessonTexts(): Readonly<Record<string, string>> {
   const isSimulated = ([name, text]: [string, string]) =>
     !needsRedis(parseLesson(text, name, name));
@@ -30,9 +27,8 @@ export function readWorldLessonTexts(): Readonly<Record<string, string>> {
 }
 
 /**
- * Returns the lesson of that name, or the one in that file. What has a dot or a slash is a file.
- * @throws {LetoError} LETO_BAD_OPTION when there is no such lesson, or its file has mistakes;
- * LETO_FILE_UNREADABLE
+ * Returns a built-in lesson by name, or reads a lesson file if the argument contains a dot or a slash.
+ * @throws {LetoError} LETO_BAD_OPTION when there is no such lesson, or its file has mistakes; LETO_FILE_UNREADABLE
  */
 export function findLesson(nameOrFile: string): Lesson {
   if (/[./\\]/.test(nameOrFile)) return readLesson(nameOrFile);
@@ -50,7 +46,7 @@ function filesOfLessons(): readonly string[] {
     .sort();
 }
 
-/** The name of a lesson is that of its file, without the number that orders it. */
+/** Returns the lesson's name: its file name without the extension and the leading number. */
 function nameOf(file: string): string {
   return basename(file)
     .replace(/\.\w+$/, '')

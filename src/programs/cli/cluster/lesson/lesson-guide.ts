@@ -1,6 +1,6 @@
 /**
- * Shows a lesson below the panels of its cluster, and takes its keys. console-lesson-ui.ts is the user
- * interface without panels.
+ * Shows a lesson in the terminal UI, below the cluster's panels, and handles its key presses. console-lesson-ui.ts is
+ * the plain-text alternative.
  */
 
 import type { ClusterView } from '../../../../core/control/index.js';
@@ -19,9 +19,9 @@ import { readLessons } from './lesson-files.js';
 export class LessonGuide extends LessonDisplay implements Guide {
   readonly #isAuto: boolean;
   #page = 0;
-  /** Which card the page belongs to. */
+  /** The step and phase being shown. `#page` is reset when they change. */
   #place = '';
-  /** The text of the latest card: a view that is drawn again must get the same object. */
+  /** The current text, cached because every redraw must get the same object until the text changes. */
   #text: GuideText | null = null;
 
   /** `pace` is null when a student sets the pace. */
@@ -39,7 +39,7 @@ export class LessonGuide extends LessonDisplay implements Guide {
   press(key: string): boolean {
     const isPresenter = this.#isAuto && actionOf(key, 'cluster', 'terminal') === 'stopTime';
     const action = isPresenter ? 'go' : actionOf(key, 'lesson', 'terminal');
-    // Leaving is quitting, which the screen does.
+    // Leaving the lesson quits the program, so let the terminal UI handle that key.
     if (action === null || action === 'leave' || action === 'notes') return false;
     if (action === 'predict') return this.predict(Number(key) - 1);
     if (action === 'more') this.#turnPage();
@@ -103,7 +103,7 @@ function progressOf({ phase, commands, news }: LessonCard): GuideParagraph[] {
   ];
 }
 
-/** Once the step is played, only the student's choice and the right one keep their rows. */
+/** Formats one multiple-choice option. Once answered, only the student's choice and the right one are shown. */
 function choiceParagraph(
   { text, isChosen, isRight }: CardChoice,
   at: number,

@@ -1,6 +1,6 @@
 /**
- * The cluster of a lesson in this process. A step that begins again gets a new cluster, so this
- * holds the current one. It keeps what the student does apart from what the program does.
+ * Hosts a lesson's cluster in this process, and replaces it when a step is restarted. Also records the student's
+ * actions on the cluster, as distinct from the lesson's own.
  */
 
 import { LetoError, toErrorData } from '../../../../core/base/index.js';
@@ -21,18 +21,18 @@ import type { ProcessShutdown } from '../../shell/process-shutdown.js';
 import { startLocalCluster } from '../start-local-cluster.js';
 import { repliesToLine } from '../verbs/send-command-to-node.js';
 
-/** The ports that a student can rely on, as those of `up`. */
+/** The port of n1, the same as for `leto-cluster up`, so that students get predictable ports. */
 const fixedPort = 5379;
-/** The number of deeds that wait for the lesson to look at them. */
+/** The maximum number of student actions queued for the lesson to check. */
 const studentActionsMax = 1000;
 
 interface StageOptions {
   readonly name: string;
   /** The port of n1 that the user has chosen. */
   readonly port?: number | undefined;
-  /** Without `port`: true for the ports that `up` uses, unless they are taken; otherwise any free ones. */
+  /** Applies when `port` is unset. True tries the default ports of `up` first; false takes any free ports. */
   readonly usesFixedPorts: boolean;
-  /** True when the messages between the nodes are shown, which nodes then report. */
+  /** True if the UI shows the messages between nodes, so the nodes must report them. */
   readonly isWatched: boolean;
 }
 
@@ -59,11 +59,11 @@ export class LessonHost implements ClusterHandle {
   }
 
   /**
-   * Starts a cluster in place of the one that runs, and resolves when it is ready.
-   * @throws {LetoError} as `startCluster` does; LETO_CLUSTER_RUNNING when the name is taken
+   * Replaces the running cluster with a new one, and resolves when that is ready.
+   * @throws {LetoError} LETO_CLUSTER_RUNNING when the name is taken, or whatever `startCluster` throws
    */
   renew(settings: LessonSettings): Promise<void> {
-    // A student may want another lesson while the cluster of the last one still starts.
+    // Serialize restarts: a student may pick another lesson while the previous cluster is still starting.
     this.#renewal = this.#renewal.catch(() => {}).then(() => this.#renew(settings));
     return this.#renewal;
   }
@@ -79,13 +79,13 @@ export class LessonHost implements ClusterHandle {
     const cluster = await this.#start(settings);
     this.#cluster = cluster;
     this.#deeds = [];
-    // Nodes report their messages only while they are watched, and the screen opens later.
+    // Start watching before the UI opens, because nodes report their messages only while they are watched.
     if (this.#options.isWatched) cluster.watch(() => {});
     cluster.onIntent((intent, given) => this.#record(intent, given));
     for (const listener of this.#renewalListeners) listener();
     this.#control.onSent((deed) => this.#addStudentAction(deed));
     await this.#control.serve(cluster);
-    // In stopped time, the lesson plays the first election itself.
+    // With the clock stopped, do not wait for a leader: the lesson drives the first election itself.
     if (settings.speed === 0) return;
     await Promise.race([cluster.waitForReady(), this.#shutdown.untilRequested()]);
   }
@@ -106,7 +106,7 @@ export class LessonHost implements ClusterHandle {
     return this.cluster.dispatch(intent);
   }
 
-  /** Carries out an intent of the lesson; those of anybody else are the student's. */
+  /** Dispatches an intent on behalf of the lesson, so that it is not recorded as a student action. */
   async dispatchForLesson(intent: Intent): Promise<readonly string[]> {
     const own = { ...intent };
     this.#ownIntents.add(own);
@@ -137,11 +137,11 @@ export class LessonHost implements ClusterHandle {
     };
   }
 
-  /** Sends a line of the student, which is a deed when it is sent and again when it is answered. */
+  /** Sends a command that the student typed. It is recorded as an action when sent, and again with its reply. */
   async sendCommand(line: ClientLine): Promise<LineReply> {
     const { cluster } = this;
     const add = (reply: string | null) => {
-      // What an earlier cluster still answers says nothing about the step that began again.
+      // Ignore late replies from a replaced cluster: they do not belong to the restarted step.
       if (cluster === this.#cluster) this.#addStudentAction({ command: line.text, reply });
     };
     add(null);
@@ -150,7 +150,7 @@ export class LessonHost implements ClusterHandle {
     return lineReplyOf(replies);
   }
 
-  /** Closes the cluster, also one that is just starting. */
+  /** Closes the cluster, even if it is still starting. */
   async end(): Promise<void> {
     if (!this.#shutdown.signal.aborted) this.#shutdown.request();
     await this.#renewal.catch(() => {});

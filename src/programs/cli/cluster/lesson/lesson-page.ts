@@ -1,4 +1,4 @@
-/** Gives lessons on the page instead of in the terminal. The page goes on to the next lesson by itself. */
+/** Runs lessons in the web UI instead of the terminal. The web UI handles moving on to the next lesson. */
 
 import { setTimeout as pause } from 'node:timers/promises';
 import {
@@ -16,7 +16,7 @@ import type { LessonHost } from './lesson-host.js';
 
 interface PageTeaching {
   readonly lesson: Lesson;
-  /** Has a cluster that is ready. */
+  /** The host's cluster must already be ready. */
   readonly stage: LessonHost;
   readonly shutdown: ProcessShutdown;
   readonly flags: WebFlags & { readonly json: boolean };
@@ -25,13 +25,12 @@ interface PageTeaching {
   readonly onEvent: (event: TimedLessonEvent) => void;
 }
 
-/** How often to look whether the end has been read. */
+/** How often to poll whether the reading time for the lesson's final text is over. */
 const endIntervalMs = 100;
 
 /**
- * Resolves with the outcome of the last lesson: with a pace when the first one has ended, otherwise when a
- * signal arrives.
- * @throws {LetoError} LETO_PORT_TAKEN, LETO_BAD_OPTION for the address of the page
+ * Serves lessons until shutdown or, with `--auto`, until the first one ends. Resolves with the last outcome.
+ * @throws {LetoError} LETO_PORT_TAKEN or LETO_BAD_OPTION when the page's address cannot be used
  */
 export async function teachOnPage(teaching: PageTeaching): Promise<LessonOutcome> {
   const { lesson, stage, shutdown, flags, pace, onEvent } = teaching;
@@ -55,7 +54,7 @@ export async function teachOnPage(teaching: PageTeaching): Promise<LessonOutcome
   }
 }
 
-/** Rejects as the promise does, and never resolves. */
+/** Rejects if `work` rejects, and never resolves. */
 async function untilFailed(work: Promise<unknown>): Promise<never> {
   await work;
   return new Promise(() => {});

@@ -12,7 +12,7 @@ export async function showLesson(
   colour: boolean,
   signal: AbortSignal,
 ): Promise<void> {
-  // Loaded on demand: the terminal UI takes longer to load than most verbs take to run.
+  // Loaded on demand: the terminal UI takes longer to load than most subcommands take to run.
   const { runTui } = await import('../../../../screens/tui/index.js');
   await runTui({
     cluster: stage,

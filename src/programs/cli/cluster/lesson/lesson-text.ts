@@ -1,6 +1,6 @@
 /**
- * Formats lessons and the events of a lesson as text for the console. The report for handing in is
- * in src/screens/lesson/report.ts.
+ * Formats lessons and their events as text for the console. The report that students hand in is rendered in
+ * src/screens/lesson/report.ts.
  */
 
 import { unreachable } from '../../../../core/base/index.js';
@@ -29,8 +29,8 @@ export function lessonTable(lessons: readonly Lesson[]): string {
 }
 
 /**
- * Returns a function that gives the text of each event. `isAuto` leaves out how to run the commands of a
- * step. What the lesson teaches comes at its end, because it would give the answers away.
+ * Returns a function that formats each lesson event. `isAuto` omits the instructions for running a step. The `teaches`
+ * summary is held back until the end, because it would give the answers away.
  */
 export function lessonNarrator(isAuto: boolean): (event: LessonEvent) => string {
   let teaches = '';
@@ -95,7 +95,7 @@ function stepLines({ number, title, words, question, choices }: StepEvent): stri
   ];
 }
 
-/** Returns the commands of a step, and how to go on. */
+/** Returns the commands of a step, followed by a prompt that says how to continue. */
 function instructionLines(step: StepEvent): string[] {
   return [...step.commands.map((command) => `  $ ${command}`), instructionOf(step)];
 }

@@ -1,4 +1,4 @@
-/** The options of `lesson`; lesson.ts carries it out. */
+/** Defines the options of the `lesson` subcommand, which lesson.ts implements. */
 
 import type { Command } from 'commander';
 import { readNumber, readTime } from '../option-values.js';
@@ -6,7 +6,7 @@ import { addWebOptions } from '../show/web-page.js';
 import { globalOptionsOf } from '../verbs/verb.js';
 import { giveLesson, type LessonFlags, listLessons } from './lesson.js';
 
-/** The default name. It differs from that of `up`, so that both clusters can run at once. */
+/** The default cluster name. It differs from the default of `up`, so that both clusters can run side by side. */
 const clusterName = 'lesson';
 
 export function defineLesson(verb: Command): void {

@@ -1,4 +1,4 @@
-/** Carries out `lesson`. The lessons and the checks of their steps are in src/screens/lesson. */
+/** Implements the `lesson` subcommand. Parsing lessons and checking their steps is done in src/screens/lesson. */
 
 import { existsSync } from 'node:fs';
 import { createInterface } from 'node:readline/promises';
@@ -35,7 +35,7 @@ export interface LessonFlags extends WebFlags {
   readonly json: boolean;
   readonly color: boolean;
   readonly auto: boolean;
-  /** In milliseconds. */
+  /** With `--auto`, the wait before each step and each answer, in milliseconds. */
   readonly pace?: number;
   readonly plain: boolean;
   /** The RESP port of n1. */
@@ -45,9 +45,9 @@ export interface LessonFlags extends WebFlags {
 
 /** How long a step may take to complete after the program has run its command. */
 const stepTimeoutMs = 120_000;
-/** With `--auto` on the screen: time to read a step aloud. */
+/** The default `--pace` in the terminal and web UIs: long enough to read a step aloud. */
 const screenPaceMs = 20_000;
-/** How often to look whether the end has been read. */
+/** How often to poll whether the student has finished reading the lesson's final text. */
 const endIntervalMs = 100;
 const nodesDefault = 3;
 
@@ -69,7 +69,7 @@ export function listLessons(json: boolean): void {
   else print(lessonTable(lessons));
 }
 
-/** Starts a cluster, gives a lesson on it and stops it; returns the exit code. */
+/** Starts a cluster, runs a lesson on it, and stops the cluster. Returns the exit code. */
 export async function giveLesson(name: string, flags: LessonFlags): Promise<number> {
   const lesson = findLesson(name);
   const hasTerminal = process.stdin.isTTY === true && process.stdout.isTTY === true;
@@ -103,7 +103,7 @@ export async function giveLesson(name: string, flags: LessonFlags): Promise<numb
   }
 }
 
-/** Says how to go on after a lesson of this package. */
+/** After a built-in lesson, prints the command that starts the next one. */
 function printNext({ name }: Lesson): void {
   const names = readLessons().map((lesson) => lesson.name);
   const next = names.includes(name) ? names[names.indexOf(name) + 1] : undefined;
@@ -111,8 +111,8 @@ function printNext({ name }: Lesson): void {
 }
 
 /**
- * Asks before a report replaces a file. Without a terminal there is nobody to ask.
- * @throws {LetoError} LETO_BAD_OPTION when the file is to stay
+ * Asks for confirmation before `--report` overwrites a file. Does not ask without a terminal or with `--json`.
+ * @throws {LetoError} LETO_BAD_OPTION when the user declines
  */
 async function confirmOverwriting({ report, json }: LessonFlags): Promise<void> {
   if (report === undefined || json || !process.stdin.isTTY || !existsSync(report)) return;
@@ -151,7 +151,7 @@ function eventPrinter(json: boolean, isAuto: boolean): (event: TimedLessonEvent)
   };
 }
 
-/** Prints what happens on the page, so that the terminal keeps it. */
+/** Runs the lesson in the web UI, and also prints its events so that the terminal has a transcript. */
 async function teachInBrowser({ report, ...teaching }: Teaching): Promise<LessonOutcome> {
   const { auto, pace = screenPaceMs, json } = teaching.flags;
   const events: TimedLessonEvent[] = [];

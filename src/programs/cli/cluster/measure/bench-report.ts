@@ -4,7 +4,7 @@ import { pluralize } from '../../../../screens/picture/index.js';
 import type { BenchCell, BenchRun, CellResult } from '../../../check/index.js';
 import { alignColumns } from '../verbs/status-table.js';
 
-/** The document of `bench --json`, and a line of the file of `bench --save`. */
+/** The output of `bench --json`. `bench --save` appends the same object to its file as one line. */
 export interface BenchReport extends BenchRun {
   /** When the run ended, as an ISO date. */
   readonly at: string;

@@ -1,4 +1,4 @@
-/** The options of `bench`; bench.ts carries it out. */
+/** Defines the options of the `bench` subcommand, which bench.ts implements. */
 
 import { type Command, Option } from 'commander';
 import { readAddress, readSeconds, readWhole } from '../option-values.js';

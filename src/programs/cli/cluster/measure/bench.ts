@@ -1,4 +1,4 @@
-/** Carries out `bench`. What is measured, and how, is in src/programs/check. */
+/** Implements the `bench` subcommand. The measuring itself is in src/programs/check. */
 
 import { cpus } from 'node:os';
 import type { Address } from '../../../../core/control/index.js';

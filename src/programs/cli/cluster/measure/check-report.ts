@@ -1,6 +1,6 @@
 /**
- * Formats the result of `check` as text or JSON, and decides when a verdict is unknown. The judging
- * itself is in src/programs/check.
+ * Formats the result of `check` as text or JSON, and decides when the verdict is unknown. The linearizability checker
+ * itself is in src/core/linearizability.
  */
 
 import { printable } from '../../../../core/base/index.js';
@@ -13,7 +13,7 @@ import {
   toHistoryRecord,
 } from '../../../check/index.js';
 
-/** The document of `check --json`. */
+/** The output of `check --json`. */
 export interface CheckReport {
   readonly seed: number;
   readonly seconds: number;
@@ -51,7 +51,7 @@ export function toCheckReport(
   return { ...facts, verdict: 'unknown', reason };
 }
 
-/** A history without an acknowledged write, or without a final read of all keys, proves nothing. */
+/** Returns why the run is inconclusive, or null. A pass needs an acknowledged write and a final read of all keys. */
 function reasonForUnknown(
   { history, unreadKeys }: CheckRun,
   verdict: HistoryVerdict,
@@ -102,7 +102,7 @@ function violationLines({ violation }: CheckReport): string[] {
   ];
 }
 
-/** `12.345 ms to 13.456 ms  process 3: set v17 -> OK` */
+/** Formats an operation, such as `12.345 to 13.456 ms process 3: set v17 -> OK`. */
 function operationText(operation: HistoryRecord): string {
   const { process, op, value, ok, result, start_ns: startNs, end_ns: endNs } = operation;
   const times = `${milliseconds(startNs)} to ${ok === null ? '?' : milliseconds(endNs)} ms`;

@@ -1,4 +1,4 @@
-/** The options of `check`; check.ts carries it out. */
+/** Defines the options of the `check` subcommand, which check.ts implements. */
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { LetoError } from '../../../../core/base/index.js';

@@ -1,6 +1,6 @@
 /**
- * Carries out `check` on a cluster of its own, or on a running one with --attach. Load, faults and
- * the search for a linearization are in src/programs/check.
+ * Implements the `check` subcommand on a temporary cluster, or on a running one with --attach. The load and the faults
+ * are in src/programs/check, and the checker is in src/core/linearizability.
  */
 
 import { randomInt, randomUUID } from 'node:crypto';
@@ -42,12 +42,12 @@ export interface CheckFlags {
 /** The largest seed that the random number generator accepts. */
 export const seedMax = 2 ** 32 - 1;
 
-/** How many configurations the search may keep in memory for one key. */
+/** How many search states the linearizability checker may keep in memory for one key. */
 export const configurationsMax = 2_000_000;
-/** How long the search for a verdict may take before the verdict is unknown. */
+/** The time limit of the linearizability checker. When it is exceeded, the verdict is unknown. */
 export const judgeMsMax = 120_000;
 
-/** Breaks a cluster under load and judges the answers of its clients; returns the exit code. */
+/** Injects faults into a cluster under load and checks the history for linearizability. Returns the exit code. */
 export async function check(flags: CheckFlags, globals: GlobalOptions): Promise<number> {
   const options: CheckOptions = {
     ...flags,
@@ -103,7 +103,7 @@ async function runOnExistingCluster(
   options: CheckOptions,
   signal: AbortSignal,
 ): Promise<CheckRun> {
-  // On a connection of its own, because the nodes report their messages for as long as somebody watches.
+  // Use a separate, short-lived connection, because nodes report every message while a watcher is connected.
   const { supports } = await withCluster(name, async (client) => (await client.watch()).view());
   return withCluster(name, async (client) => {
     const listeners = new Set<(event: ClusterEvent) => void>();

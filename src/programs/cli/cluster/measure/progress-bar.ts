@@ -1,6 +1,6 @@
 /**
- * Shows progress as a bar that is overwritten on a terminal, and as occasional lines elsewhere.
- * Text without a percentage is shown by ../shell/output.ts.
+ * Shows progress as a bar that is overwritten on a terminal, and as occasional lines elsewhere. Text without a
+ * percentage is shown by ../../shell/output.ts.
  */
 
 import type { StressProgress } from '../../../check/index.js';

@@ -13,17 +13,17 @@ import {
 import { encodeAs, readUserFile, textOfFile } from '../../../../node/platform/index.js';
 import type { BenchReport } from './bench-report.js';
 
-/** A later version names itself in each line. A line of version 1 is just what `bench --json` prints. */
+/** The file format version. Version 1 lines are plain `bench --json` output; later ones must state their version. */
 const formatVersion = 1;
 
-/** A report has a few kilobytes. */
+/** The size limit of the `--save` file. Each report takes a few kilobytes. */
 export const figuresBytesMax = 64 * 1024 ** 2;
 const kind = { label: '--save', bytesMax: figuresBytesMax, code: 'LETO_FILE_UNREADABLE' } as const;
 
 export class SavedFigures {
   readonly #file: string;
   readonly #handle: FileHandle;
-  /** New lines must match the file, which PowerShell may have written in UTF-16. */
+  /** Appended lines must use the file's encoding, which may be UTF-16 if PowerShell wrote it. */
   readonly #encoding: TextEncoding;
   #lacksLineEnd: boolean;
   /** The latest report that the file held when it was opened. Null when it was new. */
@@ -40,9 +40,9 @@ export class SavedFigures {
   }
 
   /**
-   * Opens the file, or creates it, before minutes of work depend on it.
-   * @throws {LetoError} LETO_DATA_UNWRITABLE, LETO_FILE_UNREADABLE (it holds something else),
-   * LETO_DATA_FOREIGN (a newer build wrote it)
+   * Opens or creates the file up front, so that a bad path fails before minutes of measuring.
+   * @throws {LetoError} LETO_DATA_UNWRITABLE, LETO_FILE_UNREADABLE (it holds something else), LETO_DATA_FOREIGN (a
+   * newer build wrote it)
    */
   static async open(file: string): Promise<SavedFigures> {
     const handle = await open(file, 'a+').catch((error: NodeJS.ErrnoException) => {
@@ -63,7 +63,7 @@ export class SavedFigures {
     this.#lacksLineEnd = false;
   }
 
-  /** Closes the file. One that is still empty is removed: no run has been saved in it. */
+  /** Closes the file, and deletes it if it is still empty because no run was saved. */
   async close(): Promise<void> {
     const stats = await this.#handle.stat();
     await this.#handle.close();

@@ -2,7 +2,7 @@
 
 import type { Stage, StressOptions, StressRun } from '../../../check/index.js';
 
-/** The document of `stress --json`. */
+/** The output of `stress --json`. */
 interface StressReport extends StressOptions {
   readonly ok: boolean;
   /** The duration of the inserts; null when not all of them were done. */
@@ -13,7 +13,7 @@ interface StressReport extends StressOptions {
   readonly failures: readonly string[];
 }
 
-/** There is a stage after the inserts, after the restart, and after the loss of a disk. */
+/** A full run compares the nodes three times: after the inserts, the restart, and the loss of a disk. */
 const stageCount = 3;
 
 export function toStressReport(
@@ -56,7 +56,7 @@ function stageLines({ after, nodes, keys, log, commitIndex, term, differences }:
   ];
 }
 
-/** States which entries were compared, since those that have left the memory cannot be. */
+/** Describes which log entries were compared. Entries that are no longer in memory cannot be compared. */
 function logText(log: Stage['log']): string {
   if (log === null) return 'no entries of the log, since all have left the memory';
   const note = log.from === 1 ? '' : ` (earlier ones have left the memory)`;

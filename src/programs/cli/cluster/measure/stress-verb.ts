@@ -1,4 +1,4 @@
-/** The options of `stress`; stress.ts carries it out. */
+/** Defines the options of the `stress` subcommand, which stress.ts implements. */
 
 import { type Command, Option } from 'commander';
 import { readWhole } from '../option-values.js';
@@ -8,7 +8,7 @@ import { type StressFlags, stress } from './stress.js';
 const entriesMax = 1_000_000;
 const clientsMax = 1000;
 const batchMax = 10_000;
-/** Three nodes can lose one. Nine is the largest cluster, and a replacement must fit in. */
+/** At least 3 nodes, to survive losing one. At most 8, to leave room for a replacement within the limit of 9. */
 const nodesMin = 3;
 const nodesMax = 8;
 

@@ -1,4 +1,4 @@
-/** Carries out `stress` on a cluster of its own. The load and the comparison are in src/programs/check. */
+/** Implements the `stress` subcommand on a new cluster. The load and the comparison are in src/programs/check. */
 
 import { LetoError } from '../../../../core/base/index.js';
 import { listContent } from '../../../../node/platform/index.js';
@@ -58,8 +58,8 @@ async function runOnOwnCluster(flags: StressFlags, shutdown: ProcessShutdown): P
 }
 
 /**
- * Refuses a folder with data, since the run deletes the data of a node.
- * @throws {LetoError} LETO_BAD_OPTION when the folder is not empty
+ * Refuses a folder that is not empty, because the run deletes one node's data.
+ * @throws {LetoError} LETO_BAD_OPTION
  */
 async function checkDataDir(dataDir: string | undefined): Promise<void> {
   if (dataDir === undefined) return;

@@ -1,6 +1,6 @@
 /**
- * The verb `attach`: the terminal UI on a cluster that runs in another process, or in `leto` processes. That of
- * a cluster in this process is started by up.ts.
+ * The `attach` subcommand: opens the terminal or web UI on a cluster that runs in another process, or as separate
+ * `leto` processes. For a cluster in this process, see ../up/host-cluster.ts.
  */
 
 import { type Command, InvalidArgumentError } from 'commander';
@@ -84,7 +84,7 @@ async function attach(flags: AttachFlags, globals: GlobalOptions): Promise<void>
   });
 }
 
-/** Such a cluster never ends as far as we can tell: its nodes only become unreachable. */
+/** Shows a cluster of `leto` processes until the user quits. Its shutdown only shows as unreachable nodes. */
 async function attachToProcesses(
   address: Address,
   flags: AttachFlags,
@@ -115,7 +115,7 @@ async function showTui(
   globals: GlobalOptions,
   signal: AbortSignal,
 ): Promise<void> {
-  // Loaded on demand: the terminal UI takes longer to load than most verbs take to run.
+  // Loaded on demand: the terminal UI takes longer to load than most subcommands take to run.
   const { runTui } = await import('../../../../screens/tui/index.js');
   await runTui({
     ...backend,

@@ -1,4 +1,4 @@
-/** The options of a page that needs no cluster behind it, and so can be served or written to a file. */
+/** Options for a standalone web page, which needs no running cluster and can be served or written to a file. */
 
 import { existsSync, mkdirSync, statSync } from 'node:fs';
 import { dirname, join, sep } from 'node:path';
@@ -31,7 +31,7 @@ function readUrl(text: string): string {
       'It must be an http or https address, as in https://example.org/raft/.',
     );
   }
-  // Commander's own error would repeat the value.
+  // Throw a LetoError, because commander's InvalidArgumentError would print the URL with its password.
   if (url.username !== '' || url.password !== '') {
     const message = '--base-url has a user name or a password, which everybody could read; omit it';
     throw new LetoError('LETO_BAD_OPTION', message);
@@ -41,7 +41,7 @@ function readUrl(text: string): string {
 }
 
 /**
- * Returns the file that `--out` stands for, which is index.html for a folder, and creates the folders above it.
+ * Resolves `--out` to a file path (index.html if it names a folder), and creates the parent folders.
  * @throws {LetoError} LETO_DATA_UNWRITABLE
  */
 export function preparedFile(out: string): string {

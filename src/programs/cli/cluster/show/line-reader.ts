@@ -1,6 +1,4 @@
-/**
- * Reads a file line by line, synchronously and in chunks. It knows nothing of the recording format.
- */
+/** Reads a file line by line, synchronously and in chunks. */
 
 import { readSync } from 'node:fs';
 import { decodeAs, type TextEncoding } from '../../../../core/base/index.js';
@@ -20,7 +18,7 @@ interface LineFile {
   readonly lineEnd: '\n' | '\r';
 }
 
-/** Yields the lines between two byte offsets, as `LineSource` wants them. */
+/** Yields the lines between two byte offsets. Yields null and stops if a line is too long. */
 export function* readLines(
   { descriptor, encoding, lineEnd }: LineFile,
   from: number,
@@ -37,7 +35,7 @@ export function* readLines(
     rest = Buffer.concat([rest, chunk.subarray(0, count)]);
     let begin = 0;
     for (let end = rest.indexOf(mark); end >= 0; end = rest.indexOf(mark, end + 1)) {
-      // In UTF-16, the halves of two other characters can look like a line end.
+      // Skip unaligned matches: in UTF-16, the bytes of two adjacent characters can look like a line end.
       if (end % mark.length !== 0) continue;
       const text = decodeAs(rest.subarray(begin, end), encoding);
       yield { text, offset: offset + begin, end: offset + end + mark.length };

@@ -1,4 +1,4 @@
-/** The option `--open`, which shows a page in the user's browser. The servers of pages are in src/screens/web. */
+/** The `--open` option, which opens a page in the user's browser. The web servers are in src/screens/web. */
 
 import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
@@ -13,9 +13,9 @@ import {
   usesXdgOpen,
 } from '../../../../node/platform/index.js';
 
-/** How long to watch for an opener that fails. One that still runs then is the browser itself. */
+/** How long to wait for the browser launcher to fail. If it still runs by then, it is taken to be the browser. */
 const openingMsMax = 2000;
-/** How long a browser may take to start and to read the file with the address. */
+/** How long the redirect file is kept, so that the browser has time to start and read it. */
 const readingMsMax = 60_000;
 
 export function openOption(): Option {
@@ -40,7 +40,7 @@ async function openInBrowser(address: string): Promise<boolean> {
   return open(file, openerOptions()).then(hasWorked, () => false);
 }
 
-/** `open` would run its own copy of xdg-open. The system's copy knows the desktop, and users may have replaced it. */
+/** Uses the system's xdg-open, not the copy in the `open` package: it fits the desktop, and may be customized. */
 function openerOptions() {
   return usesXdgOpen() ? { app: { name: 'xdg-open' } } : {};
 }
@@ -53,8 +53,8 @@ async function hasWorked(opener: ChildProcess): Promise<boolean> {
 }
 
 /**
- * Returns a file that leads a browser to the address. All users of a machine see the arguments of programs, and
- * the address holds a secret. The file is deleted after a while, or when this process ends.
+ * Writes a private HTML file that redirects to `address`, and returns its path. The address contains a secret, so it
+ * must not be a process argument, which all users can see. The file is deleted after a minute, or at exit.
  */
 function writeRedirect(address: string): string {
   const folder = mkdtempSync(join(folderForBrowser(), 'leto-cluster-page-'));
@@ -67,7 +67,7 @@ function writeRedirect(address: string): string {
 `;
   writeFileSync(file, html, { mode: 0o600 });
   deleteAtExit(folder);
-  // What the browser still holds is left to the exit.
+  // If this fails because the browser has the file open, it is deleted at exit instead.
   setTimeout(() => deleteFolder(folder).catch(() => {}), readingMsMax).unref();
   return file;
 }

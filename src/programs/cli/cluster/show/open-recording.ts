@@ -1,4 +1,4 @@
-/** Opens the file of a recording. What is in it is read by src/engines/recording. */
+/** Opens the file of a recorded cluster run. Its content is parsed in src/engines/recording. */
 
 import { closeSync, readSync } from 'node:fs';
 import { decodeAs, textFormOf, textHeadBytes } from '../../../../core/base/index.js';
@@ -40,7 +40,7 @@ export function openRecording(path: string): Recording {
   }
 }
 
-/** A regular file is streamed, so it may have any size. A pipe can be read only once, and is kept in memory. */
+/** Streams the lines of a regular file of any size. (A pipe can be read only once, so the caller buffers it.) */
 function linesOfFile(path: string, descriptor: number, end: number): Omit<LineSource, 'close'> {
   const buffer = Buffer.alloc(textHeadBytes);
   const head = buffer.subarray(0, readSync(descriptor, buffer, 0, buffer.length, 0));

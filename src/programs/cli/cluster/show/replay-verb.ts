@@ -1,4 +1,4 @@
-/** The verb `replay`. How a recording is read and played is in src/engines/recording. */
+/** The `replay` subcommand, which plays back a recorded run. The player is in src/engines/recording. */
 
 import type { Command } from 'commander';
 import { LetoError } from '../../../../core/base/index.js';
@@ -20,7 +20,7 @@ import { serveDocument } from './serve-document.js';
 
 interface ReplayFlags extends ScreenFlags {
   readonly at?: number;
-  /** True for any free port. */
+  /** The port of the web UI, or true for any free port. */
   readonly web?: number | true;
   readonly open?: boolean;
 }
@@ -90,7 +90,7 @@ function noTerminalError(): LetoError {
 
 /** Plays the recording until the user leaves. */
 async function replayInTui(recording: Recording, t: number, screen: ScreenOptions): Promise<void> {
-  // Loaded on demand: the terminal UI takes longer to load than most verbs take to run.
+  // Loaded on demand: the terminal UI takes longer to load than most subcommands take to run.
   const { runTui } = await import('../../../../screens/tui/index.js');
   const player = new Player(recording, t);
   player.start();

@@ -1,4 +1,4 @@
-/** Makes the report of a recording, which plays the recording too unless that is very long. */
+/** Builds the HTML report of a recorded run. The recording is embedded for playback unless it is too large. */
 
 import { reportPage, summarize } from '../../../../screens/report/index.js';
 import type { PageDocument } from '../../../../screens/web/index.js';
@@ -8,7 +8,7 @@ import { openRecording } from './open-recording.js';
 export async function reportOf(file: string): Promise<PageDocument> {
   const recording = openRecording(file);
   try {
-    // Loaded on demand: most verbs need no page.
+    // Loaded on demand: most subcommands do not need the web UI.
     const { liveReport, recordingBytesMax } = await import('../../../../screens/web/index.js');
     return liveReport(reportPage(summarize(recording)), recording.text(recordingBytesMax));
   } finally {

@@ -1,4 +1,4 @@
-/** The verb `report`. The text of the page is made in src/engines/recording, and what plays in src/screens/web. */
+/** The `report` subcommand: writes a recorded run as an HTML report, which report-of.ts builds. */
 
 import type { Command } from 'commander';
 import { type GlobalOptions, globalOptionsOf } from '../verbs/verb.js';

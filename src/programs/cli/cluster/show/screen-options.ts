@@ -1,4 +1,4 @@
-/** The options of the verbs that show the terminal UI, and what it needs from this process. */
+/** The command-line options of the terminal UI, and their conversion to the settings of `runTui`. */
 
 import { type Command, Option } from 'commander';
 import type { Theme, TuiOptions } from '../../../../screens/tui/index.js';

@@ -1,4 +1,4 @@
-/** Serves a page that needs no cluster behind it, until a signal arrives. */
+/** Serves a standalone web page, which needs no running cluster, until the process is signalled to stop. */
 
 import { ProcessShutdown } from '../../shell/process-shutdown.js';
 import type { GlobalOptions } from '../verbs/verb.js';
@@ -19,7 +19,7 @@ export async function serveDocument(
   options: DocumentServerOptions,
   { json, open = false }: ServingFlags,
 ): Promise<void> {
-  // Loaded on demand: most verbs need no page.
+  // Loaded on demand: most subcommands do not need the web UI.
   const { DocumentServer } = await import('../../../../screens/web/index.js');
   const server = await DocumentServer.start(options);
   const shutdown = new ProcessShutdown();

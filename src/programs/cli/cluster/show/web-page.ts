@@ -1,4 +1,4 @@
-/** The options by which a verb also shows its cluster in browsers. The server is in src/screens/web. */
+/** The `--web` options, which show a subcommand's cluster in the browser. The server is in src/screens/web. */
 
 import { type Command, InvalidArgumentError } from 'commander';
 import type { ClientAccess, ClusterHandle } from '../../../../core/control/index.js';
@@ -10,7 +10,7 @@ import type { GlobalOptions } from '../verbs/verb.js';
 import { openOption, pageLine } from './open-page.js';
 
 export interface WebFlags {
-  /** True for any free port. */
+  /** The port of the web UI, or true for any free port. */
   readonly web?: number | true;
   readonly webHost?: string;
   readonly open?: boolean;
@@ -32,12 +32,12 @@ export function addWebOptions(command: Command): Command {
     .addOption(openOption());
 }
 
-/** Each of the options asks for the page, also alone. */
+/** True if the web UI was requested. Each of `--web`, `--web-host` and `--open` implies it. */
 export function wantsPage({ web, webHost, open }: WebFlags): boolean {
   return web !== undefined || webHost !== undefined || open === true;
 }
 
-/** What follows `--web` is taken for its port, as the name in `lesson --web election`. */
+/** Parses the optional port of `--web`. The error has a hint for `lesson --web election`, where it gets the name. */
 function readWebPort(text: string): number {
   try {
     return readPort(text);
@@ -52,21 +52,21 @@ export function withClient(cluster: ClusterHandle, access: ClientAccess): PageBa
 }
 
 /**
- * Starts to serve the page. Null when no flag asks for it.
+ * Starts the server of the web UI. Returns null if no flag requests it.
  * @throws {LetoError} LETO_PORT_TAKEN, LETO_BAD_OPTION
  */
 export async function startPage(flags: WebFlags, backend: PageBackend): Promise<WebServer | null> {
   if (!wantsPage(flags)) return null;
   const { web, webHost = loopback } = flags;
-  // Loaded on demand: most runs need no page.
+  // Loaded on demand: most runs do not use the web UI.
   const { WebServer } = await import('../../../../screens/web/index.js');
   const port = typeof web === 'number' ? web : 0;
   return WebServer.start({ backend, host: webHost, port });
 }
 
 /**
- * Opens the page in a browser if a flag asks for it, and returns the lines to print. The address of viewers
- * matters only where others can reach it, and with `watch` it is the only one.
+ * Opens the page in a browser if `--open` is set, and returns the lines to print. The read-only viewer URL is added
+ * only if the host is not the loopback address. With `--watch`, it is the only URL.
  */
 export async function announcePage(
   page: WebServer | null,
@@ -79,7 +79,7 @@ export async function announcePage(
   return webHost === loopback ? [line] : [line, `to look only: ${viewer}`];
 }
 
-/** With --json, stdout has documents only. */
+/** Prints a line to stdout, or to stderr with --json, which reserves stdout for JSON. */
 export function showPageLine(line: string, { json }: Pick<GlobalOptions, 'json'>): void {
   if (json) printError(line);
   else print(line);

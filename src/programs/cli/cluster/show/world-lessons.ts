@@ -1,4 +1,4 @@
-/** Gathers the lessons of the verb `world`: a teacher's own, and those of this package. */
+/** Collects the lessons for the `world` subcommand: the built-in ones, and a teacher's files from `--lesson`. */
 
 import { readdirSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -12,7 +12,7 @@ import { needsRedis } from '../../../../screens/lesson/index.js';
 import { printError } from '../../shell/output.js';
 import { findLesson, readWorldLessonTexts } from '../lesson/lesson-files.js';
 
-/** Every visitor of the page loads and parses all of them. */
+/** The limit on `--lesson` files, because every visitor of the page downloads and parses all of them. */
 export const ownLessonsMax = 200;
 
 interface OwnLesson {
@@ -22,8 +22,8 @@ interface OwnLesson {
 }
 
 /**
- * Returns the texts of all lessons by their names. `paths` are files and folders. Their lessons come first, except
- * that one with the name of a lesson of this package takes its place. Every file's mistakes are printed.
+ * Returns the source of every lesson, keyed by name. Lessons from `paths` (files or folders) come first, except that a
+ * lesson named like a built-in one replaces it in place. Errors are reported for all files.
  * @throws {LetoError} LETO_BAD_OPTION, LETO_FILE_UNREADABLE
  */
 export function worldLessons(paths: readonly string[]): Readonly<Record<string, string>> {
@@ -79,14 +79,14 @@ function readOwnLesson(file: string): OwnLesson {
   const label = 'the lesson';
   const code = 'LETO_FILE_UNREADABLE';
   const text = readTextFile(file, { label, bytesMax: typedFileBytesMax, code });
-  // Without a dot or a slash it would be the name of a lesson of this package.
+  // Make a bare file name absolute, or `findLesson` would take it for the name of a built-in lesson.
   const lesson = findLesson(file.includes('.') ? file : resolve(file));
   if (needsRedis(lesson)) {
     throw badOption(
       `${file} needs a real Redis, which a page does not have; give it with leto-cluster lesson`,
     );
   }
-  // The name stands in links, where spaces and punctuation would not survive a mail.
+  // Turn the name into a slug: it appears in links, which break in email if they have spaces or punctuation.
   const words = lesson.name
     .normalize()
     .toLowerCase()

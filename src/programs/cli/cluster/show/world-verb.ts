@@ -1,4 +1,4 @@
-/** The verb `world`: a simulated cluster inside the page, which needs no node behind it. */
+/** The `world` subcommand: serves or writes a page that simulates a whole cluster in the browser. */
 
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
@@ -14,7 +14,7 @@ interface WorldFlags extends DocumentFlags {
   readonly lesson?: readonly string[];
 }
 
-/** Where the server has the challenges, relative to the page. */
+/** The URL of the challenges page, relative to the main page, when both are served. */
 const challengesQuery = '?break-a-rule';
 
 export function defineWorld(verb: Command): void {
@@ -23,7 +23,7 @@ export function defineWorld(verb: Command): void {
     .action(showWorld);
 }
 
-/** The address of a page may name its file, or its folder with or without a slash. */
+/** Returns the URL of `file` next to `page`, which may name an HTML file or a folder, with or without a slash. */
 function urlBeside(page: string, file: string): string {
   const url = new URL(page);
   if (!/(\/|\.html?)$/i.test(url.pathname)) url.pathname += '/';
@@ -32,7 +32,7 @@ function urlBeside(page: string, file: string): string {
 
 async function showWorld(flags: WorldFlags, command: Command): Promise<void> {
   const { port, open = false, out, force = false, lesson = [], baseUrl = null } = flags;
-  // Loaded on demand: most verbs need no page.
+  // Loaded on demand: most subcommands do not need the web UI.
   const { pageDocument } = await import('../../../../screens/web/index.js');
   const { challengesDocument, challengesFile, isChallengesDocument } = await import(
     '../../../../lab/page/index.js'
@@ -51,7 +51,7 @@ async function showWorld(flags: WorldFlags, command: Command): Promise<void> {
     return serveDocument(served, { json: options.json, open });
   }
   const file = preparedFile(out);
-  // Only a site gets a second file. A page of another name may be passed on alone.
+  // Only a site (index.html) gets the challenges as a second file. Any other page may be shared on its own.
   if (basename(file) !== 'index.html') {
     return writePage(pageDocument(lessons, baseUrl).html, { out: file, force }, options);
   }

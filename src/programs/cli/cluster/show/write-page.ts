@@ -1,4 +1,4 @@
-/** Writes an HTML page where the user wants it. */
+/** Writes an HTML page to the destination of `--out`: a file or standard output. */
 
 import { existsSync } from 'node:fs';
 import { LetoError } from '../../../../core/base/index.js';

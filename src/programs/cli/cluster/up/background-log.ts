@@ -1,13 +1,13 @@
 /**
- * Keeps the log of a cluster in the background within a bound. The process cannot open another file as
- * its stdout, so the text moves to a second file, and the first one begins again.
+ * Rotates the log file of a background cluster. The process cannot reopen its stdout, so the log is copied to a second
+ * file and then truncated, like logrotate's copytruncate.
  */
 
 import { copyFileSync, statSync, truncateSync } from 'node:fs';
 
-/** The size at which the log begins again. The second file is as large. */
+/** The size at which the log is rotated. One rotated file is kept. */
 export const logBytesMax = 8 * 1024 * 1024;
-/** How many lines are written from one look at the size to the next. The first line is looked at. */
+/** The file size is checked after the first line, and then once per this many lines. */
 const linesPerLook = 500;
 
 export class BackgroundLog {
@@ -19,12 +19,12 @@ export class BackgroundLog {
     this.#path = path;
   }
 
-  /** Must be called after each line. It is synchronous, so no line is written meanwhile. */
+  /** Must be called after each line. Rotation is synchronous, so no line is lost between copy and truncate. */
   lineWritten(): void {
     const isLookDue = this.#lineCount % linesPerLook === 0;
     this.#lineCount += 1;
     if (!isLookDue) return;
-    // A log that cannot be read or moved must not end the cluster.
+    // Ignore errors: a failed rotation must not stop the cluster.
     try {
       if (statSync(this.#path).size < logBytesMax) return;
       copyFileSync(this.#path, `${this.#path}.1`);

@@ -1,6 +1,6 @@
 /**
- * Keeps a cluster in this process until it is told to stop, for `up` and `lab up`: with its control socket, its page,
- * and the terminal UI or a line per event.
+ * Hosts a cluster in this process until shutdown, for `up` and `lab up`. Serves its control socket and web UI, and
+ * shows the terminal UI or prints one line per event.
  */
 
 import type { Command } from 'commander';
@@ -39,9 +39,9 @@ export function addDisplayOptions(command: Command): Command {
 }
 
 interface Hosting<Cluster> {
-  /** Called once the name is claimed. It may call `whileLoading` when this thread has nothing to do. */
+  /** Starts the cluster, once its name is claimed. May call `whileLoading` while this thread is idle. */
   start(whileLoading: () => void, shutdown: AbortSignal): Promise<Cluster>;
-  /** Runs beside the display. A rejection stops the cluster. `pageLines` say where browsers find it. */
+  /** Reports readiness while the UI runs. A rejection stops the cluster. `pageLines` has the web UI's URLs. */
   announce(cluster: Cluster, pageLines: readonly string[]): Promise<void>;
   readonly access: ClientAccess;
 }
@@ -52,7 +52,7 @@ export async function hostCluster<Cluster extends HostedCluster & Closable>(
   globals: GlobalOptions,
 ): Promise<void> {
   const shutdown = new ProcessShutdown();
-  // A full disk below the log must not end the cluster.
+  // Shut down when the reader of stdout has gone, but not when stdout fails because the disk is full.
   onOutputLost((loss) => loss === 'readerGone' && shutdown.request());
   const control = await ControlServer.claim(globals.name, () => shutdown.request());
   let cluster: Cluster | null = null;
@@ -86,7 +86,7 @@ export function showsTui({ headless }: HostFlags, { json }: GlobalOptions): bool
   return hasTerminal && !json && headless !== true;
 }
 
-/** In the background its parent prints them, since they hold a secret that no log may have. */
+/** Prints the web UI's URLs. In the background the parent prints them instead, to keep their secret out of the log. */
 function printPageLines(lines: readonly string[], globals: GlobalOptions): void {
   if (!process.connected) for (const line of lines) showPageLine(line, globals);
 }
@@ -102,7 +102,7 @@ function showEvents(cluster: HostedCluster, { name, json }: GlobalOptions): void
   cluster.onEvent(show);
 }
 
-/** ink takes as long to load as the nodes take to start, so both happen together. `showTui` reports a failure. */
+/** Loads the terminal UI while the nodes start, because both take about as long. `showTui` reports load errors. */
 function preloadTui(): void {
   import('../../../../screens/tui/index.js').catch(() => {});
 }
@@ -113,7 +113,7 @@ async function showTui(
   screen: ScreenOptions & { readonly greeting: string | undefined },
   shutdown: ProcessShutdown,
 ): Promise<void> {
-  // Loaded on demand: the terminal UI takes longer to load than most verbs take to run.
+  // Loaded on demand: the terminal UI takes longer to load than most subcommands take to run.
   const { runTui } = await import('../../../../screens/tui/index.js');
   await runTui({
     ...withClient(cluster, access),

@@ -1,4 +1,4 @@
-/** The file by which `up` tells scripts that its cluster is ready. It exists only as long as that. */
+/** The `--ready-file` of `up`, which scripts wait for. It appears when the cluster is ready, and is deleted at exit. */
 
 import { existsSync, statSync, writeFileSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
@@ -19,7 +19,7 @@ export class ReadyFile {
   readonly #isDevice: boolean;
 
   /**
-   * Puts aside a file that exists, since scripts would take it for that of this cluster.
+   * Renames an existing file out of the way, so that scripts do not mistake it for this cluster's.
    * @throws {LetoError} LETO_DATA_UNWRITABLE
    */
   constructor(path: string) {
@@ -38,7 +38,7 @@ export class ReadyFile {
   }
 
   /**
-   * Writes the file atomically, since scripts wait for it to appear.
+   * Writes the file atomically, because scripts read it as soon as it appears.
    * @throws {LetoError} LETO_DATA_UNWRITABLE
    */
   async write(status: Status): Promise<void> {
@@ -52,7 +52,7 @@ export class ReadyFile {
     }
   }
 
-  /** Deletes the file. If the cluster has never started, the earlier file comes back. */
+  /** Deletes the file. If the cluster never started, restores the file that was there before. */
   end(hasStarted: boolean): void {
     if (this.#isDevice) return;
     deleteFileSync(this.#newPath);

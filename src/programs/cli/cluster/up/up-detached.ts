@@ -26,8 +26,8 @@ export function isInBackground(): boolean {
 }
 
 /**
- * Starts the same `up` in a child process and waits until the cluster is ready or has failed.
- * Returns the exit code: 4 when it runs, but a node could not start.
+ * Reruns this `up` command in a child process, and waits until the cluster is ready or has failed. Returns the exit
+ * code, which is 4 if the cluster runs but a node could not start.
  */
 export async function upDetached(
   argv: readonly string[],
@@ -37,7 +37,7 @@ export async function upDetached(
   const { options, warnings } = readClusterOptions(flags, name);
   planCluster(options);
   for (const warning of warnings) printError(warning);
-  // Where the socket cannot be used, this says why before a folder and a log are made for nothing.
+  // Called for its error: if the control socket is unusable, fail before creating a folder and a log.
   await isClusterRunning(name);
   await makeClusterHome(name);
   const log = openLog(name);

@@ -192,7 +192,7 @@ function addAccessOptions(command: Command): void {
     .option('--tls-ca <file>', 'certificate of the CA that signs the certificates of clients');
 }
 
-/** The flag behind each option of `startCluster` that does not come from a file. */
+/** Maps each option of `startCluster` to its flag, except for options that are read from files or have no flag. */
 export const flagsByOption = {
   engine: 'engine',
   nodes: 'nodes',
@@ -223,14 +223,13 @@ export const flagsByOption = {
 
 interface ReadOptions {
   readonly options: ClusterOptions;
-  /** What the user should know of the values, and of the files that were read. */
+  /** Warnings to print about flag values, and about the password and TLS files. */
   readonly warnings: readonly string[];
 }
 
 /**
- * Returns the options of the library for the given flags; flags that were not given are absent.
- * @throws {LetoError} LETO_BAD_OPTION when the password file or a file of TLS is not valid, or when the files of
- * TLS do not belong together
+ * Converts flags to `startCluster` options. Flags that were not given are omitted.
+ * @throws {LetoError} LETO_BAD_OPTION when the password file or a TLS file is invalid, or the TLS files do not match
  */
 export function readClusterOptions(flags: UpFlags, name: string): ReadOptions {
   const { tlsCert: cert, tlsKey: key, tlsCa: ca } = flags;

@@ -1,4 +1,4 @@
-/** The verb `up`. up.ts runs a cluster in this process, and up-detached.ts starts one in the background. */
+/** The subcommand `up`. up.ts runs a cluster in this process, and up-detached.ts starts one in the background. */
 
 import type { Command } from 'commander';
 import { globalOptionsOf } from '../verbs/verb.js';

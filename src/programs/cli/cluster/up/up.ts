@@ -1,7 +1,4 @@
-/**
- * Carries out `up`: one cluster in this process, in the foreground or as the child of up-
- * detached.ts.
- */
+/** Implements `up`: runs a cluster in this process, in the foreground or as the child of up-detached.ts. */
 
 import { LetoError, toErrorData } from '../../../../core/base/index.js';
 import {
@@ -34,7 +31,7 @@ export type BackgroundMessage =
     }
   | { readonly type: 'failed'; readonly message: string; readonly exitCode: number };
 
-/** Runs a cluster until it is told to stop. The caller reports errors to the parent, if any. */
+/** Runs a cluster until shutdown. The caller reports errors to the parent process, if there is one. */
 export async function up(flags: UpFlags, globals: GlobalOptions): Promise<void> {
   const { options, warnings } = readClusterOptions(flags, globals.name);
   planCluster(options);
@@ -60,7 +57,7 @@ export async function up(flags: UpFlags, globals: GlobalOptions): Promise<void> 
   }
 }
 
-/** Data has its own number of nodes, which is not known before it is read. */
+/** Returns the startup message. With a data folder it omits the node count, which is unknown until the data is read. */
 function startingText(options: ClusterOptions): string {
   const { ids, dataDir } = planCluster(options);
   return `starting ${dataDir === null ? pluralize(ids.length, 'node') : `with ${dataDir}`} ...`;
@@ -69,13 +66,13 @@ function startingText(options: ClusterOptions): string {
 /** The flags that matter once the cluster runs. */
 interface RunningFlags extends Omit<UpFlags, 'readyFile'> {
   readonly readyFile: ReadyFile | null;
-  /** Where browsers find the cluster. Empty without a page. */
+  /** The lines that announce the web UI's URLs. Empty without a web UI. */
   readonly pageLines: readonly string[];
 }
 
 /**
- * Writes the ready-file and tells the parent. A node that cannot start does not keep the others from
- * running. A timeout is an error only in the background.
+ * Waits until the cluster is ready, then writes the ready file and notifies the parent process. A node that cannot
+ * start does not stop the others. A timeout is fatal only in the background.
  */
 async function announceReady(cluster: LocalCluster, flags: RunningFlags, printsWarning: boolean) {
   const waitMs = flags.waitTimeout * 1000;
@@ -96,7 +93,7 @@ async function announceReady(cluster: LocalCluster, flags: RunningFlags, printsW
   notifyParent({ type: 'ready', status, failure, pageLines: flags.pageLines });
 }
 
-/** Adds to a timeout what would have helped. Returns any other error as it is. */
+/** Adds a hint about the relevant flag to a timeout error. Returns any other error unchanged. */
 function withAdvice(error: unknown, { speed }: Pick<UpFlags, 'speed'>): unknown {
   const { code, message } = toErrorData(error);
   if (code !== 'LETO_TIMED_OUT') return error;
@@ -104,7 +101,7 @@ function withAdvice(error: unknown, { speed }: Pick<UpFlags, 'speed'>): unknown 
   return new LetoError(code, `${message}; ${advice}`);
 }
 
-/** Says which nodes could not start and what repairs them. Null when all run. */
+/** Describes the nodes that could not start, and how to replace them. Null when all nodes run. */
 function describeFailedNodes(cluster: LocalCluster): string | null {
   const failed = failedNodes(cluster.view());
   if (failed.length === 0) return null;

@@ -1,4 +1,4 @@
-/** The verbs `backup` and `restore`. */
+/** The subcommands `backup` and `restore`. */
 
 import type { Command } from 'commander';
 import { nodesMax } from '../../../../core/control/index.js';
@@ -63,7 +63,7 @@ async function backup(
   else print(backupText(file, header, bytes));
 }
 
-/** @throws {LetoError} as `createClusterData` and `restoreBackup` do */
+/** @throws {LetoError} whatever `createClusterData` and `restoreBackup` throw */
 async function restore(
   file: string,
   { dataDir, nodes }: RestoreFlags,

@@ -1,4 +1,4 @@
-/** The verbs that concern a whole cluster: `status`, `events`, `ps`, `down` and `destroy`. */
+/** The subcommands that concern a whole cluster: `status`, `events`, `ps`, `down` and `destroy`. */
 
 import type { Command } from 'commander';
 import { LetoError } from '../../../../core/base/index.js';
@@ -95,7 +95,7 @@ async function listClusters({ json }: GlobalOptions): Promise<void> {
   print(alignColumns([titles, ...cells]).join('\n'));
 }
 
-/** Returns null when the cluster was killed, and the name has no data that stays. */
+/** Returns a cluster's row for `ps`, or null if the cluster is not running and has no persistent data. */
 async function clusterLine(name: string): Promise<ClusterLine | null> {
   const record = await readHomeRecord(name);
   try {
@@ -119,7 +119,7 @@ async function down(all: boolean, { name, json }: GlobalOptions): Promise<void> 
   const names = all ? await knownClusterNames() : [name];
   const stopped: string[] = [];
   let hasFailed = false;
-  // One cluster that cannot be stopped must not keep the others running.
+  // With --all, report a failure and continue, so that the remaining clusters are still stopped.
   const reportOrThrow = (error: unknown) => {
     if (!all) throw error;
     reportError(error);
@@ -150,17 +150,17 @@ async function stop(name: string): Promise<boolean> {
 async function destroy({ name, json }: GlobalOptions): Promise<void> {
   const before = await readHomeRecord(name);
   const wasRunning = await stop(name);
-  // A record that names no data is damaged, unless it is newer.
+  // An unreadable record may come from a newer version: refuse in that case, rather than forget the cluster.
   if (!before) await checkHomeVersion(name);
   else await deleteUnlessUsed(before.dataDir);
-  // A temporary cluster gives its name back to the stopped one that had it before.
+  // If a temporary cluster had reused the name of a stopped one, keep the stopped cluster's record.
   const isStoppedKept = before?.isTemporary === true && stoppedDataDirOf(before) !== null;
   if (!isStoppedKept) await forgetCluster(name);
   if (json) printJson({ destroyed: before !== null || wasRunning });
   else print(before ? `destroyed ${name} and its data in ${before.dataDir}` : 'nothing to destroy');
 }
 
-/** A cluster of another name may have been started with the same data. @throws {LetoError} LETO_DATA_LOCKED */
+/** Deletes the data, unless a cluster of another name is using it. @throws {LetoError} LETO_DATA_LOCKED */
 async function deleteUnlessUsed(dataDir: string): Promise<void> {
   const { whileUnused } = await import('../../../../node/runtime/index.js');
   await deleteClusterData(dataDir, whileUnused);

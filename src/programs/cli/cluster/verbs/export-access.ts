@@ -1,4 +1,4 @@
-/** How `export` and `import` reach their two sides: the cluster, and the server of a URL. */
+/** Builds the connection settings of `export` and `import`, for the cluster and for the server at a Redis URL. */
 
 import { isIP } from 'node:net';
 import { type ConnectionOptions, createSecureContext } from 'node:tls';
@@ -20,7 +20,7 @@ export interface CopyFlags extends AccessFlags {
   readonly redisTlsKey?: string;
 }
 
-/** @throws {LetoError} as `findNodeAccess` does */
+/** @throws {LetoError} whatever `findNodeAccess` throws */
 export async function clusterAccess(name: string, flags: CopyFlags): Promise<ServerAccess> {
   const advice = {
     password: "--password-file is the cluster's password, and --redis-password-file the URL's",
@@ -56,7 +56,7 @@ export function urlAccess(url: RedisUrl, flags: CopyFlags): ServerAccess {
   };
 }
 
-/** Unlike that of a node, the certificate of a Redis must name its host. */
+/** Returns the TLS options for a Redis URL. Unlike with cluster nodes, the certificate must match the host name. */
 function tlsOf({ host, usesTls }: RedisUrl, flags: CopyFlags): ConnectionOptions | null {
   const files = { ca: flags.redisTlsCa, cert: flags.redisTlsCert, key: flags.redisTlsKey };
   const given = Object.entries(files).flatMap(([name, file]) =>

@@ -1,4 +1,4 @@
-/** The options of the verbs `export` and `import`. What they do is loaded on demand, from move-data.ts. */
+/** Defines the options of `export` and `import`. Their implementation, move-data.ts, is loaded on demand. */
 
 import type { Command } from 'commander';
 import type { CopyFlags } from './export-access.js';

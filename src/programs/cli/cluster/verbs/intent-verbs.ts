@@ -1,6 +1,7 @@
 /**
- * The verbs that become intents, in the shell. Commander finds the verb, reads the shared options and
- * prints the help. The verb's own words go to the parser in src/core/control, which the `:` line uses too.
+ * The subcommands that act on a running cluster, such as `kill`. Commander only selects the subcommand, reads the
+ * global options and prints the help. The remaining arguments are parsed into an Intent by src/core/control, like the
+ * commands at the terminal UI's `:` prompt.
  */
 
 import { resolve } from 'node:path';
@@ -16,7 +17,7 @@ import { print, printJson } from '../../shell/output.js';
 import { readPath } from '../path-options.js';
 import { type GlobalOptions, helpOf, optionOf, withCluster } from './verb.js';
 
-/** Shows the fields of a verb in its help, without having commander parse them. */
+/** Lists a subcommand's arguments and options in its help, without having commander parse them. */
 export function describeFields(command: Command, verb: IntentVerb): Command {
   const fields = Object.values(verb.fields);
   const args = fields.filter((field) => !isOption(field));
@@ -48,7 +49,7 @@ export async function carryOut(typed: Intent, { name, json }: GlobalOptions): Pr
   else print(`${verbLineOf(intent)}: done${names}`);
 }
 
-/** The cluster's process may have another working folder than this one. */
+/** Makes the path of a `record` intent absolute, because the cluster's process may have another working directory. */
 function withAbsolutePath(intent: Intent): Intent {
   if (intent.type !== 'record' || intent.file === undefined) return intent;
   return { ...intent, file: resolve(readPath(intent.file)) };

@@ -1,4 +1,4 @@
-/** The verbs `log` (the entries of a node's Raft log) and `logs` (a node's own log lines). */
+/** The subcommands `log` (the entries of a node's Raft log) and `logs` (a node's own log lines). */
 
 import type { Command } from 'commander';
 import type { LogAnswer, LogEntryView } from '../../../../core/control/index.js';

@@ -1,4 +1,4 @@
-/** What `export` and `import` do: opens both sides, runs the transfer, and reports how it ended. */
+/** Implements `export` and `import`: opens the source and the target, copies the data, and reports the result. */
 
 import { badOption, LetoError } from '../../../../core/base/index.js';
 import { FrozenState } from '../../../../node/runtime/index.js';
@@ -105,7 +105,7 @@ class Move {
     return [source, await ServerTarget.open(cluster, this.#flags.force ?? false)] as const;
   }
 
-  /** Fetches one moment of the cluster as a backup does. Whatever happens to the cluster afterwards does not matter. */
+  /** Fetches a point-in-time snapshot, as `backup` does, so that later writes or failures do not affect the export. */
   async #freeze(cluster: RedisServer): Promise<CopySource> {
     this.#bar?.show({ step: 'fetching a snapshot', done: 0, total: 0 });
     const logStartMs = Number((await cluster.info()).get('raft_log_start_ms')) || null;

@@ -1,4 +1,4 @@
-/** How a verb reaches the RESP port of a node: the options for a password and TLS, and the node's address. */
+/** How a subcommand reaches the RESP port of a node: the options for a password and TLS, and the node's address. */
 
 import type { Command } from 'commander';
 import { badOption, LetoError } from '../../../../core/base/index.js';
@@ -31,7 +31,7 @@ export function addAccessOptions(verb: Command): Command {
 }
 
 /**
- * Reads the files of the options. `tls` is for a connection, and `certificates` the same as the cluster's options have it.
+ * Reads the password and TLS files. Returns TLS as socket options (`tls`) and as cluster options (`certificates`).
  * @throws {LetoError} LETO_BAD_OPTION
  */
 export async function readAccess({ passwordFile, tlsCert, tlsKey, tlsCa }: AccessFlags) {
@@ -52,7 +52,7 @@ export async function readAccess({ passwordFile, tlsCert, tlsKey, tlsCa }: Acces
 }
 
 /**
- * Returns what a client needs to reach a node, which may be `leader`.
+ * Returns the address, password and TLS options for connecting to `node`, which is an id or `leader`.
  * @throws {LetoError} LETO_BAD_OPTION, LETO_NO_SUCH_CLUSTER, LETO_NO_SUCH_NODE, LETO_NODE_STATE
  */
 export async function findNodeAccess(

@@ -1,19 +1,19 @@
-/** The client behind the `:` line of the terminal UI and the command line of the page. */
+/** The Redis client for commands typed at the terminal UI's `:` prompt or in the web UI. */
 
 import { LetoError, thrownMessage, toUtf8 } from '../../../../core/base/index.js';
 import type { ClientAccess, ClientLine, ClusterView } from '../../../../core/control/index.js';
 import { ClientConnection, type RespReply } from '../../../../node/client/index.js';
 import { type LineReply, lineReplyOf } from '../../../../screens/picture/index.js';
 
-/** How long to wait for the replies, in the time of the cluster: as long as a write may wait for a new leader. */
+/** The reply timeout on the cluster's clock, which can be slowed. It lets a write wait for a new leader. */
 const replyTimeoutMs = 15_000;
 const tickMs = 500;
-/** In real time, which also passes while the cluster's is stopped. */
+/** The connection's timeout in real time. It is very long because the cluster's clock may be stopped. */
 const silenceMsMax = 24 * 3_600_000;
 
 type Viewed = { view(): ClusterView };
 
-/** Sends a line as `repliesToLine` does, and returns what is shown for it. */
+/** Sends a typed command line to its node, and returns the replies formatted for display. */
 export async function sendCommandToNode(
   cluster: Viewed,
   line: ClientLine,
@@ -49,7 +49,7 @@ export async function repliesToLine(
   }
 }
 
-/** Asks and closes. The wait lasts longer while time is slow, and does not keep a program that was quit alive. */
+/** Sends the commands, then closes. The timeout follows the cluster's clock, and does not keep the process alive. */
 function inClusterTime(
   cluster: Viewed,
   connection: ClientConnection,

@@ -1,4 +1,4 @@
-/** The verb `send`, a Redis client for machines that have none. */
+/** The subcommand `send`, a Redis client for machines that have none. */
 
 import type { Command } from 'commander';
 import { badOption, LetoError, thrownMessage, toUtf8 } from '../../../../core/base/index.js';
@@ -16,14 +16,14 @@ interface SendFlags extends AccessFlags {
 }
 
 const repeatsMax = 1_000_000;
-/** How much of a line and of its reply a lesson is told. */
+/** Commands and replies are truncated to this length when they are reported to a running lesson. */
 const toldCharsMax = 4096;
-/** A write may wait for as long as a presenter keeps the majority away. */
+/** Practically no timeout: in a demo, a write may wait for as long as the presenter keeps the majority down. */
 const replyTimeoutMs = 24 * 3_600_000;
 
 export function defineSend(verb: Command, argv: readonly string[]): void {
   verb
-    // Words of Redis can begin with a dash, as `-inf` does.
+    // Redis arguments can begin with a dash, as `-inf` does.
     .allowUnknownOption()
     .argument('<node>', 'a node, or `leader`')
     .argument('<command...>', 'the words of one command, or one argument with a line of commands')
@@ -36,7 +36,7 @@ export function defineSend(verb: Command, argv: readonly string[]): void {
   );
 }
 
-/** A mistyped option must not become part of a value. @throws {LetoError} LETO_BAD_OPTION */
+/** Rejects unknown `--options`, so that a typo is not sent as data. @throws {LetoError} LETO_BAD_OPTION */
 function checkOptionWords(words: readonly string[], argv: readonly string[]): void {
   const beforeEnd = argv.includes('--') ? argv.slice(0, argv.indexOf('--')) : argv;
   // After a word such as `-inf`, commander leaves `--` among the words.
@@ -76,7 +76,7 @@ async function send(
   }
 }
 
-/** A lesson that has stopped time lets it run for a command, and may wait for the reply. */
+/** Reports a command and its reply to a running lesson, which may need to resume the clock or check the reply. */
 async function tellLesson(name: string, command: string, reply: string | null): Promise<void> {
   const cut = (text: string) => text.slice(0, toldCharsMax);
   const line = { command: cut(command), reply: reply && cut(reply) };

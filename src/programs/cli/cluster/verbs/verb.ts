@@ -1,4 +1,4 @@
-/** What all verbs share: the global options, and the connection to a running cluster. */
+/** Helpers for all subcommands: the global options, and the connection to a running cluster. */
 
 import { type Command, Option } from 'commander';
 import {
@@ -9,7 +9,7 @@ import {
 } from '../../../../core/control/index.js';
 import { ControlClient } from '../../../../engines/cluster/index.js';
 
-/** Options that every verb takes, before it or after it. */
+/** Options that every subcommand accepts, before or after its name. */
 export interface GlobalOptions {
   readonly name: string;
   readonly json: boolean;

@@ -1,4 +1,4 @@
-/** The verb `why`, which prints the biography of an entry. The story is told by src/core/control. */
+/** The `why` subcommand, which prints the history of a log entry. src/core/control builds that history. */
 
 import type { Command } from 'commander';
 import {
@@ -26,7 +26,7 @@ export function defineWhy(verb: Command): void {
     );
 }
 
-/** Tells the story of a single dropped entry at once, and lists several. */
+/** Without an index: prints the full history if exactly one entry was dropped, and a list if several were. */
 async function showDropped({ name, json }: GlobalOptions): Promise<void> {
   const view = await withCluster(name, async (client) => (await client.watch()).view());
   checkSupported(view, 'why');
