@@ -13,6 +13,6 @@ export {
   longestGapNs,
   runCheck,
 } from './run-check.js';
-export { runStress, type Stage, type StressRun } from './run-stress.js';
+export { runStress, type StressPhase, type StressRun } from './run-stress.js';
 export type { StressProgress } from './stress-progress.js';
 export { untilFirstWrite } from './until-first-write.js';

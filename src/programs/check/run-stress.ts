@@ -14,7 +14,7 @@ import { addressesOf, untilReady } from './until-ready.js';
 import { type Verification, verify } from './verify.js';
 
 /** One phase of a stress run: what was done to the cluster, and how the nodes compared afterwards. */
-export interface Stage extends Verification {
+export interface StressPhase extends Verification {
   /** What was done before the comparison, worded to follow "after" in the report: "the inserts". */
   readonly after: string;
 }
@@ -23,7 +23,7 @@ export interface StressRun {
   /** Null when not all entries were inserted. */
   readonly insertion: Insertion | null;
   /** The phases in order. The run stops after the first phase in which the nodes differ. */
-  readonly stages: readonly Stage[];
+  readonly stages: readonly StressPhase[];
   /** Errors and crashes during the run. */
   readonly failures: readonly string[];
 }
@@ -56,7 +56,7 @@ export async function runStress(
 
 class StressTest {
   insertion: Insertion | null = null;
-  readonly stages: Stage[] = [];
+  readonly stages: StressPhase[] = [];
   readonly #cluster: ClusterUnderTest;
   readonly #options: StressOptions;
   readonly #signal: AbortSignal;

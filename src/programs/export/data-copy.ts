@@ -68,9 +68,9 @@ export class DataCopy {
   async #run(): Promise<CopyResult> {
     const [source, target] = [this.#source, this.#target];
     const total = await source.countKeys();
-    if (target.rehearse) {
+    if (target.dryRun) {
       for await (const commands of this.#pipelines('checking', total))
-        for (const command of commands) target.rehearse(command);
+        for (const command of commands) target.dryRun(command);
       this.#checkOmissions();
     }
     await target.begin(source);

@@ -27,7 +27,7 @@ interface ExportOptions {
 
 export class ExportWriter implements CopyTarget {
   readonly label: string;
-  readonly rehearse = null;
+  readonly dryRun = null;
   readonly warnings = [];
   readonly #temporaryPath: string;
   readonly #file: FileHandle;

@@ -67,7 +67,7 @@ export class ServerTarget implements CopyTarget {
     ].filter((warning) => warning !== false);
   }
 
-  readonly rehearse = (command: CommandWords): void => this.#fit.check(command);
+  readonly dryRun = (command: CommandWords): void => this.#fit.check(command);
 
   adapt(command: CommandWords): CopyStep | null {
     const step = this.#fit.adapt(command);

@@ -1,6 +1,7 @@
 /**
  * The interfaces of a copy's source and target, and the stream between them: commands that recreate the data.
- * | Function libraries come first, then each database after its SELECT. Each key begins with DEL, so that it may be
+ *
+ * Function libraries come first, then each database after its SELECT. Each key begins with DEL, so that it may be
  * written twice, and ends with PEXPIREAT if it expires, so that it cannot expire while it is half written.
  */
 
@@ -42,7 +43,7 @@ export interface CopyTarget {
   /**
    * The dry run: called with every command before any is written, and may throw. Null if the target accepts anything.
    */
-  readonly rehearse: ((command: CommandWords) => void) | null;
+  readonly dryRun: ((command: CommandWords) => void) | null;
   /** Returns the command in the form that this target takes; null when it is not needed. */
   adapt(command: CommandWords): CopyStep | null;
   begin(source: CopySource): Promise<void>;

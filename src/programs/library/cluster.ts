@@ -70,9 +70,9 @@ export class Cluster extends DeprecatedMethods {
 
   protected async carryOut(intent: Intent): Promise<MetNodes> {
     const { nodes, undo } = await perform(() => this.#cluster.dispatchFault(intent));
-    const met = { nodes };
-    if (undo) this.#undos.set(met, undo);
-    return met;
+    const affected = { nodes };
+    if (undo) this.#undos.set(affected, undo);
+    return affected;
   }
 
   /** The cluster's name: the `name` option, or `default` if none was given. */
@@ -274,12 +274,12 @@ export class Cluster extends DeprecatedMethods {
     fault: MetNodes | PromiseLike<MetNodes>,
     fn: (met: MetNodes) => T | PromiseLike<T>,
   ): Promise<T> {
-    const met = await fault;
-    const undo = this.#undos.get(met);
+    const affected = await fault;
+    const undo = this.#undos.get(affected);
     if (!undo) throw noFaultError();
     let result: T;
     try {
-      result = await fn(met);
+      result = await fn(affected);
     } catch (error) {
       await perform(undo).catch(() => {});
       throw error;

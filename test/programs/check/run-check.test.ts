@@ -100,15 +100,15 @@ test('a write that a node forgets is detected by the final reads', async () => {
 
 test('crashed nodes are listed with their reasons', async () => {
   const machine = new StateMachine();
-  let tell: (event: ClusterEvent) => void = () => {};
+  let emit: (event: ClusterEvent) => void = () => {};
   const react = (args: string[]) => {
-    tell(exampleClusterEvent(1, 'n1', 'becameLeader'));
-    tell(exampleClusterEvent(2, 'n2', 'crashed'));
-    tell = () => {};
+    emit(exampleClusterEvent(1, 'n1', 'becameLeader'));
+    emit(exampleClusterEvent(2, 'n2', 'crashed'));
+    emit = () => {};
     return run(machine, args);
   };
   const onEvent: ClusterUnderTest['onEvent'] = (listener) => {
-    tell = listener;
+    emit = listener;
     return () => {};
   };
   const { crashes } = await checkNodes([react], 50, { onEvent });

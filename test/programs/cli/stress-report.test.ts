@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Stage, StressRun } from '../../../src/programs/check/index.js';
+import type { StressPhase, StressRun } from '../../../src/programs/check/index.js';
 import {
   stressText,
   toStressReport,
@@ -10,7 +10,7 @@ import {
 
 const options = { entries: 5000, clients: 4, batch: 50 };
 
-function stage(after: string, change: Partial<Stage> = {}): Stage {
+function phase(after: string, change: Partial<StressPhase> = {}): StressPhase {
   return {
     after,
     nodes: ['n1', 'n2', 'n3'],
@@ -24,7 +24,7 @@ function stage(after: string, change: Partial<Stage> = {}): Stage {
 }
 
 function report(change: Partial<StressRun> = {}) {
-  const stages = [stage('the inserts'), stage('a restart'), stage('the loss of a disk')];
+  const stages = [phase('the inserts'), phase('a restart'), phase('the loss of a disk')];
   const insertion = { insertMs: 1250, resent: 0 };
   return toStressReport({ insertion, stages, failures: [], ...change }, options);
 }
@@ -41,14 +41,14 @@ test('the report of equal nodes has what was compared, the rate, and ok', () => 
 });
 
 test('the report says which entries could not be compared because they have left the memory', () => {
-  const stages = [stage('a', { log: { from: 4000, to: 5001 } }), stage('b', { log: null })];
+  const stages = [phase('a', { log: { from: 4000, to: 5001 } }), phase('b', { log: null })];
   const text = stressText(report({ stages }));
   assert.match(text, /entries 4000 to 5001 of the log \(earlier ones have left the memory\)/);
   assert.match(text, /no entries of the log, since all have left the memory/);
 });
 
 test('the report of nodes that differ says what differs and where, and is not ok', () => {
-  const stages = [stage('the inserts', { differences: ['n2: key entry:3 is missing'] })];
+  const stages = [phase('the inserts', { differences: ['n2: key entry:3 is missing'] })];
   const differing = report({ stages });
   assert.equal(differing.ok, false);
   assert.deepEqual(stressText(differing).split('\n'), [
@@ -63,7 +63,7 @@ test('a run that failed or did not complete is not ok', () => {
   const failed = report({ failures: ['n3 crashed: it is broken'] });
   assert.equal(failed.ok, false);
   assert.match(stressText(failed), /\nn3 crashed: it is broken\n/);
-  assert.equal(report({ stages: [stage('the inserts')] }).ok, false);
+  assert.equal(report({ stages: [phase('the inserts')] }).ok, false);
   const early = report({ stages: [], insertion: null, failures: ['no leader'] });
   assert.equal(stressText(early), 'no leader\nNOT ok');
 });

@@ -93,7 +93,7 @@ export async function fillWithDataset(redis: Redis, seed: number): Promise<void>
   }
 }
 
-/** The fields of XINFO that tell how a stream lies in memory, or when a consumer was last seen. */
+/** The fields of XINFO that describe a stream's memory layout, or when a consumer was last seen. */
 const unmovedFields = /^(radix-tree-.*|seen-time|active-time)$/;
 
 /** Takes the dates out of a reply, since they are compared with a tolerance. */

@@ -1,4 +1,4 @@
-/** How a transfer between two real servers deals with their clocks, and with keys that are missing at the end. */
+/** How a copy between two real servers deals with their clocks, and with keys that are missing at the end. */
 
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';

@@ -48,7 +48,7 @@ test('a node that was killed while leading is met, replaced, and comes back on i
   assert.equal(old.url, url);
 });
 
-test('a node shows its log and the story of an entry', async () => {
+test('a node shows its log and the history of an entry', async () => {
   const leader = await cluster.leader();
   const [first] = await leader.log({ from: 1, to: 1 });
   assert.equal(first?.index, 1);

@@ -38,7 +38,7 @@ export function pathOfSetting(
 ): string {
   const { name, value } = line;
   const care = careFor(name, given);
-  const mistake = line.mistake ?? slipIn(line);
+  const mistake = line.mistake ?? likelyMistakeIn(line);
   if (mistake !== null) {
     const kept = literal ? keepIfInUse(literal, mistake, care) : null;
     if (kept === null) throw badOption(mistake);
@@ -51,7 +51,7 @@ export function pathOfSetting(
 }
 
 /** Returns an error message if the value is a legal path but probably a mistake, such as an unexpanded `$HOME`. */
-function slipIn({ name, value, quotes }: SettingLine): string | null {
+function likelyMistakeIn({ name, value, quotes }: SettingLine): string | null {
   if (value === '') return `${name} needs a path; put one that begins with # in quotes`;
   if (quotes === 'single') return null;
   const advice = 'write the full path, or put the value in single quotes if it is meant literally';

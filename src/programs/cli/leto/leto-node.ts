@@ -230,8 +230,8 @@ export class LetoNode implements Closable {
   #knownEndpoints({ clientAddresses }: Node): MemberEndpoint[] {
     const { id, protection } = this.#plan;
     const others = [...clientAddresses].filter(([member]) => member !== id);
-    const told = others.map(([, address]) => ({ ...address, ...protection }));
-    return this.#joinMember ? [this.#joinMember, ...told] : told;
+    const learned = others.map(([, address]) => ({ ...address, ...protection }));
+    return this.#joinMember ? [this.#joinMember, ...learned] : learned;
   }
 
   async #serve(clusterId: string): Promise<Node> {

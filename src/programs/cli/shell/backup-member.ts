@@ -22,7 +22,7 @@ const snapshotAttemptsMax = 10;
 const readAttemptsMax = 5;
 
 /** Receives the chunks of a snapshot: a backup file, or the in-memory state that `export` reads from. */
-type ChunkTaker = Pick<BackupWriter, 'begin' | 'add'>;
+type ChunkSink = Pick<BackupWriter, 'begin' | 'add'>;
 
 /** A member's Redis address, with the password and TLS options to connect to it. */
 interface BackupSource extends Address, Passwords {
@@ -36,7 +36,7 @@ interface BackupSource extends Address, Passwords {
  */
 export async function backupMember(
   source: BackupSource,
-  writer: ChunkTaker,
+  writer: ChunkSink,
   writtenBy: string,
 ): Promise<BackupHeader> {
   const place = formatAddress(source);
@@ -98,8 +98,8 @@ class Member {
     for (let attempt = 1; ; attempt += 1) {
       const reply = await this.#askOnce(['snapshot']);
       if (reply.type !== 'error' || reply.text.startsWith('nothing new')) return;
-      const isUnderWay = reply.text.startsWith('UNCERTAIN') && attempt < snapshotAttemptsMax;
-      if (!isUnderWay) throw backupRefused(this.#place, reply.text);
+      const isInProgress = reply.text.startsWith('UNCERTAIN') && attempt < snapshotAttemptsMax;
+      if (!isInProgress) throw backupRefused(this.#place, reply.text);
     }
   }
 
@@ -117,7 +117,7 @@ class Member {
   }
 
   /** Downloads the snapshot at `index` into `writer`. Returns false if a newer snapshot replaced it meanwhile. */
-  async copySnapshot(index: number, writer: ChunkTaker): Promise<boolean> {
+  async copySnapshot(index: number, writer: ChunkSink): Promise<boolean> {
     for (let number = 0; ; number += 1) {
       const reply = await this.ask('raft', 'chunk', `${index}`, `${number}`);
       const [data, checksum, last] = reply.type === 'array' ? reply.items : [];

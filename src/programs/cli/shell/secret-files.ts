@@ -1,6 +1,7 @@
 /**
  * Reads the client password and the nodes' shared secret from files.
- * | A file with a byte order mark, or in UTF-16, can be decoded in two ways: as raw UTF-8, or as an editor shows it.
+ *
+ * A file with a byte order mark, or in UTF-16, can be decoded in two ways: as raw UTF-8, or as an editor shows it.
  * Older nodes, and clients that read the same file, use the raw form, while people type the editor's form. So a node
  * accepts both, and tries the raw form first when it authenticates. No error message contains either.
  */
@@ -41,11 +42,11 @@ export function readSecret(file: string, flag: string): Credential {
   const { problem } = textFormOf(bytes);
   const shown = shownText(bytes)?.trim() ?? value;
   const isShort = shown.length < secretCharsMin;
-  const doubt = problem ?? (isShort ? tooShort : encodingDoubt(bytes, value, shown));
+  const warning = problem ?? (isShort ? tooShort : encodingWarning(bytes, value, shown));
   return {
     value,
     alias: shown === value || isShort ? null : shown,
-    warnings: doubt === null ? [] : [`${flag} ${file} ${doubt}`],
+    warnings: warning === null ? [] : [`${flag} ${file} ${warning}`],
   };
 }
 
@@ -64,11 +65,13 @@ export function readPassword(file: string, flag: string): Credential {
   const [shown = ''] = shownText(bytes)?.split('\n', 1) ?? [value];
   if (value === '' || shown === '')
     throw fileError(file, kind, 'has no password on its first line');
-  const doubts = [problem ?? encodingDoubt(bytes, value, shown), spellingDoubt(shown)];
+  const warnings = [problem ?? encodingWarning(bytes, value, shown), spellingWarning(shown)];
   return {
     value,
     alias: shown === value ? null : shown,
-    warnings: doubts.flatMap((doubt) => (doubt === null ? [] : [`${flag} ${file} ${doubt}`])),
+    warnings: warnings.flatMap((warning) =>
+      warning === null ? [] : [`${flag} ${file} ${warning}`],
+    ),
   };
 }
 
@@ -79,7 +82,7 @@ function shownText(bytes: Buffer): string | null {
 }
 
 /** Returns a warning for non-ASCII text that is not UTF-8: decoding it as UTF-8 is lossy, and so easier to guess. */
-function encodingDoubt(bytes: Buffer, value: string, shown: string): string | null {
+function encodingWarning(bytes: Buffer, value: string, shown: string): string | null {
   const { encoding } = textFormOf(bytes);
   const isUnicode = encoding !== 'utf-8';
   if (value === shown || /^\p{ASCII}*$/u.test(shown) || (!isUnicode && isUtf8(bytes))) return null;
@@ -94,7 +97,7 @@ const spellings: readonly (readonly [form: RegExp, what: string])[] = [
 ];
 
 /** Warns of quotes, spaces or a comment that may be unintended, as cmd.exe writes for `echo "horse" > file`. */
-function spellingDoubt(password: string): string | null {
+function spellingWarning(password: string): string | null {
   const [, what] = spellings.find(([form]) => form.test(password)) ?? [];
   if (what === undefined) return null;
   return `has a first line with ${what}; clients must send the whole line, so remove what is not part of the password`;

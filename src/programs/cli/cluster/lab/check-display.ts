@@ -35,7 +35,7 @@ export class CheckDisplay {
     this.#bar.end();
   }
 
-  tell(news: GradingNews): void {
+  showNews(news: GradingNews): void {
     switch (news.type) {
       case 'replayed':
         this.#say(

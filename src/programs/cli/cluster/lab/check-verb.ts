@@ -68,7 +68,7 @@ async function labCheck(command: string[], flags: LabCheckFlags, isJson: boolean
       failuresDir: save ? failuresFolder : undefined,
       onProgress: (progress) => display.showProgress(progress),
     },
-    (news) => display.tell(news),
+    (news) => display.showNews(news),
   ).finally(() => display.endProgress());
   if (grade.passed) process.exitCode = exitCodes.done;
   if (isJson) printJson(grade);

@@ -32,7 +32,7 @@ const nothingToChoose = 'There is nothing to choose now.';
 
 export class ConsoleLessonUi implements LessonUi {
   readonly pausesAfterSteps: boolean;
-  readonly #journal = new LessonTranscript(readLessons());
+  readonly #transcript = new LessonTranscript(readLessons());
   readonly #show: (event: TimedLessonEvent) => void;
   readonly #pace: LessonPace | null;
   /** Null with `--auto`, where the lesson advances on a timer and reads no input. */
@@ -53,12 +53,12 @@ export class ConsoleLessonUi implements LessonUi {
   }
 
   get events(): readonly TimedLessonEvent[] {
-    return this.#journal.events;
+    return this.#transcript.events;
   }
 
   emit(event: LessonEvent): void {
     this.#pace?.follow(event);
-    for (const added of this.#journal.add(event)) this.#show(added);
+    for (const added of this.#transcript.add(event)) this.#show(added);
   }
 
   /** @throws {LetoError} LETO_BAD_OPTION when the input has ended, because nobody can press Enter then */
@@ -67,7 +67,7 @@ export class ConsoleLessonUi implements LessonUi {
     const request = this.#request;
     this.#request = null;
     if (request === null && this.#hasEnded) throw inputEndedError();
-    if (request === 'go') this.#journal.predictions.commit();
+    if (request === 'go') this.#transcript.predictions.commit();
     return request;
   }
 
@@ -76,7 +76,7 @@ export class ConsoleLessonUi implements LessonUi {
   }
 
   #take(line: string): void {
-    const { predictions } = this.#journal;
+    const { predictions } = this.#transcript;
     if (Object.hasOwn(requests, line)) this.#request = requests[line] ?? null;
     else if (!/^\d+$/.test(line)) this.emit({ type: 'hint', text: usage });
     // The student has already pressed Enter to submit the choice, so run the step too.

@@ -18,30 +18,30 @@ const replyTimeoutMs = 30_000;
 /** The timeout for a reply that arrives only in a later step, which the student may take hours to reach. */
 const deferredReplyTimeoutMs = 24 * 3_600_000;
 /** How often the nodes are polled: `busy` while a change is expected, `quiet` while the student reads. */
-const lookIntervalMs = { busy: 50, quiet: 200 };
+const pollIntervalMs = { busy: 50, quiet: 200 };
 
 /** Event loop turns that a node needs to accept a connection, read its commands, and append them to the log. */
 const readingTurns = 3;
 const readingTurnMs = 10;
 
 /** Adapts a LessonHost to the interface that lessons use. `signal` aborts commands that wait for a reply. */
-export function toLessonCluster(stage: LessonHost, signal: AbortSignal): LessonCluster {
+export function toLessonCluster(host: LessonHost, signal: AbortSignal): LessonCluster {
   return {
-    view: () => stage.cluster.view(),
-    dispatch: (intent) => stage.dispatchForLesson(intent),
-    readContents: (node) => readContents(stage.cluster, node),
+    view: () => host.cluster.view(),
+    dispatch: (intent) => host.dispatchForLesson(intent),
+    readContents: (node) => readContents(host.cluster, node),
     sendCommands: (node, commands, isDeferred) =>
       sendCommands(
-        stage.cluster,
+        host.cluster,
         node,
         commands,
         isDeferred ? deferredReplyTimeoutMs : replyTimeoutMs,
         signal,
       ),
-    passTime: (ms) => stage.cluster.passTime(ms),
-    untilChange: (isExpected) => pause(isExpected ? lookIntervalMs.busy : lookIntervalMs.quiet),
-    renew: (settings) => stage.renew(settings),
-    takeStudentActions: () => stage.takeStudentActions(),
+    passTime: (ms) => host.cluster.passTime(ms),
+    untilChange: (isExpected) => pause(isExpected ? pollIntervalMs.busy : pollIntervalMs.quiet),
+    renew: (settings) => host.renew(settings),
+    takeStudentActions: () => host.takeStudentActions(),
   };
 }
 

@@ -26,7 +26,7 @@ const fixedPort = 5379;
 /** The maximum number of student actions queued for the lesson to check. */
 const studentActionsMax = 1000;
 
-interface StageOptions {
+interface LessonHostOptions {
   readonly name: string;
   /** The port of n1 that the user has chosen. */
   readonly port?: number | undefined;
@@ -37,16 +37,16 @@ interface StageOptions {
 }
 
 export class LessonHost implements ClusterHandle {
-  readonly #options: StageOptions;
+  readonly #options: LessonHostOptions;
   readonly #shutdown: ProcessShutdown;
   readonly #renewalListeners = new Set<() => void>();
   readonly #ownIntents = new WeakSet<Intent>();
-  #deeds: StudentAction[] = [];
+  #studentActions: StudentAction[] = [];
   #control: ControlServer | null = null;
   #renewal: Promise<void> = Promise.resolve();
   #cluster: LocalCluster | null = null;
 
-  constructor(options: StageOptions, shutdown: ProcessShutdown) {
+  constructor(options: LessonHostOptions, shutdown: ProcessShutdown) {
     this.#options = options;
     this.#shutdown = shutdown;
     shutdown.setTarget({ close: async (how) => this.#cluster?.close(how) });
@@ -78,12 +78,12 @@ export class LessonHost implements ClusterHandle {
     this.#shutdown.signal.throwIfAborted();
     const cluster = await this.#start(settings);
     this.#cluster = cluster;
-    this.#deeds = [];
+    this.#studentActions = [];
     // Start watching before the UI opens, because nodes report their messages only while they are watched.
     if (this.#options.isWatched) cluster.watch(() => {});
     cluster.onIntent((intent, given) => this.#record(intent, given));
     for (const listener of this.#renewalListeners) listener();
-    this.#control.onSent((deed) => this.#addStudentAction(deed));
+    this.#control.onSent((action) => this.#addStudentAction(action));
     await this.#control.serve(cluster);
     // With the clock stopped, do not wait for a leader: the lesson drives the first election itself.
     if (settings.speed === 0) return;
@@ -113,26 +113,26 @@ export class LessonHost implements ClusterHandle {
     return this.cluster.dispatch(own);
   }
 
-  #addStudentAction(deed: StudentAction): void {
-    if (this.#deeds.length < studentActionsMax) this.#deeds.push(deed);
+  #addStudentAction(action: StudentAction): void {
+    if (this.#studentActions.length < studentActionsMax) this.#studentActions.push(action);
   }
 
   takeStudentActions(): readonly StudentAction[] {
-    const deeds = this.#deeds;
-    this.#deeds = [];
-    return deeds;
+    const actions = this.#studentActions;
+    this.#studentActions = [];
+    return actions;
   }
 
   watch(listener: (telemetry: Telemetry) => void, onRenewed = () => {}): () => void {
     let stop = this.cluster.watch(listener);
-    const goOn = () => {
+    const resubscribe = () => {
       stop();
       stop = this.cluster.watch(listener);
       onRenewed();
     };
-    this.#renewalListeners.add(goOn);
+    this.#renewalListeners.add(resubscribe);
     return () => {
-      this.#renewalListeners.delete(goOn);
+      this.#renewalListeners.delete(resubscribe);
       stop();
     };
   }

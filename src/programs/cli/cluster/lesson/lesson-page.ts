@@ -17,7 +17,7 @@ import type { LessonHost } from './lesson-host.js';
 interface PageTeaching {
   readonly lesson: Lesson;
   /** The host's cluster must already be ready. */
-  readonly stage: LessonHost;
+  readonly host: LessonHost;
   readonly shutdown: ProcessShutdown;
   readonly flags: WebFlags & { readonly json: boolean };
   /** Null when a student sets the pace. */
@@ -33,14 +33,14 @@ const endIntervalMs = 100;
  * @throws {LetoError} LETO_PORT_TAKEN or LETO_BAD_OPTION when the page's address cannot be used
  */
 export async function teachOnPage(teaching: PageTeaching): Promise<LessonOutcome> {
-  const { lesson, stage, shutdown, flags, pace, onEvent } = teaching;
+  const { lesson, host, shutdown, flags, pace, onEvent } = teaching;
   const own = readLessons();
   const lessons = own.some(({ name }) => name === lesson.name) ? own : [...own, lesson];
-  const cluster = toLessonCluster(stage, shutdown.signal);
+  const cluster = toLessonCluster(host, shutdown.signal);
   const desk = new LessonDesk({ lessons, cluster, pace, onEvent });
   const page = await startPage(flags, {
-    cluster: stage,
-    sendCommand: (line) => stage.sendCommand(line),
+    cluster: host,
+    sendCommand: (line) => host.sendCommand(line),
     lessons: desk,
   });
   try {

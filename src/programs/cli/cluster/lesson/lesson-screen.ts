@@ -7,7 +7,7 @@ import type { LessonHost } from './lesson-host.js';
 
 /** Resolves when the student leaves, or `signal` aborts. */
 export async function showLesson(
-  stage: LessonHost,
+  host: LessonHost,
   guide: Guide & Pick<LessonDisplay, 'events'>,
   colour: boolean,
   signal: AbortSignal,
@@ -15,8 +15,8 @@ export async function showLesson(
   // Loaded on demand: the terminal UI takes longer to load than most subcommands take to run.
   const { runTui } = await import('../../../../screens/tui/index.js');
   await runTui({
-    cluster: stage,
-    sendCommand: (line) => stage.sendCommand(line),
+    cluster: host,
+    sendCommand: (line) => host.sendCommand(line),
     quitMode: 'stop',
     ...screenOptions({ mouse: true }, { color: colour }),
     guide,

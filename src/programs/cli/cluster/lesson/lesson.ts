@@ -77,20 +77,20 @@ export async function giveLesson(name: string, flags: LessonFlags): Promise<numb
   const isOnScreen = hasTerminal && !flags.plain && !flags.json && !isOnPage;
   await confirmOverwriting(flags);
   const shutdown = new ProcessShutdown();
-  const stageOptions = {
+  const hostOptions = {
     name: flags.name,
     port: flags.port,
     usesFixedPorts: hasTerminal,
     isWatched: isOnScreen,
   };
-  const stage = new LessonHost(stageOptions, shutdown);
+  const host = new LessonHost(hostOptions, shutdown);
   let report: OutputFile | null = null;
   try {
     if (flags.report !== undefined) report = await OutputFile.open(flags.report, '--report');
     if (isOnScreen || (isOnPage && !flags.json))
       print(`starting ${pluralize(lesson.settings.nodes ?? nodesDefault, 'node')} ...`);
-    await stage.renew(lesson.settings);
-    const teaching = { lesson, stage, shutdown, flags, report };
+    await host.renew(lesson.settings);
+    const teaching = { lesson, host, shutdown, flags, report };
     const teachIt = isOnPage ? teachInBrowser : isOnScreen ? teachOnScreen : teachInText;
     const outcome = await teachIt(teaching);
     if (outcome.type !== 'done') printError(outcome.why);
@@ -98,7 +98,7 @@ export async function giveLesson(name: string, flags: LessonFlags): Promise<numb
     return exitCodeByOutcome[outcome.type];
   } finally {
     await report?.close();
-    await stage.end();
+    await host.end();
     shutdown.dispose();
   }
 }
@@ -125,7 +125,7 @@ async function confirmOverwriting({ report, json }: LessonFlags): Promise<void> 
 
 interface Teaching {
   readonly lesson: Lesson;
-  readonly stage: LessonHost;
+  readonly host: LessonHost;
   readonly shutdown: ProcessShutdown;
   readonly flags: LessonFlags;
   readonly report: OutputFile | null;
@@ -169,9 +169,9 @@ async function teachInBrowser({ report, ...teaching }: Teaching): Promise<Lesson
 
 /** Shows the cluster with the lesson below it until the student has read the end, or leaves. */
 async function teachOnScreen(teaching: Teaching): Promise<LessonOutcome> {
-  const { stage, shutdown, flags } = teaching;
+  const { host, shutdown, flags } = teaching;
   const { auto, pace = screenPaceMs, color } = flags;
-  const guide = new LessonGuide(() => stage.cluster.view(), auto ? new LessonPace(pace) : null);
+  const guide = new LessonGuide(() => host.cluster.view(), auto ? new LessonPace(pace) : null);
   const finished = new AbortController();
   const outcome = teach(teaching, guide, shutdown.signal)
     .then(async (result) => {
@@ -181,19 +181,19 @@ async function teachOnScreen(teaching: Teaching): Promise<LessonOutcome> {
     })
     .finally(() => finished.abort());
   outcome.catch(() => {});
-  await showLesson(stage, guide, color, AbortSignal.any([shutdown.signal, finished.signal]));
+  await showLesson(host, guide, color, AbortSignal.any([shutdown.signal, finished.signal]));
   if (!finished.signal.aborted) shutdown.request();
   return outcome;
 }
 
 async function teach(
-  { lesson, stage, flags, report }: Teaching,
+  { lesson, host, flags, report }: Teaching,
   ui: LessonUi & { readonly events: readonly TimedLessonEvent[] },
   signal: AbortSignal,
 ): Promise<LessonOutcome> {
   try {
     const options = { isAuto: flags.auto, stepTimeoutMs, signal };
-    return await runLesson(lesson, toLessonCluster(stage, signal), ui, options);
+    return await runLesson(lesson, toLessonCluster(host, signal), ui, options);
   } finally {
     await report?.write(renderLessonReport(ui.events));
   }

@@ -1,6 +1,6 @@
 /** Formats the result of `stress` as text or JSON. The comparison of the nodes is in src/programs/check. */
 
-import type { Stage, StressOptions, StressRun } from '../../../check/index.js';
+import type { StressOptions, StressPhase, StressRun } from '../../../check/index.js';
 
 /** The output of `stress --json`. */
 interface StressReport extends StressOptions {
@@ -9,12 +9,12 @@ interface StressReport extends StressOptions {
   readonly seconds: number | null;
   readonly entriesPerSecond: number | null;
   readonly resent: number;
-  readonly stages: readonly Stage[];
+  readonly stages: readonly StressPhase[];
   readonly failures: readonly string[];
 }
 
 /** A full run compares the nodes three times: after the inserts, the restart, and the loss of a disk. */
-const stageCount = 3;
+const phaseCount = 3;
 
 export function toStressReport(
   { insertion, stages, failures }: StressRun,
@@ -23,7 +23,7 @@ export function toStressReport(
   const isEqual = stages.every(({ differences }) => differences.length === 0);
   const seconds = insertion && insertion.insertMs / 1000;
   return {
-    ok: isEqual && stages.length === stageCount && failures.length === 0,
+    ok: isEqual && stages.length === phaseCount && failures.length === 0,
     entries,
     clients,
     batch,
@@ -38,7 +38,7 @@ export function toStressReport(
 export function stressText(report: StressReport): string {
   const { ok, entries, seconds, entriesPerSecond } = report;
   return [
-    ...report.stages.flatMap(stageLines),
+    ...report.stages.flatMap(phaseLines),
     ...report.failures,
     ...(seconds === null
       ? []
@@ -47,7 +47,15 @@ export function stressText(report: StressReport): string {
   ].join('\n');
 }
 
-function stageLines({ after, nodes, keys, log, commitIndex, term, differences }: Stage): string[] {
+function phaseLines({
+  after,
+  nodes,
+  keys,
+  log,
+  commitIndex,
+  term,
+  differences,
+}: StressPhase): string[] {
   if (differences.length > 0) return [`after ${after} the nodes differ:`, ...indent(differences)];
   const everywhere = `${nodes.slice(0, -1).join(', ')} and ${nodes.at(-1)}`;
   return [
@@ -57,7 +65,7 @@ function stageLines({ after, nodes, keys, log, commitIndex, term, differences }:
 }
 
 /** Describes which log entries were compared. Entries that are no longer in memory cannot be compared. */
-function logText(log: Stage['log']): string {
+function logText(log: StressPhase['log']): string {
   if (log === null) return 'no entries of the log, since all have left the memory';
   const note = log.from === 1 ? '' : ` (earlier ones have left the memory)`;
   return `entries ${log.from} to ${log.to} of the log${note}`;

@@ -8,7 +8,7 @@ import { copyFileSync, statSync, truncateSync } from 'node:fs';
 /** The size at which the log is rotated. One rotated file is kept. */
 export const logBytesMax = 8 * 1024 * 1024;
 /** The file size is checked after the first line, and then once per this many lines. */
-const linesPerLook = 500;
+const linesPerSizeCheck = 500;
 
 export class BackgroundLog {
   readonly #path: string;
@@ -21,9 +21,9 @@ export class BackgroundLog {
 
   /** Must be called after each line. Rotation is synchronous, so no line is lost between copy and truncate. */
   lineWritten(): void {
-    const isLookDue = this.#lineCount % linesPerLook === 0;
+    const isCheckDue = this.#lineCount % linesPerSizeCheck === 0;
     this.#lineCount += 1;
-    if (!isLookDue) return;
+    if (!isCheckDue) return;
     // Ignore errors: a failed rotation must not stop the cluster.
     try {
       if (statSync(this.#path).size < logBytesMax) return;

@@ -55,8 +55,8 @@ export async function upDetached(
       exitCode: 1,
     };
   });
-  const told = once(child, 'message').then(([message]) => message as BackgroundMessage);
-  const outcome = await Promise.race([told, exited]);
+  const reported = once(child, 'message').then(([message]) => message as BackgroundMessage);
+  const outcome = await Promise.race([reported, exited]);
   if (outcome.type === 'failed') {
     await exited;
     printError(outcome.message);

@@ -9,17 +9,17 @@ export function defineExport(verb: Command): void {
   verb
     .argument('<redis-url|file>', 'a new file, or redis://[user@]host[:port]; rediss:// for TLS')
     .option('--force', 'replace the file, or write into a server that is not empty');
-  defineTransfer(verb, 'export');
+  defineCopy(verb, 'export');
 }
 
 export function defineImport(verb: Command): void {
   verb
     .argument('<redis-url|file>', 'an export, or redis://[user@]host[:port]; rediss:// for TLS')
     .option('--force', 'write into a cluster that is not empty');
-  defineTransfer(verb, 'import');
+  defineCopy(verb, 'import');
 }
 
-function defineTransfer(verb: Command, direction: 'export' | 'import'): void {
+function defineCopy(verb: Command, direction: 'export' | 'import'): void {
   verb
     .option('--skip-unsupported', 'leave out what cannot be moved, instead of refusing')
     .option('--redis-password-file <file>', 'password for the URL (default: $REDISCLI_AUTH)')

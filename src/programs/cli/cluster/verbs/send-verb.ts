@@ -17,7 +17,7 @@ interface SendFlags extends AccessFlags {
 
 const repeatsMax = 1_000_000;
 /** Commands and replies are truncated to this length when they are reported to a running lesson. */
-const toldCharsMax = 4096;
+const reportedCharsMax = 4096;
 /** Practically no timeout: in a demo, a write may wait for as long as the presenter keeps the majority down. */
 const replyTimeoutMs = 24 * 3_600_000;
 
@@ -64,21 +64,21 @@ async function send(
     const login = await logIn(endpoint, (auth) => connection.ask(auth)).catch(unanswered);
     if (login && isFailure(login)) return show(login, json);
     const command = clientLineText(endpoint.node, given.join(' '), flags.repeat);
-    await tellLesson(name, command, null);
+    await reportToLesson(name, command, null);
     let replies: readonly RespReply[] = [];
     for (let sent = 0; sent < flags.repeat; sent += 1) {
       replies = await connection.askAll(round).catch(unanswered);
       for (const reply of replies) show(reply, json);
     }
-    await tellLesson(name, command, lastReplyText(replies));
+    await reportToLesson(name, command, lastReplyText(replies));
   } finally {
     connection.close();
   }
 }
 
 /** Reports a command and its reply to a running lesson, which may need to resume the clock or check the reply. */
-async function tellLesson(name: string, command: string, reply: string | null): Promise<void> {
-  const cut = (text: string) => text.slice(0, toldCharsMax);
+async function reportToLesson(name: string, command: string, reply: string | null): Promise<void> {
+  const cut = (text: string) => text.slice(0, reportedCharsMax);
   const line = { command: cut(command), reply: reply && cut(reply) };
   await withCluster(name, (client) => client.reportSent(line)).catch(() => {});
 }

@@ -49,12 +49,12 @@ async function why(
   { node = null }: { readonly node?: string | null },
   { name, json }: GlobalOptions,
 ): Promise<void> {
-  const biography = await withCluster(name, (client) => client.ask({ type: 'why', index, node }));
-  if (json) printJson(biography);
-  else print(biographyLines(biography).join('\n'));
+  const history = await withCluster(name, (client) => client.ask({ type: 'why', index, node }));
+  if (json) printJson(history);
+  else print(historyLines(history).join('\n'));
 }
 
-function biographyLines({ entries, note }: Biography): string[] {
+function historyLines({ entries, note }: Biography): string[] {
   const notes = note === null ? [] : wrapIndented(note, '');
   return [...entries.flatMap(entryLines), ...notes];
 }

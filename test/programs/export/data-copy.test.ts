@@ -1,4 +1,4 @@
-/** The parts of a transfer that need no server: the argument, unusual sources, and the count of keys. */
+/** The parts of a copy that need no server: the argument, unusual sources, and the count of keys. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
