@@ -5,9 +5,9 @@
 
 import { LetoError } from '../../core/base/index.js';
 import type { Address, Status } from '../../core/control/index.js';
+import { deleteFolder } from '../../node/platform/index.js';
 import type { ClusterUnderTest } from './cluster-under-test.js';
 import { type Insertion, insertEntries, type StressOptions } from './insert-entries.js';
-import { loseDisk } from './lose-disk.js';
 import { NodeReader } from './node-reader.js';
 import type { StressProgress } from './stress-progress.js';
 import { addressesOf, untilReady } from './until-ready.js';
@@ -113,4 +113,31 @@ function leaderFirst(status: Status): Address[] {
     addressesOf(status).filter(({ id }) => (id === status.leader) === leads),
   );
   return [...(leaders ?? []), ...(others ?? [])].map(({ address }) => address);
+}
+
+/**
+ * Kills a follower, removes it from the cluster, deletes its data and adds a new member in its
+ * place. The follower must not return under its old id: it has forgotten its vote, and could vote
+ * twice in a term (3.8).
+ * @throws {LetoError} LETO_NODE_STATE when there is no follower, or the old id came back
+ */
+async function loseDisk(
+  cluster: ClusterUnderTest,
+): Promise<{ readonly lost: string; readonly added: string }> {
+  const before = await cluster.status();
+  const victim = before.nodes.find(({ id }) => id !== before.leader);
+  if (!victim)
+    throw new LetoError(
+      'LETO_NODE_STATE',
+      'the cluster has no follower whose disk could be deleted',
+    );
+  await cluster.dispatch({ type: 'kill', target: victim.id });
+  await cluster.dispatch({ type: 'remove', target: victim.id });
+  await deleteFolder(victim.dataDir);
+  await cluster.dispatch({ type: 'add', learner: false });
+  const known = before.nodes.map(({ id }) => id);
+  const added = (await cluster.status()).nodes.find(({ id }) => !known.includes(id));
+  if (added) return { lost: victim.id, added: added.id };
+  const message = `${victim.id} came back under its old id, although it lost its vote with its disk`;
+  throw new LetoError('LETO_NODE_STATE', message);
 }

@@ -1,15 +1,14 @@
 /**
  * Verifies that the nodes of a cluster without load are equal: the same log, committed and applied,
- * and the same keys. It reads through node-reader.ts and compares with the compare-*.ts files.
+ * and the same keys. It reads through node-reader.ts and compares logs and statuses with compare-*.ts.
  */
 
+import { type ByteString, printable } from '../../core/base/index.js';
 import { LogComparison } from './compare-logs.js';
 import { compareRaftStatuses } from './compare-raft-statuses.js';
-import { compareSizes, compareValues } from './compare-states.js';
-import { Differences } from './differences.js';
 import type { NodeReader } from './node-reader.js';
 import { sleep } from './sleep.js';
-import { stressEntries } from './stress-entries.js';
+import { type StressEntry, stressEntries } from './stress-entries.js';
 import type { StressProgress } from './stress-progress.js';
 
 /** Without writes, healthy nodes converge within this time. */
@@ -116,4 +115,46 @@ async function compareTotals(
     ...compareValues(reader.node, [await reader.value(entries[0]?.key ?? '')], entries),
   ]);
   return (await Promise.all(found)).flat();
+}
+
+const shownCharsMax = 120;
+
+/** Returns a message for each missing or wrong value. `values` is in the order of `entries`. */
+export function compareValues(
+  node: string,
+  values: readonly (ByteString | null)[],
+  entries: readonly StressEntry[],
+): string[] {
+  return entries.flatMap(({ key, value: expected }, at) => {
+    const value = values[at] ?? null;
+    if (value === expected) return [];
+    if (value === null) return [`${node}: key ${key} is missing`];
+    const [shown, wanted] = [value, expected].map((bytes) => printable(bytes, shownCharsMax));
+    return [`${node}: key ${key} holds "${shown}", not "${wanted}"`];
+  });
+}
+
+/** Compares a node's key count with the expected count, to detect keys that were never inserted. */
+export function compareSizes(node: string, size: number, expected: number): string[] {
+  return size === expected ? [] : [`${node}: ${size} keys, not ${expected}`];
+}
+
+/** How many differences are shown: one broken node may differ in every entry. */
+const shownDifferencesMax = 20;
+
+/** Collects differences for a report, and truncates the list. */
+export class Differences {
+  readonly #shown: string[] = [];
+  #count = 0;
+
+  /** The first differences, and how many more there are. */
+  get summary(): readonly string[] {
+    const more = this.#count - this.#shown.length;
+    return more === 0 ? this.#shown : [...this.#shown, `and ${more} more`];
+  }
+
+  add(...differences: readonly string[]): void {
+    this.#count += differences.length;
+    this.#shown.push(...differences.slice(0, shownDifferencesMax - this.#shown.length));
+  }
 }

@@ -2,9 +2,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { compareSizes, compareValues } from '../../../src/programs/check/compare-states.js';
-import { Differences } from '../../../src/programs/check/differences.js';
 import { stressEntries } from '../../../src/programs/check/stress-entries.js';
+import { compareSizes, compareValues, Differences } from '../../../src/programs/check/verify.js';
 
 const entries = stressEntries(7, 10);
 const values = entries.map(({ value }) => value);

@@ -1,13 +1,16 @@
 /** Builds the commander program of `leto-cluster` from the table of verbs in src/core/control. */
 
-import type { Command, Help } from 'commander';
+import { existsSync } from 'node:fs';
+import { Command, type Help, type Option, type ParseOptionsResult } from 'commander';
 import {
+  checkDashes,
   parseVerbWords,
   type ShellVerbName,
   unknownVerbError,
   type Verb,
   verbGroups,
   verbs,
+  withUnitsJoined,
 } from '../../../core/control/index.js';
 import { version } from '../own-files.js';
 import { printError } from '../shell/output.js';
@@ -16,12 +19,12 @@ import { defineLesson } from './lesson/lesson-verb.js';
 import { defineBench } from './measure/bench-verb.js';
 import { defineCheck } from './measure/check-verb.js';
 import { defineStress } from './measure/stress-verb.js';
+import { takesUnit } from './option-values.js';
 import { expandPaths } from './path-options.js';
 import { defineAttach } from './show/attach.js';
 import { defineReplay } from './show/replay-verb.js';
 import { defineReport } from './show/report-verb.js';
 import { defineWorld } from './show/world-verb.js';
-import { TolerantCommand } from './tolerant-command.js';
 import { defineUp } from './up/up-verb.js';
 import { defineBackup, defineRestore } from './verbs/backup-verbs.js';
 import {
@@ -136,4 +139,25 @@ function overview(program: Command, help: Help): string {
     'Run `leto-cluster <verb> --help` for the options and examples of a verb.',
   ];
   return `${sections.join('\n\n')}\n`;
+}
+
+/** The root command. Before parsing, it rejects pasted typographic dashes and joins `5 s` into one value. */
+class TolerantCommand extends Command {
+  /** @throws {LetoError} LETO_BAD_OPTION for a flag with a typographic dash */
+  override parseOptions(words: string[]): ParseOptionsResult {
+    const options = optionsFrom(this);
+    const flags = options.flatMap(({ short, long }) => [short ?? [], long ?? []].flat());
+    const end = words.includes('--') ? words.indexOf('--') : words.length;
+    for (const word of words.slice(0, end)) checkDashes(word, [...flags, '--help', '-h']);
+    const withUnits = options.filter(takesUnit).map(({ long }) => long);
+    const isValue = (at: number) =>
+      withUnits.some((flag) => words[at - 1] === flag || words[at]?.startsWith(`${flag}=`));
+    // Do not take an existing file for a unit: in `replay --at 5 s`, `s` may be the recording.
+    const mayJoin = (at: number) => isValue(at) && !existsSync(words[at + 1] ?? '');
+    return super.parseOptions(withUnitsJoined(words, mayJoin));
+  }
+}
+
+function optionsFrom({ options, commands }: Command): Option[] {
+  return [...options, ...commands.flatMap(optionsFrom)];
 }

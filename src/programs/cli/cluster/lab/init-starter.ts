@@ -31,7 +31,7 @@ function read(name: string): string {
   return readFileSync(new URL(name, startersFolder), 'utf8');
 }
 
-/** Expands placeholders: to the first alternative for JavaScript; to the second, or else snake_case, for Python. */
+/** Expands placeholders: `{{a¦b}}` is `a` in JavaScript and `b` in Python; `{{someName}}` is `some_name` in Python. */
 function inLanguage(text: string, language: StarterLanguage): string {
   return text.replaceAll(/\{\{(.*?)(?:¦(.*?))?\}\}(?!\})/gs, (_, js: string, python?: string) =>
     language === 'js' ? js : (python ?? js.replaceAll(/[A-Z]/g, (big) => `_${big.toLowerCase()}`)),

@@ -6,6 +6,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { LetoError } from '../../../../core/base/index.js';
 import {
   type Lesson,
+  type LessonDisplay,
   type LessonOutcome,
   LessonPace,
   type LessonUi,
@@ -14,10 +15,12 @@ import {
   type TimedLessonEvent,
 } from '../../../../screens/lesson/index.js';
 import { pluralize } from '../../../../screens/picture/index.js';
+import type { Guide } from '../../../../screens/tui/index.js';
 import { exitCodes } from '../../shell/exit-codes.js';
 import { print, printError, printJson } from '../../shell/output.js';
 import { OutputFile } from '../../shell/output-file.js';
 import { ProcessShutdown } from '../../shell/process-shutdown.js';
+import { screenOptions } from '../show/screen-options.js';
 import { type WebFlags, wantsPage } from '../show/web-page.js';
 import { ConsoleLessonUi } from './console-lesson-ui.js';
 import { toLessonCluster } from './lesson-cluster.js';
@@ -25,7 +28,6 @@ import { findLesson, readLessons } from './lesson-files.js';
 import { LessonGuide } from './lesson-guide.js';
 import { LessonHost } from './lesson-host.js';
 import { teachOnPage } from './lesson-page.js';
-import { showLesson } from './lesson-screen.js';
 import { lessonNarrator, lessonTable } from './lesson-text.js';
 
 /** The options of `lesson` as they come from the command line. */
@@ -197,4 +199,24 @@ async function teach(
   } finally {
     await report?.write(renderLessonReport(ui.events));
   }
+}
+
+/** Runs the terminal UI, with the lesson below the cluster, until the student leaves or `signal` aborts. */
+async function showLesson(
+  host: LessonHost,
+  guide: Guide & Pick<LessonDisplay, 'events'>,
+  colour: boolean,
+  signal: AbortSignal,
+): Promise<void> {
+  // Loaded on demand: the terminal UI takes longer to load than most subcommands take to run.
+  const { runTui } = await import('../../../../screens/tui/index.js');
+  await runTui({
+    cluster: host,
+    sendCommand: (line) => host.sendCommand(line),
+    quitMode: 'stop',
+    ...screenOptions({ mouse: true }, { color: colour }),
+    guide,
+    currentStep: () => guide.events.findLast((event) => event.type === 'step'),
+    signal,
+  });
 }
