@@ -20,8 +20,8 @@ interface Labelled {
 interface PageMonkeyOptions {
   readonly minutes: number;
   readonly seed: number;
-  /** Called after each minute with the number of deeds so far. */
-  readonly onRest: (minute: number, deeds: number) => void;
+  /** Called after each minute with the number of actions so far. */
+  readonly onRest: (minute: number, actions: number) => void;
 }
 
 const sizes = [
@@ -69,14 +69,14 @@ export async function runPageMonkey(options: PageMonkeyOptions): Promise<readonl
     page.on('pageerror', (error) => complaints.push(error.stack ?? error.message));
     await page.goto(address.presenter);
     const prng = new Prng(seed);
-    let deeds = 0;
+    let actions = 0;
     try {
       for (let minute = 1; minute <= minutes; minute += 1) {
         const endMs = performance.now() + 60_000;
-        for (; performance.now() < endMs; deeds += 1) await act(page, prng);
+        for (; performance.now() < endMs; actions += 1) await act(page, prng);
         await repairSurely(cluster);
         await compare(page, cluster);
-        onRest(minute, deeds);
+        onRest(minute, actions);
       }
     } catch (error) {
       // A page that has failed can show nothing right: what it said before tells why.

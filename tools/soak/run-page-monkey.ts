@@ -16,7 +16,8 @@ const { values } = parseArgs({
 const complaints = await runPageMonkey({
   minutes: Number(values.minutes),
   seed: Number(values.seed),
-  onRest: (minute, deeds) => process.stdout.write(`minute ${minute}: ${deeds} clicks and keys\n`),
+  onRest: (minute, actions) =>
+    process.stdout.write(`minute ${minute}: ${actions} clicks and keys\n`),
 });
 process.stdout.write(`${complaints.length} complaints of the browser\n${complaints.join('\n')}\n`);
 process.exitCode = complaints.length === 0 ? 0 : 1;

@@ -12,7 +12,7 @@ import {
   nodeAccountOf,
 } from '../../../src/core/control/index.js';
 import type { LogIndex, Term } from '../../../src/core/raft/index.js';
-import { droppedBiography } from './example-biography.js';
+import { droppedHistory } from './example-history.js';
 import { clusterView, nodeView } from './fixtures.js';
 
 const voters = 0b111;
@@ -275,7 +275,7 @@ test('the history says where the knowledge ends', () => {
 });
 
 test('a recording shows dropped entries whole, and of others who had them at that moment', () => {
-  const recorded = droppedBiography(7, 'SET k v', '2026-01-02T03:04:05.000Z');
+  const recorded = droppedHistory(7, 'SET k v', '2026-01-02T03:04:05.000Z');
   const view = foldTelemetry(clusterView(), { type: 'dropped', biography: recorded });
   assert.equal(entryHistoryInView(view, 7), recorded);
   const other = entryHistoryInView(view, 8);

@@ -12,15 +12,15 @@ import { withClient, write } from './fault-cluster.js';
 
 const uncertain = /UNCERTAIN/;
 
-/** Resolves with the biography once it fulfils the condition. */
+/** Resolves with the history once it fulfils the condition. */
 async function storyOf(
   cluster: LocalCluster,
   index: number,
-  holds: (biography: Biography) => boolean,
+  holds: (history: Biography) => boolean,
 ): Promise<Biography> {
   for (;;) {
-    const biography = await cluster.why(index);
-    if (holds(biography)) return biography;
+    const history = await cluster.why(index);
+    if (holds(history)) return history;
     await turn();
   }
 }
@@ -42,8 +42,8 @@ test('an entry that a partition cost is told whole: holder, client, answer and w
   const { old, index } = await writeInVain(cluster);
   await write(cluster, await leaderAfter(cluster, old), 'k', 'other');
   await cluster.heal();
-  const dropped = (biography: Biography) =>
-    biography.entries[0]?.steps.some(({ type }) => type === 'dropped') ?? false;
+  const dropped = (history: Biography) =>
+    history.entries[0]?.steps.some(({ type }) => type === 'dropped') ?? false;
   const { entries, note } = await storyOf(cluster, index, dropped);
   assert.equal(note, null);
   const [lost, kept] = entries;

@@ -51,11 +51,14 @@ async function showLog(leader: string): Promise<void> {
 async function tellWhy(leader: string): Promise<void> {
   const log = JSON.parse(await done('log', leader, '--json')) as LogAnswer;
   const { index = 0, term = 0 } = log.entries.at(-1) ?? {};
-  const story = await done('why', String(index));
+  const history = await done('why', String(index));
   const time = /^ {2}\d\d:\d\d:\d\d\.\d{3} {2}/m;
-  assert.match(story, new RegExp(`^entry ${index} of term ${term} is committed: SET city Bern\n`));
-  assert.match(story, new RegExp(`${time.source}${leader} appended it as leader of term`, 'm'));
-  assert.match(story, new RegExp(`${time.source}${leader} answered OK`, 'm'));
+  assert.match(
+    history,
+    new RegExp(`^entry ${index} of term ${term} is committed: SET city Bern\n`),
+  );
+  assert.match(history, new RegExp(`${time.source}${leader} appended it as leader of term`, 'm'));
+  assert.match(history, new RegExp(`${time.source}${leader} answered OK`, 'm'));
   const own = JSON.parse(
     await done('why', String(index), '--node', 'leader', '--json'),
   ) as Biography;

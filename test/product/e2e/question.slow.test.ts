@@ -61,14 +61,14 @@ before(async () => {
 const withoutNumbers = (text: string) => text.trim().replaceAll(/(?<!n)\d+/g, '#');
 
 test('why tells which entry vanished, word for word as the tour shows', async () => {
-  const story = await done('why');
+  const history = await done('why');
   const [block] = blocksOfDocument('docs/tour.md').filter(({ text }) =>
     text.startsWith('$ leto-cluster why\n'),
   );
   const [, ...shown] = block?.text.split('\n') ?? [];
-  assert.equal(withoutNumbers(story), withoutNumbers(shown.join('\n')));
+  assert.equal(withoutNumbers(history), withoutNumbers(shown.join('\n')));
   for (const fact of [/SET k v/, /only n1 held it/, /UNCERTAIN/, /dissertation 3\.5/])
-    assert.match(story, fact);
+    assert.match(history, fact);
 });
 
 test('on the screen one key tells the same to someone who has just come', {

@@ -5,7 +5,7 @@ import type { LogIndex, Term } from '../../../src/core/raft/index.js';
 import type { RecordingLine } from '../../../src/engines/recording/format.js';
 import { reportPage, summarize } from '../../../src/screens/report/index.js';
 import { runStatisticsOf } from '../../../src/screens/report/run-statistics.js';
-import { droppedBiography } from '../../core/control/example-biography.js';
+import { droppedHistory } from '../../core/control/example-history.js';
 import { leaderReport, report } from '../../core/control/fixtures.js';
 import {
   commitOf,
@@ -174,7 +174,7 @@ test('the page says that changes are missing', (context) => {
 
 test('the report shows the history of each dropped entry, with times since the start', (context) => {
   const dropped = (t: number, index: number, command: string): RecordingLine => {
-    const biography = droppedBiography(index, command, startedAt);
+    const biography = droppedHistory(index, command, startedAt);
     return { t, telemetry: { type: 'dropped', biography } };
   };
   const lines = [

@@ -11,7 +11,7 @@ import {
   panelNames,
   type UiState,
 } from '../../../src/screens/tui/scene.js';
-import { droppedBiography } from '../../core/control/example-biography.js';
+import { droppedHistory } from '../../core/control/example-history.js';
 import { change, healthy, makeNode, makeReport } from './fixtures.js';
 
 const [n1, n2, n3] = ['n1', 'n2', 'n3'].map(nodeId) as [UiState['selected'], never, never];
@@ -252,7 +252,7 @@ test('Enter opens the history of the chosen entry, and else that of the last one
   const chosen = uiAfter(['2', '←', '←', 'Enter']);
   assert.deepEqual([chosen.entry, chosen.entryHistory], [1206, { result: null, top: 0 }]);
   const dropped = ['SET a 1', 'SET b 2'].map((command, at) =>
-    droppedBiography(7 + at, command, '2026-01-02T03:04:05.000Z'),
+    droppedHistory(7 + at, command, '2026-01-02T03:04:05.000Z'),
   );
   const view = { ...healthy(), dropped };
   const opened = uiAfter(['Enter'], {}, view);

@@ -15,8 +15,8 @@ import {
 } from '../../../src/core/control/index.js';
 import { type LogIndex, nodeId, type Term } from '../../../src/core/raft/index.js';
 import type { TuiOptions } from '../../../src/screens/tui/index.js';
-import { droppedBiography } from '../../core/control/example-biography.js';
 import { exampleClusterEvent } from '../../core/control/example-events.js';
+import { droppedHistory } from '../../core/control/example-history.js';
 
 const index = (value: number) => value as LogIndex;
 
@@ -244,7 +244,7 @@ function answerTo(question: Question): Answers[Question['type']] {
     case 'log':
       return { node: nodeId(question.node), firstLogIndex: 1 as LogIndex, entries: [] };
     case 'why':
-      return droppedBiography(question.index, 'SET k v', '2026-01-02T03:04:05.000Z');
+      return droppedHistory(question.index, 'SET k v', '2026-01-02T03:04:05.000Z');
     case 'lines':
       return { lines: [`03:04:05 ${question.node} listens`, `03:04:06 ${question.node} follows`] };
     case 'keys': {

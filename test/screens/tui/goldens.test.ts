@@ -5,7 +5,7 @@ import type { ClusterView } from '../../../src/core/control/index.js';
 import { nodeId } from '../../../src/core/raft/index.js';
 import type { Size } from '../../../src/screens/tui/layout/layout.js';
 import { type Paint, paintFor, paintPlain } from '../../../src/screens/tui/terminal/paint.js';
-import { droppedBiography } from '../../core/control/example-biography.js';
+import { droppedHistory } from '../../core/control/example-history.js';
 import { crash, deadLeader, election, healthy } from './fixtures.js';
 import { checkGolden } from './golden.js';
 import { show } from './harness.js';
@@ -26,7 +26,7 @@ function stoppedElection(): ClusterView {
 
 /** n1 has dropped entry 12, which other entries have replaced long ago. */
 function withDrop(): ClusterView {
-  const dropped = [droppedBiography(12, 'SET k v', '2026-01-02T03:04:05.000Z')];
+  const dropped = [droppedHistory(12, 'SET k v', '2026-01-02T03:04:05.000Z')];
   return { ...partitioned(), dropped };
 }
 

@@ -9,7 +9,7 @@ import {
 import { nodeView } from './fixtures.js';
 
 /** Its steps begin at `startedAt`, an ISO time, and are a second apart. */
-export function droppedBiography(index: number, command: string, startedAt: string): Biography {
+export function droppedHistory(index: number, command: string, startedAt: string): Biography {
   const [own, others] = [new Ledger(), new Ledger()];
   own.mark('proposed', index, index, 0, 1, 0b111);
   own.mark('synced', index, index, 1000);
