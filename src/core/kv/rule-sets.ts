@@ -26,7 +26,7 @@ export interface RuleSet {
   readonly publishedBytesMax: number;
   /** Whether the writes and messages of a script are undone when a limit ends it. */
   readonly undoesEndedScripts: boolean;
-  /** Commands of Redis that are unknown to scripts. */
+  /** Commands that fail as unknown when a script calls them, so that old logs replay as they first ran. */
   readonly unknownToScripts: readonly string[];
   /**
    * The version of Redis that scripts see. It decides whether ZRANK takes WITHSCORE, and which
@@ -51,7 +51,7 @@ export const firstRuleSet: RuleSet = {
 const secondRuleSet: RuleSet = {
   ...firstRuleSet,
   number: 2,
-  // BullMQ's drain() takes about 300 steps a job, and more for a restricted user.
+  // The step limit allows for BullMQ's drain() script: about 300 Lua steps per job, and more with ACL checks.
   scriptLimits: { ...defaultLimits, steps: 80_000_000, isStrict: true },
   publishedBytesMax: 128 * 1024 * 1024,
   undoesEndedScripts: true,

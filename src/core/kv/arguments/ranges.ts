@@ -19,7 +19,7 @@ export function rangeOf(kind: RangeKind, min = '', max = ''): Range {
   return (set) => ({ from: set.countBefore(isBefore), to: set.countBefore(isWithin) });
 }
 
-/** Negative ranks count from the end. */
+/** Parses an inclusive range of ranks, as in `ZRANGE key 0 -1`. Negative ranks count from the end. */
 function ranksOf(first: ByteString, last: ByteString): Range {
   const [start, end] = [numberOf(first), numberOf(last)];
   return ({ size }) => ({

@@ -21,7 +21,7 @@ const tooLarge = errorReply(
   `ERR the values are too large to watch: at most ${watchedBytesMax} bytes together`,
 );
 
-/** A key and the fingerprint that it had when a client began to watch it. */
+/** A watched key, with a fingerprint of its value and expiry at the time of WATCH, which EXEC compares. */
 export interface WatchedKey {
   readonly key: ByteString;
   readonly fingerprint: ByteString;

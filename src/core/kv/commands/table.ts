@@ -121,7 +121,7 @@ function byName(specs: readonly CommandSpec[]): ReadonlyMap<string, CommandSpec>
   return new Map(specs.map((spec) => [spec.name, spec]));
 }
 
-/** Wraps a spec so that thrown refusals become error replies, and each run emits its keyspace events. */
+/** Wraps a command so that it returns errors from `refuseCommand` as replies, and emits keyspace notifications. */
 function withRefusals(spec: CommandSpec): CommandSpec {
   const { check, checkSubcommand } = spec;
   const run = guarded(

@@ -56,7 +56,7 @@ const replyDropped = errorReply(
 const writes = 'transaction';
 const reads = 'transaction_ro';
 
-/** Returns the name of the command that runs a transaction. */
+/** Returns the internal command that runs a transaction: `transaction_ro` if it only reads, else `transaction`. */
 export function transactionName({ commands }: Transaction): string {
   return commands.every(({ spec }) => spec.kind === 'read') ? reads : writes;
 }
@@ -146,7 +146,7 @@ export function transactionSpecs(find: FindCommand): readonly CommandSpec[] {
   ];
 }
 
-/** As in Redis, a command that fails does not undo the others. */
+/** Runs a transaction, unless a watched key has changed. As in Redis, a failing command causes no rollback. */
 function runTransaction(store: Store, decoded: Transaction | Reply, nowMs: number): Reply {
   if (!('commands' in decoded)) return decoded;
   const { watched, commands } = decoded;

@@ -62,7 +62,7 @@ function afterWord(args: Args, word: string, distance = 1): ByteString | undefin
   return at < 0 ? undefined : args[at + distance];
 }
 
-/** Builds a cost estimate for a command whose work is bounded by the option `name`, which defaults to `usual`. */
+/** Builds a cost estimate from the value of the option `name`, such as COUNT. `usual` is the option's default. */
 export function upToOption(name: string, usual: number): Estimate {
   return ofOne((_, args) => Number(afterWord(args, name) ?? usual) || Number.POSITIVE_INFINITY);
 }

@@ -13,7 +13,7 @@ type Args = readonly ByteString[];
 
 /** Comparing two strings for equality costs one visit (about a microsecond) per this many bytes. */
 const equalBytes = 8192;
-/** A reply with more fields would exhaust the heap, so refusing it cannot change the replay of a rule set 1 log. */
+/** The most stream fields in a reply when replaying old logs, which had no such limit. More would exhaust the heap. */
 const repliedFieldsMax = 2 ** 27;
 
 /** Estimates a command's cost in visits (about a microsecond each), excluding the base cost of one per argument. */
@@ -33,7 +33,7 @@ export function estimatedElements({ elements }: CommandCost, store: Store, args:
   return refusal ? 0 : Math.max(0, visits) || 0;
 }
 
-/** Returns the part of a command's cost that depends on byte sizes: an integer (near 0 for small data) or Infinity. */
+/** Estimates the extra cost of long arguments and values, in whole visits (about a microsecond each), or Infinity. */
 export function sizeVisits(
   { sizes, fields, namesakes }: CommandCost,
   store: Store,

@@ -27,7 +27,7 @@ export function isScript({ spec, args }: Command): boolean {
 /** Scripts, XREADGROUP and XCLAIM still run until memory use exceeds the limit by this much. */
 export const excessBytesMax = 256 * 1024 * 1024;
 
-/** Returns whether to refuse a command at `excessBytes` over the memory limit. `parts` lists the commands it runs. */
+/** Returns whether to refuse a command at `excessBytes` over the memory limit. `parts` unpacks a transaction. */
 export function isOutOfMemory(
   command: Command,
   rules: RuleSet,

@@ -13,7 +13,7 @@ import { Stream } from '../values/stream.js';
 
 type Args = readonly ByteString[];
 
-/** The bytes per visit (about a microsecond) when scanning, copying, and concatenating without a copy. */
+/** How many bytes can be scanned, copied, or concatenated lazily in one visit (about a microsecond of work). */
 export const scannedBytes = 256;
 const copiedBytes = 1024;
 const joinedBytes = 4096;
@@ -23,7 +23,7 @@ const comparedBytes = 32;
 const shortElementBytes = 256;
 /** A stream's first 16 groups and consumers are free, because copying or listing that few takes negligible time. */
 const fewMembersMax = 16;
-/** The approximate memory of a stream group or consumer with a short name. A long name counts as several. */
+/** The typical memory of a stream's group or consumer. Dividing by it estimates their number from their memory. */
 const memberBytes = 320;
 /** The cost of decoding or encoding the registers of one HyperLogLog. */
 const registersVisits = 64;
@@ -71,7 +71,7 @@ function members(value: Value): number {
   return value instanceof Stream ? Math.max(0, value.memberBytes / memberBytes - fewMembersMax) : 0;
 }
 
-/** The cost of copying a collection for a new key or TTL. Trees are shared, so only other structures count. */
+/** The cost of a copy-on-write copy of a collection. Only small hashes and a stream's groups and consumers count. */
 function forked(value: Value): number {
   const isCompact = value instanceof Hash && value.encoding === 'listpack';
   return isCompact ? value.size / 32 : members(value);
@@ -116,7 +116,7 @@ export function subtractedFrom(at: number): Estimate {
   return ofKey(at, (first, args) => (elementsIn(first) * Math.max(0, args.length - 8)) / 16);
 }
 
-/** Charges for all elements if an option is repeated: the command uses the last value, but estimates read the first. */
+/** Charges for the whole collection if an option such as COUNT is repeated: other estimates miss its final value. */
 export function repeatedOptions(at: number): Estimate {
   return ofKey(at, (value, args) => {
     const options = args.filter((arg) => /^(count|limit|maxlen)$/i.test(arg));
@@ -126,7 +126,7 @@ export function repeatedOptions(at: number): Estimate {
   });
 }
 
-/** SCAN and RANDOMKEY read whole maps: a small store's only map, or as many shards as it takes to find a key. */
+/** The cost of SCAN or RANDOMKEY, which read all of a small store, or whole shards until they find a key. */
 export const searchedMaps: Estimate = ({ size, isSpread }) =>
   isSpread ? size / shardCount + shardCount / Math.max(1, size / 16) : size / 2;
 

@@ -13,7 +13,7 @@ import { mayMultiply } from './growth.js';
 
 /** The cost of each item in a reply, which is charged because replies take memory too. */
 const visitsPerItem = 4;
-/** Converts visits to Lua steps, for work that does more with an element than read it. */
+/** The cost in Lua steps of one visit (processing one element), when the element is more than just read. */
 export const stepsPerSlowVisit = 64;
 
 /** Runs a command and adds its estimated cost to `spentSteps`, or refuses it if the estimate exceeds the limit. */

@@ -2,7 +2,10 @@
 
 import type { ByteString } from '../../base/index.js';
 
-/** @throws {LetoError} LETO_ASSERTION from any call, when the command is malformed */
+/**
+ * Reads the fields of an encoded command in order.
+ * @throws {LetoError} LETO_ASSERTION from any call, when the command is malformed
+ */
 export interface CommandReader {
   /** Reads a number in LEB128. */
   takeNumber(): number;

@@ -17,7 +17,7 @@ export function detachedSlice(whole: ByteString, from: number, to: number): Byte
   return isWasteful ? copiedSlice(whole, from, to) : whole.slice(from, to);
 }
 
-/** Returns a copy of a slice, for a string that may itself be a view of a much longer one. */
+/** Copies a substring. Unlike `slice`, this never keeps alive a long string that `whole` is itself a slice of. */
 export function copiedSlice(whole: ByteString, from: number, to: number): ByteString {
   if (to - from < viewCharsMin) return whole.slice(from, to);
   // `join` is the only way to force V8 to copy a string without going through a buffer.

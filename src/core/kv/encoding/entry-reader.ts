@@ -34,7 +34,7 @@ export class EntryReader implements CommandReader {
     return byte;
   }
 
-  /** Returns a copy, because a slice could keep alive the whole network message that carried the entry. */
+  /** Reads a length-prefixed string. Copies it, because a slice could keep a whole network message alive. */
   takeBytes(): ByteString {
     const length = this.takeNumber();
     const end = this.#at + length;

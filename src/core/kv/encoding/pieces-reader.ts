@@ -1,4 +1,4 @@
-/** Reads numbers and bytes from a large command split over several strings. For one, entry-reader.ts is faster. */
+/** Reads a large encoded command that is split over several strings. For a single string, EntryReader is faster. */
 
 import { assert, assertPresent, type ByteString } from '../../base/index.js';
 import type { CommandReader } from './command-reader.js';
@@ -11,9 +11,9 @@ import { readNumber } from './entry-fields.js';
  * @throws {LetoError} LETO_ASSERTION from any call, when the command is malformed
  */
 export class PiecesReader implements CommandReader {
-  /** The encoded command. No piece is empty. */
+  /** The encoded command, split into non-empty strings. */
   readonly #pieces: readonly ByteString[];
-  /** The piece with the next byte, and the position of that byte in it. */
+  /** The read position: the next byte is at offset `#at` of `#pieces[#piece]`. */
   #piece = 0;
   #at = 0;
 

@@ -27,7 +27,7 @@ export function checkSnapshot(condition: unknown, what: string): asserts conditi
 
 /** Reads length-prefixed byte strings from slices that may be cut anywhere. */
 export class SnapshotFields {
-  /** The pieces of a string that continues in the next slice. */
+  /** The bytes received so far of a field that continues in the next slice of the snapshot. */
   #pieces: ByteString[] = [];
   #missingBytes = 0;
   /** The bytes read so far of an incomplete LEB128 length prefix. */
@@ -37,7 +37,7 @@ export class SnapshotFields {
     return this.#missingBytes === 0 && this.#lengthBytes.length === 0;
   }
 
-  /** Yields the strings that this slice completes. None of them keeps the slice in memory. */
+  /** Consumes the next bytes of the snapshot, and yields each completed field. Fields do not keep `data` alive. */
   *take(data: ByteString): Generator<ByteString, undefined> {
     for (let at = 0; at < data.length; ) {
       if (this.#missingBytes === 0) {
@@ -65,7 +65,7 @@ export class SnapshotFields {
     return true;
   }
 
-  /** Does not copy the pieces: V8 does so when the chars of the string are first read. */
+  /** Returns the buffered field and clears the buffer. With `+`, V8 defers copying until the string is read. */
   #takePieces(): ByteString {
     const pieces = this.#pieces;
     this.#pieces = [];

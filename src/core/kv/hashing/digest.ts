@@ -9,9 +9,9 @@
 import { type ByteString, copyInto, newByteArray } from '../../base/index.js';
 
 const wordBytes = 4;
-/** For longer strings, only the length and 4 bytes at each end are hashed, because this runs on every write. */
+/** Above this length, `digestOf` hashes only the length and 4 bytes at each end, because it runs on every write. */
 const wholeBytesMax = 16;
-/** For longer strings, only the length is hashed. Reading any byte would make V8 flatten them after each APPEND. */
+/** Above this length, `digestOf` hashes only the length: reading a byte makes V8 copy the string after each APPEND. */
 const readBytesMax = 16 * 1024;
 
 export function digestOf(text: ByteString): number {
@@ -60,7 +60,7 @@ function finish(digest: number): number {
 
 const bits = new DataView(new ArrayBuffer(8));
 
-/** 0 and -0 have the same digest, because they are equal. */
+/** Hashes a double. 0 and -0 get the same hash, because they compare as equal. */
 export function digestOfNumber(number: number): number {
   bits.setFloat64(0, number + 0);
   return combine(bits.getInt32(0), bits.getInt32(4));

@@ -24,7 +24,7 @@ export interface CommandMetadata {
   readonly dateMs?: number;
   /** The rule set (rule-sets.ts) to switch to before this command. Ignored unless newer than the current one. */
   readonly ruleSet?: number;
-  /** The leader's memory limit, for a command that may store far more than its entry holds: see growth.ts. */
+  /** The leader's memory limit, rechecked on apply for commands such as COPY that can store a lot (growth.ts). */
   readonly usedBytesMax?: number;
 }
 
@@ -42,14 +42,14 @@ const databaseVersion = '\u0004';
 const dateVersion = '\u0005';
 
 /**
- * The version byte of a command that switches to a new rule set (rule-sets.ts). It is followed by the rule set's
- * number, and then by the command in one of the formats above.
+ * The version byte of a command that switches to a new set of limits and costs (rule-sets.ts). It is followed by the
+ * rule set's number, and then by the encoded command with its own version byte.
  */
 const ruleSetVersion = '\u0006';
 
 /**
- * The version byte of a command that carries a memory limit, written from rule set 2 on. It is followed by the limit,
- * and then by the command in one of the formats above.
+ * The version byte of a command that carries a memory limit, written from rule set 2 on (rule-sets.ts). It is followed
+ * by the limit, and then by the encoded command with its own version byte.
  */
 const memoryVersion = '\u0007';
 
@@ -127,10 +127,10 @@ function encodeVersion(database: number, dateMs: number | undefined): ByteString
   return database === 0 ? formatVersion : databaseVersion + encodeNumber(database);
 }
 
-/** An entry that only advances log time is encoded as this version byte and the log time. */
+/** The version byte of an entry that only advances the replicated clock. The new time follows it. */
 const timeVersion = '\u0002';
 
-/** Encodes an entry that only advances log time, in whole milliseconds. */
+/** Encodes an entry that has no command, and only advances the replicated clock to `logTimeMs` (whole ms). */
 export function encodeTime(logTimeMs: number): ByteString {
   return timeVersion + encodeNumber(logTimeMs);
 }

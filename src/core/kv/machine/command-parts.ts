@@ -7,25 +7,25 @@ import { assert, type ByteString, encodeNumber } from '../../base/index.js';
 import { copiedSlice } from '../encoding/detached-slice.js';
 import { EntryReader } from '../encoding/entry-reader.js';
 
-/** One part of a command, as a log entry holds it. */
+/** One log entry's share of a large command that is split over several entries. */
 interface CommandPart {
-  /** The leader's log time, in whole milliseconds. */
+  /** The timestamp that the leader gave this entry, in whole ms on the replicated clock. */
   readonly logTimeMs: number;
-  /** The zero-based index of this part. */
+  /** The zero-based index of this part among the `count` parts of the split command. */
   readonly number: number;
   readonly count: number;
   readonly bytes: ByteString;
 }
 
-/** A part is encoded as this version byte, the log time, its number, the count, and its bytes. */
+/** The first byte of an entry that holds part of a split command. The fields of CommandPart follow, in order. */
 const partVersion = '\u0003';
 
-/** Encodes a part. `join` copies its bytes, because a slice held by the log would keep the whole value alive. */
+/** Encodes one entry of a split command. `join` copies, so that the log does not keep the whole command alive. */
 export function encodePart({ logTimeMs, number, count, bytes }: CommandPart): ByteString {
   return [partVersion, ...[logTimeMs, number, count].map(encodeNumber), bytes].join('');
 }
 
-/** Returns the part that an entry holds. Null when it holds something else. */
+/** Decodes a log entry that holds part of a split command. Returns null for any other entry. */
 export function decodePart(data: ByteString): CommandPart | null {
   if (data[0] !== partVersion) return null;
   const reader = new EntryReader(data, partVersion.length);
@@ -40,7 +40,7 @@ export class CommandSplitter {
   readonly count: number;
   readonly #partBytesMax: number;
   readonly #pieces: readonly ByteString[];
-  /** The piece with the next byte, and the position of that byte in it. */
+  /** The read position: the next byte is at offset `#at` of `#pieces[#piece]`. */
   #piece = 0;
   #at = 0;
   #number = 0;
@@ -57,7 +57,7 @@ export class CommandSplitter {
     return this.#number === this.count;
   }
 
-  /** Returns the next part. Must not be called when `isDone`. */
+  /** Cuts off the command's next bytes, for one log entry. Must not be called once `isDone` is true. */
   take(logTimeMs: number): CommandPart {
     let bytes = '';
     for (;;) {
@@ -91,15 +91,14 @@ export class CommandParts {
     this.#parts = [...unfinished];
   }
 
-  /** The parts applied so far of the current, incomplete command. */
+  /** The bytes applied so far of a command that spans several log entries, one string per entry. */
   get unfinished(): readonly ByteString[] {
     return this.#parts;
   }
 
   /**
-   * Takes the next part that is applied. Returns the parts of the whole command when it is the last
-   * one, and null otherwise.
-   * @throws {LetoError} LETO_ASSERTION when the part before it was not applied
+   * Adds one applied part of a split command. Returns all of the command's parts if it is now complete, or else null.
+   * @throws {LetoError} LETO_ASSERTION when the preceding part was not applied
    */
   take({ number, count, bytes }: CommandPart): readonly ByteString[] | null {
     if (number === 0) this.clear();
@@ -112,12 +111,12 @@ export class CommandParts {
     return parts;
   }
 
-  /** Undoes the `take` that has returned these parts. */
+  /** Undoes the `take` that completed a split command, so that its last log entry can be applied again. */
   putBack(parts: readonly ByteString[]): void {
     this.#parts = parts.slice(0, -1);
   }
 
-  /** Drops the unfinished command. */
+  /** Discards the parts collected so far of a split command. */
   clear(): void {
     if (this.#parts.length > 0) this.#parts = [];
   }

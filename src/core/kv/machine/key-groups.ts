@@ -8,7 +8,7 @@ import { EntryReader } from '../encoding/entry-reader.js';
 import type { FrozenKeys } from '../store/packed-keys.js';
 import { recordBytesAt } from '../store/packed-records.js';
 
-/** The target size of a group of ordinary keys, or of one piece of a packed group. The last key may exceed it. */
+/** Keys and values are written to a snapshot in batches of about this size. A batch's last key may exceed it. */
 const groupBytesTarget = 32 * 1024;
 
 /** An encoded group as a list of strings. The first is the length prefix. */
@@ -29,7 +29,7 @@ export function* groupsOfKeys(
   }
 }
 
-/** Encodes a shard's packed keys (store/packed-keys.ts) as one group. Adjacent records are sliced out together. */
+/** Encodes a shard's byte array of keys (store/packed-keys.ts) as one field, copying adjacent records in bulk. */
 export function groupOfPacked(frozen: FrozenKeys): GroupItem {
   const { bytes } = frozen;
   const positions = frozen.positions();

@@ -1,18 +1,18 @@
 /**
- * The sessions of clients (6.3), which make a retried write take effect once. They are part of the
- * replicated state: every node updates them when it applies an entry.
+ * Client sessions (dissertation 6.3), which make a retried write take effect once. They are part of the replicated
+ * state: every node updates them when it applies an entry.
  */
 
 import { assert, type ByteString, errorReply, type Reply } from '../../base/index.js';
 import { copiedSlice } from '../encoding/detached-slice.js';
 import { contentBytes, encodeSessionReply, replyTypeBytes } from '../replies/reply-codec.js';
 
-/** How long after its last use a session is forgotten, in ms of log time. */
+/** How long an unused client session is kept, in ms on the replicated clock. */
 export const sessionTtlMs = 60 * 60 * 1000;
 /** When there are more sessions than this, the least recently used one is forgotten. */
 export const sessionsMax = 10_000;
 export const sessionIdBytesMax = 256;
-/** A longer reply is not kept, so that the replies of all sessions take at most 80 MiB. */
+/** The largest reply that a session caches for retries. It limits all cached replies together to 80 MiB. */
 export const keptReplyBytesMax = 8 * 1024;
 
 const staleSerialReply = errorReply('ERR stale session serial');
@@ -20,7 +20,7 @@ const replyNotKept = errorReply(
   'ERR the command ran exactly once, but its reply was too long to keep',
 );
 
-/** What a client adds to a command that must not run twice. */
+/** The session ID and serial number that a client attaches to a write, so that a retry is not applied twice. */
 export interface SessionSerial {
   /** An id of 1 to sessionIdBytesMax bytes that the client chooses; no other client may have it. */
   readonly id: ByteString;
@@ -31,7 +31,7 @@ export interface SessionSerial {
 /** The latest command of a session and its reply. */
 export interface Session extends SessionSerial {
   readonly reply: Reply;
-  /** The log time of the last use, in ms. */
+  /** When the session was last used, in ms on the replicated clock. */
   readonly lastUsedMs: number;
 }
 
@@ -44,7 +44,7 @@ export interface Session extends SessionSerial {
  * later retry would run again. A client must therefore stop retrying before that.
  */
 export class Sessions {
-  /** Ordered by last use. That is also the order of `lastUsedMs`, since log time never falls. */
+  /** Sessions by ID, least recently used first. The clock never goes back, so this is also `lastUsedMs` order. */
   readonly #sessions = new Map<ByteString, Session>();
   /** The maximum number of sessions. It affects replies, so it must be the same on all nodes. */
   readonly countMax: number;
@@ -75,15 +75,15 @@ export class Sessions {
     }
   }
 
-  /** Undoes `expire`. */
+  /** Restores the sessions that `expire` removed, when the entry that expired them is rolled back. */
   putBack(forgotten: readonly Session[]): void {
     if (forgotten.length === 0) return;
     for (const session of [...forgotten, ...this.values()]) this.recordUse(session);
   }
 
   /**
-   * Calls `run` when the serial is new, and returns its reply. A repeated serial gets the stored
-   * reply, and a lower one an error.
+   * Deduplicates a client's command: calls `run` only if the serial number is higher than the session's latest. The
+   * same number gets the cached reply, and a lower one gets an error.
    */
   runOnce({ id, serial }: SessionSerial, logTimeMs: number, run: () => Reply): Reply {
     const known = this.#sessions.get(id);

@@ -55,7 +55,7 @@ export class StateMachineRestorer {
   readonly #restoration: Restoration<StateMachine>;
   #machine: StateMachine | null = null;
 
-  /** The two limits must match those of the saved state machine. `ruleSets` lists what the new one supports. */
+  /** `sessionCountMax` and `keysInOneMapMax` must match the saved machine's. `ruleSets` are those to support. */
   constructor(sessionCountMax = sessionsMax, ruleSets = allRuleSets, keysInOneMapMax?: number) {
     this.#restoration = restoreMachine(sessionCountMax, ruleSets, keysInOneMapMax);
     this.#restoration.next();
@@ -244,7 +244,7 @@ function restoreGroup(store: Store, group: ByteString, hasCounts: boolean): void
   checkSnapshot(store.size === sizeBefore + count, 'a key is repeated');
 }
 
-/** Runs `read`, and reports its assertion failures as snapshot damage. Key groups reuse the log's asserting reader. */
+/** Calls `read` to decode a batch of keys, and reports the decoder's assertion failures as a damaged snapshot. */
 function checkGroup<T>(read: () => T): T {
   try {
     return read();

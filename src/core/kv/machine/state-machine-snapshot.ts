@@ -1,6 +1,6 @@
 /**
  * Serializes the state machine incrementally, while entries are still being applied. Raft stores and sends the snapshot
- * (chapter 5), and state-machine-restorer.ts reads it.
+ * (dissertation chapter 5), and state-machine-restorer.ts reads it.
  */
 
 import { assert, assertPresent, type ByteString, encodeNumber } from '../../base/index.js';
@@ -36,8 +36,8 @@ export const snapshotFormatVersion = 1;
 const snapshotFormatVersionWithParts = 2;
 
 /**
- * Like version 2, but for a sharded store: keys are written shard by shard, and each shard's key groups are preceded by
- * their count. This version is read but no longer written.
+ * The first snapshot format for a sharded store, still read but no longer written. It extends version 2: keys are
+ * written shard by shard, each shard as a count followed by that many batches of keys (key-groups.ts).
  */
 export const snapshotFormatVersionWithShards = 3;
 
@@ -66,15 +66,16 @@ export const snapshotFormatVersionWithDatabases = 6;
  */
 export const snapshotFormatVersionWithFunctions = 7;
 
-/** Adds ACL users to version 7. The libraries are followed by a count and the strings from `Users.toTexts`. */
+/** The snapshot format that adds ACL users: a count and the `Users.toTexts` strings follow the function libraries. */
 export const snapshotFormatVersionWithUsers = 8;
 
-/** Like version 8, but shards are written as in `shardItems`. The minimum version written for a sharded store. */
+/** The snapshot format that adds the shard layout of `shardItems`. Sharded stores are written in this or later. */
 export const snapshotFormatVersionWithGroups = 9;
 
 /**
- * Like version 9, but the rule set number follows the version, users are written as in `userItems`, and collections may
- * be abbreviated. Used from rule set 2 on, or when a user cannot be stored as an ACL LIST line.
+ * The snapshot format that stores the rule set number (rule-sets.ts) after the version. It also writes ACL users as in
+ * `userItems`, and may omit the all-zero chunks of bitmaps. Used from rule set 2 on, or when a user cannot be stored as
+ * an ACL LIST line.
  */
 export const snapshotFormatVersionWithRuleSet = 10;
 
@@ -97,7 +98,7 @@ export class StateMachineSnapshot {
   #piece = 0;
   #at = 0;
 
-  /** `parts` holds the entries applied so far of an incomplete multi-entry command. */
+  /** If a command that spans several log entries is only partly applied, `parts` holds its bytes so far. */
   constructor(keyspace: Keyspace, sessions: Sessions, parts: readonly ByteString[]) {
     this.#keyspace = keyspace;
     const [first, ...others] = keyspace.beginSnapshot();
@@ -132,7 +133,7 @@ export class StateMachineSnapshot {
     this.#keyspace.endSnapshot();
   }
 
-  /** Moves to the next piece that has bytes to write, or to the end. */
+  /** Moves the output position to the snapshot's next non-empty string. Ends the snapshot if none is left. */
   #advance(): void {
     this.#at = 0;
     do {
@@ -169,7 +170,7 @@ function versionFor(
 
 interface Header {
   readonly version: number;
-  /** In the order in which they are written. */
+  /** The encoded sections of the snapshot's header, in output order. */
   readonly sections: readonly Iterable<SnapshotItem>[];
 }
 

@@ -28,8 +28,8 @@ import { type Session, Sessions } from './sessions.js';
 import { StateMachineSnapshot } from './state-machine-snapshot.js';
 
 /**
- * `apply` depends on the state and the entry alone. So all nodes that have applied the same entries
- * have the same state and have given the same replies.
+ * The key-value state machine. `apply` depends only on the state and the entry, so all nodes that have applied the same
+ * entries have the same state and have given the same replies.
  */
 export class StateMachine {
   readonly keyspace: Keyspace;
@@ -40,7 +40,7 @@ export class StateMachine {
   readonly ruleSets: readonly RuleSet[];
   /** The name of the command being estimated or applied, for `entryFailure`. Not replicated. */
   commandName: string | null = null;
-  /** Gives reads in the same millisecond different random seeds. Not replicated. */
+  /** Counts reads, so that two in the same millisecond get different random seeds. Not replicated. */
   #readCount = 0;
   /** The last entry that `foreseeEntry` decoded, cached so that applying it does not decode it again. */
   #foreseen: { readonly data: ByteString; readonly command: Command & CommandMetadata } | null =
@@ -129,7 +129,7 @@ export class StateMachine {
     const { keyspace, sessions } = this;
     const { rules, logTimeMs, scripts } = keyspace;
     const { runCount } = scripts;
-    // Only a transaction needs the script cache saved for rollback: a lone script is cached after it finishes.
+    // Save the script cache for rollback only in a transaction: a single EVAL changes it only after finishing.
     const restoreScripts = command.spec.group === 'scripting' ? null : scripts.save();
     const expired: Session[] = [];
     if (metadata.logTimeMs > logTimeMs) sessions.expire(metadata.logTimeMs, expired);
@@ -266,8 +266,9 @@ export class StateMachine {
   }
 
   /**
-   * Estimates a command's duration in microseconds, or returns 0 for a cheap one. A script counts as 0, unless it
-   * cannot get a trial run or has exceeded its trial budget (`wasLong`). It is then assumed to run to its limit.
+   * Estimates a command's duration in microseconds, or returns 0 for a cheap one. A script counts as 0 if
+   * `applyIfShort` can interrupt it. If not, or if it was already interrupted (`wasLong`), it is assumed to run to its
+   * step limit.
    * @example const foreseenUs = machine.foresee({ spec, args: ['lamp'] });
    */
   foresee(command: Command, wasLong = false): number {
@@ -287,8 +288,7 @@ export class StateMachine {
   }
 
   /**
-   * Estimates the cost of an entry, as `foresee` does for a command. `known` is that command, when the caller still
-   * has it.
+   * Estimates how many microseconds a log entry takes to apply. Pass its command as `known` to skip decoding it.
    * @example const foreseenUs = machine.foreseeEntry(entry);
    */
   foreseeEntry(

@@ -15,11 +15,11 @@ export type SnapshotItem = readonly ByteString[];
 /** The value encoding features that a snapshot format version supports. */
 export interface ValueForm {
   readonly hasTypes: boolean;
-  /** See `Collection.save`. */
+  /** Whether the all-zero chunks of a bitmap may be written as empty strings. */
   readonly mayAbbreviate: boolean;
 }
 
-/** A key and value larger than this together are written individually, to keep key groups small. */
+/** The largest key plus value that a snapshot batches with others (key-groups.ts), so that batches stay small. */
 const groupedBytesMax = 4096;
 
 /** Collection elements up to this size are concatenated. Longer ones stay separate, to avoid a copy. */

@@ -4,12 +4,12 @@ import type { ByteString } from '../../base/index.js';
 
 /** The number of significant digits needed to distinguish any two doubles. */
 const digitsMax = 17;
-/** Each digit can match in only one way, which avoids quadratic backtracking on long input. */
+/** Matches a floating point number. Each digit can match in only one way, which avoids quadratic backtracking. */
 const numberPattern =
   /^[+-]?(?:(?:[0-9]+(?:\.[0-9]*)?|\.[0-9]+)(?:e[+-]?[0-9]+)?|0x[0-9a-f]+|inf|infinity)$/i;
 const zeroPattern = /^[+-]?(0x)?[0.]*(e|$)/i;
 
-/** Returns null when the text is not a number, or one that is too large or too small for 64 bits. */
+/** Parses a double. Returns null if the text is not a number, or if it overflows or underflows. */
 export function parseDouble(text: ByteString): number | null {
   const value = /^\s/.test(text) ? null : toDouble(text);
   const isTooLarge = value !== null && !Number.isFinite(value) && !/inf/i.test(text);

@@ -21,7 +21,7 @@ const decimalPlaces = 17;
 /** Represents both infinities, because no caller needs the sign. */
 const infinite: LongDouble = { mantissa: 0n, exponent: Number.POSITIVE_INFINITY };
 
-/** Returns null when the text is not a number in range. */
+/** Parses a decimal number or `inf`. Returns null if the text is malformed, too long or out of range. */
 export function parseLongDouble(text: ByteString): LongDouble | null {
   if (text.length > charsMax) return null;
   if (/^[+-]?inf(inity)?$/i.test(text)) return infinite;
@@ -53,7 +53,7 @@ export function isInfinite({ exponent }: LongDouble): boolean {
   return exponent === infinite.exponent;
 }
 
-/** Returns null when a number is infinite. */
+/** Returns the rounded sum, or null if either operand is infinite. */
 export function addLongDoubles(a: LongDouble, b: LongDouble): LongDouble | null {
   if (isInfinite(a) || isInfinite(b)) return null;
   const exponent = Math.min(a.exponent, b.exponent);

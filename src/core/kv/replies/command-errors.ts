@@ -8,7 +8,7 @@ export function wrongArity(name: string): Reply {
   return errorReply(`ERR wrong number of arguments for '${name}' command`);
 }
 
-/** Uses Redis's exact wording, because clients match on it. */
+/** Builds the `unknown command` error in Redis's exact wording, because clients match on it. */
 export function unknownCommand(name: ByteString, args: readonly ByteString[]): Reply {
   let shown = '';
   for (const arg of args) {

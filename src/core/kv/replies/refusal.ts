@@ -5,7 +5,7 @@
 
 import { errorReply, type Reply } from '../../base/index.js';
 
-/** Does not extend Error, because capturing an unused stack trace would take longer than most commands. */
+/** Thrown to abort a command with an error reply. Not an Error, since a stack trace costs more than most commands. */
 class Refusal {
   constructor(readonly reply: Reply) {}
 }

@@ -11,7 +11,7 @@ type Args = readonly ByteString[];
 /** Estimates a command's cost before it runs, in visits. A visit touches one element, in about a microsecond. */
 export type Estimate = (store: Store, args: Args) => number;
 
-/** Counts the fields that a command returns from many-field stream entries. Returns Infinity above `countMax`. */
+/** Counts the fields that a command will return from large stream entries. Returns Infinity above `countMax`. */
 export type FieldCount = (store: Store, args: Args, countMax: number) => number;
 
 export interface CommandCost {
@@ -20,18 +20,18 @@ export interface CommandCost {
    * bounded by its arguments, however large its keys are.
    */
   readonly elements: Estimate | null;
-  /** Work that grows with bytes, not with elements (size-estimates.ts). Rule set 1 does not count it. */
+  /** Estimates of work that grows with bytes (size-estimates.ts). Counted only if `RuleSet.countsSizes` is set. */
   readonly sizes?: readonly Estimate[];
   readonly fields?: FieldCount;
-  /** How many group and consumer names a very long argument may be compared with, in addition to keys. */
+  /** Counts the stream group and consumer names that a lookup of a very long argument may have to compare. */
   readonly namesakes?: Estimate;
-  /** True when the command can store far more than its arguments hold (growth.ts). */
+  /** True when a short command can store a lot of data, as COPY can. Memory is then rechecked on apply (growth.ts). */
   readonly multiplies?: boolean;
-  /** True when the command makes stream entries pending. That needs memory, but may run slightly over the limit. */
+  /** True if the command adds pending stream entries, like XREADGROUP. It may run slightly over the memory limit. */
   readonly delivers?: boolean;
   /** Adjusts the cost in scripts. The default is one Lua step per element of the keys, plus a fixed charge. */
   readonly inScripts?: readonly ScriptTrait[];
-  /** Replaces `usualSteps`, the steps for the call, its arguments and the contents of its keys. */
+  /** Computes a custom cost in Lua steps for a call from a script. `usualSteps` is the default that it replaces. */
   readonly scriptSteps?: (store: Store, args: Args, usualSteps: number) => number;
 }
 
@@ -41,23 +41,23 @@ export type ScriptTrait =
   | 'quick'
   /** The command touches only the addressed chunks of a long bitmap, as in a Bloom filter lookup. */
   | 'chunked'
-  /** Searches or builds a collection, which takes far longer than reading it. */
+  /** The command searches or builds a collection, so each element costs far more than just reading it. */
   | 'thorough'
-  /** Only looks up or deletes keys. */
+  /** The command only looks up or deletes keys, so scripts pay no surcharge for changing a value. */
   | 'lookUp'
-  /** The command walks the two trees of a sorted set, or makes a copy-on-write copy of a collection. */
+  /** The command walks a sorted set's member and score trees, or makes a copy-on-write copy of a collection. */
   | 'tree'
-  /** Searches a tree for each of its arguments. */
+  /** The command searches a collection's tree once per argument, so each argument costs extra. */
   | 'searching'
-  /** The command's time depends on its `elements` estimate, not on the size of its keys or its reply. */
+  /** Scripts pay for the command's `cost.elements` estimate, because key and reply sizes do not reflect its work. */
   | 'estimated'
-  /** Picks random members. A large count is charged up front, like `estimated`, before the reply is built. */
+  /** The command picks random members, as SRANDMEMBER does. A large count is charged before the reply is built. */
   | 'drawing'
   /** Takes tens of microseconds even on small keys: GEO or float arithmetic, or building a collection. */
   | 'slow'
-  /** Lists a whole collection. */
+  /** The command returns a whole collection, so each element of a large one costs extra. */
   | 'listing'
   /** A SCAN-style command, which returns a whole listpack or intset regardless of COUNT. */
   | 'scanning'
-  /** Formats coordinates when it is given WITHCOORD. */
+  /** The command is a GEO search, which costs more with WITHCOORD because it must format coordinates. */
   | 'coordinates';

@@ -58,8 +58,8 @@ export interface Usage {
 /** What ACL and COMMAND need to know about any command, whether the state machine or the node runs it. */
 export interface AccessFacts {
   /**
-   * The categories that do not follow from the kind and the group. A command that is not `fast` is `slow`, and `admin`
-   * implies `dangerous`.
+   * The command's ACL categories, besides those implied by its `kind` and `group`. A command that is not `fast` is
+   * `slow`, and `admin` implies `dangerous`.
    * @internal
    */
   readonly categories?: readonly Category[];
@@ -79,13 +79,13 @@ export interface AccessFacts {
    */
   readonly findKeys?: (args: readonly ByteString[]) => readonly ByteString[];
   /**
-   * True when options name keys, so that clients must ask COMMAND GETKEYS.
+   * Redis's `movablekeys` flag: key positions depend on the options, so clients must ask COMMAND GETKEYS.
    * @internal
    */
   readonly hasMovableKeys?: boolean;
   /**
-   * What the command does to all its keys, or to the first and to the others. The default is `RW update` for a write,
-   * and `RO access` for a read.
+   * Redis's key flags, which say whether the command reads or writes its keys. A pair gives the flags for the first key
+   * and for the remaining keys. The default is `RW update` for a write, and `RO access` for a read.
    * @internal
    */
   readonly access?:
@@ -130,11 +130,11 @@ export interface CommandSpec extends AccessFacts {
    * @internal
    */
   readonly arityBefore72?: number;
-  /** The positions of the keys as Redis gives them. Null when the command names no key. */
+  /** Which arguments are keys, as first, last and step in COMMAND INFO. Null if the command takes no key. */
   readonly keys: KeyPositions | null;
   /**
-   * True when the command may grow the store, so that it is refused once memory is full. A function
-   * when that depends on the arguments. It gets `rules` when an entry is applied.
+   * Whether the command may use more memory, and so is refused once memory is full. Use a function if this depends on
+   * the arguments. The function receives `rules` only when a log entry is being applied.
    */
   readonly growsMemory: boolean | ((args: readonly ByteString[], rules?: RuleSet) => boolean);
   /** The command's group in the Redis documentation, or the closest group if Redis lacks the command. */
@@ -171,12 +171,13 @@ export interface CommandSpec extends AccessFacts {
     scripts: Pick<ScriptCache, 'get' | 'libraries'>,
   ) => boolean;
   /**
-   * True when store/undo.ts cannot roll the command back, so a transaction that contains it gets no trial run.
+   * True when store/undo.ts cannot roll the command back. A transaction that contains it cannot be interrupted and
+   * retried if its scripts turn out to be slow (commands/scripts/trial.ts).
    * @internal
    */
   readonly cannotBeUndone?: boolean;
   /**
-   * True when Redis refuses it in scripts.
+   * True when scripts may not call the command, as with Redis's `noscript` flag.
    * @internal
    */
   readonly isRefusedInScripts?: boolean;
@@ -270,7 +271,7 @@ export function mayGrowMemory({ spec: { growsMemory }, args }: Command, rules?: 
   return typeof growsMemory === 'function' ? growsMemory(args, rules) : growsMemory;
 }
 
-/** Returns the arity of a command under a rule set, by default the latest. */
+/** Returns a command's arity in the Redis version that `rules` emulates, or the latest if `rules` is undefined. */
 export function arityUnder(rules: RuleSet | undefined, spec: CommandSpec): number {
   return rules?.redisVersion === '7.0.0' ? (spec.arityBefore72 ?? spec.arity) : spec.arity;
 }

@@ -18,7 +18,7 @@ export class AwaitedKeys {
     else this.#counts.delete(key);
   }
 
-  /** Must be called when a collection is stored at a key, or modified. */
+  /** Marks a key so that clients blocked on it retry. Must be called when its collection is stored or modified. */
   changed(key: ByteString): void {
     if (this.#counts.size > 0 && this.#counts.has(key)) this.#changed.add(key);
   }
@@ -31,7 +31,7 @@ export class AwaitedKeys {
     if (typeof value !== 'string' && value.type === 'stream') this.changed(key);
   }
 
-  /** Must be called when any key may have changed, as after FLUSHDB or SWAPDB. */
+  /** Makes all blocked clients retry. Must be called when any key may have changed, as after FLUSHDB or SWAPDB. */
   allChanged(): void {
     for (const key of this.#counts.keys()) this.#changed.add(key);
   }

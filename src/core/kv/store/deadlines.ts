@@ -4,9 +4,9 @@ import type { ByteString } from '../../base/index.js';
 
 export interface Deadline {
   readonly key: ByteString;
-  /** The time at which the key expires, in ms of log time. */
+  /** When the key expires, in ms on the replicated clock. */
   readonly atMs: number;
-  /** The position in the heap. */
+  /** This deadline's index in the heap array of `Deadlines`, so that removing it needs no search. */
   position: number;
 }
 
@@ -31,7 +31,7 @@ export class Deadlines {
     return deadline;
   }
 
-  /** Adds a deadline that is not in the heap. */
+  /** Inserts an existing Deadline object, such as on rollback. It must not be in the heap already. */
   putBack(deadline: Deadline): void {
     this.#place(deadline, this.#heap.length);
     this.#siftUp(deadline);

@@ -7,12 +7,12 @@ import type { ByteString } from '../../base/index.js';
 import { refuseAtLimit } from '../replies/refusal.js';
 import type { WorkMeter } from './work-meter.js';
 
-/** The budget for matching one string is `comparisonsMin`, plus this many comparisons per byte. */
+/** Matching a glob against a string may take `comparisonsMin` comparisons, plus this many per byte. */
 const comparisonsPerByteMax = 16;
 const comparisonsMin = 100_000;
 /** Scanning this many bytes of a `[...]` character class counts as one comparison. */
 const setBytesPerComparison = 8;
-/** The total comparisons by which one command may exceed `comparisonsPerByteMax`, across all strings it matches. */
+/** The extra comparisons, beyond the per-byte budget, that one command such as KEYS may spend on glob matching. */
 const excessMax = 2 ** 24;
 /** The comparisons per byte that a pattern needs when it rarely backtracks. */
 const usualPerByte = 4;

@@ -9,11 +9,10 @@ import type { ByteString } from '../../base/index.js';
 export type KeyEventKind = 'g' | '$' | 'l' | 's' | 'h' | 'z' | 't' | 'x' | 'n';
 
 export interface KeyEvent {
-  /** The number of the database. */
   readonly database: number;
   readonly key: ByteString;
   readonly kind: KeyEventKind;
-  /** Such as `lpush`. */
+  /** The name of the keyspace event, such as `lpush`. */
   readonly name: string;
 }
 
@@ -60,7 +59,7 @@ const kinds: ReadonlyMap<string, KeyEventKind> = new Map([
 /** Events that already mean that the key was removed, so no extra `del` event follows them. */
 const removals = new Set(['del', 'rename_from', 'move_from']);
 
-/** The memory limit for events buffered during one script. Later ones are dropped: subscribers could not take them. */
+/** The memory limit for one script's buffered keyspace events. More would overwhelm subscribers, and are dropped. */
 const heldBytesMax = 256 * 1024 * 1024;
 const eventBytes = 64;
 
@@ -79,7 +78,7 @@ export class KeyEvents {
     this.#deliver = deliver;
   }
 
-  /** Holds all events back until `endHold`. */
+  /** Starts buffering keyspace events, until `endHold` delivers them or discards them after a rollback. */
   hold(): void {
     this.#held = [];
     this.#heldBytes = 0;
@@ -92,18 +91,18 @@ export class KeyEvents {
     else this.#changes.clear();
   }
 
-  /** Must be called before a key changes. Only the first change by a command counts. */
+  /** Records a key's state for notifications. Call it before the key changes; repeats within a command are ignored. */
   noteChange(change: Change): void {
     const id = `${change.database} ${change.key}`;
     if (!this.#changes.has(id)) this.#changes.set(id, change);
   }
 
-  /** Must be called when a command makes a consumer of a stream. */
+  /** Queues an `xgroup-createconsumer` event. Must be called when a command creates a stream consumer. */
   consumerMade(database: number, key: ByteString): void {
     this.#withNewConsumer.push({ database, key });
   }
 
-  /** Must be called when a command has run. */
+  /** Emits the keyspace events for the keys that a command changed. Must be called after every command. */
   commandRan(spec: RanCommand, args: readonly ByteString[]): void {
     if (this.#changes.size === 0) return;
     const changes = [...this.#changes.values()];
@@ -121,7 +120,7 @@ export class KeyEvents {
     else this.#notifyPair(changes, spec, args, name);
   }
 
-  /** Must be called after an expired key is removed. */
+  /** Emits the `expired` keyspace event. Must be called after an expired key is removed. */
   expired(database: number, key: ByteString): void {
     this.#changes.clear();
     this.#emit({ database, key, kind: 'x', name: 'expired' });

@@ -13,12 +13,12 @@ import { type StoredValue, StoreSnapshot } from './store-snapshot.js';
 type Shard = KeyMap<StoredValue>;
 
 /**
- * Shards start to pack keys into byte arrays only at this multiple of `keysInOneMapMax`. Plain strings are faster to
- * read, and below that count they cost the garbage collector little.
+ * New keys are packed into byte arrays only once a database has about `unpackedFactor * keysInOneMapMax` keys. Plain
+ * strings are faster to read, and below that count they cost the garbage collector little.
  */
 const unpackedFactor = 16;
 
-/** V8 hashes a longer string by its length alone, so a `Map` compares it with all others that are as long. */
+/** The longest string that V8 hashes by content. Longer `Map` keys of equal length all collide. */
 export const hashedCharsMax = 16_383;
 
 export class KeyMaps {
@@ -28,7 +28,7 @@ export class KeyMaps {
   /** How many keys a shard holds as plain strings before it packs further ones into a byte array. */
   readonly #unpackedKeysMax: number;
   #shards: readonly Shard[] = [new Map()];
-  /** The packed keys of each shard. A key is either here or in `#shards`, never in both. */
+  /** Each shard's short keys that are packed into a byte array. A key is here or in `#shards`, never in both. */
   #packed: readonly PackedKeys[] = [];
   /** The snapshot in progress, which must be given a key's old value before the key changes. */
   #snapshot: StoreSnapshot | null = null;
@@ -38,7 +38,7 @@ export class KeyMaps {
     this.#unpackedKeysMax = Math.floor((keysInOneMapMax * unpackedFactor) / shardCount);
   }
 
-  /** The number of maps. */
+  /** The number of shards, which is 1 until the database grows large enough to be split. */
   get count(): number {
     return this.#shards.length;
   }
@@ -58,7 +58,7 @@ export class KeyMaps {
     return before;
   }
 
-  /** Returns a shard's packed keys, plus its other keys that pass `isWanted`. Empty if the shard no longer exists. */
+  /** Lists a shard's keys, if it still exists. Those in `#packed` never expire, and skip the `isWanted` filter. */
   keysOf(number: number, isWanted: (stored: StoredValue) => boolean): ByteString[] {
     const keys = this.#packed[number]?.keys() ?? [];
     for (const [key, stored] of this.#shards[number] ?? []) if (isWanted(stored)) keys.push(key);
@@ -76,7 +76,7 @@ export class KeyMaps {
     for (const [key, stored] of all) this.replace(key, stored);
   }
 
-  /** Undoes `spread`. There must be no more keys than a single map may hold. */
+  /** Merges all shards back into a single Map, on rollback. There must be at most `keysInOneMapMax` keys. */
   gather(): void {
     const all = new Map<ByteString, StoredValue>();
     for (let number = 0; number < this.count; number += 1)
@@ -84,7 +84,7 @@ export class KeyMaps {
     this.#replaceShards([all], []);
   }
 
-  /** Loads a shard's packed keys from a snapshot, and returns their count. */
+  /** Loads snapshot records into a shard's byte array of short keys (packed-keys.ts), and returns their count. */
   restorePacked(number: number, records: ByteString): number {
     return (this.#packed[number] as PackedKeys).restore(number, records);
   }

@@ -32,13 +32,13 @@ export class Keyspace implements DatabaseOwner {
   readonly draws = new Draws();
   readonly scripts: ScriptCache;
   readonly users: Users;
-  /** The highest log time that was applied, in whole ms. Only entries of the log advance it. */
+  /** The replicated clock: the highest timestamp of any applied log entry, in whole ms. */
   logTimeMs = 0;
   /** The current rule set: the newest one that an applied entry has switched to. */
   rules = firstRuleSet;
-  /** Unix time minus log time, valid only for the running command. Null if unknown. Not replicated. */
+  /** Unix time minus `logTimeMs`, valid only for the running command. Null if unknown. Not replicated. */
   dateAheadMs: number | null = null;
-  /** Null while keyspace notifications are off. Not replicated. */
+  /** Generates keyspace notifications. Null while they are off. Not replicated. */
   events: KeyEvents | null = null;
   /** @internal */
   undo: UndoLog | null = null;

@@ -67,7 +67,7 @@ export class PackedKeys {
     return at === noSlot ? undefined : valueAt(this.#bytes, this.#cells[at] as number);
   }
 
-  /** Overwrites a value in place. Returns false if the key is absent or frozen, or the value's length differs. */
+  /** Overwrites a value in place. Returns false if the key is absent, a snapshot needs it, or the length differs. */
   maybeOverwrite(key: ByteString, value: ByteString, hash: number): boolean {
     const at = this.#find(key, hash);
     if (at === noSlot) return false;
@@ -139,7 +139,7 @@ export class PackedKeys {
     return { bytes, positions: () => inOrder(bytes, end, positionsIn(cells, end).concat(removed)) };
   }
 
-  /** Must be called when the frozen records are no longer needed. */
+  /** Allows in-place overwrites again after `freeze`. Must be called once the snapshot is done with the records. */
   thaw(): void {
     this.#frozenEnd = 0;
     this.#removed = [];

@@ -66,7 +66,7 @@ export function writeRecord(
   writeValue(bytes, at, value);
 }
 
-/** The record must have room for the value. */
+/** Writes the value of the key-value record that starts at `at`. The record must have room for it. */
 export function writeValue(bytes: ByteArray, at: number, value: ByteString): void {
   writeText(bytes, valueLengthAt(bytes, at), value);
 }
@@ -76,7 +76,7 @@ export function copyRecord(from: ByteArray, fromAt: number, to: ByteArray, toAt:
   return copyBytes(from, fromAt, recordBytesAt(from, fromAt), to, toAt);
 }
 
-/** For a few bytes, a loop is faster than `TypedArray.set`, which would need a subarray. */
+/** Copies bytes, and returns their end in `to`. For a few bytes, a loop beats `subarray` plus `TypedArray.set`. */
 function copyBytes(
   from: ByteArray,
   fromAt: number,

@@ -13,7 +13,7 @@ interface ScriptMessage {
 }
 
 export class Publications {
-  /** False when messages have no consumer and are discarded, as during log replay. */
+  /** Whether the messages that scripts publish are queued for delivery. If not, as in log replay, they are dropped. */
   isHeard = false;
   #messages: ScriptMessage[] = [];
 

@@ -11,7 +11,7 @@ const drawnMax = 1024 * 1024;
 export class Draws {
   #seed = 0;
 
-  /** Sets the integer seed. Must be called before each command. */
+  /** Seeds the random numbers of the next command with an integer. Must be called before each command. */
   begin(seed: number): void {
     this.#seed = seed;
   }

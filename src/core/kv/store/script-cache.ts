@@ -12,10 +12,10 @@ export const scriptBytesMax = 16 * 1024 * 1024;
 export class ScriptCache {
   /** The libraries that FUNCTION LOAD added. */
   readonly libraries = new FunctionLibraries();
-  /** The bodies by their SHA-1, ordered by last use. */
+  /** Script sources by their SHA-1, least recently used first. */
   readonly #bodies = new Map<string, ByteString>();
   #bytes = 0;
-  /** The steps spent by scripts and slow commands since the last `StateMachine.takeSteps`. Not replicated. */
+  /** The work of scripts and slow commands since the last `StateMachine.takeSteps`, in Lua steps. Not replicated. */
   spentSteps = 0;
   /**
    * How often a read-only script has tried to write, including inside `pcall`. Not replicated.
@@ -30,7 +30,7 @@ export class ScriptCache {
     this.runCount = runCount;
   }
 
-  /** True when there is anything that a snapshot must hold. */
+  /** True when there is script state for a snapshot to save: cached scripts, function libraries or a run count. */
   get isUsed(): boolean {
     return this.runCount > 0 || this.size + this.libraries.size > 0;
   }
@@ -58,7 +58,7 @@ export class ScriptCache {
     return false;
   }
 
-  /** Returns the bodies, the least recently used first. */
+  /** Returns the sources of the cached scripts, least recently used first. */
   values(): IterableIterator<ByteString> {
     return this.#bodies.values();
   }

@@ -8,7 +8,7 @@ import type { FrozenKeys, PackedKeys } from './packed-keys.js';
 
 export type Value = ByteString | Collection;
 
-/** A key's value with its optional deadline. The wrapper is replaced, never modified. */
+/** What the store holds for a key: a bare string, or an immutable object with a value and an optional expiry. */
 export type StoredValue = ByteString | StoredObject;
 
 export interface StoredObject {
@@ -16,21 +16,21 @@ export interface StoredObject {
   readonly deadline: Deadline | null;
 }
 
-/** The store's maps, indexed by the shard number from `shardOf`. */
+/** The hash tables that hold a database's keys, one per shard, indexed by shard number. */
 type Shards = readonly KeyMap<StoredValue>[];
 
 /** A key as it was when the snapshot began. */
 export interface KeyValue {
   readonly key: ByteString;
   readonly value: Value;
-  /** The deadline in ms of log time. Null when the key does not expire. */
+  /** When the key expires, in ms on the replicated clock. Null if it never does. */
   readonly deadlineMs: number | null;
 }
 
 /** The keys of one shard as they were when the snapshot began. */
 export interface ShardContent {
   readonly keys: readonly KeyValue[];
-  /** The shard's packed keys, which must be read before the store changes again. Null for an unsharded store. */
+  /** The shard's byte array of short keys. Read it before the store changes again. Null for an unsharded store. */
   readonly packed: FrozenKeys | null;
 }
 
@@ -42,7 +42,7 @@ type KeptValues = Map<ByteString, StoredValue | null>;
  * a shard that has not been read yet, its old value is saved.
  */
 export class StoreSnapshot {
-  /** The number of keys at the start, including those that had expired but were not removed. */
+  /** The number of keys when the snapshot began, including expired ones that were not yet removed. */
   readonly keyCount: number;
   readonly #shards: (Shards[number] | null)[];
   readonly #packed: readonly PackedKeys[];
@@ -61,7 +61,7 @@ export class StoreSnapshot {
     return this.#shards.length;
   }
 
-  /** The store must call this before it changes a key in a map; `stored` is undefined for a new one. */
+  /** Saves a key's old value (undefined for a new key) for the snapshot. Must be called before the key changes. */
   keep(shard: number, key: ByteString, stored: StoredValue | undefined): void {
     if (shard < this.#returnedShards) return;
     this.#kept[shard] ??= new Map();
@@ -69,7 +69,7 @@ export class StoreSnapshot {
     if (!kept.has(key)) kept.set(key, stored ?? null);
   }
 
-  /** Returns the keys of the next map. Null at the end. No call is slow, because each map is small. */
+  /** Returns the next shard's keys as of the snapshot, or null after the last. Shards are small, so this is fast. */
   nextShard(): ShardContent | null {
     const number = this.#returnedShards;
     if (number === this.#shards.length) return null;

@@ -1,6 +1,6 @@
 /**
- * The keys and values of one database, in memory (5.1), with an estimate of the memory they take. The commands on them
- * are in ../commands, and the state shared between databases is in keyspace.ts.
+ * The keys and values of one database, in memory (dissertation 5.1), with an estimate of the memory they take. The
+ * commands on them are in ../commands, and the state shared between databases is in keyspace.ts.
  */
 
 import { assertPresent, type ByteString } from '../../base/index.js';
@@ -29,7 +29,7 @@ const deadlineBytes = 80;
 /** How many expired keys are removed per applied entry, which typically adds at most one expiring key. */
 const removedPerEntryMax = 100;
 
-/** `size` subtracts at most this many keys that have expired but are not removed yet. */
+/** To stay fast, `Store.size` leaves out at most this many expired keys that still await removal. */
 const expiredCountMax = 1000;
 
 /** The state that all databases share, and access to the other databases. Keyspace implements it. */
@@ -39,17 +39,17 @@ export interface DatabaseOwner {
   readonly scripts: ScriptCache;
   readonly users: Users;
   readonly rules: RuleSet;
-  /** The highest log time that was applied, in whole ms. */
+  /** The replicated clock: the highest timestamp of any applied log entry, in whole ms. */
   readonly logTimeMs: number;
-  /** Unix time minus log time in ms, for the running command. Null if that carries no wall-clock time. */
+  /** Unix time minus `logTimeMs`, in ms. Null if the running command carries no wall-clock time. */
   readonly dateAheadMs: number | null;
   /** The estimated memory of all databases, in bytes. */
   readonly usedBytes: number;
-  /** Null while keyspace notifications are off. */
+  /** Generates keyspace notifications. Null while they are off. */
   readonly events: KeyEvents | null;
-  /** @internal Null unless the current writes may have to be rolled back. */
+  /** @internal Records old values while the current writes may have to be rolled back. Null otherwise. */
   readonly undo: UndoLog | null;
-  /** @internal The `spentSteps` at which a script's trial run is aborted (trial.ts). Null outside a trial run. */
+  /** @internal The `spentSteps` at which a slow script is stopped, to rerun later (trial.ts). Null for no cutoff. */
   readonly trialEndSteps: number | null;
   /** @internal True if memory was already full when the current entry began: see costs/growth.ts. */
   readonly isFull: boolean;
@@ -76,7 +76,7 @@ export class Store {
   awaited = new AwaitedKeys();
   /** How many expired keys were removed. Not replicated. */
   expiredCount = 0;
-  /** @internal Only this class and undo.ts may use it. */
+  /** @internal The database's keys, expiry times and running totals. Only this class and undo.ts may use it. */
   content: StoreData;
   readonly #keysInOneMapMax: number;
 
@@ -91,7 +91,7 @@ export class Store {
     this.content = emptyContent(keysInOneMapMax);
   }
 
-  /** The highest log time that was applied, in whole ms. */
+  /** The replicated clock: the highest timestamp of any applied log entry, in whole ms. */
   get logTimeMs(): number {
     return this.owner.logTimeMs;
   }
@@ -102,8 +102,8 @@ export class Store {
   }
 
   /**
-   * The time at which the next key expires, in ms of log time. It may have passed when expired keys
-   * are still to be removed. Null when no key has a deadline.
+   * When the next key expires, in ms on the replicated clock. It is in the past while expired keys await removal. Null
+   * if no key has an expiry.
    */
   get nextDeadlineMs(): number | null {
     return this.content.deadlines.first?.atMs ?? null;
@@ -161,8 +161,8 @@ export class Store {
   }
 
   /**
-   * Changes the collection of a key, which is made when it is absent, and removed when it ends up empty.
-   * `change` must not call `refuseCommand` after its first change.
+   * Calls `change` to modify a key's collection. Creates the collection if the key is absent, and deletes the key if
+   * the collection ends up empty. `change` must not call `refuseCommand` after it has modified anything.
    */
   update<C extends Collection, T>(
     key: ByteString,
@@ -180,7 +180,7 @@ export class Store {
       this.content.usedBytes += collection.usedBytes - usedBytes;
       this.#addToDigest(key, collection.digest - digest);
     }
-    // Bump the change counter exactly once, here or in `put`. It must agree on all nodes, whether they forked or not.
+    // Bump the replicated change counter exactly once, here or in `put`, even if this node copied the collection.
     if (collection === before || collection.isEmpty) this.ownership.changed(collection);
     if (collection !== before || collection.isEmpty)
       this.put(key, collection, this.deadlineMs(key));
@@ -188,7 +188,7 @@ export class Store {
     return result;
   }
 
-  /** Sets the collection of a key as `set` does. An empty one deletes the key. */
+  /** Stores a collection at a key, replacing its value and expiry. An empty collection deletes the key. */
   put(key: ByteString, collection: Collection, deadlineMs: number | null = null): void {
     if (collection.isEmpty) this.delete(key);
     else this.set(key, collection, deadlineMs);
@@ -206,7 +206,7 @@ export class Store {
     return this.#find(key) !== undefined;
   }
 
-  /** Returns when a key expires, in ms of log time. Null when it never expires or is absent. */
+  /** Returns when a key expires, in ms on the replicated clock. Null if it never expires or is absent. */
   deadlineMs(key: ByteString): number | null {
     return deadlineIn(this.#find(key));
   }
@@ -285,8 +285,8 @@ export class Store {
   }
 
   /**
-   * Returns one of the keys, which depends on `seed` and on which keys there are, but not on their order.
-   * Null when there is none.
+   * Picks a pseudo-random key for RANDOMKEY, or returns null if there is none. The choice depends on `seed` and the set
+   * of keys, but not on their internal order, which may differ between nodes.
    */
   pickKey(seed: number, inOrder = (keys: ByteString[]) => keys.sort()): ByteString | null {
     const start = keyHash('', seed) % this.content.maps.count;
@@ -308,7 +308,7 @@ export class Store {
     this.content.maps.spread();
   }
 
-  /** Loads a shard's packed keys from a snapshot. Must be called before any other key is added to that shard. */
+  /** Bulk-loads a shard's short keys (packed-keys.ts) from a snapshot. The shard must still be empty. */
   restorePacked(shard: number, records: ByteString): void {
     const count = this.content.maps.restorePacked(shard, records);
     this.content.keyCount += count;
@@ -316,7 +316,7 @@ export class Store {
     this.content.digest = (this.content.digest + digestOfRecords(records)) | 0;
   }
 
-  /** Only Keyspace calls this, because a snapshot covers all databases. */
+  /** Starts a point-in-time view of this database. Only Keyspace calls it, because a snapshot covers all databases. */
   beginSnapshot(): StoreSnapshot {
     return this.content.maps.beginSnapshot(this.content.keyCount);
   }

@@ -22,7 +22,7 @@ export function digestOfStored(stored: StoredValue | undefined): number {
   return (deadline === null ? own : own + digestOfNumber(deadline.atMs)) | 0;
 }
 
-/** Returns a key's deadline in ms of log time, or null if the key is missing or never expires. */
+/** Returns a key's expiry time in ms on the replicated clock, or null if the key is missing or never expires. */
 export function deadlineIn(stored: StoredValue | undefined): number | null {
   return typeof stored === 'object' ? (stored.deadline?.atMs ?? null) : null;
 }

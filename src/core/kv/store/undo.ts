@@ -16,10 +16,10 @@ interface Database {
   readonly awaited: AwaitedKeys;
 }
 
-/** One database as it was before the first write. */
+/** What is needed to roll one database back to its state when the undo log began. */
 class SavedDatabase {
   readonly #database: Database;
-  /** The content before the first write. FLUSHDB swaps in a new object, and leaves this one intact. */
+  /** The database's original key storage, to roll back to. FLUSHDB swaps in a new object, and leaves this intact. */
   readonly #content: StoreData;
   readonly #totals: StoreData;
   readonly #wasSpread: boolean;
@@ -37,13 +37,16 @@ class SavedDatabase {
     this.#awaitedCount = database.awaited.changedCount;
   }
 
-  /** Must be called when a key is set, with its previous value. */
+  /** Saves a key's previous value for rollback, unless it is already saved. Must be called whenever a key is set. */
   replaced(key: ByteString, before: StoredValue | undefined): void {
     if (this.#database.content !== this.#content || this.#keys.has(key)) return;
     this.#keys.set(key, before ?? null);
   }
 
-  /** Must be called when a key is removed. Forgets a newly created key, because no limit counts this log's memory. */
+  /**
+   * Saves a key's value for rollback. Must be called whenever a key is removed. A key that was created after the undo
+   * log began is forgotten instead, because no limit bounds the undo log's memory.
+   */
   removed(key: ByteString, before: StoredValue): void {
     if (this.#database.content !== this.#content) return;
     const kept = this.#keys.get(key);
@@ -68,13 +71,13 @@ class SavedDatabase {
 export class UndoLog {
   readonly #databases = new Map<Database, SavedDatabase>();
 
-  /** Takes the collection change counter and the published message count to restore on rollback. */
+  /** A rollback resets `Ownership.changeCount` and the number of queued Pub/Sub messages to these values. */
   constructor(
     readonly changeCount: number,
     readonly messageCount: number,
   ) {}
 
-  /** Must be called before a database changes. */
+  /** Returns a database's rollback record, creating it if needed. Must be called before the database changes. */
   save(database: Database): SavedDatabase {
     const known = this.#databases.get(database);
     if (known) return known;

@@ -41,14 +41,14 @@ function userOfLine(line: ByteString): User {
   return { ...user, name: words.slice(0, nameWords).join(' '), birth: parseDigits(birth) };
 }
 
-/** Returns the position of the first word from `from` on that does not match. */
+/** Skips the words that match `pattern`, starting at index `from`, and returns the index after them. */
 function endOf(words: Words, from: number, pattern: RegExp): number {
   let at = from;
   while (at < words.length && pattern.test(words[at] ?? '')) at += 1;
   return at;
 }
 
-/** Parses the words after the user name. Returns null if they do not parse, so the name must have more words. */
+/** Parses an ACL LIST line after the user name. On null, the caller retries with a name that spans more words. */
 function readUser(words: Words): Omit<User, 'name' | 'birth'> | null {
   const isOpen = words[1] === 'nopass';
   const passwordsAt = isOpen ? 2 : 1;
@@ -98,8 +98,8 @@ function looksLikeRule(word: ByteString): boolean {
 }
 
 /**
- * Returns the index of the first word that cannot be a separate rule, or -1. That includes a word that repeats an
- * earlier rule's command, because a real rule would have replaced the earlier one.
+ * Finds where an ACL command rule contained a space: returns the index of the first word that is not a rule of its own,
+ * or -1. A word that repeats an earlier rule's command counts, because a real rule would have replaced that one.
  */
 function firstStray(commands: Words): number {
   const named = new Set<ByteString>();

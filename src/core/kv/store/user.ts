@@ -20,7 +20,7 @@ export interface User extends Selector {
   readonly isOn: boolean;
   /** True for `nopass`: any password is accepted. */
   readonly isOpen: boolean;
-  /** SHA-256 in hexadecimal digits. */
+  /** The SHA-256 hashes of the user's passwords, in hexadecimal. */
   readonly passwords: readonly string[];
   /** Additional selectors. A command is allowed if any one selector permits it with all its keys and channels. */
   readonly selectors: readonly Selector[];
@@ -158,7 +158,7 @@ function withItem(items: readonly ByteString[], item: ByteString): readonly Byte
   return items.includes(item) ? items : [...items, item];
 }
 
-/** A rule replaces the earlier one for the same command, and those for its subcommands. */
+/** Appends an ACL rule such as `+config`, and drops earlier rules for that command and its subcommands. */
 function withCommand(commands: readonly string[], rule: string): readonly string[] {
   if (rule.slice(1) === '@all') return [rule];
   const word = rule.slice(1);
@@ -167,7 +167,7 @@ function withCommand(commands: readonly string[], rule: string): readonly string
   return [...commands.filter((other) => !isReplaced(other)), rule];
 }
 
-/** Returns the line of ACL LIST. */
+/** Formats a user as one line of ACL LIST. */
 export function describeUser(user: User): ByteString {
   return wordsOfUser(user).join(' ');
 }

@@ -14,7 +14,7 @@ export const userBytesMax = 64 * 1024;
 /** The user for clients that do not authenticate with a user name. */
 export const defaultUserName = 'default';
 
-/** The rules with which the default user begins, besides those for its password. */
+/** The initial ACL rules of the `default` user. Its password rule is added separately. */
 const defaultRules = 'on ~* &* +@all';
 
 export class Users {
@@ -23,7 +23,7 @@ export class Users {
   secret: ByteString;
   /** Incremented whenever a user is set or deleted. Not replicated. */
   version = 0;
-  /** The user on whose behalf the state machine runs a script now. Null for an unrestricted user. */
+  /** The ACL user whose permissions apply to the running script. Null for an unrestricted user. */
   actor: User | null = null;
   #births: number;
 
@@ -62,7 +62,7 @@ export class Users {
     return rules.reduce(withRule, user);
   }
 
-  /** Stores a user; refuses one that is too large. */
+  /** Adds or replaces an ACL user. Aborts the command if its rules are too long, or there are too many users. */
   set(user: User): void {
     if (describeUser(user).length > userBytesMax) {
       refuseCommand(`ERR the rules of a user may have at most ${userBytesMax} bytes`);

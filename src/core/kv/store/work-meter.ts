@@ -6,7 +6,7 @@
 import { refuseAtLimit } from '../replies/refusal.js';
 import type { Store } from './store.js';
 
-/** Converts visits to Lua steps, for work that only reads each element. */
+/** The cost in Lua steps of one visit (processing one element), when the element is only read. */
 export const stepsPerVisit = 16;
 
 export function tooManyVisits(visitsMax: number): string {
@@ -14,7 +14,7 @@ export function tooManyVisits(visitsMax: number): string {
 }
 
 export class WorkMeter {
-  /** The cost limit of the command. Infinity under rule set 1, which does not meter this work. */
+  /** The command's work limit, in visits of about a microsecond. Infinity under the oldest rules (rule-sets.ts). */
   readonly visitsMax: number;
   readonly #store: Store;
   #steps = 0;

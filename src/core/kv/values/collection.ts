@@ -30,7 +30,7 @@ export abstract class Collection {
     return this.#usedBytes;
   }
 
-  /** The sum of the elements' digests: see hashing/digest.ts. */
+  /** The sum of the elements' hashes, part of the checksum by which nodes compare state (hashing/digest.ts). */
   get digest(): number {
     return this.#digest;
   }

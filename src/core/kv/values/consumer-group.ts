@@ -13,14 +13,14 @@ import { Sequence } from './sequence.js';
 export interface Pending {
   readonly id: bigint;
   readonly consumer: ByteString;
-  /** The latest delivery in ms of log time, and the number of deliveries. */
+  /** When the entry was last delivered, in ms on the replicated clock, and how often it has been delivered. */
   readonly deliveredMs: number;
   readonly deliveries: number;
 }
 
 interface Consumer {
   readonly name: ByteString;
-  /** When the consumer was last seen, in ms of log time. */
+  /** When the consumer was last seen, in ms on the replicated clock. */
   readonly seenMs: number;
   /** The IDs of the consumer's pending entries, in ascending order. */
   readonly ids: Sequence<bigint>;
@@ -107,7 +107,7 @@ export class ConsumerGroup {
     return known === undefined;
   }
 
-  /** Removes a consumer with its pending entries, and returns their number. */
+  /** Removes a consumer and its pending entries, and returns how many entries were pending. */
   removeConsumer(name: ByteString): number {
     const owned = this.#ownIds(name);
     if (!owned) return 0;

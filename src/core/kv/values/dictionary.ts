@@ -8,7 +8,7 @@ import { keyHash } from '../hashing/shards.js';
 import { Sequence } from './sequence.js';
 import { sortByNumber } from './sorting.js';
 
-/** Above both this count and this fraction of all keys, `deleteAll` rebuilds the tree, which is then faster. */
+/** `deleteAll` rebuilds the tree, which is faster, when it deletes more than this count and this share of the keys. */
 const searchedKeysMax = 64;
 const searchedShareMax = 1 / 16;
 

@@ -119,7 +119,7 @@ export class Hash extends Collection {
     return fields.length % 2 === 0;
   }
 
-  /** Returns the fields at some positions. */
+  /** Returns the field at each given index in the hash's iteration order, for HRANDFIELD. */
   pick(positions: readonly number[]): Field[] {
     const fields = this.#fields;
     if (fields instanceof Map) {

@@ -69,7 +69,7 @@ export class List extends Collection {
     this.#elements.replace(position, element);
   }
 
-  /** Removes elements from a position on, and returns them. */
+  /** Removes up to `count` elements starting at `position`, and returns them. */
   remove(position: number, count: number): ByteString[] {
     const removed = this.slice(position, position + count);
     for (const element of removed) this.changed(-bytesOfPart(element), -digestOf(element));

@@ -8,7 +8,7 @@ interface Entry<T> {
   readonly value: T;
 }
 
-/** Unlike a `Map`, this copies in constant time. Scripts copy every stream that they modify, to allow rollback. */
+/** A sorted map that copies in constant time, because scripts copy every stream they modify, to allow rollback. */
 export class Named<T> {
   readonly #entries: Sequence<Entry<T>>;
 

@@ -8,9 +8,9 @@ import type { Collection } from './collection.js';
 export class Ownership {
   /** Counts the changes to all collections. It is replicated state, because WATCH compares versions taken from it. */
   changeCount = 0;
-  /** The `changeCount` when the snapshot in progress began; 0 when there is none. */
+  /** `changeCount` at the start of the running snapshot, or 0. Collections unchanged since are copied on write. */
   #snapshotCount = 0;
-  /** The `changeCount` when the active undo log began; 0 when there is none. */
+  /** `changeCount` at the start of the active undo log, or 0. Collections unchanged since are copied on write. */
   undoCount = 0;
 
   beginSnapshot(): void {
@@ -25,7 +25,7 @@ export class Ownership {
     return collection.version <= Math.max(this.#snapshotCount, this.undoCount);
   }
 
-  /** Must be called after a change of a collection that belongs to a key. */
+  /** Gives a stored collection a new version number. Must be called after each modification of it. */
   changed(collection: Collection): void {
     this.changeCount += 1;
     collection.version = this.changeCount;

@@ -57,7 +57,7 @@ function* savedGroup(name: ByteString, group: ConsumerGroup): Parts {
   if (part.length > 0) yield ['p', name, ...part];
 }
 
-/** Reads the fields of one saved part, and clears `isValid` if a field is missing or malformed. */
+/** Reads one snapshot record of a stream, and clears `isValid` if a field is missing or malformed. */
 class PartFields {
   isValid = true;
   #at = 0;
@@ -90,7 +90,7 @@ class PartFields {
   }
 }
 
-/** Loads one part from `savedParts` into a stream. Returns false if the part is malformed. */
+/** Loads one snapshot record, as written by `savedParts`, into a stream. Returns false if it is malformed. */
 export function loadPart(stream: SavedStream, part: readonly ByteString[]): boolean {
   const fields = new PartFields(part);
   const isSensible = loaders[fields.text()]?.(stream, fields) ?? false;

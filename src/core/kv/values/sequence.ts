@@ -82,13 +82,13 @@ export class Sequence<T> {
     return count + firstNotBefore(node.items, isBefore);
   }
 
-  /** Returns the first item for which `isBefore` is false, in the order that `countBefore` needs. */
+  /** Binary searches for the first item for which `isBefore` is false. Items for which it is true must come first. */
   find(isBefore: (item: T) => boolean): T | undefined {
     const items = this.partFrom(isBefore);
     return items[firstNotBefore(items, isBefore)];
   }
 
-  /** Returns the items of the leaf in which `find` looks for its result. May be empty if there is no result. */
+  /** Returns the tree leaf with the first item for which `isBefore` is false. May be empty if there is no such item. */
   partFrom(isBefore: (item: T) => boolean): readonly T[] {
     let node = this.#root;
     while (node.children !== null) {
@@ -168,7 +168,7 @@ export class Sequence<T> {
     return this.#added(node, number + 1);
   }
 
-  /** Counts an item that was added, and splits the node when it has become too large. */
+  /** Updates a tree node's size after an insert. If it is overfull, splits it and returns the new right sibling. */
   #added(node: Node<T>, position: number): Node<T> | null {
     const length = (node.children ?? node.items).length;
     let right: Node<T> | null = null;
@@ -270,7 +270,7 @@ function lastOf<T>({ children, items }: Node<T>): T | undefined {
   return children === null ? items[items.length - 1] : children[children.length - 1]?.last;
 }
 
-/** Returns the child that holds a position, and the position at which it starts. */
+/** Finds the child node that holds the item at `position`. Returns its index, and its first item's position. */
 function childAt<T>(children: readonly Node<T>[], position: number) {
   let start = 0;
   let number = 0;

@@ -83,7 +83,7 @@ export class SortedSet extends Collection {
     return entry !== undefined;
   }
 
-  /** Removes the members from a rank on, and returns them. */
+  /** Removes up to `count` members starting at `rank`, and returns them. */
   remove(rank: number, count: number): Scored[] {
     const removed = this.#byScore.slice(rank, rank + count);
     this.#byMember.deleteAll(removed.map(({ key }) => key));

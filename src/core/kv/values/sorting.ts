@@ -47,7 +47,7 @@ function preorder<T extends Keyed>(items: readonly T[], numberOf: (item: T) => n
   return ordered;
 }
 
-/** Samples the items, and returns whether equal numbers are common enough to radix sort by key as well. */
+/** Estimates from a sample whether many items have the same sort number, so that keys need radix sorting too. */
 function hasManyTies<T>(items: readonly T[], numberOf: (item: T) => number): boolean {
   const samples: number[] = [];
   const step = Math.ceil(items.length / samplesMax);

@@ -67,7 +67,7 @@ export class Stream extends Collection {
     return this.#addedCount;
   }
 
-  /** The sum of `wideFieldsOf` over its entries. */
+  /** The total of field names and values beyond the first `narrowFieldsMax` of each entry, for cost estimates. */
   get wideFields(): number {
     return this.#wideFields;
   }

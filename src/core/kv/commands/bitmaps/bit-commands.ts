@@ -29,7 +29,7 @@ const bitsSet: readonly number[] = Array.from({ length: 256 }, (_, byte) => {
   return count;
 });
 
-/** Reads the position of a bit. */
+/** Parses a bit offset, and multiplies it by `factor` (the field width, for BITFIELD's `#n` offsets). */
 export function offsetOf(text = '', factor = 1): number {
   const error = 'ERR bit offset is not an integer or out of range';
   const offset = numberOf(text, error) * factor;
@@ -165,7 +165,7 @@ function combine(
 ): ByteString {
   const byteOf = (text: ByteString, at: number) => (at < text.length ? text.charCodeAt(at) : 0);
   const parts: ByteString[] = [];
-  // Reuse one array for all parts, which is faster than filling a new one each time.
+  // Reuse one array for each block of the result, which is faster than filling a new one each time.
   const bytes: number[] = [];
   for (let start = 0; start < size; start += joinedBytesMax) {
     bytes.length = Math.min(joinedBytesMax, size - start);

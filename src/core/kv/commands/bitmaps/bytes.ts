@@ -4,7 +4,7 @@ import type { ByteString } from '../../../base/index.js';
 import type { Store } from '../../store/store.js';
 import { ChunkedString, wholeBytesMax } from '../../values/chunked-string.js';
 
-/** Returns some bytes of a key's string, with zeros beyond its end. */
+/** Returns `count` bytes of a key's string, starting at `position`. Bytes past the end read as zero. */
 export function readBitmapBytes(
   store: Store,
   key: ByteString,

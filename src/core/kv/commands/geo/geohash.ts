@@ -6,7 +6,7 @@
 import type { ByteString } from '../../../base/index.js';
 
 export interface Place {
-  /** In degrees. */
+  /** Longitude and latitude are in degrees. */
   readonly longitude: number;
   readonly latitude: number;
 }
@@ -21,7 +21,7 @@ export interface Cell {
 /** The number of bits per coordinate. */
 export const stepMax = 26;
 export const longitudeMax = 180;
-/** The poles themselves cannot be encoded. */
+/** The highest latitude that Redis accepts, in degrees: the edge of the Web Mercator map. */
 export const latitudeMax = 85.05112878;
 
 const alphabet = '0123456789bcdefghjkmnpqrstuvwxyz';

@@ -5,7 +5,7 @@ import { bordersOf, type Cell, cellOf, type Place, placeOf, scoresIn, stepMax } 
 import { arcsine, cosine, sine } from './trigonometry.js';
 
 const earthRadiusM = 6_372_797.560856;
-/** Half of the width of the map from which Redis estimates the size of the cells. */
+/** Half the width of the Mercator world map in metres, which Redis uses to pick a search's geohash cell size. */
 const mapHalfM = 20_037_726.37;
 
 /** An area around a place; lengths are in metres. */
@@ -34,7 +34,7 @@ export function distanceM(a: Place, b: Place): number {
   return 2 * earthRadiusM * arcsine(Math.min(1, Math.sqrt(square)));
 }
 
-/** Returns the distance from the center. Null outside the area. */
+/** Returns the distance in metres from the area's center to `place`, or null if `place` is outside the area. */
 function distanceWithin({ center, shape }: Area, place: Place): number | null {
   if (shape.type === 'box') {
     const vertically =

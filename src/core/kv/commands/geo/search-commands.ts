@@ -38,7 +38,7 @@ interface Search {
   order: 'asc' | 'desc' | null;
   /** The most members to return; 0 for all. */
   count: number;
-  /** True when any members will do, and not only the closest. */
+  /** The ANY option: return the first `count` matches found, instead of the closest ones. */
   isAny: boolean;
   readonly shown: Set<'withdist' | 'withhash' | 'withcoord'>;
   storedIn: ByteString | null;

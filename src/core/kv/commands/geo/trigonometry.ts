@@ -43,7 +43,7 @@ function sineOf(angle: number, quartersAhead: number): number {
   return turn < 2 ? value : -value;
 }
 
-/** `angle` is in radians, and no more than a few turns. */
+/** Returns the sine of `angle`, which is in radians and must be within a few multiples of 2 pi. */
 export function sine(angle: number): number {
   return sineOf(angle, 0);
 }
@@ -52,7 +52,7 @@ export function cosine(angle: number): number {
   return sineOf(angle, 1);
 }
 
-/** `x` is from 0 to 1. */
+/** Returns the arcsine of `x` in radians. `x` must be between 0 and 1. */
 export function arcsine(x: number): number {
   const isSmall = x < 0.5;
   const square = isSmall ? x * x : (1 - x) / 2;

@@ -50,7 +50,7 @@ function runPfAdd(store: Store, [key = '', ...elements]: Args): Reply {
   return integerReply(hasChanged ? 1 : 0);
 }
 
-/** Returns for each register the highest value of all keys. */
+/** Merges the HyperLogLogs at `keys` by taking the maximum of each register. */
 function merged(store: Store, keys: Args): Uint8Array {
   const highest = new Uint8Array(registerCount);
   for (const key of keys) {

@@ -7,7 +7,7 @@ const multiplierHigh = 0xc6a4a793;
 const multiplierLow = 0x5bd1e995;
 const wordBytes = 8;
 
-/** A number of 64 bits that is changed in place. */
+/** A mutable 64-bit integer, stored as two 32-bit halves. */
 class Word {
   high = 0;
   low = 0;

@@ -8,7 +8,7 @@ import { murmurHash64 } from './murmur-hash.js';
 
 const registerBits = 14;
 export const registerCount = 2 ** registerBits;
-/** The bits of a hash that do not choose the register. */
+/** How many bits of an element's 64-bit hash remain after the register index. They set the register's value. */
 const patternBits = 64 - registerBits;
 
 const magic = 'HYLL';
@@ -34,7 +34,7 @@ export function isDense(text: ByteString): boolean {
   return text.charCodeAt(magic.length) === 0;
 }
 
-/** Returns null when the string is damaged. */
+/** Decodes a HyperLogLog string to one byte per register. Returns null if the string is corrupt. */
 export function decodeRegisters(text: ByteString): Uint8Array | null {
   return isDense(text) ? decodeDense(text) : decodeSparse(text);
 }

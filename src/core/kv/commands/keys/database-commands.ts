@@ -1,4 +1,4 @@
-/** The commands on all keys of one database, and FLUSHALL. */
+/** The commands that work on whole databases, such as KEYS and FLUSHALL. */
 
 import {
   arrayReply,

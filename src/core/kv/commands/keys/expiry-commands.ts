@@ -55,7 +55,7 @@ function conditionsOf([, , ...words]: readonly ByteString[]): readonly string[] 
   return words.map((word) => word.toLowerCase());
 }
 
-/** Refuses conditions that are unknown or exclude each other. */
+/** Validates the NX, XX, GT and LT options of EXPIRE, and refuses unknown or conflicting ones. */
 function checkConditions(args: readonly ByteString[]): void {
   const words = conditionsOf(args);
   const unknownAt = words.findIndex((word) => !['nx', 'xx', 'gt', 'lt'].includes(word));
@@ -77,7 +77,7 @@ function isAllowed(store: Store, args: readonly ByteString[], deadlineMs: number
   });
 }
 
-/** As in Redis, a deadline that has passed deletes the key. */
+/** Sets a key's expiry time. As in Redis, a time that has already passed deletes the key. */
 function runExpire(store: Store, key: ByteString, deadlineMs: number): Reply {
   const wasThere =
     deadlineMs > store.logTimeMs ? store.setDeadline(key, deadlineMs) : store.delete(key);

@@ -88,7 +88,6 @@ export const objectCommand: CommandSpec = {
   },
 };
 
-/** The estimate that MEMORY USAGE shows. */
 export const memoryUsageCommand: CommandSpec = {
   name: 'memory_usage',
   kind: 'read',

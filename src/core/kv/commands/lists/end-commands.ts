@@ -23,7 +23,7 @@ const write = { kind: 'write', group: 'list', growsMemory: true, keys: oneKey } 
 const removal = { ...write, growsMemory: false } as const;
 const twoKeys = { first: 1, last: 2, step: 1 };
 
-/** `prefix` is the first letter of the commands' names: L or R. */
+/** Builds the push and pop commands for one end of a list. `prefix` is `l` for LPUSH, or `r` for RPUSH. */
 function endCommands(end: End, prefix: string): readonly CommandSpec[] {
   const where = end === 'left' ? 'start' : 'end';
   const push = (store: Store, [key = '', ...elements]: Args) =>

@@ -89,7 +89,7 @@ export function aclCheckSteps(
   args: Args,
 ): number {
   if (!users.actor || !rules.countsSizes) return 0;
-  // Among the commands without a spec, only PUBLISH has an argument that ACL checks: its channel.
+  // `spec` is undefined for non-data commands such as PING. Of their arguments, ACL checks only PUBLISH's channel.
   const names = spec ? keysOf(spec, args).map(({ key }) => key) : args.slice(0, 1);
   const { commands, patterns } = ruleCountsOf(users.actor);
   return commands + patterns * (names.length + Math.floor(bytesIn(names) / aclBytesPerStep));

@@ -19,7 +19,7 @@ export const compiledTextBytesMax = 2 * 1024 * 1024;
  */
 export const warmBytesMax = compiledTextBytesMax / 2;
 
-/** Adds the cost of compiling to `spentSteps`. It does not count against the script's own step limit. */
+/** Adds the cost of compiling `text` to the node's work counter, but not to the script's own step count. */
 export function chargeCompiling({ scripts, owner }: Store, text: ByteString): void {
   if (owner.rules.scriptLimits.isStrict && text !== '') scripts.spentSteps += compileSteps(text);
 }
@@ -31,7 +31,7 @@ export interface Script {
   readonly isReadOnly: boolean;
 }
 
-/** The result of compiling each kind of source text. */
+/** Maps each kind of Lua source (EVAL script or function library) to its compiled type. */
 interface Compiled {
   readonly script: Script;
   readonly library: Prototype;
@@ -46,7 +46,7 @@ interface KnownText {
 
 /** An LRU cache from source text to compiled code. */
 export class CompiledTexts {
-  /** Ordered by last use. */
+  /** Compiled code by source text, least recently used first. */
   readonly #texts = new Map<ByteString, KnownText>();
   #bytes = 0;
 

@@ -48,7 +48,7 @@ export class FunctionRunner {
   /** Collects the functions that a library registers, by name. Null unless its top-level code is running. */
   #registered: Map<ByteString, Registered> | null = null;
 
-  /** `find` looks up a command that a function may call. */
+  /** `find` resolves the command names that a Lua function passes to redis.call. */
   constructor(
     find: (name: string) => CommandSpec | undefined,
     texts: CompiledTexts,
@@ -148,7 +148,7 @@ export class FunctionRunner {
   }
 }
 
-/** How long it takes to register a function, in steps. */
+/** The cost in Lua steps of one call to redis.register_function. */
 const registerSteps = 10;
 const shortNameBytesMax = 1024;
 

@@ -25,7 +25,7 @@ export class RedisEngine {
   readonly engine: Engine;
   #scope: ScriptScope | null = null;
 
-  /** `find` looks up a command that a program may call, and `extend` adds functions to the `redis` table. */
+  /** `find` resolves the command names passed to redis.call. `extend` adds functions to the Lua `redis` table. */
   constructor(
     find: (name: string) => CommandSpec | undefined,
     readonly version: RedisVersion,
@@ -66,7 +66,7 @@ export class RedisEngine {
   run(name: string, scope: RunScope, start: (limits: ScriptLimits) => LuaValue[]): Reply {
     const { owner } = scope.store;
     const isTrial = owner.trialEndSteps !== null;
-    // A trial run (trial.ts) rolls back the whole log entry itself, so it needs no undo log here.
+    // A script on a small trial budget (trial.ts) is rolled back by the state machine, so needs no undo log here.
     const mayUndo = owner.rules.undoesEndedScripts && !isTrial;
     if (mayUndo) owner.beginUndo();
     let isEnded = false;
@@ -128,7 +128,7 @@ function errorText(error: LuaError, name: string, engine: Engine): ByteString {
   return onOneLine(messageOf(error, engine) + (where ?? ''));
 }
 
-/** In strict mode, error messages are truncated to this size, because formatting them is not metered. */
+/** Lua error messages are cut to this size if `scriptLimits.isStrict`, because formatting them is not metered. */
 const messageBytesMax = 64 * 1024;
 
 /** Returns the message of a Lua error, including its Redis error prefix, such as ERR. */

@@ -113,7 +113,7 @@ function checkHash(args: readonly ByteString[]): Reply | null {
   return args[0]?.length === shaDigits ? checkKeyCount(args) : noScript;
 }
 
-/** Runs a script and only then caches it, so that an aborted trial run (trial.ts) leaves the cache unchanged. */
+/** Runs a script and only then caches it, so that an attempt that is rolled back (trial.ts) caches nothing. */
 function runAndCache(
   runner: ScriptRunner,
   script: Script,
@@ -144,7 +144,7 @@ function run(
   return runner.run(script, call, { store, nowMs, isReadOnly });
 }
 
-/** A script never writes when its flags have `no-writes`. */
+/** Returns false only if the script's shebang line declares the `no-writes` flag. */
 function mayWrite(body: ByteString): boolean {
   const header = readHeader(body);
   return 'type' in header || !header.isReadOnly;

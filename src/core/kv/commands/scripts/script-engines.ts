@@ -18,13 +18,13 @@ interface Engines {
   readonly functions: Partial<Record<RedisVersion, FunctionRunner>>;
 }
 
-/** An engine is made at its first use, because most state machines never run a script. */
+/** Creates each state machine's Lua engines on first use, because most state machines never run a script. */
 export class ScriptEngines {
   readonly #find: (name: string) => CommandSpec | undefined;
-  /** Keyed by ScriptCache, because each state machine has exactly one. */
+  /** The Lua engines of each state machine, which is identified by its one ScriptCache. */
   readonly #engines = new WeakMap<ScriptCache, Engines>();
 
-  /** `find` looks up a command that scripts and functions may call. */
+  /** `find` resolves the command names that scripts and functions pass to redis.call. */
   constructor(find: (name: string) => CommandSpec | undefined) {
     this.#find = find;
   }

@@ -101,7 +101,7 @@ export function redisLibrary(
     if (owner.users.actor) interpreter.meter.spendSteps(aclCheckSteps(scope().store, spec, rest));
     const { spentSteps } = scripts;
     const reply = runCommand(words, scope(), spec);
-    // Move the steps that the command was charged while it ran to the script's meter, so they count to its limit.
+    // The command may have added to `spentSteps` as it ran. Charge that to the script's step limit instead.
     const meteredSteps = scripts.spentSteps - spentSteps;
     scripts.spentSteps = spentSteps;
     interpreter.meter.spendSteps(meteredSteps);

@@ -35,8 +35,8 @@ const replyBytes = 64;
 const itemSteps = 10;
 
 /**
- * The maximum total size of the strings in a script's reply, which is the most that can be sent to a client. Non-strict
- * mode (rule set 1) uses the lenient limit, which only keeps the process from running out of memory.
+ * The maximum total size of the strings in a script's reply, which is the most that can be sent to a client. The oldest
+ * rules (rule-sets.ts) use `lenientTextBytesMax`, which only keeps the process from running out of memory.
  */
 const textBytesMax = 2 * valueBytesMax;
 const lenientTextBytesMax = 1024 * 1024 * 1024;

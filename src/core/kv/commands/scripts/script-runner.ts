@@ -27,7 +27,7 @@ export class ScriptRunner {
   readonly #redis: RedisEngine;
   readonly #texts: CompiledTexts;
 
-  /** `find` looks up a command that a script may call. */
+  /** `find` resolves the command names that a script passes to redis.call. */
   constructor(
     find: (name: string) => CommandSpec | undefined,
     texts: CompiledTexts,

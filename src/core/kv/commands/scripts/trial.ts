@@ -11,13 +11,13 @@ import type { RuleSet } from '../../rule-sets.js';
 import type { Command, FindCommand } from '../../spec/command.js';
 import { transactionWords } from '../transaction.js';
 
-/** Thrown up to the state machine when a script hits any limit during a trial run. */
+/** Thrown when a script hits any limit in its first, small-budget attempt. The state machine then rolls back. */
 export const trialEnded = Symbol('a script reached a limit on trial');
 
-/** A transaction with more scripts than this is assumed to be slow, because a trial run would often be wasted. */
+/** A transaction with more scripts is assumed to be slow: trying it on a small step budget would often fail. */
 const triedScriptsMax = 10;
 
-/** Whether a command runs no Lua, Lua that gets a trial run, or Lua that must be assumed to run to its limit. */
+/** Whether a command runs no Lua, Lua that is first tried on a small step budget, or Lua assumed to be slow. */
 type ScriptUse = 'none' | 'tried' | 'unlimited';
 
 /** Classifies a command's use of Lua. Pass `commands` if you have already split the transaction into commands. */

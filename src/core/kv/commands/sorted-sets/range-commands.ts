@@ -82,7 +82,7 @@ function checkSelection(kind: RangeKind, count: number, hasScores: boolean): voi
     refuseCommand('ERR syntax error, WITHSCORES not supported in combination with BYLEX');
 }
 
-/** Ranks of a reverse range count from the highest score. */
+/** Mirrors a range of ranks so that rank 0 is the highest score, as in ZREVRANGE. */
 function fromTheEnd(range: Range): Range {
   return (set) => {
     const { from, to } = range(set);
@@ -105,7 +105,7 @@ function rangeCommand(name: string, since: string, summary: string, form: Form =
   const cost: CommandCost = {
     elements: form.kind ? inRangeOf[form.kind] : inChosenRange,
     sizes: form.kind === 'rank' ? [] : [repeatedOptions(0)],
-    // ZREVRANGEBYLEX is not `quick`: released versions charge scripts for the whole set, and replay must match.
+    // Scripts pay for the whole set in ZREVRANGEBYLEX (no `quick`), because logs must replay as in older releases.
     inScripts: form.kind === 'member' && form.isReverse ? ['tree'] : ['quick', 'tree'],
   };
   return {

@@ -14,7 +14,7 @@ import { surplusIn, TrimmingReader } from './trimming.js';
 
 type Args = readonly ByteString[];
 
-/** XAUTOCLAIM scans up to COUNT times this many pending entries. */
+/** How many pending entries XAUTOCLAIM may scan for each one that its COUNT option requests. */
 export const attemptsPerEntry = 10;
 export const autoClaimedDefault = 100;
 
@@ -105,7 +105,7 @@ export const pendingEntries = onStream(0, (stream, [, group, start, , count]) =>
   );
 });
 
-/** XGROUP DELCONSUMER releases the pending entries of the consumer. */
+/** Estimates how many pending entries XGROUP DELCONSUMER removes: at most all those of the group. */
 export const releasedEntries = onStream(1, (stream, [word, , group]) =>
   word?.toLowerCase() === 'delconsumer' ? pendingIn(stream, group) : 0,
 );

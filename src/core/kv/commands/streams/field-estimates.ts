@@ -61,7 +61,7 @@ function* read(store: Store, args: Args, isGroup: boolean): Iterable<Returned> {
   for (const { key, from } of reading.sources) {
     const stream = store.read(key, Stream);
     if (!stream || from === '$') continue;
-    // For a repeated key, the result depends on what this command has just delivered, so use an upper bound.
+    // If XREADGROUP lists a stream twice, the first read changes what the second returns, so use an upper bound.
     if (delivering.has(key))
       yield stream.wideFields + fieldsPerVisit * Math.min(stream.size, reading.countMax);
     else if (stream.wideFields > 0) yield readFrom(stream, from, reading);

@@ -151,7 +151,7 @@ function readGroupOptions(words: Args, mayCreate: boolean) {
 /** Limits group and consumer names, because snapshots repeat them and commands compare them per pending entry. */
 export const nameBytesMax = 1024;
 
-/** Must be called before a group or a consumer is made. */
+/** Refuses a name that is too long. Must be called before creating a consumer group or a consumer. */
 export function checkNewName({ owner }: Store, name: ByteString): void {
   if (name.length > nameBytesMax && owner.rules.countsSizes)
     refuseAtLimit(`ERR the name of a group or consumer may have at most ${nameBytesMax} bytes`);

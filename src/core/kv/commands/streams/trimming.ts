@@ -49,7 +49,7 @@ export class TrimmingReader {
     return hasSign ? 3 : 2;
   }
 
-  /** Returns null when nothing is to be trimmed. */
+  /** Validates and returns the parsed trimming options. Returns null if neither MAXLEN nor MINID was given. */
   finish(): Trimming | null {
     const [trimming, limit] = [this.#trimming, this.#limit];
     if (!trimming) {
@@ -80,7 +80,7 @@ export function surplusIn(stream: Stream, { kind, bound, isApproximate, limit }:
   return Math.max(0, count);
 }
 
-/** Returns the number of entries that were removed. */
+/** Removes a stream's oldest entries as MAXLEN or MINID requires, and returns how many were removed. */
 export function trim(stream: Stream, trimming: Trimming): number {
   const count = surplusIn(stream, trimming);
   stream.removeFirst(count);

@@ -1,4 +1,4 @@
-/** The commands on a part of a string, or on its length. */
+/** The commands on substrings and string lengths, such as GETRANGE, SETRANGE and STRLEN. */
 
 import {
   type ByteString,

@@ -59,7 +59,7 @@ function check(args: Args): void {
   if (expiry !== null && expiry !== 'keepttl') timeAfter(expiry, expiryDigits, 'set');
 }
 
-/** Returns the deadline of the new value in log time. Null when it has none. */
+/** Returns the expiry time that SET gives the key, in ms on the replicated clock, or null for no expiry. */
 function deadlineIn({ expiry, expiryDigits }: SetOptions, store: Store, key: ByteString) {
   if (expiry === 'keepttl') return store.deadlineMs(key);
   return expiry && deadlineAfter(expiry, expiryDigits, 'set', store);

@@ -8,9 +8,9 @@ import {
 } from '../../spec/command.js';
 
 export interface Categorized extends AccessFacts {
-  /** In lower case. */
+  /** The command's name in lower case. */
   readonly name: string;
-  /** Null for a command that does not belong to the state machine. */
+  /** Whether the command reads or writes data. Null for one that runs outside the state machine, such as PING. */
   readonly kind: 'read' | 'write' | null;
   readonly group: CommandGroup | 'connection' | 'pubsub' | 'raft' | 'cluster' | 'sentinel';
 }
@@ -21,7 +21,7 @@ const categoryOfGroup: Partial<Record<Categorized['group'], Category>> = {
   transactions: 'transaction',
 };
 
-/** A command that declares the data types on which it works, as SORT does, is not in the category of its group. */
+/** The ACL categories for data types. If a command declares any, as SORT does, they replace its group's category. */
 const dataTypes: readonly Category[] = ['set', 'sortedset', 'list', 'hash', 'string', 'stream'];
 
 export function isCategory(name: string): name is Category {

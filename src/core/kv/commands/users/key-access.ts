@@ -51,7 +51,7 @@ export function keyAndDestinations(from: number, ...options: string[]): FindKeys
     );
 }
 
-/** Builds a key finder for the keys after STREAMS. It starts at `from`, to skip a group or consumer of that name. */
+/** Builds a key finder for XREAD(GROUP). It seeks STREAMS from index `from`, as a group may be named `streams`. */
 export function keysAfterStreams(from: number): FindKeys {
   return (args) => {
     const first = args.findIndex((arg, at) => at >= from && arg.toLowerCase() === 'streams') + 1;

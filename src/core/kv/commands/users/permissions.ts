@@ -70,7 +70,7 @@ function denialBy(
   return channel === undefined ? null : { reason: 'channel', object: channel };
 }
 
-/** The last rule that names the command decides. */
+/** Returns whether an ACL selector allows a command. The last matching rule, such as `+get` or `-@all`, wins. */
 function mayRun(
   { commands }: Selector,
   command: JudgedCommand,

@@ -25,7 +25,10 @@ const common = { group: 'server', kind: 'write', keys: null, growsMemory: false 
 const noSuchUser = errorReply('NOPERM the user of this command does not exist any more');
 const malformed = errorReply('ERR a command of a user is its name and the words of the command');
 
-/** Applies ACL SETUSER. `secret` is a proposed inter-node secret; `password` is the default user's initial rule. */
+/**
+ * Applies ACL SETUSER. `secret` becomes the secret by which nodes authenticate each other, unless one is already set.
+ * `password` is the password rule that the default user starts with, if this call creates it.
+ */
 function runSet(
   { owner: { users } }: Store,
   [secret = '', password = '', name = '', ...rules]: readonly ByteString[],
@@ -83,7 +86,7 @@ export function withoutSecret(name: string, args: readonly ByteString[]): readon
   return name === 'user_set' ? args.slice(2) : args;
 }
 
-/** The names of the commands that run another one on behalf of a user. */
+/** The internal wrapper commands that run a script with an ACL user's permissions. */
 const behalfNames = { write: 'for_user', read: 'for_user_ro' } as const;
 
 /** Returns the command that runs `command` on behalf of a user. */
