@@ -54,7 +54,7 @@ function addByte(crc: number, byte: number): number {
   return (crc >>> 8) ^ (tables[(crc ^ byte) & 0xff] as number);
 }
 
-/** One slicing-by-8 step. Only `first` depends on the running CRC, so the CPU can look up `second` early. */
+/** Adds eight bytes to a CRC. Only `first` includes the running CRC, so the CPU can look up `second` early. */
 function addWords(first: number, second: number): number {
   return (
     (tables[0x300 + (second & 0xff)] as number) ^

@@ -8,9 +8,9 @@ export type Reply =
   /** `text` begins with Redis's error word, as in `ERR syntax error`. */
   | { readonly type: 'error'; readonly text: string }
   | { readonly type: 'integer'; readonly value: number | bigint }
-  /** RESP3 has a separate type for numbers with decimals. */
+  /** A bulk string. With `resp3: 'double'` it holds a number, which RESP3 clients receive as a double. */
   | { readonly type: 'bulk'; readonly bytes: ByteString; readonly resp3?: 'double' }
-  /** `replaces: 'array'` selects RESP2's null array. `wait` is set when a blocking command found no data. */
+  /** A null reply; with `replaces`, a null array in RESP2. `wait` is set when a blocking command found no data. */
   | { readonly type: 'null'; readonly replaces?: 'array'; readonly wait?: Wait }
   | { readonly type: 'array'; readonly items: readonly Reply[]; readonly resp3?: Resp3Array }
   | { readonly type: 'map'; readonly pairs: readonly (readonly [Reply, Reply])[] };
@@ -18,15 +18,15 @@ export type Reply =
 /** Describes the data that a blocked command, such as BLPOP, is waiting for. See core/kv/commands/waiting.ts. */
 export interface Wait {
   readonly keys: readonly ByteString[];
-  /** The type that a key must hold, as TYPE names it. */
+  /** The Redis type, such as `list`, that a key must hold to unblock the command. */
   readonly type: string;
   /** True when the command fails, rather than waits, once a key is gone or holds another type. */
   readonly needsKeys?: boolean;
   /** How long to block; 0 means forever. */
   readonly timeoutMs: number;
-  /** The arguments with which the command is to be run again. */
+  /** The arguments with which to retry the blocked command. */
   readonly args: readonly ByteString[];
-  /** The store's change counter when the command ran. A collection with a higher version changed afterwards. */
+  /** The store's change counter when the command blocked, used to tell which collections have changed since. */
   readonly changeCount: number;
 }
 

@@ -1,4 +1,4 @@
-/** Memory that threads may share. */
+/** Allocates memory that threads can share, with a fallback where SharedArrayBuffer is unavailable. */
 
 /** A SharedArrayBuffer, or a plain ArrayBuffer where shared memory is unavailable, as on most web pages. */
 export type SharedMemory = ArrayBufferLike;

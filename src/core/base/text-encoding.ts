@@ -3,7 +3,7 @@
  * src/node/platform.
  */
 
-/** Safe to use in the pure core: TextDecoder exists in both Node and browsers, and has no side effects. */
+/** src/core avoids platform APIs, but TextDecoder exists in both Node and browsers, and has no side effects. */
 declare const TextDecoder: new (
   encoding: 'utf-8' | 'utf-16le',
   options: { readonly ignoreBOM: true },
@@ -38,7 +38,7 @@ export function textFormOf(bytes: Uint8Array): TextForm {
   return { encoding, problem };
 }
 
-/** A stray NUL does not make a text binary, and neither do the escape codes of a terminal. */
+/** Guesses whether a file is binary. A stray NUL is not enough, and neither are terminal escape codes. */
 function isBinary(text: string): boolean {
   if (!text.includes('\0')) return false;
   const controlCount = text.match(/[^\P{Cc}\s]/gu)?.length ?? 0;

@@ -21,8 +21,8 @@ export type HistoryVerdict =
   | { readonly type: 'unknown'; readonly keys: readonly ByteString[] };
 
 /**
- * Judges a history key by key: it is linearizable if and only if its part on each key is (Herlihy
- * and Wing, 1990). All keys must be absent at the beginning, and expire as `Expiry` says. The bounds apply to each key.
+ * Checks a history for linearizability one key at a time, which is equivalent to checking it whole (Herlihy and Wing,
+ * 1990). All keys must start out absent, and expire within their `Expiry` windows. `bounds` applies per key.
  */
 export function judge(history: readonly Operation[], bounds: SearchBounds): HistoryVerdict {
   const unknown: ByteString[] = [];

@@ -6,15 +6,15 @@
 import type { ByteString } from '../base/index.js';
 import type { Operation } from './operation.js';
 
-/** An operation that may have happened or not, with any answer. */
+/** An operation that the checker may linearize or leave out, such as a timed-out write. Its reply is not checked. */
 export class MaybeApplied {
   isUsed = false;
 
   constructor(
-    /** The representative of this operation's group, which has the same observable effect. */
+    /** The operation to apply. Operations with the same observable effect share one representative here. */
     readonly operation: Operation,
     readonly startNs: number,
-    /** The latest time at which it may take effect; infinite when there is none. */
+    /** The latest time at which the operation may take effect. Infinity when its outcome is unknown. */
     readonly endNs: number,
   ) {}
 }
@@ -26,7 +26,8 @@ export class MaybeApplied {
 export type MaybeAppliedGroup = readonly MaybeApplied[];
 
 /**
- * Groups operations by effect. `unknown` ones have no deadline; `optional` ones take effect by their end, if at all.
+ * Groups the operations that may or may not have happened by their effect. An `unknown` operation may take effect at
+ * any time after it starts, an `optional` one only until it ends.
  */
 export function groupMaybeApplied(
   unknown: readonly Operation[],

@@ -9,7 +9,7 @@ import type { Operation } from './operation.js';
 /** The value of a key; null when it is absent. */
 export type KeyState = ByteString | null;
 
-/** The state after an operation, and its answer. */
+/** The value of a key after an operation, and the reply that the operation should get. */
 export interface Effect {
   readonly state: KeyState;
   readonly result: ByteString | null;

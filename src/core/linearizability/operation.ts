@@ -1,4 +1,4 @@
-/** The operations that histories consist of. */
+/** Types for the recorded client operations (a history) that the linearizability checker takes as input. */
 
 import type { ByteString } from '../base/index.js';
 

@@ -5,7 +5,7 @@
 
 import type { Operation } from './operation.js';
 
-/** An answered operation, as an element of the list. */
+/** A linked-list node for a completed operation that the search has yet to linearize. */
 export class PendingOperation {
   before: PendingOperation | null = null;
   after: PendingOperation | null = null;
@@ -17,7 +17,7 @@ export class PendingOperation {
   ) {}
 }
 
-/** Operations are unlinked when linearized, and relinked in reverse order when the search backtracks. */
+/** The operations still to be linearized. The search unlinks each, and relinks in reverse order to backtrack. */
 export class PendingList {
   readonly #startsNs: readonly number[];
   #first: PendingOperation | null = null;
@@ -39,7 +39,7 @@ export class PendingList {
     return this.#first;
   }
 
-  /** Returns the start of the operation of that rank; negative infinity when there is none. */
+  /** Returns the start time of the operation at position `rank` in start order, or -Infinity if there is none. */
   startNsOf(rank: number): number {
     return this.#startsNs[rank] ?? Number.NEGATIVE_INFINITY;
   }

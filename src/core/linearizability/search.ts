@@ -34,7 +34,7 @@ interface SearchFrame {
   readonly highestRankBefore: number;
 }
 
-/** The number of configurations between two calls of `isOverdue`. */
+/** How many states the search explores between checks of its deadline. */
 const configurationsPerClockCheck = 1024;
 
 /**
@@ -49,9 +49,8 @@ export function search(operations: readonly Operation[], bounds: SearchBounds): 
 }
 
 /**
- * Searches as `search` does, but the answered operations in `optional` may have happened or not,
- * with any answer. Their order among each other is not enforced, so "linearizable" may be wrong,
- * but "NOT linearizable" is certain.
+ * Searches for a linearization in which the `optional` operations may be left out, and their replies are ignored. Their
+ * mutual order is not enforced, so "linearizable" may be wrong, but "NOT linearizable" is certain.
  */
 export function searchWithOptional(
   operations: readonly Operation[],
@@ -179,8 +178,8 @@ class Search {
   }
 
   /**
-   * True when the operation is a no-op now and at any later position. An expiry that is a no-op now stays one, because
-   * its write is already linearized and no value is written twice.
+   * True when the operation leaves the key unchanged, whether it is linearized now or later. An expiry that has no
+   * effect now never will, because the write that set its TTL is already linearized and no value is written twice.
    */
   #changesNothing(operation: Operation, { state }: Effect): boolean {
     return isNoOp(operation) || (operation.op === 'expire' && state === this.#state);
@@ -242,17 +241,17 @@ function hasSameEffectFrom(
 }
 
 /**
- * The search's memo of visited configurations (linearized operations plus the key's state). A configuration counts as
- * visited if it was reached before using a subset of the maybe-applied operations used now, because that visit had at
- * least the same options. This extends Lowe's memoization to operations that need not happen.
+ * Remembers the search states ("configurations": the linearized operations and the key's value) already explored. It
+ * extends Lowe's memoization to operations that need not happen: a state is skipped if an earlier visit had used up
+ * only a subset of those used up now, because that visit had at least the same choices left.
  */
 class Visited {
-  /** The sets of maybe-applied operations that were used, by configuration. */
+  /** For each search state, the operations of uncertain outcome that were linearized on each path to it. */
   readonly #used = new Map<string, (readonly MaybeApplied[])[]>();
 
   /**
-   * Records a configuration; returns false if it was already visited. Operations that ended before `frontierNs` do not
-   * count as used, because they can no longer be linearized anyway.
+   * Records a search state; returns false if it was already explored. Operations in `maybeApplied` that ended before
+   * `frontierNs` are not recorded as used, because they can no longer be linearized anyway.
    */
   add(configuration: string, maybeApplied: readonly MaybeApplied[], frontierNs: number): boolean {
     const known = this.#used.get(configuration) ?? [];

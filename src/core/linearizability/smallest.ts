@@ -4,11 +4,11 @@ import type { Operation } from './operation.js';
 import { searchWithOptional } from './search.js';
 
 /**
- * The search budget for one shrinking attempt, in configurations. If it runs out, the operations are kept: unknown
- * outcomes make searches long, and a smaller counterexample is only a convenience.
+ * How many search states one attempt to remove operations from a counterexample may explore before they are kept.
+ * Unknown outcomes make searches long, and a smaller counterexample is only a convenience.
  */
 const configurationsPerAttempt = 10_000;
-/** The search budget for all shrinking attempts together, in configurations. */
+/** How many search states all attempts to shrink a counterexample may explore in total. */
 const configurationsInTotal = 500_000;
 
 /** A history that is not linearizable, whether or not its unknown and optional operations took effect. */

@@ -13,7 +13,7 @@ import { isTrue, type LuaTable, type LuaValue, luaTypeOf } from './values.js';
 /** The functions of a library by name. */
 export type Library = Readonly<Record<string, (args: LuaValue[]) => LuaValue[]>>;
 
-/** How many values one call may return. */
+/** The maximum number of values that `unpack` may return. */
 const resultsMax = 8000;
 
 /** The step cost per digit of `tonumber` with a base other than 10. */

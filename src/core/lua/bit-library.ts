@@ -4,7 +4,7 @@ import type { ArgumentReader } from './arguments.js';
 import type { Library } from './base-library.js';
 import type { LuaValue } from './values.js';
 
-/** Adding this leaves the integer part in the lower bits of a double, rounded to even. */
+/** Adding and then subtracting this constant rounds a double to the nearest integer, with ties to even. */
 const roundingShift = 2 ** 52 + 2 ** 51;
 
 export function bitLibrary(check: ArgumentReader): Library {

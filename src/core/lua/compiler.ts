@@ -214,8 +214,8 @@ class FunctionCompiler extends ExpressionCompiler {
   }
 
   /**
-   * Compiles a store to `target`. For `object[key]`, `held` selects which operands are evaluated before the assigned
-   * value: all, none, or (`computed`, as in Lua) all but local variables and constants.
+   * Compiles an assignment to `target`. For `object[key] = value`, `held` says which of `object` and `key` are
+   * evaluated before `value`. With `computed`, as in Lua, each is unless it is a local variable or a constant.
    */
   #writeTo(target: Target, held: 'all' | 'computed' | 'none', line: number): Write {
     const { interpreter } = this;

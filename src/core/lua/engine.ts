@@ -53,7 +53,7 @@ export class Engine {
   readonly #random = new Random();
   readonly #jsonOptions = { ...defaultJsonOptions };
 
-  /** `extend` returns further libraries by name. */
+  /** `extend` returns extra Lua libraries, such as `redis`, keyed by their global names. */
   constructor(extend: (engine: Engine) => Readonly<Record<string, LuaTable>> = () => ({})) {
     const { interpreter, check } = this;
     interpreter.meter.begin(defaultLimits);
@@ -124,7 +124,7 @@ export class Engine {
     return interpreter.call(new Closure(interpreter.meter.takeId(), program, []), []);
   }
 
-  /** Discards the previous run's state and frees its memory. `compile` and `run` call this first. */
+  /** Discards the previous script's state and frees its memory. `compile` and `run` call this first. */
   reset(limits = defaultLimits): void {
     this.interpreter.reset(limits);
     Object.assign(this.#jsonOptions, defaultJsonOptions);

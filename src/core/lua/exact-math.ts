@@ -24,7 +24,7 @@ const one = 1n << precision;
 const largePrecision = 1280n;
 const largeAngleMin = 2 ** 60;
 
-/** The step cost charged to the script for one call. */
+/** The steps charged to a script's CPU budget for one call of a function such as `math.sin`. */
 const callSteps = 400;
 const largeAngleSteps = 4000;
 

@@ -45,7 +45,7 @@ import { cellAt, cellFor } from './variables.js';
 /** A table constructor stores its array items in batches of this size, as in Lua 5.1. */
 const itemsPerBatch = 50;
 
-/** The globals that differ between runs. All others are immutable, so they are inlined at compile time. */
+/** The globals that differ between script executions. The rest are immutable, and inlined at compile time. */
 const changingGlobals = new Set<LuaValue>(['KEYS', 'ARGV']);
 
 type Call = Extract<Expression, { readonly type: 'call' }>;

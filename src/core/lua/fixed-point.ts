@@ -39,7 +39,7 @@ export function arcTangent(x: bigint, precision: bigint): bigint {
   return oddSeries(small, -1n, precision) << halvings;
 }
 
-/** Returns x + s x^3 / 3 + s^2 x^5 / 5 and so on. */
+/** Sums the Taylor series of atan(x) if `sign` is -1, or of atanh(x) if it is 1. */
 function oddSeries(x: bigint, sign: bigint, precision: bigint): bigint {
   const square = sign * multiply(x, x, precision);
   let [power, sum] = [x, x];

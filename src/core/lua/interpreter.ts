@@ -29,7 +29,7 @@ import {
 /** The maximum depth of the Lua call stack, as in Lua 5.1. */
 const callDepthMax = 16_384;
 
-/** The maximum depth of parentheses, summed over nested metamethod calls. A single expression cannot reach it. */
+/** Limits nested parentheses at run time to protect the JS stack. Reachable only through nested metamethod calls. */
 const parenthesesMax = nativeDepthMax;
 
 /** Returned by an instruction instead of the next position when control passes to another frame. */
@@ -75,7 +75,7 @@ export class Interpreter {
     return new NativeFunction(this.meter.takeId(), run, kept);
   }
 
-  /** Discards all state of the previous run, even a failed one. Must reset every field that a run changes. */
+  /** Discards all state of the previous script, even a failed one. Must reset every field that a script changes. */
   reset(limits: ScriptLimits): void {
     this.meter.begin(limits);
     this.results = [];
@@ -157,7 +157,7 @@ export class Interpreter {
     return results === yielded ? null : results;
   }
 
-  /** Like `enter`, for a tail call: a Lua callee replaces the current frame. */
+  /** Makes a tail call. Returns a native callee's results, or null if it yielded or a Lua callee took the frame. */
   replace(callee: LuaValue, args: LuaValue[], site: Site): LuaValue[] | null {
     this.meter.surcharge(args.length >> 3);
     const called = this.#functionOf(callee, args, site);

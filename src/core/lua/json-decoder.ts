@@ -16,7 +16,7 @@ interface Token {
 
 interface OpenTable {
   readonly table: LuaTable;
-  /** The key of the next value: a number in an array. */
+  /** The key under which the next decoded value is stored: a field name, or an array index. */
   key: LuaValue;
 }
 
@@ -234,7 +234,7 @@ export class JsonDecoder {
     return escaped ?? null;
   }
 
-  /** Reads one or two `\u`, and returns the code point in UTF-8. */
+  /** Decodes a `\uXXXX` escape, or a surrogate pair of them, to UTF-8. Returns null if it is invalid. */
   #unicode(): ByteString | null {
     const unit = this.#hexUnit();
     if (unit === null || (unit & 0xfc00) === 0xdc00) return null;

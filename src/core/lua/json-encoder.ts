@@ -21,7 +21,7 @@ interface OpenTable {
 /** The step cost of encoding one value. */
 const valueSteps = 30;
 
-/** Quotes, slashes and control chars. */
+/** The characters that cjson escapes in strings: double quotes, slashes, backslashes and control characters. */
 const escapedChar = /["\\/]|[^ -~\x80-\xff]/;
 const escapedChars = new RegExp(escapedChar, 'g');
 

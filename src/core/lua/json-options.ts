@@ -8,7 +8,7 @@ export interface JsonOptions {
   /** True to encode an excessively sparse array as an object, false to raise an error. */
   convertsSparseArrays: boolean;
   sparseRatio: number;
-  /** Arrays up to this index are never sparse. */
+  /** An array whose highest index is at most this is encoded as an array, however many holes it has. */
   sparseSafe: number;
   encodeDepthMax: number;
   decodeDepthMax: number;

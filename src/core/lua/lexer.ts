@@ -178,7 +178,7 @@ export class Lexer {
   }
 }
 
-/** Control chars are shown by their number. */
+/** Formats a token for a syntax error. A control character is shown by its code, as in `char(7)`. */
 function shownSymbol(text: string): string {
   const code = text.charCodeAt(0);
   return text.length === 1 && (code < 32 || code === 127) ? `char(${code})` : text;

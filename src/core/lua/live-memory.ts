@@ -1,6 +1,6 @@
 /**
- * Counts the memory that a run can still reach, as a garbage collector would find it. It looks only at the
- * program's own state, so the count is the same on all machines.
+ * Counts the memory that a running Lua script can still reach, as a garbage collector would find it. It looks only at
+ * the script's own state, so the count is the same on all machines.
  */
 
 import type { Meter } from './meter.js';
@@ -17,7 +17,7 @@ import {
 /** Estimates the bytes reachable from `roots`. The traversal is charged to the script, a step per value. */
 export function countLiveBytes(meter: Meter, roots: readonly LuaValue[]): number {
   const seen = new Set<object>();
-  // Non-strict mode stops counting at a nil root. Keep this quirk: replaying existing Raft logs depends on it.
+  // Without `isStrict`, a nil in `roots` ends the count early. Keep this quirk: old Raft logs need it to replay.
   const waiting: unknown[] = meter.isStrict ? [roots] : [...roots];
   let bytes = 0;
   const visit = (value: unknown) => {
@@ -50,7 +50,7 @@ export function countLiveBytes(meter: Meter, roots: readonly LuaValue[]): number
 const objectBytes = 96;
 const slotBytes = 16;
 
-/** The step cost of marking an object as visited. */
+/** The steps charged to a script's CPU budget for each object found while counting its reachable memory. */
 const objectSteps = 8;
 
 function partsOf(value: unknown, isStrict: boolean): readonly unknown[] {

@@ -17,12 +17,12 @@ export const compiledBytesPerByte = 64;
 /** The fixed step cost of any compilation. */
 const loadSteps = 400;
 
-/** The extra compile cost in strict mode, where the per-byte cost is doubled to cover dense code. */
+/** Returns the extra compile cost under `ScriptLimits.isStrict`: it doubles the per-byte cost, for dense code. */
 function compileSurcharge({ length }: ByteString): number {
   return loadSteps + length * compileStepsPerByte;
 }
 
-/** Returns the total step cost of compiling `text` in strict mode. */
+/** Returns the total steps charged to a script for compiling `text` when `ScriptLimits.isStrict` is set. */
 export function compileSteps(text: ByteString): number {
   return text.length * compileStepsPerByte + compileSurcharge(text);
 }

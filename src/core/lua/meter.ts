@@ -12,8 +12,8 @@ export interface ScriptLimits {
   /** The limit on reachable memory. */
   readonly bytes: number;
   /**
-   * Enables surcharges: charges for work and memory that the original cost model (rule set 1) missed. Ordinary scripts
-   * incur almost none. Without them, that usage is capped only where it would hit a V8 limit.
+   * Turns on strict mode, which also charges for work and memory that the first version of the cost model (rule set 1)
+   * missed. Ordinary scripts pay almost nothing more. When off, such usage is capped only short of V8's limits.
    */
   readonly isStrict?: boolean;
 }
@@ -27,7 +27,7 @@ export const nativeDepthMax = 200;
 /** The step cost of unwinding one level of JS recursion when an error is thrown. */
 export const unwindingSteps = 30;
 
-/** How many bytes are copied in about the time of one step. */
+/** Copying this many bytes costs one step of a script's CPU budget. */
 const bytesPerStep = 64;
 
 /** Allocations of this size or more need fresh pages from the OS, which doubles their cost. */
@@ -37,8 +37,8 @@ const largeBytesMin = 256 * 1024;
 const hostStringBytesMax = 511 * 1024 * 1024;
 
 /**
- * In strict mode, a script's total allocation is capped at this multiple of its memory limit. This bounds memory that
- * the reachability scan cannot see, such as the arguments of native calls in progress.
+ * With `ScriptLimits.isStrict`, a script's total allocation is capped at this multiple of its memory limit. This bounds
+ * memory that a scan of reachable values misses, such as the arguments of native calls in progress.
  */
 export const turnoverMax = 16;
 
@@ -49,13 +49,13 @@ export class ScriptLimitError {
 
 export class Meter {
   stepsLeft = 0;
-  /** Returns an estimate of the memory that the run can still reach. */
+  /** Returns an estimate of the memory that the running script can still reach. */
   countLiveBytes: () => number = () => Number.POSITIVE_INFINITY;
   isStrict = false;
   #usedBytes = 0;
-  /** The total bytes allocated by this run, including garbage. */
+  /** The total bytes allocated by the running script, including garbage. */
   #allocatedBytes = 0;
-  /** The value of `#allocatedBytes` on entry to `keeping()`; null outside that call. */
+  /** Bytes allocated since `#allocatedBytes` had this value never count as garbage. Null outside `keeping()`. */
   #keptSince: number | null = null;
   #limits = defaultLimits;
   #nextId = 1;
@@ -71,12 +71,12 @@ export class Meter {
     this.#nextId = this.#firstId;
   }
 
-  /** The steps used by the current or most recent run. */
+  /** The steps of CPU budget used by the current or most recent script. */
   get spentSteps(): number {
     return this.#limits.steps - Math.max(0, this.stepsLeft);
   }
 
-  /** Call once the libraries are built, so that every run starts numbering its objects from the same id. */
+  /** Call once the Lua libraries are built, so that every script starts numbering its objects from the same id. */
   fixIds(): void {
     this.#firstId = this.#nextId;
   }
@@ -103,17 +103,20 @@ export class Meter {
     if (bytes >= largeBytesMin) this.surcharge(Math.floor(bytes / bytesPerStep));
   }
 
-  /** Charges steps in strict mode only; see `ScriptLimits.isStrict`. */
+  /** Charges the script's CPU budget, but only under the stricter cost model (`ScriptLimits.isStrict`). */
   surcharge(steps: number): void {
     if (this.isStrict) this.spendSteps(steps);
   }
 
-  /** Charges memory in strict mode only; see `ScriptLimits.isStrict`. */
+  /** Charges for an allocation, but only under the stricter cost model (`ScriptLimits.isStrict`). */
   surchargeBytes(bytes: number): void {
     if (this.isStrict) this.spendBytes(bytes);
   }
 
-  /** Calls `build`, which must not run Lua code. In strict mode its allocations count as live until it returns. */
+  /**
+   * Calls `build`, which must not run Lua code. With `ScriptLimits.isStrict`, its allocations count toward the memory
+   * limit until it returns, although the script cannot reach them yet.
+   */
   keeping<T>(build: () => T): T {
     if (this.isStrict) this.#keptSince = this.#allocatedBytes;
     try {
@@ -128,7 +131,7 @@ export class Meter {
     if (bytes > (this.isStrict ? valueBytesMax : hostStringBytesMax)) this.#failBytes();
   }
 
-  /** In strict mode, aborts the script at a limit that real Lua lacks, so that `pcall` cannot hide it. */
+  /** Call at a limit that real Lua lacks. If `isStrict` is set, aborts the script so that `pcall` cannot hide it. */
   endIfStrict(reason: string): void {
     if (this.isStrict) throw new ScriptLimitError(`the script was ended at a limit: ${reason}`);
   }

@@ -13,7 +13,7 @@ const valueSteps = 16;
 /** Tables nested deeper than this are encoded as nil, so that encoding a cyclic table terminates. */
 const depthMax = 16;
 
-/** A MessagePack length header. Lengths up to `baseMax` go in the type byte; larger ones follow it (`sized`). */
+/** How MessagePack encodes a length: added to the type byte `base` up to `baseMax`, or else in separate bytes. */
 interface LengthForm {
   readonly base: number;
   readonly baseMax: number;

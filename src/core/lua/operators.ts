@@ -283,7 +283,7 @@ export function concatenate(
   return joined;
 }
 
-/** `at` is the position of the left value among the operands. */
+/** Evaluates `left .. right`. `at` is the position of `left` in a chain like `a .. b .. c`, for error messages. */
 function join(
   interpreter: Interpreter,
   left: LuaValue,

@@ -189,7 +189,7 @@ class Parser extends ExpressionParser {
     return { type: 'assignment', line, targets: [target as Target], values: [value] };
   }
 
-  /** The variable is visible in the function itself, so that it can call itself. */
+  /** Parses `local function f`. The name is in scope in the body, so that the function can call itself. */
   #localFunction(line: number): Statement {
     const variable = this.scope.declare(this.tokens.name());
     this.scope.show([variable]);

@@ -6,7 +6,7 @@ import { unwindingSteps } from './meter.js';
 import { copyPart } from './texts.js';
 import type { LuaValue } from './values.js';
 
-/** The same limit as in Lua 5.1. */
+/** The maximum number of captures in one pattern, as in Lua 5.1. */
 const capturesMax = 32;
 
 /**
@@ -88,7 +88,7 @@ export class Matcher {
     return values;
   }
 
-  /** Like `captures`, but empty when the pattern has no captures. */
+  /** The captures of the latest match. Empty when the pattern has none. */
   get ownCaptures(): LuaValue[] {
     return this.#captures.length === 0 ? [] : this.captures(0, 0);
   }
@@ -183,7 +183,7 @@ export class Matcher {
     }
   }
 
-  /** Handles `%b`, `%f` and `%1`; returns null for a class or an escaped char. */
+  /** Matches `%b` (balanced pair), `%f` (frontier) or a back-reference like `%1`. Null for any other `%` item. */
   #special(at: number, patternAt: number): Cursor | null {
     const kind = this.#pattern[patternAt + 1] ?? '';
     if (kind === 'b') return { at: this.#balanced(at, patternAt + 2), patternAt: patternAt + 4 };
@@ -310,7 +310,7 @@ export class Matcher {
     }
   }
 
-  /** `end` is the position of the bracket that closes the set. */
+  /** True when a character matches the set, such as `[a-z]`, whose brackets are at `patternAt` and `end`. */
   #isInSet(code: number, patternAt: number, end: number): boolean {
     const isNegated = this.#pattern[patternAt + 1] === '^';
     this.#interpreter.meter.spendSteps((end - patternAt) >> 2);
@@ -323,7 +323,7 @@ export class Matcher {
     return isNegated;
   }
 
-  /** A member of a set is a char, a range such as `a-z`, or a class such as `%d`. */
+  /** Returns the position after one member of a `[...]` set: a character, a range (`a-z`) or a class (`%d`). */
   #memberEnd(at: number, end: number): number {
     if (this.#pattern[at] === '%') return at + 2;
     return this.#pattern[at + 1] === '-' && at + 2 < end ? at + 3 : at + 1;

@@ -4,13 +4,13 @@ const multiplier = 0x5deece66dn;
 const increment = 0xbn;
 const stateBits = 48;
 
-/** The generator gives the upper 31 bits of its state. */
+/** The largest raw output of the random generator, which is the upper 31 bits of its state. */
 const outputMax = 2 ** 31 - 1;
 
 export class Random {
   #state = 0n;
 
-  /** Only the lower 32 bits of a seed count. */
+  /** Restarts the random sequence from the lower 32 bits of `seed`. */
   seed(seed: number): void {
     this.#state = (BigInt.asUintN(32, BigInt(Math.trunc(seed))) << 16n) + 0x330en;
   }

@@ -29,7 +29,7 @@ export function readRegister(register: number): Read {
   return (registers) => registers[register] as LuaValue;
 }
 
-/** Wraps a large parenthesized expression. It stays within one instruction, so it is metered at run time. */
+/** Wraps a large parenthesized expression so that evaluating it charges the script and checks the nesting depth. */
 export function readEnclosed(interpreter: Interpreter, inner: Read): Read {
   return (registers) => interpreter.readEnclosed(inner, registers);
 }
@@ -161,7 +161,7 @@ export function readConcat(interpreter: Interpreter, operands: readonly Read[], 
   return (registers) => concatenate(interpreter, list(registers), site);
 }
 
-/** Builds a list from one value of each of `reads`, followed by all values of `rest`. */
+/** Combines compiled expressions into a list such as `a, b, f()`. Only `rest`, the last, gives several values. */
 export function readList(reads: readonly Read[], rest: ReadList | null = null): ReadList {
   if (rest !== null) {
     if (reads.length === 0) return rest;

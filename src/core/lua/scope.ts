@@ -2,7 +2,7 @@
 
 import type { ByteString } from '../base/index.js';
 
-/** The limits of Lua 5.1 for one function. */
+/** The maximum numbers of local variables and of upvalues in one function, as in Lua 5.1. */
 const variablesMax = 200;
 const upvaluesMax = 60;
 

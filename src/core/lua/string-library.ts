@@ -16,13 +16,13 @@ const specialChars = /[\^$*+?.([%-]/;
 /** The step cost per character of expanding a `gsub` replacement template. */
 const templateSteps = 4;
 
-/** How many values one call may return. */
+/** The maximum number of values that `string.byte` may return. */
 const resultsMax = 8000;
 
 export function stringLibrary(interpreter: Interpreter, check: ArgumentReader): Library {
   const { meter } = interpreter;
   const gmatch = (args: LuaValue[]) => [iterateMatches(interpreter, check, args)];
-  /** Charges for a newly built string and returns it as the only result. */
+  /** Charges the script for a newly built string, and wraps it as a Lua function's list of results. */
   const made = (text: ByteString) => {
     meter.spendSteps(6);
     meter.spendBytes(text.length);
@@ -71,7 +71,7 @@ function shiftCase(text: ByteString, from: string, to: string): ByteString {
   });
 }
 
-/** Negative positions count from the end. */
+/** Resolves a 1-based Lua string position, where a negative one counts from the end. */
 function positionIn(length: number, at: number): number {
   return Math.max(0, at < 0 ? at + length + 1 : at);
 }

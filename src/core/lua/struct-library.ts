@@ -22,7 +22,7 @@ const integerOptions = 'bBhHlLTiI';
 interface Item {
   readonly option: string;
   readonly size: number;
-  /** The bytes that are skipped before the item. */
+  /** The number of alignment bytes before this item in the packed data. */
   readonly padding: number;
   readonly isLittle: boolean;
 }

@@ -7,14 +7,14 @@ import { type ByteString, unreachable } from '../base/index.js';
 import type { FunctionScope, Variable } from './scope.js';
 import type { LuaValue } from './values.js';
 
-/** How many operators one instruction may hold, so that a step never takes long. */
+/** The maximum operators and operands compiled into one instruction, so that no instruction runs for long. */
 const operatorsMax = 4;
 
 interface Node {
   readonly line: number;
-  /** The number of operators and operands that this expression adds to the instruction that uses its value. */
+  /** The number of operators and operands left to evaluate inline. A precomputed result, as of a call, counts as 1. */
   readonly size: number;
-  /** True when the expression needs separate instructions, which run before the instruction that uses its value. */
+  /** True when the expression cannot be compiled into a single instruction, for example because it has a call. */
   readonly isLong: boolean;
 }
 
@@ -57,7 +57,7 @@ type ExpressionShape =
   | {
       readonly type: 'call';
       readonly callee: Expression;
-      /** The name after a colon, which makes `callee` the first argument. */
+      /** The method name in a call like `object:method()`, where `callee` is the object. Null for a plain call. */
       readonly method: ByteString | null;
       readonly args: readonly Expression[];
     }
@@ -81,7 +81,7 @@ type ExpressionShape =
 
 export type Expression = ExpressionShape & Node;
 
-/** Creates an expression node, deriving `size` and `isLong` from its subexpressions `parts`. */
+/** Creates an expression node, and works out from its subexpressions (`parts`) whether it fits one instruction. */
 export function expression(
   shape: ExpressionShape,
   line: number,

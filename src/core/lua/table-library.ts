@@ -1,4 +1,4 @@
-/** The library `table`. */
+/** Lua's `table` library: `table.insert`, `table.concat`, `table.sort` and so on. */
 
 import { type ByteString, valueBytesMax } from '../base/index.js';
 import type { ArgumentReader } from './arguments.js';

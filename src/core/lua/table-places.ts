@@ -67,7 +67,7 @@ export function hashOf(key: unknown): number {
   return ((halves[0] as number) + (halves[1] as number)) >>> 0;
 }
 
-/** Lua's hash, which looks at 32 chars at most. */
+/** The string hash of Lua 5.1, which samples at most 32 characters. */
 function hashOfString(key: ByteString): number {
   let hash = key.length;
   const step = (hash >> 5) + 1;

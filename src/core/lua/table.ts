@@ -20,7 +20,7 @@ const arraySlotBytes = 8;
 const nodeBytes = 64;
 const tableBytes = 128;
 
-/** The step cost per table for V8's garbage collector, which copies surviving objects. */
+/** The steps charged to a script for each new table, to cover the time that V8's GC spends copying it. */
 const collectingSteps = 3;
 
 /** Past this index, the exponential search for the table's length falls back to a linear scan. */
@@ -29,7 +29,7 @@ const searchedIndexMax = 2 ** 31 - 1;
 /** Hash parts up to this size are searched linearly; larger ones get a Map index. */
 const comparedNodesMax = 8;
 
-/** The key lengths above which a lookup costs extra steps; see `#spendSearch`. */
+/** Length thresholds above which looking up a string key costs the script more, because V8 takes longer. */
 const shortKeyChars = 64;
 const freelyFoundChars = 256;
 const hashedCharsMax = 16_383;
@@ -87,7 +87,7 @@ export class Table<Value> {
     return this.#nodes.length === 0 ? undefined : this.#find(key)?.value;
   }
 
-  /** `key` must be neither nil nor NaN. */
+  /** Stores `value` under `key`, which must be neither nil nor NaN. */
   set(key: Value, value: Value | undefined): void {
     if (typeof key === 'number') {
       const array = this.#array;
@@ -213,7 +213,7 @@ export class Table<Value> {
     if (count >= linksPerStep) this.#meter.surcharge(Math.floor(count / linksPerStep));
   }
 
-  /** Adds a node to the index. Rebuilds the index when stale keys have grown it to twice the node count. */
+  /** Adds a hash node to the key lookup Map. Rebuilds the Map once stale keys make it twice the node count. */
   #addToIndex(node: Node<Value>): void {
     const index = this.#index;
     if (index === null || typeof node.key === 'number') return;

@@ -32,7 +32,7 @@ export type Values = readonly LuaValue[];
 /** The locals and temporaries of one call. For the layout, see `firstLocalRegister` in interpreter.ts. */
 export type Registers = unknown[];
 
-/** One step of a function. Returns the position of the next one, or a negative number to leave the frame. */
+/** A compiled Lua instruction. Returns the position of the next one, or a negative number to leave the frame. */
 export type Instruction = (registers: Registers) => number;
 
 /** A local variable that a closure shares with the function that declared it. */
@@ -55,12 +55,12 @@ export interface Prototype {
 /** The maximum length of a chunk name in error messages. */
 const chunkNameBytesMax = 60;
 
-/** A source text that was compiled. */
+/** Identifies a unit of compiled Lua source, such as a script or a string passed to `loadstring`. */
 export class Chunk {
   /** The name shown in error messages, such as `user_script` or `[string "return x"]`. */
   readonly name: ByteString;
 
-  /** `source` is `@` with the name of a file, `=` with any name, or the text itself. */
+  /** `source` follows Lua's convention for chunk names: `@filename`, `=name`, or else the source code itself. */
   constructor(readonly source: ByteString) {
     const isNamed = source.startsWith('@') || source.startsWith('=');
     this.name = isNamed ? source.slice(1, chunkNameBytesMax) : textName(source);
@@ -120,12 +120,12 @@ export class Coroutine {
   status: 'suspended' | 'running' | 'normal' | 'dead' = 'suspended';
   /** The native call depth at the last resume. The coroutine can yield only at this depth. */
   nativeDepth = 0;
-  /** The coroutine that resumed it last. */
+  /** The coroutine that most recently resumed this one. */
   resumer: Coroutine | null = null;
   /** The maximum stack depth so far. */
   reachedDepth = 0;
 
-  /** `body` is called by the first resume, and null for the main program. */
+  /** `body` is the function that the coroutine runs when first resumed. It is null for the script's main thread. */
   constructor(
     readonly id: number,
     public body: Closure | null,

@@ -7,7 +7,7 @@
 import { assert } from '../base/index.js';
 import type { RaftState } from './state.js';
 
-/** @throws {LetoError} LETO_ASSERTION when the state is impossible in Figure 3.1. */
+/** @throws {LetoError} LETO_ASSERTION when a Raft invariant (Figure 3.1) fails, such as lastApplied <= commitIndex. */
 export function checkInvariants(state: RaftState): void {
   checkIndexes(state);
   checkDurability(state);

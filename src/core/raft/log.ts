@@ -120,7 +120,7 @@ export class RaftLog {
     return this.#entries.splice(count);
   }
 
-  /** Returns the base that a log has after a snapshot up to `index`. */
+  /** Returns the index, term and configuration that the log would start from if it were compacted up to `index`. */
   baseAt(index: LogIndex): LogBase {
     const term = assertPresent(this.termAt(index), 'a base is requested outside the log');
     const before = this.#configurations.filter((held) => held.index <= index);

@@ -48,10 +48,11 @@ export interface RaftOptions {
    */
   readonly shownBytesMin: number;
   /**
-   * The bytes of applied entries at which eviction first starts, and at which followers evict despite lagging peers.
+   * Applied entries are first evicted from memory when they exceed this many bytes. Above this size, a follower also
+   * evicts entries that lagging peers still lack.
    */
   readonly evictLogBytesMin: number;
-  /** The bytes of applied entries kept after a snapshot or a follower's eviction, for slightly lagging peers. */
+  /** The bytes of applied entries kept when the log is trimmed, so that a slightly lagging peer needs no snapshot. */
   readonly trailingBytesMax: number;
   /** The size of the data in one chunk of a snapshot. */
   readonly snapshotChunkBytesMax: number;
@@ -97,7 +98,7 @@ export const defaultRaftOptions: Omit<RaftOptions, 'id' | 'prngSeed'> = {
   shownBytesMin: 256 * 1024,
   evictLogBytesMin: 8 * 1024 * 1024,
   trailingBytesMax: 4 * 1024 * 1024,
-  // Below V8's large-string threshold of 128 KiB, like `appendBytesMax`.
+  // Stay below 128 KiB: V8 maps separate pages for larger strings, which is slow.
   snapshotChunkBytesMax: 120 * 1024,
   snapshotChunksPerWriteMax: 16,
   snapshotChunksInflightMax: 32,

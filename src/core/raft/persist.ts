@@ -18,7 +18,7 @@ export interface Persist {
 export interface SnapshotPersist {
   /** One or more consecutive chunks. Chunk 0 starts a new snapshot and discards an unfinished one. */
   readonly chunks: readonly SnapshotChunk[];
-  /** Set with the last chunk, in a write without entries: the snapshot replaces the old one. */
+  /** Makes the new snapshot replace the old one. Set only with its last chunk, in a write that has no entries. */
   readonly install: SnapshotInstall | null;
 }
 
@@ -26,6 +26,6 @@ export interface SnapshotInstall {
   readonly snapshot: LogBase;
   /** The new base of the log: entries up to its index are removed. */
   readonly base: LogBase;
-  /** False for a leader's snapshot: the whole log is removed, and `base` equals `snapshot`. */
+  /** False for a snapshot received from the leader: the whole log is then removed, and `base` equals `snapshot`. */
   readonly keepsLog: boolean;
 }

@@ -22,7 +22,7 @@ export interface Progress {
   nextIndex: LogIndex;
   /** The last entry known to be durable at the peer. It only rises, unless the peer proves to have lost entries (see lost-entries.ts). */
   matchIndex: LogIndex;
-  /** The heartbeat round in which matchIndex last rose. Replies to later rounds postdate that acknowledgement. */
+  /** The heartbeat round in which matchIndex last rose. Used to tell a delayed rejection from lost entries. */
   matchRound: number;
   /** True in probe mode, until the peer replies to the probe or the next heartbeat is due. */
   probeIsSent: boolean;
@@ -40,9 +40,9 @@ export interface Progress {
   contactAtMs: number;
   /** CheckQuorum ignores the peer's silence until this time, because a slow command is running (long-turn.ts). */
   excusedUntilMs: number;
-  /** The value of `ackedRound` when a slow command on this leader last extended `excusedUntilMs`. */
+  /** The peer's `ackedRound` when this leader last announced a pause, to tell whether it has answered since. */
   excusedRound: number;
-  /** How far the leader's own slow commands may extend `excusedUntilMs`. Renewed after the peer answers a new round. */
+  /** Caps how long this leader's own pauses exempt the peer from CheckQuorum, unless it answers a new heartbeat. */
   excusableUntilMs: number;
   /** The highest heartbeat round sent to the peer. */
   sentRound: number;
@@ -52,7 +52,7 @@ export interface Progress {
   sending: SnapshotProgress | null;
 }
 
-/** Which chunks of a snapshot a peer has, and which are on the way. Times are virtual. */
+/** Which chunks of a snapshot a peer has, and which are in flight. Times are on the clock set by `Raft.setClock`. */
 export interface SnapshotProgress {
   readonly snapshotIndex: LogIndex;
   /** The number of chunks that are durable at the peer. */

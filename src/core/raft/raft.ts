@@ -159,9 +159,9 @@ export class Raft {
   }
 
   /**
-   * Hands back the committed entries after `index` that the latest `drainReady` returned, because the state machine
-   * has no time for them in this turn. The next `drainReady` returns them again.
-   * @throws {LetoError} LETO_ASSERTION when that entry has not been returned yet
+   * Postpones the committed entries after `index`, which the latest `drainReady` returned but the caller has no time to
+   * apply now. The next `drainReady` returns them again.
+   * @throws {LetoError} LETO_ASSERTION when the entry at `index` has not been returned yet
    * @example raft.postponeAfter(entry.index);
    */
   postponeAfter(index: LogIndex): void {
@@ -208,7 +208,7 @@ export class Raft {
   }
 
   /**
-   * Proposes to change the members by one server (4.1). It is done when the entry is committed.
+   * Proposes to add, promote or remove one server (4.1). The change is complete when its entry is committed.
    * @example raft.proposeChange({ type: 'remove', id: nodeId('n3') });
    */
   proposeChange(change: MembershipChange): ProposeChangeResult {
@@ -216,7 +216,7 @@ export class Raft {
   }
 
   /**
-   * Proposes the addresses at which members listen now (see `proposeAddresses`).
+   * Proposes a configuration entry that updates the addresses of the given members.
    * @example raft.proposeAddresses({ n2: '10.0.0.2:15379' });
    */
   proposeAddresses(moved: AddressesById): ProposeChangeResult {
@@ -294,7 +294,7 @@ export class Raft {
   }
 
   /**
-   * Answers one of `Ready.chunkRequests`. Null when the disk has a different snapshot.
+   * Sends a peer the snapshot chunk that `Ready.chunkRequests` asked for. Pass null if that snapshot was replaced.
    * @example for (const request of ready.chunkRequests) raft.sendChunk(request, disk.chunkOf(request));
    */
   sendChunk({ peer, snapshotIndex }: ChunkRequest, chunk: SnapshotChunk | null): void {
@@ -339,9 +339,9 @@ export class Raft {
   }
 
   /**
-   * Ends a turn: starts what is due, creates the replication messages, and returns everything that is ready. The
-   * caller must carry out all of it; nothing is returned twice.
-   * @throws {LetoError} LETO_ASSERTION when the state has become impossible
+   * Returns what to persist, send and apply, after starting any work that is due, such as replication. Call it after
+   * each batch of inputs, and carry out all of it; nothing is returned twice.
+   * @throws {LetoError} LETO_ASSERTION when a Raft invariant is violated
    * @example const { persist, messages, committed } = raft.drainReady();
    */
   drainReady(): Ready {

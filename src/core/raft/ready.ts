@@ -14,7 +14,7 @@ import type { ChunkRequest, RaftState, ReadResult } from './state.js';
 import { type Entry, type LogIndex, successor } from './types.js';
 
 /**
- * All that the caller has to do after one turn, under these rules (3.8, and Figure 3.1: "updated on
+ * The work to do after a batch of inputs, under these rules (3.8, and Figure 3.1: "updated on
  * stable storage before responding"):
  *
  * 1. A message leaves once the term and the vote under which it was made are durable. A message of

@@ -14,7 +14,7 @@ export interface LogEnds {
   readonly candidateLastLogTerm: Term;
 }
 
-/** Why a node starts a campaign. Times are virtual milliseconds. */
+/** Why a node starts a campaign. Times are in ms of the clock set by `Raft.setClock`. */
 export type CampaignReason =
   /** No leader was heard for the whole election timeout (3.4). */
   | { readonly type: 'electionTimeout'; readonly timeoutMs: number }
@@ -22,7 +22,7 @@ export type CampaignReason =
   | { readonly type: 'timerForced' }
   /** A majority has answered that it would vote for this node (9.6). */
   | ({ readonly type: 'preVotesGranted' } & VoteTally)
-  /** The leader hands over (3.10). */
+  /** The leader is transferring leadership to this node, and sent it TimeoutNow (3.10). */
   | { readonly type: 'askedByLeader'; readonly leader: NodeId };
 
 /** The votes of a campaign: which voters granted, refused, or have not replied yet. */
@@ -44,8 +44,8 @@ export type VoteRefusal =
   /** The node has already voted for `votedFor` in this term (3.4). */
   | { readonly type: 'votedAlready'; readonly votedFor: NodeId }
   /**
-   * A leader was heard `heardMsAgo` virtual milliseconds ago, which is less than the smallest
-   * election timeout, `protectedMs` (4.2.3). `leader` is null when its term is over.
+   * This node heard from a leader `heardMsAgo` ms ago by its Raft clock, which is within the minimum election timeout,
+   * `protectedMs` (4.2.3). `leader` is null when that leader's term is over.
    */
   | {
       readonly type: 'leaderAlive';
@@ -58,9 +58,9 @@ export type VoteRefusal =
 
 /** Why a node becomes a follower, and a leader steps down. */
 export type FollowerReason =
-  /** A message of `from` has a higher term (3.3). */
+  /** The node `from` sent a message with a higher term (3.3). */
   | { readonly type: 'higherTerm'; readonly term: Term; readonly from: NodeId }
-  /** The leader had no contact with a majority for `silentMs` virtual milliseconds (6.2). */
+  /** The leader had no contact with a majority for `silentMs`, by the clock set with `Raft.setClock` (6.2). */
   | { readonly type: 'noMajority'; readonly silentMs: number }
   /** The leader is no longer a member (4.2.2). */
   | { readonly type: 'removed' }

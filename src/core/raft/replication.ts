@@ -147,7 +147,7 @@ function sendAppendEntries(
   return bytes;
 }
 
-/** Figure 3.1, AppendEntries, receiver implementation. The term is at most currentTerm by now. */
+/** Handles AppendEntries (Figure 3.1). If the message had a higher term, the caller has already adopted it. */
 export function handleAppendEntries(state: RaftState, message: AppendEntries): void {
   if (message.term < state.currentTerm) {
     rejectStaleLeader(state, message);
@@ -184,7 +184,7 @@ export function followLeader(state: RaftState, leaderId: NodeId): FollowerState 
   return assertPresent(state.following, 'a follower with a leader has no follower state');
 }
 
-/** Step 2 of AppendEntries. Entries below the base are committed, so they match in any case. */
+/** The consistency check of AppendEntries. Compacted entries are committed, so they always match. */
 function matchesPrev(state: RaftState, message: AppendEntries): boolean {
   if (message.prevLogIndex < state.log.base.index) return true;
   return state.log.matches(message.prevLogIndex, message.prevLogTerm);

@@ -112,24 +112,24 @@ export interface Transfer {
  * when the round began. Reads and the lease rely on this.
  */
 export interface Rounds {
-  /** The number of the latest round. It starts at 1 in each term. */
+  /** The number of the latest heartbeat round. It starts at 1 in each term. */
   latest: number;
   /** The rounds that no majority has answered yet, oldest first. */
   readonly unconfirmed: Round[];
-  /** The start of the latest confirmed round, or of the leadership when none is confirmed yet. */
+  /** When the latest heartbeat round answered by a majority began. Initially, when this node became leader. */
   confirmedStartMs: number;
-  /** The number of the latest confirmed round; 0 when there is none. */
+  /** The number of the latest heartbeat round that a majority has answered; 0 when there is none. */
   confirmed: number;
   /** Heartbeat rounds up to this number grant no lease, because the clock was paused or changed after they began. */
   leaseVoidThrough: number;
-  /** The reads that are not part of a round yet. */
+  /** The reads that wait for the next heartbeat round to start. */
   readonly waitingReads: ReadRequest[];
 }
 
 export interface Round {
   readonly number: number;
   readonly startMs: number;
-  /** The commitIndex when the round began, which answers its reads (6.4 step 2). */
+  /** The commitIndex when this heartbeat round began. It is the read index of the round's reads (6.4 step 2). */
   readonly readIndex: LogIndex;
   readonly reads: ReadRequest[];
 }
@@ -170,7 +170,7 @@ export interface InflightWrite {
   readonly hardState: HardState;
   lastIndex: LogIndex;
   readonly snapshot: SnapshotPersist | null;
-  /** The snapshot that the chunks in `snapshot` belong to. Null without one. */
+  /** The unfinished snapshot whose chunks this disk write carries. Null when it carries none. */
   readonly staging: Staging | null;
 }
 

@@ -14,13 +14,10 @@ export type LogIndex = number & { readonly brand: 'LogIndex' };
 
 export type NodeId = string & { readonly brand: 'NodeId' };
 
-/** The roles of 3.3, and `preCandidate` (9.6), which asks whether it could win an election. */
+/** Raft's three roles (3.3), and `preCandidate` for a node in the PreVote phase (9.6). */
 export type Role = 'follower' | 'preCandidate' | 'candidate' | 'leader';
 
-/**
- * The guarantee behind a read: a heartbeat round (6.4), the leader's lease (6.4.1), or none. A
- * local read may be stale.
- */
+/** How a read avoids stale data: by ReadIndex (6.4), by the leader's lease (6.4.1), or not at all (`local`). */
 export type ReadMode = 'linearizable' | 'lease' | 'local';
 
 /**
@@ -68,14 +65,14 @@ export interface DurableState {
    * configuration.
    */
   readonly snapshot: LogBase;
-  /** The entry before the first one that is kept. It is never past the snapshot. */
+  /** The last compacted entry, which `entries` follow. Its index is at most the snapshot's. */
   readonly base: LogBase;
   readonly entries: readonly Entry[];
 }
 
 /** A piece of a snapshot's bytes. The empty snapshot at index 0 has no chunks. */
 export interface SnapshotChunk {
-  /** The position in the snapshot, counted from 0. */
+  /** The chunk's sequence number within its snapshot, counted from 0. */
   readonly number: number;
   readonly data: ByteString;
   /** The CRC-32C of the data of all chunks up to and including this one. */

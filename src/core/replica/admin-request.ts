@@ -1,4 +1,4 @@
-/** Admin commands as requests, and their answers. For the commands of clients see request.ts. */
+/** Request and answer types for admin commands, such as adding a member. For client commands see request.ts. */
 
 import type { AdminCommand, AdminOutcome } from '../raft/index.js';
 

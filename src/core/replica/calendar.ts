@@ -7,8 +7,8 @@ import type { CommandMetadata } from '../kv/index.js';
 import type { Request } from './request.js';
 
 /**
- * The clock skew tolerated before a node switches from the cluster's offset to its own. While all nodes share one
- * offset, PEXPIRETIME returns exactly the date that PEXPIREAT was given.
+ * Nodes convert the cluster's clock to dates with a shared offset, so that PEXPIRETIME returns exactly what PEXPIREAT
+ * was given. A node whose wall clock disagrees by more than this uses an offset of its own.
  */
 const driftMsMax = 50;
 
@@ -17,9 +17,9 @@ const roundingMs = 1;
 
 export class Calendar {
   #dateMs: number | null = null;
-  /** The cluster's offset (date minus log time), taken from the latest entry that carried a date. */
+  /** Wall-clock time minus the cluster's clock, according to the latest applied entry that carried both. */
   #agreedMs = Number.POSITIVE_INFINITY;
-  /** The local offset, used while this node's clocks disagree with `#agreedMs`, as after a delayed heartbeat. */
+  /** Wall-clock time minus the cluster's clock as measured locally. Used while the offset in the log is too far off. */
   #ownMs = Number.POSITIVE_INFINITY;
 
   /** Records the wall-clock time, in whole ms since 1970. Must be called on every clock update. */
@@ -27,7 +27,7 @@ export class Calendar {
     this.#dateMs = dateMs;
   }
 
-  /** Adopts the offset (date minus log time) of an applied entry. Pass null when the entry has no date. */
+  /** Adopts an applied entry's offset from the cluster's clock to wall-clock time. Pass null if it has none. */
   adoptOffset(aheadMs: number | null): void {
     this.#agreedMs = aheadMs ?? this.#agreedMs;
   }
@@ -46,7 +46,7 @@ export class Calendar {
 
   /** Returns the metadata for a request's log entry, including the date if the command needs it. */
   metadataOf({ command: { spec, args }, session }: Request, logTimeMs: number): CommandMetadata {
-    // Tolerate only rounding error here: a date in the future would make a PXAT key expire early.
+    // The entry's date may exceed the wall clock only by rounding error, or a key set with PXAT would expire early.
     const aheadMs = spec.needsDate?.(args) ? this.aheadOf(logTimeMs, roundingMs) : null;
     if (aheadMs === null) return { logTimeMs, session };
     return { logTimeMs, session, dateMs: logTimeMs + aheadMs };

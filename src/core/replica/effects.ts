@@ -1,4 +1,4 @@
-/** The effects of a replica, which the driver of a node or the simulator carries out. */
+/** The I/O that a replica asks its caller to perform: disk writes, messages to peers and answers to clients. */
 
 import type {
   ChunkRequest,
@@ -18,28 +18,26 @@ export interface UncertainWrites {
   readonly to: LogIndex;
   readonly reason:
     | { readonly type: 'leadershipLost' }
-    /** `waitedMs` is in virtual time. */
+    /** The writes were not committed within `waitedMs`, measured on the node's (possibly simulated) clock. */
     | { readonly type: 'noQuorum'; readonly waitedMs: number };
 }
 
 /**
- * The work that the driver must do. Any order is safe, because Raft releases a message or an answer only after the
- * state it depends on is durable (src/core/raft/ready.ts).
+ * The I/O that the replica's caller must perform. Any order is safe, because Raft releases a message or an answer only
+ * after the state it depends on is durable (src/core/raft/ready.ts).
  */
 export interface Effects {
-  /**
-   * One atomic batch to write and sync, followed by the input `persisted`. Null when there is none.
-   */
+  /** A batch to write and sync atomically, or null. Confirm it by passing `persisted` to `Replica.handle`. */
   readonly persist: Persist | null;
   readonly messages: readonly Message[];
   readonly answers: readonly Answer[];
   readonly adminAnswers: readonly AdminAnswer[];
-  /** Chunks of the current snapshot to read from the disk, each answered by the input `chunk`. */
+  /** Snapshot chunks to read from the disk. Pass each to `Replica.handle` as a `chunk` input. */
   readonly chunkRequests: readonly ChunkRequest[];
   readonly events: readonly RaftEvent[];
-  /** Entries removed from the log that were not known to be committed (3.5). */
+  /** Entries removed from the log that were not known to be committed (dissertation 3.5). */
   readonly dropped: readonly Entry[];
-  /** The writes that `answers` reports as uncertain, summarized as index ranges. */
+  /** The log index ranges of the writes in `answers` whose outcome is unknown. */
   readonly uncertain: readonly UncertainWrites[];
   /** True when work was deferred, so `takeEffects` must be called again soon. */
   readonly hasMore: boolean;

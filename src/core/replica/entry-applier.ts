@@ -1,4 +1,4 @@
-/** Applies committed entries within a work budget per turn, so that slow commands do not hold up heartbeats. */
+/** Applies committed entries within a work budget per event loop turn, so that heartbeats are not held up. */
 
 import { okReply, type Reply } from '../base/index.js';
 import { entryFailure, type StateMachine } from '../kv/index.js';
@@ -8,7 +8,7 @@ import type { PendingWrites } from './pending-writes.js';
 import type { ReplicaOptions } from './replica-options.js';
 import { StateDigests } from './state-digests.js';
 
-/** After this many steps of work (tens of milliseconds), the remaining entries wait for the next turn. */
+/** After this many steps of work (about 10 ns each), the remaining entries wait for the next event loop turn. */
 const stepsPerTurnMax = 2_000_000;
 
 export class EntryApplier {
@@ -23,12 +23,12 @@ export class EntryApplier {
     this.#longTurns = new LongTurns(options, raft);
   }
 
-  /** Must be called at the start of each turn. */
+  /** Must be called at the start of each event loop turn, so that an entry postponed as slow can be applied. */
   beginTurn(): void {
     this.#longTurns.beginTurn();
   }
 
-  /** Applies entries in order, calling `applied` after each. Entries over the budget are postponed to the next turn. */
+  /** Applies entries in order, calling `applied` after each. Those over the work budget go back to Raft for later. */
   apply(
     entries: readonly Entry[],
     machine: StateMachine,
@@ -51,8 +51,8 @@ export class EntryApplier {
   }
 
   /**
-   * Applies an entry, or returns null if it is slow and must be announced to the peers first. Followers announce too,
-   * because they may apply an entry later than the leader and take longer.
+   * Applies an entry, or returns null if it is so slow that the peers must first be warned of the pause. Followers warn
+   * too, because they may apply an entry later than the leader and take longer.
    */
   #maybeApply(entry: Entry, machine: StateMachine): Reply | null {
     const known = this.#writes.find(entry)?.command;

@@ -1,14 +1,14 @@
-/** An input of `Replica.handle`. The outputs are `Effects`. */
+/** The events that drive a replica through `Replica.handle`: time, messages, requests and finished disk I/O. */
 
 import type { ChunkRequest, Message, NodeId, SnapshotChunk } from '../raft/index.js';
 import type { AdminRequest } from './admin-request.js';
 import type { Request } from './request.js';
 
 export type Input =
-  /** `dateMs` is the date in whole ms since 1970. Without it, commands with dates are refused. */
+  /** Sets the clocks. `dateMs` is Unix time in whole ms; without it, commands such as PEXPIREAT are refused. */
   | { readonly type: 'clock'; readonly nowMs: number; readonly dateMs?: number }
   | { readonly type: 'tick' }
-  /** Invalidates the lease: the clock speed changed, or a node was paused, single-stepped or had its timer aligned. */
+  /** Voids the leader's lease, after the user changed the clock speed, paused or stepped a node, or moved a timer. */
   | { readonly type: 'timeDisturbed' }
   /** Makes the election timer expire now. */
   | { readonly type: 'electionTimeout' }
@@ -16,16 +16,16 @@ export type Input =
   | { readonly type: 'persisted' }
   | { readonly type: 'request'; readonly request: Request }
   | { readonly type: 'admin'; readonly request: AdminRequest }
-  /** Answers one of `Effects.chunkRequests`. `chunk` is null when its snapshot was replaced. */
+  /** Delivers a snapshot chunk that `Effects.chunkRequests` asked for, or null if that snapshot was replaced. */
   | {
       readonly type: 'chunk';
       readonly request: ChunkRequest;
       readonly chunk: SnapshotChunk | null;
     }
-  /** A backup reads a chunk of the current snapshot. */
+  /** Reports that a backup is reading the current snapshot, which delays its replacement. */
   | { readonly type: 'snapshotRead' }
   | { readonly type: 'peerLost'; readonly peer: NodeId }
   /** The newest rule set (version of the command limits and costs) that a peer supports; null on disconnect. */
   | { readonly type: 'peerRuleSet'; readonly peer: NodeId; readonly ruleSetMax: number | null }
-  /** Reports the `host:port` at which a node, or this one, listens for peers; null when it no longer does. */
+  /** Reports the `host:port` at which a node (possibly this one) listens for peers; null when it no longer does. */
   | { readonly type: 'nodeAddress'; readonly node: NodeId; readonly address: string | null };

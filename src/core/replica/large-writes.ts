@@ -9,14 +9,13 @@ import { type CommandMetadata, CommandSplitter, encodeInPieces, encodePart } fro
 import type { LogIndex } from '../raft/index.js';
 import type { Request, RequestClient } from './request.js';
 
-/** The maximum number of uncommitted parts. Kept low because they delay small writes queued behind them. */
+/** How many entries of split commands may be uncommitted. Kept low because they delay small writes behind them. */
 const partsInflightMax = 4;
 /** Further writes are refused once the queued large commands reach this total size. */
 const waitingBytesMax = 128 * 1024 * 1024;
 
-/** The leader's log, as LargeWrites needs it to append the parts of a command. */
+/** The access to the leader's log that is needed to append a large command as several entries. */
 export interface PartLog {
-  /** The highest index that is known to be committed. */
   readonly commitIndex: LogIndex;
   /** True when no entry may be appended now. */
   isFull(): boolean;
@@ -25,10 +24,10 @@ export interface PartLog {
   append(data: ByteString): LogIndex;
 }
 
-/** A large write whose last part is in the log. */
+/** A write that was split over several entries, all of which are now in the log. */
 interface AppendedWrite {
   readonly request: Request;
-  /** The index of the last part. */
+  /** The log index of the write's final entry. */
   readonly index: LogIndex;
 }
 
@@ -44,9 +43,9 @@ export class LargeWrites {
   readonly #timeoutMs: number;
   readonly #queue: Request[] = [];
   #queuedBytes = 0;
-  /** Splits the write at the head of the queue. Null until its first part is appended. */
+  /** Splits the first queued write into log entries. Null until the first of them is appended. */
   #splitter: CommandSplitter | null = null;
-  /** The indexes of the parts that wait for a quorum, in rising order. */
+  /** The log indexes of the uncommitted pieces of split commands, in ascending order. */
   #inflight: LogIndex[] = [];
   #deadlineMs = Number.POSITIVE_INFINITY;
   readonly #held = new Map<RequestClient, Request[]>();
@@ -56,7 +55,7 @@ export class LargeWrites {
     this.#timeoutMs = timeoutMs;
   }
 
-  /** When the queued writes time out unless another part commits. Infinity when the queue is empty. */
+  /** When the queued large writes time out, unless one of their entries commits first. Infinity if there are none. */
   get nextDeadlineMs(): number {
     return this.#deadlineMs;
   }
@@ -90,8 +89,8 @@ export class LargeWrites {
   }
 
   /**
-   * Appends the next parts, as far as the limits allow.
-   * @returns The write whose last part was appended: handle the requests that `release` returns for its connection,
+   * Appends further pieces of the first queued large write to the log, as far as the limits allow.
+   * @returns The write, once all of it is in the log: handle the requests that `release` returns for its connection,
    * then call again. Null when nothing more can be appended now.
    */
   proceed(log: PartLog, nowMs: number): AppendedWrite | null {
@@ -119,14 +118,14 @@ export class LargeWrites {
     return new CommandSplitter(encodeInPieces(request.command, metadata), this.#partBytesMax);
   }
 
-  /** Removes and returns the requests that were held behind the large write of a connection. */
+  /** Removes and returns the requests that a connection sent while its large write was queued. */
   release(client: RequestClient): readonly Request[] {
     const held = this.#held.get(client) ?? [];
     this.#held.delete(client);
     return held;
   }
 
-  /** Removes and returns all large writes, and the requests that were held behind them. */
+  /** Removes and returns all queued large writes, and the later requests of their connections. */
   takeAll(): readonly Request[] {
     const requests = [...this.#queue.splice(0), ...[...this.#held.values()].flat()];
     this.#held.clear();

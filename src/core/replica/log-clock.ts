@@ -10,17 +10,17 @@
 import { decodeLogTime } from '../kv/index.js';
 import { beforeLog, type LogIndex, type Message, noTerm, type RaftState } from '../raft/index.js';
 
-/** Log time was `logTimeMs` when the node's own clock showed `atMs`. */
+/** The cluster's clock showed `logTimeMs` when the node's own clock showed `atMs`. */
 interface Reading {
   readonly logTimeMs: number;
   readonly atMs: number;
 }
 
-/** In all methods, `appliedMs` is the state machine's log time, which is a lower bound for this clock. */
+/** Estimates the cluster's clock. Its lower bound is `appliedMs`, the time that applied entries have reached. */
 export class LogClock {
   readonly #raft: Readonly<RaftState>;
   #reading: Reading;
-  /** The latest log time received from a leader, and that leader's term. */
+  /** The latest reading of the cluster's clock received from a leader, and that leader's term. */
   #received: Reading;
   #receivedTerm = noTerm;
   /** Caches the highest timestamp up to `index`, so that a new leader need not rescan a long unapplied log. */
@@ -33,7 +33,7 @@ export class LogClock {
     this.raiseToLog();
   }
 
-  /** The current log time, in whole ms. */
+  /** The current time on the cluster's clock, in whole ms. */
   get nowMs(): number {
     return this.#extrapolate(this.#reading);
   }
@@ -65,7 +65,7 @@ export class LogClock {
     this.raise(latestMs);
   }
 
-  /** Syncs the clock to the log time in the leader's AppendEntries. Call after Raft has handled the message. */
+  /** Syncs this clock to the timestamp in the leader's AppendEntries. Call after Raft has handled the message. */
   handleMessage(message: Message, appliedMs: number): void {
     const { leaderId, currentTerm } = this.#raft;
     if (message.type !== 'AppendEntries' || message.from !== leaderId) return;
@@ -81,7 +81,7 @@ export class LogClock {
       this.#receivedTerm = currentTerm;
       this.#received = { logTimeMs, atMs: nowMs };
     }
-    // Do not advance while holding entries that the leader lacks: if they commit, their keys could expire early.
+    // Do not advance the clock while holding entries the leader lacks: if they commit, keys could expire early.
     const hasOnlyLeadersEntries =
       log.lastTerm === currentTerm || log.lastIndex <= (following?.matchIndex ?? 0);
     if (hasOnlyLeadersEntries || this.#extrapolate(this.#received) < this.nowMs)

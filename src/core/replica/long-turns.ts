@@ -5,20 +5,20 @@ import type { ReplicaOptions } from './replica-options.js';
 
 type Options = Pick<ReplicaOptions, 'foreseenUsMax' | 'slownessMax'>;
 
-/** The step budget for trying a script without announcing it as slow. It roughly corresponds to `foreseenUsMax`. */
+/** The Lua steps that a script may run before peers must be warned of a pause. They take about `foreseenUsMax`. */
 export const trialSteps = 500_000;
 
 /** Delays slow commands until they have been announced to the peers. Each announcement admits one command. */
 export class LongTurns {
   readonly #options: Options;
   readonly #raft: Raft;
-  /** Raft's `announcementCount` when the pending announcement was requested. Null when none is pending. */
+  /** Raft's count of pause warnings when one was requested; a higher count means it was sent. Null if none is due. */
   #countBefore: number | null = null;
-  /** True when the announcement has been sent, so a slow command may run in this turn. */
+  /** True when the peers have just been warned of a pause, so one slow command may run now. */
   #isAnnounced = false;
-  /** The longest estimated run time that the announcement covers, in microseconds. */
+  /** The estimated run time of the slow command that the peers were last warned of, in microseconds. */
   #announcedUs = 0;
-  /** The value of `#audience()` when the announcement was made. */
+  /** The term, leader and members when the peers were last warned of a slow command. */
   #announcedTo: readonly unknown[] = [];
 
   constructor(options: Options, raft: Raft) {
@@ -26,15 +26,15 @@ export class LongTurns {
     this.#raft = raft;
   }
 
-  /** Must be called at the start of each turn, before Raft produces its messages. */
+  /** Checks whether a pause warning was sent. Call first in each event loop turn, before Raft produces messages. */
   beginTurn(): void {
     const { announcementCount } = this.#raft.state;
     this.#isAnnounced = this.#countBefore !== null && announcementCount > this.#countBefore;
-    // An announcement is valid for one turn only, because this turn's messages reset the peers' timeouts.
+    // A pause warning is valid for this event loop turn only, because the next messages reset the peers' timeouts.
     if (this.#isAnnounced) this.#countBefore = null;
   }
 
-  /** True when a command with this estimated run time may run now. Otherwise announces it; retry next turn. */
+  /** True when a command this slow may run now. Otherwise warns the peers; retry in the next event loop turn. */
   mayRun(foreseenUs: number): boolean {
     const { foreseenUsMax, slownessMax } = this.#options;
     if (foreseenUs <= foreseenUsMax) return true;
@@ -55,7 +55,7 @@ export class LongTurns {
     return false;
   }
 
-  /** Returns the state that determines an announcement's recipients. If it changes, the announcement is repeated. */
+  /** Returns the state that decides which peers are warned of a slow command. If it changes, they are warned again. */
   #audience(): readonly unknown[] {
     const { currentTerm, leadership, leaderId, log } = this.#raft.state;
     return [currentTerm, leadership, leaderId, log.configuration];

@@ -1,7 +1,7 @@
 /**
- * The addresses that this node and its connected peers announce. A leader logs an announced address
- * that the configuration does not have yet; otherwise nodes that move one after the other would lose
- * each other. node/runtime/member-links.ts decides which addresses a node dials.
+ * Keeps the member addresses in the Raft configuration up to date. The leader commits any new address that a node
+ * reports; otherwise nodes that change address one after another could no longer find each other.
+ * node/runtime/member-links.ts decides which addresses a node dials.
  */
 
 import {
@@ -13,7 +13,7 @@ import {
   sharesAddress,
 } from '../raft/index.js';
 
-/** Keeps the announced addresses, and proposes those that the configuration lacks. */
+/** Tracks the address that each node says it listens on, and proposes a configuration entry when one changes. */
 export class MemberAddresses {
   readonly #raft: Raft;
   /** The address announced by each connected peer, and by this node. */
@@ -30,8 +30,8 @@ export class MemberAddresses {
   }
 
   /**
-   * Proposes announced addresses that differ from the configuration. Call it in every turn, so that a refused proposal
-   * is retried. Does nothing in an in-process cluster, whose configuration has no addresses.
+   * Proposes a configuration entry if members report new addresses. Call it in every event loop turn, so that a refused
+   * proposal is retried. Does nothing in an in-process cluster, whose configuration has no addresses.
    */
   proceed(): void {
     const { leadership, configuration } = this.#raft.state;

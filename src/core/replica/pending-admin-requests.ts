@@ -24,7 +24,7 @@ const done: AdminOutcome = { type: 'done' };
 interface PendingAdminRequest {
   readonly request: AdminRequest;
   readonly deadlineMs: number;
-  /** Does the next steps that are possible now. Returns the outcome, or null while undecided. */
+  /** Advances the admin command as far as possible. Returns its outcome, or null while it is in progress. */
   proceed(): AdminOutcome | null;
 }
 
@@ -58,7 +58,7 @@ export class PendingAdminRequests {
     }
   }
 
-  /** Lets every command proceed. Call it whenever the state of Raft may have changed. */
+  /** Advances all pending admin commands and answers the finished ones. Call whenever Raft's state may have changed. */
   proceed(): void {
     if (this.#pending.length > 0) {
       this.#pending = this.#pending.filter((pending) => !this.#maybeAnswer(pending));
@@ -115,7 +115,7 @@ export class PendingAdminRequests {
     return () => {
       const { state } = this.#raft;
       if (state.leadership === leadership) return leadership.transfer ? null : { type: 'failed' };
-      // No leader is known yet. Keep waiting, unless this node is campaigning, which means nobody took over.
+      // While no new leader is known, keep waiting. If this node is campaigning, though, the transfer has failed.
       if (state.leaderId === null) return state.role === 'follower' ? null : { type: 'failed' };
       return state.leaderId === target ? done : { type: 'failed' };
     };
@@ -141,13 +141,13 @@ export class PendingAdminRequests {
       if ('refusal' in answer) return this.#outcomeOf(answer.refusal);
       rest.shift();
       index = answer.index;
-      // A change that was already in effect returns a committed index, so continue immediately.
+      // If the membership change was already in effect, there is no commit to wait for, so continue immediately.
       return state.commitIndex >= index ? proceed() : null;
     };
     return proceed;
   }
 
-  /** Null when the change must be proposed again later. */
+  /** Converts Raft's refusal of a membership change to the admin command's outcome, or null to retry later. */
   #outcomeOf(refusal: MembershipRefusal): AdminOutcome | null {
     if (refusal === 'notReady' || refusal === 'notCaughtUp') return null;
     return refusal === 'notLeader' ? this.#notLeader() : { type: 'refused', reason: refusal };

@@ -1,6 +1,6 @@
 /**
- * Linearizable reads in progress (6.4). This file only keeps track of them; the replica asks Raft
- * for their indexes and answers them. Reads in local mode do not pass here.
+ * Linearizable reads in progress (dissertation 6.4). This file only tracks them; the replica asks Raft for their read
+ * indexes and answers them. Reads in `local` mode, which may be stale, need no read index.
  */
 
 import type { Prng } from '../base/index.js';
@@ -8,17 +8,17 @@ import type { LeadershipProof, LogIndex, RaftState, ReadResult } from '../raft/i
 import type { Request } from './request.js';
 
 /**
- * Tracks reads through three phases: they are collected until the end of the turn, request a read index as a batch with
- * one readId, and then wait until that index is applied.
+ * Tracks reads through three phases: they are collected during one event loop turn, request a read index as a batch
+ * with one readId, and then wait until that index is applied.
  */
 export class PendingReads {
   readonly #gathered: Record<LeadershipProof, Request[]> = { round: [], lease: [] };
-  /** Batches that wait for a read index, by readId. */
+  /** The batches of reads whose ReadIndex request is unanswered, by the id of that request. */
   readonly #asked = new Map<number, ReadBatch>();
   /** Reads that wait until an index is applied, by that index. */
   readonly #waiting = new Map<LogIndex, WaitingRead[]>();
   #lastReadId: number;
-  /** A time before which no read in `#waiting` times out. It saves a search of the map. */
+  /** A lower bound on the deadlines of the reads in `#waiting`, so that most timeout checks need not scan them. */
   #waitingDeadlineMs = Number.POSITIVE_INFINITY;
 
   /**
@@ -109,9 +109,7 @@ export class PendingReads {
     return waiting;
   }
 
-  /**
-   * Removes and returns the reads that wait for an index up to `index`, which a snapshot covers.
-   */
+  /** Removes and returns the reads that wait for any entry up to `index`. Used after a snapshot is installed. */
   takeWaitingUpTo(index: LogIndex): Request[] {
     const covered = [...this.#waiting.keys()].filter((waitingIndex) => waitingIndex <= index);
     return covered.flatMap((waitingIndex) =>

@@ -10,7 +10,7 @@ export interface FinishedWrite {
   readonly index: LogIndex;
 }
 
-/** Finished writes are trimmed from the arrays in batches of this size, because trimming copies the rest. */
+/** Finished writes are trimmed from the queue in batches of this size, because trimming copies the whole queue. */
 const finishedMax = 4096;
 
 /**
@@ -22,7 +22,7 @@ const finishedMax = 4096;
  */
 export class PendingWrites {
   #term: Term | null = null;
-  /** Null where the write has finished, so that its values can be collected. */
+  /** The request of each write. A finished one is set to null, so that its arguments can be garbage-collected. */
   #requests: (Request | null)[] = [];
   #indexes: LogIndex[] = [];
   #deadlinesMs: number[] = [];
@@ -58,7 +58,7 @@ export class PendingWrites {
     return this.#term === term ? (this.#requests[this.#finished] as Request) : null;
   }
 
-  /** Like `find`, but also removes the request. */
+  /** Removes and returns the request that waits for this committed entry, or null if there is none. */
   take(entry: Entry): Request | null {
     return this.find(entry) && this.#takeFirst();
   }

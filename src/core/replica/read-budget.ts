@@ -10,16 +10,16 @@ import { LongTurns, trialSteps } from './long-turns.js';
 import type { ReplicaOptions } from './replica-options.js';
 import type { Request } from './request.js';
 
-/** The budget of key lookups per turn. The read that exceeds it still completes; later reads are postponed. */
+/** How many keys reads may look up per event loop turn. The read that exceeds it completes; later ones wait. */
 export const readKeysPerTurnMax = 8192;
 
-/** How many steps of `StateMachine.takeSteps` cost as much as one key lookup. */
+/** How many steps (units of work in scripts and long commands, about 10 ns each) cost as much as one key lookup. */
 const stepsPerKey = 16;
 
 export class ReadBudget {
   #keysLeft = readKeysPerTurnMax;
   #postponed: Request[] = [];
-  /** Read-only scripts that exceeded `trialSteps`, and must be announced as slow before they run again. */
+  /** Read-only scripts that proved slow on a first try. The peers must be warned of a pause before they run again. */
   readonly #long = new WeakSet<Request>();
   readonly #longTurns: LongTurns;
 
@@ -31,7 +31,7 @@ export class ReadBudget {
     return this.#postponed.length > 0;
   }
 
-  /** Runs a read and returns its reply, or postpones it and returns null. See `StateMachine.read` for the times. */
+  /** Runs a read at cluster time `nowMs`, or postpones it and returns null. The date is `nowMs + dateAheadMs`. */
   maybeRead(
     request: Request,
     machine: StateMachine,
@@ -54,7 +54,7 @@ export class ReadBudget {
     return null;
   }
 
-  /** Begins a turn with a new budget, and returns the reads that were postponed. */
+  /** Renews the read budget at the start of an event loop turn, and returns the reads that were postponed. */
   beginTurn(): readonly Request[] {
     this.#keysLeft = readKeysPerTurnMax;
     this.#longTurns.beginTurn();

@@ -3,7 +3,7 @@
 import { defaultRaftOptions, type RaftOptions } from '../raft/index.js';
 
 export interface ReplicaOptions extends RaftOptions {
-  /** How long a request may wait. Then a write is answered `uncertain`, and a read `notLeader`. */
+  /** The timeout of client requests. After it, a write is answered `uncertain` and a read `notLeader`. */
   readonly requestTimeoutMs: number;
   /** How long an admin command may take. Then it is answered `timedOut`. */
   readonly adminTimeoutMs: number;
@@ -43,7 +43,7 @@ export const defaultReplicaOptions: Omit<ReplicaOptions, 'id' | 'prngSeed'> = {
 };
 
 /**
- * While any key has a TTL, the leader logs the time at least this often. This bounds how far log time can fall back,
- * extending TTLs, when all nodes restart.
+ * While any key has a TTL, the leader appends a timestamped entry at least this often. When all nodes restart, the
+ * cluster's clock resumes from the last timestamp, so this bounds how far it falls back and extends TTLs.
  */
 export const logTimeLagMsMax = 500;

@@ -59,7 +59,7 @@ export class Replica {
   readonly #reads: PendingReads;
   readonly #readBudget: ReadBudget;
   readonly #entryApplier: EntryApplier;
-  /** How long a read waits for its index before the request is repeated. */
+  /** How long to wait for a reply before resending a ReadIndex request. */
   readonly #retryMs: number;
   #leadership: RaftState['leadership'] = null;
   readonly #answers = new TurnAnswers();
@@ -114,15 +114,12 @@ export class Replica {
     return this.#entryApplier.digests.upTo(this.raftState.lastApplied, this.machine);
   }
 
-  /**
-   * True when a snapshot before a stop would shorten the next start. A short log is left as it is.
-   * @internal
-   */
+  /** True when the log is long enough that a snapshot at shutdown would speed up the next start. @internal */
   get wantsSnapshotAtStop(): boolean {
     return this.#snapshotSchedule.isDueAtStop(this.raftState, this.machine);
   }
 
-  /** Calls `visit` with each waiting write whose entry is at `from` or later. */
+  /** Calls `visit` with each unanswered client write whose log index is `from` or higher. */
   visitWrites(from: LogIndex, visit: (request: Request, index: LogIndex) => void): void {
     this.#writes.visit(from, visit);
   }
@@ -139,13 +136,13 @@ export class Replica {
     );
   }
 
-  /** Takes one input. Its effects come with the next `takeEffects`. */
+  /** Handles one input, such as a message or a request. The next `takeEffects` returns the resulting I/O. */
   handle(input: Input): void {
     switch (input.type) {
       case 'clock':
         this.#raft.setClock(input.nowMs);
         this.#calendar.setDate(input.dateMs ?? null);
-        // Refresh now: applied entries may have advanced log time, and the next input may send messages immediately.
+        // Applied entries may have advanced the cluster's clock. Tell Raft before the next input sends a message.
         this.#raft.setLogTime(this.logTimeMs);
         break;
       case 'tick':
@@ -213,7 +210,7 @@ export class Replica {
     );
     for (const result of ready.readResults) this.#handleReadResult(result);
     this.#maybeSnapshot();
-    // If a membership change just completed, ask for another turn, because an admin command may be waiting for it.
+    // If a membership change just completed, ask to be called again: an admin command may be waiting for it.
     const isSettled = settledBefore !== settledConfigurationIndex(this.raftState);
     const hasMore =
       this.raftState.lastApplied < this.raftState.commitIndex ||
@@ -235,7 +232,7 @@ export class Replica {
       this.#read(request);
   }
 
-  /** Begins a snapshot when the log has grown enough (chapter 5), or on demand. */
+  /** Begins a snapshot when the log has grown enough (dissertation chapter 5), or an operator or a peer needs one. */
   #maybeSnapshot(): void {
     if (!this.#raft.maySnapshot) return;
     const isDue = this.#snapshotSchedule.isDue(this.raftState, this.machine);
@@ -265,7 +262,7 @@ export class Replica {
     this.#awaitCommit(request, index);
   }
 
-  /** Returns the answer to a write that must not be proposed. Null when it may be. */
+  /** Returns why a write is refused, such as `notLeader` or `outOfMemory`, or null if it may be proposed. */
   #writeRefusal({ command, client }: Request): Outcome | null {
     const { leadership, log, lastApplied } = this.raftState;
     if (!leadership || client.writeOrder === 'broken') return this.#notLeader();
@@ -274,7 +271,7 @@ export class Replica {
     const { keyspace } = this.machine;
     // Count unapplied entries too, because pipelining clients can build up a large backlog.
     const isFull = keyspace.usedBytes + log.bytesAfter(lastApplied) >= this.#options.maxMemoryBytes;
-    // Scripts are checked at run time instead, when it is known whether they allocate memory.
+    // For scripts, the memory limit is checked as they run, when it is known whether they allocate memory.
     const isCheckedLater = keyspace.rules.countsSizes && isScript(command);
     if (isFull && mayGrowMemory(command) && !isCheckedLater) return outOfMemory;
     if (this.#raft.isOverloaded || this.#largeWrites.isFull) return overloaded;
@@ -296,7 +293,7 @@ export class Replica {
     this.#writes.add(request, index, this.raftState.currentTerm, this.#deadlineMs());
   }
 
-  /** Appends further parts of large writes, except during a leadership transfer (3.10). */
+  /** Continues appending writes that span several entries, except in a leadership transfer (dissertation 3.10). */
   #proceedWithLargeWrites(): void {
     if (this.#largeWrites.isEmpty) return;
     if (!this.raftState.leadership || this.#raft.transferTarget !== null) return;
@@ -320,7 +317,7 @@ export class Replica {
     for (const request of held) this.#handleRequest(request);
   }
 
-  /** Fails the queued large writes and the writes held behind them, none of which can still take effect. */
+  /** Fails the queued large writes and their connections' later writes, none of which can still take effect. */
   #dropLargeWrites(outcome: Outcome): void {
     for (const request of this.#largeWrites.takeAll()) {
       if (request.command.spec.kind === 'write') this.#answers.add(request, outcome);
@@ -359,14 +356,14 @@ export class Replica {
     }
   }
 
-  /** A read must see what is committed, and what its own connection wrote before it. */
+  /** Serves a read once both `readIndex` and its connection's earlier writes are applied. */
   #readAt(request: Request, readIndex: LogIndex): void {
     const index = Math.max(readIndex, ownWriteIndex(request, this.raftState)) as LogIndex;
     if (index <= this.raftState.lastApplied) this.#read(request);
     else this.#reads.waitFor(index, request, this.#deadlineMs());
   }
 
-  /** The next leader may or may not commit what this one proposed, so those writes are uncertain. */
+  /** Handles gaining or losing leadership. Pending writes are answered `uncertain`: a new leader may commit them. */
   #handleLeadershipChange(): void {
     this.#leadership = this.raftState.leadership;
     if (this.#leadership) this.#logClock.raiseToLog();
@@ -395,7 +392,7 @@ export class Replica {
       this.#raft.propose(encodeTime(this.logTimeMs));
   }
 
-  /** Returns the time of the next time entry, in ms of this leader's clock. Infinity when none is due. */
+  /** Returns when, on its own clock, this leader must append a timestamp entry so that keys expire, or Infinity. */
   #nextTimeProposalMs(): number {
     const { leadership, log, lastApplied, nowMs } = this.raftState;
     const { nextDeadlineMs } = this.machine.keyspace;
@@ -409,7 +406,7 @@ export class Replica {
     return this.raftState.nowMs + this.#options.requestTimeoutMs;
   }
 
-  /** A leader refuses a read only when too many are pending. */
+  /** Returns the answer to a read whose ReadIndex was refused. On a leader, the cause is too many pending reads. */
   #readRefusal(): Outcome {
     return this.raftState.leadership ? overloaded : this.#notLeader();
   }

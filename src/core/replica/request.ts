@@ -10,8 +10,8 @@ export interface RequestClient {
   lastWriteIndex: LogIndex;
   readMode: ReadMode;
   /**
-   * Used when the node retries this client's writes. A `notLeader` or `uncertain` outcome sets it to `broken`, which
-   * refuses all further writes so that none overtakes the retry. The retrying code resets it to `kept`.
+   * Keeps a client's writes in order when the node retries them. A `notLeader` or `uncertain` outcome sets `broken`;
+   * further writes are then refused, so that none overtakes the retry, until the retrying code resets it to `kept`.
    */
   writeOrder?: 'kept' | 'broken' | null;
 }
@@ -20,7 +20,7 @@ export interface RequestClient {
 export interface Request {
   readonly command: Command;
   readonly client: RequestClient;
-  /** Makes a write take effect once, however often it is sent (6.3). Null without a session. */
+  /** The client id and serial number that make a retried write apply only once (dissertation 6.3), if any. */
   readonly session: SessionSerial | null;
 }
 

@@ -8,22 +8,22 @@ import { type NodeId, peersOf, type RaftState } from '../raft/index.js';
 
 export class RuleSetAgreement {
   readonly #peersRunSameVersion: boolean;
-  /** The latest rule set that each connected peer supports. */
+  /** The newest rule set (version of the command limits and costs) that each connected peer supports. */
   readonly #announced = new Map<NodeId, number>();
 
   constructor(peersRunSameVersion: boolean) {
     this.#peersRunSameVersion = peersRunSameVersion;
   }
 
-  /** Records the newest rule set that a peer supports. Pass null on disconnect: the peer may return downgraded. */
+  /** Records the newest version of command limits that a peer supports. Pass null on disconnect: it may downgrade. */
   announce(peer: NodeId, ruleSetMax: number | null): void {
     if (ruleSetMax === null) this.#announced.delete(peer);
     else this.#announced.set(peer, ruleSetMax);
   }
 
   /**
-   * Returns the rule set that the next entry should switch to, or null to keep the current one. Learners must support
-   * it too, because they apply the log. A disconnected member blocks the upgrade, because its version is unknown.
+   * Returns the rule set (version of the command limits and costs) that the next entry should switch to, or null. All
+   * members must support it, even learners, as they apply the log. A disconnected member blocks the upgrade.
    */
   next({ id, configuration }: Readonly<RaftState>, machine: StateMachine): number | null {
     const current = machine.keyspace.rules.number;

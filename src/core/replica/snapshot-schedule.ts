@@ -1,6 +1,6 @@
 /**
- * Decides when a replica writes its next snapshot (chapter 5). Raft decides whether one may begin now.
- * Section numbers: Ongaro's dissertation, "Consensus: Bridging Theory and Practice" (2014).
+ * Decides when the log has grown enough for a replica to take its next snapshot (dissertation chapter 5).
+ * `Raft.maySnapshot` decides whether one may begin now.
  */
 
 import type { StateMachine } from '../kv/index.js';
@@ -8,19 +8,19 @@ import { type Entry, entryBytes, type RaftState } from '../raft/index.js';
 import type { ReplicaOptions } from './replica-options.js';
 
 /**
- * The entry count triggers a snapshot only at this many entries per key, and per byte of state above
+ * For the number of log entries to trigger a snapshot, there must be this many per key, and per byte of state beyond
  * `smallStateBytesMax`. Otherwise a large store would be rewritten after relatively few writes.
  */
 const logEntriesPerKeyMin = 1 / 2;
 const logEntriesPerByteMin = 1 / 512;
 const smallStateBytesMax = 1024 * 1024;
 
-/** At shutdown, a snapshot is taken if the log has reached this fraction of the normal size threshold. */
+/** At shutdown, a snapshot is taken if the log has reached this fraction of the size that normally triggers one. */
 const stopShare = 1 / 64;
 
-/** On an idle node, a snapshot is due at this fraction of the normal size threshold. */
+/** An idle node takes a snapshot once its log reaches this fraction of the size that normally triggers one. */
 const idleShare = 1 / 16;
-/** A node counts as idle while its log grows by less than this fraction of the normal size threshold. */
+/** A node counts as idle while its log grows by less than this fraction of the size that triggers a snapshot. */
 const idleGrowthShareMax = 1 / 1024;
 /** How long log growth must stay low for a node to count as idle, in maximum election timeouts. */
 const idleTimeouts = 5;
@@ -42,7 +42,7 @@ export class SnapshotSchedule {
     this.#appliedBytes += entryBytes(entry);
   }
 
-  /** Must be called when a snapshot begins, and when one has been installed. */
+  /** Resets the count of log growth. Must be called when a snapshot begins, and when one has been installed. */
   restart(): void {
     this.#appliedBytes = 0;
     this.#idleFromBytes = 0;

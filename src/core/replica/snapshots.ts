@@ -1,6 +1,6 @@
 /**
- * The state machine's side of snapshots (chapter 5): serializes the state in slices, and restores it from received
- * chunks. Storing and sending the chunks is in src/core/raft/snapshots.
+ * The state machine's side of snapshots (dissertation chapter 5): serializes the state a chunk at a time, and restores
+ * it from received chunks. Storing and sending the chunks is in src/core/raft/snapshots.
  */
 
 import { assertPresent } from '../base/index.js';
@@ -36,12 +36,12 @@ export class Snapshots {
     this.#own = { slices: machine.beginSnapshot(), staging: this.#raft.state.staging };
   }
 
-  /** True when Raft is ready for the next slice of the local snapshot. */
+  /** True when this node is taking a snapshot and Raft is ready for its next chunk. */
   get hasMore(): boolean {
     return this.#own !== null && this.#raft.wantsChunk;
   }
 
-  /** Serializes the next slice if Raft has room for it. One slice per turn keeps the event loop responsive. */
+  /** Serializes the next snapshot chunk if Raft has room for it. One per call keeps the event loop responsive. */
   proceed(): void {
     if (!this.#own) return;
     if (this.#own.staging !== this.#raft.state.staging) {
@@ -55,7 +55,7 @@ export class Snapshots {
     }
   }
 
-  /** Restores from chunks that a leader sent. Chunk 0 starts over. */
+  /** Loads chunks of the leader's snapshot into a new state machine. Chunk 0 discards any partly loaded one. */
   receive(chunks: readonly SnapshotChunk[]): void {
     for (const { number, data } of chunks) {
       if (number === 0) this.#restorer = this.#newRestorer();
@@ -63,7 +63,7 @@ export class Snapshots {
     }
   }
 
-  /** Returns the state that was received, and drops the node's own unfinished snapshot. */
+  /** Returns the state machine restored from the leader's snapshot, and cancels any unfinished local snapshot. */
   takeRestored(): StateMachine {
     const restorer = assertPresent(this.#restorer, 'no snapshot was received');
     this.#restorer = null;

@@ -8,15 +8,15 @@ import type { StateMachine } from '../kv/index.js';
 import type { LogIndex } from '../raft/index.js';
 
 const intervalMs = 1000;
-/** The number of digests kept, one per second. Nodes further apart are compared once they have caught up. */
+/** How many state hashes (one per second) are kept to compare with peers. A peer further behind must catch up. */
 const keptMax = 32;
 
 export class StateDigests {
-  /** Digests by log index, oldest first. */
+  /** Hashes of the state machine's contents by log index, oldest first. */
   readonly #kept = new Map<LogIndex, number>();
   #interval = 0;
 
-  /** Must be called after each entry that the machine has applied. */
+  /** Records a hash of the state once per second of the cluster's clock. Must be called after each applied entry. */
   applied(index: LogIndex, machine: StateMachine): void {
     const interval = Math.floor(machine.logTimeMs / intervalMs);
     if (interval === this.#interval) return;

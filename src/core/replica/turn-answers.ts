@@ -1,4 +1,4 @@
-/** Collects the answers to clients during one turn, and builds those for writes whose outcome is unknown. */
+/** Buffers answers to clients until `Replica.takeEffects`, and builds the answers for writes of unknown outcome. */
 
 import type { LogIndex } from '../raft/index.js';
 import type { Effects, UncertainWrites } from './effects.js';
@@ -32,7 +32,7 @@ export class TurnAnswers {
     this.#uncertain.push({ from: first.index, to: last.index, reason: cause });
   }
 
-  /** Returns the answers since the last call. */
+  /** Removes and returns the buffered answers to clients. */
   take(): Pick<Effects, 'answers' | 'uncertain'> {
     const taken = { answers: this.#answers, uncertain: this.#uncertain };
     this.#answers = [];

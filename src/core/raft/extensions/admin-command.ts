@@ -11,16 +11,16 @@ import type { MembershipChange, MembershipRefusal } from './membership.js';
 export type AdminCommand =
   /** Takes a snapshot on the node that receives the command (chapter 5). */
   | { readonly type: 'snapshot' }
-  /** Transfers leadership (3.10). This command and all below are for the leader. */
+  /** Transfers leadership to `target` (3.10). Like membership changes, it must be sent to the leader. */
   | { readonly type: 'transfer'; readonly target: NodeId }
   /** Adds a server as a learner, and promotes it once it has caught up (4.2.1). */
   | { readonly type: 'addVoter'; readonly id: NodeId; readonly address?: string }
   | MembershipChange;
 
 /**
- * `done`: the command took effect, now or earlier. `nothingNew`: there is nothing new to snapshot.
- * `notLeader`: nothing was changed, or the change may still happen; asking again does no harm.
- * `failed`: the target of a transfer did not take over. `timedOut`: the change may still happen.
+ * The result of an admin command. `done`: it took effect, now or earlier. `nothingNew`: there is nothing new to
+ * snapshot. `notLeader`: it may or may not take effect, and is safe to retry. `failed`: the target of a leadership
+ * transfer did not take over. `timedOut`: it may still take effect.
  */
 export type AdminOutcome =
   | { readonly type: 'done' | 'nothingNew' | 'failed' | 'timedOut' }

@@ -32,7 +32,7 @@ export function recordChunkContact({ nowMs }: RaftState, progress: Progress): vo
   progress.contactAtMs = nowMs;
 }
 
-/** Returns when a heartbeat round began. For confirmed rounds, the latest confirmed start is precise enough. */
+/** Returns when a heartbeat round began. Rounds that a majority has answered share the latest one's start time. */
 function startOf({ unconfirmed, confirmedStartMs }: Rounds, round: number): number {
   return unconfirmed.find(({ number }) => number === round)?.startMs ?? confirmedStartMs;
 }

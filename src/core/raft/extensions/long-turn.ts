@@ -16,7 +16,7 @@ import type { NodeId } from '../types.js';
 /**
  * Sends a pending announcement that this node is about to block: a follower notifies its leader, and a leader all
  * peers. A leader also extends its own CheckQuorum deadline, because it cannot receive replies meanwhile. Call this
- * last in a turn, because a later AppendEntries would cancel the followers' extended timeouts.
+ * after queuing all other messages: a later AppendEntries would cancel the followers' extended timeouts.
  */
 export function maybeSendLongTurn(state: RaftState): void {
   if (state.announcedMs === 0) return;
@@ -55,7 +55,7 @@ function excuseUntil(progress: Progress, untilMs: number): void {
   progress.excusedUntilMs = Math.max(progress.excusedUntilMs, untilMs);
 }
 
-/** Extends the timeout for a sender that is about to block, if it is this node's leader or follower. */
+/** Handles a warning that this node's leader or follower will block on a slow command, by waiting longer for it. */
 export function handleLongTurn(state: RaftState, { from, term, forMs }: LongTurn): void {
   if (term !== state.currentTerm) return;
   const untilMs = state.nowMs + forMs;
@@ -66,7 +66,7 @@ export function handleLongTurn(state: RaftState, { from, term, forMs }: LongTurn
   resetElectionTimer(state, forMs);
 }
 
-/** Cancels the leader's timeout extension after its connection broke, which suggests a crash rather than a pause. */
+/** Stops waiting out a pause that the leader announced. Called when its connection breaks, as in a crash. */
 export function endLongTurn(state: RaftState): void {
   if (state.leaderHeardAtMs <= state.nowMs) return;
   state.leaderHeardAtMs = state.nowMs;

@@ -21,7 +21,7 @@ import type { AddressesById, Configuration, LogIndex, NodeId } from '../types.js
 import { startRound } from './read-index.js';
 import { bestTransferTarget, sendTimeoutNow } from './transfer.js';
 
-/** A change of one server, so that majorities before and after it always share a server (4.1). */
+/** A membership change. It affects only one server, so that the old and new majorities always overlap (4.1). */
 export type MembershipChange =
   /** A server that is to become a voter first receives the log as a learner (4.2.1). */
   | { readonly type: 'addLearner'; readonly id: NodeId; readonly address?: string }
@@ -108,7 +108,7 @@ function refusalOfAll(state: RaftState, leadership: Leadership): MembershipRefus
   // Require a committed no-op. Otherwise two leaders could each use a different new configuration, with disjoint
   // majorities (the erratum to 4.1, raft-dev 2015).
   const isReady = commitIndex >= leadership.noopIndex && commitIndex >= log.configurationIndex;
-  // A leader that has just been removed changes nothing either: it is about to step down.
+  // A leader that was just removed from the cluster may not change the membership: it is about to step down.
   return isReady && isVoter(state.configuration, state.id) ? null : 'notReady';
 }
 

@@ -83,7 +83,7 @@ export function maybeStartReadRound(state: RaftState): void {
   startRound(state);
 }
 
-/** Begins a round when the next heartbeat is due (3.4). */
+/** Starts a new round of heartbeats to all peers once the heartbeat interval has passed (3.4). */
 export function maybeSendHeartbeats(state: RaftState): void {
   const { leadership } = state;
   if (!leadership || state.nowMs < leadership.heartbeatDeadlineMs) return;
@@ -107,13 +107,13 @@ export function startRound(state: RaftState): void {
 /** The maximum number of unconfirmed rounds. With CheckQuorum, a leader steps down long before reaching it. */
 const roundsMax = 64;
 
-/** Merges the oldest round into the next: its reads may be confirmed later, but never too early. */
+/** Drops the oldest heartbeat round and moves its reads to the next, which is safe because it only delays them. */
 function mergeOldestRounds(unconfirmed: Round[]): void {
   const oldest = unconfirmed.shift();
   unconfirmed[0]?.reads.unshift(...(oldest?.reads ?? []));
 }
 
-/** 6.4 step 1: before this is true, a leader does not know what earlier leaders have committed. */
+/** True once the leader's no-op is committed. Only then does it know what earlier leaders committed (6.4). */
 export function hasCommittedInCurrentTerm(state: RaftState): boolean {
   const { noopIndex } = assertPresent(state.leadership, 'only a leader has a no-op');
   return state.commitIndex >= noopIndex;

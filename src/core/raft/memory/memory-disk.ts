@@ -37,9 +37,7 @@ export class MemoryDisk {
   /** The chunks of the current snapshot. */
   chunks: readonly SnapshotChunk[] = [];
   writing: Persist | null = null;
-  /**
-   * Counts the writes, so that the completion of a write that a crash lost is recognised as stale.
-   */
+  /** Numbers the disk writes, so that a caller can ignore the completion of a write that was lost in a crash. */
   writeNumber = 0;
   /** The chunks of the snapshot that is being written. */
   #staged: SnapshotChunk[] = [];
@@ -91,7 +89,7 @@ export class MemoryDisk {
   }
 
   /**
-   * Returns all chunks of the snapshot that these chunks complete.
+   * Returns a whole new snapshot: the chunks written so far, followed by its final chunks, `last`.
    * @example const all = disk.chunksWith(persist.snapshot?.chunks ?? []);
    */
   chunksWith(last: readonly SnapshotChunk[]): readonly SnapshotChunk[] {

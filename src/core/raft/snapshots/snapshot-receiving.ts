@@ -19,7 +19,7 @@ import {
   sendChunkReply,
 } from './snapshot.js';
 
-/** Figure 5.3, receiver implementation, up to the write of the chunk. */
+/** Checks a snapshot chunk from the leader and, if it is the next one, queues it for the disk (Figure 5.3). */
 export function handleInstallSnapshot(state: RaftState, message: InstallSnapshot): void {
   if (message.term < state.currentTerm) {
     rejectStaleLeader(state, message);

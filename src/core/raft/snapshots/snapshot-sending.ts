@@ -48,7 +48,7 @@ export function maybeResendChunks(state: RaftState, peer: NodeId, progress: Prog
     return;
   }
   sending.windowChunks = 1;
-  // Use the lower number: a delayed reply may have acknowledged chunks that the peer then lost in a crash.
+  // `ackedChunks` may be too high: a delayed reply may have acknowledged chunks that the peer lost in a crash.
   sendAgainFrom(state, peer, sending, Math.min(sending.ackedChunks, sending.requestedChunk));
 }
 

@@ -17,8 +17,8 @@ import { type LogBase, type LogIndex, maxIndex, type NodeId } from '../types.js'
 const readerPatienceTimeouts = 4;
 
 /**
- * The snapshot bytes that a disk write may carry per byte of unsynced entries. At this ratio, snapshots are throttled
- * only under light load. A ratio of 8 cost 17% of throughput under heavy load, because more writes fsynced two files.
+ * Throttles snapshots: a disk write may carry this many snapshot bytes per byte of unsynced entries. This only takes
+ * effect under light load. With 8, heavy load lost 17% of throughput, as more writes fsynced both log and snapshot.
  */
 const snapshotPace = 128;
 
@@ -66,8 +66,8 @@ export function wantsChunk(state: Readonly<RaftState>): boolean {
 }
 
 /**
- * Returns how many snapshot chunks the next disk write may carry. Chunks delay client entries in the same write, so
- * under load it is one, plus enough to outpace the log. No throttling applies when idle or a peer needs the snapshot.
+ * Returns how many snapshot chunks the next disk write may carry. Chunks delay the entries written with them, so it is
+ * one, plus enough to outpace log growth. It is the maximum when the log is idle or a peer needs the snapshot.
  */
 function chunksForNextWrite(state: Readonly<RaftState>, { logGrewAtMs }: Staging): number {
   const { log, durable, nowMs, options } = state;
@@ -126,7 +126,7 @@ export function takeSnapshotPersist(state: RaftState): SnapshotPersist | null {
  * that is still being read.
  */
 function mayInstall(state: RaftState, { snapshot, leaderId }: Staging): boolean {
-  // A commit may be ahead of the node's own disk (10.2.1): the log on the disk must catch up first.
+  // A local snapshot may cover entries committed before this node synced them (10.2.1). Wait until they are.
   if (leaderId === null) {
     return state.durable.lastIndex >= snapshot.index && !isSnapshotInUse(state);
   }
