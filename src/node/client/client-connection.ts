@@ -32,7 +32,7 @@ export class ConnectionClosed extends Error {
 
 const foreignBytesKept = 16;
 
-/** The sockets that each signal closes. One listener serves them all, however many are open. */
+/** The sockets to close when each AbortSignal fires, so that a signal needs only one abort listener. */
 const socketsBySignal = new WeakMap<AbortSignal, Set<Socket>>();
 
 /** Replaces Node's `signal` socket option, which leaks its abort listener when the socket closes. */
@@ -90,7 +90,7 @@ export class ClientConnection {
     return this.#socket.readyState === 'open';
   }
 
-  /** Sends one command; see `askAll`. */
+  /** Sends one command and resolves with its reply. If this rejects, the command may still have taken effect. */
   async ask(args: readonly ByteString[]): Promise<RespReply> {
     const [reply] = await this.askAll([args]);
     return assertPresent(reply, 'each command has a reply');

@@ -1,4 +1,4 @@
-/** Authenticates to a node. A password file may have two decodings, so the second is tried after WRONGPASS. */
+/** Authenticates to a node. A password file with a BOM or in UTF-16 can be decoded in two ways, so both are tried. */
 
 import { type ByteString, toUtf8 } from '../../core/base/index.js';
 import type { NodeSettings } from '../../core/control/index.js';
@@ -6,7 +6,7 @@ import type { RespReply } from './client-connection.js';
 
 export type Passwords = Pick<NodeSettings, 'password' | 'passwordAlias'>;
 
-/** Returns the reply to the last AUTH, or null when there is no password. */
+/** Sends AUTH, retrying with `passwordAlias` on WRONGPASS. Returns the last reply, or null without a password. */
 export async function logIn(
   { password, passwordAlias }: Passwords,
   ask: (words: readonly ByteString[]) => Promise<RespReply>,

@@ -13,7 +13,7 @@ export class ByteReader {
   readonly #bytes: ByteString;
   #at = 0;
 
-  /** A buffer is copied. */
+  /** Copies `bytes` if it is a buffer, so the caller may reuse that buffer. */
   constructor(bytes: ByteString | Uint8Array) {
     this.#bytes = typeof bytes === 'string' ? bytes : toByteString(bytes);
   }
@@ -61,7 +61,7 @@ export class ByteReader {
     return bytes;
   }
 
-  /** Returns the bytes that were read from the offset `from` on, as a view. */
+  /** Returns a slice of the input, from offset `from` to the current read position. */
   since(from: number): ByteString {
     return this.#bytes.slice(from, this.#at);
   }

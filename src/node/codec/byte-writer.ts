@@ -50,7 +50,7 @@ export class ByteWriter {
     return bytes;
   }
 
-  /** Like `takeString`, but returns a newly allocated buffer. */
+  /** Returns what has been written as a newly allocated buffer, and empties the writer. */
   take(): Uint8Array<ArrayBuffer> {
     return toBuffer(this.takeString());
   }

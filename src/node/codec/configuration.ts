@@ -42,7 +42,7 @@ export function writeText(writer: ByteWriter, text: string): void {
   writer.bytes(Buffer.from(text).toString('latin1'));
 }
 
-/** @throws {LetoError} LETO_DATA_DAMAGED */
+/** @throws {LetoError} LETO_DATA_DAMAGED when the text's length prefix is malformed or exceeds the input */
 export function readText(reader: ByteReader): string {
   return Buffer.from(reader.bytes(), 'latin1').toString();
 }

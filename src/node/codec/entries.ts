@@ -6,9 +6,7 @@ import { type ByteReader, damaged } from './byte-reader.js';
 import type { ByteWriter } from './byte-writer.js';
 import { RecentRuns } from './recent-runs.js';
 
-/**
- * A kind is stored as its position here, so the order must not change; add new kinds at the end.
- */
+/** An entry's kind is encoded as its index in this array, so never reorder it; add new kinds at the end. */
 const kinds: readonly EntryKind[] = ['noop', 'command', 'configuration'];
 
 /** A cache of encoded entries, shared by the storage and all peer connections of this thread's node. */

@@ -6,7 +6,7 @@
 import type { ByteString } from '../../core/base/index.js';
 import type { Entry } from '../../core/raft/index.js';
 
-/** The cache is small: storage reuses a run almost immediately, and older runs only burden the garbage collector. */
+/** How many encoded batches of log entries to cache. Reuse is almost immediate, so more would only burden the GC. */
 const runsMax = 8;
 
 interface RecentRun {
@@ -30,7 +30,7 @@ export class RecentRuns {
   }
 
   /**
-   * Returns a cached run that matches `entries` starting at position `from`. Comparing the first and last entry by
+   * Returns the cached encoding of consecutive entries that start at `entries[from]`. Comparing the first and last by
    * identity is enough, because logs that share an entry are equal up to that entry (dissertation 3.5).
    */
   find(entries: readonly Entry[], from: number): RecentRun | undefined {

@@ -10,12 +10,12 @@ import { cachedDataVersionTag } from 'node:v8';
 import { Script } from 'node:vm';
 import { threadId } from 'node:worker_threads';
 
-/** When a cache was saved. V8 caches only the functions that have run, so `used` is better than just `loaded`. */
+/** Whether a V8 code cache was saved after the module was used, or only loaded. `used` holds more compiled code. */
 type CachePhase = 'used' | 'loaded';
 
 interface CachedModule<Exports> {
   readonly exports: Exports;
-  /** Writes the cache, unless there is one. A folder that cannot be written only makes the next start slower. */
+  /** Saves the module's V8 code cache, unless one exists. In a read-only folder, the next start is merely slower. */
   saveCache(phase: CachePhase): void;
 }
 

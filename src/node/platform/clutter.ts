@@ -4,7 +4,7 @@ import { readdir, rmdir, stat } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import { deleteFile } from './held-files.js';
 
-/** In lower case. */
+/** The lowercase names of files and folders that operating systems create on their own. */
 const clutterNames = new Set([
   // macOS
   '.ds_store',
@@ -57,6 +57,6 @@ export async function deleteFolderIfEmpty(folder: string): Promise<void> {
       await (entry.isDirectory() ? rmdir : deleteFile)(join(folder, entry.name));
     await rmdir(folder);
   } catch {
-    // An empty folder does no harm.
+    // Deletion is best effort: leaving an empty folder behind is harmless.
   }
 }

@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import { getEnvironmentData, setEnvironmentData } from 'node:worker_threads';
 import { isWindows } from './system.js';
 
-/** The limit to assume where the system does not reveal it. It is the default of macOS. */
+/** The open file limit to assume when the real one cannot be read. It is the macOS default. */
 const defaultDescriptorsMax = 256;
 const shellMsMax = 5000;
 const sharedName = 'leto-cluster descriptorsMax';

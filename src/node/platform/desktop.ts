@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs';
 import { homedir, release, tmpdir } from 'node:os';
 import { isMacOs, isWindows } from './system.js';
 
-/** False on macOS, Windows and WSL, which have openers of their own. */
+/** True where files are opened with xdg-open. macOS, Windows and WSL use other commands. */
 export function usesXdgOpen(): boolean {
   return !isMacOs && !isWindows && !/microsoft/i.test(release());
 }

@@ -1,4 +1,4 @@
-/** How the system locks a file, as LevelDB does with its file LOCK. */
+/** Platform differences in file locking, which LevelDB uses on its LOCK file. */
 
 import { isWindows } from './system.js';
 

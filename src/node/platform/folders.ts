@@ -1,4 +1,4 @@
-/** Creates folders, and makes the names in them durable. */
+/** Creates folders, and fsyncs them so that their directory entries survive a power loss. */
 
 import { existsSync, fsync, statSync } from 'node:fs';
 import { mkdir, open } from 'node:fs/promises';
@@ -7,7 +7,7 @@ import { promisify } from 'node:util';
 import { checkPathNames } from './special-paths.js';
 import { codeOf, isWindows } from './system.js';
 
-/** Windows ignores the mode: there a folder inherits the permissions of its parent. */
+/** Makes new folders private to this user. Windows ignores it, and applies the parent folder's permissions. */
 const folderMode = 0o700;
 
 /**

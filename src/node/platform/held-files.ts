@@ -10,7 +10,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { codeOf } from './system.js';
 import { isMissing } from './system-errors.js';
 
-/** The pauses between tries, 2 s in all. A permanent error has the same code, and is thrown after the last one. */
+/** The delays between retries on a busy file, 2 s in all. Permanent errors have the same codes, so they wait too. */
 const pausesMs = [5, 15, 30, 50, 100, 200, 400, 400, 400, 400];
 
 const heldCodes = ['EPERM', 'EACCES', 'EBUSY'];
@@ -18,7 +18,7 @@ const heldCodes = ['EPERM', 'EACCES', 'EBUSY'];
 type ErrorTest = (error: unknown) => boolean;
 
 const isHeld: ErrorTest = (error) => heldCodes.includes(codeOf(error));
-/** Also retries ENOTEMPTY, because a deleted file stays in its folder until its last handle is closed. */
+/** Whether to retry deleting a folder. ENOTEMPTY counts, because a deleted file stays until its last handle closes. */
 const isHeldInside: ErrorTest = (error) => isHeld(error) || codeOf(error) === 'ENOTEMPTY';
 
 /** Retries `task` for up to 2 s while it fails with a transient error. */

@@ -3,7 +3,7 @@
 import { existsSync, fstatSync, readdirSync, statSync } from 'node:fs';
 import { isMacOs, isWindows } from './system.js';
 
-/** Returns false where the system lists no descriptors, as on Windows or in a sandbox. */
+/** True if this process has the file open. False if descriptors cannot be listed, as on Windows or in a sandbox. */
 export function isOpenInProcess(path: string): boolean {
   if (isWindows || !existsSync(path)) return false;
   const file = statSync(path, { bigint: true });

@@ -18,9 +18,9 @@ export function fitsSocket(path: string): boolean {
 }
 
 /**
- * Makes the server listen, and passes each connection of this user to `accept`. Resolves to a function that closes
- * the server and deletes the path, or to null when the path exists: its owner is running, or was killed.
- * @throws the error of the system
+ * Listens at `path`, and passes connections from this OS user to `accept`. Resolves to a function that closes the
+ * server and deletes the path, or to null if another server, running or killed, has already created the path.
+ * @throws any other system error
  */
 export async function listenLocally(
   server: Server,

@@ -1,4 +1,4 @@
-/** What LevelDB, the only native code, needs of the system. */
+/** Platform limits and build advice for LevelDB, the only native dependency. */
 
 import { isMacOs, isWindows } from './system.js';
 

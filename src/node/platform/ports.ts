@@ -1,8 +1,8 @@
-/** Why a TCP port is not available. */
+/** Builds the error message for a TCP port that is in use or reserved. */
 
 import { isWindows } from './system.js';
 
-/** Explains an error of `listen` that another port would avoid. Null for any other error. */
+/** Returns a message if the `listen` error `code` means that the port is in use or reserved; otherwise null. */
 export function whyPortIsTaken(port: number, code: string | undefined): string | null {
   if (code === 'EADDRINUSE') return `port ${port} is in use by another program`;
   // Windows has no privileged ports. Hyper-V, WSL and Docker reserve ranges, which change with each boot.

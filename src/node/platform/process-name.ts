@@ -7,7 +7,7 @@ import { createHash } from 'node:crypto';
 import { readFileSync, readlinkSync } from 'node:fs';
 import { hostname } from 'node:os';
 
-/** Returns the name of this process: `<space>-<pid>-<start>`. */
+/** Returns a unique name for this process: `<hash of host and pid namespace>-<pid>-<start time>`. */
 export function ownProcess(): string {
   const { pid } = process;
   return `${processSpace()}-${pid}-${startOf(pid) ?? 0}`;

@@ -16,7 +16,7 @@ export interface ProgramTree {
 
 type TreeOptions = Pick<SpawnOptions, 'env' | 'stdio'> & { readonly cwd: string };
 
-/** A program that cannot be started throws, or its `child` emits `error`, as with `spawn`. */
+/** Starts a program that can be killed with its descendants. On failure it throws, or `child` emits `error`. */
 export function startProgramTree(command: readonly string[], options: TreeOptions): ProgramTree {
   const [program = '', ...words] = command;
   return (isWindows ? startOnWindows : startInGroup)(program, words, options);

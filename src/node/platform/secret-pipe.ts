@@ -14,12 +14,12 @@ const secretCharacters = 64;
 /** How long a client may take to send the secret. */
 const secretMsMax = 5000;
 
-/** The name is random, so that no other user can take it first. */
+/** Returns a name for a Windows named pipe. It is random, so that no other user can take it first. */
 export function newPipeName(): string {
   return `\\\\.\\pipe\\leto-cluster-${randomBytes(16).toString('hex')}`;
 }
 
-/** The Windows implementation of `listenLocally`, with the same contract. */
+/** Listens on a named pipe, and stores its name and secret at `path`. Resolves to null if `path` already exists. */
 export async function listenOnPipe(
   server: Server,
   { path, pipe }: { readonly path: string; readonly pipe: string },

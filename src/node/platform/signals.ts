@@ -1,4 +1,4 @@
-/** What the signals mean on this system. */
+/** The process signals for shutdown and reload on this platform, and whether it has job control. */
 
 import { isWindows } from './system.js';
 

@@ -28,7 +28,7 @@ export function pathExists(path: string): boolean {
   }
 }
 
-/** Matches the message, because LevelDB has one code for all system errors, and threads pass on only the message. */
+/** Detects descriptor exhaustion by message: LevelDB has one code for all system errors, and threads drop the code. */
 const shortage = /\b(EMFILE|ENFILE)\b|too many open files/i;
 
 /** True when `error`, or what caused it, is a lack of file descriptors. */

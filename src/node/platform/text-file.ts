@@ -15,14 +15,14 @@ import { codeOf } from './system.js';
 
 /** The size limit for a kind of file, and how to report errors about it. */
 export interface FileKind {
-  /** Precedes the path in messages, such as `-config` or `the lesson`. */
+  /** What error messages call the file before giving its path, such as `-config`. */
   readonly label: string;
   readonly bytesMax: number;
-  /** The code of every error thrown about such a file. */
+  /** The LetoError code to use when the file is unreadable or invalid. */
   readonly code: ErrorCode;
 }
 
-/** The size limit for hand-written files: settings, passwords, secrets, lessons and cluster.json. */
+/** The size limit for hand-written files: settings, passwords, secrets, tutorial lessons and cluster.json. */
 export const typedFileBytesMax = 1024 ** 2;
 
 const chunkBytes = 64 * 1024;
@@ -96,7 +96,7 @@ export function encodeAs(text: string, encoding: TextEncoding): Buffer {
     : Buffer.from(text, encoding);
 }
 
-/** `problem` completes the sentence "<label> <path> ...". */
+/** Returns an error with the message "<label> <path> <problem>". */
 export function fileError(path: string, { label, code }: FileKind, problem: string): LetoError {
   return new LetoError(code, `${label} ${path} ${problem}`);
 }

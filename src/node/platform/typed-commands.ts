@@ -27,7 +27,7 @@ export function pythonName(): string {
   return isOnPath('py.exe') ? 'py' : 'python';
 }
 
-/** Builds of Redis for Windows have no Unix sockets that Node can reach, and cannot be paused by a signal. */
+/** Whether we can manage a real redis-server. On Windows, Node cannot reach its Unix socket or pause it by signal. */
 export const runsRedis = !isWindows;
 
 export const redisInstallAdvice = isWindows

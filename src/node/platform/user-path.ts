@@ -10,7 +10,7 @@ import { badOption } from '../../core/base/index.js';
 import { isClutter } from './clutter.js';
 
 export interface PathCare {
-  /** Receives the warning when the unexpanded path is kept. Defaults to `process.emitWarning`. */
+  /** Gets the warning when `~` is not expanded because the literal path holds data. Default: `process.emitWarning`. */
   readonly warn?: (message: string) => void;
   /** True when a path holds something worth keeping. The default is a file, or a folder that is not empty. */
   readonly isInUse?: (path: string) => boolean;
@@ -20,15 +20,15 @@ export interface PathCare {
 const homeForm = /^(?:~|\$HOME|\$\{HOME\}|\$env:USERPROFILE|%USERPROFILE%)(?=$|[\\/])/i;
 
 /**
- * Expands a leading `~`, unless the literal path is in use: see `choosePath`. Other paths are returned unchanged,
- * and so is the result of an earlier call.
+ * Expands a leading `~` to the home folder, unless data already exists under a folder literally named `~`. Other paths,
+ * including this function's own results, are returned unchanged.
  * @throws {LetoError} LETO_BAD_OPTION
  */
 export function userPath(path: string, care: PathCare = {}): string {
   return choosePath(path, expandHome(path), care);
 }
 
-/** @throws {LetoError} LETO_BAD_OPTION when the path needs a home folder, and this user has none */
+/** @throws {LetoError} LETO_BAD_OPTION when the path starts with `~` or the like, and this user has no home folder */
 export function expandHome(path: string): string {
   const [prefix] = homeForm.exec(path) ?? [];
   if (prefix === undefined) return path;
@@ -37,7 +37,7 @@ export function expandHome(path: string): string {
   return join(home, path.slice(prefix.length).replaceAll('\\', sep));
 }
 
-/** Returns null when this user has no home folder. */
+/** Returns the current user's home folder, or null if there is none. */
 export function homeOfUser(): string | null {
   try {
     return homedir() || null;

@@ -13,7 +13,7 @@ export async function writeWhole(path: string, text: string): Promise<void> {
   if (isDevice(path)) return writeToDevice(path, text);
   checkPathNames(path);
   const target = existsSync(path) ? await realpath(path) : path;
-  // Write to a folder directly, to fail immediately with EISDIR. A rename would report EPERM on Windows.
+  // If the target is a folder, let writeFile fail at once with EISDIR. A rename would report EPERM on Windows.
   if (existsSync(target) && statSync(target).isDirectory()) return writeFile(target, text);
   const unfinished = `${target}.new`;
   try {

@@ -9,7 +9,7 @@ const zero = 48;
 const plainDigitsMax = 8;
 const strictIntegerPattern = /^(0|-?[1-9][0-9]{0,18})$/;
 
-/** Reads one header at a time. Its number must have the strict form that Redis demands. */
+/** Parses RESP headers such as `*3` and `$64`. Like Redis, it rejects a plus sign and leading zeros. */
 export class HeaderReader {
   /** The position after the CR LF of the last header that was read. */
   end = 0;

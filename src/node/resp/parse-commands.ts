@@ -32,7 +32,7 @@ export function parseCommands(bytes: Buffer, from: number, to: number): readonly
   }
 }
 
-/** The parser calls `slice` of its buffer for each word. A real slice would keep the whole chunk alive. */
+/** Replaces `Buffer.slice` for redis-parser. It copies each argument, as a slice would keep the whole chunk alive. */
 function copyWord(this: Buffer, from: number, to: number): ByteString {
   return this.toString('latin1', from, to);
 }

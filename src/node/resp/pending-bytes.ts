@@ -29,7 +29,7 @@ export class PendingBytes {
     return this.#buffer.subarray(0, length);
   }
 
-  /** Keeps the bytes from `from` on. `joined` is what the last `join` returned. */
+  /** Saves the unparsed tail of `joined`, from offset `from`, for the next chunk. Pass the latest result of `join`. */
   keep(joined: Buffer, from: number): void {
     if (from === 0 && this.#length > 0) return;
     this.#length = joined.length - from;

@@ -1,7 +1,7 @@
 /** Types for the part of redis-parser 3.0.0 that is used here; the package ships none. */
 declare module 'redis-parser' {
   interface ParserOptions {
-    /** Returns strings as the result of the buffer's `slice`. */
+    /** Makes the parser return strings by calling `slice` on the input buffer, instead of decoding them. */
     readonly returnBuffers: boolean;
     /** Returns integers as strings, so that 64 bits are kept. */
     readonly stringNumbers: boolean;

@@ -6,7 +6,7 @@ import { PendingBytes } from './pending-bytes.js';
 import { ReplyReader } from './reply-reader.js';
 import { ReplyScanner } from './reply-scanner.js';
 
-/** How many of the offending bytes the error shows. */
+/** How many bytes of an invalid reply are quoted in the error message. */
 const shownBytesMax = 32;
 
 /** Decodes replies from chunks that may be cut anywhere. */

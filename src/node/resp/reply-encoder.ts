@@ -14,7 +14,7 @@ import { replyBytesMax } from './reply-limits.js';
 
 /** The longest simple string or error, in chars. A longer one is truncated. */
 const lineLengthMax = 1024;
-/** Control characters and code points above 0xFF. */
+/** Characters to replace in a simple string or error reply: control characters and code points above 0xFF. */
 const unsafe = /[^ -~\x80-\xff]/;
 const allUnsafe = /[^ -~\x80-\xff]/g;
 /** Values beyond this size are encoded in pieces of this size. */
@@ -110,7 +110,7 @@ function encode(reply: Reply, protocol: 2 | 3): ByteString {
   }
 }
 
-/** Returns the header and the items that an array has in a protocol. */
+/** Returns the header and items to encode for an array reply, which in RESP3 may become a set, push, map or pairs. */
 function formOf(
   { items, resp3 }: Extract<Reply, { readonly type: 'array' }>,
   protocol: 2 | 3,

@@ -18,7 +18,7 @@ import {
 } from '../../core/base/index.js';
 import { carriageReturn } from './lines.js';
 
-/** Reads one reply after the other. */
+/** Parses consecutive RESP replies from a buffer that has already been validated. */
 export class ReplyReader {
   readonly #bytes: Buffer;
   #at = 0;

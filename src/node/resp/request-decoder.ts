@@ -65,7 +65,7 @@ export class RequestDecoder {
     return { requests, error: this.#error, isAttack: this.#error === errors.crossProtocolAttack };
   }
 
-  /** Returns the start of the first incomplete command. */
+  /** Decodes all complete commands in `bytes`, and returns the offset at which the undecoded rest begins. */
   #decodeAll(bytes: Buffer): number {
     let at = 0;
     while (at < bytes.length && this.#error === null) {

@@ -44,7 +44,7 @@ interface ClientServiceOptions {
   readonly replica: Replica;
   readonly clock: ClusterClock;
   readonly submit: NodeContext['submit'];
-  /** Calls `submitAll`, and may process the submitted requests synchronously instead of batching them. */
+  /** Runs `submitAll`, and may process the client requests that it submits at once, without waiting for a batch. */
   promptly(submitAll: () => void): void;
   admin(request: NodeAdminRequest): void;
   readonly readSnapshotChunk: ReadSnapshotChunk;
@@ -55,7 +55,7 @@ interface ClientServiceOptions {
   sendToPeers(publications: readonly Publication[]): void;
 }
 
-/** The minimum time between attack warnings, so that repeated attacks do not crowd out other events. */
+/** The minimum time between warnings about HTTP requests on the RESP port, so they do not crowd out other events. */
 const warningIntervalMs = 60_000;
 
 export class ClientService implements NodeContext, ConnectionHandlers {
@@ -148,7 +148,7 @@ export class ClientService implements NodeContext, ConnectionHandlers {
     });
   }
 
-  /** Call after the replica has processed each batch of inputs. */
+  /** Wakes blocked clients and publishes pending events. Call after the replica has processed each batch of inputs. */
   turnEnded(): void {
     if (this.health.followLeader()) this.#publishSentinelEvents();
     this.statistics.slowLog.settle();
@@ -249,7 +249,7 @@ export class ClientService implements NodeContext, ConnectionHandlers {
   }
 }
 
-/** True for a client that talks to this node as to a Sentinel, which stays connected through a failover. */
+/** True for a client that uses this node as a Sentinel. Such clients are not disconnected on a failover. */
 function isSentinelClient({ client }: Connection): boolean {
   return (
     client.subscribed.channel.has(switchMasterChannel) || client.lastCommand.startsWith('sentinel|')

@@ -1,7 +1,6 @@
 /**
- * Finds the command of a request and runs it, submits it to the replica, or adds it to the client's
- * transaction. The commands of the node itself are in `commands`; those of the state machine are in
- * `kv`.
+ * Looks up a request's command and runs it, submits it to the state machine, or queues it in the client's transaction.
+ * Server commands such as INFO are in ./commands; state machine commands such as SET are in src/core/kv.
  */
 
 import { type ByteString, errorReply, printable, type Reply } from '../../core/base/index.js';
@@ -55,7 +54,7 @@ export function dispatch(
   if (refusal) refuse(node, connection, request, refusal);
 }
 
-/** Runs a command, or returns the reply with which it is refused. */
+/** Runs, submits or queues a command and returns null, or returns an error reply if the command is rejected. */
 function run(context: CommandContext, name: ByteString, args: readonly ByteString[]): Reply | null {
   const { client } = context.connection;
   if (
@@ -93,7 +92,7 @@ function submitCommand(
   return null;
 }
 
-/** Submits a command outside MULTI. `allowed` is the authorized form of `command`; see `AccessControl.prepare`. */
+/** Submits a command outside MULTI. `allowed` is `command` after the ACL check, which may wrap a script call. */
 function submitAlone(
   { node, connection, session, submit }: CommandContext,
   command: Command,
@@ -189,7 +188,7 @@ function refuse(
   connection.answer(reply);
 }
 
-/** Returns the answer to an EXEC that is refused, and with it the whole transaction. */
+/** Wraps the error that rejected an EXEC in an EXECABORT reply. */
 function discarded(refusal: Reply): Reply {
   const reason = refusal.type === 'error' ? refusal.text.replace(/^ERR /, '') : '';
   return errorReply(`EXECABORT Transaction discarded because of: ${reason}`);

@@ -31,7 +31,7 @@ export interface NodeContext {
   readonly clientMemory: ClientMemory;
   readonly access: AccessControl;
   readonly startedAtMs: number;
-  /** Measured with a monotonic clock, so changes to the system time do not affect it. */
+  /** The time since the node started, on a monotonic clock, so changes to the system time do not affect it. */
   readonly uptimeMs: number;
   readonly counters: Counters;
   readonly statistics: Statistics;
@@ -52,7 +52,7 @@ export interface NodeContext {
   readonly backupReads: BackupReads;
 }
 
-/** An admin command from a client or from the supervisor. */
+/** A request for a membership change, leadership transfer or snapshot, with a callback for its result. */
 export interface NodeAdminRequest extends AdminRequest {
   settle(outcome: AdminOutcome): void;
 }

@@ -4,11 +4,11 @@ import type { Answer, Outcome, Request, RequestClient } from '../../core/replica
 
 /** The source of requests: a RESP connection, or a single HTTP request. */
 export interface RequestOrigin {
-  /** Called once after each batch of answers that contains answers for this origin. */
+  /** Lets a connection send its replies and run more requests. Called once per batch that completes any of them. */
   proceed(): void;
 }
 
-/** The client that sent a request, as identified in the node's record of recent entries. */
+/** The client that sent a request. Its port identifies it in the node's diagnostic record of recent log entries. */
 export interface NodeClient extends RequestClient {
   /** The port from which the client is connected. */
   readonly port: number;
@@ -18,11 +18,11 @@ export interface NodeClient extends RequestClient {
 export interface NodeRequest extends Request {
   readonly client: NodeClient;
   readonly origin: RequestOrigin;
-  /** `nowMs` is `performance.now()` when the batch of answers began. */
+  /** Receives the request's result. `nowMs` is `performance.now()`, read once for a whole batch of results. */
   handleOutcome(outcome: Outcome, nowMs: number): void;
 }
 
-/** Delivers all outcomes of a batch first, and then lets each origin proceed once. */
+/** Gives each request its result, and then resumes each affected connection once, so that replies are batched. */
 export function answerRequests(answers: readonly Answer[]): void {
   const origins = new Set<RequestOrigin>();
   const nowMs = performance.now();

@@ -87,7 +87,7 @@ export class RespServer {
   }
 
   #accept(socket: Socket): void {
-    // A TLS handshake may end after `close`.
+    // A client's TLS handshake may complete after the server has been closed.
     if (this.#isClosed) {
       socket.destroy();
       return;

@@ -1,4 +1,4 @@
-/** The largest number of open connections, as in the default of Redis. */
+/** The most open client connections, which is Redis's default `maxclients`. */
 export const clientsMax = 10_000;
 
 /** Redis's error for a client beyond the connection limit. */

@@ -13,9 +13,9 @@ import type { Transport } from './transport.js';
 type MessageListener = (message: PeerMessage, isLost: boolean) => void;
 
 interface Clock {
-  /** Virtual milliseconds. */
+  /** The current time on the cluster's virtual clock, which the user can slow down or stop. */
   readonly nowMs: number;
-  /** Virtual milliseconds per real millisecond. At 0, time is stopped and delayed messages stay queued. */
+  /** The clock's rate relative to real time. At 0, time is stopped and delayed messages stay queued. */
   readonly speed: number;
 }
 
@@ -31,7 +31,7 @@ export const delayedBytesMax = 128 * 1024 * 1024;
 /** The longest real time between checks for delayed messages that are due. */
 const timerMsMax = 1000;
 
-/** Passes messages on to another transport, with the faults that are set. */
+/** Wraps a transport, and drops or delays outgoing messages according to the fault injected for each peer. */
 export class FaultyTransport implements Transport {
   readonly #transport: Transport;
   readonly #clock: Clock;
@@ -60,7 +60,7 @@ export class FaultyTransport implements Transport {
     this.#faults = faults;
   }
 
-  /** Must be called after the clock has changed. */
+  /** Reschedules the delivery of delayed messages. Call after the clock has jumped or changed speed. */
   clockChanged(): void {
     this.#restartTimer();
   }
@@ -69,7 +69,7 @@ export class FaultyTransport implements Transport {
     return this.#faults.get(peer)?.cut ?? false;
   }
 
-  /** The time at which the next delayed message is due, in virtual ms; infinity without one. */
+  /** When the next delayed message is due, on the cluster's clock; Infinity if there is none. */
   get nextDueMs(): number {
     return this.#delayed[0]?.dueMs ?? Number.POSITIVE_INFINITY;
   }
@@ -88,8 +88,8 @@ export class FaultyTransport implements Transport {
   }
 
   /**
-   * Sends background messages, which only a cut link or 100 % loss can drop. They are never delayed, because they are
-   * hidden from the user and must not show up as steps while time is stopped.
+   * Sends background messages, such as state checksums, which only a cut link or 100 % loss can drop. They are never
+   * delayed, so that they stay hidden from a user who has stopped the clock to step through messages.
    */
   sendAside(messages: readonly PeerMessage[]): void {
     this.#transport.send(
@@ -108,7 +108,7 @@ export class FaultyTransport implements Transport {
     await this.#transport.close();
   }
 
-  /** Returns false when the message is lost or delayed. */
+  /** Drops or delays a message if its link's injected fault says so. Returns true if it should be sent now. */
   #passesAtOnce(message: PeerMessage): boolean {
     const fault = this.#faults.get(message.to);
     if (!fault) return true;

@@ -9,7 +9,7 @@ import type { Server, Socket } from 'node:net';
 export const handshakeMsMax = 5000;
 /** How many handshakes start per event loop iteration. */
 const begunPerTurn = 4;
-/** The first byte of a TLS client. */
+/** The record type of a TLS handshake, which is the first byte that a TLS client sends. */
 const handshakeType = 0x16;
 /** The type, the version and the length of a TLS record. */
 const headerBytes = 5;

@@ -15,7 +15,7 @@ export interface Publication {
   readonly text: ByteString;
 }
 
-/** The recent digests of the sender's state, by index. Raft never sees them: see node/runtime/state-comparison.ts. */
+/** Checksums of the sender's state machine at recent log indexes, to detect divergence. Raft never sees them. */
 export interface DigestReport {
   readonly type: 'Digests';
   readonly from: NodeId;

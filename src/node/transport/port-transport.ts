@@ -12,9 +12,9 @@ import type { PeerMessage } from './peer-message.js';
 import type { Transport, TransportHandlers } from './transport.js';
 import { encodeFrames, readMessages } from './wire.js';
 
-/** The largest queue for a peer that hangs; messages beyond it are lost, as on any network. */
+/** The most bytes queued for an unresponsive peer. Further messages are dropped, as on any network. */
 const queueBytesMax = 128 * 1024 * 1024;
-/** The memory that a frame in a port's queue takes in addition to its bytes. */
+/** The memory overhead of each item queued on a MessagePort, in addition to its content. */
 const frameOverheadBytes = 256;
 /** The receiver sends an acknowledgement once this many bytes are unacknowledged. */
 const ackBytesMin = 1024 * 1024;
@@ -32,7 +32,7 @@ interface Link {
   bytesToAck: number;
 }
 
-/** A frame, or an acknowledgement with the number of bytes received. */
+/** A batch of encoded peer messages, or an acknowledgement with the number of bytes received. */
 type PortMessage = ByteString | number;
 
 export class PortTransport implements Transport {

@@ -18,7 +18,7 @@ const refusalReasons = [
 ] as const;
 export type RefusalReason = (typeof refusalReasons)[number];
 
-/** An answer to the dialling node. A pulse says that the accepting node is still there. */
+/** What a node sends back to a peer that dialled it: a keep-alive (`pulse`), a handshake step, or a refusal. */
 export type HelloAnswer =
   | { readonly type: 'pulse' }
   | { readonly type: 'nonce' | 'proof'; readonly bytes: Uint8Array }
@@ -26,7 +26,7 @@ export type HelloAnswer =
 
 const answerTypes = ['pulse', 'nonce', 'proof', 'refusal'] as const;
 
-/** Thrown to refuse a connection and send `reason` to the dialling node. `peer` describes it in the message. */
+/** Thrown to refuse a connection and send `reason` to the dialling node. `peer` describes that node for the error. */
 export class Refusal extends LetoError {
   constructor(
     readonly reason: RefusalReason,
@@ -44,7 +44,7 @@ export function encodeHelloAnswer(answer: HelloAnswer): Buffer {
   return Buffer.concat([type, bytes]);
 }
 
-/** @throws {LetoError} LETO_DATA_DAMAGED */
+/** @throws {LetoError} LETO_DATA_DAMAGED when the frame is not a valid keep-alive, handshake step or refusal */
 export function readHelloAnswer(frame: Uint8Array): HelloAnswer {
   const type = answerTypes[frame[0] ?? answerTypes.length];
   // Copy the bytes, because the frame's buffer is valid only until the next frame.

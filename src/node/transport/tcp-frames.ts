@@ -1,6 +1,6 @@
 /**
- * Frames on a TCP connection: a payload after its length and checksum. What the payload means is
- * up to tcp-hello.ts, tcp-answers.ts and wire.ts.
+ * Framing for TCP connections between nodes: each frame is a length, a checksum and a payload. The payloads are defined
+ * in tcp-hello.ts, tcp-answers.ts and wire.ts.
  */
 
 import { type ByteString, commandBytesMax, crc32c, LetoError } from '../../core/base/index.js';
@@ -30,12 +30,12 @@ export class FrameDecoder {
   #bytes = 0;
   #neededBytes = headerBytes;
 
-  /** `payloadBytesMax` may be changed at any time, and is small until the peer is admitted. */
+  /** The frame size limit may be changed at any time. It is kept small until the peer completes the handshake. */
   constructor(public payloadBytesMax: number) {}
 
   /**
-   * Yields the payloads that are complete now. After one, the caller may raise `payloadBytesMax`
-   * for those that follow. Each is valid until the next call.
+   * Yields the payload of each frame that `chunk` completes. Payloads are valid until the next call. The caller may
+   * raise the size limit, `payloadBytesMax`, between two payloads.
    * @throws {LetoError} LETO_DATA_DAMAGED for a frame that is too long or fails its checksum
    */
   *decode(chunk: Buffer): Generator<Buffer> {

@@ -28,24 +28,23 @@ export interface AdvertisedAddresses {
 export interface HistoryClaim {
   /** True while the node has neither a term nor a log. */
   readonly isBlank: boolean;
-  /** True while the node waits to hear whether the receiver of the hello is blank. */
+  /** True while the sender is waiting to learn whether the receiver has any Raft state (a term or a log). */
   readonly isAwaitingClaim: boolean;
 }
 
-/** The content of a hello, without the nonce. */
+/** The first handshake message on a peer connection, sent by the dialling node. Its nonce is added on encoding. */
 export interface Hello extends HistoryClaim {
   readonly clusterId: string;
   readonly from: NodeId;
   readonly to: NodeId;
-  /** The addresses of the sender; null when a supervisor distributes them. */
+  /** The sender's addresses; null when the process that manages the cluster gives them to the peers instead. */
   readonly advertisedAddresses: AdvertisedAddresses | null;
   /** The newest rule set (version of the state machine's limits and costs) that the sender supports. */
   readonly ruleSetMax: number;
 }
 
-/** A hello as it was received. */
 export interface ReceivedHello extends Hello {
-  /** True when the hello has a nonce: the dialling node has a secret, and proofs must follow. */
+  /** True when the dialling node sent a nonce, so both ends must go on to prove that they know the shared secret. */
   readonly wantsProof: boolean;
 }
 
@@ -74,7 +73,7 @@ export function encodeHello(hello: Hello, nonce: Buffer | null): Uint8Array<Arra
   return writer.take();
 }
 
-/** Port 0 stands for no address. */
+/** Writes the port and then the host. A null address is written as port 0. */
 function writeAddress(writer: ByteWriter, address: Address | null): void {
   writer.varint(address?.port ?? 0);
   if (address) writer.bytes(address.host);
@@ -91,7 +90,7 @@ export function decodeHello(frame: Uint8Array, clusterId: string, self: NodeId):
     throw new LetoError('LETO_DATA_FOREIGN', 'a client of the Raft port is not a Raft node');
   }
   const peerVersion = reader.varint();
-  // Hellos before version 6 carry no version range, so their sender speaks only `peerVersion`.
+  // A peer older than protocol version 6 announces no version range, so it speaks only `peerVersion`.
   if (peerVersion < versionMin || peerVersion > versionMax) {
     const spoken = `${versionMin} to ${versionMax}`;
     throw new Refusal('version', `a node with protocol version ${peerVersion}, not ${spoken}`);
@@ -111,10 +110,10 @@ export function decodeHello(frame: Uint8Array, clusterId: string, self: NodeId):
   return hello;
 }
 
-/** Reads the hello's last field. Protocol version 6 lacks the field, and supports only rule set 1. */
+/** Reads the newest version of state machine rules that a peer supports. Protocol 6 omits it, which means 1. */
 function readRuleSetMax(reader: ByteReader): number {
   if (reader.isAtEnd) return 1;
-  // Skip the sender's newest protocol version: version 7's only new message is already implied by rule set 2.
+  // Skip the sender's newest protocol version. The next field implies it: state machine rules 2 came with protocol 7.
   reader.varint();
   return reader.varint();
 }

@@ -33,9 +33,9 @@ interface InboundHandlers {
 }
 
 /**
- * Handles one connection. The peer sends its hello first. With a secret, this end answers with a
- * nonce, the peer sends its proof, and this end sends its own proof last, so that an unknown peer
- * gets no proof to try secrets on. After that, the peer sends messages.
+ * Handles a connection from a peer, which identifies itself and then sends messages. If there is a shared secret, both
+ * ends first prove that they know it: this end sends a nonce, the peer sends its HMAC, and this end sends its own HMAC
+ * last, so that an attacker gets nothing to test guessed secrets against.
  */
 export class TcpInboundConnection {
   readonly #socket: Socket;
@@ -128,7 +128,9 @@ export class TcpInboundConnection {
     this.#socket.write(encodeFrame(encodeHelloAnswer(answer)));
   }
 
-  /** Sends the reason and reads no more. If the peer stays, `PendingHandshakes` ends the socket. */
+  /**
+   * Tells the peer why it is refused, and ignores its input. If it lingers, the handshake timeout closes the socket.
+   */
   #refuse({ reason }: Refusal): void {
     this.#socket.off('data', this.#onData);
     this.#socket.resume();

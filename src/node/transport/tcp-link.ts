@@ -1,6 +1,6 @@
 /**
- * The link from this node to one peer: it dials, and dials again whenever the connection ends. One
- * connection is in tcp-outbound-connection.ts.
+ * The outbound link from this node to one peer, which reconnects whenever its connection ends. Each individual
+ * connection is handled by tcp-outbound-connection.ts.
  */
 
 import type { ByteString } from '../../core/base/index.js';
@@ -15,7 +15,7 @@ const backoffMsMax = 1000;
 interface LinkHandlers {
   /** Called when an open connection has ended. */
   onLost(): void;
-  /** Called with the reason why the peer cannot be reached; a lasting reason is reported once. */
+  /** Called with the reason why the peer cannot be reached, but not again while the reason stays the same. */
   onUnreachable(reason: string): void;
 }
 
@@ -106,7 +106,7 @@ export class TcpLink {
     this.#connection = connection;
   }
 
-  /** Resets the backoff only after a connection that lasted: a short one may have been refused. */
+  /** Resets the reconnect backoff only after a long-lived connection: the peer may have refused a short one. */
   #handleLost(lastedMs: number): void {
     if (lastedMs >= backoffMsMax) {
       this.#backoffMs = backoffMsMin;
@@ -120,14 +120,14 @@ export class TcpLink {
     this.#connection = null;
     if (reason === refusals.secretMismatch && this.#protection.secretAlias) {
       this.#offersAlias = !this.#offersAlias;
-      // Retry the same address with `secretAlias`, instead of moving on to the next address.
+      // Retry the same address with the secret file's alternative decoding, instead of moving to the next address.
       if (this.#offersAlias) this.#attempts = Math.max(0, this.#attempts - 1);
     }
     this.#maybeReportUnreachable(reason);
     if (!this.#isRedialStopped) this.#dialLater();
   }
 
-  /** Reports a reason only when it repeats, because a peer that shuts down may seem to refuse. */
+  /** Reports a dial failure only if it occurs twice in a row, as a peer that is shutting down may seem to refuse. */
   #maybeReportUnreachable(reason: string | null): void {
     const isRepeated = reason === this.#lastReason;
     this.#lastReason = reason;

@@ -1,6 +1,6 @@
 /**
- * The dialling end of one TCP connection, from the dialling to the close. tcp-link.ts decides when
- * to dial again; the accepting end is tcp-inbound-connection.ts.
+ * One outbound TCP connection to a peer. tcp-link.ts decides when to reconnect, and tcp-inbound-connection.ts is the
+ * accepting end.
  */
 
 import type { Socket } from 'node:net';
@@ -14,7 +14,7 @@ import { dial, onceReady, type Protection } from './tls.js';
 
 /** The largest queue for a slow peer; messages beyond it are lost, as on any network. */
 const queueBytesMax = 64 * 1024 * 1024;
-/** How long a connection may take to open, proofs included, before it is given up. */
+/** The timeout for connecting to a peer, including authentication. */
 const openMsMax = 5000;
 /** The keep-alive timeout, after which the connection is dropped. Detection takes up to twice as long. */
 const silenceMsMax = 10_000;
@@ -22,7 +22,7 @@ const silenceMsMax = 10_000;
 interface OutboundHandlers {
   /** Called when an open connection has ended, with the time that it was open. */
   onLost(lastedMs: number): void;
-  /** Called last. `reason` says why the peer cannot be reached; null when that is not known. */
+  /** The final callback of every connection attempt. `reason` says why the peer is unreachable, or is null. */
   onClose(reason: string | null): void;
 }
 
@@ -81,7 +81,7 @@ export class TcpOutboundConnection {
     return this.#socket.connecting;
   }
 
-  /** True from the handshake on, until the connection ends. */
+  /** True once the handshake has completed, until the connection ends. */
   get isOpen(): boolean {
     return this.#openedAtMs !== null && !this.#isGivenUp;
   }

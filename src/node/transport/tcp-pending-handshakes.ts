@@ -38,7 +38,7 @@ export class PendingHandshakes {
     if (this.#pending.size > pendingHandshakesMax) this.#evictOldestOfLargestGroup();
   }
 
-  /** Stops tracking a connection, because its peer was admitted. */
+  /** Stops tracking a connection whose handshake has succeeded, and cancels its timeout. */
   release(socket: Socket): void {
     this.#forget(remoteKeyOf(socket));
   }
@@ -52,7 +52,7 @@ export class PendingHandshakes {
     this.#pending.delete(key);
   }
 
-  /** Many connections from one address must not keep out those from other addresses. */
+  /** Closes the oldest pending handshake of the address that has the most, so one host cannot lock out the others. */
   #evictOldestOfLargestGroup(): void {
     const groups = new Map<string, string[]>();
     for (const [key, { address }] of this.#pending) {

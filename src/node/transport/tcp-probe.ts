@@ -9,7 +9,7 @@ import { dial } from './tls.js';
 
 const answerMsMax = 2000;
 
-/** A hello with no cluster id. Every Raft port rejects it with a well-formed refusal, which identifies the port. */
+/** A handshake message with no cluster id. Any Raft port answers it with a refusal, and so reveals what it is. */
 const strangerHello = {
   clusterId: '',
   from: nodeId('probe'),

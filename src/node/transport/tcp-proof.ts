@@ -8,20 +8,20 @@ import { LetoError } from '../../core/base/index.js';
 
 export const nonceBytes = 32;
 export const proofBytes = 32;
-/** A frame's seal is an HMAC-SHA-256, truncated to half its length. */
+/** The size of the MAC appended to each frame: an HMAC-SHA-256, truncated to half its length. */
 const sealBytes = 16;
 
-/** The part of a handshake that both ends have seen. The nonces in it are fresh. */
+/** The handshake data over which both peers compute their HMACs. It includes a fresh nonce from each. */
 export interface Transcript {
-  /** The hello, which names the cluster and both nodes, and has the nonce of the dialling node. */
+  /** The dialling node's first frame, which holds its nonce and names the cluster and both nodes. */
   readonly hello: Uint8Array;
   /** The nonce of the accepting node. */
   readonly nonce: Uint8Array;
 }
 
 /**
- * The use of an HMAC: a proof of the dialling node (`caller`) or of the accepting node (`called`),
- * or the key of the seals. An HMAC for one use is never valid for another.
+ * What an HMAC is for: authenticating the dialling node (`caller`) or the accepting node (`called`), or deriving the
+ * key that authenticates later frames (`messages`). An HMAC for one purpose is never valid for another.
  */
 type Purpose = 'caller' | 'called' | 'messages';
 
@@ -43,9 +43,8 @@ export function isSameDigest(given: Uint8Array, expected: Uint8Array): boolean {
 }
 
 /**
- * Seals the frames of one direction of a connection, or checks their seals. A seal depends on the
- * handshake and on the number of the frame. So a man in the middle can neither alter frames, nor
- * omit, repeat or insert any.
+ * Adds or verifies a MAC on each frame in one direction of a connection. The MAC depends on the handshake and the
+ * frame's sequence number, so a man in the middle cannot alter, omit, repeat or insert frames.
  */
 export class FrameSeal {
   readonly #key: Buffer;
@@ -55,13 +54,13 @@ export class FrameSeal {
     this.#key = makeProof(secret, 'messages', transcript);
   }
 
-  /** Returns the payload followed by its seal. */
+  /** Returns the payload followed by its MAC. */
   seal(payload: Uint8Array): Buffer {
     return Buffer.concat([payload, this.#next(payload)]);
   }
 
   /**
-   * Checks the seal of a frame, and returns the payload.
+   * Verifies the MAC at the end of a frame, and returns the payload.
    * @throws {LetoError} LETO_DATA_DAMAGED
    */
   open(sealed: Buffer): Buffer {

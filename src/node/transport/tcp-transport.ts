@@ -28,14 +28,14 @@ export interface TcpTransportOptions {
   readonly port: number;
   /** The command-line flag that sets the port, for error messages. */
   readonly flag: string;
-  /** The addresses that the node announces to its peers; null when a supervisor distributes them. */
+  /** The addresses to announce to peers; null when the process that manages the cluster distributes them instead. */
   readonly advertisedAddresses: AdvertisedAddresses | null;
   readonly protection: Protection;
-  /** Called for each hello, that is, each time the node dials `peer`. */
+  /** Returns what to tell `peer` in the handshake about whether this node has Raft state. Called on each dial. */
   historyClaim(peer: NodeId): HistoryClaim;
   /** The newest rule set (version of the state machine's limits and costs) that this node supports. */
   readonly ruleSetMax: number;
-  /** Returns the state machine rule set that this node currently applies. Peers that lack it are refused. */
+  /** Returns the version of the state machine's limits and costs now in use. Peers that lack it are refused. */
   currentRuleSet(): number;
 }
 
@@ -53,7 +53,7 @@ export interface TcpHandlers extends TransportHandlers {
   onPeerUnreachable?(reason: string): void;
 }
 
-/** TCP probes a connection that is silent for this long, and closes it 10 s later. */
+/** The idle time before TCP keep-alive probes start. If they go unanswered, the connection closes 10 s later. */
 const keepAliveDelayMs = 5000;
 
 /** Sends to peers over outbound connections, and receives over the inbound connections that peers open. */
@@ -63,7 +63,7 @@ export class TcpTransport implements Transport {
   readonly #server: Server;
   readonly #links = new Map<NodeId, TcpLink>();
   readonly #pendingHandshakes = new PendingHandshakes();
-  /** The connections that admitted peers have made, by peer. */
+  /** Each peer's inbound connection, once its handshake has succeeded. */
   readonly #inboundSockets = new Map<NodeId, Socket>();
   readonly #writer = new ByteWriter();
   #port = 0;
@@ -97,10 +97,7 @@ export class TcpTransport implements Transport {
     return this.#port;
   }
 
-  /**
-   * Links a peer, or dials it again when its address may have changed. The peer is looked for at
-   * each address in turn.
-   */
+  /** Connects to a peer, or updates the addresses of a known one. The addresses are tried in order. */
   link(peer: NodeId, ...addresses: readonly [Address, ...Address[]]): void {
     const existing = this.#links.get(peer);
     if (existing) {
@@ -125,7 +122,7 @@ export class TcpTransport implements Transport {
     return this.#links.get(peer)?.isOpen ?? false;
   }
 
-  /** Replaces the connection to a peer, which sends the peer a new hello. */
+  /** Closes the connection to a peer and dials again, so that the peer gets up-to-date handshake data. */
   reconnect(peer: NodeId, address: Address): void {
     this.#links.get(peer)?.close();
     this.#links.delete(peer);

@@ -1,7 +1,4 @@
-/**
- * Sockets with or without TLS: one way to make servers and to dial, for the Raft port and for the
- * ports of clients.
- */
+/** Creates servers and outbound connections, with or without TLS, for both the Raft port and the client ports. */
 
 import {
   createServer as createPlainServer,
@@ -24,7 +21,7 @@ import { handshakeMsMax, paceHandshakes } from './paced-handshakes.js';
 export interface Protection {
   /** The secret that each peer must prove it knows; null when there is none. */
   readonly secret: string | null;
-  /** An alternative decoding of the secret file. It is also accepted, and is tried when a peer rejects `secret`. */
+  /** A second decoding of a secret file with a BOM or in UTF-16. Accepted too, and tried if a peer rejects `secret`. */
   readonly secretAlias?: string | null;
   /** The TLS settings; null for plain TCP. */
   readonly tls: TlsSettings | null;
@@ -40,14 +37,14 @@ interface ServerSocketOptions {
 
 const minVersion = 'TLSv1.2';
 
-/** Returns the options of a server whose clients must have a certificate of the CA. */
+/** Returns TLS server options that require a client certificate signed by the configured CA. */
 export function toTlsServerOptions({ cert, key, ca }: TlsSettings): TlsOptions {
   return { cert, key, ca, minVersion, requestCert: true, handshakeTimeout: handshakeMsMax };
 }
 
-/** Returns the options of a client that accepts any certificate of the CA, for any host name. */
+/** Returns TLS client options that accept any certificate signed by the configured CA, whatever its host name. */
 export function toTlsDialOptions({ cert, key, ca }: TlsSettings): ConnectionOptions {
-  // Nodes move between hosts, so their certificates do not name any.
+  // Skip the host name check: nodes move between hosts, so their certificates name no host.
   return { cert, key, ca, minVersion, checkServerIdentity: () => undefined };
 }
 
@@ -64,7 +61,7 @@ export function createServer(
   return paceHandshakes(createTlsServer({ ...options, ...toTlsServerOptions(tls) }, onConnection));
 }
 
-/** Uses other certificates for the connections that a server accepts from now on. */
+/** Replaces a TLS server's certificates. Only new connections are affected. */
 export function renewCertificates(server: Server, tls: TlsSettings | null): void {
   if (tls && server instanceof TlsServer) server.setSecureContext(toTlsServerOptions(tls));
 }

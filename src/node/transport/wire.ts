@@ -247,7 +247,7 @@ export function readMessages(reader: ByteReader, from: NodeId, to: NodeId): Peer
   return messages;
 }
 
-/** A frame is ended once it reaches this size, well below the 128 KiB at which V8 maps separate pages per string. */
+/** The target size of a batch of encoded messages, well below the 128 KiB at which V8 gives a string its own pages. */
 const frameBytesTarget = 16 * 1024;
 
 /** Encodes the messages that are for one peer, in their order. Small ones share a frame. */

@@ -70,10 +70,10 @@ export class AccessControl {
   readonly #submit: (request: NodeRequest) => void;
   #seenVersion = 0;
   #login: Login = { secret: '', password: null, words: null };
-  /** True when the leader rejected `password`, so the next login uses `passwordAlias`. */
+  /** True when the leader rejected our password, so the next login tries the password file's alternative decoding. */
   #offersAlias = false;
 
-  /** The password in `settings` may change. `submit` hands a request to the replica. */
+  /** The password in `settings` may change at run time. `submit` sends a request to this node's Raft replica. */
   constructor(settings: Passwords, users: () => Users, submit: (request: NodeRequest) => void) {
     this.#settings = settings;
     this.#users = users;
@@ -93,7 +93,7 @@ export class AccessControl {
     return this.#readings.map((reading) => `#${sha256(reading)}`).join(' ') || 'nopass';
   }
 
-  /** The configured password, and its alias if the password file has two decodings. Empty without a password. */
+  /** The configured password, if any, in each decoding of its file. A file with a BOM or in UTF-16 has two. */
   get #readings(): ByteString[] {
     const { password, passwordAlias } = this.#settings;
     if (password === null) return [];
@@ -101,8 +101,8 @@ export class AccessControl {
   }
 
   /**
-   * The configured password may have two decodings. If `rules` remove one from the default user, this adds rules that
-   * remove the other too. Rules that name both are left unchanged.
+   * A password file with a BOM or in UTF-16 decodes to two valid passwords. If the ACL `rules` remove one from the
+   * default user, this adds rules that remove the other too. Rules that name both are left unchanged.
    */
   withBothReadings(name: ByteString, rules: readonly ByteString[]): readonly ByteString[] {
     const readings = this.#readings;
@@ -113,7 +113,7 @@ export class AccessControl {
     const other = readings.find((reading) => !isNamed(reading));
     if (name !== defaultUserName || other === undefined) return rules;
     const isRemoval = (rule: ByteString) => readings.some((reading) => rule === `<${reading}`);
-    // Add the other password before removing it, because removing a password that the user lacks is an error.
+    // Add (`>`) the password `other` before removing (`<`) it, because removing one that the user lacks is an error.
     return rules.flatMap((rule) => (isRemoval(rule) ? [rule, `>${other}`, `<${other}`] : [rule]));
   }
 
@@ -167,7 +167,7 @@ export class AccessControl {
     return this.#login.words;
   }
 
-  /** Call when another node rejects a login. Returns true when the login should be retried with `passwordAlias`. */
+  /** Call when a peer rejects our AUTH. Returns true to retry with the password file's alternative decoding. */
   handleRefusedLogin(words: Login['words']): boolean {
     const { passwordAlias } = this.#settings;
     if (!passwordAlias || this.users.secret !== '') return false;

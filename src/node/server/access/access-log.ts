@@ -13,7 +13,7 @@ import {
 
 /** How many entries are kept, as in the default of Redis. */
 const accessLogMax = 128;
-/** The same refusal within this time is counted in one entry. */
+/** Identical denials within this interval share one ACL LOG entry. */
 const repeatMsMax = 60_000;
 const objectCharsMax = 256;
 

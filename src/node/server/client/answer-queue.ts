@@ -37,7 +37,7 @@ export class AnswerQueue {
   #replyBytes = 0;
   /** What is left of a large answer that is being written. */
   #pieces: Iterator<ByteString, void> | null = null;
-  /** How much of `#replyBytes` belongs to the large reply that is being written. */
+  /** The memory charged to the client for the large reply that is being written, released after its last piece. */
   #piecesBytes = 0;
 
   get isEmpty(): boolean {
@@ -71,7 +71,7 @@ export class AnswerQueue {
     this.#replyBytes += replyBytes;
   }
 
-  /** Writes answers until one is not known yet or the socket's buffer is full. */
+  /** Writes replies in request order, until it reaches one that is still pending or the socket's buffer is full. */
   writeTo(socket: Socket): void {
     let text = '';
     while (!socket.writableNeedDrain) {
@@ -85,7 +85,7 @@ export class AnswerQueue {
     if (text !== '') socket.write(text, 'latin1');
   }
 
-  /** Returns the next known answer, or a piece of a large one. Null when none is known. */
+  /** Dequeues and encodes the next reply, or the next piece of a large one. Returns null if none is ready. */
   #takeEncoded(): ByteString | null {
     const piece = this.#pieces?.next();
     if (piece && !piece.done) return piece.value;

@@ -19,7 +19,7 @@ import type { ClientState } from './client-state.js';
 import type { Connection } from './connection.js';
 import type { PendingReply } from './pending-command.js';
 
-/** The commands that wait: those that may change keys, or all. */
+/** What CLIENT PAUSE postpones: only the commands that may change keys, or all commands. */
 type PauseScope = 'write' | 'all';
 
 interface PausedNode {
@@ -84,7 +84,7 @@ export class ClientPause {
   /** Call after the replica has processed each batch of inputs. Sends the CLIENT PAUSE replies that are due. */
   turnEnded(): void {
     if (this.#owed.size === 0) return;
-    // Wait only while paused. Afterwards new writes keep arriving, and could delay the reply forever.
+    // CLIENT PAUSE's reply waits for writes only while paused. Afterwards, new writes could delay it forever.
     if (this.#scope !== null && this.#hasWritesPending()) return;
     for (const reply of this.#owed) reply.settle(okReply);
     this.#owed.clear();

@@ -25,7 +25,7 @@ export type Protocol = 2 | 3;
 /** The settings that determine a new connection's initial state. */
 type ClientSettings = Pick<NodeSettings, 'reads' | 'follower'>;
 
-/** Returns the initial `writeOrder`. Order is tracked only in `proxy` mode, where the node resends rejected writes. */
+/** Returns `kept` if a client's write order needs tracking: only in `proxy` mode, which resends rejected writes. */
 export function writeOrderIn(mode: FollowerMode): 'kept' | null {
   return mode === 'proxy' ? 'kept' : null;
 }
@@ -46,11 +46,11 @@ export class ClientState implements NodeClient {
   lastCommand = '';
   /** The CLIENT NO-EVICT and CLIENT NO-TOUCH flags. They have no effect beyond appearing in CLIENT LIST. */
   readonly switches = { noEvict: false, noTouch: false };
-  /** From `performance.now()`, like `openedAtMs`, so changes to the system clock do not affect it. */
+  /** When the client was last active, from `performance.now()`, so changes to the system clock do not affect it. */
   lastActiveMs: number;
   /**
-   * The session and serial of the next command, set by RAFT SESSION; null for none (6.3). `refused` means that RAFT
-   * SESSION failed: the next command must not run, because the client assumes that it is safe to retry.
+   * The session id and serial that RAFT SESSION set to deduplicate the next command (dissertation 6.3), or null.
+   * `refused` means that RAFT SESSION failed: the command must not run, as the client assumes it is safe to retry.
    */
   session: SessionSerial | 'refused' | null = null;
 
@@ -101,7 +101,7 @@ export class ClientState implements NodeClient {
     return this.userName === nodeUserName ? '(superuser)' : this.userName;
   }
 
-  /** True for another node that forwards the commands of a client: see RAFT FOLLOWER. */
+  /** True when this client is really another node, which is forwarding the commands of one of its own clients. */
   get isForwarder(): boolean {
     return this.followerMode !== 'proxy' && this.writeOrder !== null;
   }
@@ -111,7 +111,7 @@ export class ClientState implements NodeClient {
     return this.replies === 'on' || this.replies === 'skipNext';
   }
 
-  /** Must be called before each request. */
+  /** Advances the CLIENT REPLY SKIP state. Must be called before each request. */
   requestBegins(): void {
     if (this.replies === 'skip') this.replies = 'on';
     else if (this.replies === 'skipNext') this.replies = 'skip';

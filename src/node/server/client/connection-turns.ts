@@ -6,9 +6,9 @@
 
 /** How long all connections together are served before they yield to the event loop. */
 export const turnMsMax = 5;
-/** Below this much work, scheduling a budget reset is not worth the cost, so the time spent carries over. */
+/** Until serving clients has taken this long, the time carries over: a `setImmediate` to reset it is not worth it. */
 const turnMsMin = 1;
-/** How many new clients are accepted before existing ones are served again. Accepting them takes about `turnMsMax`. */
+/** How many new clients are accepted in a row, which takes about 5 ms, before existing ones are served again. */
 export const newClientsPerTurnMax = 64;
 
 export interface TurnTaker {
@@ -18,32 +18,33 @@ export interface TurnTaker {
 
 export class ConnectionTurns {
   readonly #nowMs: () => number;
-  /** The connections that wait for the next turn, in the order in which they are served. */
+  /** The connections with work left for a later event loop iteration, in the order in which they will be served. */
   readonly #waiting = new Set<TurnTaker>();
   #isTurnDue = false;
   #isServing = false;
   #spentMs = 0;
   #latestMs = 0;
-  /** The number of clients accepted since connections were last served; the flag covers this loop iteration only. */
+  /** The number of clients accepted since existing connections were last served. */
   #newClientCount = 0;
+  /** True when a client was accepted in the current event loop iteration. */
   #hasNewClient = false;
 
   constructor(nowMs: () => number) {
     this.#nowMs = nowMs;
   }
 
-  /** The cached time, refreshed around each slice of work and by `isOver`. */
+  /** The latest clock reading, taken before or after serving a connection, or when checking the time budget. */
   get latestMs(): number {
     return this.#latestMs;
   }
 
-  /** True when the time budget is used up, so the current connection must yield to the event loop. */
+  /** True when clients have used up their time for this event loop iteration, so the current connection must yield. */
   get isOver(): boolean {
     this.#readClock();
     return this.#spentMs >= turnMsMax;
   }
 
-  /** Serves a connection now if the time budget allows and nobody is ahead of it, and otherwise queues it. */
+  /** Serves a connection now, or queues it if others are waiting or this event loop iteration's time is used up. */
   serve(connection: TurnTaker): void {
     if (this.#waiting.size > 0 || this.#newClientCount > 0 || this.isOver)
       this.#waiting.add(connection);

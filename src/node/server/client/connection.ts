@@ -24,11 +24,11 @@ import { endThenDestroy } from './end-then-destroy.js';
 import { type CommandOrigin, PendingCommand, type Router } from './pending-command.js';
 import { UndecodedBytes } from './undecoded-bytes.js';
 
-/** How many requests one connection takes before the next connection has its turn. */
+/** How many requests one connection may run in a row before the next connection is served. */
 export const requestsPerSlice = 64;
-/** A request with more words than this may be slow, so the time budget is checked after it. */
+/** A request with more arguments may be slow, so the connection then checks whether to yield to the event loop. */
 const quickWordsMax = 32;
-/** The memory that an unsent push takes beyond its content. */
+/** The memory overhead of each queued push message, such as a pub/sub message, in addition to its content. */
 const pushOverheadBytes = 200;
 /** A slow subscriber is disconnected when its unsent output exceeds this, as in Redis. */
 export const pushedBytesMax = 32 * 1024 * 1024;
@@ -59,7 +59,7 @@ export class Connection implements CommandOrigin, TurnTaker, Subscriber {
   writesPending = 0;
   /** The number of commands in flight at the local replica. Commands forwarded to the leader do not count. */
   submittedCount = 0;
-  /** How many of the `submittedCount` commands are writes. */
+  /** The number of this client's writes in flight at the local replica. */
   submittedWrites = 0;
   readonly routes: LeaderRoutes;
   readonly #handlers: ConnectionHandlers;
@@ -113,7 +113,7 @@ export class Connection implements CommandOrigin, TurnTaker, Subscriber {
     });
   }
 
-  /** Lifts the limits for unauthenticated clients and retries a request that exceeded them. */
+  /** Logs the client in, lifts the pre-AUTH request size limits, and retries a request that exceeded them. */
   authenticate({ name, birth }: Pick<User, 'name' | 'birth'>): void {
     this.client.userName = name;
     this.client.userBirth = birth;

@@ -10,12 +10,12 @@ export class PacedInput implements TurnTaker {
   readonly #socket: Socket;
   readonly #turns: ConnectionTurns;
   readonly #pieceBytesMax: number;
-  /** The listeners that parse what arrives. */
+  /** The socket's original `data` listeners, which this class calls with small pieces of the input. */
   readonly #parsers: readonly ((chunk: Buffer) => void)[];
   readonly #chunks: Buffer[] = [];
   #hasPaused = false;
 
-  /** `socket` must have its listeners already. They get pieces of at most `pieceBytesMax`. */
+  /** Takes over the socket's existing `data` listeners, and feeds them at most `pieceBytesMax` bytes at a time. */
   constructor(socket: Socket, turns: ConnectionTurns, pieceBytesMax: number) {
     this.#socket = socket;
     this.#turns = turns;

@@ -20,7 +20,7 @@ const wordOverheadBytes = 192;
 
 /** The part of CommandRouter that a connection and its commands use. */
 export interface Router {
-  /** Resolves the command, lets it wait, or forwards it to the leader. */
+  /** Acts on a command's local result: replies, blocks the client (as in BLPOP), or forwards it to the leader. */
   handleOutcome(command: PendingCommand, outcome: Outcome, nowMs: number): void;
   newRoutes(): LeaderRoutes;
 }
@@ -42,7 +42,7 @@ export interface CommandOrigin extends RequestOrigin {
   replyArrived(slot: AnswerSlot): void;
 }
 
-/** A command that the replica, or the leader on behalf of this node, will answer. */
+/** A client's command that awaits its reply, from this node's state machine or, if forwarded, from the leader. */
 export class PendingCommand implements NodeRequest, AnswerSlot, ProxiedCommand {
   readonly client: ClientState;
   readonly protocol: Protocol;
@@ -53,7 +53,7 @@ export class PendingCommand implements NodeRequest, AnswerSlot, ProxiedCommand {
   #command: Command;
   #reply: Reply | null = null;
   #replyBytes = 0;
-  /** True when this node has lost its leadership before it knew the outcome. */
+  /** True when the command may have taken effect: this node lost leadership before it learned the outcome. */
   mayHaveHappened = false;
 
   constructor(
@@ -105,7 +105,7 @@ export class PendingCommand implements NodeRequest, AnswerSlot, ProxiedCommand {
     return this.#replyBytes;
   }
 
-  /** Must be called each time before the command goes to the replica of this node. */
+  /** Counts the command as in flight. Call before each submission to the local replica. */
   submitted(): void {
     this.origin.submittedCount += 1;
     if (!this.isRepeatable) this.origin.submittedWrites += 1;
@@ -115,7 +115,7 @@ export class PendingCommand implements NodeRequest, AnswerSlot, ProxiedCommand {
     const { origin, client } = this;
     origin.submittedCount -= 1;
     if (!this.isRepeatable) origin.submittedWrites -= 1;
-    // The forwarder may miss this rejection and resend the write, so reject later writes to keep the order.
+    // A node that forwarded this write may miss its rejection and resend it, so reject later writes to keep order.
     const lacksRoom = outcome.type === 'overloaded' || outcome.type === 'outOfMemory';
     if (lacksRoom && client.isForwarder && !this.isRepeatable) client.writeOrder = 'broken';
     origin.router.handleOutcome(this, outcome, nowMs);
@@ -136,7 +136,7 @@ export class PendingCommand implements NodeRequest, AnswerSlot, ProxiedCommand {
 
   /** True when the client's next command must not run before this one has its reply. */
   get holdsNext(): boolean {
-    // Writes queued behind a large forwarded write would run in its batch, and overtake it if it were rejected.
+    // Block after a large forwarded write: later writes in the same batch would overtake it if it were rejected.
     const mayBeLarge = this.requestBytes > defaultReplicaOptions.commandBytesPerEntryMax;
     return this.mayWait || (mayBeLarge && this.client.isForwarder);
   }

@@ -57,7 +57,7 @@ export class PendingExec extends PendingCommand {
   }
 }
 
-/** The most WATCH calls that a read before EXEC rechecks, because each such read rereads all watched keys. */
+/** A read between WATCH and EXEC also rechecks all watched keys. Beyond this many WATCH calls, it skips that cost. */
 const fingerprintReadsMax = 16;
 
 /**
@@ -105,14 +105,14 @@ export function pendingAlone(
   return new Pending(command, origin, session);
 }
 
-/** Returns whether a check of the watched keys can be attached to this command. */
+/** Whether a command is a read that can be combined with a check that the client's WATCHed keys are unchanged. */
 function canCheckWatchedKeys(
   fingerprintReads: readonly Command[],
   { spec, args }: Command,
 ): boolean {
   if (fingerprintReads.length === 0 || fingerprintReads.length > fingerprintReadsMax) return false;
   if (spec.kind !== 'read' || mayWait({ spec, args })) return false;
-  // Allow 5 extra words per command for the transaction's framing: name, argument count and database.
+  // The reads run as one transaction, so allow 5 extra words each to encode name, argument count and database.
   const words = fingerprintReads.reduce((sum, read) => sum + read.args.length + 5, args.length + 5);
   return words <= transactionWordsMax;
 }

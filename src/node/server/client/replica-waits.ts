@@ -21,18 +21,17 @@ interface StoredGoal {
 
 interface ReplicaWait extends StoredGoal {
   readonly pending: PendingReply;
-  /** Null when there is no timeout. */
   readonly timer: NodeJS.Timeout | null;
   /** Called when this node stops being the leader. */
   readonly onLost: () => void;
 }
 
 interface WaitOptions extends Omit<ReplicaWait, 'timer'> {
-  /** 0 means no timeout. */
+  /** The timeout argument of WAIT or WAITAOF; 0 waits forever. */
   readonly timeoutMs: number;
 }
 
-/** Holds at most one wait per client, because a blocked client runs no other commands. */
+/** The pending WAIT and WAITAOF commands: at most one per client, because a blocked client runs nothing else. */
 export class ReplicaWaits {
   readonly #replica: Replica;
   readonly #waits = new Map<CommandOrigin, ReplicaWait>();
@@ -77,7 +76,7 @@ export class ReplicaWaits {
       if (isReached(wait, matched)) this.#end(origin, replyOf(wait, matched));
   }
 
-  /** Ends the wait of a client. Returns false when it does not wait. */
+  /** Ends a client's WAIT or WAITAOF early, for CLIENT UNBLOCK. Returns false if it is not blocked in either. */
   unblock(origin: CommandOrigin, isError: boolean): boolean {
     const wait = this.#waits.get(origin);
     if (!wait) return false;

@@ -14,7 +14,7 @@ import {
 /** The limit on a transaction's total argument size, equal to the largest value size. */
 export const transactionBytesMax = 64 * 1024 * 1024;
 
-/** The most local commands, such as PING, per transaction. They all run without yielding to the event loop. */
+/** The limit per transaction on commands that bypass the state machine, such as PING. They run without yielding. */
 const nodeStepsMax = 64;
 
 const tooLong = errorReply('ERR the transaction is too long; send EXEC sooner');
@@ -26,7 +26,7 @@ type Step = { readonly command: Command } | { readonly run: () => Reply };
 
 /** The keys that a client watches. */
 export class Watch {
-  /** The commands that read the watched keys' fingerprints, one per WATCH. */
+  /** One internal read per WATCH, which returns a fingerprint of each watched key so that changes can be detected. */
   readonly fingerprintReads: Command[] = [];
   /** Each watched key with its fingerprint at the time of WATCH, in the order watched. */
   readonly keys: WatchedKey[] = [];
@@ -70,12 +70,12 @@ export class TransactionQueue {
     return this.#steps.length;
   }
 
-  /** The size of the arguments that were gathered. */
+  /** The total size of the arguments of all commands queued since MULTI. */
   get bytes(): number {
     return this.#bytes;
   }
 
-  /** Adds a step. Returns null, or the error reply when there are too many. */
+  /** Queues a command for EXEC and returns null. If the transaction gets too large, aborts it and returns an error. */
   add(step: Step, args: readonly ByteString[]): Reply | null {
     if (this.isAborted) return null;
     this.#words += args.length + 2;
@@ -104,7 +104,7 @@ export class TransactionQueue {
     this.#bytes = 0;
   }
 
-  /** Maps each queued state machine command through `prepare`. If that returns a reply, the command is not run. */
+  /** Replaces each queued state machine command with the callback's result: a command to run, or a ready reply. */
   prepare(prepare: (command: Command) => Command | Reply): void {
     this.#steps = this.#steps.map((step) => {
       if (!('command' in step)) return step;
@@ -113,7 +113,7 @@ export class TransactionQueue {
     });
   }
 
-  /** The steps that the state machine runs, in their order. */
+  /** The queued commands that the state machine runs, in order. Commands such as PING are left out. */
   get commands(): readonly Command[] {
     return this.#steps.flatMap((step) => ('command' in step ? [step.command] : []));
   }

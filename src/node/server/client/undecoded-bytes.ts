@@ -6,11 +6,11 @@
 import type { Socket } from 'node:net';
 import { assertPresent } from '../../../core/base/index.js';
 
-/** The socket is paused beyond this. */
+/** A client's socket is paused when more than this many bytes are waiting to be decoded. */
 export const undecodedBytesMax = 64 * 1024;
 /** Beyond this count the chunks are concatenated, because each small chunk may pin 8 KiB of Node's buffer pool. */
 const chunksMax = 8;
-/** How many bytes are decoded at a time; the smallest command has two bytes. */
+/** How many bytes of client input are decoded at a time. They may hold one command for every two bytes. */
 const decodedBytesMax = 16 * 1024;
 
 type Source = Pick<Socket, 'pause' | 'resume'>;

@@ -23,14 +23,14 @@ interface WaitingClient {
   readonly timer: NodeJS.Timeout | null;
   /** True while a retry of the command is in flight. */
   isTrying: boolean;
-  /** Set by a timeout or CLIENT UNBLOCK during a retry: the reply to send if that retry finds nothing. */
+  /** Set if a timeout or CLIENT UNBLOCK occurs while the blocked command is retried. Sent if that finds no data. */
   lastReply: Reply | null;
 }
 
 interface Handlers {
   /** Returns the current keyspace. Installing a snapshot from the leader replaces the object. */
   keyspace(): Keyspace;
-  /** Runs a command again. */
+  /** Resubmits a blocked command, such as BLPOP, to see whether it now finds data. */
   submit(command: PendingCommand): void;
 }
 
@@ -86,7 +86,7 @@ export class WaitingClients {
     }
   }
 
-  /** Ends the wait of a client. Returns false when it does not wait. */
+  /** Ends a client's blocking command early, for CLIENT UNBLOCK. Returns false if it is not waiting for data. */
   unblock(origin: CommandOrigin, isError: boolean): boolean {
     const client = this.#clients.get(origin);
     if (client) this.#end(client, isError ? unblockedReply : nullArrayReply);

@@ -44,7 +44,7 @@ type Args = readonly ByteString[];
 const secretBytes = 32;
 const passwordBitsMax = 4096;
 const shownLogEntries = 10;
-/** Bounds the quadratic cost of comparing rule words with each other. A user cannot store more anyway. */
+/** The most words in ACL SETUSER's rules, as comparing them takes quadratic time. A user cannot store more anyway. */
 const ruleWordsMax = 16 * 1024;
 
 const badBits = errorReply(
@@ -139,7 +139,7 @@ function withPlainRule(refusal: Reply, words: Args, rules: Args): Reply {
   return errorReply(refusal.text.replace(`'${rules[at]}'`, () => `'${words[at]}'`));
 }
 
-/** Validates the names in a rule here, because the state machine does not know the server's own commands. */
+/** True if an ACL rule names an unknown command or category. The state machine lacks the full list to check this. */
 function namesUnknownCommand(commands: CommandTable, rule: ByteString): boolean {
   const rules = rule.startsWith('(') ? rule.slice(1, -1).split(' ') : [rule];
   return rules.some((each) => {

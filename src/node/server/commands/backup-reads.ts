@@ -25,7 +25,7 @@ export class BackupReads {
     return this.#count >= readsMax;
   }
 
-  /** Passes the chunk to `onRead`. On a disk failure `onRead` is not called, because the node stops. */
+  /** Reads a snapshot chunk and passes it to `onRead`. On a disk failure the node stops, and `onRead` is not called. */
   read(
     snapshotIndex: LogIndex,
     number: number,

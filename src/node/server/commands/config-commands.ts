@@ -24,18 +24,18 @@ interface Parameter {
   readonly normalize?: (text: string) => string;
 }
 
-/** A parameter whose value follows from how the node was started, or never changes. */
+/** Defines a read-only CONFIG parameter, whose value is constant or set at startup. */
 function fixed(read: Parameter['read'] | string | number): Parameter {
   return { read: typeof read === 'function' ? read : () => read };
 }
 
-/** A fixed size, which may be written with the units that Redis accepts, and no others. */
+/** Defines a read-only CONFIG parameter for a size in bytes. Only Redis's units, such as `mb`, are recognized. */
 function fixedSize(bytes: Parameter['read'] | number): Parameter {
   const normalize = (text: string) => (/^\d+[kmg]?b?$/i.test(text) ? `${size.read(text)}` : text);
   return { ...fixed(bytes), normalize };
 }
 
-/** A whole number from `min` to `max` that may be changed while the node runs. */
+/** Defines an integer parameter that CONFIG SET may change, within `min` and `max`. */
 function numeric(
   min: number,
   max: number,

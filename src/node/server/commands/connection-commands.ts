@@ -115,7 +115,7 @@ function greet(context: CommandContext, [version, ...words]: readonly ByteString
   return helloReply(context);
 }
 
-/** Logs in and sets the name, or returns an error reply; a HELLO that is refused has done neither. */
+/** Applies HELLO's AUTH and SETNAME options. On failure it applies neither, and returns the error reply. */
 function runHelloWords(context: CommandContext, words: readonly ByteString[]): Reply | null {
   let login: readonly [user: ByteString, password: ByteString] | null = null;
   let name: ByteString | null = null;
@@ -169,7 +169,7 @@ function runSelect({ connection: { client } }: CommandContext, args: readonly By
   return transaction ? transaction.select(found, select) : select();
 }
 
-/** Parses SELECT's argument. `moved` mode allows only 0, because a redirected client starts on database 0. */
+/** Parses SELECT's argument. Redis Cluster emulation allows only database 0, where a redirected client starts. */
 function databaseFor({ followerMode }: ClientState, text = ''): number | Reply {
   const found = findDatabase(text);
   const isLeft = followerMode === 'moved' && typeof found === 'number' && found !== 0;

@@ -1,6 +1,6 @@
 /**
- * SENTINEL FAILOVER and CLUSTER FAILOVER. Both use leadership transfer (3.10), so no write is lost. Redis replies OK
- * when a failover begins; these commands reply when it is done.
+ * SENTINEL FAILOVER and CLUSTER FAILOVER. Both use leadership transfer (dissertation 3.10), so no write is lost. Redis
+ * replies OK when a failover begins; these commands reply when it is done.
  */
 
 import {
@@ -49,7 +49,7 @@ export function sentinelFailover(
   return transferTo(context, best.id);
 }
 
-/** FORCE and TAKEOVER do not need the master: they wait for the election, and take over from its winner. */
+/** CLUSTER FAILOVER. With FORCE or TAKEOVER and no leader, it waits for an election and takes over from the winner. */
 export function clusterFailover(
   context: CommandContext,
   [option]: readonly ByteString[],

@@ -156,7 +156,7 @@ function inMebibytes(bytes: number): string {
   return `${(bytes / 1024 / 1024).toFixed(2)}M`;
 }
 
-/** Each write is synced before it is answered, so nothing waits to be saved. */
+/** INFO's Persistence section. Every write is fsynced before its reply, so there is never unsaved data. */
 function persistenceSection({ replica, lastSave }: NodeContext): Fields {
   return {
     loading: 0,
@@ -239,7 +239,7 @@ function raftSection(context: NodeContext): Record<string, string | number> {
     raft_synced_writes: syncedWrites,
     raft_messages_sent: messagesSent,
     raft_messages_received: messagesReceived,
-    // The Unix time at which the log's clock read 0, as the latest command saw it. Exports need it to convert times.
+    // Unix time minus the clock that log entries carry, as of the latest command. Data exports convert times with it.
     raft_log_start_ms: machine.keyspace.dateAheadMs ?? Date.now() - context.replica.logTimeMs,
     raft_rule_set: machine.keyspace.rules.number,
     raft_rule_set_max: machine.ruleSets.length,

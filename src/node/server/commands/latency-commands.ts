@@ -104,7 +104,7 @@ function diagnose({ node: { statistics } }: CommandContext): Reply {
   );
 }
 
-/** The longest line of a graph, in characters. */
+/** The longest bar in LATENCY GRAPH, in characters. */
 const barCharsMax = 40;
 
 function drawGraph(

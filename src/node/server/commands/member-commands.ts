@@ -48,7 +48,7 @@ function leaveCommand(_node: NodeContext, [id = '']: readonly ByteString[]) {
   return { type: 'remove', id: nodeId(id) } as const;
 }
 
-/** Returns a command that any node accepts; a follower forwards it to the leader. */
+/** Returns a handler for a membership command that any node accepts; a follower forwards it to the leader. */
 function onAnyNode(name: string, parse: ParseAdminCommand): Run {
   return ({ connection, node }, args) => {
     const command = parse(node, args);

@@ -42,8 +42,8 @@ function lolwut(
 const sleepSecondsMax = 60;
 
 /**
- * DEBUG SLEEP blocks the node's thread, as in Redis, so a leader that sleeps for an election timeout is replaced. The
- * sleep runs in a separate task, because code that had already read the clock would then trust an expired lease.
+ * DEBUG SLEEP blocks the node's thread, as in Redis, so a leader that sleeps for an election timeout is replaced. It
+ * sleeps in a separate task; otherwise, code that had already read the clock would trust an expired leader lease.
  */
 function sleep({ connection }: CommandContext, [text = '']: readonly ByteString[]): Reply | null {
   const seconds = Number(text);

@@ -73,7 +73,7 @@ function publishCommand(name: string, isSharded: boolean, summary: string): Serv
   };
 }
 
-/** Returns the message for each of the other members. */
+/** Addresses a copy of a pub/sub message to every cluster member except this node. */
 function publicationsFor(
   { settings, replica }: NodeContext,
   message: Pick<Publication, 'isSharded' | 'channel' | 'text'>,

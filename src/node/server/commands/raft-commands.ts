@@ -185,9 +185,9 @@ function showStatus({ node }: CommandContext): Reply {
 }
 
 /**
- * Shows the clusterId only when the configuration holds addresses: nodes enter such a cluster by JOIN, and learn the
- * clusterId from the leader anyway. Otherwise it stays hidden, because it grants access to the Raft port. `addresses`
- * come from the current configuration; `raftAddress` is the address that this node advertises now.
+ * Returns the status fields `clusterId`, `raftAddress` (advertised by this node now) and `addresses` (from the Raft
+ * configuration). Returns none if the configuration has no addresses, because the clusterId grants access to the Raft
+ * port. Where it has addresses, nodes enter by JOIN, which reveals the clusterId anyway.
  */
 function showClusterIdAndAddresses({
   replica,
@@ -252,8 +252,8 @@ function setReads({ connection }: CommandContext, [word = '']: readonly ByteStri
 }
 
 /**
- * RAFT FOLLOWER mode: sets the follower mode of this connection. A forwarding node appends `forwarder`, so that once a
- * write is rejected, later ones are too, until the node repeats this command. Older leaders ignore the extra word.
+ * RAFT FOLLOWER mode: sets how a follower answers this connection's writes. A forwarding node appends `forwarder`,
+ * which older leaders ignore: once a write is rejected, later ones are too, until the node repeats this command.
  */
 function setFollower(
   { connection: { client } }: CommandContext,

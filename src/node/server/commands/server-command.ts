@@ -35,7 +35,7 @@ export interface ServerCommand extends AccessFacts {
   readonly help?: readonly string[];
   /** True when the command can be used before AUTH. */
   readonly isAllowedBeforeAuth?: boolean;
-  /** True when a subscribed RESP2 client may send it, although its reply could be mistaken for a message. */
+  /** True when a RESP2 client may send the command while subscribed, where replies can be mistaken for messages. */
   readonly isAllowedWhileSubscribed?: boolean;
   /** True when the command may follow a rejected MULTI, because it ends the transaction or authenticates. */
   readonly isAllowedAfterRefusedMulti?: boolean;
@@ -58,9 +58,9 @@ export interface ServerCommand extends AccessFacts {
 export interface CommandContext {
   readonly connection: Connection;
   readonly node: NodeContext;
-  /** The session and serial of this command (6.3); null without one. */
+  /** The client session id and serial number that deduplicate retries of this command (dissertation 6.3), if any. */
   readonly session: SessionSerial | null;
-  /** Submits a command of the state machine, for which the connection awaits the outcome. */
+  /** Submits a command to the replicated state machine. Its place in the reply queue must already be reserved. */
   readonly submit: (command: PendingCommand) => void;
   /** True when the command runs inside EXEC, where it must reply synchronously. */
   readonly isInExec?: boolean;
@@ -72,7 +72,7 @@ export type NodeCommand = Omit<ServerCommand, 'keys'> & {
   readonly keys: KeyPositions | null;
 };
 
-/** All commands, of the state machine and of the node. */
+/** All commands: those that the state machine runs, such as SET, and those that the server handles, such as INFO. */
 export interface CommandTable {
   /** Finds a command by its name, in upper or lower case. */
   find(name: string): CommandSpec | NodeCommand | undefined;

@@ -68,7 +68,7 @@ const all: readonly ServerCommand[] = [
   ...operatorCommands,
   memoryCommand,
 ];
-/** Built on first use, because that is slow. */
+/** The data behind COMMAND's replies. It is slow to build, so it is built on first use. */
 let commandDocs: CommandDocs | null = null;
 const table: ReadonlyMap<string, NodeCommand> = new Map(
   all.map((command) => [command.name, { kind: null, keys: null, ...command }]),

@@ -56,8 +56,8 @@ export class CommandRouter implements Router {
   }
 
   /**
-   * Returns true when the leader must run the command: because this node does not lead, or not any more,
-   * or because an earlier command was forwarded meanwhile and this read has to see its effect.
+   * Returns true when a command that was tried locally must be forwarded to the leader: either this node is not the
+   * leader, or the command is a read that must see the effect of an earlier command that has since been forwarded.
    */
   #isForLeader(
     { client, command, isOvertaken, session }: PendingCommand,
@@ -88,7 +88,7 @@ export class CommandRouter implements Router {
     this.#node.submit(command);
   }
 
-  /** Releases the session only in `proxy` mode. A forwarded command's session still belongs to the forwarder. */
+  /** Returns a write's deduplication session to the pool, unless it belongs to a node that forwarded the write. */
   #returnSession({ client, session, mayWait }: PendingCommand): void {
     if (client.followerMode === 'proxy') this.#forwardingSessions.release(session, mayWait);
   }

@@ -1,6 +1,6 @@
 /**
- * Lets a non-proxying follower serve the commands that a Redis replica serves but our state machine counts as writes.
- * Scripts run locally as reads. The script cache is replicated, so commands such as SCRIPT go to the leader.
+ * Redis replicas serve EVAL and SCRIPT, but our state machine counts them as writes. So a follower that rejects writes
+ * runs scripts locally as reads, and forwards commands such as SCRIPT, because the script cache is replicated.
  */
 
 import { assertPresent } from '../../../core/base/index.js';
@@ -32,8 +32,8 @@ export function followerServiceOf(
     return mayChange && !isHelp ? null : 'atLeader';
   }
   if (!mayChange) return 'asRead';
-  // In `readonly` mode, run the script until it writes, but reject FCALL without `no-writes` up front, as Redis does.
-  // The other modes redirect, which is best done before running anything.
+  // A follower in `readonly` mode acts like Redis: it runs a script until it writes, but rejects FCALL without
+  // `no-writes` up front. In other modes it redirects the client, which is best done before running anything.
   return followerMode === 'readonly' && spec.name !== 'fcall' ? 'asReadUnlessItWrites' : null;
 }
 

@@ -1,13 +1,13 @@
 /**
- * A pool of client sessions (6.3) for the writes that a node forwards to the leader, so that a resent write is applied
- * only once. They work like the sessions that clients open with RAFT SESSION.
+ * A pool of client sessions (dissertation 6.3) for the writes that a node forwards to the leader, so that a resent
+ * write is applied only once. They work like the sessions that clients open with RAFT SESSION.
  */
 
 import { randomUUID } from 'node:crypto';
 import { forwardedSessionPrefix } from '../../../core/control/index.js';
 import type { SessionSerial } from '../../../core/kv/index.js';
 
-/** The most forwarded writes in flight per node. Nine nodes then leave clients 1,000 of the 10,000 sessions. */
+/** The most forwarded writes in flight per node. Nine nodes then use 9,000 of the cluster's 10,000 client sessions. */
 const sessionsMax = 1000;
 
 export class ForwardingSessions {
@@ -32,7 +32,9 @@ export class ForwardingSessions {
     return { id: `${this.#prefix}${this.#count}`, serial: 1 };
   }
 
-  /** Frees a session once its write will not be resent. `mayWait` must match `take`. Ignores clients' own sessions. */
+  /**
+   * Frees a pooled session once its write will not be resent; ignores any other. Pass the `mayWait` used to take it.
+   */
   release(session: SessionSerial | null, mayWait = false): void {
     if (!session?.id.startsWith(this.#prefix)) return;
     if (!mayWait) this.#openCount -= 1;

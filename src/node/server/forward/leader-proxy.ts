@@ -69,17 +69,20 @@ interface QueuedCommand {
 }
 
 /**
- * Sends commands in order, and resends the unanswered ones when the leader or the connection is lost. Resending is
- * safe: reads are idempotent, no write follows an unanswered read (see Connection), and each write has a session (6.3).
- * The leader is asked not to forward, which prevents loops, and to reject everything after a rejected write on the same
- * connection, so that no command overtakes one that is resent.
+ * Forwards commands to the leader in order, and resends the unanswered ones when the leader or the connection is lost.
+ * Resending is safe: reads are idempotent, no write follows an unanswered read (see Connection), and each write has a
+ * session (dissertation 6.3). The leader is asked not to forward, which prevents loops, and to reject everything after
+ * a rejected write on the same connection, so that no command overtakes one that is resent.
  */
 export class LeaderProxy {
   readonly #context: ProxyContext;
   readonly #queue: QueuedCommand[] = [];
   /** How many commands at the front of the queue have been sent and not yet answered. */
   #sentCount = 0;
-  /** How many more commands to send unpipelined, because one pipelined after a rejected write costs a reconnect. */
+  /**
+   * How many more commands to send one at a time after the leader was out of resources. It may reject another write,
+   * and a command pipelined behind a rejected write would force a reconnect.
+   */
   #singleCount = 0;
   #upstream: Upstream | null = null;
   #timer: NodeJS.Timeout | null = null;
@@ -199,13 +202,16 @@ export class LeaderProxy {
       this.#singleCount = sentMax;
       if (this.#sentCount === 0) this.#upstream?.resume();
     }
-    // An overloaded leader rejects before deduplicating, so a rejected retry may still have run earlier.
+    // An overloaded leader rejects a retry without checking for duplicates, so the first attempt may still have run.
     this.#settle(this.#mayFirstHappen && refusals.has(failure) ? uncertain : reply);
     if (isFullReply(reply)) this.#startOver(0);
     else this.#proceed();
   }
 
-  /** Returns how many commands sent after a `not leader` rejection may have run; 0 if the leader was rejecting all. */
+  /**
+   * Returns how many commands pipelined behind a `not leader` reply may have run. None did if the leader had just
+   * rejected a write for lack of resources, because it then rejects all later writes on the connection.
+   */
   #countBehindRefusal(): number {
     const isHeldBack = this.#singleCount === sentMax;
     return isHeldBack ? 0 : this.#sentCount - 1;

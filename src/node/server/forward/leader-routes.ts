@@ -21,7 +21,7 @@ export class LeaderRoutes {
     this.#context = context;
   }
 
-  /** The number of commands that this node refused, and so forwarded, on this connection. */
+  /** How many of this client's commands were tried locally and then had to be forwarded to the leader. */
   get forwardedCount(): number {
     return this.#forwardedCount;
   }

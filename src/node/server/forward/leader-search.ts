@@ -11,7 +11,7 @@ import { leaderWaitMsMax } from './leader-proxy.js';
 export class LeaderSearch {
   readonly #node: NodeContext;
   #missCount = 0;
-  /** When a removed node stops forwarding, because its users and members grow stale. Null while not searching. */
+  /** When this node, once removed, stops looking for the leader, as its ACL and member list go stale. Else null. */
   #endMs: number | null = null;
 
   constructor(node: NodeContext) {
@@ -33,7 +33,7 @@ export class LeaderSearch {
     return candidates[this.#missCount % candidates.length] ?? null;
   }
 
-  /** Moves on to the next voter after a failure. Several proxies reporting the same address advance only once. */
+  /** Tries the next voter after this address failed to act as the leader. Duplicate reports advance only once. */
   missed({ host, port }: Address): void {
     const current = this.address();
     if (current?.host === host && current.port === port) this.#missCount += 1;

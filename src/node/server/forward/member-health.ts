@@ -13,10 +13,10 @@ import type { PeerMessage } from '../../transport/index.js';
 
 /** How often `check` must be called, in real time. */
 export const healthCheckIntervalMs = 100;
-/** How long beyond the election timeout a member may be silent: three of its twice-a-second state digests. */
+/** How long past the election timeout a member may be silent and still count as up. Peers report every 500 ms. */
 const silenceGraceMs = 1500;
 
-/** The messages that a leader counts as signs of health. A peer that sends PreVote, say, may not be hearing it. */
+/** The messages that show a leader that a peer is healthy. PreVote does not: its sender may not hear the leader. */
 const answersToLeader: ReadonlySet<PeerMessage['type']> = new Set([
   'AppendEntriesReply',
   'InstallSnapshotReply',
@@ -24,10 +24,10 @@ const answersToLeader: ReadonlySet<PeerMessage['type']> = new Set([
 ]);
 
 interface PeerHealth {
-  /** How long the peer has been silent. Negative while it runs a slow command that it announced with LongTurn. */
+  /** How long the peer has been silent. Negative while it runs a slow command that it announced in advance. */
   silentMs: number;
   heardAtMs: number;
-  /** True from a disconnect until the next `check`, so that the peer's last messages do not mark it up again. */
+  /** True from a disconnect until the next health check, so that the peer's last messages do not mark it up again. */
   isLost: boolean;
   wasLinked: boolean;
 }
@@ -35,7 +35,7 @@ interface PeerHealth {
 type Timeouts = Pick<NodeSettings, 'electionTimeoutMsMin' | 'electionTimeoutMsMax'>;
 
 export class MemberHealth {
-  /** How long a member may be silent before it is down, in virtual time. */
+  /** How long a member may be silent before it counts as down, on the cluster's clock, which can be slowed. */
   readonly downAfterMs: number;
   readonly #raft: Readonly<RaftState>;
   readonly #clock: Pick<ClusterClock, 'nowMs'>;

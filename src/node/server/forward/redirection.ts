@@ -19,7 +19,7 @@ export interface Redirection {
 export const readonlyReply = errorReply("READONLY You can't write against a read only replica.");
 export const noLeaderReply = errorReply('CLUSTERDOWN no leader');
 
-/** Returns the reply of a node that does not lead; it means that the command will not happen. */
+/** Returns the error or redirect with which a non-leader rejects a command. The command will never take effect. */
 export function notLeaderReply({ follower, leader, key }: Redirection): Reply {
   switch (follower) {
     case 'error':

@@ -45,7 +45,7 @@ function masterEvents(before: Seen, now: Seen): SentinelEvent[] {
   return [masterEvent(now.isMasterDown ? '+sdown' : '-sdown', now.master)];
 }
 
-/** The events for a leader change. There is no vote on `+odown`: electing a successor counts as the quorum. */
+/** Returns the Sentinel events for a leader change. The Raft election stands in for Sentinel's `+odown` quorum. */
 function switchEvents(before: Seen, now: Seen): SentinelEvent[] {
   const { master: old } = before;
   const hasFailed = before.isMasterDown || now.members.some((is) => is.id === old.id && is.isDown);
@@ -62,7 +62,7 @@ function masterEvent(channel: string, master: RedisNode, suffix = ''): SentinelE
   return { channel, text: (name) => `master ${name} ${place(master)}${suffix}` };
 }
 
-/** Each member is both a replica and a Sentinel, and has events as both. */
+/** Returns Sentinel events for members that joined, failed or recovered. Each poses as both replica and Sentinel. */
 function memberEvents(
   kind: 'slave' | 'sentinel',
   before: readonly RedisNode[],

@@ -27,7 +27,7 @@ export interface RedisNode {
 export interface Topology {
   /** The leader or, as in Redis, the previous one until a successor is known. Null in a new cluster. */
   readonly master: RedisNode | null;
-  /** True when `master` leads now. */
+  /** True when the node reported as `master` is the current leader, rather than a former or presumed one. */
   readonly hasLeader: boolean;
   /** True when `master` is down, or there has been no leader for an election timeout. */
   readonly isMasterDown: boolean;
@@ -97,7 +97,7 @@ export function hexIdOf({ settings: { clusterId } }: NodeContext, id: NodeId): s
   return createHash('sha1').update(`${clusterId} ${id}`).digest('hex');
 }
 
-/** Returns the names under which a node lists the master and publishes events. */
+/** Returns the Sentinel master names, such as `mymaster`, used in SENTINEL MASTERS and in Sentinel events. */
 export function masterNamesOf({ cluster, masterName }: NodeSettings): readonly string[] {
   return [...new Set([masterName ?? cluster, cluster, usualMasterName])];
 }

@@ -121,7 +121,7 @@ export class Upstream {
     this.#write(words, true);
   }
 
-  /** Makes the leader accept writes again after a rejection. Call only when no command is in flight. */
+  /** Tells the leader to stop rejecting this connection's writes after one failed. No command may be in flight. */
   resume(): void {
     this.#write(forwarderGreeting, false);
   }
@@ -156,7 +156,7 @@ export class Upstream {
       if (this.#expected.shift() || isFullReply(reply)) this.#handlers.onReply(reply);
       // CLIENT ID is the only setup command with an integer reply.
       else if (reply.type === 'integer') this.clientId = `${reply.value}`;
-      // Reconnect on WRONGPASS: the leader may apply the first ACL change slightly later than this node.
+      // Reconnect on WRONGPASS: the leader may not yet have applied the ACL change that created the nodes' password.
       else if (reply.type === 'error' && reply.text.startsWith('WRONGPASS')) {
         this.#socket.destroy();
         if (this.#onLoginRefused?.(this.login)) return;

@@ -3,7 +3,7 @@
 import { setTimeout } from 'node:timers/promises';
 import type { RaftState } from '../../../core/raft/index.js';
 
-/** The longest wait for a leadership transfer. It is in real time, because virtual time may be stopped. */
+/** The longest wait for a leadership transfer. It is in real time, because the user can stop the cluster's clock. */
 const waitMsMax = 1000;
 const pollIntervalMs = 5;
 
@@ -16,7 +16,7 @@ export async function untilHandedOver(state: Readonly<RaftState>): Promise<void>
   while (isHandingOver(state) && performance.now() < endMs) await setTimeout(pollIntervalMs);
 }
 
-/** True during a leadership transfer (3.10), and afterwards until this node hears from the new leader. */
+/** True during a leadership transfer (dissertation 3.10), and afterwards until this node hears from the new leader. */
 function isHandingOver({ leadership, role, leaderId }: Readonly<RaftState>): boolean {
   return leadership ? leadership.transfer !== null : role === 'follower' && leaderId === null;
 }

@@ -37,7 +37,7 @@ export function statusAnswer(status: NodeStatus): HttpAnswer {
   return { status: 200, headers: jsonHeaders, body };
 }
 
-/** `text` is in the text format of Prometheus. */
+/** Returns the HTTP response for metrics that are already in the Prometheus text format. */
 export function metricsAnswer(text: string): HttpAnswer {
   const headers = { 'content-type': 'text/plain; version=0.0.4; charset=utf-8' };
   return { status: 200, headers, body: Buffer.from(text).toString('latin1') };
@@ -74,7 +74,7 @@ export function toHttpAnswer(
 const doneAnswer = textAnswer(200, '');
 const keyNotFoundAnswer = textAnswer(404, 'key not found');
 
-/** The exact text of goraft's raftd server, for compatibility with its clients. */
+/** The exact error text of raftd, goraft's example HTTP server, for compatibility with its clients. */
 const notLeader = 'raft.Server: Not current leader';
 
 /** Redirects to the leader; `leaderUrl` is the requested URL on the leader's host. */

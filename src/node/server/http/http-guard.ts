@@ -34,7 +34,7 @@ interface HostRules {
   readonly scheme: HttpScheme;
   /** The hosts that the node listens on or advertises. */
   readonly ownHosts: readonly string[];
-  /** True when DNS rebinding gains nothing from this request, so any Host is allowed on a non-loopback address. */
+  /** True if the reply is useless to a DNS rebinding attack, as for /healthz. Allows any Host, except on loopback. */
   readonly isHarmless: boolean;
 }
 
@@ -92,7 +92,7 @@ export function userOf(
   };
   const turn = guesses.turnOf(address);
   if (turn !== 'later') return turn === 'now' ? check() : tooManyGuesses;
-  // This never resolves for a client that is gone.
+  // Queue the rate-limited password check. The promise never resolves if the client disconnects first.
   return new Promise((resolve) =>
     guesses.wait(address, { check: () => resolve(check()), isGone: () => socket.destroyed }),
   );
@@ -105,7 +105,7 @@ export function refuseDenied(user: User, route: HttpRoute): HttpAnswer | null {
   return spec && denialOf(user, spec, [route.key]) ? denied : null;
 }
 
-/** Returns the name, which may be empty, and the password. */
+/** Parses Basic or Bearer credentials into a user name (empty for Bearer) and a password. Null for other schemes. */
 function givenPassword(scheme: string, credentials: string): readonly [string, string] | null {
   if (scheme === 'bearer') return ['', Buffer.from(credentials, 'latin1').toString('utf8')];
   if (scheme !== 'basic') return null;

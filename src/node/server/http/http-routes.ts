@@ -1,6 +1,6 @@
 /**
- * Parses the method and URL of an HTTP request into a route. The routes are those of raftd and of
- * goraft's kvapi. HttpServer runs them.
+ * Parses the method and URL of an HTTP request into a route, which HttpServer runs. The routes are compatible with two
+ * Raft key-value servers written in Go: raftd and goraft's kvapi.
  */
 
 import type { ByteString } from '../../../core/base/index.js';
@@ -9,7 +9,7 @@ import { type HttpAnswer, textAnswer } from './http-answer.js';
 /** A parsed request. Keys are bytes, as in RESP. */
 export type HttpRoute =
   | { readonly type: 'get'; readonly key: ByteString; readonly isRelaxed: boolean }
-  /** `value` is null when it is the request's body. */
+  /** Sets a key. A null `value` means that the value must be read from the request body. */
   | { readonly type: 'set'; readonly key: ByteString; readonly value: ByteString | null }
   | { readonly type: 'delete'; readonly key: ByteString }
   | { readonly type: 'status' }
@@ -81,7 +81,7 @@ function getRoute(key: ByteString, parameters: Parameters): HttpRoute {
   return { type: 'get', key, isRelaxed: parameters.get('relaxed') === 'true' };
 }
 
-/** Returns null when a percent sign is not followed by two hexadecimal digits. */
+/** Parses a URL's query string. Returns null if its percent-encoding is malformed. */
 function readQuery(query: string): Parameters | null {
   const parameters = new Map<string, ByteString>();
   for (const pair of query.split('&')) {

@@ -1,6 +1,6 @@
 /**
- * The HTTP port of a node, for the clients of raftd and of goraft's kvapi. Routes are parsed in
- * http-routes.ts, answers are made in http-answer.ts.
+ * A node's HTTP server for keys, status and metrics, compatible with clients of the Go servers raftd and kvapi. Routes
+ * are parsed in http-routes.ts, and responses are built in http-answer.ts.
  */
 
 import type { IncomingMessage, Server, ServerOptions, ServerResponse } from 'node:http';
@@ -53,9 +53,9 @@ interface HttpServerOptions {
 interface HttpLimits {
   /** The most connections. At the limit, those that have sent no request are evicted for new ones. */
   readonly connectionsMax: number;
-  /** The number of unanswered requests on one connection; a connection with more is closed. */
+  /** The most unanswered requests on one connection; a connection with more is closed. */
   readonly pipelineMax: number;
-  /** The size of the request line and headers, which also limits a key. */
+  /** The size limit for the request line and headers. Keys are part of the URL, so it limits them too. */
   readonly headerBytesMax: number;
   /** The time in which all headers must arrive. */
   readonly headersMsMax: number;
@@ -96,7 +96,7 @@ export class HttpServer {
   readonly #shutdown: ServerShutdown;
   readonly #bodies: HttpBodies;
   readonly #pipelines = new WeakMap<Socket, Pipeline>();
-  /** True when, as of the latest request, this node is the leader or was and knows no successor yet. */
+  /** True if, at the latest request, this node was the leader, or a former leader that knew no successor yet. */
   #hasLed = false;
 
   constructor(node: NodeContext, options: HttpServerOptions, limits = httpLimits) {
@@ -180,7 +180,7 @@ export class HttpServer {
     });
   }
 
-  /** Does nothing for a client that has disconnected. */
+  /** Handles one HTTP request and sends the response, unless the client has disconnected. */
   async #serve(incoming: IncomingMessage, response: ServerResponse): Promise<void> {
     const { socket } = incoming;
     if (socket.destroyed) return;
@@ -191,7 +191,7 @@ export class HttpServer {
     await sendAnswer(response, answer);
   }
 
-  /** Resolves with null when the client disconnects before the end of its request. */
+  /** Authorizes and runs an HTTP request. Resolves to the response, or to null if the client disconnects early. */
   async #answer(incoming: IncomingMessage, response: ServerResponse): Promise<HttpAnswer | null> {
     const { method = '', url = '', headers } = incoming;
     this.#hasLed = this.#raft.leadership !== null || (this.#hasLed && this.#raft.leaderId === null);
@@ -251,7 +251,7 @@ export class HttpServer {
     }
   }
 
-  /** Resolves with null when the client has left before its command could run. */
+  /** Runs a Redis command for an HTTP request. Resolves to null if the client disconnects before it can run. */
   async #runCommand(
     name: string,
     args: readonly ByteString[],

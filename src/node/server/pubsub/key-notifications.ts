@@ -14,7 +14,7 @@ import type { Subscriptions } from './subscriptions.js';
 /** The event classes that `A` expands to, in Redis's order. Events of classes e, m and d never occur here. */
 const allKinds = 'g$lshzxetd';
 
-/** Returns the letters in the form in which CONFIG GET shows them. */
+/** Returns `notify-keyspace-events` flags in the canonical form that CONFIG GET shows. */
 function normalize(letters: string): string {
   const given = new Set(letters);
   if (given.has('A')) for (const letter of allKinds) given.add(letter);
@@ -49,7 +49,7 @@ export class KeyNotifications {
     this.#notifiesByEvent = chosen.includes('E');
   }
 
-  /** Attaches to the current keyspace. Call after each batch of inputs, because installing a snapshot replaces it. */
+  /** Listens for key events. Call after each batch of Raft inputs: installing a snapshot replaces the keyspace. */
   follow(keyspace: Keyspace): void {
     keyspace.events = this.#notifiesByKey || this.#notifiesByEvent ? this.#events : null;
   }

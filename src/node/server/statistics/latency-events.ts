@@ -6,7 +6,7 @@ const samplesMax = 160;
 interface LatencySample {
   /** Unix time in seconds. */
   readonly second: number;
-  /** The longest event in that second. */
+  /** The duration of the longest latency spike during this sample's one-second interval. */
   readonly tookMs: number;
 }
 
@@ -19,7 +19,7 @@ interface Kind {
 type LatencyEvent = 'command' | 'aof-fsync-always';
 
 export class LatencyEvents {
-  /** The shortest event that counts. 0 turns the monitor off. */
+  /** The minimum duration that is recorded as a latency spike. 0 disables latency monitoring. */
   thresholdMs = 0;
   readonly #kinds = new Map<string, Kind>();
 
@@ -45,7 +45,7 @@ export class LatencyEvents {
     return this.#kinds.get(event)?.samples ?? [];
   }
 
-  /** Forgets some events, or all when there are no names. Returns how many there were. */
+  /** LATENCY RESET: clears the named event types, or all if none is named. Returns how many were cleared. */
   reset(events: readonly string[]): number {
     const names = events.length > 0 ? events : [...this.#kinds.keys()];
     return names.filter((name) => this.#kinds.delete(name)).length;

@@ -9,7 +9,7 @@ import type { HttpModules } from '../http/load-http.js';
 import type { NodeContext } from '../node-context.js';
 import type { NodeRequest } from '../node-request.js';
 
-/** From a tenth of a millisecond to ten seconds. */
+/** The bucket bounds of the latency histograms, in seconds. */
 const durationBuckets = [
   ...[0.0001, 0.00025, 0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05],
   ...[0.1, 0.25, 0.5, 1, 2.5, 5, 10],
@@ -167,7 +167,7 @@ export class Metrics {
     this.#syncSeconds.observe(ms / 1000);
   }
 
-  /** Must be called for each request to the replica. */
+  /** Starts timing a request for the latency histogram, unless one is already being timed. Call for every request. */
   requestSubmitted(request: NodeRequest): void {
     this.#timed ??= { request, startedMs: performance.now() };
   }

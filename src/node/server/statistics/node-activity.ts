@@ -15,7 +15,9 @@ export type NodeActivity =
   | CommandActivity
   | { readonly type: 'peerConnected' | 'peerLost'; readonly peer: NodeId };
 
-/** `name` is null for an unknown command, whose name could be any text, even a password. */
+/**
+ * A command received from a client. `name` is null for an unknown command, as it could be anything, even a password.
+ */
 interface CommandActivity {
   readonly type: 'command';
   readonly client: number;

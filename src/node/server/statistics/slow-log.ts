@@ -5,7 +5,7 @@ import { shownWords } from './shown-words.js';
 
 /** A command and the client that sent it. */
 interface AnsweredCommand {
-  /** The name and the arguments. */
+  /** The command's name, followed by its arguments. */
   readonly words: readonly ByteString[];
   readonly origin: { readonly address: string; readonly client: { readonly name: string } };
 }
@@ -22,8 +22,8 @@ export interface SlowCommand {
 }
 
 /**
- * Under load every command is slow, so recording must be cheap. `add` only stores a reference in a ring buffer, and
- * `settle` later builds entries for the commands that have not been overwritten.
+ * The log behind SLOWLOG. Under load every command is slow, so recording must be cheap: `add` only stores a reference
+ * in a ring buffer, and `settle` later builds entries for the commands that have not been overwritten.
  */
 export class SlowLog {
   /** The duration from which a command counts as slow. A negative value disables the slow log. */
@@ -56,7 +56,7 @@ export class SlowLog {
     return this.thresholdUs >= 0 && tookMs * 1000 >= this.thresholdUs;
   }
 
-  /** Keeps the command in memory until `settle` is called, which must be soon. */
+  /** Buffers a slow command. Call `settle` soon, which turns it into a SLOWLOG entry and frees its arguments. */
   add(command: AnsweredCommand, tookMs: number): void {
     const at = this.#notedCount % Math.max(1, this.#lengthMax);
     this.#noted[at] = command;

@@ -12,7 +12,7 @@ export interface CommandCounters {
   commandsProcessed: number;
 }
 
-/** The shortest interval over which the command rate is measured. Earlier reads return the previous rate. */
+/** The shortest interval for measuring commands per second. More frequent queries get the previous result. */
 const rateIntervalMsMin = 100;
 
 class CommandRate {
@@ -52,7 +52,7 @@ export class Statistics {
     this.#atReset = { ...counters };
   }
 
-  /** Returns what the node has counted since the last reset. */
+  /** Returns how much each counter has grown since the last CONFIG RESETSTAT. */
   since(counters: Readonly<CommandCounters>): CommandCounters {
     const { connectionsReceived, connectionsRejected, commandsProcessed } = this.#atReset;
     return {
