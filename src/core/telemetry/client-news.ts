@@ -17,7 +17,7 @@ export class ClientNews {
     this.#sampler = new StoreSampler(hideValues);
   }
 
-  /** Returns what has changed since the last call, or null. */
+  /** Returns new samples of the client requests and keys that changed since the last call, or null if none did. */
   take(): ClientSide | null {
     const requests = this.requests.takeSample();
     const store = this.#sampler.takeSample(this.#replica);

@@ -11,7 +11,7 @@ import { describeRequest, hiddenText, keysAmong } from './log-lines.js';
 
 /** The maximum number of pending requests that are tracked. Further requests are not shown. */
 const followedMax = 1000;
-/** How many of the latest answers one sample looks at. */
+/** How many of the most recently answered requests are kept as candidates for display. */
 const answersKeptMax = 16;
 /** How many requests of each kind a sample shows. */
 const notesMax = { waiting: 4, answered: 4 } as const;

@@ -14,7 +14,7 @@ export class CommitSampler {
   /** When the rate limiter's full burst allowance is available again, in real milliseconds. */
   #settledAtMs = 0;
 
-  /** Returns the event of the latest commit, or none. Must be called after each turn. */
+  /** Returns an event for a leader's new commit, unless rate-limited. Call it after each batch of Raft inputs. */
   take(raft: Readonly<RaftState>, nowMs: () => number): readonly NodeEvent[] {
     if (raft.commitIndex === this.#commitIndex) return [];
     this.#commitIndex = raft.commitIndex;

@@ -1,10 +1,10 @@
-/** Searches a store for keys with a prefix, slice by slice. */
+/** Searches the key-value store for keys with a prefix, yielding regularly so that the node is not blocked. */
 
 import { type ByteString, printable } from '../base/index.js';
 import { foundCharsMax, type KeysAnswer } from '../control/index.js';
 import type { Store } from '../kv/index.js';
 
-/** How many keys one slice scans. */
+/** How many keys a search scans between two yields. */
 const keysPerSlice = 256;
 
 /**

@@ -1,6 +1,6 @@
 /**
- * Derives a node's telemetry from its replica: status reports, events, message summaries and the ledger of recent
- * entries. It is published by node/runtime/telemetry for a real node, and by engines/world for a simulated one.
+ * Derives a node's telemetry from its Raft state and store: status reports, events, message summaries and the history
+ * of recent entries. node/runtime/telemetry publishes it for a real node, and engines/world for a simulated one.
  */
 
 export { ClientNews } from './client-news.js';

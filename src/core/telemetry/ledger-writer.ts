@@ -1,6 +1,6 @@
 /**
- * Updates a node's ledger, the shared-memory history of its recent entries (core/control/shared/ledger.ts). It records
- * how Raft's indexes moved in each turn, so the cost is a few ranges however many entries there are.
+ * Updates a node's ledger, the shared-memory history of its recent entries (core/control/shared/ledger.ts). After each
+ * batch of inputs it records how Raft's indexes moved: a few ranges, however many entries there are.
  */
 
 import {
@@ -31,19 +31,19 @@ import { holdersOf } from './holders.js';
 
 type Raft = Readonly<RaftState>;
 
-/** A request with the client's port, which the ledger records but the replica does not need. */
+/** A request with its client's TCP port, which is needed only to show who wrote a log entry. */
 interface ClientRequest extends Request {
   readonly client: Request['client'] & { readonly port: number };
 }
 
-/** Only this many commands per turn are recorded as text, because formatting is expensive. */
+/** Only this many commands of each batch of new entries are recorded as text, because formatting is expensive. */
 const commandsPerTurnMax = 4;
 
 export class LedgerWriter {
   readonly #ledger: Ledger;
   readonly #nowMs: () => number;
   readonly #describe: (entry: Entry) => string;
-  // The highest log index recorded so far in each state.
+  // The highest log index recorded so far as appended, synced, committed, applied and covered by a snapshot.
   #last: number;
   #synced: number;
   #committed: number;
@@ -72,7 +72,7 @@ export class LedgerWriter {
     this.#snapshot = snapshot.index;
   }
 
-  /** Records a turn. Call it before sending the turn's messages or replies, because the node may be killed any time. */
+  /** Records what a batch of inputs did to the log. Call it before sending anything, as the node may be killed. */
   turnTaken(replica: Replica, { answers, dropped, events, uncertain }: Effects): void {
     const { raftState: raft } = replica;
     const atMs = this.#nowMs();
@@ -86,7 +86,7 @@ export class LedgerWriter {
     this.#followUncertain(uncertain, atMs);
   }
 
-  /** Marks the entries in (before, now] as `kind`, and returns `now`. */
+  /** Records that the log indexes in (before, now] reached the state `kind`, such as `synced`. Returns `now`. */
   #follow(kind: MarkKind, before: number, now: number, atMs: number): number {
     if (now > before) this.#ledger.mark(kind, before + 1, now, atMs);
     return now;
@@ -167,7 +167,7 @@ export class LedgerWriter {
   }
 }
 
-/** True for a command's actual reply. Uncertain outcomes are recorded separately, and refusals have no entry. */
+/** True for the reply of an executed command. UNCERTAIN is recorded separately, and a refusal has no log entry. */
 function isReply(outcome: Outcome): outcome is Extract<Outcome, { readonly type: ReplyKind }> {
   const { type } = outcome;
   if (type === 'uncertain') return false;

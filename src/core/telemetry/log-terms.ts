@@ -30,7 +30,7 @@ function runEndingAt(log: Log, last: LogIndex): TermRun {
   return { from: low as LogIndex, term };
 }
 
-/** Caches the result of `logTermsOf`, which a node needs in every turn. */
+/** Caches where each term starts in the log (`logTermsOf`), which a node needs after every batch of inputs. */
 export class LogTerms {
   #runs: readonly TermRun[] = [];
   #lastIndex = 0;
@@ -42,8 +42,8 @@ export class LogTerms {
   }
 
   /**
-   * True when the cached runs are still valid. An unchanged last term means that no run was added, and an unchanged
-   * term at the previous last index means that the log is the same up to there (Log Matching, 3.5).
+   * True when the cached term boundaries are still valid. An unchanged last term means that no term was added, and an
+   * unchanged term at the previous last index means that the log is the same up to there (dissertation 3.5).
    */
   #isSameUpToLast(log: Log): boolean {
     const term = this.#runs.at(-1)?.term;

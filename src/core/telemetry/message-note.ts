@@ -95,7 +95,7 @@ function positionText(index: number, term: number): string {
   return `${index} (term ${term})`;
 }
 
-/** Describes a rejection's conflict hint, which shows where the leader will resend from (3.5). */
+/** Describes the hint in a rejected AppendEntries that tells the leader where to resend from (dissertation 3.5). */
 function rejectionText({ prevLogIndex, conflictTerm, conflictIndex }: Rejection): string {
   if (conflictTerm === null) return `the log ends before ${conflictIndex}`;
   return `entry ${prevLogIndex} has term ${conflictTerm}, which starts at ${conflictIndex}`;

@@ -1,4 +1,4 @@
-/** Selects the events that a node reports after each turn, sampling commits and dropping repeated vote refusals. */
+/** Selects the events that a node reports, sampling commits and dropping repeated vote refusals. */
 
 import type { NodeEvent } from '../control/index.js';
 import type { RaftState } from '../raft/index.js';
@@ -16,7 +16,7 @@ export class NodeNews {
     this.#nowMs = nowMs;
   }
 
-  /** Returns the events of a turn, causes before effects. Must be called after each turn. */
+  /** Returns the events to report, causes before effects. Must be called after each batch of Raft inputs. */
   take(
     raft: Readonly<RaftState>,
     { events, uncertain }: Pick<Effects, 'events' | 'uncertain'>,

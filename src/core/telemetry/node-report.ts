@@ -6,7 +6,7 @@ import { logTermsOf } from './log-terms.js';
 
 /**
  * Builds a node's status report; `role` is `learner` for a non-voter. `nowMs` is the node's current time, which may be
- * later than `raft.nowMs` because that is updated only once per turn.
+ * later than `raft.nowMs` because that is updated only once per batch of inputs.
  */
 export function toNodeReport(
   raft: Readonly<RaftState>,
@@ -35,7 +35,7 @@ export function toNodeReport(
 export function toNodeRow(raft: Readonly<RaftState>, logTerms: readonly TermRun[]): NodeRow {
   const isVoter = raft.configuration.voters.includes(raft.id);
   return {
-    // A leader that removes itself leads until that is committed (4.2.2).
+    // A leader that removes itself keeps leading until the removal is committed (dissertation 4.2.2).
     role: isVoter || raft.leadership ? raft.role : 'learner',
     term: raft.currentTerm,
     votedFor: raft.votedFor,

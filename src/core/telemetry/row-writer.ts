@@ -11,7 +11,7 @@ export class RowWriter {
   readonly #rows: ClusterRows;
   readonly #logTerms = new LogTerms();
   #row: NodeRow | null = null;
-  // The inputs from which the row's role was last derived.
+  // The Raft role and configuration at the last write. Together they determine the published role.
   #role: Raft['role'] | null = null;
   #configuration: Raft['configuration'] | null = null;
 
@@ -20,8 +20,8 @@ export class RowWriter {
   }
 
   /**
-   * Updates the row. Call it after each turn, before sending that turn's messages or replies. It returns early when
-   * nothing has changed, as in most turns of an idle node.
+   * Publishes the node's Raft state in shared memory. Call it after each batch of inputs, before sending the resulting
+   * messages or replies. It returns early when nothing has changed, as is usual on an idle node.
    */
   write(raft: Raft): void {
     if (this.#row && this.#isSameRole(raft) && isSameLog(this.#row, raft)) return;
@@ -45,7 +45,7 @@ export class RowWriter {
   }
 }
 
-/** True when the log is unchanged. By Log Matching (3.5), only the last entry's term needs to be compared. */
+/** True when the log is unchanged. By Log Matching (dissertation 3.5), only the last term needs comparing. */
 function isSameLog(row: NodeRow, { log, commitIndex, lastApplied, snapshot }: Raft): boolean {
   return (
     row.lastLogIndex === log.lastIndex &&

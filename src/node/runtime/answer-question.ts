@@ -23,7 +23,7 @@ export async function answerQuestion(
   return { ...found, pairs: found.pairs.map(({ key }) => ({ key, value: hiddenText })) };
 }
 
-/** How long one slice scans keys before it yields to the event loop. */
+/** How long a key search may run before it yields to the event loop. */
 const sliceMsMax = 2;
 
 /** Runs `findKeys` in time slices, so that searching a large store does not block the node. */

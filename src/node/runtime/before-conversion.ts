@@ -31,7 +31,7 @@ export async function untilConversionIsSafe(
 ): Promise<void> {
   const { id, dataDir } = settings;
   const identity = await readIdentity(dataDir);
-  // No need to wait on another node's data: opening it fails before any conversion.
+  // If the folder belongs to another node, do not wait: opening it fails before its format is converted.
   if (identity?.nodeId !== id || identity.formatVersion === formatVersion) return;
   const { configuration, hardState, lastIndex } = await verifyFolder(dataDir);
   const missing = new Set(configuration.voters.filter((voter) => voter !== id));

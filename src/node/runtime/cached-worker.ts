@@ -17,7 +17,7 @@ const runAndSave: typeof NodeWorker.runNode = async (task) => {
   bundle.saveCache('used');
 };
 
-/** Saves the code cache before V8's flags change. One saved later serves node restarts, but not a new process. */
+/** Saves V8's code cache before V8's flags change, because a new process cannot use a cache saved afterwards. */
 function load(flagsWillChange: boolean): void {
   if (flagsWillChange) bundle.saveCache('loaded');
 }

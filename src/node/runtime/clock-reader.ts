@@ -1,4 +1,4 @@
-/** Feeds the cluster's clock to a replica. The driver (driver.ts, or a simulated one) decides when. */
+/** Passes the cluster's virtual time to a node's Raft core, when called by driver.ts or by a simulated node. */
 
 import type { ClusterClock } from '../../core/control/index.js';
 import type { Replica } from '../../core/replica/index.js';
@@ -27,8 +27,8 @@ export class ClockReader {
   }
 
   /**
-   * Passes the current time to the replica. Must be called at the start of each turn. `changeCount` is read before the
-   * time, so a change between the two reads is reported in the next turn.
+   * Passes the current time to the replica. Must be called before each batch of inputs. `changeCount` is read before
+   * the time, so a clock change between the two reads is reported by the next call.
    */
   update(replica: Replica): void {
     const { changeCount } = this.#clock;

@@ -25,28 +25,28 @@ import { ClockReader } from './clock-reader.js';
 import { type DriverRequest, GatheredRequests } from './gathered-requests.js';
 import type { HeldMessages } from './held-messages.js';
 
-/** Carries out effects. Inputs that a handler gives to the driver go into the next turn. */
+/** Performs the I/O that the replica asks for. Inputs that a handler produces are processed in the next batch. */
 export interface EffectHandlers {
-  /** Called before any of a turn's effects are carried out, so that observers see the new state first. */
+  /** Called after a batch of inputs but before the resulting I/O, so that observers see the new state first. */
   turnTaken(effects: Effects): void;
   persist(persist: Persist, onPersisted: () => void): void;
   send(messages: readonly Message[]): void;
   answer(answers: readonly Answer[]): void;
   answerAdmin(answers: readonly AdminAnswer[]): void;
   readChunk(request: ChunkRequest, onRead: (chunk: SnapshotChunk | null) => void): void;
-  /** Called after all of a turn's effects have been carried out. */
+  /** Called once all the disk writes, messages and replies resulting from a batch of inputs have been issued. */
   turnEnded(): void;
 }
 
-/** The time that one turn may spend on requests before it yields, so that heartbeats are not delayed. */
+/** How long the node may process client requests before it yields, so that heartbeats are not delayed. */
 const turnMsMax = 5;
 /** How many requests are handled between two checks of the clock. */
 const requestsPerClockCheck = 32;
 /** A request with more arguments than this may take long, so the clock is checked after it. */
 const quickArgumentsMax = 32;
 /**
- * `promptly` may run turns synchronously only for this long after a turn scheduled by `setImmediate`. This keeps the
- * event loop from starving, and batches the inputs that pile up during a stall into one turn.
+ * After a batch scheduled by `setImmediate`, new inputs may be processed synchronously for only this long. This keeps
+ * the event loop from starving, and puts the inputs that pile up during a stall into one batch.
  */
 const promptMsMax = 5;
 /** With more uncommitted entries than this, the node is busy and batches inputs instead of handling each inline. */
@@ -64,12 +64,12 @@ export class Driver {
   /** Inputs from the disk, peers and timers. They are all processed before any client request. */
   readonly #inbox = new Fifo<Input>();
   readonly #requests = new GatheredRequests(
-    // A follower rejects writes immediately, so it reports nothing in flight for them to wait on.
+    // Only a leader delays writes behind uncommitted entries. A follower rejects them immediately.
     () => (this.#replica.raftState.leadership ? this.#uncommittedCount : 0),
     () => this.#takeTurnSoon(),
   );
   #isTurnDue = false;
-  /** Turns may run synchronously until this `performance.now()` time. */
+  /** Until this `performance.now()` time, inputs may be processed synchronously instead of by `setImmediate`. */
   #promptUntilMs = 0;
   readonly #held: HeldMessages;
   /** The number of disk operations in progress: writes and reads of snapshot chunks. */
@@ -100,7 +100,7 @@ export class Driver {
     this.#setTimer();
   }
 
-  /** Stops the turns: no further effect is carried out. */
+  /** Stops processing and discards queued inputs. No further disk write, message or reply is issued. */
   stop(): void {
     this.#isRunning = false;
     if (this.#timer) clearTimeout(this.#timer);
@@ -126,7 +126,7 @@ export class Driver {
 
   /**
    * Calls `giveInputs` and, unless the node is busy, processes those inputs synchronously, saving a trip through the
-   * event loop. Must be called from an event handler, never from within a turn.
+   * event loop. Must be called from an event handler, never while the driver is already processing inputs.
    */
   promptly(giveInputs: () => void): void {
     const isBusy = this.#isTurnDue || this.#uncommittedCount > promptEntriesMax;
@@ -164,9 +164,9 @@ export class Driver {
   }
 
   /**
-   * Expires the election timer synchronously. If this were deferred, the next message could pause the thread, and the
-   * node would campaign much later, on resuming. It also counts as a clock change, because the node may have confirmed
-   * a lease that others still rely on (6.4.1).
+   * Forces an election timeout, synchronously: otherwise a `pause` command could block the thread first, and the node
+   * would campaign only on resuming. It also invalidates all read leases, because a leader may still rely on this node
+   * waiting out its timeout (dissertation 6.4.1).
    */
   electionTimeout(): void {
     this.#clock.countChange();
@@ -194,13 +194,13 @@ export class Driver {
     this.#push({ type: 'nodeAddress', node, address });
   }
 
-  /** Gives the replica the latest rule set that a peer supports; null when it has disconnected. */
+  /** Tells the replica the newest version of the command limits (rule set) that a peer supports; null on disconnect. */
   peerRuleSet(peer: NodeId, ruleSetMax: number | null): void {
     this.#push({ type: 'peerRuleSet', peer, ruleSetMax });
   }
 
   /**
-   * Schedules a turn for the replica's next deadline. A stopped clock needs no timer, because `clockChanged` sets one.
+   * Sets a timer for the replica's next deadline, unless the clock is stopped; `clockChanged` sets one when it resumes.
    * If the deadline has moved later, as it does with every heartbeat, the existing timer is kept and rescheduled when
    * it fires.
    */
@@ -221,8 +221,8 @@ export class Driver {
   }
 
   /**
-   * Runs the timers of the replica after the messages of the turn. After a stall the election timer
-   * has expired while heartbeats still wait in the queue, and those must count first.
+   * Fires the replica's due timers. Runs after the queued messages: following a stall, the election timer has expired
+   * while heartbeats still wait in the queue, and the heartbeats must count first.
    */
   #maybeTick(): void {
     if (this.#timer || this.#clock.isStopped) return;
@@ -277,8 +277,8 @@ export class Driver {
       const { lastIndex } = this.#replica.raftState.log;
       this.#replica.handle({ type: 'request', request });
       count += 1;
-      // End the turn after a rejected forwarded write. The forwarder's later writes are blocked only when the
-      // rejection is emitted, at the end of the turn.
+      // End the batch when a write forwarded by a peer is rejected. That peer's later writes must be rejected too, but
+      // are blocked only once the rejection is emitted, at the end of the batch.
       if (isOrderedWrite(request) && this.#replica.raftState.log.lastIndex === lastIndex) break;
       const isCheckDue =
         count % requestsPerClockCheck === 0 || request.command.args.length > quickArgumentsMax;

@@ -1,8 +1,8 @@
 /**
  * The first start of a member of a static cluster, the only time that an empty data folder is legitimate. A voter that
- * lost its data could vote twice in a term (3.8), and cannot detect the loss itself. But any peer that relied on its
- * vote or its log has a term. So an empty member starts only after every peer has reported, during this run, that it is
- * blank: it has neither a term nor a log.
+ * lost its data could vote twice in a term (dissertation 3.8), and cannot detect the loss itself. But any peer that
+ * relied on its vote or its log has a term. So an empty member starts only after every peer has told this process that
+ * it is blank: it has neither a term nor a log.
  */
 
 import { LetoError } from '../../core/base/index.js';
@@ -20,9 +20,9 @@ interface WaitOptions {
 }
 
 /**
- * Resolves when every peer has said that it is blank and has confirmed that it received the same
- * claim from this node. The confirmation is needed because a peer that starts soon has a term, and
- * would then shut out the members that have not finished yet.
+ * Resolves when every peer has reported having no term and no log, and has confirmed hearing the same from this node.
+ * The confirmation is needed because a node gets a term soon after it starts, which would make this check fail on any
+ * member that had not heard from it yet.
  *
  * It cannot detect that all members lost their data at once, or that a folder is an older copy.
  *
@@ -51,7 +51,7 @@ class Rendezvous {
   readonly #onPeerUnreachable: WaitOptions['onPeerUnreachable'];
   /** The peers that have reported having no term and no log. */
   readonly #blankPeers = new Set<NodeId>();
-  /** The blank peers that have also acknowledged that this node is blank. */
+  /** The peers that have no term or log, and have acknowledged that this node has none either. */
   readonly #confirmedPeers = new Set<NodeId>();
   readonly #finished: Promise<void>;
   #succeed: () => void = () => {};

@@ -9,7 +9,7 @@ import type { Replica } from '../../core/replica/index.js';
 import type { FaultyTransport } from '../transport/index.js';
 import type { Driver } from './driver.js';
 
-/** The parts of a node that depend on time. */
+/** The components of a node that single-stepping acts on and reports about while time is stopped. */
 interface TimedParts {
   readonly driver: Driver;
   readonly replica: Replica;
@@ -18,8 +18,8 @@ interface TimedParts {
 }
 
 /**
- * Forces the event, if any, and calls `onReport` once it is fully processed. By then, messages posted to the node
- * before the call have arrived. An election timeout is forced synchronously, because a pause may follow.
+ * Single-steps a node: makes `event` happen, if given, and calls `onReport` once it is processed and messages posted
+ * before this call have arrived. An election timeout fires synchronously, because the thread may be paused next.
  */
 export function forceEvent(
   timed: TimedParts,

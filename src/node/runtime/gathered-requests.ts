@@ -12,7 +12,7 @@ export const gatherMsMax = 4;
 export const gatheredWritesMax = 256;
 
 export interface DriverRequest extends Request {
-  /** `isForwarder` marks a peer that forwards writes. Once one of them is rejected, later ones must be too. */
+  /** `isForwarder` marks a peer that forwards writes. To keep their order, all after a rejected write are rejected. */
   readonly client: Request['client'] & { readonly isForwarder?: boolean };
 }
 

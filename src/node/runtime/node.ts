@@ -77,7 +77,7 @@ interface NodeOptions {
   readonly observer?: NodeObserver;
   /** Shared by all nodes of a cluster in one process. */
   readonly counters?: ClusterCounters;
-  /** Shared memory for the supervisor to read. A standalone node has neither `rows` nor `ledger`. */
+  /** Shared memory for the node's Raft state (`rows`) and entry history (`ledger`). A standalone node has neither. */
   readonly rows?: ClusterRows | null;
   readonly ledger?: Ledger;
   readonly clock: ClusterClock;
@@ -353,8 +353,8 @@ export class Node {
   }
 
   /**
-   * Prepares a graceful stop: a leader transfers its leadership (3.10), and in-flight requests are answered. Does
-   * nothing while the clock is stopped.
+   * Prepares a graceful stop: a leader transfers its leadership (dissertation 3.10), and in-flight requests are
+   * answered. Does nothing while the clock is stopped.
    */
   async handOver(): Promise<void> {
     if (this.#clock.isStopped) return;
@@ -423,7 +423,7 @@ export class Node {
     }
   }
 
-  /** Says in the handshake whether this node is blank, which peers need for their first start (first-start.ts). */
+  /** Tells peers in the handshake whether this node has a term or a log, for their first start (first-start.ts). */
   get #historyClaim(): HistoryClaim {
     const { currentTerm, log } = this.#replica.raftState;
     return {
@@ -470,7 +470,7 @@ function toReplicaOptions(settings: NodeSettings): ReplicaOptions {
     ...(settings.logTail === false ? { trailingBytesMax: 0 } : {}),
     maxMemoryBytes,
     logBytesMax: memoryBudget(maxMemoryBytes).logBytes,
-    // A node that advertises no addresses has a supervisor, whose nodes all run the same version.
+    // A node that advertises no addresses shares one process, and thus one version, with all its peers.
     peersRunSameVersion: !settings.advertised,
   };
 }

@@ -55,7 +55,7 @@ interface PeerNetworkOptions {
   historyClaim(): HistoryClaim;
   onMessage(message: Exclude<PeerMessage, DigestReport>): void;
   onPeerLost(peer: NodeId): void;
-  /** Called with the Raft address and the rule set that a peer announced; null when it has disconnected. */
+  /** Called with a peer's Raft address and the newest version of the command limits it supports; null on disconnect. */
   onPeerHello(peer: NodeId, address: string | null, ruleSetMax: number | null): void;
 }
 
@@ -136,7 +136,7 @@ async function openTcp(options: PeerNetworkOptions, onMessage: OnMessage): Promi
   let links: MemberLinks | null = null;
   let transport: FaultyTransport | null = null;
   const newerPeers = new Set<NodeId>();
-  // Nodes under a supervisor all run the same version, so they do not announce it.
+  // Nodes that advertise no addresses share one process and one version, so all support state digests.
   const knowsDigests = (peer: NodeId) => !settings.advertised || newerPeers.has(peer);
   const handlers: TcpHandlers = {
     onMessage,
@@ -192,7 +192,7 @@ function checkReach({ telemetry, replica }: PeerNetworkOptions, links: MemberLin
   return () => clearInterval(timer);
 }
 
-/** Reports a lost peer, except across a cut link: real networks would not deliver the close. */
+/** Handles a peer's closed connection. Raft is not told if the link is cut, as a real partition would hide it. */
 function handlePeerLost(
   { telemetry, clients, onPeerLost }: PeerNetworkOptions,
   transport: FaultyTransport | null,

@@ -7,7 +7,7 @@ import type { DiskClient } from '../storage/index.js';
 
 export interface Recovered {
   readonly durable: DurableState;
-  /** Undefined when there is no snapshot yet. */
+  /** The state machine restored from the snapshot. Undefined when there is no snapshot yet. */
   readonly machine: StateMachine | undefined;
 }
 

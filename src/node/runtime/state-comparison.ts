@@ -31,8 +31,8 @@ export class StateComparison {
   }
 
   /**
-   * Returns a digest message for each peer that supports it; an older peer would close the connection. Under the first
-   * rule set the message has no digests and only signals liveness.
+   * Returns a message with this node's state digests for each peer that supports it; an older peer would disconnect.
+   * While the log is applied under the oldest command limits (`firstRuleSet`), it is empty and only signals liveness.
    */
   reports(knowsDigests: (peer: NodeId) => boolean): DigestReport[] {
     const { raftState, machine } = this.#replica;
@@ -62,7 +62,7 @@ export class StateComparison {
     else if (!this.#differing.has(from)) this.#warnOf(from, index);
   }
 
-  /** Checks only the newest index on which a majority agrees, because later writes may erase an earlier difference. */
+  /** Throws if our digest differs at the newest index where a majority agrees. Older differences may have healed. */
   #checkMajority(newestFirst: readonly (readonly [LogIndex, number])[]): void {
     const { id, configuration } = this.#replica.raftState;
     const { voters } = configuration;

@@ -34,7 +34,7 @@ export interface NodeTask {
   /** Shared memory in which every node publishes its Raft state (`ClusterRows`). */
   readonly rowsMemory: RowsMemory;
   readonly clockMemory: ClockMemory;
-  /** Shared memory for this node's `Ledger`. It is kept across restarts of the node. */
+  /** Shared memory for the history of this node's recent log entries. It is kept across restarts of the node. */
   readonly ledgerMemory: LedgerMemory;
 }
 
@@ -107,7 +107,7 @@ function freeze(
   post({ type: 'resumed', number, order: counters.takeEvents(1) });
 }
 
-/** Handles messages until `stop`. Later ones are ignored, because a link opened after it would never be closed. */
+/** Handles control messages until `stop`. Later ones are ignored: they could open a peer link that nobody closes. */
 function untilStopped(
   control: MessagePort,
   handle: (message: Exclude<ToNode<MessagePort>, { type: 'stop' }>) => void,

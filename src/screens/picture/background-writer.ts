@@ -1,21 +1,21 @@
-/** Writes to the leader five times a second, to show what commits and whether clients are served. */
+/** A demo client that writes to the leader five times a second, so that users see commits and outages. */
 
 import { type ClusterView, leaderOf, type NodeView } from '../../core/control/index.js';
 
 const writeEveryMs = 200;
-/** The maximum number of unanswered writes. It is reached while time is stopped. */
+/** The maximum number of unanswered writes, which would otherwise pile up while the cluster's time is stopped. */
 const waitingMax = 5;
 const key = 'trickle';
 
 interface WrittenCluster {
-  /** Null while no view has arrived. */
+  /** Returns the cluster's current state, or null until it is first known. */
   readonly view: () => ClusterView | null;
   /** Sends a command to a node. The words that this writer passes never need quoting. */
   readonly send: (
     node: NodeView['id'],
     words: readonly string[],
   ) => Promise<{ readonly isFailure: boolean }>;
-  /** Not called for writes that end after the writer has stopped. */
+  /** Called with the outcome of each write, unless the writer has been stopped by then. */
   readonly onWritten?: (outcome: 'acknowledged' | 'failed') => void;
 }
 

@@ -1,7 +1,7 @@
 /**
- * Fetches and caches the commands of the entries in the log grid, which the cluster view lacks. Index and term identify
- * an entry (3.5), so each is fetched once. A node with a possibly buggy Raft may break that rule: the view has its
- * latest commands (`lastCommands`), and its older ones are cached per node.
+ * Fetches and caches the commands of the log entries on screen, because status reports carry only their terms. Index
+ * and term identify an entry (dissertation 3.5), so each is fetched once. A student's Raft may break that rule, so such
+ * a node reports its latest commands (`lastCommands`), and its older ones are cached per node.
  */
 
 import type { AnswerTo, ClusterView, NodeView, Question } from '../../core/control/index.js';
@@ -23,7 +23,7 @@ interface Wanted {
 const keyOf = ({ index, term }: Wanted) => `${index} ${term}`;
 const ownKeyOf = (entry: Wanted, { id }: NodeView) => `${keyOf(entry)} ${id}`;
 
-/** Returns a lookup of entries' commands that tries the cache `known`, then the histories of dropped entries. */
+/** Returns a function that finds a log entry's command in the cache `known`, or else among the truncated entries. */
 export function commandsIn(
   { dropped }: ClusterView,
   known: ReadonlyMap<string, string>,
@@ -48,7 +48,7 @@ export class EntryCommands {
   #isBusy = false;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
-  /** Fills the cache `known`, keyed by `index term`. The caller must clear it when it switches clusters. */
+  /** `known` caches the fetched commands under "<index> <term>". The caller must clear it when it switches clusters. */
   constructor(known: Map<string, string>, ask: Ask, onLearned: () => void) {
     this.#known = known;
     this.#ask = ask;
@@ -121,7 +121,7 @@ export class EntryCommands {
     }
   }
 
-  /** Fetches a command from a dead or paused node, through its recent entry history, which stays readable. */
+  /** Fetches a log entry's command from a dead or paused node, whose recent history is still in shared memory. */
   async #askLedger(node: string, index: number): Promise<void> {
     const { entries } = await this.#ask({ type: 'why', node, index });
     for (const { term, command } of entries) {

@@ -8,7 +8,7 @@ interface EventMark {
   readonly label: string;
 }
 
-/** Role and link changes have no glyph, because they are drawn as bars and lines. */
+/** The glyph and label of each event type in diagrams. Role and link changes are drawn as bars and lines instead. */
 const marks: Partial<Record<ClusterEvent['event'], EventMark>> = {
   killed: { glyph: '✗', label: 'killed' },
   crashed: { glyph: '!', label: 'crashed' },
@@ -28,7 +28,7 @@ const marks: Partial<Record<ClusterEvent['event'], EventMark>> = {
   warned: { glyph: '?', label: 'warned' },
 };
 
-/** Returns the mark of an event, or null when it has none. */
+/** Returns the glyph and label that represent an event in diagrams, or null when it has none. */
 export function markOf({ event }: ClusterEvent): EventMark | null {
   return marks[event] ?? null;
 }

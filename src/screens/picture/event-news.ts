@@ -19,7 +19,7 @@ const routineOfStart: ReadonlySet<EventType> = new Set([
   'entryCommitted',
 ]);
 
-/** Events unrelated to startup. They are always shown, and do not make a start count as disturbed. */
+/** Events that are always shown, and whose presence does not stop routine startup events from being hidden. */
 const asides: ReadonlySet<EventType> = new Set(['recordingStarted', 'warned']);
 
 /**
@@ -37,8 +37,8 @@ export function withoutChatter(events: readonly ClusterEvent[]): ClusterEvent[] 
 }
 
 /**
- * Like `withoutChatter`, but also reduces a completed, normal startup to its `becameLeader` event. If the user slowed
- * or disturbed the first election, all its events are kept.
+ * Returns the events worth showing: drops routine ones, and reduces a completed, normal startup to its `becameLeader`
+ * event. If the user slowed or disturbed the first election, all its events are kept.
  */
 export function newsAmong(events: readonly ClusterEvent[]): ClusterEvent[] {
   const readyAt = events.findIndex(({ event }) => event === 'ready');

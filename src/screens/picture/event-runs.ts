@@ -4,7 +4,7 @@ import { type ClusterEvent, describeLink, isRepeatOf } from '../../core/control/
 import { newsAmong } from './event-news.js';
 import { pluralize } from './pluralize.js';
 
-/** Repetitions of one event of a node, or the same change of several links or nodes, as one item. */
+/** Events shown as one line: a node repeating itself, or the same change made to several links or nodes. */
 export interface EventRun {
   readonly first: ClusterEvent;
   readonly last: ClusterEvent;
@@ -16,7 +16,7 @@ export interface EventRun {
 /** How to group a kind of event that applies the same change to several links or nodes. */
 interface SharedChange extends Pick<Group, 'isSame'> {
   readonly subject: string;
-  /** Where to insert "; same for N more ..." in the first event's text. */
+  /** Matches the place in an event's sentence at which to insert a note such as "; same for 2 more links". */
   readonly othersAt: RegExp;
 }
 
@@ -50,7 +50,7 @@ export function groupEvents(events: readonly ClusterEvent[], filter = ''): Event
     const { source, isSame } = groupOf(event, wonTerms);
     const previous = latest.get(source);
     const run = previous && runs[previous.at];
-    // Changes with other events in between stay apart: each may have had its own effects.
+    // Merge link or membership changes only if adjacent: an event in between may be an effect of the first.
     const isApart = sharedChanges.has(event.event) && lastSource !== source;
     if (run && isSame(event, previous.event) && !isApart) {
       if (run.failures.length > 0) run.failures.push(event);
@@ -65,7 +65,7 @@ export function groupEvents(events: readonly ClusterEvent[], filter = ''): Event
   return runs;
 }
 
-/** Returns the event that gives a group its position: the first, or the last for commits, whose text is shown. */
+/** Returns the event at which a group of repeats is drawn: the first, but for commits the last, which it describes. */
 export function placeOfRun({ first, last }: EventRun): ClusterEvent {
   return last.event === 'entryCommitted' ? last : first;
 }
@@ -85,7 +85,7 @@ export function runWords({ first, last, count, failures }: EventRun): RunWords {
     const others = `; same for ${pluralize(count - 1, `more ${shared.subject}`)}`;
     return { text: first.text.replace(shared.othersAt, others), times: 1 };
   }
-  // Commits get no count: each is of a different entry, and under load not all are reported.
+  // Show no repeat count for commits: each is of a different entry, and under load not all are reported.
   if (first.event === 'entryCommitted') {
     return { text: last.text.replace(/(?=: |$)/, ', after earlier ones'), times: 1 };
   }

@@ -1,10 +1,10 @@
 /** Measures, truncates and wraps text in terminal columns, for the terminal UI and for CLI output. */
 
-/** The characters of one UTF-16 code unit that take two cells: East Asian ones, and some emoji. */
+/** Matches characters of string length 1 that are two terminal columns wide: East Asian ones, and some emoji. */
 const widePattern =
   /[\u1100-\u115F\u2E80-\uA4CF\uAC00-\uD7A3\uF900-\uFAFF\uFE10-\uFE19\uFE30-\uFE6F\uFF01-\uFF60\uFFE0-\uFFE6]|(?=[\0-\uFFFF])\p{Emoji_Presentation}/gu;
 
-/** Returns the cells that a text takes at most. Combining marks are counted, which errs on the safe side. */
+/** Returns an upper bound on a text's width in terminal columns; zero-width combining marks are counted too. */
 export function widthOf(text: string): number {
   return text.length + (text.match(widePattern)?.length ?? 0);
 }
@@ -27,7 +27,7 @@ export function cut(text: string, columns: number): string {
   return columns <= 0 ? '' : `${charsThatFit(text, columns - 1).join('')}…`;
 }
 
-/** Shortens a text to its last `columns`, beginning with `…` when something was cut off. */
+/** Truncates the start of a text to fit `columns`, with a leading ellipsis when something was cut off. */
 export function cutStart(text: string, columns: number): string {
   if (widthOf(text) <= columns) return text;
   const end = charsThatFit([...text].reverse(), columns - 1).reverse();

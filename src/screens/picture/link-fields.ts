@@ -3,17 +3,17 @@
 import { badOption } from '../../core/base/index.js';
 
 export const linkLimits = {
-  /** Higher than in `replayWorld`: a tab can run for days, and its replay shows progress and can be cancelled. */
+  /** The most simulated time that a URL may replay. Generous: a tab can run for days, and a replay can be cancelled. */
   replayMsMax: 7 * 24 * 3_600_000,
   /** Some mail programs cut longer links. */
   mailedLengthMax: 2000,
   /** The longest link that we create. Chromium does not open URLs over 2 MiB. */
   madeLengthMax: 2_000_000,
-  /** The longest link that we open (old releases exceeded `madeLengthMax`). Also caps its decompressed bytes. */
+  /** The longest URL that we open, also once decompressed. Old releases made longer URLs than we do now. */
   openedLengthMax: 32_000_000,
 } as const;
 
-/** Each program that passes a link on may percent-encode it once more. */
+/** How many layers of percent-encoding are undone. Each program that passes a URL on may add one. */
 const encodingsMax = 3;
 const fieldsMax = 20;
 

@@ -8,7 +8,7 @@ import {
 } from '../../core/control/index.js';
 import type { IndexRange } from './log-columns.js';
 
-/** Entries that a node has dropped. Its log may hold others at their indexes now. */
+/** A range of entries that a node truncated from its log. Newer entries may occupy the same indexes now. */
 export interface LogDrop extends IndexRange {
   readonly node: NodeView['id'];
   /** The terms of the dropped entries, ascending. Empty where an old recording lacks them. */
@@ -21,7 +21,7 @@ export function reportedTerm(report: NodeReport | null, index: number): number |
   return report.logTerms.findLast(({ from }) => from <= index)?.term ?? null;
 }
 
-/** Returns an entry's command from `lastCommands`, which only nodes with a possibly buggy Raft report. */
+/** Returns the command at a log index if the node reported it, as only nodes whose Raft may be buggy do. */
 export function reportedCommand({ report, lastCommands }: NodeView, index: number): string | null {
   return lastCommands?.[lastCommands.length - 1 - ((report?.lastLogIndex ?? 0) - index)] ?? null;
 }

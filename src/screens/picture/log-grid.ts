@@ -12,13 +12,13 @@ import {
 import { chooseColumns, columnsAround, type IndexRange } from './log-columns.js';
 import { divergenceOf, dropsOf, type LogDrop, reportedTerm } from './log-facts.js';
 
-/** What one node holds in one column. */
+/** A cell of the grid of logs: what one node's log holds at one index, or in a collapsed range of indexes. */
 export type LogCell =
   /** One entry or, in a column that collapses a range, the entries up to `lastIndex`. */
   | {
       readonly type: 'held';
       readonly lastIndex: number;
-      /** Null for entries of several terms, and where the node did not report it. */
+      /** The term of the cell's entries. Null if they span several terms, or the node did not report the term. */
       readonly term: number | null;
       /** According to this node's commitIndex. Null for a collapsed range that is only partly committed or present. */
       readonly isCommitted: boolean | null;
@@ -33,7 +33,7 @@ export type LogMark = 'dropped' | 'nextIndex' | 'matchIndex';
 
 export interface LogRow {
   readonly node: NodeView;
-  /** One for each column. */
+  /** The node's log, as one cell for each column of the grid. */
   readonly cells: readonly LogCell[];
   readonly marks: readonly (readonly LogMark[])[];
   /** The leader's nextIndex and matchIndex for this node. Null for the leader itself, and without a leader. */
@@ -49,7 +49,7 @@ export interface LogGrid {
   readonly drops: readonly LogDrop[];
 }
 
-/** How many columns a screen has room for. */
+/** How many columns of log entries fit on the screen. */
 interface LogRoom {
   /** How many columns fit if each cell shows only a term. */
   readonly narrow: number;
@@ -57,9 +57,9 @@ interface LogRoom {
   readonly wide: number;
 }
 
-/** Logs as short as those of the paper's figures are shown whole, even if that leaves no room for commands. */
+/** Logs up to this long, as in the Raft paper's figures, are shown whole even if their commands then do not fit. */
 const wholeColumnsMax = 16;
-/** Longer logs get at least this many columns before any width is spent on commands. */
+/** A log too long to show whole gets at least this many columns before any width is spent on showing commands. */
 const foldedColumnsMin = 10;
 /** The limit on extra columns past the end of the longest log that show where entries were dropped. */
 const dropsBeyondEndMax = 4;
@@ -128,7 +128,7 @@ function cellOf(report: NodeReport | null, { from, to }: IndexRange): LogCell {
   if (!report || from > report.lastLogIndex) return { type: 'missing' };
   const lastIndex = Math.min(to, report.lastLogIndex);
   const isInSnapshot = lastIndex <= report.snapshotIndex;
-  // Check both: an entry evicted from memory but not yet in a snapshot is still in the log on disk.
+  // An entry below `firstLogIndex` may only be evicted from memory. It is compacted once a snapshot covers it too.
   if (isInSnapshot && lastIndex < report.firstLogIndex) return { type: 'compacted' };
   const isMixed = report.logTerms.some((run) => from < run.from && run.from <= lastIndex);
   const isAlike = lastIndex === to && (to <= report.commitIndex || from > report.commitIndex);

@@ -7,9 +7,9 @@ import { isFold, type LogGrid } from './log-grid.js';
 export type CommandOf = (index: number, term: number, holder?: NodeView) => string | null;
 
 interface LogLabels {
-  /** For each column, the width of its label, including one space. 0 if it has no label. */
+  /** For each column of the log grid, the width of its command label, including one space. 0 if it has no label. */
   readonly chars: readonly number[];
-  /** For each row and column, the text after the term. */
+  /** The command label that each cell of the log grid shows after the entry's term, by row and then column. */
   readonly texts: readonly (readonly string[])[];
 }
 
@@ -20,12 +20,12 @@ const shortCharsMax = 12;
 
 const isMemberChange = (command: string) => /^[+-]\w/.test(command);
 
-/** The command without its session prefix and "(forwarded)" suffix. `leto-cluster why` shows those. */
+/** Returns a command's label, without the session prefix and "(forwarded)" suffix that `leto-cluster why` shows. */
 function longForm(command: string): string {
   return cutTo(command.replace(/^session .*? #\d+: | \(forwarded\)$/g, ''), longCharsMax);
 }
 
-/** Keeps the session id and serial number if they fit, because they distinguish a retry from a new request. */
+/** Returns a command's label with its session id and serial number, if they fit, so that retries can be recognized. */
 function numberedForm(command: string): string {
   const numbered = command.replace(/^session | \(forwarded\)$/g, '');
   return numbered.length <= longCharsMax ? numbered : longForm(command);
@@ -41,7 +41,7 @@ function cutTo(text: string, charsMax: number): string {
   return text.length > charsMax ? `${text.slice(0, charsMax - 1)}…` : text;
 }
 
-/** `charsSpare` is the width that is left when each column has room for a term. */
+/** Labels the log grid's cells with commands. `charsSpare` is the width left once every column fits its term. */
 export function logLabels(grid: LogGrid, commandOf: CommandOf, charsSpare: number): LogLabels {
   const commands = grid.columns.map((column, at) =>
     grid.rows.map(({ node, cells }) => {
@@ -67,13 +67,13 @@ export function logLabels(grid: LogGrid, commandOf: CommandOf, charsSpare: numbe
   );
   const others = newestFirst.filter((at) => !changes.includes(at));
   for (const form of [shortForm, longForm]) for (const at of changes) give(form, [at]);
-  // In short, diverged logs, label at least the newer half or nothing: a few wide columns would hinder comparison.
+  // When short logs diverge, label at least the newer half or nothing: a few wide columns would hinder comparison.
   const newerHalf = others.slice(0, Math.ceil(others.length / 2) + 1);
   const isFigure =
     !grid.columns.some(isFold) && (grid.divergence !== null || grid.drops.length > 0);
   if (!isFigure || give(shortForm, newerHalf)) {
     const doomed = others.filter((at) => grid.columns[at]?.from === grid.divergence);
-    // Prefer the newest known command, so that scarce width is not reserved for one that is still being fetched.
+    // Label the newest fetched command early, so that scarce width does not go to one that is still being fetched.
     const known = others.filter((at) => commands[at]?.some(Boolean)).slice(0, 1);
     if ([...doomed, ...known, ...others].every((at) => give(shortForm, [at])))
       [numberedForm, longForm].some((form) => give(form, others));

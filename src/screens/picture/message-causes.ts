@@ -5,17 +5,17 @@ import type { ClusterEvent } from '../../core/control/index.js';
 export interface CausingMessage {
   readonly name: string;
   readonly from: string;
-  /** The event that sent the message. Absent when the time of sending is unknown. */
+  /** The sender's event that triggered the message, such as `becameCandidate`. Absent when it is unknown. */
   readonly sentAt?: ClusterEvent | undefined;
   readonly term: number | undefined;
   readonly isRefused?: boolean;
 }
 
-/** After these events a node may learn of a leader from a much later message than the one sent at its election. */
+/** Events after which a node may first hear of a leader long after its election, so the two must not be linked. */
 const reconnections: ReadonlySet<string> = new Set(['linkChanged', 'started', 'restarted']);
 
 export class MessageCauses {
-  /** The latest events at which messages were sent, by type, node and term. */
+  /** The latest event for each event type, node and term. Used to find the event at which a message was sent. */
   readonly #sendings = new Map<string, ClusterEvent>();
 
   /** Returns the messages that caused `event`. Must be called with every event, in order. */

@@ -8,7 +8,7 @@ import {
   type Supporting,
 } from '../../core/control/index.js';
 
-/** The role of a running node, or the state of any other. */
+/** A node's Raft role while it is running, and otherwise its state, such as `paused` or `dead`. */
 export type NodePhase = NodeReport['role'] | Exclude<NodeState, 'running'>;
 
 /** Glyphs that make a role or state recognisable without colour. */

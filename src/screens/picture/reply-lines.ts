@@ -2,7 +2,7 @@
 
 import { fromUtf8, unreachable } from '../../core/base/index.js';
 
-/** A reply, whether it was decoded or comes from a simulated node. */
+/** A RESP reply, either decoded from a connection or returned directly by a simulated node. */
 type ShownReply =
   | { readonly type: 'simple' | 'error'; readonly text: string }
   | { readonly type: 'integer'; readonly value: number | bigint }
@@ -37,7 +37,7 @@ export function isFailure({ type }: ShownReply): boolean {
   return type === 'error';
 }
 
-/** What a client is shown for a line of commands. */
+/** The output shown to a user who typed a line of Redis commands. */
 export interface LineReply {
   /** The replies as redis-cli shows them. Consecutive equal replies are shown once, with a count. */
   readonly lines: readonly string[];

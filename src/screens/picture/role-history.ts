@@ -12,7 +12,7 @@ export interface RoleHistory {
     readonly node: string;
     readonly intervals: readonly Interval<Standing>[];
   }[];
-  /** The highest term of any node. It is 0 before the first term. */
+  /** The highest term of any node, over time. It is 0 before the first election. */
   readonly terms: readonly Interval<number>[];
   /** The number of faulty links, counting each direction. */
   readonly faultyLinks: readonly Interval<number>[];

@@ -43,7 +43,7 @@ interface Lane {
   standing: Standing | null;
 }
 
-/** Events that say nothing about how nodes depend on each other. */
+/** Events that the space-time diagram omits, because they involve no interaction between nodes. */
 const leftOut: ReadonlySet<string> = new Set(['recordingStarted', 'recordingStopped', 'warned']);
 
 interface SpaceTimeOptions {
@@ -149,7 +149,7 @@ class Diagram {
 
   /** Starts a column far enough right for its label to fit, and adds a timestamp if there is room. */
   #addColumn(event: ClusterEvent, y: number, text: string, look: Pick<SvgPart, 'kind' | 'term'>) {
-    // Arrows arrive from the left, so the label begins at its mark.
+    // Put the label to the right of the event's position, because message arrows arrive from the left.
     this.#x = Math.ceil(Math.max(this.#x + columnWidth, this.#rowEnds.get(y) ?? 0));
     this.#write(this.#x, y, text, look);
     const time = this.#timeText(event.at);
@@ -190,7 +190,7 @@ class Diagram {
     if (lefts.some((left) => this.#write(left, rowY, name, look))) this.#named.add(start);
   }
 
-  /** Connects a commit with the nodes that store the entry. */
+  /** Draws a vertical line from a commit event to the nodes that store the committed entry. */
   #addStores(storedBy: readonly string[], { x, y }: Point, term: number): void {
     const heights = storedBy.flatMap((id) => this.#lanes.get(id)?.y ?? []);
     this.#arrows.push(...storeParts(x, [y, ...heights]).map((part) => ({ ...part, term })));

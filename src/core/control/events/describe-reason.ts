@@ -100,7 +100,7 @@ function liveLeaderText(
   return `${heard} ${heardMsAgo} ms ago, less than ${protectedMs} ms`;
 }
 
-/** Names what decides which log is more up to date: the last term, or else the length (3.6.1). */
+/** Describes how two logs compare in an election: by last term, or else by length (dissertation 3.6.1). */
 export function logEndsText(candidate: string, ends: LogEnds): string {
   const { lastLogIndex, lastLogTerm, candidateLastLogIndex, candidateLastLogTerm } = ends;
   if (lastLogTerm !== candidateLastLogTerm) {
@@ -113,8 +113,9 @@ export function logEndsText(candidate: string, ends: LogEnds): string {
 }
 
 /**
- * Says why entries are truncated (3.5). The text does not claim that they were uncommitted (3.6.3), because a disk that
- * loses synced writes breaks that guarantee without the node knowing. The entry history (`why`) covers that case.
+ * Says why a follower truncates its log (dissertation 3.5). The text does not call the entries uncommitted: if a disk
+ * loses synced writes, Leader Completeness (3.6.3) can fail without the node knowing. `leto-cluster why` explains that
+ * case.
  */
 export function conflictText({ leader, leaderTerm }: ConflictReason): string {
   return `${leader}, leader of term ${leaderTerm}, has others there, and the leader's log wins`;

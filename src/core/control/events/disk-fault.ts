@@ -7,7 +7,7 @@ export type DiskFault =
   | { readonly type: 'full' }
   /** Every write fails with an I/O error. */
   | { readonly type: 'failing' }
-  /** Every sync is confirmed, but everything written since is lost when the node is killed. */
+  /** The disk confirms every sync, but killing the node loses everything written since the fault was set. */
   | { readonly type: 'lying' };
 
 const descriptions: Readonly<Record<DiskFault['type'], string>> = {

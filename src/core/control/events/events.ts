@@ -17,7 +17,7 @@ export type UncertainReason =
 /** An event that a node reports about itself. */
 export type NodeEvent =
   | RaftEvent
-  /** A leader has committed the entry, and with it all entries before it (3.6.2). */
+  /** A leader has committed the entry at `index`, and with it all earlier entries (dissertation 3.6.2). */
   | {
       readonly type: 'entryCommitted';
       readonly index: LogIndex;
@@ -86,13 +86,13 @@ export type PlainReason =
   | { readonly type: 'requested' }
   /** Every node has applied the first entry of the leader's term. */
   | { readonly type: 'allApplied' }
-  /** The log up to `index` takes up space and is no longer needed (5.1). */
+  /** The node took a snapshot to free the space of its log up to `index` (dissertation 5.1). */
   | { readonly type: 'logCompaction'; readonly index: LogIndex }
-  /** The leader has discarded entries that the node lacked (5.3). */
+  /** The node needed a snapshot, because the leader has compacted entries that it lacked (dissertation 5.3). */
   | { readonly type: 'entriesDiscarded'; readonly leader: NodeId }
-  /** A node uses the latest configuration in its log, committed or not (4.1). */
+  /** A node uses the latest configuration in its log, committed or not (dissertation 4.1). */
   | { readonly type: 'latestConfiguration'; readonly index: LogIndex }
-  /** The target of a leadership transfer did not become leader within an election timeout (3.10). */
+  /** The target of a leadership transfer was not elected within an election timeout (dissertation 3.10). */
   | { readonly type: 'targetTooSlow'; readonly target: NodeId };
 
 /** Why an event happened: `type` names the rule that applied, and the other fields are its inputs. */
@@ -162,5 +162,5 @@ export function isRepeatOf(event: ClusterEvent, other: ClusterEvent): boolean {
 /** The number of events that a view keeps. */
 export const eventsKeptMax = 1000;
 
-/** When old events are evicted, a node's events of one type go first if there are more than this many. */
+/** A full event list first evicts events of a type that it holds more than this many times for one node. */
 export const repeatsKeptMax = 100;

@@ -6,7 +6,7 @@ export type HeldEvent =
   | {
       readonly type: 'message';
       readonly node: NodeId;
-      /** Unique among all messages that were ever held. */
+      /** The message's id, unique among all messages that have ever waited while time was stopped. */
       readonly number: number;
       readonly message: MessageNote;
     }
@@ -18,5 +18,5 @@ export function heldName(event: HeldEvent): string {
   return event.type === 'message' ? String(event.number) : event.node;
 }
 
-/** The number of held events that a view shows; more may be waiting. */
+/** How many of the messages and timers that wait while time is stopped are displayed. There may be more. */
 export const heldShownMax = 20;

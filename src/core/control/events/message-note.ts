@@ -13,7 +13,7 @@ export interface MessageNote {
   readonly term: Term;
   /** The type-specific fields as text: `prev 12 (term 2), 3 entries, commit 11`. May be empty. */
   readonly details: string;
-  /** Absent in older recordings. */
+  /** The Raft message's fields, such as `prevLogIndex`. Absent in sessions recorded by older versions. */
   readonly fields?: MessageFields;
   /** True if an injected link fault dropped the message. */
   readonly isLost: boolean;
@@ -40,7 +40,7 @@ export interface MessageFields {
 
 /** The messages that a node sent since its last traffic report. */
 export interface TrafficReport {
-  /** The latest messages, oldest first: all of them, or a sample. */
+  /** Summaries of the messages sent, oldest first. Under load, only the latest ones are included. */
   readonly notes: readonly MessageNote[];
   /** The number of messages to each peer in the last `overMs` real milliseconds. */
   readonly sent: readonly { readonly to: NodeId; readonly count: number }[];

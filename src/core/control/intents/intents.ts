@@ -59,7 +59,7 @@ export type MemberIntent =
 export type TimeIntent =
   /** `factor` is virtual milliseconds per real millisecond: 1 is real time, and 0 stops time. */
   | { readonly type: 'speed'; readonly factor: number }
-  /** Releases the next `count` held events, one after the other, while time is stopped. */
+  /** While time is stopped, lets the next `count` waiting messages or timers happen, one after the other. */
   | { readonly type: 'step'; readonly count: number }
   /**
    * Makes the election timers of all followers expire at the same instant: now if there is no
@@ -71,8 +71,8 @@ export type TimeIntent =
   | HeldIntent;
 
 /**
- * Acts on one held event while time is stopped, out of order. `event` is the number of a message,
- * or the node of a timer, which can only be run.
+ * While time is stopped, acts on one waiting message or timer out of order. `event` is a message's number, or a node's
+ * id for that node's timer. A timer cannot be lost or delayed.
  */
 export interface HeldIntent {
   /** `run` releases the event now, `lose` drops the message, and `delay` moves it to the end of the queue. */

@@ -3,11 +3,11 @@
 import { isWithin, LetoError } from '../../base/index.js';
 import type { TimeIntent } from './intents.js';
 
-/** At this speed a heartbeat of 50 ms takes five seconds; anything slower looks like a stop. */
+/** The slowest clock speed: a 50 ms heartbeat interval takes five seconds. Anything slower looks stopped. */
 const speedMin = 0.01;
 const speedMax = 1;
 
-/** The number of held events that one `step` may release. */
+/** The maximum number of waiting messages and timers that one `leto-cluster step` may release. */
 const stepsMax = 10_000;
 
 /** @throws {LetoError} LETO_BAD_OPTION */

@@ -53,7 +53,7 @@ export function isDirectAction(action: KeyAction): action is DirectAction {
   return Object.hasOwn(outcomes, action);
 }
 
-/** Returns the intent for a key, or why it is refused. Null if the action needs a node and none is selected. */
+/** Returns the cluster action for a key press, or why it is refused. Null if it needs a node and none is selected. */
 export function keyOutcomeOf(action: DirectAction, context: KeyContext): KeyOutcome | null {
   const refusal = keyRefusal(action, context.view);
   return refusal === null ? outcomes[action](context) : refuse(refusal);

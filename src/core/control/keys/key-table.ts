@@ -31,7 +31,7 @@ export interface KeyBinding<Action extends string = string> {
   readonly action: Action;
   /** The capability that the cluster must have. Without it, the key is hidden and refused. */
   readonly needs?: Capability;
-  /** The help section. Set only in the mode `cluster`, because the other modes have too few keys to group. */
+  /** The key's section in the help. Only the main (`cluster`) key map is large enough to need sections. */
   readonly topic?: KeyTopic;
   /** Restricts the key to the terminal or the web page. Absent if it works in both. */
   readonly only?: KeyScreen;
@@ -39,11 +39,11 @@ export interface KeyBinding<Action extends string = string> {
   readonly help: string;
   /** The text in the terminal's hint line, beginning with the key. */
   readonly hint?: string;
-  /** Replaces `help` where there is room: on the page and in the manual. */
+  /** A longer description of the key, shown instead of `help` on the web page and in the manual. */
   readonly detail?: string;
 }
 
-/** The keys by mode. While another mode applies, its keys take precedence over those of `cluster`. */
+/** The key bindings of each UI mode. `cluster` is the base mode; an active mode such as `replay` overrides it. */
 // biome-ignore format: one key a line
 const keyTable = {
   cluster: [

@@ -1,4 +1,7 @@
-/** An engine publishes its view and its events on a board. These functions publish the changes that all engines share. */
+/**
+ * The interface through which a cluster backend (an engine) publishes its state and events to the UIs, with helpers for
+ * the changes that are common to all backends.
+ */
 
 import type { NodeId } from '../../raft/index.js';
 import type { LifeEvent, RawEvent } from '../events/events.js';
@@ -9,7 +12,7 @@ import type { DiskOrder } from './order.js';
 
 export interface EngineBoard {
   readonly view: ClusterView;
-  /** The current time, on the clock of the view's `startedAtMs`. */
+  /** The current time, on the same clock as `NodeView.startedAtMs`. */
   nowMs(): number;
   publish(change: Telemetry): void;
   /** Publishes an event of a node, or of the whole cluster if `node` is null. */

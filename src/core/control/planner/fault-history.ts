@@ -1,4 +1,4 @@
-/** Remembers the faults that users have made, and works out the orders that undo the last one or a given one. */
+/** Remembers the faults that users have injected, and works out how to undo the latest one or a given one. */
 
 import { LetoError } from '../../base/index.js';
 import { diffLinks } from '../events/link-fault.js';
@@ -6,18 +6,18 @@ import type { ClusterView } from '../view/view.js';
 import { currentSetting, faultyLinksWith, type LinkSetting } from './link-changes.js';
 import type { DiskOrder, Order } from './order.js';
 
-/** A value that a fault can overwrite: a property of a link, or the fault of a disk. */
+/** What injecting a fault can overwrite: one property of a link, such as its delay, or a node's disk fault. */
 type Setting = LinkSetting | DiskOrder;
 
 export interface Fault {
   /** The command line that made the fault. */
   readonly verb: string;
   readonly orders: readonly Order[];
-  /** The previous settings that undoing the fault restores, keyed by `nameOf`. */
+  /** The link and disk settings from before the fault, which an undo restores. Keyed by `nameOf(setting)`. */
   readonly overwritten: Map<string, Setting>;
 }
 
-/** The orders that undo the fault that `verb` made. */
+/** How to undo a fault: `verb` is the command line that injected it, and `orders` are the operations to run. */
 export type Undo = Pick<Fault, 'verb' | 'orders'>;
 
 /** Older faults are forgotten, and `undo` no longer reaches them. */
@@ -28,7 +28,7 @@ const faultTypes: readonly Order['type'][] = ['kill', 'stop', 'pause', 'links', 
 export class FaultHistory {
   #faults: readonly Fault[] = [];
 
-  /** Records and returns the fault that `orders` injected, or null if none. `before` is the view before they ran. */
+  /** Remembers and returns the fault that a command injected, if any. `before` is the cluster's state before it ran. */
   add(verb: string, orders: readonly Order[], before: ClusterView): Fault | null {
     if (!orders.some(({ type }) => faultTypes.includes(type))) return null;
     const settings = orders.flatMap((order) => overwrittenBy(order, before));
@@ -86,7 +86,7 @@ function settingsLeft(fault: Fault, later: readonly Fault[]): Setting[] {
   });
 }
 
-/** Returns the orders that restore some settings, except on nodes that have left the cluster. */
+/** Returns the operations that restore link and disk settings, except on nodes that have left the cluster. */
 function restoring(all: readonly Setting[], view: ClusterView): Order[] {
   const settings = all.filter((setting) => setting.type === 'link');
   const changesLinks = diffLinks(view.links, faultyLinksWith(view, settings)).length > 0;
@@ -96,7 +96,7 @@ function restoring(all: readonly Setting[], view: ClusterView): Order[] {
   return changesLinks ? [{ type: 'links', settings }, ...disks] : disks;
 }
 
-/** Returns the order that cancels a waiting alignment, or brings back the nodes that are still dead or paused. */
+/** Returns what undoes an operation: restarting or resuming nodes still down, or cancelling a pending split vote. */
 function opposite(order: Order, view: ClusterView): Order[] {
   if (order.type === 'align') return view.faults.alignArmed ? [{ type: 'disarm' }] : [];
   if (!('nodes' in order)) return [];

@@ -40,7 +40,7 @@ export function linkSettingsOf(view: ClusterView, intent: LinkIntent): LinkSetti
   });
 }
 
-/** Returns the same property of the same link, with the value that it has in the view. */
+/** Returns a copy of `setting` with the value that its link currently has for that property. */
 export function currentSetting({ links }: ClusterView, setting: LinkSetting): LinkSetting {
   const { from, to, property } = setting;
   return { ...setting, value: { [property]: (findLink(links, from, to) ?? noFault)[property] } };
@@ -64,7 +64,7 @@ function allLinks({ nodes, links }: ClusterView): FaultyLink[] {
   );
 }
 
-/** Returns a function that gives the fault fields of a link that the intent changes. */
+/** Returns a function that tells, for any link, what a user's action sets on it, such as `{ cut: true }`. */
 function faultChangeFor(
   view: ClusterView,
   intent: LinkIntent,

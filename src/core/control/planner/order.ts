@@ -1,4 +1,4 @@
-/** Orders: what the planner asks an engine to do. Unlike an intent, an order is checked and has its nodes resolved. */
+/** An order is an operation for a cluster backend: a user's action, validated and with its target nodes resolved. */
 
 import type { NodeId } from '../../raft/index.js';
 import type { DiskFault } from '../events/disk-fault.js';
@@ -21,9 +21,9 @@ export type Order =
   | DiskOrder
   /** Lists only the properties to set, so that concurrent orders do not overwrite each other. */
   | { readonly type: 'links'; readonly settings: readonly LinkSetting[] }
-  /** Cancels an `align` that is waiting for the leader to fail. */
+  /** Cancels a forced split vote (`align`) that is waiting for the leader to fail. */
   | { readonly type: 'disarm' }
-  /** Passed on unresolved: it may be queued behind an election or another change, which can alter its target. */
+  /** A target such as `leader` stays unresolved here: an election or a change queued earlier may still alter it. */
   | MemberIntent
   | TimeIntent
   | RecordIntent;

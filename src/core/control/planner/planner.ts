@@ -29,7 +29,7 @@ export interface IntentPlan {
   readonly intent: Intent;
   /** The equivalent command line, for display. */
   readonly verb: string;
-  /** The view before the orders run. An undo restores settings from it. */
+  /** The cluster's state before the plan runs, from which an undo restores link and disk settings. */
   readonly before: ClusterView;
   readonly orders: readonly Order[];
   /** The affected nodes. Empty for a `MemberIntent`, whose nodes the engine returns. */
@@ -55,15 +55,15 @@ export class Planner {
     return { ...this.#ordersFor(before, intent), intent, verb: verbLineOf(intent), before };
   }
 
-  /** Plans to undo one fault, whatever was done after it. Returns null when it no longer has an effect. */
+  /** Plans to undo a given fault, even if it is not the latest. Returns null if the fault is no longer in effect. */
   planUndo(fault: Fault): IntentPlan | null {
     const undo = this.#history.take(fault, this.#board.view);
     return undo && undoPlan(this.#board.view, undo);
   }
 
   /**
-   * Publishes that a plan was carried out, and records the fault that it injected, if any. `members` are the affected
-   * nodes that the engine returned.
+   * Tells the UIs that a planned action was carried out, and remembers any fault that it injected, for undo. `members`
+   * are the nodes affected by a `MemberIntent`, which are known only once it has run.
    */
   complete(
     plan: IntentPlan,

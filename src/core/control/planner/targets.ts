@@ -47,8 +47,8 @@ export function resolveTarget(view: ClusterView, intent: TargetIntent): NodeId[]
 }
 
 /**
- * Returns a node's state from the engine, which may be ahead of the view. Null means that the node has state changes
- * queued, so the engine will validate the new change itself when it runs.
+ * Returns whether a node is running, paused or dead, asking the cluster backend because the published state may lag.
+ * Null if the node has state changes queued; the backend then validates a new change when it runs.
  */
 export type StateLookup = (id: NodeId) => LifeState | null;
 

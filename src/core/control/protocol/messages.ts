@@ -35,7 +35,7 @@ export type ToNode<Port> =
       readonly number: number;
       readonly links: readonly FaultyLink[];
     }
-  /** Blocks the thread until the supervisor stores `number` in the shared pause cell. Pauses are numbered from 1. */
+  /** Blocks the node's thread until `NodeTask.pauseCell`, a shared integer, reaches `number`. Pauses count from 1. */
   | { readonly type: 'pause'; readonly number: number }
   /** Submits an admin command; `adminAnswered` with the same number is the answer. */
   | { readonly type: 'admin'; readonly number: number; readonly command: AdminCommand }
@@ -75,8 +75,8 @@ export type FromNode =
   /** The node's thread has woken from the pause with this number. */
   | { readonly type: 'resumed'; readonly number: number; readonly order: number }
   /**
-   * `order` is the sequence number of the first event; the rest follow consecutively. `atMs` is `performance.timeOrigin
-   * + performance.now()`, which is comparable across threads.
+   * New events of the node. `order` is the sequence number of the first; the rest follow consecutively. `atMs` is
+   * `performance.timeOrigin + performance.now()`, which is comparable across threads.
    */
   | {
       readonly type: 'events';
@@ -88,10 +88,10 @@ export type FromNode =
   | { readonly type: 'linkFaultsObeyed'; readonly number: number }
   | { readonly type: 'adminAnswered'; readonly number: number; readonly outcome: AdminOutcome }
   | { readonly type: 'stepReport'; readonly number: number; readonly report: StepReport }
-  /** Sent only while time is stopped: the events that a step can release have changed. */
+  /** Sent only while time is stopped: a new message is waiting at the node, or its next timer has changed. */
   | { readonly type: 'heldChanged' }
   | { readonly type: 'questionAnswered'; readonly number: number; readonly answer: NodeAnswer }
-  /** Sent only while the node is watched. */
+  /** Samples and counts of the node's outgoing Raft messages. Sent only while someone watches the cluster. */
   | { readonly type: 'traffic'; readonly report: TrafficReport }
   /** Client activity. Sent while the node is watched, and once more when watching stops. */
   | { readonly type: 'clientSide'; readonly change: ClientSide }

@@ -6,7 +6,7 @@
 import type { NodeId, Role, Term } from '../../raft/index.js';
 import type { MessageNote } from '../events/message-note.js';
 
-/** An event that is forced on a node while its time is stopped. */
+/** What single-stepping can make a node do while time is stopped, such as receive a message or fire a timer. */
 export type ForcedEvent =
   /** Delivers the held message with this number. */
   | { readonly type: 'message'; readonly number: number }
@@ -21,7 +21,7 @@ export type ForcedEvent =
 export interface StepReport {
   readonly role: Role;
   readonly term: Term;
-  /** The held messages, lowest number first, at most as many as a view shows. */
+  /** The first `heldShownMax` of the messages that wait for delivery to the node, lowest number first. */
   readonly held: readonly HeldMessage[];
   /** When the node's next timer is due, on the cluster's clock. */
   readonly nextTimerAtMs: number;
@@ -31,7 +31,7 @@ export interface StepReport {
   readonly received: MessageCounts;
 }
 
-/** A held message. Numbers rise in the order of arrival, across all nodes. */
+/** A message that waits while time is stopped. `number` rises in order of arrival, across all nodes. */
 export interface HeldMessage {
   readonly number: number;
   readonly message: MessageNote;

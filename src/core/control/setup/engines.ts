@@ -29,8 +29,8 @@ const optionWords: Readonly<Record<string, string>> = {
 };
 
 /**
- * `changed` are the options that differ from their defaults.
- * @throws {LetoError} LETO_BAD_OPTION, naming the first option that Redis has no counterpart of
+ * Checks that a real Redis with Sentinel supports every non-default option, given in `changed`.
+ * @throws {LetoError} LETO_BAD_OPTION, naming the first unsupported option
  */
 export function checkSentinelOptions(changed: readonly (readonly [string, unknown])[]): void {
   const [name] =

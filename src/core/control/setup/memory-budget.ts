@@ -11,13 +11,12 @@ const clientBytesMin = 256 * mebibyte;
 const logBytesMin = 512 * mebibyte;
 
 interface MemoryBudget {
-  /** The keys and values. */
+  /** The memory allowed for stored keys and values. */
   readonly valueBytes: number;
-  /** The entries since the last snapshot. */
+  /** The memory allowed for the log entries since the last snapshot. */
   readonly logBytes: number;
   /** Client buffers: pending requests, and replies that clients have not read yet. */
   readonly clientBytes: number;
-  /** The sum of the three shares. */
   readonly totalBytes: number;
 }
 

@@ -58,13 +58,13 @@ export interface NodeSettings {
   readonly campaignsFirst: boolean;
   readonly maxMemoryBytes: number;
   readonly password: string | null;
-  /** The password as an editor shows its file, if UTF-8 decoding differs. Accepted too, and sent as a fallback. */
+  /** The password decoded by its file's BOM or as UTF-16, if that differs. Also accepted, and sent as a fallback. */
   readonly passwordAlias?: string | null;
   /** Hides values wherever the log or the keys are displayed. */
   readonly hideValues: boolean;
   /** The secret that each peer must prove it knows, with the transport `tcp`. Null for none. */
   readonly secret: string | null;
-  /** The secret as an editor shows its file, if UTF-8 decoding differs. Accepted too, and offered as a fallback. */
+  /** The secret decoded by its file's BOM or as UTF-16, if that differs. Also accepted, and offered as a fallback. */
   readonly secretAlias?: string | null;
   /** Null when no port uses TLS. */
   readonly tls: TlsSettings | null;

@@ -58,7 +58,7 @@ export interface ClusterOptions {
   readonly speed?: number;
   /** The password that clients must give with AUTH or HELLO. */
   readonly password?: string;
-  /** @internal `--password-file` as an editor shows it, if plain UTF-8 decoding differs. Accepted too. */
+  /** @internal A second accepted password: `--password-file` decoded by its BOM or as UTF-16, if that differs. */
   readonly passwordAlias?: string;
   /** Turns on TLS on all ports of the nodes. Clients need a certificate of the CA. */
   readonly tls?: TlsSettings;
@@ -86,7 +86,7 @@ export interface ClusterPlan {
   readonly transport: TransportKind;
   readonly dataDir: string | null;
   readonly follower: FollowerMode;
-  /** Null when the user chose none. */
+  /** The name by which Sentinel clients ask for the master. Null when the user chose none. */
   readonly masterName: string | null;
   readonly reads: ReadMode;
   readonly electionTimeoutMsMin: number;
@@ -266,7 +266,7 @@ export function checkName(name: string): void {
   throw badOption(`the name "${name}" must consist of 1 to 64 letters, digits, - and _`);
 }
 
-/** The master name used in the Redis docs. Always accepted, unless a single-name engine is given a different name. */
+/** The Sentinel master name in the Redis docs. Our nodes always accept it; a real Sentinel gets it as a default. */
 export const usualMasterName = 'mymaster';
 
 /**

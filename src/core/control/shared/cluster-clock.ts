@@ -29,7 +29,7 @@ export class ClusterClock {
   readonly memory: ClockMemory;
   readonly #shared: SharedNumbers;
   readonly #numbers = new Float64Array(numberCount);
-  /** Counts pauses and forced timers, which break timing assumptions without changing the clock's state. */
+  /** Counts node pauses and forced election timeouts, which invalidate read leases without altering the clock. */
   readonly #disturbances: Int32Array;
   readonly #realNowMs: () => number;
   /** A cached copy of the shared state, with the version at which it was read. */
@@ -68,8 +68,8 @@ export class ClusterClock {
   }
 
   /**
-   * The number of speed changes, steps, pauses and forced timers so far. Each one invalidates any lease that a node has
-   * derived from the clock (6.4.1).
+   * How often timing has been disturbed: by a speed change, a clock jump, a node's pause or a forced timeout. Each
+   * disturbance invalidates the nodes' read leases (dissertation 6.4.1).
    */
   get changeCount(): number {
     return this.#read().changes + Atomics.load(this.#disturbances, 0);

@@ -21,7 +21,7 @@ export class ClusterCounters {
     this.#words = new Int32Array(memory);
   }
 
-  /** Returns the number of the next held message. */
+  /** Allocates the next cluster-wide sequence number for a message that arrives while time is stopped. */
   takeArrival(): number {
     return Atomics.add(this.#words, arrivalsAt, 1);
   }

@@ -17,7 +17,7 @@ import {
 } from './node-row.js';
 import { SharedNumbers } from './shared-numbers.js';
 
-/** The memory of the rows. It can be posted to other threads. */
+/** The shared memory that holds every node's Raft state. It can be posted to other threads. */
 export type RowsMemory = SharedMemory;
 
 /**
@@ -28,7 +28,7 @@ const triesMax = 100;
 
 const rowBytes = SharedNumbers.bytesOf(rowNumbersMax);
 
-/** A local copy of a row. Version 0 means that the row has never been written. */
+/** A local copy of one node's encoded Raft state. Version 0 means that the node has never published any. */
 interface ReadRow {
   readonly version: number;
   readonly numbers: readonly number[];
@@ -38,7 +38,7 @@ export class ClusterRows {
   readonly memory: RowsMemory;
   readonly #rows: readonly SharedNumbers[];
   readonly #buffer = new Float64Array(rowNumbersMax);
-  /** The last consistent snapshot of all rows. */
+  /** The Raft state of all nodes, as of the last consistent read of the shared memory. */
   #latest: readonly ReadRow[];
 
   constructor(memory = newSharedMemory(nodesMax * rowBytes)) {
@@ -50,7 +50,7 @@ export class ClusterRows {
     this.#latest = this.#rows.map(() => ({ version: 0, numbers: [] }));
   }
 
-  /** Only the thread of the node may write its row. */
+  /** Publishes a node's Raft state in shared memory. Only that node's thread may call this. */
   write(id: NodeId, row: NodeRow): void {
     assertPresent(this.#rows[positionOf(id)], 'a node has no row').write(encodeRow(row));
   }
@@ -72,7 +72,7 @@ export class ClusterRows {
     return [];
   }
 
-  /** Returns a node's row from the last snapshot, or null if the node had not written one yet. */
+  /** Returns a node's Raft state as `takeChanges` last read it, or null if the node had not published any. */
   latest(id: NodeId): NodeRow | null {
     const row = this.#latest[positionOf(id)];
     return row && row.version !== 0 ? decodeRow(row.numbers) : null;

@@ -16,19 +16,19 @@ export type ReplyKind = (typeof replyKinds)[number];
 export interface EntryClient {
   /** The client's source port. */
   readonly port: number;
-  /** Null if the client has no reply yet, or got UNCERTAIN, which is recorded as a `Mark` instead. */
+  /** The RESP type of the client's reply. Null if it has none yet, or got UNCERTAIN, which is recorded separately. */
   readonly reply: ReplyKind | null;
 }
 
-/** What a ledger holds about one index. */
+/** What a node has recorded about the current and former entries at one log index. */
 export interface LedgerExcerpt {
-  /** The lowest index that the ledger reaches back to. Infinity while it is empty. */
+  /** The lowest log index whose history the node still has. Infinity if it has recorded none. */
   readonly firstIndex: number;
-  /** The marks that cover the index, plus those for every start and stop of the node, oldest first. */
+  /** Records of what happened at this log index, and of every start and stop of the node, oldest first. */
   readonly marks: readonly Mark[];
   /** The client of the latest entry that this node appended at the index. */
   readonly client: EntryClient | null;
-  /** The entries dropped from the log at the index, if the ledger still has them. */
+  /** The entries that were removed from the log at this index, as far as they are still on record. */
   readonly dropped: readonly DroppedEntry[];
   /** The latest entry that this node appended at the index. Null if the ledger does not have it. */
   readonly latest: { readonly term: number; readonly command: string } | null;
@@ -40,7 +40,7 @@ interface DroppedEntry {
   readonly client: EntryClient | null;
 }
 
-/** The memory of a ledger. It can be posted to other threads. */
+/** The shared memory that holds the history of a node's recent log entries. It can be posted to other threads. */
 export type LedgerMemory = SharedMemory;
 
 /** Clients are recorded for this many of the latest entries. */
@@ -51,7 +51,7 @@ const portsAt = latestAt + entryRingBytes;
 const repliesAt = portsAt + clientsMax * Uint16Array.BYTES_PER_ELEMENT;
 const ledgerBytes = repliesAt + clientsMax;
 
-/** Written only by the node's current thread. Other threads may read concurrently. */
+/** The history of a node's recent log entries. Only its current thread writes; others may read concurrently. */
 export class Ledger {
   readonly memory: LedgerMemory;
   readonly #marks: MarkRing;
@@ -69,7 +69,7 @@ export class Ledger {
     this.#replies = new Uint8Array(memory, repliesAt, clientsMax);
   }
 
-  /** Records what happened to the entries `from` to `to`. `term` and `nodes` are as in `Mark`. */
+  /** Records that the log entries `from` to `to` were synced, committed, etc. `nodes` is a bit set; see `Mark`. */
   mark(kind: MarkKind, from: number, to: number, atMs: number, term = 0, nodes = 0): void {
     this.#marks.add(kind, from, to, atMs, term, nodes);
   }
@@ -97,7 +97,7 @@ export class Ledger {
     this.#latest.add({ index, term, command, port: 0, reply: 0 });
   }
 
-  /** Records an entry that is being dropped from the log, with its client. */
+  /** Saves the command and client of an entry that is being removed from the log, so that they can be shown later. */
   keepDropped(index: number, term: number, command: string): void {
     const port = this.#ports[index % clientsMax] ?? 0;
     const reply = this.#replies[index % clientsMax] ?? 0;
@@ -138,7 +138,7 @@ export class Ledger {
       return { term, command, client: toClient(port, reply) };
     });
     const latest = this.#latest.find(isThere).at(-1) ?? null;
-    // If the entry is too old, its client slot has been reused by a newer entry.
+    // Clients are kept in a ring buffer, so an old entry's slot has been reused by a newer entry.
     const client = lastIndex - index < clientsMax ? this.#clientOf(index) : null;
     return { firstIndex, marks, client, dropped, latest };
   }

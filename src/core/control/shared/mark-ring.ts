@@ -6,11 +6,11 @@
 
 import type { SharedMemory } from '../../base/index.js';
 
-/** The ring is sized to cover at least this many of the latest entries. */
+/** A node keeps the history of at least this many of its latest log entries. */
 export const ledgerEntriesMin = 10_000;
-/** One mark for each step: proposed or received, synced, committed, applied. */
+/** A log entry needs up to four history records: proposed or received, synced, committed, and applied. */
 const marksPerEntryMax = 4;
-/** Extra room for marks that are not per entry, such as those for starts and snapshots. */
+/** Extra ring buffer slots for records that are not per log entry, such as node starts and snapshots. */
 const otherMarksMax = 1000;
 const marksMax = marksPerEntryMax * ledgerEntriesMin + otherMarksMax;
 
@@ -43,7 +43,7 @@ const markKinds = [
 ] as const;
 export type MarkKind = (typeof markKinds)[number];
 
-/** True for marks that say how entries came into the log. */
+/** True for the kinds of history record that say how entries came into the log. */
 export function isArrival(kind: MarkKind): kind is 'recovered' | 'proposed' | 'received' {
   return kind === 'recovered' || kind === 'proposed' || kind === 'received';
 }
@@ -54,23 +54,22 @@ export interface Mark {
   readonly to: number;
   /** In milliseconds, on a clock that all threads share. */
   readonly atMs: number;
-  /** The term of the entries; 0 where the kind needs none. */
+  /** The entries' term or, for `committed`, the node's term. 0 for kinds that need none, such as `synced`. */
   readonly term: number;
   /** A bit set of nodes; the lowest bit is n1. */
   readonly nodes: number;
 }
 
-/** One column per field of `Mark`. Kinds are numbered from 1, so that 0 means an empty slot. */
+/** The numbers stored per record, one for each field of `Mark`. `kind` counts from 1, so 0 means an empty slot. */
 const columns = 6;
-/** The mark counter wraps around at this value, well before it would overflow an Int32. */
+/** The count of records written wraps around at this value, well before it would overflow an Int32. */
 const countMax = marksMax * 10_000;
 
-/** The size of the memory that a ring needs. */
 export const markRingBytes = 8 + marksMax * columns * Float64Array.BYTES_PER_ELEMENT;
 
 /** Safe for one writer thread and any number of concurrent readers. */
 export class MarkRing {
-  /** The number of marks added. Incremented only after a mark is fully written. */
+  /** The number of records added to the ring buffer. Incremented only after a record is fully written. */
   readonly #count: Int32Array;
   readonly #cells: Float64Array;
 
@@ -93,7 +92,7 @@ export class MarkRing {
     Atomics.store(this.#count, 0, (count + 1) % countMax);
   }
 
-  /** Returns the marks for which `isWanted` is true, the oldest first. */
+  /** Returns the records in the ring buffer for which `isWanted` is true, oldest first. */
   read(isWanted: (kind: MarkKind, from: number, to: number) => boolean): Mark[] {
     const count = Atomics.load(this.#count, 0);
     const found: Mark[] = [];
@@ -102,7 +101,7 @@ export class MarkRing {
       const mark = this.#at((count + age) % marksMax, isWanted);
       if (mark) ages[found.push(mark) - 1] = age;
     }
-    // Discard the oldest marks if the writer overwrote them during the read, or may be overwriting them now.
+    // Discard the oldest records if the writer overwrote them during the read, or may be overwriting them now.
     const replaced = (Atomics.load(this.#count, 0) - count + countMax) % countMax;
     return found.filter((_, at) => (ages[at] ?? 0) > replaced);
   }

@@ -19,7 +19,7 @@ export interface NodeReport extends NodeRow {
   readonly clients: number;
   /** The number of exactly-once sessions (RAFT SESSION). */
   readonly sessions: number;
-  /** Null on a node that does not wait for a leader, and while no observer is attached. */
+  /** Null on leaders and learners, which have no election timer, and while nobody watches the cluster. */
   readonly electionTimer: ElectionTimer | null;
   /** The 99th percentile of recent synced writes, in real milliseconds. Null before the first. */
   readonly syncMsP99: number | null;
@@ -39,7 +39,7 @@ export interface PeerReport {
   readonly mode: ProgressMode;
 }
 
-/** Merges a newer row into a report, clearing the fields that the row makes stale. */
+/** Merges newer Raft state into a node's status report, clearing stale fields such as an ex-leader's `peers`. */
 export function withRow(report: NodeReport, row: NodeRow): NodeReport {
   const isSameLeadership = row.role === 'leader' && row.term === report.term;
   return {

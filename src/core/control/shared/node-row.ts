@@ -39,13 +39,13 @@ export interface TermRun {
   readonly term: Term;
 }
 
-/** The row of a node, as `encodeRow` makes it. */
+/** A node's Raft state, encoded as numbers by `encodeRow`. */
 export interface NumberedRow {
   readonly id: NodeId;
   readonly numbers: readonly number[];
 }
 
-/** The maximum length of `logTerms` in a row. */
+/** A node reports the first log index of at most this many of the latest terms in its log (`NodeRow.logTerms`). */
 export const termRunsMax = 32;
 
 const roles: readonly NodeRow['role'][] = [
@@ -56,12 +56,12 @@ const roles: readonly NodeRow['role'][] = [
   'learner',
 ];
 
-/** The number of fixed fields that precede the term runs in an encoded row. */
+/** A node's encoded Raft state has this many fixed fields, followed by a (first index, term) pair per log term. */
 const fixedCount = 14;
 const runCountAt = 13;
 export const rowNumbersMax = fixedCount + 2 * termRunsMax;
 
-/** Encodes a row as at most `rowNumbersMax` numbers. Node ids must have the form n1, n2, ... */
+/** Encodes a node's Raft state as at most `rowNumbersMax` numbers. Node ids must have the form n1, n2, ... */
 export function encodeRow(row: NodeRow): number[] {
   const numbers = [
     roles.indexOf(row.role),

@@ -13,7 +13,7 @@ export class SharedNumbers {
   readonly #version: Int32Array;
   readonly #copies: readonly [Float64Array, Float64Array];
 
-  /** `byteOffset` is a multiple of 8. The group takes `bytesOf(count)` bytes from there on. */
+  /** The array occupies `bytesOf(count)` bytes of `memory` from `byteOffset`, which must be a multiple of 8. */
   constructor(memory: SharedMemory, byteOffset: number, count: number) {
     const first = byteOffset + Float64Array.BYTES_PER_ELEMENT;
     const second = first + count * Float64Array.BYTES_PER_ELEMENT;
@@ -24,7 +24,7 @@ export class SharedNumbers {
     ];
   }
 
-  /** Returns the size of a group of `count` numbers. */
+  /** Returns the bytes of shared memory needed for `count` numbers: two copies of them, and a version. */
   static bytesOf(count: number): number {
     return (1 + 2 * count) * Float64Array.BYTES_PER_ELEMENT;
   }

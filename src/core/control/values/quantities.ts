@@ -34,7 +34,7 @@ const timeUnits = unitsOf({
   'h hour hours': 3600 * secondMs,
 });
 
-/** Longer words are rejected before any regular expression runs on them. */
+/** Input longer than this is rejected before any regular expression runs on it. */
 const wordLengthMax = 100;
 /** Significant digits to keep: enough for integers in range, but few enough to round away floating-point error. */
 const exactDigits = 15;
@@ -156,7 +156,7 @@ export const durationRange = quantity<readonly [number, number]>({
     const sharedUnit = readNumber(first) === null ? '' : amountOf(second).unit;
     const [min, max] = [durationInMs.read(first + sharedUnit), durationInMs.read(second)];
     if (min === null || max === null) return null;
-    // In `500-2s`, the first number cannot be meant as seconds.
+    // Reject a range such as `500-2s`: reading 500 as seconds too would put the minimum above the maximum.
     return sharedUnit !== '' && min > max ? null : [min, max];
   },
   mustBe: 'two times with the shorter one first, as in 300-600, 300..600 or 500ms..2s',

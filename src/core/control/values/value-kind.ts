@@ -8,7 +8,7 @@ export interface ValueKind<T> {
   readonly mustBe: string;
   /** For a word that `read` refuses as ambiguous: returns sentences with the cause and the fix. */
   readonly explain?: (word: string) => string | null;
-  /** Fixed words that the value may be. */
+  /** Keywords that are accepted as the value, such as `leader` or `all`. Shown in usage text and completion. */
   readonly choices?: readonly string[];
   /** Whether the word is the name of a node, a list of names with commas, or may be a name. */
   readonly nodes?: 'one' | 'list' | 'maybe';

@@ -1,4 +1,4 @@
-/** Completes a verb line as it is typed, in the terminal UI and in the page. */
+/** Autocompletes commands such as `kill leader` at the prompt of the terminal UI and of the web page. */
 
 import { inEngineWords, isSupported } from '../view/support.js';
 import type { ClusterView } from '../view/view.js';
@@ -35,7 +35,7 @@ export function completeWith(text: string, candidates: readonly string[]): strin
   return text + common.slice(begunWordOf(text).length) + end;
 }
 
-/** In `n1,n2` only the name after the comma is completed. */
+/** Returns the partly typed last word of `text`. In a list such as `n1,n2`, that is the name after the comma. */
 function begunWordOf(text: string): string {
   return text.split(/[\s,]/).at(-1) ?? '';
 }

@@ -3,7 +3,7 @@
 import { distance } from 'fastest-levenshtein';
 
 const editsMax = 3;
-/** The share of a word's letters that may be wrong. */
+/** A correction is suggested only if at most this fraction of the word's letters is wrong. */
 const wrongShareMax = 0.5;
 
 /** Returns ` (Did you mean kill?)` for `kil`, or an empty string when no candidate is near. */

@@ -6,7 +6,7 @@ import type { ValueKind } from '../values/value-kind.js';
 /** An argument or option whose value has the type `T`. */
 export interface VerbField<T = unknown> {
   readonly form: 'required' | 'optional' | 'repeated' | 'option' | 'flag';
-  /** `node` for an argument, `--drop` for an option. */
+  /** The name of an argument, such as `node`, or of an option with its dashes, such as `--drop`. */
   readonly name: string;
   /** As in the help: `<node>`, `[count]`, `<groups...>`, `--drop <share>` or `--one-way`. */
   readonly syntax: string;

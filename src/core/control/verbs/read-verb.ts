@@ -35,7 +35,7 @@ export function parseVerbLine(line: string): Intent {
 }
 
 /**
- * Returns the intent of the words after `leto-cluster`. The shared options are skipped.
+ * Parses the arguments of `leto-cluster` into the action that they request, skipping global options such as `--name`.
  * @throws {LetoError} LETO_BAD_OPTION
  */
 export function parseVerbWords(words: readonly string[]): Intent {

@@ -20,7 +20,7 @@ export interface ClientLine {
   readonly commands: readonly (readonly ByteString[])[];
 }
 
-/** A leading colon is ignored. Lessons print one because `:` is the key that opens the prompt. */
+/** Matches a leading colon, which is ignored. Lessons print commands as `:kill n1`, since `:` opens the prompt. */
 const colon = /^\s*:?\s*/;
 const program = /^leto-cluster\s+/;
 const address = /^(?:(\d+)\s*x\s+)?([\w-]*)>\s*/;

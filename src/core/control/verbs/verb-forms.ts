@@ -1,4 +1,4 @@
-/** The types and constructors of the entries in verb-table.ts. */
+/** Types and constructors for defining the subcommands (verbs) of `leto-cluster`, which verb-table.ts lists. */
 
 import type { Intent } from '../intents/intents.js';
 import type { VerbField } from './fields.js';
@@ -17,13 +17,13 @@ interface VerbHelp {
   readonly group: keyof typeof verbGroups;
   /** One line of `leto-cluster --help`, which has room for 67 characters. */
   readonly summary: string;
-  /** Sentences for the verb's own help and the reference page. */
+  /** A longer description, for the subcommand's own `--help` and for docs/reference/verbs.md. */
   readonly details?: string;
   /** Command lines without `leto-cluster`. */
   readonly examples: readonly string[];
 }
 
-/** A verb that needs a process, a terminal or files. Its options and action are in src/programs/cli. */
+/** A shell-only subcommand: it needs a process, a terminal or files. It is implemented in src/programs/cli. */
 export interface ShellVerb<Name extends string = string> extends VerbHelp {
   readonly type: 'shell';
   readonly name: Name;
@@ -32,7 +32,7 @@ export interface ShellVerb<Name extends string = string> extends VerbHelp {
 /** The values of a verb's fields, by their keys. */
 export type VerbValues = Readonly<Record<string, unknown>>;
 
-/** A verb that becomes an intent, so it also works on the `:` line and in lessons. */
+/** A subcommand that parses to a cluster action (`Intent`), so it also works at the UI's prompt and in lessons. */
 export interface IntentVerb<Name extends string = string> extends VerbHelp {
   readonly type: 'intent';
   readonly name: Name;
@@ -62,7 +62,7 @@ export function shellVerb<Name extends string>(name: Name, help: VerbHelp): Shel
   return { type: 'shell', name, ...help };
 }
 
-/** A verb with one field for each property of its intent. */
+/** Defines a subcommand whose arguments and options map one to one to the properties of the resulting `Intent`. */
 export function intentVerb<Name extends Intent['type']>(
   name: Name,
   spec: VerbSpec<NoInfer<Name>, Omit<IntentOf<NoInfer<Name>>, 'type'>>,
@@ -74,7 +74,7 @@ export function intentVerb<Name extends Intent['type']>(
   });
 }
 
-/** A verb whose fields differ from the properties of its intent. */
+/** Defines a subcommand with custom conversions between its arguments and the action (`Intent`) that it requests. */
 export function mappedVerb<Name extends Intent['type'], Values extends object>(
   name: Name,
   spec: VerbSpec<NoInfer<Name>, Values> & Mapping<NoInfer<Name>, Values>,

@@ -1,5 +1,5 @@
 /**
- * Every verb of `leto-cluster`. The shell, the `:` line, lessons, completion, the "you did" line,
+ * Every subcommand (verb) of `leto-cluster`. The CLI, the UI's prompt and its echo of each action, lessons, completion,
  * `--help` and docs/reference/verbs.md all read this table.
  *
  * To add a verb, add its entry and follow the compiler's errors. For `intentVerb` they lead to the

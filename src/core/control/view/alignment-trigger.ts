@@ -21,7 +21,7 @@ export class AlignmentTrigger {
     this.#armed = null;
   }
 
-  /** Waits for the loss of the current leader, if there is one. */
+  /** Starts watching for the loss of the current leader. Disarms instead if no leader can reach its peers. */
   arm(view: ClusterView): void {
     const leader = leaderOf(view);
     const term = leader?.report?.term ?? 0;

@@ -3,7 +3,7 @@
  * while the cluster is watched.
  */
 
-/** Both samples are absent or null while the cluster is not watched, and in recordings. */
+/** Samples of a node's client requests and keys. Absent or null while nobody watches, and in recordings. */
 export interface ClientSide {
   readonly requests?: RequestSample | null;
   /** A sample of the node's keys. Null while the node is dead. */
@@ -26,7 +26,7 @@ export interface RequestNote {
   readonly order: number;
   /** Printable and shortened, as in `SET lamp on`. */
   readonly command: string;
-  /** The command's name and first key. Only the latest answered request is kept per subject. */
+  /** The command's name and first key. Of the answered requests that share both, only the latest is kept. */
   readonly subject: string;
   readonly isWrite: boolean;
   /**
@@ -40,7 +40,7 @@ export interface RequestNote {
 
 /** Some keys of database 0, as a node has applied them. */
 export interface StoreSample {
-  /** Printable and shortened. The keys that were written last come first. */
+  /** Keys and values as shortened, printable text. The most recently written keys come first. */
   readonly pairs: readonly { readonly key: string; readonly value: string }[];
   /** The total number of keys. */
   readonly count: number;

@@ -12,7 +12,7 @@ import type { ClusterView, Telemetry } from './view.js';
 export interface ClusterHandle {
   /** Returns the same object until something has changed. */
   view(): ClusterView;
-  /** The current time, on the clock of the view's `startedAtMs`. */
+  /** The current time, on the same clock as `NodeView.startedAtMs`. */
   nowMs(): number;
   /**
    * Calls `listener` with each change of the view, possibly thousands of times a second, and `onReplaced` when the whole

@@ -6,8 +6,8 @@ import { clockText } from './clock-text.js';
 import type { ClusterView } from './view.js';
 
 /**
- * Returns a few words for each kind of fault that is switched on, as in "6 links cut", "disk n2
- * lying". A fault of both directions of a link counts once. `nowMs` is on the clock of `startedAtMs`.
+ * Returns a short label for each kind of active fault, such as "6 links cut". A fault in both directions of a link
+ * counts once. `nowMs` gives the length of a recording in progress, so it must be on the clock of its `startedAtMs`.
  */
 export function armedFaultTexts({ links, faults }: ClusterView, nowMs: number): string[] {
   const changes = diffLinks([], links);

@@ -28,7 +28,7 @@ export function entryHistoryInView(view: ClusterView, index: number): Biography 
   return isAhead ? history : { ...history, note: noteOn(view, index) };
 }
 
-/** Explains a missing history: a view keeps only the latest histories, and a version 1 recording has none. */
+/** Says why a recording lacks an entry's history: only recently dropped entries have one, and none in format 1. */
 function noteOn({ events }: ClusterView, index: number): string {
   const drop = events.findLast(
     ({ event, from, to }) => event === 'truncated' && isWithin(index, Number(from), Number(to)),

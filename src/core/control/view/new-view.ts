@@ -24,7 +24,7 @@ export function newClusterView(
   };
 }
 
-/** `dataDir` is the folder of the node. */
+/** Returns the displayed state of a node that is starting. `dataDir` is the node's own folder, not the cluster's. */
 export function newNodeView(id: NodeId, host: string, dataDir: string): NodeView {
   return {
     id,

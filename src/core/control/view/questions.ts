@@ -8,7 +8,7 @@ import type { LogIndex, NodeId } from '../../raft/index.js';
 import type { LogEntryView } from '../events/log-entry-view.js';
 import type { Biography } from '../why/entry-history.js';
 
-/** A question about one node. */
+/** A query for a node's Raft log, text log or keys, or for the history of a log entry. */
 export type Question =
   /** The log entries `from` to `to`, at most `entriesAskedMax`; the latest when both are null. */
   | {

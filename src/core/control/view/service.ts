@@ -34,7 +34,7 @@ function describeAbsence(nodes: Seen['nodes'], term: number): string {
   return followed ? `leader ${followed.id} (unreachable)` : 'no leader seen';
 }
 
-/** Describes a running node that also claims to lead, or is a candidate in another term. Otherwise null. */
+/** Describes a rival of the current leader: a running second leader, or a candidate in another term. Else null. */
 function claimOf({ state, role, term }: NodeStatus, currentTerm: number): string | null {
   if (state !== 'running') return null;
   // Two leaders in the same term are possible only with a faulty implementation.
@@ -54,9 +54,9 @@ interface Service {
 }
 
 /**
- * Reports whether the cluster serves clients. Learners do not count (4.2.1). If the nodes may be faulty, or run Redis,
- * whose master needs no majority, the text only says how many nodes the leader reaches. If the links cannot be
- * observed, it says how many nodes respond.
+ * Reports whether the cluster serves clients. Learners do not count (dissertation 4.2.1). If the nodes' Raft may be
+ * buggy, or they run Redis, whose master needs no majority, the text only says how many nodes the leader reaches. If
+ * the links cannot be observed, it says how many nodes respond.
  */
 export function serviceOf(seen: Seen, view: Supporting = {}): Service {
   const { nodes, speed, leader } = seen;

@@ -25,7 +25,7 @@ export interface Status {
   readonly nodes: readonly NodeStatus[];
   /** The links that have a fault. */
   readonly links: readonly FaultyLink[];
-  /** The other active faults, and the recording. */
+  /** Disk faults, a pending split vote, and whether the cluster is being recorded. */
   readonly faults: FaultsStatus;
 }
 
@@ -64,7 +64,7 @@ export interface NodeStatus {
   readonly error?: string;
 }
 
-/** `nowMs` is on the clock of the views' `startedAtMs`, in milliseconds. */
+/** Builds the output of `status --json`. `nowMs` must be on the same clock as `NodeView.startedAtMs`. */
 export function toStatus(view: ClusterView, nowMs: number): Status {
   const leader = leaderOf(view);
   return {
@@ -123,7 +123,7 @@ export function toNodeStatus(node: NodeView, nowMs: number, view: Supporting = {
   };
 }
 
-/** The Raft-only fields, cleared for Redis nodes. `NodeStatus` keeps them non-null so that callers still compile. */
+/** Clears the Raft-only fields of a real Redis node. `NodeStatus` types them non-null so that callers still compile. */
 const withoutRaft: object = {
   votedFor: null,
   lastLogTerm: null,

@@ -12,7 +12,7 @@ const features = {
   getAndSet: 'commands',
   allCommands: 'commands other than GET key and SET key value',
   backgroundWrites: 'background writes',
-  /** Time passes by itself, and not only in jumps between steps. */
+  /** The cluster's time runs continuously, rather than advancing only when a simulation takes a step. */
   clock: 'a clock',
   /** Without this capability the nodes are Redis servers: term means Sentinel epoch, and index replication offset. */
   raft: 'terms, votes and a log',
@@ -21,7 +21,7 @@ const features = {
   preVote: 'PreVote',
   lessons: 'lessons',
   shell: 'verbs from a shell',
-  /** Memory, clients, sessions, syncs, the mode of each peer, the other ports and the data folder. */
+  /** The nodes report details: memory, clients, sessions, sync times, replication modes, all ports, data folder. */
   internals: 'statistics',
   /** The nodes are known to implement Raft correctly, so the UI may rely on Raft's guarantees. */
   guarantees: 'the guarantees of Raft',
@@ -30,7 +30,7 @@ const features = {
 export type Capability = Intent['type'] | Question['type'] | keyof typeof features;
 
 export interface Supporting {
-  /** Absent when everything is supported. */
+  /** The features that the cluster supports. Absent when it supports all of them. */
   readonly supports?: readonly Capability[];
   /** The engine's name in "does not support" errors, such as `the engine sentinel`. */
   readonly engineName?: string;
@@ -58,7 +58,7 @@ export function checkSupported(view: Supporting, capability: Capability): void {
   if (!isSupported(view, capability)) throw badOption(unsupportedText(capability, view));
 }
 
-/** Redis's terms for Raft's. A replica is "promoted" until a Sentinel names it as the master. */
+/** Maps Raft vocabulary to Redis vocabulary. A replica is "promoted" until a Sentinel names it as the master. */
 const redisWords: Readonly<Record<string, string>> = {
   'transfer leadership': 'fail over',
   leader: 'master',
@@ -68,7 +68,7 @@ const redisWords: Readonly<Record<string, string>> = {
   term: 'epoch',
 };
 
-/** Replaces Raft terms with Redis terms if the engine does not run Raft. Never pass text that a user supplied. */
+/** Rewords UI text for a real Redis cluster: "leader" becomes "master", etc. Never pass text from a user. */
 export function inEngineWords(view: Supporting, text: string): string {
   if (isSupported(view, 'raft')) return text;
   return text.replace(

@@ -1,7 +1,6 @@
 /**
- * The view of a cluster, and the pure fold that keeps it up to date from telemetry. A running
- * cluster, another process and a replayed recording all fold it the same way. The public JSON form
- * is in status.ts.
+ * The view is a cluster's state as the UIs see it. A pure reducer, `foldTelemetry`, updates it, whether the changes
+ * come from this process, another process or a recording. The public JSON form is in status.ts.
  */
 
 import { unreachable } from '../../base/index.js';
@@ -28,7 +27,7 @@ export type NodeState = 'starting' | 'running' | 'paused' | 'dead' | 'unreachabl
 /** The observable state of a cluster. The TUI, `status` and the library all read this. */
 export interface ClusterView {
   readonly cluster: string;
-  /** @internal Absent when everything is supported. */
+  /** @internal The features that the cluster supports. Absent when it supports all of them. */
   readonly supports?: readonly Capability[];
   /** @internal The engine's name in "does not support" errors. */
   readonly engineName?: string;
@@ -53,13 +52,13 @@ export interface ClusterView {
   readonly dropped: readonly Biography[];
 }
 
-/** How many histories of dropped entries a view keeps. */
+/** How many histories of entries that were removed from a node's log are kept in `ClusterView.dropped`. */
 const droppedKeptMax = 50;
-/** An intent that was carried out. */
+/** A completed user action on the cluster, such as killing a node. */
 export interface Act {
   /** The verb with its arguments, as in `kill leader`. */
   readonly verb: string;
-  /** The affected nodes, when the verb did not name them. */
+  /** The affected nodes, if the command did not name them, as with `kill leader`. Otherwise empty. */
   readonly nodes: readonly NodeId[];
   /** When the action completed, on the same clock as `NodeView.startedAtMs`. */
   readonly atMs: number;
@@ -102,7 +101,7 @@ export type Telemetry =
   | { readonly type: 'act'; readonly act: Act }
   | { readonly type: 'speed'; readonly speed: number }
   | { readonly type: 'held'; readonly held: readonly HeldEvent[] }
-  /** A node has dropped an entry at this index. The history replaces any earlier one for the index. */
+  /** A node has removed an entry from its log. `biography` is the history of that index, and replaces any older one. */
   | { readonly type: 'dropped'; readonly biography: Biography }
   | { readonly type: 'traffic'; readonly from: NodeId; readonly report: TrafficReport }
   | { readonly type: 'event'; readonly event: ClusterEvent };
@@ -182,7 +181,7 @@ function changed(node: NodeView, change: Partial<Omit<NodeView, 'id'>>): NodeVie
   };
 }
 
-/** Merges each row into its node's report, skipping nodes that have not reported since they started. */
+/** Merges new Raft state into each node's status report, skipping nodes that have not reported since they started. */
 function foldRows(view: ClusterView, rows: readonly NumberedRow[]): ClusterView {
   const nodes = view.nodes.map((node) => {
     const row = rows.find(({ id }) => id === node.id);

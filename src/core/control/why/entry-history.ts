@@ -76,8 +76,8 @@ function isCommitted(group: TraceGroup): boolean {
 }
 
 /**
- * True if a committed entry was replaced by a leader of a later term. Leader Completeness (3.6.3) rules this out,
- * unless disks have lost synced writes.
+ * True if a committed entry was replaced by a leader of a later term. Leader Completeness (dissertation 3.6.3) rules
+ * this out, unless disks have lost synced writes.
  */
 function isOverwritten(group: TraceGroup, terms: readonly number[]): boolean {
   const known = group.flatMap(({ committed }) => (committed?.term ? [committed.term] : []));
@@ -117,7 +117,7 @@ function commandOf(group: TraceGroup): string | null {
   return group.find(({ command }) => command !== null)?.command ?? null;
 }
 
-/** True if the entry was synced, was recovered at startup, or is so old that only the log knows of it. */
+/** True if the entry reached the node's disk: it was synced, read at startup, or predates the recorded history. */
 function isDurable({ syncedMs, origin }: EntryTrace): boolean {
   return syncedMs !== null || origin === 'recovered' || origin === 'unknown';
 }

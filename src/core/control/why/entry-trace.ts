@@ -56,7 +56,7 @@ export interface LogEntry extends Pick<LogEntryView, 'term' | 'committed' | 'app
 
 type Draft = { -readonly [Name in keyof EntryTrace]: EntryTrace[Name] };
 
-/** Returns the traces that a node's ledger holds of an index, the oldest first. */
+/** Returns what happened to each entry that a node has had at a log index, oldest entry first. */
 export function tracesInLedger(
   { id, host }: { readonly id: NodeId; readonly host: string },
   index: number,
@@ -99,7 +99,7 @@ function newTrace(node: NodeId, origin: EntryTrace['origin'], mark: Partial<Mark
   };
 }
 
-/** Updates a trace with the next mark from the ledger. */
+/** Updates an entry's history on one node with the next thing recorded there, such as a sync or a commit. */
 function follow(trace: Draft, { kind, to, atMs, term, nodes }: Mark, index: number): void {
   switch (kind) {
     case 'began':
@@ -135,7 +135,7 @@ function follow(trace: Draft, { kind, to, atMs, term, nodes }: Mark, index: numb
   }
 }
 
-/** Adds the client's address, assuming the node's host, and its reply, timed at the moment the entry was applied. */
+/** Adds the client and its reply to an entry's history. Assumes the node's host, and a reply at apply time. */
 function addClient(trace: Draft, client: EntryClient | null, host: string): void {
   if (!client) {
     trace.answer = null;
@@ -147,8 +147,8 @@ function addClient(trace: Draft, client: EntryClient | null, host: string): void
 }
 
 /**
- * Merges an entry from a running node's log into its traces. The log was read before the ledger, so the traces may
- * already show the entry as dropped.
+ * Merges an entry from a running node's log into that node's recorded history of the index (`traces`). The log was read
+ * first, so the history may already show the entry as dropped.
  */
 export function withLogEntry(
   traces: readonly EntryTrace[],

@@ -1,13 +1,13 @@
 /**
- * Turns the nodes' traces of an entry into a chronological list of sentences, the steps of its history.
- * history-reasons.ts explains the outcome.
+ * Turns what each node recorded about a log entry into a chronological list of sentences, the steps of its history.
+ * history-reasons.ts explains why the entry was committed or not.
  */
 
 import { joinNames } from '../../base/index.js';
 import type { NodeId } from '../../raft/index.js';
 import { type ClientAnswer, type EntryTrace, leaderCommitOf, type Moment } from './entry-trace.js';
 
-/** The kinds of steps, in the order that applies when their times are equal. */
+/** What can happen to a log entry. This order breaks ties between steps of its history that have equal times. */
 const stepTypes = [
   'recovered',
   'appended',
@@ -31,7 +31,7 @@ export interface StoryStep {
   readonly text: string;
 }
 
-/** A step of a single node. Consecutive steps with the same `type` and `text` are merged. */
+/** One thing that one node did with a log entry. Consecutive ones with the same `type` and `text` are merged. */
 interface SingleStep {
   readonly atMs: Moment;
   readonly type: StepType;
@@ -90,7 +90,7 @@ function isSameMoment(a: SingleStep, b: SingleStep): boolean {
   return a.type === b.type && a.text === b.text && (b.atMs ?? 0) - (a.atMs ?? 0) < momentMsMax;
 }
 
-/** Steps without a time come first. */
+/** Sorts the steps of a log entry's history chronologically. Steps without a time come first. */
 function byTime(a: SingleStep, b: SingleStep): number {
   const order = stepTypes.indexOf(a.type) - stepTypes.indexOf(b.type);
   return (a.atMs ?? 0) - (b.atMs ?? 0) || order;
@@ -155,7 +155,7 @@ function commitStep(traces: readonly EntryTrace[]): SingleStep | null {
   return { type: 'committed', atMs, node, text };
 }
 
-/** An entry of an older term is committed only with one of the leader's own (3.6.2). */
+/** For an entry of an older term, mentions the leader's own entry that let it commit (dissertation 3.6.2). */
 function withText({ term, committed }: Pick<EntryTrace, 'term' | 'committed'>): string {
   return committed && committed.term > term
     ? `, and also an entry of term ${committed.term} after it (3.6.2)`

@@ -1,4 +1,4 @@
-/** Collects one node's information about one log index from its ledger, its log and its latest report. */
+/** Collects what one node knows about one log index, from its recorded history, its log and its status report. */
 
 import type { NodeId } from '../../raft/index.js';
 import type { LedgerExcerpt } from '../shared/ledger.js';
@@ -6,7 +6,6 @@ import type { NodeReport } from '../shared/node-report.js';
 import { type EntryTrace, type LogEntry, tracesInLedger, withLogEntry } from './entry-trace.js';
 import type { CoveringSnapshot } from './history-steps.js';
 
-/** The part of a node's view that is needed here. */
 interface KnownNode {
   readonly id: NodeId;
   readonly host: string;
@@ -17,7 +16,7 @@ export interface NodeAccount {
   readonly traces: readonly EntryTrace[];
   /** The node's first snapshot that covers the index. Null without one. */
   readonly snapshot: CoveringSnapshot | null;
-  /** The lowest index that the node's ledger reaches back to. Infinity while it is empty. */
+  /** The lowest log index whose history the node still has. Infinity if it has recorded none. */
   readonly firstIndex: number;
   /** The index of the latest entry, by the node's latest report. */
   readonly lastIndex: number;

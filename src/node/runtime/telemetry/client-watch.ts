@@ -6,7 +6,7 @@ import { ClientNews } from '../../../core/telemetry/index.js';
 import { eventNowMs } from '../real-time.js';
 
 const reportIntervalMs = 100;
-/** Added to a timestamp to keep `order` strictly increasing within one clock tick. */
+/** Requests are ordered by timestamp. This increment keeps the timestamps distinct within one clock tick. */
 const orderStepMs = 0.001;
 
 export class ClientWatch {
@@ -50,12 +50,12 @@ export class ClientWatch {
     if (this.#isQuiet) this.#report();
   }
 
-  /** Must be called after the clients have been given these answers. */
+  /** Records how client requests ended, for display. Must be called after the clients have been answered. */
   requestsAnswered(answers: readonly Answer[]): void {
     const requests = this.#news?.requests;
     if (!requests) return;
     for (const { request, outcome } of answers) {
-      // No reply yet means forwarded, unless the outcome is null: that is a blocked command such as BLPOP.
+      // A request with no reply yet went to the leader, unless its outcome is null: then it is blocked, as in BLPOP.
       const isForwarded = 'reply' in request && request.reply === null && outcome.type !== 'null';
       requests.end(request, isForwarded ? { type: 'forwarded' } : outcome);
     }

@@ -1,6 +1,6 @@
 /**
- * Notifies the supervisor, while time is stopped, that this node has a new held message or a different next timer. The
- * supervisor then requests the details (force-event.ts).
+ * While time is stopped, tells the thread that controls the cluster that a new message is waiting at this node, or that
+ * its next timer has changed. That thread then requests the details (force-event.ts).
  */
 
 import type { FromNode } from '../../../core/control/index.js';
@@ -21,7 +21,7 @@ export class HeldNotice {
     this.#timer ??= setTimeout(() => this.#send(), intervalMs);
   }
 
-  /** Must be called after each turn while time is stopped. */
+  /** Reports a change of the next timer's deadline. While time is stopped, call it after each batch of inputs. */
   nextTimerIsAt(ms: number): void {
     if (ms === this.#nextTimerAtMs) return;
     this.#nextTimerAtMs = ms;

@@ -32,7 +32,7 @@ export class LogForwarder implements NodeObserver {
     else this.#addLine(activityText(this.#id, activity));
   }
 
-  /** Forwards the events of a message as log lines; ignores all other messages. */
+  /** Forwards each event in an `events` message as a log line. Other message types are ignored. */
   forwardEvents(message: FromNode): void {
     if (message.type !== 'events') return;
     for (const event of message.events) this.#addLine(eventText(this.#id, event));

@@ -27,14 +27,13 @@ export class NodeTelemetry implements NodeObserver, RaftCounters {
   readonly #traffic: Traffic;
   readonly #observer: NodeObserver | undefined;
   readonly #raftChanges = new RaftChanges();
-  /** Notifies the supervisor of new held messages and timers while time is stopped. */
+  /** While time is stopped, tells the cluster's controlling thread about newly waiting messages and timers. */
   readonly heldNotice: HeldNotice;
   readonly clientWatch: ClientWatch;
   readonly #linkCounts = new LinkCounts();
   readonly #news = new NodeNews(() => performance.now());
   readonly #syncTimes = new SyncTimes();
 
-  /** `takeReport` returns the present state of the node. */
   constructor(
     post: (message: FromNode) => void,
     takeReport: () => NodeReport,
@@ -93,13 +92,13 @@ export class NodeTelemetry implements NodeObserver, RaftCounters {
     this.#reporter.watch(isWatched);
   }
 
-  /** Must be called after each turn of the node, in which its state may have changed. */
+  /** Schedules a status report if the Raft state has changed. Must be called after each batch of inputs. */
   turnEnded(raft: Readonly<RaftState>): void {
     if (this.#reporter.isReportDue) return;
     if (this.#raftChanges.take(raft)) this.#reporter.reportSoon();
   }
 
-  /** Reports a turn's events. Must be called before the turn's messages and replies are sent. */
+  /** Reports the events that a batch of inputs caused. Call it before sending the resulting messages and replies. */
   turnTaken(raft: Readonly<RaftState>, effects: Pick<Effects, 'events' | 'uncertain'>): void {
     this.#reporter.reportEvents(this.#news.take(raft, effects));
   }

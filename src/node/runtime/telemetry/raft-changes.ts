@@ -1,6 +1,6 @@
 /**
- * Detects changes in the Raft state that a node reports. It runs after every turn of the event loop,
- * even for heartbeats, so it avoids the cost of building a report (node-report.ts).
+ * Detects whether a node's Raft state has changed and needs reporting. The check runs after every batch of inputs, even
+ * heartbeats, so it compares a few fields instead of building a full report (node-report.ts).
  */
 
 import type { RaftState } from '../../../core/raft/index.js';
@@ -8,7 +8,7 @@ import type { RaftState } from '../../../core/raft/index.js';
 export class RaftChanges {
   #seen: readonly unknown[] = [];
 
-  /** Returns true when the state has changed since the last call. Election timers do not count. */
+  /** True when the Raft state has changed since the last call, ignoring the election timer. */
   take(raft: Readonly<RaftState>): boolean {
     const [seen, shown] = [this.#seen, shownOf(raft)];
     this.#seen = shown;

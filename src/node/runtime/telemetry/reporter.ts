@@ -46,7 +46,7 @@ export class Reporter {
     this.#timer = null;
   }
 
-  /** While the cluster is observed, a changed election timer alone causes a report. */
+  /** Sets whether someone watches the cluster. If so, even a change of only the election timer is reported. */
   watch(isWatched: boolean): void {
     this.#isWatched = isWatched;
     if (isWatched) this.reportSoon();
@@ -57,7 +57,7 @@ export class Reporter {
     return this.#timer !== null;
   }
 
-  /** Must be called when the state may have changed. */
+  /** Schedules a status report. Must be called whenever the node's state may have changed. */
   reportSoon(): void {
     if (this.#isRunning) this.#timer ??= setTimeout(() => this.#endInterval(), reportIntervalMs);
   }
