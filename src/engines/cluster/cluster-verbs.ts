@@ -12,7 +12,7 @@ export interface MetNodes {
   readonly nodes: readonly string[];
 }
 
-/** All methods throw the errors of `carryOut`. */
+/** The actions on a cluster, such as `kill`, as methods. Each may throw any error listed on `carryOut`. */
 export abstract class ClusterVerbs {
   /**
    * @throws {LetoError} LETO_NO_SUCH_NODE, LETO_NODE_STATE, LETO_BAD_OPTION, LETO_TIMED_OUT,
@@ -173,7 +173,7 @@ export abstract class ClusterVerbs {
   }
 
   /**
-   * Transfers leadership to a node (3.10).
+   * Transfers leadership to a node (dissertation 3.10).
    * @throws {LetoError} LETO_NO_SUCH_NODE, LETO_NODE_STATE when it did not take over or there is no leader,
    * LETO_TIMED_OUT
    * @example await cluster.transfer('n2');

@@ -16,20 +16,20 @@ import type { Board } from './watch/board.js';
 
 export interface ClusterEngine {
   readonly board: Board;
-  /** Empty when the data is not on this host. */
+  /** The path of the cluster's data folder. Empty when the data is not on this host. */
   readonly dataDir: string;
   /** True when closing the engine deletes its data. */
   readonly isTemporary: boolean;
-  /** Executes an order. Resolves with the affected nodes for a `MemberIntent`, and with `[]` otherwise. */
+  /** Executes a validated action. Resolves with the affected nodes for a `MemberIntent`, otherwise with `[]`. */
   carryOut(order: Order): Promise<readonly NodeId[]>;
   answer(question: Question): Promise<Answers[Question['type']]>;
-  /** Stops the engine; `board` is already closed. A second call with `isForced` cuts a graceful close short. */
+  /** Stops the engine. Call it after `board.close`. A second call with `isForced` cuts a graceful stop short. */
   close(isForced: boolean): Promise<void>;
 
   readonly stateOf?: StateLookup;
   /** Resolves when all earlier orders have taken effect and show in the view. Omitted if that is immediate. */
   settle?(): Promise<void>;
-  /** Subscribes to telemetry, if the engine collects extra data for watchers. Returns a function that unsubscribes. */
+  /** Subscribes to view changes, and turns on data collected only for watchers. Returns the unsubscribe function. */
   watch?(listener: (telemetry: Telemetry) => void): () => void;
   /** Subscribes to a node's log output, if the engine has it. Returns a function that unsubscribes. */
   onLines?(node: NodeId, listener: (lines: readonly string[]) => void): () => void;

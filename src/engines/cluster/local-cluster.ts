@@ -34,7 +34,7 @@ import type { Threads } from './threads/threads.js';
 import { waitUntil } from './wait-until.js';
 import { sharedNowMs } from './watch/board.js';
 
-/** Threads always run the bundles, even in tests of the unbundled sources, because bundles load much faster. */
+/** The scripts that threads run. They are the bundled builds even in tests, because those load much faster. */
 const defaultThreads: Threads = {
   node: packageFile('dist/app/node/worker.js'),
   disk: packageFile('dist/app/storage/disk-worker.js'),
@@ -46,7 +46,6 @@ const engineStarts = { raft: startSupervisor, sentinel: startSentinelEngine };
 
 const readyMsMaxDefault = 30_000;
 
-/** The result of `dispatchFault`. */
 interface DispatchedIntent {
   /** The ids of the affected nodes. */
   readonly nodes: readonly string[];
@@ -119,12 +118,12 @@ export class LocalCluster extends ClusterVerbs implements HostedCluster {
     return toStatus(this.view(), this.nowMs());
   }
 
-  /** Returns the current time, on the clock of the view's `startedAtMs`. */
+  /** Returns the cluster's monotonic time in ms. Subtract a node's `startedAtMs` from it to get its uptime. */
   nowMs(): number {
     return sharedNowMs();
   }
 
-  /** @internal For lessons: advances the stopped clock by at most `ms`, but not up to the next message or timer. */
+  /** @internal While time is stopped, advances it by at most `ms`, staying short of the next message or timer. */
   async passTime(ms: number): Promise<void> {
     await this.#engine.passTime?.(ms);
   }
@@ -168,8 +167,8 @@ export class LocalCluster extends ClusterVerbs implements HostedCluster {
   }
 
   /**
-   * Calls `listener` after each executed intent, from any caller. `intent` is normalized; `given` is the original
-   * object, whose node names may differ in case. Returns a function that unsubscribes.
+   * Calls `listener` after each action on the cluster, such as a kill, whoever requested it. `intent` is the normalized
+   * action, and `given` the caller's object, whose node names may differ in case. Returns a function that unsubscribes.
    */
   onIntent(listener: (intent: Intent, given: Intent) => void): () => void {
     this.#intentListeners.add(listener);

@@ -84,7 +84,7 @@ function submit({ board, nodes }: Members, command: Parameters<typeof submitToLe
   return submitToLeader(board, nodes, command);
 }
 
-/** Starts a new node and adds it: as a learner, or as a voter once it has caught up (4.2.1). */
+/** Starts a new node and adds it: as a learner, or as a voter once it has caught up (dissertation 4.2.1). */
 async function addMember(members: Members, staysLearner: boolean): Promise<NodeId> {
   const { folder } = members;
   const id = freeId(members);
@@ -112,7 +112,7 @@ async function untilVoter(board: Board, id: NodeId): Promise<void> {
   if (!knowsItIsVoter()) await board.untilChange(knowsItIsVoter, voterWaitMsMax);
 }
 
-/** Undoes an `add` that failed before it reached the leader. Data of an earlier membership is kept (3.8). */
+/** Undoes an `add` that failed before it reached the leader. A former member keeps its data (dissertation 3.8). */
 async function rollBackAdd(members: Members, id: NodeId, isFormer: boolean): Promise<void> {
   await members.nodes.get(id)?.close(true);
   if (isFormer) await members.folder.removeNode(id);
@@ -184,7 +184,7 @@ async function submitToLeader(
 
 const noLeaderOutcome: AdminOutcome = { type: 'notLeader', leader: null };
 
-/** A leader that dies before it answers counts as deposed. */
+/** Sends `command` to the leader `node`. If it dies before it answers, the outcome is `notLeader`. */
 async function outcomeFrom(node: NodeHandle, command: AdminCommand): Promise<AdminOutcome> {
   try {
     return await node.admin(command);

@@ -174,8 +174,8 @@ class Supervisor implements ClusterEngine {
   }
 
   /**
-   * Queues membership changes, to run one at a time (4.1). Snapshots are local to a node and skip the queue. Without a
-   * leader, a change fails before it is queued.
+   * Queues membership changes, to run one at a time (dissertation 4.1). Snapshots are local to a node and skip the
+   * queue. Without a leader, a change fails before it is queued.
    */
   async #changeMembers(intent: MemberIntent): Promise<NodeId[]> {
     if (intent.type === 'snapshot') return changeMembers(this.#members, intent);
@@ -251,7 +251,7 @@ class Supervisor implements ClusterEngine {
     return disks.some(({ status }) => status === 'fulfilled');
   }
 
-  /** Advances the stopped clock by at most `ms`, but not up to the next message or timer. */
+  /** While time is stopped, advances it by at most `ms`, staying short of the next message or timer. */
   async passTime(ms: number): Promise<void> {
     await this.#time.pass(ms);
     await this.board.eventsComplete();
@@ -328,7 +328,7 @@ class Supervisor implements ClusterEngine {
     return this.#node(id).ask(question);
   }
 
-  /** Calls `listener` with each change, messages included. Returns a function that unsubscribes. */
+  /** Subscribes to view changes and to reports of Raft messages. Returns a function that unsubscribes. */
   watch(listener: (telemetry: Telemetry) => void): () => void {
     return this.#watchers.add(listener);
   }
@@ -352,7 +352,7 @@ class Supervisor implements ClusterEngine {
     // Wait for a pending membership change: it writes to the cluster's folder, and may add a node to close.
     await this.#lastChange;
     await this.#closeNodes(isForced);
-    // After a forced close the pool is not worth keeping: the killed threads' replacements have no code loaded.
+    // Keep the threads for the next cluster, unless they were killed: their replacements have no code loaded yet.
     await (isForced ? this.#pool.end() : this.#pool.release());
     this.board.record(null, { type: 'stopped' });
     this.board.flushEvents();

@@ -3,14 +3,14 @@
 import { LetoError } from '../../core/base/index.js';
 import type { ClusterView } from '../../core/control/index.js';
 
-/** How often to poll the nodes' state in shared memory. Their messages report small changes up to 100 ms late. */
+/** How often to read the nodes' state from shared memory. The status reports that they post lag by up to 100 ms. */
 const refreshIntervalMs = 5;
 
 interface Watched {
   view(): ClusterView;
   /** Updates the view from the state that the nodes publish in shared memory. */
   refresh(): void;
-  /** Returns a function that unsubscribes. */
+  /** Calls `listener` whenever the cluster's state changes. Returns a function that unsubscribes. */
   onChange(listener: () => void): () => void;
   isClosing(): boolean;
 }

@@ -15,7 +15,7 @@ export interface RecordingHead {
   readonly cluster: string;
   /** An ISO time. The `t` of every line is relative to it. */
   readonly startedAt: string;
-  /** `startedAt` on the monotonic clock that the views' `startedAtMs` uses. If absent, the two clocks agree. */
+  /** When the recording began, in ms on the cluster's monotonic clock. Defaults to `startedAt` as Unix time. */
   readonly clockMs?: number;
 }
 
@@ -28,8 +28,8 @@ export type RecordingLine =
 
 /** Counts what was dropped since the last line because the disk was too slow. */
 export interface Missed {
-  /** The number of dropped reports of messages between nodes. The view stays correct without them. */
+  /** How many reports of Raft traffic were not recorded. The replayed cluster state is correct without them. */
   readonly messages: number;
-  /** The number of dropped changes of any other kind. The next line is a full view. */
+  /** How many changes of the cluster's state were not recorded. If any, the next line holds the full state. */
   readonly changes: number;
 }

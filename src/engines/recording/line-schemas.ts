@@ -88,7 +88,7 @@ const event = v.object({
   at: date,
   order: number,
   node: v.nullable(name),
-  // The type is used as a key of lookup tables, so reject names such as `constructor`.
+  // The event's type is used as an object key, so reject inherited property names such as `constructor`.
   event: v.pipe(
     text,
     v.check((type) => !(type in Object.prototype)),
@@ -172,7 +172,7 @@ const t = v.pipe(number, v.minValue(0));
 
 export const headSchema = v.object({ cluster: name, startedAt: date, clockMs: v.optional(number) });
 
-/** The most frequent kind of line comes first. */
+/** The schema of a recording's lines after the header. The most frequent variant is tried first. */
 export const linesSchema = v.array(
   v.union([
     v.object({ t, telemetry }),

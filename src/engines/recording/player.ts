@@ -1,6 +1,6 @@
 /**
- * Plays a recording to the terminal UI or the page in place of a live cluster: position, speed and pause.
- * Recording computes the view at a given time.
+ * Plays a recording to the terminal or web UI in place of a live cluster, and controls position, speed and pause.
+ * recording.ts computes the cluster's state at a given time.
  */
 
 import { LetoError } from '../../core/base/index.js';
@@ -17,7 +17,7 @@ import type { Recording } from './recording.js';
 
 /** The factors of real time at which a recording can be played. */
 export const playbackSpeeds: readonly number[] = [0.1, 0.2, 0.5, 1, 2, 4, 8, 16];
-/** The interval between steps while playing. It matches the frame rate of the screen. */
+/** How often the playback position advances. It matches the frame rate of the UI. */
 const tickMs = 100;
 
 /** Plays a recording: offers the same view and subscription as a live cluster. Times are in ms. */
@@ -72,7 +72,7 @@ export class Player implements ClusterHandle {
     return !this.#isPaused && !this.#isOver;
   }
 
-  /** Calls only `onReplaced`, because a player replaces the whole view at each step and has no incremental changes. */
+  /** Calls `onReplaced` at each playback step. `_listener` is unused: playback emits no incremental changes. */
   watch(_listener: unknown, onReplaced = () => {}): () => void {
     return this.subscribe(onReplaced);
   }
@@ -81,7 +81,7 @@ export class Player implements ClusterHandle {
     throw readOnlyError();
   }
 
-  /** Answers only `why`, from the recorded entry histories. Other queries need a live node. */
+  /** Answers a `why` query (what happened to a log entry) from the recording. Other queries need a live node. */
   async ask<Q extends Question>(question: Q): Promise<AnswerTo<Q>> {
     if (question.type !== 'why') throw readOnlyError();
     return entryHistoryInView(this.view(), question.index) as AnswerTo<Q>;
@@ -141,7 +141,7 @@ export class Player implements ClusterHandle {
     this.#goTo(next ?? this.#recording.durationMs);
   }
 
-  /** The current time of the recording, on the clock of the views' `startedAtMs`. */
+  /** Returns what the recorded cluster's monotonic clock showed at the current playback position. */
   nowMs(): number {
     return this.#recording.clockMsAt(this.#t);
   }

@@ -22,11 +22,11 @@ export interface RecordingSink {
 
 export type RecordingSource = Pick<ClusterHandle, 'view' | 'nowMs' | 'watch'>;
 
-/** The interval between writes. A killed process loses at most this much of its recording. */
+/** How often buffered lines are written to the recording. A killed process loses at most this much of it. */
 const flushEveryMs = 100;
 /** With more characters than this in the write queue, reports of messages between nodes are dropped. */
 export const messagesQueuedCharsMax = 1024 ** 2;
-/** With more characters than this queued, all changes are dropped. A full view follows once the queue drains. */
+/** With more unwritten characters than this, no changes are recorded. The full state follows once the queue drains. */
 export const changesQueuedCharsMax = 8 * 1024 ** 2;
 
 export class Recorder {
@@ -137,7 +137,7 @@ export class Recorder {
     this.#timer ??= setTimeout(() => void this.#flush(), flushEveryMs);
   }
 
-  /** Once the queue has drained enough, records the gap and, when changes are missing, a full view. */
+  /** Once the write queue has room, records how many lines were dropped, and the full state if changes were lost. */
   #catchUp(): void {
     if (!this.#source || !this.#isBehind()) return;
     if (this.#queuedChars > messagesQueuedCharsMax / 2) return;

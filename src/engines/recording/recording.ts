@@ -38,7 +38,7 @@ const keyframeEveryBytesMin = 64 * 1024;
 interface Keyframe {
   readonly offset: number;
   readonly lineNumber: number;
-  /** The time of the line at `offset`. */
+  /** The timestamp of the line at `offset`, in milliseconds since the recording began. */
   readonly t: number;
   readonly view: ClusterView;
 }
@@ -50,12 +50,12 @@ interface NumberedLine {
 }
 
 interface FoldedLine extends NumberedLine {
-  /** Null for the first line. */
+  /** The cluster's state before this line is applied. Null for the first line. */
   readonly before: ClusterView | null;
   readonly view: ClusterView;
 }
 
-/** Caches the last seek: the lines after one keyframe, and how many of them (`at`) are applied to `view`. */
+/** Caches the last seek: the lines that follow a saved state (`keyframe`), of which `view` includes the first `at`. */
 interface Cursor {
   readonly keyframe: number;
   readonly lines: readonly RecordingLine[];
@@ -101,7 +101,7 @@ export class Recording {
     return this.#durationMs;
   }
 
-  /** Returns the time at `t` on the clock of the views' `startedAtMs`. */
+  /** Converts `t`, in ms since the recording began, to the monotonic clock of the recorded cluster. */
   clockMsAt(t: number): number {
     return (this.head.clockMs ?? Date.parse(this.head.startedAt)) + t;
   }
@@ -130,7 +130,7 @@ export class Recording {
     return view;
   }
 
-  /** Iterates over the whole recording, one moment per line. */
+  /** Yields, for each line of the recording, its time, its events and the cluster's state after it. */
   *moments(): Generator<Moment> {
     for (const { line, before, view } of this.#foldedLines()) {
       const missed = 'missed' in line ? line.missed : null;
@@ -223,7 +223,7 @@ export class Recording {
     throw damagedRecordingError(this.path, number, 'a recording must begin with a full view');
   }
 
-  /** A full view repeats earlier events: only those newer than `before` count. */
+  /** Returns the events that `line` adds. A line with the full state repeats older events, which are skipped. */
   #newEvents(before: ClusterView | null, line: RecordingLine): TimedEvent[] {
     if ('telemetry' in line) {
       const { telemetry } = line;

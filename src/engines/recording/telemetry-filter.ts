@@ -14,11 +14,11 @@ import type {
 type Traffic = Extract<Telemetry, { readonly type: 'traffic' }>;
 type NodeChange = Extract<Telemetry, { readonly type: 'node' }>;
 
-/** The minimum interval between recorded reports of a node that repeat the same messages. */
+/** While a node keeps sending the same messages, such as heartbeats, they are recorded only this often. */
 const sameMessagesEveryMs = 1000;
 /** Only this many of the latest messages in a traffic report are recorded. */
 export const notesRecordedMax = 8;
-/** An election timer with at least this share left counts as full: heartbeats keep refilling it. */
+/** Election timers with at least this fraction left count as equal, so that resets by heartbeats are not recorded. */
 const fullTimerShare = 3 / 4;
 
 export class TelemetryFilter {
@@ -58,8 +58,8 @@ export class TelemetryFilter {
 }
 
 /**
- * Returns the report as text to compare with the previous one, without the values that change all
- * the time. Null when the change holds more than a report.
+ * Serializes the node's status report in `change` so that repeats can be detected, ignoring small movements of the
+ * election timer. Returns null unless the report is all that changed.
  */
 function comparableText(change: Partial<Omit<NodeView, 'id'>>): string | null {
   const { report, ...others } = change;

@@ -23,7 +23,7 @@ import { recordingLimits } from './recording-limits.js';
 /** A version 1 event has no `order` or `text`, and has a `reason` only for a crash or a warning. */
 type OldEvent = Omit<ClusterEvent, 'order' | 'text' | 'reason'> & { readonly reason?: string };
 
-/** `later` is the number of recorded events that happened after this one. */
+/** A change in a version 1 recording. `later` counts events written before this one that happened after it. */
 type OldTelemetry =
   | Exclude<Telemetry, { readonly type: 'event' }>
   | { readonly type: 'event'; readonly event: OldEvent; readonly later?: number };
@@ -43,7 +43,7 @@ export class Version1Migration {
   /** The disk faults after each event, indexed by sequence number. Version 1 recorded them only as events. */
   readonly #disks = [noArmedFaults.disks];
 
-  /** Needs all lines up front, because version 1 could record events out of order. */
+  /** Takes all lines of the recording at once, because format version 1 could store events out of order. */
   constructor(lines: Iterable<OldLine | null>) {
     const events = eventsInOrder(lines);
     this.#orders = new Map(events.map((event, at) => [JSON.stringify(event), at + 1]));
@@ -155,7 +155,7 @@ function eventsInOrder(lines: Iterable<OldLine | null>): OldEvent[] {
 
 type Sentence = (event: Omit<OldEvent, 'reason'>) => string;
 
-/** Texts for version 1 events whose usual text includes a reason, which version 1 did not record. */
+/** Display texts for events of version 1 recordings, which lack the reason that the current texts mention. */
 const textsWithoutReason: Partial<Record<OldEvent['event'], Sentence>> = {
   becamePreCandidate: ({ node, term }) => `${node} asks for PreVotes for term ${term}`,
   becameCandidate: ({ node, term }) =>

@@ -75,7 +75,7 @@ const causes: readonly (readonly [code: RegExp, words: string])[] = [
   [/CERT|SIGNATURE/, 'its certificate is not signed by the CA of --tls-ca'],
 ];
 
-/** Returns the reason after "n1 is unreachable: ". If `hasWorked`, a closed connection gets no advice on options. */
+/** Tells the user why a node is unreachable. If it answered before (`hasWorked`), a hang-up gets no setup advice. */
 export function describeFailure(error: unknown, { tls }: MemberAccess, hasWorked: boolean): string {
   const { code = '' } = error as NodeJS.ErrnoException;
   const cause = causes.find(([pattern]) => pattern.test(code))?.[1];

@@ -14,7 +14,7 @@ import { findTermRuns } from './term-runs.js';
 
 /** A member that is silent for this long is unreachable. */
 export const memberSilenceMsMax = 3000;
-/** The delay before the next poll, by outcome. It is longest after a refusal, because the member logs each one. */
+/** The delay before the next poll, by how the last one ended. Refusals wait longest, as the member logs each one. */
 const pauseMs = { answered: 250, failed: 1000, refused: 10_000 };
 
 interface ProbeOptions {
@@ -87,7 +87,10 @@ function foreignNodeError({ report }: MemberReading): Error {
     : new MemberRefusal('the node there belongs to another cluster');
 }
 
-/** Finds where each term starts in the log. By Log Matching (3.5), `known` is valid until the last term changes. */
+/**
+ * Finds where each term starts in the remote log. By Log Matching (dissertation 3.5), the previous result, `known`,
+ * stays valid until the term of the last entry changes.
+ */
 async function termRunsOf(
   connection: ClientConnection,
   report: NodeReport,

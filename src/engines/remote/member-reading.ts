@@ -23,12 +23,12 @@ import { MemberRefusal, refusalOfReply } from './member-connection.js';
 
 export interface MemberReading {
   readonly id: NodeId;
-  /** Null in a cluster of `leto-cluster up`. Never display it, because it grants access to the Raft port. */
+  /** The cluster's id, or null under `leto-cluster up`. Never display it: it grants access to the Raft port. */
   readonly clusterId: string | null;
   /** Differs for each start of the node. */
   readonly runId: string;
   readonly uptimeMs: number;
-  /** Lacks `logTerms`, which needs further queries: see term-runs.ts. */
+  /** The member's Raft status, without `logTerms` (where each term starts), which term-runs.ts queries. */
   readonly report: NodeReport;
   /** The client addresses of the member's peers, as the member reports them. */
   readonly advertised: ReadonlyMap<NodeId, Address>;

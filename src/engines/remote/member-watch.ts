@@ -137,7 +137,7 @@ function isNewer(one: NodeReport, other: NodeReport): boolean {
   return (one.lastLogTerm - other.lastLogTerm || one.lastLogIndex - other.lastLogIndex) > 0;
 }
 
-/** The view update for a reachable node. The start time is computed once per run, as uptime has only whole seconds. */
+/** Returns a reachable node's state. Its start time is recomputed only on restart, as uptime is in whole seconds. */
 function answering(
   before: NodeView,
   { host, port }: Address,

@@ -25,7 +25,7 @@ export function nodeObservations(
   ];
 }
 
-/** Describes a node's role. Pre-candidates read like followers, because an isolated node flaps between the two. */
+/** Describes a node's role. A pre-candidate is shown as a follower, as an isolated node flaps between the two. */
 function roleText(id: NodeId, { role, term, leader }: NodeReport): string {
   if (role === 'leader') return `${id} is the leader of term ${term}`;
   if (role === 'candidate') return `${id} is a candidate in term ${term}`;

@@ -2,7 +2,7 @@
 
 import type { NodeReport, TermRun } from '../../core/control/index.js';
 
-/** How many terms to locate, at a few round trips each. The UI shows `?` as the term of older entries. */
+/** For how many recent terms to find the first index, at a few round trips each. Older entries show term `?`. */
 const runsSoughtMax = 8;
 /** Entries sampled per round trip. Four round trips can search a million entries. */
 const samplesMax = 32;

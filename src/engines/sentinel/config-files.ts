@@ -11,7 +11,7 @@ export type RedisMember = KeeperPlan['nodes'][number];
 /** One of a node's two processes. Also the base name of its config file and socket. */
 export type Part = 'server' | 'sentinel';
 
-/** Relative to the node's folder, because the path of a socket has at most 103 bytes. */
+/** Returns a Unix socket's path, relative to the node's folder because such paths are limited to 103 bytes. */
 export function socketNameOf(part: Part): string {
   return `${part}.sock`;
 }
@@ -20,7 +20,7 @@ export function sentinelIdOf(id: NodeId): string {
   return createHash('sha1').update(id).digest('hex');
 }
 
-/** Must be long enough for Sentinel to notice the promotion, which it polls with INFO once a second. */
+/** Sentinel's `failover-timeout`. It must let Sentinel, which polls INFO once a second, see the replica's promotion. */
 const failoverTimeoutMs = 2000;
 
 /**
@@ -60,7 +60,7 @@ export function serverConfig(own: RedisMember, master: RedisMember): string[] {
   ];
 }
 
-/** The config lists all replicas and Sentinels, so that startup need not wait for discovery. */
+/** Returns a Sentinel's config lines. They list all replicas and Sentinels, so startup need not wait for discovery. */
 export function sentinelConfig(
   own: RedisMember,
   [master = own, ...replicas]: readonly RedisMember[],

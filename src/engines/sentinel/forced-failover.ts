@@ -60,7 +60,7 @@ function checkTarget({ id, state }: RedisHost, hasMajority: boolean): void {
   if (!hasMajority) throw refuse('reaches no majority; heal the links, or restart a node');
 }
 
-/** Also rewrites the config file, because a promotion saves the temporary priority there. */
+/** Sets `replica-priority`, also in the config file, where a promotion may have saved our temporary value. */
 async function setPriority(host: RedisHost, priority: string): Promise<boolean> {
   const commands = [
     ['CONFIG', 'SET', 'replica-priority', priority],
@@ -69,7 +69,7 @@ async function setPriority(host: RedisHost, priority: string): Promise<boolean> 
   return (await host.ask('server', commands)) !== null;
 }
 
-/** Resolves with false until the Sentinel has seen the priority, and while it is busy with another failover. */
+/** Sends SENTINEL FAILOVER. False if Sentinel does not yet prefer `target`, or is busy with another failover. */
 async function startFailover(target: RedisHost, name: string): Promise<boolean> {
   const [replicas] = (await target.ask('sentinel', [['SENTINEL', 'REPLICAS', name]])) ?? [];
   const seen = itemsIn(replicas).map(fieldsIn);

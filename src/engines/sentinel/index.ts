@@ -4,7 +4,7 @@ import { toErrorData } from '../../core/base/index.js';
 import type { FromKeeper, ToKeeper } from '../../core/control/index.js';
 import { Keeper } from './keeper.js';
 
-/** The empty callback swallows the error when the IPC channel has closed. */
+/** Sends a message to the parent process. The empty callback swallows the error if the IPC channel has closed. */
 const post = (message: FromKeeper) => process.send?.(message, undefined, undefined, () => {});
 const keeper = new Keeper(post);
 

@@ -1,4 +1,4 @@
-/** Runs a Redis master, its replicas and their Sentinels, carries out the engine's orders, and reports what they do. */
+/** Runs a Redis master, its replicas and their Sentinels on behalf of the parent process, and reports their state. */
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { assertPresent, LetoError, unreachable } from '../../core/base/index.js';

@@ -2,7 +2,7 @@
 
 import type { NodeId } from '../../core/control/index.js';
 
-/** `own` is the node that logged the line, and `nodes` are the nodes whose addresses appear in it, in order. */
+/** Describes a log line in words. `own` logged it, and `nodes` are those whose addresses appear in it, in order. */
 type Sentence = (own: NodeId, nodes: readonly string[]) => string;
 
 const sentences: readonly (readonly [RegExp, Sentence])[] = [

@@ -3,7 +3,7 @@
 import { itemsIn, type RespReply, stringIn } from '../../node/client/index.js';
 
 export interface ServerReading {
-  /** Null on a master. */
+  /** The port of the master that this server replicates. Null if it is a master itself. */
   readonly masterPort: number | null;
   readonly isLinkUp: boolean;
   /** The replication offset, in bytes. */

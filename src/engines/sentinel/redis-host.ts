@@ -29,7 +29,7 @@ interface HostContext {
   readonly roles: RedisRoles;
   readonly post: (news: KeeperNews) => void;
   readonly onLine: (id: NodeId, part: Part, line: string) => void;
-  /** Called when the roles may have changed. */
+  /** Called after the server or its Sentinel was polled, because the master may have changed. */
   readonly onReading: () => void;
 }
 

@@ -9,7 +9,7 @@ import { type Part, redisHost } from './config-files.js';
 
 const startMsMax = 30_000;
 const retryMs = 10;
-/** Practically no timeout, because a paused or sleeping Redis will answer when it wakes. */
+/** The reply timeout. It is practically infinite, because a paused or sleeping Redis will answer when it wakes. */
 const replyMsMax = 3_600_000;
 
 interface ProcessOptions {

@@ -13,14 +13,14 @@ import {
 import { planWorld } from './options.js';
 import { actsMax, passedTimeVersion, type WorldAct, type WorldRecipe } from './recipe.js';
 
-/** Size limits for a recipe's options and for each recorded action, not counting a command's `words`. */
+/** Size limits for a saved simulation's options and for each of its actions. A Redis command's text is exempt. */
 export const recipeShape: ShapeLimits = { depthMax: 8, itemsMax: 100, textLengthMax: 4096 };
 
 const hourMs = 3_600_000;
 
 /**
- * Returns the limit on simulated time in a replay. Heartbeats are most of the work, so `usualMsMax`, the limit at the
- * default heartbeat interval, is scaled by the recipe's interval.
+ * Returns how much simulated time a replay may cover. `usualMsMax` is the limit at the default heartbeat interval.
+ * Heartbeats are most of the work, so half the interval gives half the limit.
  */
 export function replayMsMaxOf({ options }: WorldRecipe, usualMsMax: number): number {
   const share = planWorld(options).heartbeatIntervalMs / planWorld({}).heartbeatIntervalMs;

@@ -9,7 +9,7 @@ export interface Scheduled<Node, Kind extends string> {
   readonly sequence: number;
   readonly kind: Kind;
   readonly node: Node | null;
-  /** Depending on `kind`: the incarnation of `node`, or the number of a write, a client or a peer. */
+  /** Depending on `kind`: how often `node` had died when this was scheduled, or a write, client or peer number. */
   readonly detail: number;
   readonly message: Message | null;
   readonly chunkRequest: ChunkRequest | null;

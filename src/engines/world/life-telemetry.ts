@@ -1,4 +1,4 @@
-/** Collects the telemetry of one incarnation of a simulated node, with the same components that a real node uses. */
+/** Collects a simulated node's telemetry from its start to its death, with the same components as a real node. */
 
 import type {
   ClusterRows,
@@ -31,7 +31,7 @@ export class LifeTelemetry {
   readonly #syncTimes = new SyncTimes();
   #lastReport = '';
 
-  /** `nowMs` reads simulated time; `watchedMs` is the viewer's time; `takeOrder` issues global sequence numbers. */
+  /** `nowMs` reads simulated time, `watchedMs` is elapsed real time, and `takeOrder` issues sequence numbers. */
   constructor(
     ledger: Ledger,
     replica: Replica,
@@ -90,7 +90,7 @@ export class LifeTelemetry {
     return toNodeReport(this.#replica.raftState, counts, this.#nowMs());
   }
 
-  /** Returns the report if it differs from the last one that was taken. */
+  /** Returns the node's status, or null if it has not changed since the last call. */
   takeReport(clients: number): NodeReport | null {
     const report = this.report(clients);
     const text = JSON.stringify(report);

@@ -24,7 +24,7 @@ interface Link {
 /** The limit on messages in flight. Further messages are dropped. */
 const flightsMax = 10_000;
 
-/** All times are simulated milliseconds. */
+/** The network between simulated nodes. All times are simulated milliseconds. */
 export class Links {
   readonly #seed: number;
   readonly #latencyMs: readonly [min: number, max: number];

@@ -1,4 +1,4 @@
-/** Queues admin commands in a simulated cluster, and submits them to the leader one at a time (4.1). */
+/** Queues a simulated cluster's admin commands, and submits them to the leader one at a time (dissertation 4.1). */
 
 import type { LetoError } from '../../core/base/index.js';
 import {
@@ -19,7 +19,7 @@ interface MemberChange {
   readonly onEnd: (error: LetoError | null) => void;
 }
 
-/** A request in flight to a leader. It is void once that incarnation (`life`) of the node has ended. */
+/** An admin request in flight to a leader. It is void once the node has died, that is, when `node.life !== life`. */
 interface Asked {
   readonly request: AdminRequest;
   readonly node: WorldNode;

@@ -13,7 +13,7 @@ import {
 } from '../../core/control/index.js';
 import { seedsMax } from './seeds.js';
 
-/** Each option has a default. */
+/** The options of a simulated cluster, for `createWorld`. Each has a default. */
 export interface WorldOptions
   extends Pick<
     ClusterOptions,

@@ -15,14 +15,17 @@ export type WorldAct =
     };
 
 /**
- * A recipe stores inputs only, so its outcome depends on the code that replays it. A code change that alters the
- * resulting terms, leaders, logs or keys needs a new version, and must keep the outcome of older recipes;
- * test/product/releases/world-links.test.ts detects such changes. Version 2 has the log clock and the follower repair
- * of 0.2.0; version-1-replica.ts preserves version 1.
+ * The format version of a saved simulation (a recipe). A recipe stores inputs only, so its outcome depends on the code
+ * that replays it. A code change that alters the resulting terms, leaders, logs or keys needs a new version, and must
+ * keep the outcome of older recipes; test/product/releases/world-links.test.ts detects such changes. Version 2 has two
+ * bug fixes of release 0.2.0, which version-1-replica.ts undoes for version 1.
  */
 export const recipeVersion = 2;
 
-/** The recipe version once a lesson has advanced stopped time. Others stay at 2, which older releases can open. */
+/**
+ * The format version of a saved simulation whose clock was advanced at speed 0 (`passStoppedTime`). All other
+ * simulations are saved as version 2, which older releases can open.
+ */
 export const passedTimeVersion = 3;
 
 /** The limit on actions in one simulation, because all of them are kept for replay. */

@@ -9,7 +9,7 @@ import type { VirtualNode } from './virtual-node.js';
 /** The exclusive upper bound of seeds. */
 export const seedsMax = 2 ** 32;
 
-/** Base numbers of the PRNG streams. The ranges do not overlap as long as node indexes have one digit. */
+/** Where the PRNG stream numbers of links, disks and nodes start. They stay distinct for node indexes below 10. */
 const linksAt = 100;
 const disksAt = 200;
 const livesAt = 1000;

@@ -13,7 +13,7 @@ import {
 } from './world-request.js';
 
 const unreachableReply = errorReply('ERR the node does not run: no connection');
-/** The base of the made-up client ports that appear in entry histories. */
+/** Simulated clients get made-up ports from this number up, to show which client wrote a log entry. */
 const clientPortMin = 50_000;
 
 /** Returns the request. It is already settled if the node is dead, or the command's name or arity is wrong. */

@@ -7,13 +7,13 @@
 import { type Message, successor } from '../../core/raft/index.js';
 import { type Input, Replica } from '../../core/replica/index.js';
 
-/** How far a follower's log clock could stay ahead of its leader's in release 0.1.0. */
+/** How far a follower's log clock, by which keys expire, could stay ahead of its leader's in release 0.1.0. */
 const leadMsMax = 500;
 
 export class Version1Replica extends Replica {
-  /** Log time was `logTimeMs` when the node's clock showed `atMs`. */
+  /** Anchors the log clock, by which keys expire: it read `logTimeMs` when the node's own clock read `atMs`. */
   #reading = { logTimeMs: this.machine.logTimeMs, atMs: this.raftState.nowMs };
-  /** When the last AppendEntries arrived, the leader's log time in it, and our own log time just before. */
+  /** The last AppendEntries: its arrival time, the leader's key-expiry clock in it, and ours just before it. */
   #heard = { atMs: Number.NEGATIVE_INFINITY, leaderMs: 0, ownMs: 0 };
 
   override get logTimeMs(): number {
@@ -53,7 +53,8 @@ export class Version1Replica extends Replica {
   }
 
   /**
-   * Hides a follower's loss of acknowledged entries: moves its rejection above `matchIndex`, or makes it look stale.
+   * Rewrites an AppendEntries rejection so that, as in release 0.1.0, the leader does not notice that the follower has
+   * lost acknowledged entries. The conflict is moved above `matchIndex`, or the rejection is made to look stale.
    */
   #withoutLoss(message: Message): Message {
     const progress = this.raftState.leadership?.progress.get(message.from);

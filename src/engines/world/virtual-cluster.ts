@@ -12,13 +12,13 @@ import { nodeIdOf, type VirtualNode } from './virtual-node.js';
 /** The kinds of event that the base class handles. */
 type NodeEventKind = 'message' | 'tick' | 'wake' | 'written' | 'chunk' | 'peerLost';
 
-/** `Kind` lists the extra kinds of event that a subclass schedules. */
+/** The base class of simulated clusters. `Kind` lists the extra kinds of event that a subclass schedules. */
 export abstract class VirtualCluster<Node extends VirtualNode, Kind extends string = never> {
   readonly queue = new EventQueue<Node, NodeEventKind | Kind>();
   /** The simulated time in milliseconds, from 0. */
   nowMs = 0;
 
-  /** Hands the node its inputs, takes its effects and carries them out. */
+  /** Feeds the node its queued inputs, and carries out the resulting sends, disk writes and replies. */
   protected abstract takeTurn(node: Node, replica: Replica): void;
   /** Schedules the event `tick` for the replica's next deadline. */
   protected abstract scheduleTick(node: Node, replica: Replica): void;
@@ -42,13 +42,12 @@ export abstract class VirtualCluster<Node extends VirtualNode, Kind extends stri
     this.queue.add(this.nowMs + ms, 'chunk', node, node.life, null, request);
   }
 
-  /** Runs an event of a node. */
   protected dispatch(event: Scheduled<Node, NodeEventKind | Kind>, node: Node): void {
     const { kind, detail } = event;
     if (kind === 'message') this.receive(event, node);
     else if (kind === 'written') this.#completeWrite(node, detail);
     else if (kind === 'peerLost') this.#losePeer(node, detail);
-    // Other events are dropped if the node has died since they were scheduled.
+    // Timers, wake-ups and snapshot reads are dropped if the node has died since they were scheduled.
     else if (detail === node.life) this.continueLife(event, node);
   }
 
@@ -87,7 +86,7 @@ export abstract class VirtualCluster<Node extends VirtualNode, Kind extends stri
     if (node.replica === replica) this.scheduleTick(node, replica);
   }
 
-  /** Runs the node's timers, unless this tick was rescheduled in the meantime. */
+  /** Runs the node's timers, unless the wake-up planned for `atMs` has since been rescheduled. */
   #maybeTick(node: Node, atMs: number): void {
     const { replica } = node;
     if (replica === null || atMs !== node.tickAtMs) return;

@@ -24,7 +24,7 @@ export class VirtualNode {
   busyUntilMs = 0;
   /** When the node's next tick comes. */
   tickAtMs = Number.POSITIVE_INFINITY;
-  /** True when the replica has more effects ready than its last batch returned. */
+  /** True when the replica has output left to hand over, so it must run again even without new input. */
   hasMore = false;
   #inbox: Input[] = [];
   #inboxMessages = 0;

@@ -40,15 +40,15 @@ interface ClusterListener {
 /** How long a disk takes for a write, or for reading a chunk of a snapshot. */
 const diskMs = { min: 0.5, max: 1.5 } as const;
 
-/** The retry delay for a timer that is still due after the node has run. */
+/** If a node's next deadline has already passed, its timers are scheduled to run after this delay. */
 const overdueMs = 1;
 
-/** The smallest step by which `pass` advances the clock. */
+/** The smallest amount by which the clock is moved while the simulation is stopped. */
 const instantMs = 0.001;
 
 type WorldEvent = Scheduled<WorldNode, string>;
 
-/** All times are simulated milliseconds. */
+/** Runs the nodes of a simulated cluster on their links and disks. All times are simulated milliseconds. */
 export class WorldCluster extends VirtualCluster<WorldNode> {
   readonly nodes = new Map<NodeId, WorldNode>();
   readonly links: Links;
@@ -85,7 +85,7 @@ export class WorldCluster extends VirtualCluster<WorldNode> {
     );
   }
 
-  /** Queues an input for a later event. Unlike `deliver`, this is safe while the node is handling other input. */
+  /** Gives the node an input asynchronously. Unlike `deliver`, this is safe while it is handling other input. */
   submit(node: WorldNode, input: Input): void {
     if (node.replica !== null && node.offer(input)) {
       this.queue.add(this.nowMs, 'wake', node, node.life);
@@ -134,7 +134,7 @@ export class WorldCluster extends VirtualCluster<WorldNode> {
     this.nowMs = Math.max(this.nowMs, untilMs);
   }
 
-  /** Does what `runUntil` does, and yields the time after each event. */
+  /** Runs all events that are due by `untilMs`, and yields the simulated time after each. */
   *runningUntil(untilMs: number): Work<void, number> {
     while (this.queue.nextAtMs <= untilMs) {
       this.#runNext();
@@ -230,7 +230,7 @@ export class WorldCluster extends VirtualCluster<WorldNode> {
     else this.scheduleTick(node, replica);
   }
 
-  /** Keeps a tick that is already scheduled earlier; `tick` reschedules it when it fires. */
+  /** Schedules a timer check at the next deadline, unless an earlier check is pending, which will do so itself. */
   protected override scheduleTick(node: WorldNode, { nextDeadlineMs }: Replica): void {
     const atMs = nextDeadlineMs > this.nowMs ? nextDeadlineMs : this.nowMs + overdueMs;
     if (atMs >= node.tickAtMs || atMs === Number.POSITIVE_INFINITY) return;

@@ -146,7 +146,7 @@ export class WorldEngine {
     }
   }
 
-  /** A leader hands its leadership over first (3.10). */
+  /** Stops a node gracefully. A leader transfers its leadership first (dissertation 3.10). */
   #stop(node: WorldNode): void {
     const { changes, watch } = this.#parts;
     const { life, replica } = node;
@@ -199,7 +199,7 @@ export class WorldEngine {
     });
   }
 
-  /** Adds a node under the first free id. A node that was removed earlier rejoins with its old disk (3.8). */
+  /** Adds a node under the first free id. A node that was removed rejoins with its old disk (dissertation 3.8). */
   #add(isLearner: boolean): NodeId {
     const { cluster, board, watch, seed } = this.#parts;
     const ids = Array.from({ length: nodesMax }, (_, at) => nodeId(`n${at + 1}`));

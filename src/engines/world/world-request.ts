@@ -34,7 +34,7 @@ export interface WorldRequest {
 export interface RequestOptions {
   /** The consistency of this read. Overrides the `reads` option of the world. */
   readonly reads?: ReadMode;
-  /** Makes a write take effect once, however often it is sent with this id and serial (6.3). */
+  /** Makes a write take effect once, however often it is sent with this client id and serial (dissertation 6.3). */
   readonly session?: SessionSerial;
 }
 
@@ -63,7 +63,7 @@ export function checkRequestOptions(options: RequestOptions): void {
 export class WorldConnection {
   lastWriteIndex = 0 as LogIndex;
 
-  /** `port` identifies the client in entry histories. */
+  /** `port` is made up. It only serves to show which client wrote a log entry. */
   constructor(readonly port: number) {}
 }
 

@@ -99,7 +99,7 @@ export class WorldTime {
     if (!this.#trigger.isArmed) this.#expireTimers();
   }
 
-  /** Expires all election timers together. That breaks the timing that leases assume, so they are revoked (6.4.1). */
+  /** Expires all election timers together, and revokes read leases, which this makes unsafe (dissertation 6.4.1). */
   #expireTimers(): void {
     const isLeader = ({ replica }: WorldNode) => Boolean(replica?.raftState.leadership);
     const followers = this.#cluster.running.filter((node) => !isLeader(node));

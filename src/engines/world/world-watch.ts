@@ -20,9 +20,9 @@ import { dateOf, type WorldBoard } from './world-board.js';
 import type { WorldCluster } from './world-cluster.js';
 import type { WorldNode } from './world-node.js';
 
-/** The minimum interval between reports of message traffic, in the viewer's time (not simulated time). */
+/** The minimum interval between reports of message traffic, in real time as passed to `world.advance`. */
 const trafficMsMin = 100;
-/** When a node truncates its log, histories are published for at most this many of the dropped entries. */
+/** When a node truncates its log, we publish what happened to at most this many of the dropped entries. */
 const droppedHistoriesMax = 10;
 
 /** The host name shown for every simulated node. */
@@ -154,7 +154,7 @@ export class WorldWatch {
     }
   }
 
-  /** Reports traffic while single-stepping, when no viewer time passes, so that lost messages still show. */
+  /** Reports traffic while single-stepping, when the report interval never elapses, so lost messages still show. */
   #refreshSteppedTraffic(alive: readonly WorldNode[]): void {
     if (!alive.some(({ telemetry }) => telemetry?.hasUnreportedMessages)) return;
     this.#watchedMs += trafficMsMin;
@@ -169,7 +169,7 @@ export class WorldWatch {
     this.#board.publish({ type: 'held', held });
   }
 
-  /** Returns the messages and timers that wait, in the order in which steps release them. */
+  /** Returns the pending messages and timers, in the order in which single-stepping would run them. */
   #heldEvents(): readonly HeldEvent[] {
     const { nowMs, links, nodes, running } = this.#cluster;
     const due: { readonly atMs: number; readonly event: HeldEvent }[] = [];

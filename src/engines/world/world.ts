@@ -43,11 +43,11 @@ import type { WorldEngine, WorldParts } from './world-engine.js';
 import type { WorldNode } from './world-node.js';
 import { checkRequestOptions, type RequestOptions, type WorldRequest } from './world-request.js';
 
-/** A message between two nodes, from when it is sent until it is due. */
+/** A message in flight between two simulated nodes. */
 export interface MessageOnItsWay extends MessageNote {
-  /** Identifies the message in the intents `run`, `lose` and `delay`. */
+  /** Identifies the message to `world.act`, whose actions `run`, `lose` and `delay` deliver, drop or postpone it. */
   readonly number: number;
-  /** In simulated milliseconds since the world began. */
+  /** When the message was sent, in simulated milliseconds since the simulation began. */
   readonly sentAtMs: number;
   readonly dueAtMs: number;
 }
@@ -57,7 +57,7 @@ export type WorldReplay = Work<World, number>;
 
 /** The limit on simulated time in `replayWorld`, which blocks its caller while it runs. */
 export const replayMsMax = 24 * 3_600_000;
-/** The largest argument that `advance` accepts. */
+/** The most time that one call of `world.advance` may cover: an hour. */
 export const advanceMsMax = 3_600_000;
 /** Times are rounded to microseconds, to keep a saved `WorldRecipe` short. */
 const stepsPerMs = 1000;
@@ -121,9 +121,9 @@ export class World {
   }
 
   /**
-   * Advances the world by this many milliseconds of the viewer's time, scaled by the speed: at 0.1 the world
-   * advances 10 % of it, and at 0 not at all. A page calls this once for each frame.
-   * @throws {LetoError} LETO_BAD_OPTION when it is negative or more than an hour
+   * Advances simulated time by `ms` multiplied by the speed: at speed 0.1 by a tenth of `ms`, and at 0 not at all. A
+   * web page calls this once per frame, with the real time that has elapsed.
+   * @throws {LetoError} LETO_BAD_OPTION when `ms` is negative or more than an hour
    * @example world.advance(1000);
    */
   advance(ms: number): void {
@@ -137,9 +137,9 @@ export class World {
   }
 
   /**
-   * Carries out an intent, and returns the affected nodes. It takes effect immediately, apart from
-   * changes of the members and of the leader: these continue as time advances, and end with an event, which
-   * is `warned` when they fail.
+   * Executes an action, such as a kill, and returns the affected nodes. Most actions take effect immediately.
+   * Membership changes and leadership transfers continue as time advances, and end with an event, of type `warned` if
+   * they fail.
    * @throws {LetoError} as `Cluster.dispatch` does
    * @example const [old] = world.act({ type: 'kill', target: 'leader' });
    */
@@ -241,7 +241,7 @@ export class World {
     return finished(forkInSteps(this, atMs));
   }
 
-  /** Replays a recipe up to `untilMs`. A recorded `step` may overshoot that time, but throws beyond `msMax`. */
+  /** Replays a saved simulation up to `untilMs`, which a `step` action may overshoot. Throws beyond `msMax`. */
   static *again(recipe: WorldRecipe, untilMs: number, msMax: number): WorldReplay {
     const world = new World(recipe.options, recipe.version ?? 1);
     for (const [at, act] of recipe.acts.entries()) {
@@ -262,7 +262,7 @@ export class World {
     return world;
   }
 
-  /** Must precede each action: runs the events due by now, so a replay has the same order. Returns the time. */
+  /** Runs all due events and returns the time. Call it before each action, so a replay orders the two alike. */
   #settle(): number {
     if (this.#acts.length >= actsMax) {
       const message = `this world has taken ${actsMax} acts; begin a new one`;
@@ -278,7 +278,7 @@ export class World {
     if (board.view.speed > 0 || hasPassed) yield* cluster.runningUntil(ms);
   }
 
-  /** @internal See `passStoppedTime`. */
+  /** @internal While time is stopped, advances it by at most `ms`, staying short of the next message or timer. */
   static pass(world: World, ms: number): void {
     if (world.#parts.board.view.speed > 0) return;
     world.#version = passedTimeVersion;
@@ -308,7 +308,7 @@ export function replayWorld(recipe: WorldRecipe, atMs?: number): World {
 interface ReplayBounds {
   /** The simulated time to replay to. Defaults to the end of the recipe. */
   readonly atMs?: number | undefined;
-  /** The limit on `atMs` at the default heartbeat interval. It scales with the recipe's interval. */
+  /** The most simulated time to replay, at the default heartbeat interval. It scales with the actual interval. */
   readonly msMax: number;
 }
 
@@ -331,7 +331,7 @@ export function forkInSteps(world: World, atMs: number): WorldReplay {
   return World.again(world.recipe, atMs, Number.POSITIVE_INFINITY);
 }
 
-/** For lessons: advances the stopped clock by at most `ms`, but not up to the next message or timer. */
+/** While time is stopped, advances it by at most `ms`, staying short of the next message or timer. For lessons. */
 export function passStoppedTime(world: World, ms: number): void {
   World.pass(world, ms);
 }

@@ -16,7 +16,7 @@ const textLengthMax = 500;
 
 /**
  * The advice for damaged data. The node must not restart empty under its old id, because it could vote twice in a term
- * (3.8).
+ * (dissertation 3.8).
  */
 const stayDown =
   'this node stays down so that it cannot vote from a wrong log, and the other nodes keep ' +
@@ -141,7 +141,7 @@ function causeOf(error: unknown): unknown {
   return (error as Error | null)?.cause ?? error;
 }
 
-/** Matches the message, because LevelDB uses one code for all OS errors. The last two texts are from Windows. */
+/** Matches permission and disk-full errors on POSIX and Windows by text, as LevelDB has one code for all OS errors. */
 const unwritable =
   /permission denied|not permitted|read-only file system|no space left|quota exceeded|access is denied|not enough space/i;
 

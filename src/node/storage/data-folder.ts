@@ -72,7 +72,7 @@ export class DataFolder {
   }
 
   /**
-   * Opens the data and verifies all of it, or creates it.
+   * Opens a node's data folder and verifies all of it, or creates it.
    * @throws {LetoError} LETO_DATA_DAMAGED, _FOREIGN, _LOCKED or _UNWRITABLE; LETO_LEVELDB_MISSING
    */
   static async open(options: DataOptions): Promise<DataFolder> {
@@ -139,7 +139,7 @@ export function holdsNodeData(folder: string): boolean {
   return [identityPath(folder), join(folder, databaseName)].some(exists);
 }
 
-/** Throws if a database that has no identity file has ever been written to. */
+/** Called when node.json is missing. Throws if the database was ever written to, because then the file was lost. */
 async function checkNeverServed(folder: string): Promise<void> {
   const { old, content } = await inspectUnlocked(join(folder, databaseName), nothingExpected);
   const writes = old ? old.meta.writes : content.log.end.number + content.meta.batches;
@@ -233,7 +233,7 @@ async function updateIdentity(
   { storeId, records, batches }: DiskStore,
 ): Promise<void> {
   const { folder, clusterId, nodeId } = options;
-  // A killed node may not have reported its last records to this thread, but synced.mark counts them.
+  // A killed node may have appended log records without telling this thread. The file synced.mark counts those too.
   const marked = await readSynced(join(folder, databaseName), storeMarkOf(storeId));
   const writes = Math.max(records, marked.records);
   await writeIdentity(folder, { clusterId, nodeId, storeId, writes, batches });

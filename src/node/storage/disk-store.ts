@@ -43,7 +43,7 @@ import type { StoreContent } from './snapshots/store-content.js';
 import { checkChunks, checkWrite, type StoredState, toCheckedWrite } from './verify/check-write.js';
 import { type Expected, nothingExpected } from './verify/verify-content.js';
 
-/** The log is loaded in parts of about this size: a part ends as soon as it reaches the limit. */
+/** At startup the log is loaded in pieces of about this size. A piece ends once it reaches or exceeds it. */
 const partBytesMax = 1024 * 1024;
 
 /**
@@ -72,7 +72,7 @@ export class DiskStore implements LogStore {
     this.#markSynced();
   }
 
-  /** Creates the files of a new store in an empty folder. Call `initialize` afterwards to set the log's base. */
+  /** Creates the files of a new store in an empty folder. Call `initialize` next, to write its first snapshot. */
   static async create(location: string, storeId: string): Promise<void> {
     await createSegments(join(location, segmentsName));
     await new SyncedMark(location, storeMarkOf(storeId)).close();
@@ -128,8 +128,7 @@ export class DiskStore implements LogStore {
   }
 
   /**
-   * Reads the part of the log that starts at `from`: `beforeLog` for the first part, or the first index of a run of
-   * entries.
+   * Reads about 1 MiB of the log. `from` is 0 (`beforeLog`) in the first call, and then the previous result's `next`.
    * @throws {LetoError} LETO_DATA_DAMAGED
    */
   readLog(from: LogIndex): LogPart {
@@ -200,7 +199,7 @@ export class DiskStore implements LogStore {
     if (this.#disk.hasUnsynced) return;
     this.#log.release(this.#content.meta.start);
     if (!snapshot?.install) return;
-    // A failed trim is ignored: it only wastes disk space until the next snapshot.
+    // Ignore a failure to shrink the snapshot files: it only wastes disk space until the next snapshot.
     await this.#chunkFiles.trim(filedBytesOf(this.#content.slots.installedChunks)).catch(() => {});
   }
 
@@ -211,7 +210,7 @@ export class DiskStore implements LogStore {
     return { ...store, ...this.#log.end, stored: this.#stored, synced: this.#synced };
   }
 
-  /** Registers records that a `LogAppender` has synced. All must be registered before this store's next write. */
+  /** Registers log records that the node's own thread wrote. All must be registered before the next write here. */
   takeAppended(records: readonly LogRecord[]): void {
     for (const record of records) this.#log.take(record);
   }
@@ -227,7 +226,8 @@ export class DiskStore implements LogStore {
 
   /** Writes and syncs the changes that the simulated `lying` disk has acknowledged but only buffered. */
   async flush(): Promise<void> {
-    // Skip an empty flush: it would move synced.mark back before records that a `LogAppender` has not reported yet.
+    // Skip an empty flush. It would write our record count to synced.mark, lowering the count there if the node's own
+    // thread has appended records that it has not reported yet.
     if (this.#state === 'failed' || !this.#disk.hasUnsynced) return;
     await this.#runWrite(() => this.#disk.flush());
   }

@@ -26,7 +26,7 @@ export interface Identity {
    * a bound, because the log may be truncated.
    */
   readonly writes: number;
-  /** The number of LevelDB batches synced when this file was written, and thus a lower bound. */
+  /** The number of LevelDB batches synced when node.json was written. A database with fewer has lost data. */
   readonly batches: number;
 }
 

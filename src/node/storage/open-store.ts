@@ -81,7 +81,7 @@ async function recordsOf(database: Database) {
   return { records, logNames: 'its .log file' };
 }
 
-/** Detects writes between our verification and taking LevelDB's lock, by a process that ignores the folder lock. */
+/** False if a process that ignores the folder lock wrote to the store between our checks and taking LevelDB's lock. */
 async function isUnchanged(
   location: string,
   database: Database,
@@ -102,7 +102,7 @@ async function takeContent(
   const removals = verified.leftovers.map((key) => ({ type: 'del' as const, key }));
   if (removals.length > 0) await database.batch(removals, { sync: true });
   const { storeId, snapshot } = verified.meta;
-  // The other slot's file holds an old or unfinished snapshot, so it only wastes space.
+  // Snapshots alternate between two files. Delete the one not in use, which holds an old or unfinished snapshot.
   await deleteFile(join(location, chunkFileNames[otherSlot(snapshot.slot)]));
   return {
     content: new StoreContent(verified),

@@ -33,7 +33,7 @@ const entities: Readonly<Record<string, string>> = {
   "'": '&#39;',
 };
 
-/** Control and format characters become `?`. */
+/** Escapes text for HTML, and replaces Unicode control and format characters with `?`. */
 function escapeHtml(text: string): string {
   return text
     .replace(/[&<>"']/g, (char) => entities[char] ?? char)

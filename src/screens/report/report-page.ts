@@ -9,11 +9,11 @@ import { type RunStatistics, runStatisticsOf } from './run-statistics.js';
 import type { RunSummary } from './summary.js';
 import { preciseText } from './times.js';
 
-/** The maximum number of listed events: half from each end of the run. */
+/** The report lists at most this many events: half from the start of the recording, and half from its end. */
 export const eventsListedMax = 2000;
-/** The maximum number of events in the space-time diagram: the latest ones. */
+/** The report's space-time diagram (each node's events over time) shows at most this many of the latest events. */
 const columnsMax = 1000;
-/** The width of the report's text, in pixels. */
+/** The width of the timeline figure in pixels, which matches that of the report's text. */
 const timelineWidth = 1080;
 
 /** Returns the HTML page. It is self-contained: it loads nothing and runs no script. */

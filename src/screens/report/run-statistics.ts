@@ -1,4 +1,4 @@
-/** Computes the statistics at the top of a report. */
+/** Computes the statistics in the HTML report of a recording, such as elections and time without a leader. */
 
 import type { Interval } from '../picture/index.js';
 import type { RunSummary } from './summary.js';
@@ -14,7 +14,7 @@ export interface RunStatistics {
   readonly firstLeaderMs: number | null;
   /** The longest time without a leader, after the first leader and while any node was alive. */
   readonly leaderlessMsMax: number;
-  /** The total time without a leader, counted in the same way as `leaderlessMsMax`. */
+  /** The total time without a leader, after the first leader and while any node was alive. */
   readonly leaderlessMs: number;
   /** The number of entries committed during the recording. */
   readonly commits: number;

@@ -19,7 +19,7 @@ export interface RunSummary extends RoleHistory {
   readonly cluster: string;
   readonly startedAt: string;
   readonly durationMs: number;
-  /** Null while no node led. */
+  /** The leader's id during each interval of time, or null while there was no leader. */
   readonly leaders: readonly Interval<string | null>[];
   /** The latest history of each log index at which an entry was dropped. */
   readonly dropped: readonly Biography[];

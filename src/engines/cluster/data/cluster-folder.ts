@@ -198,7 +198,7 @@ export async function openClusterFolder(
 
 /** @throws {LetoError} LETO_DATA_LOCKED */
 async function claimCluster(path: string): Promise<Lock> {
-  // Read before trying the lock, because a cluster that holds it may finish starting in the meantime.
+  // Read cluster.json before trying the lock, because the lock's holder may finish starting in the meantime.
   const isComplete = (await readFields(path))?.isComplete;
   const claim = await claimFolder(path);
   if (claim) return claim;
@@ -227,7 +227,7 @@ async function openTemporaryFolder(plan: ClusterPlan): Promise<ClusterFolder> {
 
 async function newRecord(path: string, plan: ClusterPlan): Promise<ClusterRecord> {
   const names = await listContent(path);
-  // The caller found no record, so another cluster must have just written this one.
+  // The caller found no cluster.json, so if there is one now, another cluster has just written it.
   if (names.includes(recordName)) throw startingError(path);
   if (names.some((name) => !name.endsWith('.new'))) {
     const message = `${path} is not empty and holds no cluster; choose another --data-dir`;

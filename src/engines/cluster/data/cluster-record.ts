@@ -31,15 +31,15 @@ export interface ClusterRecord {
   /** True once every node has created its data. From then on, an empty node folder is damage. */
   readonly isComplete: boolean;
   /**
-   * The process that is creating the data. Release eeee35a ignores the lock on the cluster folder, and nodes have no
-   * locks until their data exists, so this field keeps that release out in the meantime.
+   * The process that is creating the data. Release 0.1.0 (commit eeee35a) ignores the lock on the cluster folder, and
+   * nodes have no locks until their data exists, so this field keeps that release out in the meantime.
    */
   readonly creator?: string | null;
   /** Nodes that were added later and may not have created their data yet. */
   readonly joining: readonly string[];
   /**
    * Nodes that were removed. Their data is kept, because an id may only rejoin with its old data: a server that lost
-   * its state could vote twice in a term (3.8).
+   * its state could vote twice in a term (dissertation 3.8).
    */
   readonly former: readonly string[];
 }
@@ -116,7 +116,7 @@ export async function repairAdvice(path: string): Promise<string> {
   );
 }
 
-/** Replaces cluster.json atomically. A temporary folder needs no fsync, because it is deleted after a power loss. */
+/** Replaces cluster.json atomically. `isDurable: false` skips fsync, for temporary data that is never reopened. */
 export async function replaceRecord(
   path: string,
   record: ClusterRecord,

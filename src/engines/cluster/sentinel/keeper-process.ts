@@ -21,7 +21,7 @@ interface KeeperOptions {
   readonly code: URL;
   readonly folder: string;
   readonly onNews: (news: KeeperNews) => void;
-  /** Called when the keeper process has exited, which also ends the Redis servers. */
+  /** Called when the child process that runs the Redis servers has exited, which ends them too. */
   readonly onEnd: () => void;
 }
 
@@ -50,12 +50,12 @@ export class KeeperProcess {
     });
   }
 
-  /** Lets this process end while the keeper runs. */
+  /** Lets this process exit even though the child process is still running. */
   unref(): void {
     this.#tree.unref();
   }
 
-  /** @throws {LetoError} the error in the keeper's reply; LETO_CLUSTER_GONE when the keeper has exited */
+  /** @throws {LetoError} the error that the child process replies with; LETO_CLUSTER_GONE when it has exited */
   async order(order: KeeperOrder): Promise<KeeperReply> {
     const post = (number: number) => this.#tree.child.send({ number, order } satisfies ToKeeper);
     const reply = this.#hasEnded ? null : await this.#requests.send(post);
@@ -64,7 +64,7 @@ export class KeeperProcess {
     return reply;
   }
 
-  /** Asks the keeper to stop the Redis servers before it is killed, because only their parent can reap them. */
+  /** Kills the child process, after asking it to stop its Redis servers: only their parent can reap them. */
   async close(): Promise<void> {
     const late = setTimeout(() => this.#tree.kill(), closeMsMax);
     await this.order({ type: 'close' }).catch(() => {});

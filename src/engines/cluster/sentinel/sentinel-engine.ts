@@ -102,7 +102,7 @@ class SentinelEngine implements ClusterEngine {
   readonly #keeper: KeeperProcess;
   readonly #lines = new NodeLines();
   readonly #stores: StorePoll;
-  /** Kills, restarts, pauses and resumes that the keeper process has not finished yet. */
+  /** Kills, restarts, pauses and resumes that the child process running Redis has not finished yet. */
   readonly #queued = new Set<NodeOrder>();
   #lastLinkChange: Promise<unknown> = Promise.resolve();
   #closing: Promise<void> | null = null;
@@ -172,7 +172,7 @@ class SentinelEngine implements ClusterEngine {
     return this.#lines.onLines(node, listener);
   }
 
-  /** There is no graceful variant, because the data is deleted anyway. */
+  /** Stops the Redis servers and deletes their data, which is why no graceful shutdown is needed. */
   close(): Promise<void> {
     this.#stores.stop();
     this.#closing ??= this.#keeper.close().then(() => {

@@ -28,7 +28,7 @@ import {
 import { connectToCluster } from './home.js';
 import { RemoteView } from './remote-view.js';
 
-/** How the protocol of a cluster relates to that of this build. */
+/** A running cluster's version of the control protocol, compared with the version that this client speaks. */
 type Age = 'older' | 'same' | 'newer';
 
 /**
@@ -69,7 +69,7 @@ export class ControlClient {
     return this.#request(() => this.#connection.sendRequest(methods().status));
   }
 
-  /** Returns the part of the status that every earlier version has too. Null for a newer cluster. */
+  /** Returns the leader and the nodes, even if the cluster speaks an older protocol. Null if it speaks a newer. */
   overview(): Promise<Pick<Status, 'leader' | 'nodes'> | null> {
     return withLetoErrors(async () =>
       (await this.#learnAge()) === 'newer' ? null : this.#connection.sendRequest(methods().status),
@@ -93,7 +93,7 @@ export class ControlClient {
   }
 
   /**
-   * Asks one node a question.
+   * Queries one node, for example for its keys or log entries.
    * @throws {LetoError} as `Cluster.ask` does
    */
   ask<Q extends Question>(question: Q): Promise<AnswerTo<Q>> {

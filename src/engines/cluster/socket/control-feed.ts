@@ -15,7 +15,7 @@ export const unreadMax = 10_000;
 const batchIntervalMs = 50;
 const batchMax = 256;
 
-/** Holds at most one subscription of each kind; a new one replaces the old. */
+/** Streams events, log lines and view changes to one client. A new subscription replaces any of the same kind. */
 export class ControlFeed {
   readonly #connection: MessageConnection;
   readonly #socket: Socket;
@@ -71,7 +71,7 @@ export class ControlFeed {
     if (this.#socket.destroyed) stop();
   }
 
-  /** Disconnects a client that does not read. Never throws: the client may disconnect meanwhile. */
+  /** Sends a notification, or disconnects the client if it has too many unread. Never throws if it has left. */
   #send<T>({ method }: NotificationType<T>, params: T, count: number): void {
     this.#unread += count;
     if (this.#unread > unreadMax) this.#socket.destroy();

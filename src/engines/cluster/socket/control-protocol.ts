@@ -22,13 +22,13 @@ import { loadJsonRpc } from '../load-packages.js';
 /** The version that this build speaks. Version 1 had no faults in its status and no texts in its events. */
 export const controlVersion = 2;
 
-/** A view, and the time at which it was taken on the clock of its `startedAtMs`. */
+/** The cluster's state, and when it was captured, on the monotonic clock of the cluster's process. */
 export interface DatedView {
   readonly view: ClusterView;
   readonly nowMs: number;
 }
 
-/** A command line, as in `n2> set a 1`, and its last reply, which is null until one arrives. */
+/** A Redis command from `leto-cluster send`, such as `n2> set a 1`, and its latest reply, or null if none yet. */
 export interface SentLine {
   readonly command: string;
   readonly reply: string | null;
@@ -40,13 +40,13 @@ function defineMethods() {
     /** Returns the versions of this protocol that the cluster serves. */
     versions: new RequestType0<readonly number[], ErrorData>('versions'),
     status: new RequestType0<Status, ErrorData>('status'),
-    /** Executes an intent, and returns the ids of the affected nodes. */
+    /** Executes an action such as `kill`, and returns the ids of the affected nodes. */
     dispatch: new RequestType<Intent, readonly string[], ErrorData>('dispatch'),
     /** Waits until the cluster is ready, or fails after the given number of milliseconds. */
     waitForReady: new RequestType<number, Status, ErrorData>('waitForReady'),
     /** Returns the recent events. Later ones are sent as `event` notifications. */
     events: new RequestType0<readonly ClusterEvent[], ErrorData>('events'),
-    /** Asks one node a question. */
+    /** Queries one node, for example for its keys or log entries. */
     ask: new RequestType<Question, Answers[Question['type']], ErrorData>('ask'),
     /** Returns the current view. Later changes are sent as notifications `changed`. */
     watch: new RequestType0<DatedView, ErrorData>('watch'),
@@ -54,7 +54,7 @@ function defineMethods() {
     lines: new RequestType<string, LinesAnswer, ErrorData>('lines'),
     /** Stops the cluster. Replies immediately; the socket is closed when the nodes have stopped. */
     down: new RequestType0<null, ErrorData>('down'),
-    /** Notifies a running lesson of a `leto-cluster send` command. The command itself goes to the RESP port. */
+    /** Reports a command that `leto-cluster send` sends to a node, so that a guided lesson can check it. */
     sent: new RequestType<SentLine, null, ErrorData>('sent'),
     event: new NotificationType<ClusterEvent>('event'),
     changed: new NotificationType<readonly Telemetry[]>('changed'),

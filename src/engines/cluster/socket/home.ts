@@ -91,18 +91,18 @@ interface HomeRecord {
   readonly pid: number;
   readonly dataDir: string;
   readonly isTemporary: boolean;
-  /** Where an earlier, stopped cluster of the name keeps its data, while a temporary one runs. */
+  /** Set while a temporary cluster reuses the name of a stopped one: the stopped cluster's data folder. */
   readonly stoppedDataDir?: string | null;
 }
 
-/** Returns the persistent data folder that a record points to, or null if there is none. */
+/** Returns the non-temporary data folder that a cluster's home.json points to, or null if there is none. */
 export function stoppedDataDirOf(record: HomeRecord | null): string | null {
   if (!record) return null;
   return record.isTemporary ? (record.stoppedDataDir ?? null) : record.dataDir;
 }
 
 const recordName = 'home.json';
-/** A record without a version has version 1. */
+/** The format version of home.json. A file that states none has version 1. */
 const formatVersion = 1;
 
 /**
@@ -153,7 +153,7 @@ export async function writeHomeRecord(name: string, record: HomeRecord): Promise
   }
 }
 
-/** Returns null when there is no record, or none that can be read. */
+/** Reads the named cluster's home.json, which locates its data. Null if the file is missing or unreadable. */
 export async function readHomeRecord(name: string): Promise<HomeRecord | null> {
   const { formatVersion: _, ...record } = await readFields(name).catch((): Fields => ({}));
   return typeof record.dataDir === 'string' ? (record as HomeRecord) : null;
@@ -190,7 +190,7 @@ export async function forgetCluster(name: string): Promise<void> {
   try {
     await deleteFolder(clusterHome(name));
   } catch (error) {
-    // It is enough that the record is gone. Windows cannot delete the log of `up -d` while that process runs.
+    // Succeed if home.json is gone: Windows cannot delete a background cluster's log file while its process runs.
     if (isNoFolder(error) || (await readHomeRecord(name)) === null) return;
     throw unusableError(clusterHome(name), 'delete', error);
   }

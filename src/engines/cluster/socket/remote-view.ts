@@ -15,8 +15,8 @@ export class RemoteView {
   }
 
   /**
-   * Returns the current time on the clock of the cluster's process, which `startedAtMs` uses. Our own clock has a
-   * different origin if the system time was changed between the starts of the two processes.
+   * Returns the current time on the monotonic clock of the cluster's process, which also gives the nodes' start times.
+   * Our own clock differs from it if the system time was changed between the starts of the two processes.
    */
   nowMs(): number {
     return performance.now() + this.#aheadMs;

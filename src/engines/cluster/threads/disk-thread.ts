@@ -6,7 +6,7 @@ import { threadOptions } from './node-options.js';
 
 /** This thread's objects live for only one write, so a quarter of V8's default young generation is enough. */
 const youngGenerationMiBMax = 12;
-/** How long a thread without disks waits for the next cluster. */
+/** How long the disk thread stays alive after the last node's storage closes, so that a new cluster can reuse it. */
 const idleMsMax = 5000;
 
 /** The running disk threads that accept new disks, by script URL. */
@@ -18,7 +18,7 @@ export interface DiskOptions {
   readonly clusterId: string;
   readonly nodeId: string;
   readonly voters: readonly string[];
-  /** The Raft addresses of the voters, by id. Set when no supervisor sends them to the node. */
+  /** The voters' Raft addresses, by id. Omitted in an in-process cluster, whose main thread sends them later. */
   readonly addresses?: Readonly<Record<string, string>>;
   /** True when this node never had data. Otherwise an empty folder counts as damaged. */
   readonly isNew: boolean;

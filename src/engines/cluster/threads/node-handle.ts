@@ -38,7 +38,7 @@ interface NodeResources extends LifeResources {
   openDisk(): DiskHandle;
 }
 
-/** A node has at most one incarnation at a time. All incarnations use the same disk. */
+/** Controls one node across restarts. At most one thread runs the node at a time, always on the same disk. */
 export class NodeHandle {
   #settings: NodeSettings;
   readonly #resources: NodeResources;

@@ -46,7 +46,7 @@ export interface LifeResources {
 
 /** How long to wait for a node's answer (real, not virtual, time). */
 const answerMsMax = 10_000;
-/** The number of questions to one node that may be unanswered. */
+/** The limit on pending queries to one node, such as for its keys or log entries. */
 const questionsMax = 64;
 
 /** How a node's incarnation ended: on purpose, or with an error. */
@@ -69,7 +69,7 @@ export class NodeLife {
   readonly #controlClosed: Promise<unknown>;
   readonly #abort = new AbortController();
   readonly #onMessage: (message: FromNode) => void;
-  /** Shared with the thread, which blocks on it while paused. Holds the number of the latest finished pause. */
+  /** Pauses are numbered, and a paused thread blocks until this shared cell reaches the number of its pause. */
   readonly #pauseCell = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
   readonly #adminRequests = new PendingRequests<AdminOutcome>();
   readonly #questions = new PendingRequests<NodeAnswer>();
@@ -109,7 +109,7 @@ export class NodeLife {
     if (letProcessEnd) port1.unref();
     let isTaken = false;
     const task = {
-      // This getter detects that the task was handed to a thread, because that clones the task.
+      // Handing the task to a thread clones it, which calls this getter and so tells us that it was taken.
       get settings() {
         isTaken = true;
         return settings;
@@ -122,7 +122,7 @@ export class NodeLife {
       clockMemory: clock.memory,
       ledgerMemory: ledger.memory,
     };
-    // The pool itself is not given the file: its idle threads would load the modules at any time,
+    // Name the node's script per task, not for the whole pool. Otherwise idle threads could be loading it at any time,
     // and terminating a thread that is loading modules crashes the whole process.
     const { signal } = this.#abort;
     const options = { filename: worker.href, name: 'runNode', signal };
@@ -133,7 +133,7 @@ export class NodeLife {
       this.#abort.abort();
     };
     pool.on('error', failToBegin);
-    // Defer the start until the links to other starting nodes are posted, or the first election might reach no peer.
+    // Start in a microtask, after the channels to other starting nodes are sent, so the first election reaches them.
     const run = () => pool.run(task, { ...options, transferList: [control, disk] });
     this.death = this.#untilDead(Promise.resolve().then(run));
     void this.death.then(() => pool.off('error', failToBegin));
@@ -160,8 +160,8 @@ export class NodeLife {
   }
 
   /**
-   * Resolves with the answer to a question, or null if the node dies or is paused first.
-   * @throws {LetoError} LETO_NODE_STATE when too many questions are pending, LETO_TIMED_OUT
+   * Queries the node, for example for its keys. Resolves with null if it dies or is paused before it answers.
+   * @throws {LetoError} LETO_NODE_STATE when too many queries are pending, LETO_TIMED_OUT
    */
   async ask(question: NodeQuestion): Promise<NodeAnswer | null> {
     if (this.#questions.size >= questionsMax) throw tooManyQuestions(question.node);
@@ -264,7 +264,7 @@ export class NodeLife {
       case 'clientSide':
       case 'lines':
       case 'heldChanged':
-        // Only the supervisor needs these.
+        // These message types are only forwarded, by the `#onMessage` call below.
         break;
       default:
         unreachable(message);

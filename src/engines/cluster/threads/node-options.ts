@@ -23,7 +23,7 @@ const keptWithValue = anyOf([
   'diagnostic-dir',
 ]);
 const preload = /^(-r|--require|--import|--(experimental-)?loader)$/;
-/** Under Yarn's Plug'n'Play, no package can be found without these files. */
+/** Matches the loader scripts of Yarn Plug'n'Play. Threads must preload them too, or they find no packages. */
 const plugAndPlayHook = /(^|[\\/])\.pnp(\.loader)?\.[cm]?js$/;
 
 function anyOf(names: readonly string[]): RegExp {

@@ -6,7 +6,7 @@ import type { ResourceLimits } from 'node:worker_threads';
 export interface Threads {
   readonly node: URL;
   readonly disk: URL;
-  /** The process that runs Redis for the engine `sentinel`. */
+  /** The script of the child process that runs the servers when the cluster is real Redis with Sentinel. */
   readonly keeper: URL;
   readonly resourceLimits?: ResourceLimits;
   /** True when the cluster should not keep the process alive. The command-line programs leave it unset. */

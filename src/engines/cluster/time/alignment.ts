@@ -1,6 +1,6 @@
 /**
- * Split votes on purpose: makes the election timers of all followers expire at the same instant.
- * time.ts decides when; stepper.ts delivers the messages one by one.
+ * Forces a split vote, by making the election timers of all followers expire at the same instant. time.ts decides when;
+ * stepper.ts delivers the resulting vote messages one by one.
  */
 
 import { AlignmentTrigger, canReachPeers, type NodeId } from '../../../core/control/index.js';
@@ -22,10 +22,9 @@ const stepsMax = 1000;
 const alignMsMax = 5000;
 
 /**
- * Makes all followers candidates in the same term, so that the vote is split (3.4). With PreVote
- * (9.6) this works because messages are delivered one by one in the order of arrival: all followers
- * grant each other's PreVote before any of them starts an election. A follower whose log is behind
- * gets no PreVote and does not take part.
+ * Makes all followers candidates in the same term, so that the vote is split (dissertation 3.4). With PreVote (9.6)
+ * this works because messages are delivered one by one in the order of arrival: all followers grant each other's
+ * PreVote before any of them starts an election. A follower whose log is behind gets no PreVote and does not take part.
  */
 export class Alignment {
   readonly #board: Board;
@@ -56,7 +55,10 @@ export class Alignment {
     return this.isArmed;
   }
 
-  /** Returns true once, when the leader is dead, paused or cut off and has no successor yet. */
+  /**
+   * Returns true, once, when a scheduled split vote is due: the leader is dead, paused or cut off, and has no successor
+   * yet.
+   */
   takeLeaderLoss(): boolean {
     const isLost = this.#trigger.takeLeaderLoss(this.#board.view);
     this.#show();
@@ -70,8 +72,8 @@ export class Alignment {
   }
 
   /**
-   * Expires the election timers of all followers and splits the vote. The nodes' time must be
-   * stopped. With `onlyTimers`, the messages of the vote are left to the user's steps.
+   * Expires the election timers of all followers and splits the vote. The nodes' time must be stopped. With
+   * `onlyTimers`, the vote requests stay undelivered, so that the user can single-step through them.
    */
   async expireTimers(onlyTimers: boolean): Promise<StepReportById> {
     const endMs = performance.now() + alignMsMax;
@@ -116,7 +118,7 @@ export class Alignment {
   }
 }
 
-/** True when all are candidates in the same term, which splits the vote, or when one of them has won. */
+/** True when all `followers` have become candidates in the same term (a split vote), or one of them has won. */
 function isDecided(followers: readonly NodeId[], reports: StepReportById): boolean {
   const all = followers.flatMap((id) => reports.get(id) ?? []);
   if (all.some(({ role }) => role === 'leader')) return true;

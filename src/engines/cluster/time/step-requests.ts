@@ -1,13 +1,13 @@
 /**
- * Requests to nodes while time is stopped: each forces an event, or only asks for a report. What
- * to force, and in which order, is up to stepper.ts and alignment.ts.
+ * Requests to nodes while time is stopped. Each makes a node handle one event, such as a pending message or timer, or
+ * only asks for its state. stepper.ts and alignment.ts choose the events and their order.
  */
 
 import type { ForcedEvent, HeldEvent, NodeId, StepReport } from '../../../core/control/index.js';
 import type { NodeHandle } from '../threads/node-handle.js';
 import type { Board } from '../watch/board.js';
 
-/** The reports of the running nodes. Nodes that do not run have none. */
+/** The role, term, pending messages and next timer of each running node, while time is stopped. */
 export type StepReportById = ReadonlyMap<NodeId, StepReport>;
 
 interface PendingRequest {
@@ -18,7 +18,6 @@ interface PendingRequest {
 export class StepRequests {
   readonly #board: Board;
   readonly #nodes: ReadonlyMap<NodeId, NodeHandle>;
-  /** The requests that have no answer yet, by number. */
   readonly #pending = new Map<number, PendingRequest>();
   #lastNumber = 0;
 
@@ -28,8 +27,8 @@ export class StepRequests {
   }
 
   /**
-   * Forces an event on a node, or only asks for a report when `event` is null. Resolves once the
-   * node has finished all that follows from the event, or with null when it does not run.
+   * Makes a node handle `event`, such as a timer, while time is stopped; a null event only reads its state. Resolves
+   * with the node's state once all resulting work is done, or with null if the node is not running.
    */
   force(id: NodeId, event: ForcedEvent | null): Promise<StepReport | null> {
     const node = this.#nodes.get(id);
@@ -42,7 +41,7 @@ export class StepRequests {
     return new Promise((resolve) => this.#pending.set(number, { id, resolve }));
   }
 
-  /** Asks all running nodes for a report. */
+  /** Asks all running nodes for their role, term, pending messages and next timer. */
   async reportAll(): Promise<StepReportById> {
     const ids = [...this.#nodes.keys()];
     const reports = await Promise.all(ids.map((id) => this.force(id, null)));
@@ -99,7 +98,7 @@ function heldIn(reports: StepReportById, nowMs: number): HeldItem[] {
   return [...messages, ...timers];
 }
 
-/** @param nowMs The time on the cluster's clock. */
+/** Lists the nodes' pending messages and timers, for display. `nowMs` is the cluster's virtual time. */
 export function heldEventsIn(reports: StepReportById, nowMs: number): HeldEvent[] {
   return heldIn(reports, nowMs).map(({ event }) => event);
 }

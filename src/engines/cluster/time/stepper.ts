@@ -6,7 +6,7 @@
 import type { ClusterClock, ForcedEvent, NodeId, StepReport } from '../../../core/control/index.js';
 import type { HeldStep, StepReportById, StepRequests } from './step-requests.js';
 
-/** How long to wait for a message to arrive (real time). After that it counts as lost. */
+/** How long (real time) a single step waits for the messages that it caused. After that they count as lost. */
 const arrivalMsMax = 1000;
 /**
  * The minimum number of polls before a message counts as lost. On a busy machine the first poll alone may exceed
@@ -23,7 +23,7 @@ export class Stepper {
     this.#clock = clock;
   }
 
-  /** Releases one held event. `before` holds the current reports; resolves with the new ones. */
+  /** Delivers one pending message or fires one timer. Takes the nodes' current states; resolves with the new. */
   async execute(step: HeldStep, before: StepReportById): Promise<StepReportById> {
     if (step.type === 'message') {
       return this.force([step.node], { type: 'message', number: step.number }, before);
@@ -32,7 +32,7 @@ export class Stepper {
     return this.force([step.node], { type: 'timer' }, before);
   }
 
-  /** Forces an event on some nodes at the same time. Resolves with the reports after it. */
+  /** Makes the nodes `ids` handle `event` together. Resolves with all nodes' states once their messages arrive. */
   async force(
     ids: readonly NodeId[],
     event: ForcedEvent,

@@ -37,11 +37,11 @@ export class ClusterTime {
   readonly #stepRequests: StepRequests;
   readonly #stepper: Stepper;
   readonly #alignment: Alignment;
-  /** Forcing a split vote stops this clock briefly, while the view still shows the chosen speed. */
+  /** The nodes' virtual clock. Forcing a split vote stops it briefly, without changing the displayed speed. */
   readonly clock: ClusterClock;
   #lastChange: Promise<unknown> = Promise.resolve();
   #changesInProgress = 0;
-  /** The queued refresh, if it has not started yet. Further calls of `refresh` share it. */
+  /** A queued update of the list of pending messages and timers. Calls of `refresh` share it until it starts. */
   #nextRefresh: Promise<void> | null = null;
 
   constructor(board: Board, nodes: ReadonlyMap<NodeId, NodeHandle>, stepRequests: StepRequests) {
@@ -83,7 +83,7 @@ export class ClusterTime {
     }
   }
 
-  /** Advances the stopped clock by at most `ms`, but not up to the next message or timer. */
+  /** While time is stopped, advances it by at most `ms`, staying short of the next message or timer. */
   pass(ms: number): Promise<void> {
     return this.#enqueue(async () => {
       if (this.#board.view.speed !== 0) return;
@@ -136,7 +136,7 @@ export class ClusterTime {
     }
   }
 
-  /** Makes one change or refresh at a time: the next begins when the previous one is done. */
+  /** Runs `act` after all previously queued operations have finished. */
   #serialize(act: () => Promise<void>): Promise<void> {
     const done = this.#lastChange.then(act);
     this.#lastChange = done.catch(() => {});

@@ -42,7 +42,7 @@ export class Board implements EngineBoard {
   #view: ClusterView;
   /** How far the wall clock is ahead of `sharedNowMs`. */
   #calendarDifferenceMs = 0;
-  /** The time of the latest event, on the clock of `sharedNowMs`. */
+  /** The timestamp of the last published event, in monotonic ms. No later event is given an earlier one. */
   #latestMs = 0;
   readonly #counters: ClusterCounters;
   readonly #rows: ClusterRows;
@@ -54,7 +54,7 @@ export class Board implements EngineBoard {
     telemetry: [Telemetry];
   }>();
 
-  /** `counters` and `rows` are memory shared with node threads. Engines without such threads omit them. */
+  /** Node threads share `counters` (sequence numbers) and `rows` (node state). Omit both if there are none. */
   constructor(view: ClusterView, counters = new ClusterCounters(), rows = new ClusterRows()) {
     this.#view = view;
     this.#counters = counters;
@@ -105,8 +105,8 @@ export class Board implements EngineBoard {
   }
 
   /**
-   * Returns the sequence number for a node's kill event. That is `order`, reserved just before the kill, unless the
-   * node emitted more events before it died: then a new number keeps the kill last.
+   * Returns the sequence number for a node's `killed` event, which must be its last. That is normally `order`, which
+   * was reserved just before the kill. If the node emitted more events before it died, a new number is taken.
    */
   endOf(id: NodeId, order: number): number {
     if (!this.#sequence.holds((event) => event.id === id)) return order;
@@ -114,7 +114,7 @@ export class Board implements EngineBoard {
     return this.#counters.takeEvents(1);
   }
 
-  /** Must be called when the thread of a node has ended: events that it did not report are lost. */
+  /** Call this when a node's thread ends, so that later events wait only briefly for those it never sent. */
   threadEnded(): void {
     this.#sequence.threadEnded(this.#counters.latestEvent);
   }
@@ -161,13 +161,13 @@ export class Board implements EngineBoard {
     this.#emitter.emit('change');
   }
 
-  /** Returns a function that unsubscribes. */
+  /** Passes each change of the cluster's state to `listener`. Returns a function that unsubscribes. */
   onTelemetry(listener: (telemetry: Telemetry) => void): () => void {
     this.#emitter.on('telemetry', listener);
     return () => this.#emitter.off('telemetry', listener);
   }
 
-  /** Returns a function that unsubscribes. */
+  /** Calls `listener` whenever the cluster's state changes. Returns a function that unsubscribes. */
   onChange(listener: () => void): () => void {
     this.#emitter.on('change', listener);
     return () => this.#emitter.off('change', listener);
@@ -205,7 +205,7 @@ export class Board implements EngineBoard {
     if (this.#isClosing) throw new LetoError('LETO_CLUSTER_GONE', 'the cluster is closing');
   }
 
-  /** Returns a function that unsubscribes. */
+  /** Calls `listener` with each cluster event, such as an election. Returns a function that unsubscribes. */
   onEvent(listener: (event: ClusterEvent) => void): () => void {
     this.#emitter.on('event', listener);
     return () => this.#emitter.off('event', listener);

@@ -15,7 +15,7 @@ import {
 import type { NodeHandle } from '../threads/node-handle.js';
 import type { Board } from './board.js';
 
-/** When a node truncates its log, histories are published for at most this many of the dropped entries. */
+/** When a node truncates its log, we publish what happened to at most this many of the dropped entries. */
 const droppedHistoriesMax = 10;
 
 export class EntryHistories {
@@ -50,8 +50,8 @@ export class EntryHistories {
   }
 
   /**
-   * Must be called when a node may have truncated its log. Publishes the histories of the first dropped entries in the
-   * view, so that recordings include them.
+   * Must be called when a node may have truncated its log. Publishes what happened to the first few dropped entries
+   * (who proposed and stored each, and why it was dropped), so that recordings of the cluster include it.
    */
   publishDropped(node: NodeHandle): Promise<void> {
     const { ledger } = node;

@@ -8,10 +8,10 @@
  * reserving a sequence number and reporting the event leaves a permanent gap.
  */
 const lostMsMax = 250;
-/** How long to wait for a missing event of a live thread. It is generous, because the event can only be late. */
+/** How long to wait for a missing event when no thread has died. It is long, because the event cannot be lost. */
 const lateMsMax = 10_000;
 
-/** The limit on buffered events. Beyond it, the oldest gap in the sequence is skipped. */
+/** The limit on events buffered behind missing earlier ones. Beyond it, we stop waiting for the oldest of those. */
 export const heldMax = 10_000;
 
 interface Ordered {
@@ -29,7 +29,7 @@ export class EventSequence<Event extends Ordered> {
   #timer: NodeJS.Timeout | null = null;
   #onComplete: (() => void)[] = [];
 
-  /** `release` is called with each event in order. An event whose gap was already skipped is released on arrival. */
+  /** `release` gets each event in sequence order, or on arrival if we had already given up waiting for it. */
   constructor(release: (event: Event) => void) {
     this.#release = release;
   }
@@ -44,7 +44,7 @@ export class EventSequence<Event extends Ordered> {
     else this.#releaseNext();
   }
 
-  /** True when one of the events that are held back matches. */
+  /** True if `isMatch` accepts any event that is buffered until an earlier one arrives. */
   holds(isMatch: (event: Event) => boolean): boolean {
     for (const event of this.#waiting.values()) if (isMatch(event)) return true;
     return false;
@@ -56,18 +56,18 @@ export class EventSequence<Event extends Ordered> {
     this.#releaseNext();
   }
 
-  /** Must be called when a thread has ended, with the highest sequence number reserved so far. */
+  /** Call this when a thread ends: missing events up to `latestOrder`, the last number issued, may never come. */
   threadEnded(latestOrder: number): void {
     this.#lostUntil = latestOrder;
     this.#restartTimer();
   }
 
-  /** Releases all buffered events, skipping any gaps. */
+  /** Delivers all buffered events in order, without waiting for missing earlier ones. */
   flush(): void {
     while (this.#waiting.size > 0) this.#passGap();
   }
 
-  /** Resolves once no event is held back. */
+  /** Resolves once no event is waiting in the buffer for an earlier one. */
   async complete(): Promise<void> {
     if (this.#waiting.size > 0) await new Promise<void>((done) => this.#onComplete.push(done));
   }
@@ -93,7 +93,7 @@ export class EventSequence<Event extends Ordered> {
     this.#timer = setTimeout(() => this.#passGapSoon(), isLost ? lostMsMax : lateMsMax);
   }
 
-  /** Skips the gap after one more I/O poll: after a stall, timers fire before queued messages are read. */
+  /** Gives up on a missing event, after one more I/O poll: after a stall, timers fire before messages are read. */
   #passGapSoon(): void {
     const missing = this.#next;
     setImmediate(() => {

@@ -97,7 +97,7 @@ export class NodeEventRouter implements NodeLifecycleHandlers {
       case 'adminAnswered':
       case 'questionAnswered':
       case 'ended':
-        // NodeLife, which sees every message first, has handled these.
+        // These message types were already handled in threads/node-life.ts.
         break;
       default:
         unreachable(message);
@@ -119,7 +119,7 @@ export class NodeEventRouter implements NodeLifecycleHandlers {
     void this.#listeners.time.refresh();
   }
 
-  /** Records an event on the board, as `Board.record` does, and in the log lines of the node. */
+  /** Publishes a lifecycle event, such as `killed`, and adds a line about it to the node's log output. */
   record(id: NodeId, lifeEvent: LifeEvent, order?: number): void {
     const { board, lines } = this.#listeners;
     board.record(id, lifeEvent, order);
@@ -138,7 +138,7 @@ export class NodeEventRouter implements NodeLifecycleHandlers {
   }
 }
 
-/** Records the `ready` event once, on the first change that makes the view ready. */
+/** Publishes the `ready` event the first time that all members have applied an entry of the leader's term. */
 function recordReady(board: Board): void {
   const stop = board.onChange(() => {
     if (!isReady(board.view)) return;

@@ -49,8 +49,8 @@ export class RunRecording {
   }
 
   /**
-   * Creates the file, so that a bad path is reported before anything else happens.
-   * @throws {LetoError} LETO_DATA_UNWRITABLE; LETO_NODE_STATE when something is recorded already
+   * Creates the recording's file ahead of time, so that a bad path is reported before anything else happens.
+   * @throws {LetoError} LETO_DATA_UNWRITABLE; LETO_NODE_STATE when a recording is already in progress
    */
   async create(path: string = this.#defaultPath()): Promise<void> {
     if (this.#current) {

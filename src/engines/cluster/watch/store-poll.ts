@@ -6,7 +6,7 @@ import type { Board } from './board.js';
 
 const pollEveryMs = 300;
 const polledKeysMax = 8;
-/** Listing keys takes a scan of them all, so a larger store is shown by its size alone. */
+/** A node with more keys than this shows only their count, because listing even a few scans them all. */
 const storeKeysMax = 1000;
 
 type ListKeys = (node: NodeId, max: number) => Promise<KeysAnswer>;
@@ -23,7 +23,7 @@ export class StorePoll {
     this.#listKeys = listKeys;
   }
 
-  /** Returns a function that unsubscribes. */
+  /** Subscribes to view changes, and polls the nodes' keys meanwhile. Returns a function that unsubscribes. */
   watch(listener: (telemetry: Telemetry) => void): () => void {
     const unsubscribe = this.#board.onTelemetry(listener);
     this.#watcherCount += 1;

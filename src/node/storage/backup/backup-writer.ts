@@ -91,7 +91,7 @@ export class BackupWriter {
     keepAtExit(this.#temporaryPath);
   }
 
-  /** Uses a hard link unless replacing: unlike a rename, it fails if the target has appeared meanwhile. */
+  /** Moves the backup into place. Unless overwriting, it uses a hard link, which fails if the target now exists. */
   async #publish(): Promise<void> {
     if (!this.#replaces) {
       const refusal = await link(this.#temporaryPath, this.#path).then(

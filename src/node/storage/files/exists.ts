@@ -1,4 +1,4 @@
-/** A strict existence check. A missing data file means damage or a new node, so no other error may be read as one. */
+/** A file existence check that throws if it cannot tell, because a missing data file implies damage or a new node. */
 
 import { pathExists } from '../../platform/index.js';
 import { toDataError } from '../data-errors.js';

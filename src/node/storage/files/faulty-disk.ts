@@ -9,7 +9,7 @@ import type { BatchOperation, Database } from '../leveldb/database.js';
 import type { BlockingFile } from './blocking-file.js';
 import { waitOutShortage } from './descriptor-shortage.js';
 
-/** How many bytes the `lying` fault buffers in memory. Beyond this, the writes are really flushed. */
+/** How many bytes a disk that fakes fsync (the `lying` fault) buffers in memory before it really writes them. */
 const unsyncedBytesMax = 64 * 1024 * 1024;
 
 /** A write to a file: a log record, or part of a snapshot. */
@@ -35,7 +35,7 @@ export class FaultyDisk {
   readonly #database: Database;
   #fault: DiskFault = { type: 'ok' };
   #delayController = new AbortController();
-  /** Changes acknowledged but not written because of the `lying` fault, in order. Reads see them. */
+  /** Writes that were acknowledged but only buffered, in order, while faking fsync. Reads see them. */
   #unsynced: DiskChange[] = [];
   #unsyncedBytes = 0;
   /** Called when a write waits for file descriptors. */
@@ -52,12 +52,12 @@ export class FaultyDisk {
     this.#delayController = new AbortController();
   }
 
-  /** True while there are writes that the `lying` fault has acknowledged but only buffered. */
+  /** True while writes are buffered in memory that the `lying` fault, which fakes fsync, has acknowledged. */
   get hasUnsynced(): boolean {
     return this.#unsynced.length > 0;
   }
 
-  /** True when a write may go straight to its file. */
+  /** True when no fault is injected and no write is buffered, so writes may bypass this layer. */
   get isHealthy(): boolean {
     return this.#fault.type === 'ok' && !this.hasUnsynced;
   }
@@ -93,14 +93,14 @@ export class FaultyDisk {
     if (this.#unsyncedBytes > unsyncedBytesMax) await this.flush();
   }
 
-  /** Writes and syncs the changes that are held in memory. */
+  /** Writes and syncs the changes that were only buffered while the disk faked fsync. */
   async flush(): Promise<void> {
     if (this.#unsynced.length === 0) return;
     await this.#carryOut(this.#unsynced);
     this.discardUnsynced();
   }
 
-  /** Drops the changes that are held in memory. Returns false when there are none. */
+  /** Drops the changes that were only buffered while the disk faked fsync. Returns false if there are none. */
   discardUnsynced(): boolean {
     const { length } = this.#unsynced;
     this.#unsynced = [];

@@ -94,7 +94,10 @@ function logsFrom(first: number, names: readonly string[]): string[] {
     .sort((a, b) => numberOf(a) - numberOf(b));
 }
 
-/** The error blames both files, because a truncated `list` file may name files that were rightly deleted later. */
+/**
+ * Throws if the file `name`, which the LevelDB file `list` refers to, is missing. The error blames both, because a
+ * truncated `list` may refer to files that were rightly deleted later.
+ */
 function checkPresent(location: string, names: readonly string[], name: string, list: string) {
   if (!names.includes(name))
     throw dataDamaged(location, `${name} is missing, or ${list}, which names it, is wrong`);
@@ -108,7 +111,7 @@ async function readAs<T>(path: string, parse: (file: Buffer) => T): Promise<T> {
   }
 }
 
-/** Also checks the versions of unused files, because we would otherwise delete or overwrite them. */
+/** Rejects log and snapshot files of a newer format, even unused ones, which we would otherwise delete or overwrite. */
 async function checkFileVersions(location: string): Promise<void> {
   for (const name of [...chunkFileNames, markName])
     await checkIfPresent(join(location, name), checkFileVersion);

@@ -33,7 +33,7 @@ export async function claimData(folder: string): Promise<Lock> {
   let claim: Lock | null = null;
   try {
     claim = await claimFolder(folder);
-    // An earlier release loaded in this process does not lock the folder, so also check whether LOCK is open.
+    // Older releases take only LevelDB's lock, so also check that none in this process has the LOCK file open.
     if (claim && !isOpenInProcess(join(location, lockName))) return claim;
     throw dataLocked(location);
   } catch (error) {
@@ -43,7 +43,7 @@ export async function claimData(folder: string): Promise<Lock> {
 }
 
 /**
- * Takes LevelDB's lock without opening the database. Call `claimData` first.
+ * Takes LevelDB's lock without opening the database. The caller must hold the data folder's lock (`claimData`).
  * @throws {LetoError} LETO_DATA_LOCKED; LETO_DATA_UNWRITABLE or LETO_LEVELDB_MISSING when it cannot be tested
  */
 export async function lockDatabase(location: string, scratchParent = tmpdir()): Promise<Lock> {
@@ -103,7 +103,7 @@ export async function whileUnused(
       if (!exists(folder)) continue;
       locks.unshift(await claimData(folder));
       const lock = await lockForDeletion(join(folder, databaseName));
-      // Windows cannot rename a folder with an open file in it.
+      // On Windows this lock is an open file, which would keep `task` from renaming the folder, so release it now.
       if (locksByOpening) await lock.release();
       else locks.unshift(lock);
     }

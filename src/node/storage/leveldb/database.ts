@@ -12,9 +12,9 @@ import { isDescriptorShortage, nativePathLengthMax, retryWhileHeld } from '../..
 import { levelDbMissing, toDataError } from '../data-errors.js';
 
 /**
- * The first byte of a key gives its kind. A chunk key continues with slot and chunk number, and a run key (log entries,
- * format version 1 only) with first and last index. Numbers are big-endian, so that keys sort in log and snapshot
- * order.
+ * The first byte of a LevelDB key gives its kind. The key of a snapshot chunk continues with its slot (0 or 1;
+ * snapshots alternate) and chunk number. The key of a group of log entries (a run; format version 1 only) continues
+ * with its first and last index. Numbers are big-endian, so that keys sort in log and snapshot order.
  */
 const runKind = 1;
 const metaKind = 2;
@@ -40,7 +40,7 @@ export type RecordVisitor = (key: ByteString, sequence: number, value: Uint8Arra
 /** One slot holds the current snapshot while the next snapshot is written to the other. */
 export type Slot = 0 | 1;
 
-/** The key of the meta record. All runs sort before it, and all chunks after it. */
+/** The key of the store's metadata. Log entries of format version 1 sort before it, and snapshot chunks after it. */
 export const metaKey: Uint8Array = Uint8Array.of(metaKind);
 
 interface IndexRange {

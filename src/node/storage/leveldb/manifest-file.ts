@@ -10,7 +10,7 @@ import { WriteAheadLogScan } from './write-ahead-log.js';
 export interface Manifest {
   /** Write-ahead logs with this number or higher hold the writes that are not in a table yet. */
   readonly logNumber: number;
-  /** The size of each table, by its number. */
+  /** The size in bytes of each LevelDB table file, by file number. */
   readonly tables: ReadonlyMap<number, number>;
   /** The offset at which the last complete write ends. Anything after it was torn by a crash. */
   readonly wholeBytes: number;

@@ -38,12 +38,12 @@ export interface SnapshotMeta {
 }
 
 /**
- * The meta record. Every batch rewrites it, so that the snapshot, the log's base and the log's start position change
- * atomically.
+ * A store's metadata. Every LevelDB batch rewrites it, so that the snapshot, the last compacted entry (`base`) and the
+ * log's start on disk change atomically.
  */
 export interface MetaRecord {
   readonly storeId: string;
-  /** The number of batches since the store was created. */
+  /** The number of LevelDB batches written since the store was created. */
   readonly batches: number;
   readonly snapshot: SnapshotMeta;
   readonly base: LogBase;
@@ -56,7 +56,6 @@ const emptyBase: LogBase = {
   configuration: { voters: [], learners: [] },
 };
 
-/** Returns the meta record of a store that has not been initialized yet. */
 export function newMeta(storeId: string): MetaRecord {
   return {
     storeId,
@@ -110,7 +109,7 @@ export function openMeta(bytes: Uint8Array): ByteReader {
 }
 
 /**
- * Checks only the version. Corruption is left to `decodeMeta`, because this copy of the record may be obsolete.
+ * Checks the format version in a store's metadata. Corruption is left to `decodeMeta`, as this copy may be obsolete.
  * @throws {LetoError} LETO_DATA_FOREIGN for a newer version
  */
 export function checkMetaVersion(location: string, bytes: Uint8Array): void {
@@ -119,7 +118,7 @@ export function checkMetaVersion(location: string, bytes: Uint8Array): void {
     throw dataOfNewerVersion(location, found, formatVersion);
 }
 
-/** In every version the checksum is at the end, so damage is never mistaken for another version. */
+/** True if the trailing checksum matches. All versions end with it, so damage is never taken for another version. */
 function isWhole(bytes: Uint8Array): boolean {
   const end = bytes.length - checksumBytes;
   return end > 0 && new ByteReader(bytes.subarray(end)).uint32() === crc32c(bytes, 0, end);

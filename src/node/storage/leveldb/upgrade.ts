@@ -20,7 +20,7 @@ import { type BatchOperation, type Database, metaKey } from './database.js';
 import { encodeMeta } from './meta-record.js';
 import { type Version1Content, Version1Log, verifyVersion1 } from './version-1.js';
 
-/** Entries are copied in records of about this size, because each record costs a sync. */
+/** The upgrade copies log entries in writes of about this size, because each write costs a sync. */
 const recordBytesMin = 1024 * 1024;
 
 /**
@@ -43,7 +43,7 @@ export async function upgradeDatabase(
 /** Copies the log to new segments in `location`. Returns the meta record that goes with them. */
 export async function convertLog(old: Version1Content, location: string): Promise<Uint8Array> {
   const { storeId, writes, snapshot, base } = old.meta;
-  // Continue numbering records from the old write count, which node.json holds as a lower bound.
+  // Number the new log records on from the old write count. Startup rejects a count lower than that in node.json.
   const start = firstStart(writes);
   const folder = join(location, segmentsName);
   await deleteFolder(folder);

@@ -35,10 +35,10 @@ interface Version1Meta {
   readonly hardState: HardState;
   readonly snapshot: SnapshotMeta;
   readonly base: LogBase;
-  /** The checksum that the chain starts from: that of the last compacted run of entries, or 0 if there is none. */
+  /** Each log record's checksum builds on the previous one. This is that of the last compacted record, or 0. */
   readonly baseChecksum: number;
   readonly lastIndex: LogIndex;
-  /** The end of the checksum chain, which covers the whole log. Equals `baseChecksum` if the log is empty. */
+  /** The running checksum after the last log record. Equals `baseChecksum` if the log is empty. */
   readonly logChecksum: number;
 }
 
@@ -90,9 +90,9 @@ function readVersion1Meta(reader: ByteReader): Version1Meta {
 }
 
 /**
- * Checks every checksum, that indexes have no gap from the base on, that terms never decrease or
- * exceed currentTerm, and that the log matches the meta record. The first run may begin at or
- * before the base. Call `take` for each run in order, then `end`.
+ * Verifies a log of format version 1: all checksums, that no index is missing after the last compacted entry, that
+ * terms never decrease or exceed currentTerm, and that the log matches the store's metadata. The first record may
+ * include compacted entries. Call `take` for each record in order, then `end`.
  * @throws {LetoError} LETO_DATA_DAMAGED, from `take` and `end`
  */
 export class Version1Log {

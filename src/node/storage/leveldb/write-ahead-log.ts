@@ -25,7 +25,7 @@ const put = 1;
  */
 export class WriteAheadLogScan {
   readonly #onWrite: (write: ByteString) => void;
-  /** The fragments so far of the current write. */
+  /** The bytes read so far of the current write, which LevelDB may have split over several records. */
   #write: ByteString = '';
   #isBroken = false;
   #isInside = false;
@@ -73,7 +73,7 @@ export function visitWrite(write: ByteString, onRecord: RecordVisitor): void {
   }
 }
 
-/** Yields the records in order, and `broken` for each byte outside of a valid one. */
+/** Yields the records of a LevelDB log file in order, and the type `broken` for each byte outside a valid record. */
 function* recordsIn(file: Buffer): Generator<[type: number, fragment: ByteString, end: number]> {
   for (let block = 0; block < file.length; block += blockBytes) {
     const blockEnd = Math.min(block + blockBytes, file.length);

@@ -13,7 +13,7 @@ import type { ByteWriter } from '../../codec/index.js';
 import { type EncodedSnapshotChunk, encodeSnapshotChunk } from '../snapshots/snapshot-chunk.js';
 import { type EncodedRun, encodeRuns } from './encoded-run.js';
 
-/** A `Persist` in its binary form. */
+/** One write that Raft asks for (term and vote, entries, snapshot chunks), with the entries already encoded. */
 export interface EncodedPersist {
   readonly hardState: HardState | null;
   readonly runs: readonly EncodedRun[];

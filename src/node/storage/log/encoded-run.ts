@@ -14,8 +14,8 @@ import {
 import { ByteReader, type ByteWriter, readEntryRun, writeEntryRun } from '../../codec/index.js';
 
 /**
- * The size limit of a run; an entry that exceeds it gets a run to itself. It equals the AppendEntries limit, so that
- * the disk write and the message can share one encoding.
+ * The size limit of a run, a group of log entries encoded together; a larger entry gets a run to itself. It equals the
+ * AppendEntries limit, so that the disk write and the message can share one encoding.
  */
 const runBytesMax = defaultRaftOptions.appendBytesMax;
 
@@ -28,7 +28,7 @@ export interface EncodedRun {
   readonly bytes: ByteString;
 }
 
-/** Encodes entries into as few runs as possible. */
+/** Splits entries into as few groups (runs) as the size limit allows, and encodes each group. */
 export function encodeRuns(writer: ByteWriter, entries: readonly Entry[]): EncodedRun[] {
   const runs: EncodedRun[] = [];
   for (let from = 0; from < entries.length; ) {
@@ -62,7 +62,7 @@ function encodeRun(writer: ByteWriter, entries: readonly Entry[]): EncodedRun {
 }
 
 /**
- * Decodes the entries of consecutive runs.
+ * Decodes log entries from the concatenated output of `encodeRuns`.
  * @throws {LetoError} LETO_DATA_DAMAGED
  */
 export function decodeRuns(runs: ByteString | Uint8Array): Entry[] {

@@ -21,9 +21,9 @@ import { type Synced, SyncedMark } from './synced-mark.js';
 
 type Changing<T> = { -readonly [K in keyof T]: T[K] };
 
-/** The position of the next record and the state before it. An appender advances its own copy with each record. */
+/** Where the next log record goes, and the store's state so far. A `LogAppender` updates its copy as it writes. */
 export interface LogEnd {
-  /** The folder of the store. */
+  /** The node's database folder, which holds its log and snapshots. */
   readonly location: string;
   readonly storeMark: number;
   readonly segmentPath: string;
@@ -37,7 +37,7 @@ export interface LogEnd {
 /** Larger writes go to the disk thread, because copying and checksumming them here would delay heartbeats. */
 const writeBytesMax = 1024 * 1024;
 
-/** Takes one write at a time. After an error it must not be used again. */
+/** Appends to the log from the node's own thread, one write at a time. It must not be used again after an error. */
 export class LogAppender {
   readonly #encoder: RecordEncoder;
   readonly #mark: SyncedMark;

@@ -14,24 +14,24 @@ import {
 } from '../../../core/raft/index.js';
 import { decodeRuns } from './encoded-run.js';
 
-/** The durable state with only a part of the log. */
+/** One piece of the log as it is loaded at startup, along with the rest of Raft's persistent state. */
 export interface LogPart {
   readonly hardState: HardState;
   readonly snapshot: LogBase;
   readonly base: LogBase;
   readonly lastIndex: LogIndex;
-  /** The index at which the next part begins. */
+  /** The log index from which to continue loading. */
   readonly next: LogIndex;
   /**
-   * Consecutive runs of encoded entries. If two runs contain the same index, the later one wins. Entries after
+   * Groups of encoded log entries, back to back. If an index occurs twice, the later entry wins. Entries after
    * `lastIndex` were truncated and must be ignored.
    */
   readonly runs: Uint8Array<ArrayBuffer>;
 }
 
 /**
- * Assembles the durable state by calling `read` with the start index of each part. The first part may include entries
- * at or before the log's base, which are skipped.
+ * Loads Raft's persistent state, by calling `read` with the start index of each piece of the log. The first piece may
+ * include entries that are already compacted, which are skipped.
  */
 export async function gatherParts(
   read: (from: LogIndex) => Promise<LogPart>,

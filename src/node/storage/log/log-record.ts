@@ -10,10 +10,10 @@ import type { EncodedRun } from './encoded-run.js';
 import { readHardState, writeHardState } from './hard-state.js';
 
 /**
- * A record's header is six uint32s: the store's magic number (`storeMarkOf`), the checksum, the record number (low and
- * high half), the head length and the record length. The head is the header, the hard state and a table of the entry
- * runs; the runs follow it. The checksum covers the head and is chained from the previous record. The table has a
- * separate checksum for each run.
+ * A log record is a header, the hard state, a table of its runs (groups of encoded entries), and then the runs. All
+ * that precedes the runs is the "head". The header is six uint32s: the store's magic number, the checksum, the record
+ * number (low and high half), the head length and the record length. The checksum covers the head, and is seeded with
+ * the previous record's. The table has a separate checksum for each run.
  */
 const headerBytes = 24;
 const checksumAt = 4;
@@ -28,14 +28,14 @@ export const sealBytes: number = headerBytes;
 const alignment = 8;
 const uint32Range = 2 ** 32;
 
-/** The last record's number and checksum, from which those of the next record are chained. */
+/** The last log record's number and checksum. The next record increments the one and seeds its CRC with the other. */
 export interface ChainEnd {
   /** The last record's number. Numbers are consecutive across segments and are never reused. */
   readonly number: number;
   readonly checksum: number;
 }
 
-/** The location of a run of entries within its record. */
+/** The location of a group of consecutive entries within a log record. */
 export interface RunPlace {
   readonly firstIndex: LogIndex;
   readonly lastIndex: LogIndex;
@@ -44,7 +44,7 @@ export interface RunPlace {
   readonly checksum: number;
 }
 
-/** The part of a write that goes to the log. */
+/** What one write appends to the log: term and vote if they changed, and the encoded entries. */
 export interface LogWrite {
   readonly hardState: HardState | null;
   readonly runs: readonly EncodedRun[];
@@ -58,7 +58,6 @@ export interface LogRecord {
   readonly end: ChainEnd;
 }
 
-/** A record that is ready to be written. */
 export interface EncodedRecord extends LogRecord {
   /** May point into the encoder's reused buffer, so it is valid only until the next `encode`. */
   readonly bytes: Uint8Array;
@@ -95,7 +94,7 @@ export class RecordEncoder {
     this.#mark = mark;
   }
 
-  /** Encodes the record of a write, which continues the chain that ends at `previous`. */
+  /** Encodes a write as a log record, whose number and checksum continue from those of the `previous` record. */
   encode(previous: ChainEnd, { hardState, runs }: LogWrite): EncodedRecord {
     const writer = this.#writer;
     writer.uint8(hardState ? 1 : 0);
@@ -132,7 +131,7 @@ export class RecordEncoder {
     return seal;
   }
 
-  /** Must be called last, because the header's checksum also covers the hard state and the table of runs. */
+  /** Fills in a record's header. Call it last, because its checksum covers the bytes up to `headLength`. */
   #writeHeader(record: Buffer, headLength: number, previous: ChainEnd): ChainEnd {
     const number = previous.number + 1;
     record.writeUInt32LE(this.#mark, 0);
@@ -147,8 +146,8 @@ export class RecordEncoder {
 }
 
 /**
- * Reads the record at offset `at`. Returns `seal` at the end of a full segment, `cut` if the head is intact but the
- * segment ends inside the record, and null if no intact record continues the chain.
+ * Reads the log record at offset `at`. Returns `seal` for the end marker of a full segment, `cut` if the record's
+ * metadata is intact but the file ends inside its entries, and null if no intact successor of `previous` is there.
  * @throws {LetoError} LETO_DATA_DAMAGED for a record that passes its checksum but cannot be parsed
  */
 export function readRecord(
@@ -186,7 +185,7 @@ export function readRecordNumber(segment: Buffer, at: number, mark: number): num
   return segment.readUInt32LE(at + 8) + segment.readUInt32LE(at + 12) * uint32Range;
 }
 
-/** Writes a run's row in the record's table, with a placeholder checksum. Returns the placeholder's offset. */
+/** Writes the index range and size of a group of entries, and a placeholder checksum, whose offset it returns. */
 function writePlace(writer: ByteWriter, { firstIndex, lastIndex, bytes }: EncodedRun): number {
   writer.varint(firstIndex);
   writer.varint(lastIndex);
@@ -205,7 +204,7 @@ function readPlace(reader: ByteReader): Omit<RunPlace, 'offset'> {
   };
 }
 
-/** Computes each run's offset in the record. Runs are stored back to back after the head, in table order. */
+/** Computes where each group of entries starts in a log record. They lie back to back from `headLength` on. */
 function withOffsets(places: readonly Omit<RunPlace, 'offset'>[], headLength: number): RunPlace[] {
   let next = headLength;
   return places.map((place) => {

@@ -11,7 +11,7 @@ export interface LogStart {
   readonly segment: number;
   /** The number and checksum of the last record before `segment`. */
   readonly previous: ChainEnd;
-  /** The hard state when this start was written. Later records may change it. */
+  /** The term and vote at the last log compaction. Later log records may change them. */
   readonly hardState: HardState;
   /** Entries in records up to this number are ignored, because a snapshot from the leader replaced them. */
   readonly discardedUpTo: number;

@@ -29,7 +29,7 @@ import {
 } from './segment-file.js';
 import type { Synced } from './synced-mark.js';
 
-/** A segment that the log uses. */
+/** A segment file of the log, with the number and checksum of the last record before it. */
 export interface LogSegment extends SegmentSize {
   readonly previous: ChainEnd;
 }
@@ -40,7 +40,7 @@ export interface StoredLog {
   readonly runs: RunList;
   readonly end: ChainEnd;
   readonly segments: readonly LogSegment[];
-  /** Where the next record goes, in the last of the segments. */
+  /** The offset in the last segment file at which the next log record goes. */
   readonly position: number;
   readonly discardedUpTo: number;
   /** `unused` segments lie after the end of the log, and `obsolete` ones before its start. */
@@ -104,7 +104,7 @@ function cutShort({ number, bytes }: SegmentSize): LetoError {
   return damaged(`${segmentName(number)} is cut short, to ${bytes} bytes`);
 }
 
-/** Follows the chain of records through the segments. */
+/** Reads log records from the segment files in order, checking that each continues the previous one. */
 class LogReader {
   readonly #folder: string;
   readonly #mark: number;
@@ -150,7 +150,7 @@ class LogReader {
     for (let count = 0; ; count += 1) {
       const record = readRecord(segment, this.#position, this.#mark, this.#end);
       if (record === 'seal') return;
-      // Only a segment's first record can extend the file. If a later one or its seal has no room, it was truncated.
+      // Detect a truncated file. Each record but a segment's first is written only if it and the end marker fit.
       const lacksRoom = count > 1 && this.#position + sealBytes > bytes;
       if (lacksRoom || (record === 'cut' && count > 0)) throw cutShort({ number, bytes });
       if (record === null || record === 'cut') break;

@@ -9,14 +9,14 @@ import { beforeLog, type LogIndex } from '../../../core/raft/index.js';
 export interface Run {
   readonly firstIndex: LogIndex;
   readonly lastIndex: LogIndex;
-  /** The number of the segment. */
+  /** The number of the segment file that holds these entries. */
   readonly segment: number;
   readonly position: number;
   readonly length: number;
   readonly checksum: number;
 }
 
-/** The runs of the log, in order. */
+/** The disk locations of the log's runs (groups of entries encoded together), in index order. */
 export class RunList {
   #runs: Run[] = [];
 
@@ -32,7 +32,7 @@ export class RunList {
     return this.#runs.at(-1)?.lastIndex;
   }
 
-  /** Yields the run that begins at `from` and those after it; all runs for `beforeLog`. */
+  /** Yields the groups of entries from the one that starts at index `from`, or all of them if `from` is 0. */
   *runsFrom(from: LogIndex): Generator<Run> {
     const isFrom = ({ firstIndex }: Run) => firstIndex === from;
     const position = from === beforeLog ? 0 : this.#runs.findIndex(isFrom);
@@ -40,7 +40,7 @@ export class RunList {
     for (let at = position; at < this.#runs.length; at += 1) yield this.#runs[at] as Run;
   }
 
-  /** Adds a run, which replaces all entries from its first index on. */
+  /** Appends a group of entries, which replaces all existing entries from its first index on. */
   add(run: Run): void {
     for (let last = this.#runs.at(-1); last; last = this.#runs.at(-1)) {
       if (last.lastIndex < run.firstIndex) break;
@@ -51,7 +51,7 @@ export class RunList {
     this.#runs.push(run);
   }
 
-  /** Removes the runs that end at or before `index`. */
+  /** Removes the groups of entries that end at or before `index`. */
   removeUpTo(index: LogIndex): void {
     const kept = this.#runs.findIndex(({ lastIndex }) => lastIndex > index);
     this.#runs.splice(0, kept === -1 ? this.#runs.length : kept);

@@ -18,7 +18,7 @@ export interface SegmentSize {
 export const segmentsName = 'segments';
 const fileEnding = '.segment';
 const numberDigits = 8;
-/** Strict, to skip files left by file managers, such as `._00000001.segment` and `00000001 copy.segment`. */
+/** Matches segment file names, but not file managers' leftovers like `._00000001.segment` or `1 copy.segment`. */
 const namePattern = /^\d+\.segment$/;
 
 export const firstSegment = 1;
@@ -34,8 +34,8 @@ export const segmentBytesMax: number = 4 * 1024 * 1024;
 const growthFactor = 4;
 
 /**
- * Returns the preallocated size of a segment. A large record may extend the file. Data from release eeee35a may have
- * smaller segments, if a crash interrupted their allocation.
+ * Returns the preallocated size of a segment file. A large record may extend the file. Data from release 0.1.0 (commit
+ * eeee35a) may have smaller segments, if a crash interrupted their allocation.
  */
 export function segmentBytesOf(number: number): number {
   return Math.min(segmentBytesMin * growthFactor ** (number - firstSegment), segmentBytesMax);
@@ -44,8 +44,8 @@ export function segmentBytesOf(number: number): number {
 /** Preallocation syncs after this many bytes, so that log writes do not wait behind one large sync. */
 const pieceBytes = 1024 * 1024;
 /**
- * Preallocation writes zeros in blocks of this size. It is small because Linux sizes a file's page cache units by its
- * writes, and each later sync of a record scans all blocks of its unit.
+ * Preallocation writes this many zeros at a time. Larger writes would make Linux cache the file in larger units, which
+ * slows every later fsync: it scans all blocks of the unit that a log record has changed.
  */
 const zerosBytes = 64 * 1024;
 

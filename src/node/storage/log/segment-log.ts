@@ -24,7 +24,6 @@ import type { RunList } from './run-list.js';
 import { SegmentFile, segmentBytesOf } from './segment-file.js';
 import { SegmentSupply } from './segment-supply.js';
 
-/** A segment that the log uses, with its file. */
 interface OpenSegment extends LogSegment {
   readonly file: SegmentFile;
 }
@@ -32,7 +31,7 @@ interface OpenSegment extends LogSegment {
 /** The in-memory state of the segmented log. After a failed write it must be rebuilt from disk. */
 export class SegmentLog {
   readonly runs: RunList;
-  /** This segment and all later ones have their full preallocated size. */
+  /** The segment number from which on all segment files have their full preallocated size. */
   readonly firstFullSize: number;
   readonly #folder: string;
   readonly #encoder: RecordEncoder;
@@ -62,12 +61,12 @@ export class SegmentLog {
     return this.#hardState;
   }
 
-  /** The number of records since the log was created. */
+  /** The number of log records (one per write) since the log was created. */
   get records(): number {
     return this.#end.number;
   }
 
-  /** The number of the segment in use. */
+  /** The number of the segment file that is being appended to. */
   get lastSegment(): number {
     return this.#current.number;
   }
@@ -90,7 +89,7 @@ export class SegmentLog {
     return { segmentPath: file.path, segmentBytes, position: this.#position, chainEnd: this.#end };
   }
 
-  /** Compacts the log for a snapshot and returns its new start. A crash before that is durable undoes the cut. */
+  /** Compacts the log in memory, and returns its new start. A crash undoes this until the caller persists that. */
   cut({ base, keepsLog }: SnapshotInstall): LogStart {
     if (keepsLog) {
       this.runs.removeUpTo(base.index);
@@ -116,7 +115,7 @@ export class SegmentLog {
     this.#supply.recycle(released);
   }
 
-  /** Waits for the segments that are being prepared, and closes all files. */
+  /** Waits until spare segment files are no longer being prepared, and closes all files. */
   async close(): Promise<void> {
     await this.#supply.close();
     for (const { file } of this.#segments) file.close();
@@ -140,12 +139,12 @@ export class SegmentLog {
     return assertPresent(this.#segments.at(-1), 'a log has no segment');
   }
 
-  /** An empty segment accepts a record of any size, and grows if necessary. */
+  /** True if the record fits the current segment file. An empty one accepts any size, and grows if necessary. */
   #hasRoomFor({ length }: EncodedRecord): boolean {
     return this.#position === 0 || fitsSegment(this.#position, length, this.#current.bytes);
   }
 
-  /** Rolls over to the next segment. Returns the write that seals the full one. */
+  /** Rolls over to the next segment file. Returns the write that puts an end marker in the full one. */
   async #beginSegment(onShortage: () => void): Promise<AppendChange> {
     const seal = this.#change(this.#encoder.encodeSeal(this.#end));
     const size = await waitOutShortage(() => this.#supply.take(), onShortage);
@@ -158,7 +157,7 @@ export class SegmentLog {
     return { type: 'append', file: this.#current.file, position: this.#position, bytes };
   }
 
-  /** Advances the in-memory state past a record. The caller is responsible for writing it. */
+  /** Adds a record to the log's in-memory state. The caller is responsible for writing it to disk. */
   take(record: LogRecord): void {
     assert(record.end.number === this.records + 1, 'a record does not continue the log');
     const segment = this.#current;

@@ -12,10 +12,10 @@ import {
   segmentPath,
 } from './segment-file.js';
 
-/** Released segments are kept for reuse only while fewer than this many are ready, to bound disk usage. */
+/** Compacted segment files are kept for reuse only while there are fewer spares than this, to bound disk usage. */
 const readyMax = 16;
 
-/** Prepares segments in the background, with asynchronous calls, one after the other. */
+/** Prepares spare log segment files in the background, one at a time. */
 export class SegmentSupply {
   readonly #folder: string;
   /** The spare segments that follow the current one, in order. They contain zeros or obsolete records. */
@@ -24,7 +24,7 @@ export class SegmentSupply {
   #tasks: Promise<void> = Promise.resolve();
   #isPreparing = false;
 
-  /** `unused` are the segments found after `current` at startup. */
+  /** `current` is the segment file being appended to, and `unused` the spare files found after it at startup. */
   constructor(folder: string, current: SegmentSize, unused: readonly SegmentSize[]) {
     this.#folder = folder;
     // A segment that is out of sequence or incomplete is recreated when it is needed.
@@ -52,7 +52,7 @@ export class SegmentSupply {
     return this.#ready.shift() as SegmentSize;
   }
 
-  /** Reuses or deletes released segments. The log's new start must already be durable. */
+  /** Reuses or deletes segment files that log compaction has freed. The compaction must already be durable. */
   recycle(segments: readonly SegmentSize[]): void {
     if (segments.length === 0) return;
     void this.#run(async () => {
@@ -60,13 +60,12 @@ export class SegmentSupply {
     });
   }
 
-  /** Waits for the background tasks to finish. */
   async close(): Promise<void> {
     await this.#tasks;
   }
 
   #run(task: () => Promise<void>): Promise<void> {
-    // Failures are ignored: no data is lost, and the segment is created or removed later.
+    // Ignore a failure to prepare a spare segment: no data is lost, and the file is created or removed later.
     this.#tasks = this.#tasks.then(task).catch(() => {});
     return this.#tasks;
   }

@@ -23,7 +23,7 @@ export const markName = 'synced.mark';
 export interface Synced {
   readonly records: number;
   readonly batches: number;
-  /** The segments from `firstFullSize` to `lastSegment` have their full size (`segmentBytesOf`). */
+  /** The segment files numbered `firstFullSize` to `lastSegment` are known to have their full preallocated size. */
   readonly firstFullSize: number;
   readonly lastSegment: number;
 }
@@ -57,7 +57,7 @@ export async function readSynced(location: string, storeMark: number): Promise<S
   };
 }
 
-/** Writes synced.mark. Write errors are ignored, because a stale or missing mark is harmless. */
+/** Records in synced.mark how far the log is synced. Write errors are ignored: a stale or missing file is harmless. */
 export class SyncedMark {
   readonly #bytes = Buffer.alloc(markBytes);
   readonly #path: string;
@@ -72,7 +72,7 @@ export class SyncedMark {
     this.#bytes.writeUInt32LE(storeMark);
   }
 
-  /** Like the constructor, but also syncs the folder if the file is new. */
+  /** Opens or creates the file synced.mark, and syncs its folder if the file is new. */
   static async open(location: string, storeMark: number): Promise<SyncedMark> {
     const isNew = !exists(join(location, markName));
     const mark = new SyncedMark(location, storeMark);
@@ -84,7 +84,7 @@ export class SyncedMark {
     return mark;
   }
 
-  /** Updates the mark. Everything that it counts must already be durable. */
+  /** Writes the given counts to synced.mark. Everything that they count must already be durable. */
   write({ records, batches, firstFullSize, lastSegment }: Synced): void {
     if (this.#fd === null) return;
     const bytes = this.#bytes;

@@ -1,6 +1,6 @@
 /**
- * The files for large snapshots, one per slot. A file holds the length-prefixed chunks that follow the first few, which
- * are in LevelDB. The meta record gives the chunk count; anything beyond is left over from an older snapshot.
+ * The two files (slots) that large snapshots use in turn. A snapshot's first few chunks are in LevelDB, and the rest in
+ * its file, length-prefixed. Bytes beyond the chunk count in the store's metadata are left from an older snapshot.
  * snapshot-slots.ts decides which chunks go here, and file-version.ts detects newer formats.
  * Reasons: docs/internals/design.md#snapshots-on-disk
  */
@@ -20,14 +20,14 @@ export const chunkFileNames = ['snapshot-0.chunks', 'snapshot-1.chunks'] as cons
 /** The size of a chunk's length prefix. */
 export const chunkLengthBytes = 4;
 
-/** A chunk stored in a file. `position` is the offset of its data, after the length prefix. */
+/** A snapshot chunk stored in a file, not in LevelDB. `position` is the offset of its data, after a length prefix. */
 export interface FiledChunk {
   readonly slot: Slot;
   readonly position: number;
   readonly bytes: Uint8Array;
 }
 
-/** The files are overwritten in place, so that a sync does not have to allocate blocks. */
+/** The two files that large snapshots use in turn. They are overwritten in place, so a sync allocates no blocks. */
 export class ChunkFiles {
   readonly #location: string;
   readonly #files: readonly [BlockingFile, BlockingFile];
@@ -42,7 +42,7 @@ export class ChunkFiles {
     return this.#files[slot];
   }
 
-  /** Returns the changes that write a chunk. For the first one it creates the file, unless that exists. */
+  /** Returns the writes that add a snapshot chunk to its file. Creates the file for its first chunk if needed. */
   async prepare({ slot, position, bytes }: FiledChunk): Promise<AppendChange[]> {
     const file = this.#files[slot];
     if (position === chunkLengthBytes) {
@@ -58,8 +58,8 @@ export class ChunkFiles {
   }
 
   /**
-   * Frees disk space when the current snapshot uses less than half of a file. `usedBytes` is the size of its file part.
-   * That snapshot must be durable, and no other may be staged.
+   * Shrinks snapshot files of more than twice `usedBytes`, the file space that the current snapshot needs. That
+   * snapshot must be durable, and no other may be partly written.
    */
   async trim(usedBytes: number): Promise<void> {
     for (const file of this.#files) {
@@ -78,7 +78,7 @@ export class ChunkFiles {
   }
 }
 
-/** Yields the first `count` chunks in the file of a slot, or fewer when it is missing or ends before. */
+/** Yields the first `count` chunks of snapshot file number `slot`, or fewer if the file is missing or too short. */
 export async function* readChunkFile(
   location: string,
   slot: Slot,

@@ -13,7 +13,7 @@ import type { EncodedSnapshotChunk } from './snapshot-chunk.js';
  */
 export const databaseBytesMax = 256 * 1024;
 
-/** The disk changes for some chunks. Write `filed` first, because `operations` may install the snapshot. */
+/** Writes of snapshot chunks. Do the file writes first: the LevelDB `operations` may make the snapshot current. */
 export interface SlotChanges {
   readonly filed: FiledChunk[];
   readonly operations: BatchOperation[];
@@ -21,7 +21,6 @@ export interface SlotChanges {
 
 /** A chunk that is on the disk. */
 export interface StoredChunk {
-  /** The length of the chunk. */
   readonly bytes: number;
   /** The CRC-32C of all chunks up to and including this one. */
   readonly checksum: number;
@@ -40,7 +39,7 @@ export class SnapshotSlots {
     this.#installedChunks = installedChunks;
   }
 
-  /** The slot of the current snapshot. */
+  /** Which of the two alternating storage locations holds the current snapshot. */
   get slot(): Slot {
     return this.#slot;
   }
@@ -53,7 +52,7 @@ export class SnapshotSlots {
     return this.#stagedChunks;
   }
 
-  /** Adds a chunk to the staged snapshot. Number 0 begins a new one and drops the staged chunks. */
+  /** Adds a chunk to the snapshot being written. Chunk 0 starts a new snapshot, and drops any unfinished one. */
   stage(
     { number, bytes, checksum }: EncodedSnapshotChunk,
     { filed, operations }: SlotChanges,
@@ -67,7 +66,7 @@ export class SnapshotSlots {
     else filed.push({ slot, position, bytes });
   }
 
-  /** Makes the staged snapshot the current one. */
+  /** Makes the newly written snapshot current, and adds the deletion of the old one's chunks to `operations`. */
   install({ operations }: SlotChanges): void {
     deleteChunks(this.#slot, this.#installedChunks, operations);
     this.#slot = otherSlot(this.#slot);
@@ -80,7 +79,7 @@ export function otherSlot(slot: Slot): Slot {
   return slot === 0 ? 1 : 0;
 }
 
-/** Returns how many bytes of its chunk file a snapshot uses. */
+/** Returns how many bytes a snapshot takes up in its file, which excludes the chunks stored in LevelDB. */
 export function filedBytesOf(chunks: readonly StoredChunk[]): number {
   const last = chunks.at(-1);
   return last && last.position !== null ? last.position + last.bytes : 0;

@@ -40,7 +40,7 @@ export class StoreContent {
   }
 
   /**
-   * Returns the disk changes that write some chunks. The last chunk also installs the snapshot and compacts the log
+   * Returns the disk changes that write snapshot chunks. The last chunk also installs the snapshot and compacts the log
    * through `cutLog`. The in-memory state is updated immediately, so this object must be discarded if a change fails.
    */
   prepareChunks(

@@ -24,7 +24,7 @@ import { isLoanValid, type LogLoan } from './log-loan.js';
 /** The maximum number of chunk reads in flight, enough for a few per peer. */
 const readsMax = 32;
 
-/** Appended records are reported to the disk thread in batches, early enough for it to prepare the next segment. */
+/** The node reports its own log appends to the disk thread after this many, so the next segment is ready in time. */
 const unreportedRecordsMax = 64;
 const unreportedShareMax = 1 / 8;
 
@@ -51,7 +51,7 @@ export class DiskClient {
   #failure: LetoError | null = null;
   #loan: LogLoan | null = null;
   #appender: LogAppender | null = null;
-  /** Records that the appender has synced, but that have not been reported to the disk thread yet. */
+  /** Log records that this thread has written and synced itself, but not yet reported to the disk thread. */
   #unreported: LogRecord[] = [];
   #unreportedBytes = 0;
   /** Called when the disk thread has to wait for a free file descriptor. */
@@ -110,7 +110,7 @@ export class DiskClient {
       this.#appender ??= new LogAppender(loan.end);
       this.#appender.moveTo(loan.end);
     } catch {
-      // Fall back to the disk thread for the next write. It waits for descriptors and reports other failures.
+      // We cannot open the log, so the disk thread does the next write. It waits out EMFILE and reports other errors.
       this.#loan = null;
     }
   }

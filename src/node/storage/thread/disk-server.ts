@@ -96,7 +96,7 @@ export class DiskServer {
     });
   }
 
-  /** Drains the node's port. The supervisor's commands use another port, so they can overtake the node's requests. */
+  /** Handles the node's queued requests now, because a main-thread command on another port may overtake them. */
   #handleUnread(): void {
     for (let port = this.#port; port; port = this.#port) {
       const unread = receiveMessageOnPort(port);
@@ -111,7 +111,7 @@ export class DiskServer {
     this.#lender.endLoan();
   }
 
-  /** Handles a killed node: writes that the `lying` fault acknowledged without syncing are lost. */
+  /** Handles a killed node: writes that were only buffered while the disk faked fsync are lost. */
   #handleKill(): void {
     this.#detach();
     this.#enqueue(async () => this.#data?.store.discardUnsynced());

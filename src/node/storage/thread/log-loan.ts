@@ -8,7 +8,7 @@ import type { LogEnd } from '../log/log-appender.js';
 
 export interface LogLoan {
   readonly end: LogEnd;
-  /** A shared counter. The loan is valid while it equals `number`; the disk thread increments it to revoke. */
+  /** A shared counter. The node may append while it equals `number`; the disk thread increments it to forbid that. */
   readonly cell: Int32Array;
   readonly number: number;
 }

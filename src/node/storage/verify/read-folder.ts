@@ -31,7 +31,7 @@ export interface StoredFolder {
   readonly log: StoredLog;
   /** The records of the database, in the order of their keys. */
   readonly records: readonly DatabaseRecord[];
-  /** The folder with the files of snapshots. */
+  /** The database folder, which also holds the files of large snapshots. */
   readonly location: string;
   /** The folder with the segments of the log. */
   readonly segments: string;
@@ -61,7 +61,7 @@ export async function readFolder<T>(
   }
 }
 
-/** Yields the entries of each run, without those that later runs have replaced. */
+/** Reads each group of log entries in `runs` from disk, and yields it without entries that were later overwritten. */
 export function* entriesOfRuns(folder: string, runs: Iterable<Run>): Generator<Entry[]> {
   let file = null as SegmentFile | null;
   try {

@@ -1,6 +1,6 @@
 /**
- * Checks the records of a database and the files beside it against its meta record, and against what is known to have
- * been synced. The files of the database itself are read by database-files.ts.
+ * Checks a store's snapshot and log against its metadata, and against what is known to have been synced. LevelDB's own
+ * files are parsed by database-files.ts.
  */
 
 import { join } from 'node:path';
@@ -51,7 +51,7 @@ export async function verifyContent(
   checkStoreId(location, meta.storeId, expected);
   const mark = storeMarkOf(meta.storeId);
   const synced = await readSynced(location, mark);
-  // Check this first, because a stale meta record would make intact files look damaged.
+  // Check for lost LevelDB writes first, because outdated metadata would make intact files look damaged.
   const batches = Math.max(synced.batches, expected.batches);
   if (meta.batches < batches) {
     throw damaged(
@@ -87,8 +87,7 @@ export function checkStoreId(location: string, found: string, { storeId }: Expec
 }
 
 /**
- * Removes the entries up to the base from the log, and checks that the rest fits the base and the
- * snapshot.
+ * Drops compacted entries from the in-memory log, and checks that the rest has no gap and agrees with the snapshot.
  * @throws {LetoError} LETO_DATA_DAMAGED
  */
 function fitLog({ runs, hardState }: StoredLog, { base, snapshot }: MetaRecord): void {

@@ -20,7 +20,7 @@ interface DataFolderReport {
   readonly snapshot: SnapshotMeta;
   readonly base: LogBase;
   readonly lastIndex: LogIndex;
-  /** The number of records since the log was created. */
+  /** The number of log records (one per write) since the log was created. */
   readonly writes: number;
   /** The number of runs (groups of entries encoded together) in the log. */
   readonly runCount: number;
@@ -51,7 +51,7 @@ export function verifyFolder(folder: string, visitor?: StateVisitor): Promise<Da
   });
 }
 
-/** A server uses the latest configuration in its log, whether it is committed or not (4.1). */
+/** Returns the latest configuration in the log, committed or not (dissertation 4.1), or else the snapshot's. */
 function latestConfiguration({ segments, log, meta }: StoredFolder): Configuration {
   const { index: snapshotIndex, configuration } = meta.snapshot.lastIncluded;
   const runs = [...log.runs.runsFrom(beforeLog)].reverse();

@@ -25,7 +25,7 @@ export async function verifySnapshot(
 
 class SnapshotVerifier {
   readonly chunks: StoredChunk[] = [];
-  /** The keys of the chunks in the other slot, left by a snapshot that was not finished. */
+  /** The LevelDB keys of chunks left behind by an unfinished snapshot. */
   readonly leftovers: Uint8Array[] = [];
   readonly #meta: SnapshotMeta;
   #bytes = 0;

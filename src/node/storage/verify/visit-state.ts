@@ -11,9 +11,9 @@ import { readChunkFile } from '../snapshots/chunk-files.js';
 import { entriesOfRuns, readFolder, type StoredFolder } from './read-folder.js';
 
 export interface StateVisitor {
-  /** Takes the next chunk of the snapshot. */
+  /** Called with each chunk of the snapshot, in order. */
   takeChunk(data: ByteString, isLast: boolean): void;
-  /** Takes the next entry after the snapshot. */
+  /** Called with each log entry after the snapshot, in order. */
   takeEntry(entry: Entry): void;
 }
 
@@ -42,7 +42,7 @@ export function visitState(
 function checkBeforeIndex(folder: string, { meta, log }: StoredFolder, beforeIndex: number): void {
   const snapshotIndex = meta.snapshot.lastIncluded.index;
   const lastIndex = log.runs.lastIndex ?? snapshotIndex;
-  // A backup holds at least the first entry.
+  // A backup must include the whole snapshot and at least entry 1, so `beforeIndex` must come after both.
   const indexMin = Math.max(snapshotIndex, 1) + 1;
   if (beforeIndex >= indexMin && beforeIndex <= lastIndex + 1) return;
   const reason =
