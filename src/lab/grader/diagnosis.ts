@@ -27,7 +27,7 @@ export function faultOfFailure({ records }: LabFailure): ProgramFault['fault'] |
   return records.at(-1)?.turns.find(({ fault }) => fault)?.fault?.fault ?? null;
 }
 
-/** `exchanges` is the transcript of one run of `trace`. Returns null if that run is reproducible and correct. */
+/** Returns the failure to report for a recorded run of `trace`, or null if the run is reproducible and correct. */
 export async function diagnose(
   sets: ProgramSets,
   trace: LabTrace,

@@ -130,7 +130,7 @@ class Grading {
   }
 
   async #save(stage: LabStage, failure: LabFailure): Promise<string | null> {
-    // Do not save non-determinism: a single replay cannot reproduce it, so the next check would report it as fixed.
+    // Do not save a non-determinism failure: one replay cannot reproduce it, so it would later be reported as fixed.
     if (faultOfFailure(failure) === 'nondeterminism') return null;
     return (await this.#saved?.save(stage, failure)) ?? null;
   }
@@ -154,8 +154,8 @@ interface HarmfulRun {
 }
 
 /**
- * Runs the trials concurrently, and returns the run of the lowest-numbered one that fails. Each set of processes has a
- * fixed share of the trials, so the result never depends on timing, even if a program leaks state between runs.
+ * Runs the trials concurrently, and returns the run of the lowest-numbered one that fails. Each cluster in `sets` gets
+ * a fixed share of the trials, so the result never depends on timing, even if a program leaks state between runs.
  */
 async function firstHarmfulRun(
   sets: readonly NodePrograms[],

@@ -1,4 +1,4 @@
-/** The result of a check, as `lab check --json` prints it and `checkLab` returns it. */
+/** The result of grading a student's Raft node, as `lab check --json` prints it and `checkLab` returns it. */
 
 import {
   failureLines,
@@ -13,7 +13,7 @@ import {
 export interface LabFailureReport {
   /** What was broken. `program` is a crash, a hang, a line that breaks the protocol, or non-determinism. */
   readonly guarantee: Guarantee;
-  /** What happened, as whole sentences. It may quote the program's output. */
+  /** Describes how the guarantee was broken, in full sentences. It may quote the output of the graded program. */
   readonly text: string;
   /** The first step that broke a rule of Figure 2, if one was recognized. */
   readonly cause: LikelyCause | null;
@@ -32,14 +32,14 @@ export interface LabStageGrade {
   readonly saved: 'fixed' | 'failing' | null;
 }
 
-/** The result of a check. */
+/** The result of grading a student's Raft node with `checkLab`. */
 export interface LabGrade {
   /** True when every stage has passed. */
   readonly passed: boolean;
   readonly seed: number;
   /** The stages that were asked for, in the order of the lab. */
   readonly stages: readonly LabStageGrade[];
-  /** The failure of the stage that failed. */
+  /** What went wrong in the first grading stage that failed. Null if all stages passed. */
   readonly failure: LabFailureReport | null;
   /** The HTML file that replays the failure, if one was saved. */
   readonly file: string | null;

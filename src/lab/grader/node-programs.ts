@@ -31,7 +31,7 @@ export class NodePrograms {
   }
 
   /**
-   * Tasks run one after the other. A process starts at the first `Init` of its node, and serves until its first fault.
+   * Queues a task to run on the nodes. A node's process starts at its first `Init` input, and is reused until it fails.
    * @throws {LetoError} LETO_CLUSTER_GONE after `close`; LETO_DATA_UNWRITABLE without a temporary folder
    */
   run<Result>(task: LabTask<Result>): Promise<Result> {

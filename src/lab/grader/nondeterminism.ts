@@ -48,12 +48,12 @@ export async function divergentExchanges(
   const second = await sets.fresh((set) => set.run(untilDifferent(first)));
   if (second === null) return null;
   const third = await sets.fresh((set) => set.run(untilDifferent(second)), { pauseMs: settleMs });
-  // Stray output makes answers depend on timing. Report that root cause instead of non-determinism.
+  // Non-protocol output on stdout makes answers depend on timing. Report that root cause, not non-determinism.
   const stray = [third, second, first].find((exchanges) => exchanges && endsInStray(exchanges));
   if (stray) return stray;
   const { input, answer } = assertPresent(second.at(-1), 'a difference has an exchange');
   const before = assertPresent(first[second.length - 1], 'it repeats an exchange').answer;
-  // The original process died between two runs. Fresh processes cannot reproduce that, so report the crash.
+  // A crash on `Init` that fresh processes do not repeat means that the process died between runs. Report the crash.
   if (input.body.type === 'Init' && 'fault' in before && before.fault === 'crash') {
     return first.slice(0, second.length);
   }

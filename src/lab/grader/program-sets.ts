@@ -38,7 +38,7 @@ export class ProgramSets {
     }
   }
 
-  /** Returns a new set of node processes, which stays alive until `during` ends. */
+  /** Returns a new cluster of node processes. They are killed when the enclosing `ProgramSets.during` call ends. */
   open(options: Pick<NodeProgramOptions, 'pauseMs'> = {}): NodePrograms {
     const { command, cwd, signal } = this.#program;
     signal?.throwIfAborted();

@@ -1,4 +1,4 @@
-/** Runs a teacher's own trace on a program, step for step and without shrinking it. */
+/** Runs a given list of steps, such as a teacher's scenario, against a student's program exactly as written. */
 
 import { type LabTrace, replayTrace, stepSentences } from '../harness/index.js';
 import { failureOfRun } from './diagnosis.js';
@@ -9,7 +9,7 @@ import { runOfExchanges, transcribed } from './transcript.js';
 
 /** The options of `replayLab`. */
 export interface LabReplayOptions extends LabProgram {
-  /** Your own scenario, or the `trace` of a failure. */
+  /** The steps to replay: a hand-written scenario, or the `trace` of a failure that `checkLab` reported. */
   readonly trace: LabTrace;
 }
 
@@ -17,7 +17,7 @@ export interface LabReplayOptions extends LabProgram {
 export interface LabReplay {
   /** True if no guarantee was broken. */
   readonly passed: boolean;
-  /** One sentence for the start, and one for each step. A step that did not apply says so. */
+  /** The run in English: one sentence for the nodes' startup, then one per step, including skipped steps. */
   readonly steps: readonly string[];
   readonly failure: LabFailureReport | null;
   /** A self-contained HTML document that replays the failure. */

@@ -14,7 +14,7 @@ const fileBytesMax = 64 * 2 ** 20;
 export class SavedFailures {
   readonly #folder: string;
   readonly #warn: (message: string) => void;
-  /** The stages whose file could not be replayed. It may be a newer release's or the user's own, so it is left untouched. */
+  /** Grading stages with an unreadable failure file. It may be the user's or a newer release's, so it is kept. */
   readonly #foreign = new Set<LabStage>();
 
   constructor(folder: string, warn: (message: string) => void) {
@@ -57,7 +57,7 @@ export class SavedFailures {
     this.#warn(message);
   }
 
-  /** Returns the file, or null when it was not written. */
+  /** Saves a stage's failure as an HTML file. Returns its path, or null after warning that it was not saved. */
   async save(stage: LabStage, failure: LabFailure): Promise<string | null> {
     const file = this.fileOf(stage);
     if (this.#foreign.has(stage)) {

@@ -33,13 +33,13 @@ export function* transcribed<Result>(task: LabTask<Result>): LabTask<Transcribed
   return { result: next.value, exchanges };
 }
 
-/** Returns the part of a trial's transcript that starts with the run of `trace`. A trial contains many runs. */
+/** Given the node inputs and answers of many consecutive runs, returns those from the start of `trace`'s run on. */
 export function exchangesOfRun(trace: LabTrace, all: readonly Exchange[]): readonly Exchange[] {
   const first = replayTrace(trace).next().value;
   return all.slice(all.findLastIndex(({ input }) => isDeepStrictEqual(input, first)));
 }
 
-/** Replays a trace from recorded answers, which must reach the end of the trace or end with a fault. */
+/** Replays a trace using the nodes' recorded answers. These must cover the whole trace, or end with a node failing. */
 export function runOfExchanges(trace: LabTrace, exchanges: readonly Exchange[]): JudgedRun {
   const task = replayTrace(trace);
   let next = task.next();

@@ -36,7 +36,7 @@ export function isChallengesDocument(html: string): boolean {
 
 /** Returns one HTML file that plays a failure. It needs neither a network nor the program that failed. */
 export function failureDocument(failure: LabFailure, title: string): string {
-  // Strip `random`, which is never shown and does not compress, and the raw stderr, whose shown lines are stored below.
+  // Save space: each input's `random` is never shown and does not compress, and the stderr to show is stored apart.
   const records = failure.records.map((record) => ({
     ...record,
     turns: record.turns.map((turn) => ({

@@ -5,7 +5,7 @@
 
 import type { LabFailure } from '../harness/index.js';
 
-/** The id of the element that holds the `FailurePlayback`, as a gzipped `ValueTable` in base64. */
+/** The id of the HTML element that embeds a failure's replay data, as deduplicated JSON, gzipped and in base64. */
 export const playbackId = 'playback';
 
 export interface FailurePlayback {
@@ -16,7 +16,7 @@ export interface FailurePlayback {
   readonly stderr: readonly (readonly string[])[];
 }
 
-/** Deduplicated JSON values. Arrays and objects hold the indexes of earlier rows, and the last row is the root. */
+/** A JSON value as a list of its distinct subvalues, root last. Arrays and objects refer to their members by index. */
 type ValueTable = readonly unknown[];
 
 function withMembers(value: unknown, change: (member: unknown) => unknown): unknown {
@@ -26,7 +26,7 @@ function withMembers(value: unknown, change: (member: unknown) => unknown): unkn
   return Object.fromEntries(fields.map(([name, member]) => [name, change(member)]));
 }
 
-/** Encodes the playback as a `ValueTable` in JSON. */
+/** Serializes a failure's replay data as JSON in which each distinct value is stored only once. */
 export function valueTableOf(whole: FailurePlayback): string {
   const rows = new Map<string, number>();
   const visited = new Map<unknown, number>();

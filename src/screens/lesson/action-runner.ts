@@ -178,7 +178,7 @@ export class ActionRunner {
   }
 }
 
-/** A deferred command is never retried, so even a temporary failure fails the lesson. */
+/** Fails the lesson on any error, even a temporary one, of a command left pending: those are never retried. */
 function throwIfFailed(failure: string | null): void {
   if (failure === null) return;
   throw new LetoError('LETO_LESSON_FAILED', `a pending command failed: ${failure}`);

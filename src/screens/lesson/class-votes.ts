@@ -49,7 +49,7 @@ export class ClassVotes {
     );
   }
 
-  /** Updates the tally and scores for a lesson event. Returns the `voted` event to insert before it, if any. */
+  /** Tracks a lesson event. If it reveals an answer, scores any votes and returns a `voted` event to emit first. */
   follow(event: LessonEvent): readonly LessonEvent[] {
     if (event.type === 'step') {
       this.#votes.clear();

@@ -1,6 +1,6 @@
 /**
- * Checks Raft's safety guarantees (3.2) throughout a lesson, whatever the lesson or the student does. It sees only what
- * nodes report; the full invariant checks are in test/core/sim.
+ * Checks Raft's safety guarantees (dissertation 3.2) throughout a lesson, whatever the lesson or the student does. It
+ * sees only what nodes report; the full invariant checks are in test/core/sim.
  */
 
 import type { LogEntryView } from '../../core/control/index.js';

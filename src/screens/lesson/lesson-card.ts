@@ -22,13 +22,13 @@ export interface LessonCard {
   readonly phase: 'starting' | 'asking' | 'playing' | 'answered' | 'ended';
   /** The panel that must stay visible on a small screen. Null when the step specifies none. */
   readonly look: Look | null;
-  /** Requests of clients up to this `order` belong to hidden steps, and are not drawn. */
+  /** Client requests with a sequence number (`order`) up to this came from hidden setup steps, and are not drawn. */
   readonly hiddenOrder?: number;
   /** The instructions, or the answer once the step is done, in the Markdown subset of prose.ts. */
   readonly text: string;
   readonly question: string;
   readonly choices: readonly CardChoice[];
-  /** True while a choice can be made or changed. */
+  /** True while the student can still pick or change an answer to the step's multiple-choice question. */
   readonly isOpen: boolean;
   /** Whether the student's prediction was right, or the total score at the end. Null without a prediction. */
   readonly verdict: string | null;
@@ -44,9 +44,9 @@ export interface LessonCard {
 export interface CardChoice {
   readonly text: string;
   readonly isChosen: boolean;
-  /** Null until the answer is revealed, and for a poll, which has no right answer. */
+  /** Whether this choice is correct. Null until the answer is revealed, and in a poll, which has no right answer. */
   readonly isRight: boolean | null;
-  /** Null while nobody has voted, and for viewers until the answer is shown. */
+  /** How many viewers picked this choice. Null before any vote, and on viewers' pages until the answer is shown. */
   readonly votes: number | null;
 }
 
@@ -59,11 +59,11 @@ interface CardNews {
 export interface CardAction {
   readonly key: string;
   readonly text: string;
-  /** Null for the action that leaves the lesson. */
+  /** What this control asks the lesson to do, such as `hint` or `back`. Null means leave the lesson. */
   readonly request: LessonRequest | null;
 }
 
-/** The choice, votes and score on a card, which differ between the presenter and each viewer. */
+/** The state of a multiple-choice question as one person sees it: the presenter, or one of the viewers. */
 interface Choosing {
   readonly isOpen: boolean;
   readonly chosen: number | null;
@@ -81,7 +81,7 @@ const nothingChosen: Choosing = {
 type CardBody = Partial<LessonCard> & Pick<LessonCard, 'phase' | 'text' | 'actions'>;
 type GoAction = (text: string) => CardAction;
 
-/** True for the events that begin a new card. */
+/** True for the lesson events that replace the content of the lesson panel, instead of adding to it. */
 function beginsCard(
   event: LessonEvent,
 ): event is LessonEventOf<'step' | 'evidence' | 'newCluster' | 'end'> {
@@ -160,7 +160,7 @@ function stepBody(
     phase: 'asking',
     isOpen: choosing.isOpen,
     commands: commands.map((command) => typedHere(command, view)),
-    // Hide replies in steps that are only read, because their text already describes what the client gets.
+    // Hide Redis replies in discussion steps, whose text already describes what the client gets.
     news: newsIn(since.filter(({ type }) => type !== 'reply' || !step.isDiscussion)),
     actions: [
       go(goText(step, choosing)),

@@ -28,9 +28,9 @@ export interface DeskState {
   readonly predictions: PredictionsByStep;
   /** True once the current lesson has ended and no longer watches its cluster. */
   readonly isOver: boolean;
-  /** Null when there is no current lesson, and while its cluster is starting. */
+  /** The content of the lesson panel. Null when no lesson is open, and while its cluster is starting. */
   readonly card: LessonCard | null;
-  /** Sent only to the presenter, because the notes reveal the answer. */
+  /** The speaker notes for the current step. Sent only to the presenter, because they reveal the answer. */
   readonly notes: readonly PresenterNote[];
   /** The report of the lesson as Markdown, once it has ended. */
   readonly report: string | null;
@@ -68,7 +68,7 @@ interface Visit {
   readonly firstStep: number;
 }
 
-/** How long a step may take to complete after the program has run its command. */
+/** How long a lesson step may take to complete once its command has been run on the student's behalf. */
 const stepTimeoutMs = 120_000;
 
 export class LessonDesk {

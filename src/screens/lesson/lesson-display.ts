@@ -41,7 +41,7 @@ export class LessonDisplay implements LessonUi {
     return this.transcript.events;
   }
 
-  /** Null before the first step. */
+  /** The current content of the lesson panel. Null before the first step. */
   get card(): LessonCard | null {
     return this.#card;
   }
@@ -62,7 +62,7 @@ export class LessonDisplay implements LessonUi {
   }
 
   emit(event: LessonEvent): void {
-    // Discard a `go` pressed before the answer appeared, so that the answer is not skipped.
+    // Discard a request to continue (`go`) made before the step's answer appeared, or it would skip the answer.
     if (event.type === 'evidence' && this.#request === 'go') this.#request = null;
     this.#hideRequests(event);
     for (const added of this.transcript.add(event)) this.#options.onEvent?.(added);
@@ -76,7 +76,7 @@ export class LessonDisplay implements LessonUi {
       this.#hiddenOrder = latestOrderIn(this.#options.view());
   }
 
-  /** Stores the student's request until the runner polls for it. `go` is ignored while a step is playing. */
+  /** Stores a student's request for the lesson runner to poll. Ignores "continue" (`go`) while a step is running. */
   ask(request: LessonRequest): void {
     if (request !== 'go' || this.#card?.phase !== 'playing') this.#request = request;
   }

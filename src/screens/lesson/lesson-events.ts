@@ -24,12 +24,12 @@ export type LessonEvent =
       readonly question: string;
       readonly choices: readonly string[];
       readonly look: Look | null;
-      /** True for a step that is only read: no commands, and an `evidence` event only if it has an answer. */
+      /** True for a text-only step. It has no commands, and emits a result (`evidence`) only if it has an answer. */
       readonly isDiscussion: boolean;
       /** Present when hidden setup steps ran before this step. */
       readonly isPrepared?: true;
       readonly commands: readonly string[];
-      /** True when the step must be run from the lesson's own UI, because it cannot be detected otherwise. */
+      /** True if the step has no visible effect on the cluster, so it only counts when run from the lesson's UI. */
       readonly isDoneHere: boolean;
       /** True when the step's conditions already held when it was first shown. */
       readonly isComplete: boolean;
@@ -46,7 +46,7 @@ export type LessonEvent =
   /** The reason why the step is not complete yet. Emitted when the reason changes. */
   | { readonly type: 'notYet'; readonly why: string }
   | { readonly type: 'hint'; readonly text: string }
-  /** The student's scored prediction. Emitted just before the step's first `evidence` event. */
+  /** The student's scored prediction. Emitted just before the step's result (`evidence`) is first shown. */
   | {
       readonly type: 'predicted';
       readonly number: number;
@@ -54,10 +54,10 @@ export type LessonEvent =
       /** The zero-based index into the step's choices. */
       readonly choice: number;
       readonly text: string;
-      /** Null for a poll, which has no right answer. */
+      /** Whether the prediction was correct. Null for a poll, which has no right answer. */
       readonly isRight: boolean | null;
     }
-  /** How many viewers voted for each choice. Emitted just before the `evidence` event. */
+  /** How many viewers voted for each choice. Emitted just before the step's result (`evidence`). */
   | { readonly type: 'voted'; readonly number: number; readonly votes: readonly number[] }
   | {
       readonly type: 'evidence';

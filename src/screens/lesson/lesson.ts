@@ -121,8 +121,8 @@ export interface CommandAction {
   readonly times: number;
   /** Matches the expected last reply, as redis-cli shows it. */
   readonly expects: RegExp;
-  /** True when the reply arrives only during a later step, which causes it. */
+  /** True if the lesson moves on without the reply, because the command blocks until a later step unblocks it. */
   readonly isDeferred: boolean;
-  /** True when the lesson must see the reply, even if the student sends the command from another terminal. */
+  /** True if the lesson checks the reply, so a student in another terminal needs `leto-cluster send`, not redis-cli. */
   readonly needsReply?: boolean;
 }

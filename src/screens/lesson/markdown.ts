@@ -5,7 +5,7 @@
 
 import { unreachable, withVisibleControls } from '../../core/base/index.js';
 
-/** A string is shown exactly as it is. `prose` was written as Markdown, and keeps its code spans and emphasis. */
+/** Text within a Markdown block. A plain string is fully escaped; `prose` keeps its code spans and emphasis. */
 export type Inline = string | { readonly prose: string };
 
 export type MarkdownBlock =

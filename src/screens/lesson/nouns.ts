@@ -55,7 +55,7 @@ export function nodesCalled(scene: LessonScene, word: string): readonly NodeView
   return scene.view.nodes.filter((node) => node.id === id);
 }
 
-/** Like `nodesCalled`, but returns only the node ids. */
+/** Resolves a selector (`leader`), an alias or a node id to the ids of the nodes that currently match. */
 export function idsCalled(scene: LessonScene, name: string): readonly NodeId[] {
   return nodesCalled(scene, name).map(({ id }) => id);
 }

@@ -95,7 +95,7 @@ function withSafeFile(intent: Intent): Intent {
   return { ...intent, file: /\.(jsonl|ndjson|log|rec)$/i.test(file) ? file : `${file}.jsonl` };
 }
 
-/** Requires `event` to be a plain word: commands are shown for pasting into a shell, and quoting is not portable. */
+/** Rejects a message or timer name that needs quoting: students paste commands into shells, whose quoting differs. */
 function checkHeldName(intent: Intent): void {
   if (!('event' in intent) || /^\w+$/.test(intent.event)) return;
   throw badOption(`${intent.type} needs the number of a message or a node, not ${intent.event}`);

@@ -9,14 +9,14 @@ import type { Play } from './lesson.js';
 import type { LessonCluster } from './lesson-environment.js';
 import { isRoutine } from './message-kinds.js';
 
-/** Pause lengths in slow playback, as numbers of `untilChange` calls, each of which lasts about 50 ms. */
+/** Slow-motion pauses after a notable change, a timer tick and routine traffic, in polls of about 50 ms each. */
 const pauses = { news: 18, timer: 3, routine: 2 } as const;
-/** The first few waves (batches of in-flight messages) always get a long pause: they show the action's effect. */
+/** A step's first few batches of messages always get a long pause, because they show the effect of its command. */
 const openingWaves = 3;
 /** After this many consecutive message batches with only heartbeat traffic, playback stops pausing. */
 const routineWavesMax = 60;
 
-/** In ms of cluster time. A timer more than `nearMs` away counts down visibly, in increments of `sliceMs`. */
+/** A timer due in more than `nearMs` of cluster time is approached in steps of `sliceMs`, to show it counting down. */
 const nearMs = 60;
 const sliceMs = 30;
 const diskMs = 4;
@@ -24,7 +24,7 @@ const diskMs = 4;
 const playMsMax = 12_000;
 /** The shorter time limit for when the student has deviated from the instructions. Enough for two elections. */
 const strayPlayMsMax = 1500;
-/** Charged against the time limit by each wait with no event to release, so idling ends after about two minutes. */
+/** Each idle poll counts as this much of a step's cluster time limit, so a stuck step ends in about two minutes. */
 const idleMs = 5;
 
 /** Stops the cluster's clock if it is running. */
@@ -45,14 +45,14 @@ export class StepPlayback {
   #playMsMax = playMsMax;
   #hasBegun = false;
   #playedMs = 0;
-  /** The current wave: messages that were in flight together, and are delivered with no pause. Null between waves. */
+  /** The numbers of the messages that are being delivered as one batch, with no pause. Null between batches. */
   #wave: ReadonlySet<number> | null = null;
   #waves = 0;
   #routineWaves = 0;
   #pausesLeft = 0;
   #picture = '';
 
-  /** `onBegin` is called on the first call to `advance`. */
+  /** `onBegin` is called once, when this playback first starts to advance the cluster's clock. */
   constructor(cluster: LessonCluster, play: Play, signal: AbortSignal, onBegin = () => {}) {
     this.#cluster = cluster;
     this.#play = play;

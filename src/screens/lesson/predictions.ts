@@ -17,7 +17,7 @@ export class Predictions {
   #chosen: number | null = null;
   #isOpen = false;
 
-  /** True while the student can choose. */
+  /** True while the student can still pick or change a prediction for the current step. */
   get isOpen(): boolean {
     return this.#isOpen;
   }
@@ -48,7 +48,7 @@ export class Predictions {
     return true;
   }
 
-  /** Updates the state for a lesson event. Returns the `predicted` event to insert before it, if any. */
+  /** Tracks a lesson event. If it reveals an answer, returns the student's `predicted` event, if any, to emit first. */
   follow(event: LessonEvent): readonly LessonEvent[] {
     if (event.type === 'step') {
       this.#step = event;
@@ -103,7 +103,7 @@ export function scoreOf(events: readonly LessonEvent[]): Score {
   return { right: marks.filter(Boolean).length, made: marks.length };
 }
 
-/** Null when nothing was predicted. */
+/** Formats a score, such as "2 of 3 predictions right". Returns null if the student made none. */
 export function scoreText({ right, made }: Score): string | null {
   if (made === 0) return null;
   return `${right} of ${made} ${made === 1 ? 'prediction' : 'predictions'} right`;

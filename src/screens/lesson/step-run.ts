@@ -17,7 +17,7 @@ import { abortable, type SceneReader } from './scene-reader.js';
 import { StudentProgress } from './student-progress.js';
 
 export interface LessonOptions {
-  /** True when the program performs every step, even one that is already complete. */
+  /** True if every step is performed automatically (`--auto`), even one whose goal is already met. */
   readonly isAuto: boolean;
   /** How long one step may take, from when the program starts to perform it (milliseconds). */
   readonly stepTimeoutMs: number;
@@ -37,15 +37,15 @@ export class StepRun {
   readonly #ui: LessonUi;
   readonly #options: LessonOptions;
   readonly #student: StudentProgress;
-  /** The replies to the commands that the program (not the student) sent in this step. */
+  /** The replies to the Redis commands that were sent on the student's behalf in this step. */
   #replies: string[] = [];
   /** Advances the cluster's clock. Null unless the step is playing. */
   #playback: StepPlayback | null = null;
   /** The step's actions as resolved when the step was first shown. */
   #firstActions: readonly Action[] = [];
-  /** True once the program has performed the step. */
+  /** True once the step's actions have been run on the student's behalf. */
   #isPerformed = false;
-  /** True while the program has been asked to perform the step's actions but has not yet done so. */
+  /** True while the step's actions are waiting to be run on the student's behalf. */
   #isDue = false;
   /** The wall-clock deadline for completing the step. Null while waiting for the student. */
   #deadlineMs: number | null = null;
@@ -83,7 +83,7 @@ export class StepRun {
     const scene = isDiscussion ? await this.#read() : await this.#untilComplete();
     if (scene === null) return this.#requested ?? 'repeat';
     if (play !== null) await stopTime(this.#reader.cluster);
-    // Await pending writes only if time runs: with it stopped they never time out, and reply in a later step.
+    // Await earlier steps' pending writes only if the clock runs. If not, they cannot time out, and finish later.
     else if (scene.view.speed > 0) await this.#awaitDeferred(deferred);
     const isSilent = isFrame || (isDiscussion && answer === '' && choices.length === 0);
     if (!isSilent) this.#showEvidence(scene);
@@ -175,7 +175,7 @@ export class StepRun {
     }
   }
 
-  /** With time stopped, even an already complete step waits for the student, so that its question is not skipped. */
+  /** Whether a step whose goal is met may end. With time stopped someone must act first, or its question is skipped. */
   #mayEnd(): boolean {
     if (this.#isPerformed || this.#options.isAuto) return this.#isPerformed;
     return this.#step.play === null || this.#student.hasActed;
@@ -251,13 +251,13 @@ export class StepRun {
     this.#requested = request;
     if (request === 'hint') this.#ui.emit({ type: 'hint', text: this.#hintText() });
     if (request !== 'go') return;
-    // Each `go` starts a new attempt, except during playback. With `--auto` there is only one attempt.
+    // "Continue" (`go`) tries to perform the step, unless it is already playing. `--auto` gets only one attempt.
     if (this.#playback && this.#step.isFrame) this.#playback.hurry();
     else if (!this.#playback && !(this.#options.isAuto && this.#deadlineMs !== null))
       this.#begin(true);
   }
 
-  /** Starts the step's deadline and playback. With `isDue`, the program first performs the step's actions. */
+  /** Starts the step's timeout and its control of the clock. `isDue` first runs its actions for the student. */
   #begin(isDue: boolean): void {
     const { play, isFrame } = this.#step;
     const { stepTimeoutMs, signal } = this.#options;
@@ -296,7 +296,7 @@ export class StepRun {
     }
   }
 
-  /** Performs the step's outstanding or repeated actions, or waits for the cluster if there are none. */
+  /** Runs the step's remaining or repeating actions for the student. With none to run, waits for the cluster. */
   async #performIfDue(scene: LessonScene): Promise<void> {
     this.#checkDeadline(this.#deadlineMs ?? 0);
     // Stop time in case the user resumed it, or the state that completes the step could be missed.
@@ -316,7 +316,7 @@ export class StepRun {
     } else if (!this.#hasNewMessages(scene)) await this.#wait();
   }
 
-  /** True if a message was sent after `view` was read. It may complete the step, so check before delivering it. */
+  /** True if a node has sent a message since `view`. A step may be waiting to see it in flight, so deliver it later. */
   #hasNewMessages({ view }: LessonScene): boolean {
     const seen = view.held.map(heldName);
     const { held } = this.#reader.cluster.view();
@@ -325,7 +325,7 @@ export class StepRun {
 
   async #wait(): Promise<void> {
     if (!this.#playback) return this.#reader.cluster.untilChange(true);
-    // Extend the deadline: playback has its own limit in cluster time, which a slow or sleeping machine cannot use up.
+    // Renew the wall-clock deadline on progress, so a slow or sleeping machine is limited only by cluster time.
     if (await this.#playback.advance()) {
       this.#deadlineMs = performance.now() + this.#options.stepTimeoutMs;
     }

@@ -38,21 +38,21 @@ export class StudentProgress {
     const written = isWaiting ? entriesIn(view) - this.#entries : 0;
     this.#entries = entriesIn(view);
     this.#count += actions.length > 0 ? this.#commands.size - known : Math.max(0, written);
-    // A reply alone does not count as acting, because it may answer a command from an earlier step.
+    // Receiving a reply is not an action by the student: it may answer a command from an earlier step.
     this.#hasActed ||= written > 0 || actions.some(({ reply }) => reply === null);
     return actions.length > 0 || written > 0;
   }
 
   /**
-   * True when the student has run at least as many commands, of any kind, as there are `actions`. The count ends at the
-   * first Redis command that blocks on its reply, because time must advance before the student can continue.
+   * True once the student has run as many commands, of any kind, as the step has `actions`. Actions after the first
+   * Redis command that waits for its reply are not required, because the clock must advance before they can run.
    */
   isEnoughFor(actions: readonly Action[]): boolean {
     const waiting = actions.findIndex((action) => action.type === 'command' && !action.isDeferred);
     return this.#count > 0 && this.#count >= (waiting < 0 ? actions.length : waiting + 1);
   }
 
-  /** True when the student has run the command for the first action, or there are no actions. */
+  /** Whether the student is following the instructions: has run the step's first suggested command, if it has any. */
   isOnPath([first]: readonly Action[], view: ClusterView): boolean {
     return !first || this.hasDone(first, view);
   }
@@ -61,7 +61,7 @@ export class StudentProgress {
     return this.#commands.has(typedHere(shellCommandOf(action, view), view));
   }
 
-  /** Returns the actions that the student has not done. Each recorded command cancels an action only once. */
+  /** Returns the step's actions that the student has not run. Consumes each matching command, so it counts once. */
   takeRest(actions: readonly Action[], view: ClusterView): readonly Action[] {
     return actions.filter(
       (action) => !this.#commands.delete(typedHere(shellCommandOf(action, view), view)),

@@ -7,7 +7,7 @@ import type { WebSocket } from 'ws';
 import type { ClusterHandle, Telemetry } from '../../core/control/index.js';
 import type { ServerMessage } from './protocol.js';
 
-/** Changes are sent in batches, at this interval. */
+/** The interval at which batched changes of the cluster view are sent to the browsers. */
 const batchIntervalMs = 50;
 /** A batch with this many changes is replaced by a full view, which is smaller. */
 const batchMax = 2000;

@@ -61,7 +61,7 @@ function refusalOf(request: IncomingMessage, host: string): Refusal | null {
 }
 
 /**
- * Starts listening, and returns the origin for browsers, such as `http://127.0.0.1:8080`.
+ * Starts listening, and returns the server's base URL, such as `http://127.0.0.1:8080`.
  * @throws {LetoError} LETO_PORT_TAKEN; LETO_BAD_OPTION if `host` is not an address of this machine
  */
 export async function listenOn(http: Server, host: string, port: number): Promise<string> {

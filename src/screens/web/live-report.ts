@@ -8,7 +8,9 @@ export const recordingBytesMax = 64 * 1024 ** 2;
 
 const readingPolicy = "default-src 'none'; style-src 'unsafe-inline'";
 
-/** `report` is the HTML that src/engines/recording made from `recording`. With a null recording, it stays static. */
+/**
+ * Embeds `recording` and a player in the HTML `report` made from it. With a null recording, the report stays static.
+ */
 export function liveReport(report: string, recording: string | null): PageDocument {
   if (recording === null) return { html: report, policy: readingPolicy };
   const { script, style } = pageParts();

@@ -13,7 +13,7 @@ const builtFolder = packageFile('dist/app/web/');
 
 export interface PageDocument {
   readonly html: string;
-  /** The Content-Security-Policy that allows this document, and nothing else. */
+  /** The Content-Security-Policy for `html`, which allows only what that document needs. */
   readonly policy: string;
 }
 

@@ -44,7 +44,7 @@ const request = v.variant('type', [
   v.object({ type: v.literal('lesson'), number: whole, wish: lessonRequest }),
 ]);
 
-/** Parses a `hello` message, or returns null. The token is optional, because another version may not send one. */
+/** Parses a page's `hello` message, or returns null. The token is optional: other protocol versions may omit it. */
 export function readGreeting(text: string): Required<Greeting> | null {
   return read(greeting, text);
 }

@@ -14,7 +14,7 @@ export interface ViewerAddresses {
 const virtualInterface =
   /^(?:docker|br-|bridge|veth|virbr|vmnet|vmware|vbox|virtualbox|u?tun|tap|wg|tailscale|zt)/i;
 
-/** `host` is the one that the user gave, and `bound` the address that the server listens on. */
+/** Returns the URLs for read-only viewers. `host` is as the user gave it, and `bound` is the listening address. */
 export function viewerAddresses(
   host: string,
   bound: Address,

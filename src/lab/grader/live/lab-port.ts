@@ -11,12 +11,12 @@ import { liveLimits } from './live-limits.js';
 
 export const labHost = '127.0.0.1';
 
-/** Well above the lab's own limits, so that most oversized commands still parse and get a specific error. */
+/** The RESP decoder's limits. Well above the lab's own, so most oversized commands parse and get a specific error. */
 const decodedLimits = { argumentCountMax: 32, argumentBytesMax: 64 * 1024 };
 
 const tooLarge = `ERR Protocol error: the command is too large; a node of the lab has only GET and SET, of at most ${liveLimits.textBytesMax} bytes`;
 
-/** Rewords size errors: the decoder assumes that lowered limits mean an unauthenticated client. */
+/** Builds the reply to a RESP error. The decoder blames our low size limits on missing AUTH, so that is reworded. */
 function protocolError(error: string): Reply {
   return errorReply(error.includes('unauthenticated') ? tooLarge : error);
 }

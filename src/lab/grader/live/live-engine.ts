@@ -30,7 +30,10 @@ export class LiveEngine {
     this.#planner = new Planner(board);
   }
 
-  /** Returns the nodes that the intent named or affected. @throws {LetoError} */
+  /**
+   * Performs a user action, such as a kill, and returns the nodes that it named or affected.
+   * @throws {LetoError}
+   */
   *act(given: Intent): LabTask<readonly NodeId[]> {
     const plan = this.#planner.plan(given);
     for (const order of plan.orders) yield* this.#carryOut(order);

@@ -35,7 +35,7 @@ const refreshMs = 100;
 
 export class LiveLab implements HostedCluster {
   readonly isTemporary = true;
-  /** An empty folder that the control socket records. The lab's disks are in memory. */
+  /** The data folder that the control socket records for this cluster. It stays empty: lab disks are in memory. */
   readonly dataDir: string;
   readonly #plan: LivePlan;
   readonly #news = new EventEmitter<{ change: [Telemetry]; lines: [string, readonly string[]] }>();
@@ -163,7 +163,7 @@ export class LiveLab implements HostedCluster {
     });
   }
 
-  /** Resets the clock afterwards: the action may change the speed or step, and process startup time must not count. */
+  /** Runs a user action, then resyncs the clock: speed or time may have changed, and process startup must not count. */
   async #act(intent: Intent): Promise<readonly string[]> {
     try {
       return await this.#carryOut(this.#engine.act(intent));

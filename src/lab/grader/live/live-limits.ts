@@ -1,13 +1,15 @@
 /** The limits of `lab up`. docs/teaching/lab-up.md lists them. */
 
 export const liveLimits = {
-  /** Logs must stay short: there are no snapshots, a restart sends the log as one line, and checks scan all of it. */
+  /**
+   * Entries per log. Low, as there are no snapshots, a restart sends the log as one line, and checks scan all of it.
+   */
   logEntriesMax: 10_000,
   /** The total size of the keys and values in the log. */
   logBytesMax: 1024 * 1024,
   /** The size of a single key or value. */
   textBytesMax: 1024,
-  /** The open connections of one port. Each has one request in progress. */
+  /** The maximum number of client connections per node. Each runs one request at a time. */
   connectionsMax: 64,
   /** Pending requests across all nodes, including those of clients that have disconnected. */
   requestsMax: 256,

@@ -46,7 +46,7 @@ function* answerTo(input: LabInput): LabTask<LabAnswer | ProgramFault> {
   return yield input;
 }
 
-/** Appends the error line from stderr to the text. It may start or end a traceback, depending on the language. */
+/** Adds the stderr line that names the error to the fault's text. Its place in a traceback varies by language. */
 function withExcerpt(fault: ProgramFault): ProgramFault {
   const lines = fault.stderr.split('\n').filter((line) => line.trim() !== '');
   const line = lines.findLast((one) => /^\S*(error|exception|panic)\b/i.test(one)) ?? lines.at(-1);

@@ -32,7 +32,7 @@ interface Waiting {
   /** The original request. `asked.node` is the node that the client is connected to. */
   readonly asked: RequestStep;
   readonly answer: (reply: Reply) => void;
-  /** Null until the first `settle`, because the virtual clock of an idle cluster is stale when a request arrives. */
+  /** When the request times out. Set by `settle`, not on arrival, when an idle cluster's virtual clock is stale. */
   deadlineMs: number | null;
   notBeforeMs: number;
   sent: { readonly node: string; readonly term: number; readonly client: string } | null;
@@ -89,7 +89,7 @@ export class LiveRequests {
     return null;
   }
 
-  /** Replies to the requests that have completed in `turns`, failed or timed out. */
+  /** Replies to each waiting client whose request has failed, timed out, or been answered by a node in `turns`. */
   settle(turns: readonly LabTurn[], routes: Routes): void {
     for (const request of this.#waiting) {
       request.deadlineMs ??= routes.moment.nowMs + liveLimits.replyMsMax;
@@ -101,7 +101,7 @@ export class LiveRequests {
     }
   }
 
-  /** Reserves log space or returns an OOM error. Reads are logged too, so writes stop at half to leave them room. */
+  /** Reserves log space for a request, or returns an OOM error. SETs may fill only half, as GETs are logged too. */
   #takeRoom(asked: RequestStep, leader: LabNodeState): Reply | null {
     const share = asked.type === 'set' ? 0.5 : 1;
     const [entriesMax, bytesMax] = [liveLimits.logEntriesMax, liveLimits.logBytesMax];
@@ -131,7 +131,7 @@ function nodeIn({ moment }: Routes, id: string): LabNodeState | undefined {
   return moment.nodes.find((node) => node.id === id && node.isRunning);
 }
 
-/** Finds the reachable leader of node `id`'s own term. A deposed leader therefore takes the request itself. */
+/** Returns who serves a request at node `id`: itself if it thinks it leads, else its term's leader if reachable. */
 function leaderFor(id: string, routes: Routes): LabNodeState | null {
   const origin = nodeIn(routes, id);
   if (!origin || routes.isPaused(id)) return null;

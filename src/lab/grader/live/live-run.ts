@@ -28,9 +28,9 @@ import { LiveLinks } from './live-links.js';
 import { LiveRequests, type Routes } from './live-requests.js';
 
 interface StepOptions {
-  /** Called once a node has handled a client request, before its output is searched for the reply. */
+  /** Called once a node has handled a client request, in time to note the client id before replies are matched. */
   readonly onSent?: (turn: LabTurn) => void;
-  /** Whether a kill step is shown as killed or as stopped. */
+  /** The event that the UIs show for a kill step. The lab implements the user's `stop` as a kill too. */
   readonly end?: 'killed' | 'stopped';
 }
 
@@ -63,7 +63,7 @@ export class LiveRun implements Routes {
     return [...this.#harms.values()];
   }
 
-  /** When `advance` next has something to do. Infinity when only a user or a client can change that. */
+  /** The virtual time of the next message, timer or request to handle. Infinity if nothing is scheduled. */
   get dueAtMs(): number {
     const due = this.#board.view.speed > 0 ? this.#dueStep() : null;
     return Math.min(due?.atMs ?? Number.POSITIVE_INFINITY, this.#requests.dueAtMs(this));
@@ -128,7 +128,7 @@ export class LiveRun implements Routes {
     this.#links.delay(message, this.moment.messages);
   }
 
-  /** Publishes the current timers and, while time is stopped, the pending events. */
+  /** Sends the UIs the nodes' timers and, while time is stopped, the list of pending messages and timeouts. */
   refresh(): void {
     this.#board.see({ step: null, isSkipped: true, turns: [], message: null, after: this.moment });
     const isStopped = this.#board.view.speed === 0;
@@ -167,7 +167,7 @@ export class LiveRun implements Routes {
   }
 }
 
-/** Twice the limit for client requests, to leave room for the no-op entries of new leaders. */
+/** A node fails if its log outgrows this. Twice the length at which clients are refused, to leave room for no-ops. */
 const entriesMax = 2 * liveLimits.logEntriesMax;
 
 /** Fails a node whose log grows without bound. Client requests are refused long before they could cause that. */

@@ -11,7 +11,7 @@ import { stepsOfText } from './step-text.js';
 export interface ChallengeAttempt {
   /** All steps of the run, including the challenge's scripted opening. */
   readonly records: readonly StepRecord[];
-  /** The position in `records` at which the player takes over. So their step n is at `start + n`. */
+  /** The index in `records` of the last scripted setup step. The player's nth step is at `start + n`. */
   readonly start: number;
   readonly harms: readonly Harm[];
   /** The first violation that meets the challenge's goal. */

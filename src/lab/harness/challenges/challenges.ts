@@ -8,7 +8,7 @@ export interface Challenge {
   /** The removed rule, quoted from the paper. */
   readonly rule: string;
   readonly section: string;
-  /** What the nodes do without the rule. */
+  /** Tells the player how the nodes behave now that the challenge's Raft rule is removed. */
   readonly instead: string;
   readonly goal: 'lost-write' | 'no-progress';
   /** Each hint gives away more than the one before. */

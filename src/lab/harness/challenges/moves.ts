@@ -4,12 +4,12 @@ import { nameOfMessage } from '../cluster/network.js';
 import type { LabMoment, LabNodeState, WaitingMessage } from '../cluster/state.js';
 import type { CalmStep, LabStep } from '../cluster/steps.js';
 
-/** Each move is null where it does not apply. */
+/** Maps the name of each move to the step that performs it, or to null if the move is not possible now. */
 type Moves<Name extends string> = Readonly<Record<Name, LabStep | null>>;
 
 export const letTimeRun: CalmStep = { type: 'calm', goal: 'leader' };
 
-/** Only a leader is offered a write, because the others refuse it. Each write has a new value. */
+/** Returns the player's moves for a node. Only leaders accept writes, so only they get one, each with a new value. */
 export function nodeMoves(
   { calls }: LabMoment,
   { id: node, isRunning, role }: LabNodeState,

@@ -9,11 +9,11 @@ import { type ChallengeAttempt, playChallenge } from './attempt.js';
 import type { Challenge } from './challenges.js';
 
 interface RestoredAttempt extends ChallengeAttempt {
-  /** `step` is a position in `records`. Null when the rule has not mattered yet. */
+  /** The first outcome that restoring the Raft rule changes, with its index in `records`. Null if there is none. */
   readonly difference: { readonly step: number; readonly text: string } | null;
 }
 
-/** The node properties to compare, most informative first. Timers are omitted, because random ones always differ. */
+/** What to compare with and without the Raft rule, most telling first. Omits timers, as random ones always differ. */
 const aspects: readonly ((node: LabNodeState) => string)[] = [
   ({ role }) => (role === 'leader' ? 'is leader' : 'is not leader'),
   ({ isRunning, role }) => (isRunning ? `is ${role}` : 'is dead'),

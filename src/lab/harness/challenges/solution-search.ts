@@ -11,14 +11,14 @@ import { challengeTrace, isGoalOf } from './attempt.js';
 import type { Challenge } from './challenges.js';
 import { challengeStepsMax } from './step-text.js';
 
-/** Search budgets from the player's position and from scratch. Counted in node inputs, as tries vary in length. */
+/** How many node inputs to spend searching from the player's position, and from scratch. Tries vary in length. */
 const inputsMax = { onward: 300_000, anew: 1_000_000 } as const;
-/** The extra budget for finding a shorter solution after the first, because shrinking leaves some detours. */
+/** Node inputs to spend seeking a shorter solution once one is found, as minimizing it leaves some detours. */
 const inputsForShorter = 25_000;
 const inputsPerSlice = 200;
 
 export interface FoundSolution {
-  /** All steps after the opening. */
+  /** The steps that solve the challenge, excluding its scripted setup steps. */
   readonly steps: readonly LabStep[];
   /** How many of the first `steps` were made by the player. */
   readonly keptSteps: number;

@@ -68,7 +68,7 @@ export class LabCluster {
     return turns;
   }
 
-  /** Returns null when the step does not apply now. */
+  /** Runs one step. Returns null if it is impossible now, for example because its node is dead or its message gone. */
   *take(step: PlainStep): LabTask<StepEffect | null> {
     if (step.type === 'deliver') return yield* this.#deliver(step);
     if (step.type === 'drop') {
@@ -160,7 +160,7 @@ export class LabCluster {
       if (sent.type === 'ClientReply') this.#answerCall(dest, sent);
       else this.#network.add({ src: before.id, dest, body: sent }, this.#nowMs);
     }
-    // Object.assign is faster here: an object spread took about 17 % of a search's time.
+    // Object.assign is faster than an object spread, which took about 17 % of the time of a search for failures.
     return Object.assign(begun, { sent: answer.messages, after, fault: null });
   }
 

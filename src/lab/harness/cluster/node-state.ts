@@ -1,4 +1,4 @@
-/** Computes the harness's copy of a node's state after each answer and after a kill. */
+/** Updates the harness's copy of a node's state when the node has handled an input or is killed. */
 
 import type { DoneBody, LabDisk, LabInput, ProgramFault } from './protocol.js';
 import type { LabNodeState } from './state.js';

@@ -22,7 +22,7 @@ export type LabCommand =
 
 export interface LabEntry {
   readonly term: number;
-  /** Null is a no-op. */
+  /** The client's command, or null for a no-op entry. */
   readonly command: LabCommand | null;
 }
 
@@ -63,8 +63,8 @@ export interface AppendEntriesReplyBody {
   readonly term: number;
   readonly success: boolean;
   /**
-   * With `success`: `prevLogIndex` plus the number of entries that arrived. Figure 2 has no such field, because
-   * the reply to an RPC is known to belong to its request.
+   * On success, the request's `prevLogIndex` plus the number of entries received. Figure 2 of the Raft paper has no
+   * such field, because an RPC pairs each reply with its request. The lab's messages do not.
    */
   readonly matchIndex?: number | null;
 }
@@ -108,7 +108,7 @@ export interface LabInput extends Envelope<InputBody> {
 
 export type LabRole = 'follower' | 'candidate' | 'leader';
 
-/** The body of the line that closes a node's answer. */
+/** The last message that a node writes in response to each input. It reports the node's new state. */
 export interface DoneBody {
   readonly type: 'Done';
   readonly role: LabRole;
@@ -139,7 +139,7 @@ export interface LabAnswer {
 /** Describes why a program gave no usable answer. */
 export interface ProgramFault {
   readonly fault: 'crash' | 'hang' | 'garbage' | 'flood' | 'protocol' | 'nondeterminism';
-  /** What the node did, and what to do about it, as whole sentences. */
+  /** The error message for the student, in full sentences: what the node did wrong, and how to fix it. */
   readonly text: string;
   readonly stderr: string;
 }

@@ -35,7 +35,7 @@ export interface WaitingMessage extends Envelope<PeerBody> {
   readonly sentAtMs: number;
 }
 
-/** A client's request. `sentInTurn` and `answeredInTurn` are logical timestamps that order it among the others. */
+/** A client request and its reply. `sentInTurn` and `answeredInTurn` are logical times, counted in node inputs. */
 export interface LabCall {
   readonly node: string;
   readonly command: LabCommand;
@@ -46,7 +46,7 @@ export interface LabCall {
 
 /** One input to one node, and its result. */
 export interface LabTurn {
-  /** Counts from 1 in each run. */
+  /** The sequence number of this input among all node inputs of the run, starting at 1. */
   readonly number: number;
   readonly atMs: number;
   readonly input: LabInput;

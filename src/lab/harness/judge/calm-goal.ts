@@ -6,7 +6,7 @@ import type { CalmStep, RequestStep } from '../cluster/steps.js';
 
 /** The key that the liveness check writes. No other step uses it, so this write cannot mask a lost one. */
 const calmKey = 'calm';
-/** After this long without success, the client asks again. */
+/** The liveness check resends a client request that has not succeeded after this long. */
 const retryMs = 500;
 
 /** The running leader of the highest term. */
@@ -37,7 +37,7 @@ export class CalmGoal {
     for (const key of keys) this.#requests.push({ key, isWrite: false });
   }
 
-  /** Call with the cluster state after every step of the fault-free period. */
+  /** Whether the cluster has made the progress that the liveness check requires. Stateful: call after every step. */
   isReached(moment: LabMoment): boolean {
     const leader = labLeaderOf(moment);
     this.#hadLeader ||= leader !== null;
@@ -46,7 +46,7 @@ export class CalmGoal {
     return this.#requests.length === 0 && this.#behind(moment).length === 0;
   }
 
-  /** Returns the request that the client makes now, if any. */
+  /** Returns the SET or GET that the liveness check should send to the leader now, or null. */
   request(moment: LabMoment): RequestStep | null {
     const leader = labLeaderOf(moment);
     const [next] = this.#requests;

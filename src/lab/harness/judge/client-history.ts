@@ -22,7 +22,7 @@ function operationOf(
     expected: null,
     ok: reply?.ok ? true : null,
     result: command.op === 'set' ? 'OK' : read,
-    // Doubling the timestamps orders a request strictly before a reply that was sent immediately.
+    // Double the logical times and add 1, so that a request that is answered at once still ends after it starts.
     startNs: 2 * sentInTurn,
     endNs: 2 * (answeredInTurn ?? sentInTurn) + 1,
   };
@@ -36,7 +36,7 @@ function callText({ command, node, reply }: LabCall): string {
 }
 
 export function judgeCalls(calls: readonly LabCall[]): HarmSeen[] {
-  // Skip the check once old requests have been discarded: a read of a discarded write would look wrong.
+  // Skip the check if the history no longer starts at the first client, c1: reads of evicted writes would look wrong.
   if (calls[0]?.command.client !== 'c1') return [];
   const seen = calls.filter(({ command, reply }) => command.op === 'set' || reply?.ok);
   const verdict = judge(seen.map(operationOf), bounds);

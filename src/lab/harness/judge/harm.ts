@@ -46,7 +46,7 @@ export type Guarantee = keyof typeof guarantees;
 
 export interface Harm {
   readonly guarantee: Guarantee;
-  /** What happened, as whole sentences. May quote a node's output. */
+  /** Describes how the guarantee was broken, in full sentences. May quote a node's output. */
   readonly text: string;
   /** The index in the run's `records` of the step that broke the guarantee. */
   readonly step: number;
@@ -56,9 +56,9 @@ export interface Harm {
 
 /** One step as it happened. The first record of a run is the start of the nodes, so the steps count from 1. */
 export interface StepRecord {
-  /** Null in the first record, which describes the start of the nodes. */
+  /** The step that ran. Null in a run's first record, which describes the nodes' startup. */
   readonly step: LabStep | null;
-  /** True when the step did not apply, and so did nothing. */
+  /** True if the step was impossible and did nothing, such as delivering a message that is not in flight. */
   readonly isSkipped: boolean;
   readonly turns: readonly LabTurn[];
   /** The message that the step delivered or dropped. */
@@ -71,20 +71,20 @@ export interface LikelyCause {
   /** The step's index in the run's `records`. */
   readonly step: number;
   readonly node: string;
-  /** What the node did, as whole sentences. */
+  /** Describes how the node broke the Raft rule, in full sentences. */
   readonly text: string;
-  /** The rule, as whole sentences. */
+  /** States the Raft rule that the node broke, in full sentences. */
   readonly rule: string;
   /** The section of the Raft paper, such as `5.4.1`. */
   readonly section: string;
 }
 
-/** A shrunk run that breaks a guarantee. It can be printed and replayed without the student's program. */
+/** A minimized run that breaks a guarantee. It can be printed and replayed without the student's program. */
 export interface LabFailure {
   readonly trace: LabTrace;
   readonly records: readonly StepRecord[];
   readonly harm: Harm;
   readonly cause: LikelyCause | null;
-  /** The number of steps before shrinking. */
+  /** The number of steps that the failing run had when it was found, before it was minimized. */
   readonly stepsFound: number;
 }

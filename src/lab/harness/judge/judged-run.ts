@@ -10,7 +10,9 @@ import { judgeCalls } from './client-history.js';
 import type { Harm, StepRecord } from './harm.js';
 import { type HarmSeen, SafetyJudge } from './safety-judge.js';
 
-/** A fault-free period ends after `calmMs` or `calmTimeoutsMax` of the longest election timeout, whichever is later. */
+/**
+ * A liveness check gives up after `calmMs`, or `calmTimeoutsMax` times the longest election timeout if that is more.
+ */
 const calmMs = 5000;
 const calmTimeoutsMax = 16;
 /** Ends a fault-free period in which the nodes exchange messages forever. */
@@ -36,7 +38,7 @@ export class JudgedRun {
     return this.#records;
   }
 
-  /** The violations, in order. A guarantee is listed once, and again only when it first loses an acknowledged write. */
+  /** The violations so far, in order. Per guarantee: the first, and the first that loses an acknowledged write. */
   get harms(): readonly Harm[] {
     return this.#harms;
   }
@@ -46,7 +48,7 @@ export class JudgedRun {
     return { nodes: this.#cluster.ids.length, seed: this.#seed, steps };
   }
 
-  /** True once a program has failed. No further step applies. */
+  /** True once a node's program has failed, such as by crashing or hanging. All later steps are skipped. */
   get isBroken(): boolean {
     return this.#harms.some(({ guarantee }) => guarantee === 'program');
   }
@@ -95,7 +97,7 @@ export class JudgedRun {
     return effect;
   }
 
-  /** Records a liveness failure, unless no majority is running, in which case Raft promises no progress. */
+  /** Records a liveness failure, but only if a majority is running: Raft promises no progress otherwise. */
   #stalled(text: string): void {
     const { nodes } = this.moment;
     if (2 * nodes.filter(({ isRunning }) => isRunning).length <= nodes.length) return;

@@ -40,12 +40,12 @@ function hasChanged({ before, after, input, sent }: LabTurn): boolean {
 export class SafetyJudge {
   readonly #leaders = new Map<number, string>();
   readonly #decisions = new Map<number, Decision>();
-  /** A cache per node: its last seen log, and the length of the prefix that matches `#decisions`. */
+  /** Caches each node's last seen log, and how many of its leading entries match those known to be committed. */
   readonly #sound = new Map<string, { log: readonly LabEntry[]; length: number }>();
 
   /** Returns the violations after one step. A violation is reported again for as long as it persists. */
   judge(turns: readonly LabTurn[], moment: LabMoment): HarmSeen[] {
-    // Skip the checks if nothing changed. A kill has empty `turns` but may lose unpersisted state, so it is checked.
+    // Skip the checks if the inputs changed nothing. A kill has no inputs but may lose unpersisted state, so check it.
     if (turns.length > 0 && !turns.some(hasChanged)) return [];
     const findings = turns.flatMap((turn) => [
       ...this.#secondLeader(turn.after),
@@ -62,7 +62,7 @@ export class SafetyJudge {
     return findings;
   }
 
-  /** Returns the length of the log prefix that matches `#decisions`. Checks skip that prefix to keep long runs fast. */
+  /** Counts a log's leading entries that match those known to be committed. Checks skip them, for speed. */
   #soundLength({ id, log }: LabNodeState): number {
     const known = this.#sound.get(id) ?? { log, length: 0 };
     let length = known.log === log ? known.length : 0;

@@ -17,18 +17,18 @@ export class PaperRaft extends LabNode {
   votes = new Set<string>();
   store = new Map<string, string>();
 
-  // All servers
+  // Rules for all servers (Raft paper, Figure 2)
 
   onStart(): void {
     this.resetElectionTimer();
   }
 
-  /** Timeouts are random, so that one node usually times out well before the others (5.2). */
+  /** Timeouts are random, so that one node usually times out well before the others (Raft paper 5.2). */
   resetElectionTimer(): void {
     this.setElectionTimer(150 + 150 * this.random);
   }
 
-  /** A node that sees a higher term adopts it and becomes a follower (5.1). */
+  /** A node that sees a higher term adopts it and becomes a follower (Raft paper 5.1). */
   observeTerm(term: number): void {
     if (term <= this.currentTerm) return;
     this.currentTerm = term;
@@ -38,7 +38,7 @@ export class PaperRaft extends LabNode {
     this.persistVote();
   }
 
-  /** The vote must survive a restart, or the node could vote twice in one term (5.2). */
+  /** The vote must survive a restart, or the node could vote twice in one term (Raft paper 5.2). */
   persistVote(): void {
     this.persist('currentTerm', 'votedFor');
   }
@@ -59,7 +59,7 @@ export class PaperRaft extends LabNode {
     }
   }
 
-  // Elections (5.2)
+  // Rules for elections (Raft paper 5.2)
 
   onElectionTimeout(): void {
     this.observeTerm(this.currentTerm + 1);
@@ -88,7 +88,7 @@ export class PaperRaft extends LabNode {
     this.send(from, { type: 'RequestVoteReply', term: this.currentTerm, voteGranted });
   }
 
-  /** The later last term wins, and with equal terms the longer log (5.4.1). */
+  /** Whether the candidate's log is at least as up to date as ours: by last term, then length (Raft paper 5.4.1). */
   isUpToDate({ lastLogTerm, lastLogIndex }: RequestVoteBody): boolean {
     const ownTerm = this.termAt(this.lastLogIndex);
     return lastLogTerm > ownTerm || (lastLogTerm === ownTerm && lastLogIndex >= this.lastLogIndex);
@@ -112,7 +112,7 @@ export class PaperRaft extends LabNode {
     this.onHeartbeatTimeout();
   }
 
-  // Followers (5.3)
+  // Rules for followers (Raft paper 5.3)
 
   onAppendEntries(from: string, request: AppendEntriesBody): void {
     this.observeTerm(request.term);
@@ -133,12 +133,12 @@ export class PaperRaft extends LabNode {
     this.send(from, { ...reply, success: true, matchIndex });
   }
 
-  /** The consistency check: logs that agree in one entry agree in all before it. */
+  /** The AppendEntries consistency check. Logs with the same term at an index are identical up to that index. */
   hasPreviousEntry({ prevLogIndex, prevLogTerm }: AppendEntriesBody): boolean {
     return this.termAt(prevLogIndex) === prevLogTerm;
   }
 
-  /** Only a conflict removes entries, because the request may be older than the rest of the log. */
+  /** Appends entries, truncating the log only on a term conflict: a delayed request must not remove newer entries. */
   storeEntries(prevLogIndex: number, entries: readonly LabEntry[]): void {
     for (const [at, entry] of entries.entries()) {
       const index = prevLogIndex + 1 + at;
@@ -148,9 +148,9 @@ export class PaperRaft extends LabNode {
     }
   }
 
-  // Leaders (5.3, 5.4)
+  // Rules for leaders (Raft paper 5.3, 5.4)
 
-  /** A read goes through the log too, because a leader may have been replaced without knowing it (8). */
+  /** Logs reads as well as writes, as a leader may have been replaced without knowing it (Raft paper, section 8). */
   onClientRequest(command: LabCommand): void {
     if (this.role !== 'leader') {
       this.send(command.client, { type: 'ClientReply', ok: false, leaderId: this.leaderId });
@@ -194,7 +194,7 @@ export class PaperRaft extends LabNode {
     this.applyCommitted();
   }
 
-  /** Entries from earlier terms are not committed by counting replicas: they may be overwritten (5.4.2, Figure 8). */
+  /** Never commit an earlier term's entry by counting replicas: it may be overwritten (Raft paper 5.4.2, Figure 8). */
   mayCommit(index: number): boolean {
     return this.termAt(index) === this.currentTerm;
   }

@@ -9,7 +9,7 @@ import { serverRules } from './rules/server-rules.js';
 
 const paperRules = [...serverRules, ...electionRules, ...followerRules, ...leaderRules];
 
-/** `records` must not have been serialized or cloned, because replies are matched by object identity. */
+/** Finds the first step that broke a Raft rule. Matches replies by object identity, so `records` must not be a copy. */
 export function likelyCause(records: readonly StepRecord[], harm: Harm): LikelyCause | null {
   const rules = paperRules.filter(
     ({ isForProgress }) => !isForProgress || harm.guarantee === 'progress',

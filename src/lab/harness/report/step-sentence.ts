@@ -156,7 +156,7 @@ function calmText({ turns, after }: StepRecord, before: LabMoment): string {
   return `Time runs for ${Math.round(after.nowMs - before.nowMs)} ms without faults${client}. At the end, ${end}`;
 }
 
-/** Describes the step itself, without its outcome. */
+/** Describes a step without the nodes' reaction to it, such as "n1's election timer fires". */
 function request(step: LabStep): string {
   switch (step.type) {
     case 'deliver':
@@ -182,7 +182,7 @@ function request(step: LabStep): string {
   }
 }
 
-/** `before` is the state before the step. The result may quote node output, including control characters. */
+/** Describes a step and its outcome in English. The text may quote node output, including control characters. */
 function stepSentence(record: StepRecord, before: LabMoment, sentIn: number | null): string {
   const { step, turns, after } = record;
   const [turn] = turns;

@@ -33,7 +33,7 @@ export function draftOfTrace(trace: LabTrace): Draft {
   return { ...trace, steps: trace.steps.map((step) => ({ step })) };
 }
 
-/** Converts a run for shrinking, dropping skipped steps after the first `keptSteps`. An `id` indexes `records`. */
+/** Makes a run's steps editable, with their `records` index as `id`. Drops skipped ones after the first `keptSteps`. */
 export function draftOfRun({ trace, records }: JudgedRun, keptSteps: number): Draft {
   const senders: Senders = new Map();
   const steps = records.flatMap((record, id) => {

@@ -36,7 +36,7 @@ export const withoutPair: Edit = (draft, at) => {
   return rest.steps.slice(at).map((_, after) => replaced(rest, at + after, 1));
 };
 
-/** Merges the deliveries of a request and its reply into one step, at the position of either. */
+/** Returns two traces that deliver a request and its reply in one step: at the request's position, or the reply's. */
 export const withReplyMerged: Edit = (draft, at) => {
   const request = draft.steps[at];
   if (request?.step.type !== 'deliver' || request.step.withReply) return [];
@@ -57,7 +57,7 @@ export const withReplyMerged: Edit = (draft, at) => {
   ];
 };
 
-/** Merges each reply into the request directly before it, and drops duplicates that are never delivered. */
+/** Shortens a trace: joins back-to-back deliveries of a request and its reply, and drops unused message duplicates. */
 export function tidied(draft: Draft, from: number): Draft {
   const steps = draft.steps.map((drafted, at): DraftStep => {
     const { step } = drafted;
@@ -82,7 +82,7 @@ function takeSameMessage(a: DraftStep, b: DraftStep): boolean {
   return a.sentBy === b.sentBy && a.step.to === b.step.to && a.step.message === b.step.message;
 }
 
-/** Removes a step that may only update a node's term, and redirects an earlier RequestVote to that node instead. */
+/** Removes a step in case it only told a node a new term, and reroutes an earlier RequestVote to do that instead. */
 export const withOtherVoter: Edit = (draft, at) => {
   const rest = replaced(draft, at, 1);
   const gone = draft.steps[at];

@@ -16,21 +16,21 @@ import { shrinkRoughly, shrinkRun } from './shrinker.js';
 import type { SearchPowers } from './stages.js';
 
 const explainInputsMax = 33_000;
-/** A separate budget, in node inputs, for the final shrinking of the chosen run. */
+/** How many node inputs may be spent minimizing the failing run that is reported, on top of the search's budget. */
 const finishInputsMax = 6000;
-/** A longer trace is hard to follow, so the search looks for a different failing run. */
+/** A failure with more steps than this is hard to follow, so the search looks for a shorter one. */
 const clearStepsMax = 20;
 const attemptsMax = 1000;
 const continuationEvery = 8;
 const needlessStepsMax = 3;
-/** The lower limit on attempts when the failure is already short, and only a more obvious one is sought. */
+/** The most attempts to find a more obvious failure (a lost write) when the known failure is already short. */
 const briefAttemptsMax = 150;
 
 const breaksSafety: HarmTest = ({ guarantee }) =>
   guarantee !== 'progress' && guarantee !== 'program';
 const losesWrite: HarmTest = (harm) => harm.losesWrite;
 
-/** Matches violations equivalent to `found`. Safety violations are interchangeable; stalls and crashes are not. */
+/** Returns a test for violations of the same class as `found`: lost write, safety, liveness or program failure. */
 function harmsLike(found: Harm): HarmTest {
   const { guarantee } = found;
   if (found.losesWrite) return losesWrite;
@@ -57,8 +57,8 @@ function isObvious({ harms }: JudgedRun): boolean {
 }
 
 /**
- * Makes one attempt to find another failing run. Long failures usually need several leaders, so most attempts only run
- * the cheap scenario of comeback.ts. The others continue randomly from a prefix of the trace.
+ * Makes one attempt to find another failing run. Long failures usually need several leaders, so most attempts only
+ * depose and re-elect a leader (comeback.ts), which is cheap. The rest continue randomly from a prefix of the trace.
  */
 function* searchAgain(
   { nodes, seed, steps }: LabTrace,
@@ -81,13 +81,13 @@ function* searchAgain(
   return explorer.found && explorer.run;
 }
 
-/** Shrinking costs about a hundred search attempts, so only runs that are nearly short enough are shrunk. */
+/** Whether a failing run is short enough to be worth minimizing, which costs as much as about 100 search attempts. */
 function isPromising(run: JudgedRun, best: JudgedRun): boolean {
   const { steps } = tidied(draftOfRun(run, 0), 0);
   return steps.length <= Math.max(clearStepsMax, stepsOf(best)) + needlessStepsMax;
 }
 
-/** Looks for another run that is short enough and loses a write. */
+/** Looks for a failing run that is clearer than `first`: short, and ideally losing a write. Falls back to `first`. */
 function* findClearerRun(
   first: JudgedRun,
   powers: SearchPowers,

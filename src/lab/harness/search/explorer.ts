@@ -11,7 +11,7 @@ import type { SearchPowers } from './stages.js';
 
 export type HarmTest = (harm: Harm) => boolean;
 
-/** A candidate may need one round to learn the current term, and one more to get ahead of it. */
+/** The most elections to try for one node. It may need one to learn the current term, and one to get ahead of it. */
 const electionRoundsMax = 3;
 const replicationRoundsMax = 8;
 
@@ -42,12 +42,12 @@ export class Explorer {
     return Math.floor(this.moment.nodes.length / 2) + 1;
   }
 
-  /** The trace so far if it has caused a violation that `isWanted` accepts, otherwise null. */
+  /** The steps so far if they have caused the kind of violation that is being searched for, otherwise null. */
   get found(): LabTrace | null {
     return this.run.harms.some(this.#isWanted) ? this.run.trace : null;
   }
 
-  /** True once a program has failed or the search has succeeded. `take` then ignores further steps. */
+  /** True once a node's program has failed or the wanted violation has occurred. Further steps are ignored. */
   get isOver(): boolean {
     return this.run.isBroken || this.run.harms.some(this.#isWanted);
   }
@@ -72,7 +72,7 @@ export class Explorer {
     this.inputs += turns.length;
   }
 
-  /** Runs a fault-free period that must elect a leader, and serve writes and reads if `powers` enables them. */
+  /** Checks liveness: without faults, the nodes must elect a leader, and serve writes and reads if those are tested. */
   calm(): LabTask<void> {
     const { writes, reads } = this.powers;
     const goal = writes ? 'write' : 'leader';
@@ -85,7 +85,7 @@ export class Explorer {
     yield* this.take({ type: 'deliver', ...name, keepsCopy: true });
   }
 
-  /** Each write has a new value, so that a read shows which one it saw. */
+  /** Sends a SET to `node`. Each SET has a unique value, so that a GET reveals which write it saw. */
   write(node: string, key: string): LabTask<void> {
     return this.take({ type: 'set', node, key, value: `${this.moment.calls.length + 1}` });
   }

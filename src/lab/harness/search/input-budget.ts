@@ -2,7 +2,7 @@
 
 import type { LabTask, ProgramFault } from '../cluster/protocol.js';
 
-/** The cost of each fault, in inputs that take as long as restarting the process or waiting for the timeout. */
+/** What each program failure costs the budget: as many inputs as would fit in the process restart or the timeout. */
 const inputsOfFault: Readonly<Record<ProgramFault['fault'], number>> = {
   crash: 400,
   garbage: 400,

@@ -106,7 +106,7 @@ const stand: Move = function* (explorer, prng) {
   yield* explorer.deliver(request);
   const reply = explorer.newest(request.dest, node.id, 'RequestVoteReply');
   if (!reply || prng.chance(0.3)) return;
-  // Deliver the vote either after the next election has started, or twice.
+  // Test vote counting: deliver the vote reply either after the candidate's next election has started, or twice.
   if (prng.chance(0.5)) yield* explorer.take({ type: 'timeout', node: node.id });
   else yield* explorer.deliverCopy(reply);
   yield* explorer.deliver(reply);
@@ -114,7 +114,7 @@ const stand: Move = function* (explorer, prng) {
   yield* explorer.canvass(node.id, prng.shuffle(others).slice(0, explorer.majority - 2));
 };
 
-/** A voter learns the new term from a reply, before it is asked for its vote. */
+/** Runs an election in which a voter learns the new term from the candidate's reply, before its RequestVote arrives. */
 const crossRequests: Move = function* (explorer, prng) {
   const crossing = deliverable(explorer).filter(({ dest, body }) => {
     const node = explorer.node(dest);

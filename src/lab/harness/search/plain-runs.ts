@@ -67,7 +67,7 @@ const voterRestarts: PlainRun = function* (explorer) {
   yield* attackOnWeakSpot(explorer) ?? [];
 };
 
-/** Reads at a leader that has just been elected, and at one that has been replaced. */
+/** Tests for stale reads: sends a GET to a newly elected leader, and then to the partitioned leader it replaced. */
 const leaderIsCutOff: PlainRun = function* (explorer) {
   yield* writeWithoutN3(explorer);
   const others = explorer.peersOf('n2').filter((id) => id !== 'n1');
@@ -97,7 +97,7 @@ const requestIsOvertaken: PlainRun = function* (explorer) {
   yield* attackOnWeakSpot(explorer) ?? [];
 };
 
-/** Gives n1 more stale entries than the new leader's log holds, and withholds that leader's last entry from n3. */
+/** Tests log truncation: old leader n1's stale log is longer than new leader n2's, whose last entry n3 never gets. */
 const lostEntriesOutlast: PlainRun = function* (explorer) {
   yield* explorer.elect('n1', explorer.peersOf('n1'));
   for (const key of ['x', 'x', 'x', 'x']) yield* explorer.write('n1', key);
@@ -108,7 +108,7 @@ const lostEntriesOutlast: PlainRun = function* (explorer) {
   yield* attackOnWeakSpot(explorer) ?? [];
 };
 
-/** Repairs the stale log tail of the old leader n1. It takes a third leader for n1 to reject an AppendEntries. */
+/** Tests the repair of old leader n1's stale log. Two more leaders are elected, so that n1 rejects an AppendEntries. */
 function repairOfOldLeader(entriesMax: number): PlainRun {
   return function* (explorer) {
     yield* writeWithoutN3(explorer);
@@ -129,7 +129,7 @@ const writesInABatch: PlainRun = function* (explorer) {
   yield* readAtEach(explorer, ['n1', 'n2', 'n3']);
 };
 
-/** Checks that no read sees an uncommitted write, either before it is overwritten or when its node leads again. */
+/** Tests that no GET sees a write that never commits: neither while n1 holds it, nor once n1 is leader again. */
 function writeIsLost(restarts: boolean): PlainRun {
   return function* (explorer) {
     yield* writeWithoutN3(explorer);

@@ -8,7 +8,7 @@ import type { WaitingMessage } from '../cluster/state.js';
 import { labLeaderOf } from '../judge/calm-goal.js';
 import type { Explorer } from './explorer.js';
 
-/** Limits both the redeliveries of one rejection and the AppendEntries of one log repair. */
+/** While repairing a follower's log: the most AppendEntries to deliver, and the most redeliveries of one rejection. */
 const repairRoundsMax = 12;
 
 function prevLogIndexOf(request: WaitingMessage | undefined): number {

@@ -1,4 +1,4 @@
-/** One run of the random search. Each run weights the moves differently, because any move may mask a bug. */
+/** One run of the random search for bugs. Each run weights the actions differently, as any action may mask a bug. */
 
 import { Prng } from '../../../core/base/index.js';
 import type { LabTask } from '../cluster/protocol.js';
@@ -17,7 +17,7 @@ const movesMax = 200;
 const inputsPerNodeMax = { withWrites: 30, withoutWrites: 10 };
 const searchOnCalmChance = 0.1;
 const comebackChance = 0.5;
-/** The probability of continuing with random moves after the scenario of comeback.ts. */
+/** The probability of continuing with random moves after a leader has been deposed and re-elected (comeback.ts). */
 const wanderChance = 0.2;
 /** The probability that a run ends by reading at several nodes, and the number of those nodes. */
 const tour = { chance: 0.5, nodes: 3 };
@@ -75,7 +75,7 @@ function* endFaults(explorer: Explorer, prng: Prng): LabTask<void> {
   yield* explorer.calm();
 }
 
-/** Makes one short random attempt to extend `trace` to a violation that `isWanted` accepts. Null if it fails to. */
+/** Appends a few random steps to `trace`. Returns the result if it causes a violation matching `isWanted`, or null. */
 export function* searchOn(
   trace: LabTrace,
   isWanted: HarmTest,

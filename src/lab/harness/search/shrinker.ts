@@ -23,11 +23,11 @@ import { InputBudget } from './input-budget.js';
 
 const shrinkInputsMax = 30_000;
 const roundsMax = 10;
-/** Traces up to this length skip the removal of whole chunks, which rarely succeeds on them. */
+/** Only traces longer than this are shrunk by removing large blocks of steps, which rarely works on short ones. */
 const unchunkedStepsMax = 25;
-/** The number of simplifying passes. Each removes at most one option, such as `withReply`, from every step. */
+/** How often the shrinker passes over a trace to drop step options such as `withReply`, one per step and pass. */
 const optionsMax = 2;
-/** Expanding `calm` steps into individual messages is undone if it grows the shrunk trace beyond this length. */
+/** A fault-free period stays one step if listing its messages would grow the minimized trace beyond this length. */
 const spelledOutStepsMax = 30;
 
 const cheapEdits = [withoutEffects, withReplyMerged, withoutSteps(1)];
@@ -55,7 +55,7 @@ class Shrinker {
     yield* this.#spellOutCalms(lastResorts);
   }
 
-  /** Simplifies the remaining steps. Edits that cost a single replay run even if the budget is spent. */
+  /** Makes the minimized trace easier to read. An edit that needs only one replay is tried even when over budget. */
   *polish(): LabTask<void> {
     yield* this.#try(tidied(this.#draft, this.#keptSteps), true);
     for (let round = 0; round < optionsMax; round += 1) yield* this.#sweep(withPlainerStep);
@@ -87,7 +87,7 @@ class Shrinker {
     return hasGained();
   }
 
-  /** Expands `calm` steps, which hide many messages, and shrinks again. Liveness failures need them unexpanded. */
+  /** Splits fault-free periods into single steps and shrinks again, except in liveness failures, which need them. */
   *#spellOutCalms(lastResorts: readonly Edit[]): LabTask<void> {
     const { run } = this;
     const draft = this.#draft;
@@ -128,7 +128,7 @@ class Shrinker {
   }
 }
 
-/** Shrinks a run that ends in a violation that `isWanted` accepts. The result ends in such a violation too. */
+/** Minimizes the steps of a failing run, while it still ends in a violation that matches `isWanted`. */
 export function* shrinkRun(
   run: JudgedRun,
   isWanted: HarmTest,
@@ -152,7 +152,7 @@ export function* shrinkRoughly(
   return shrinker.run;
 }
 
-/** Shrinks all but the first `keptSteps` steps. A trace with no violation that `isWanted` accepts is unchanged. */
+/** Minimizes a trace after its first `keptSteps` steps. Returns it as is if no violation matches `isWanted`. */
 export function* shrinkTrace(
   trace: LabTrace,
   isWanted: HarmTest,

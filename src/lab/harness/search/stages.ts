@@ -11,7 +11,7 @@ export const stageDescriptions: Readonly<Record<LabStage, string>> = {
   kv: 'reads return the latest acknowledged write',
 };
 
-/** What a search may do to the nodes, apart from timers, messages and kills. */
+/** The optional actions that a search for bugs may use. Timeouts, message faults and kills are always allowed. */
 export interface SearchPowers {
   readonly writes: boolean;
   readonly restarts: boolean;

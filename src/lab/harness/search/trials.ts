@@ -11,7 +11,7 @@ import { type LabStage, labStages, powersOfStage } from './stages.js';
 /** An independent test that starts its own nodes. Returns a failing trace, or null if it passes. */
 export type LabTrial = () => LabTask<LabTrace | null>;
 
-/** A random trial begins new runs until the nodes have had this many inputs. */
+/** The size of one randomized test: it keeps starting new runs until the nodes have handled this many inputs. */
 const trialInputs = 1000;
 
 interface RandomTrials {
@@ -21,9 +21,10 @@ interface RandomTrials {
 }
 
 /**
- * Three nodes come first, because their failures are shorter. Liveness checks (`calmChance`) come last: a bug that both
- * loses data and stalls is clearer as a loss, and far cheaper to shrink. The counts reflect how rarely a trial finds
- * the hardest planted bug of each stage, and their sum determines how long a correct node takes to grade.
+ * How many random tests each grading stage runs. Three-node clusters come first, as their failures are shorter.
+ * Liveness checks (`calmChance`) come last: a bug that both loses data and stalls is clearer as a loss, and far cheaper
+ * to shrink. The counts reflect how rarely a test finds the stage's hardest planted bug, and their sum determines how
+ * long a correct node takes to grade.
  */
 const randomTrials: readonly RandomTrials[] = [
   { nodes: 3, calmChance: 0, counts: { election: 2, replication: 18, persistence: 6, kv: 4 } },

@@ -8,10 +8,10 @@ import type { LabNodeState } from '../cluster/state.js';
 import { isSameLabEntry } from '../judge/entries.js';
 import type { Explorer } from './explorer.js';
 
-/** How many terms a node may lag and still be timed out repeatedly into a candidate of the leader's term. */
+/** The most election timeouts to force on a lagging node, to make it a rival candidate in the leader's term. */
 const termsBehindMax = 3;
 
-/** The vote restriction (5.4.1). */
+/** Whether the candidate's log is at least as up to date as the voter's (Raft paper 5.4.1). */
 export function mayVoteFor(voter: LabDisk, candidate: LabDisk): boolean {
   const lead = (candidate.log.at(-1)?.term ?? 0) - (voter.log.at(-1)?.term ?? 0);
   return lead > 0 || (lead === 0 && candidate.log.length >= voter.log.length);
@@ -47,7 +47,7 @@ export function nodesUnsaved(explorer: Explorer): LabNodeState[] {
   );
 }
 
-/** Whether the node is a candidate in this term, or can soon be one. */
+/** Whether the node is a candidate in `term`, or would be after at most `termsBehindMax` election timeouts. */
 export function canStandIn(term: number, { role, currentTerm }: LabNodeState): boolean {
   if (currentTerm === term) return role === 'candidate';
   return role !== 'leader' && currentTerm < term && currentTerm >= term - termsBehindMax;

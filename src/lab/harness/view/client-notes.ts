@@ -61,7 +61,7 @@ export class ClientNotes {
     else this.#answer(asked, 'refused', 'no answer');
   }
 
-  /** Returns null when nothing has changed since the last sample of this node. */
+  /** Returns a node's recent client requests for display, or null if they have not changed since the last call. */
   takeSample(id: string): RequestSample | null {
     if (!this.#changed.delete(id)) return null;
     const waiting = [...this.#open.values()].flatMap(({ node, note }) =>

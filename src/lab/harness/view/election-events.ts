@@ -10,7 +10,7 @@ export function electionEvents(turn: SeenTurn): LabEvent[] {
   const { before, after } = turn;
   const isNew = before.role !== after.role || before.currentTerm !== after.currentTerm;
   const vote = voteEvent(turn);
-  // Omit the follower event if the vote event already shows the follower's new term.
+  // A follower's `votedFor` event already shows its new term, so that needs no `becameFollower` event.
   const isImplied = before.role === 'follower' && vote?.event === 'votedFor';
   const hasNewLeader = after.leaderId !== null && after.leaderId !== before.leaderId;
   const follows = after.role === 'follower' && (hasNewLeader || (isNew && !isImplied));
@@ -50,7 +50,7 @@ function stepDownEvent(turn: SeenTurn): LabEvent {
   return { event: 'steppedDown', term, text };
 }
 
-/** Reporting `leaderId` is optional, so the event names a leader only if the node does. */
+/** Builds the `becameFollower` event. It names the leader only if the node reports the optional `leaderId`. */
 function followerEvent(turn: SeenTurn): LabEvent {
   const { id, currentTerm: term, leaderId } = turn.after;
   const { src, body } = turn.input;
@@ -63,7 +63,7 @@ function followerEvent(turn: SeenTurn): LabEvent {
   return { event: 'becameFollower', term, leader: null, text };
 }
 
-/** The text avoids claiming that the leader was silent: a buggy node may have failed to reset its timer. */
+/** Builds the `becameCandidate` event. It never blames a silent leader: a buggy node may not have reset its timer. */
 function candidateEvent(turn: SeenTurn): LabEvent {
   const { before, after, input, atMs } = turn;
   const seen = { event: 'becameCandidate', term: after.currentTerm } as const;
@@ -119,7 +119,7 @@ function voteEvent(turn: SeenTurn): LabEvent | null {
   const seen: LabEvent = objection
     ? { event: 'votedFor', ...vote, text }
     : standardEvent(turn, { type: 'votedFor', ...vote, reason });
-  // The UIs read `term` as the voter's term, not the request's.
+  // The UIs take a vote event's `term` to be the voter's current term, which may differ from the RequestVote's.
   return { ...seen, term: currentTerm };
 }
 
@@ -148,7 +148,7 @@ function refusalDue(
   return lead > 0 ? { type: 'logBehind', ...ends } : null;
 }
 
-/** Returns why a granted vote was wrong, or null. Also considers an earlier vote that the node has forgotten. */
+/** Returns why the node should have refused a vote that it granted, such as an earlier vote it forgot, or null. */
 function objectionTo(
   { input: { src }, after, traffic }: SeenTurn,
   { term }: RequestVoteBody,

@@ -51,7 +51,7 @@ export type StepIntent =
   | { readonly type: 'run' | 'lose'; readonly event: string };
 
 /**
- * Returns one step, or for the target `all` one for each node that it applies to.
+ * Converts a user action to harness steps: usually one, but one per affected node for `kill all` or `restart all`.
  * @throws {LetoError} LETO_NO_SUCH_NODE, LETO_NODE_STATE, LETO_BAD_OPTION
  */
 export function stepsOfIntent(

@@ -1,6 +1,6 @@
 /**
- * Lab events that have no timestamp yet. A student's node may be wrong in any way, so an event has a `reason` only if
- * the observed facts match that rule of Figure 2. Otherwise it just describes what happened.
+ * The events that the UIs show for a student's node, before they are timestamped. The node may have any bug, so an
+ * event gives a Raft rule as its `reason` only if the observed facts match it. Otherwise it just says what happened.
  */
 
 import {

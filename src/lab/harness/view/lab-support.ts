@@ -6,7 +6,7 @@ const watching = ['raft', 'messages', 'log', 'lines', 'keys'] as const;
 const steps = ['run', 'lose', 'timeout', 'kill', 'restart', 'getAndSet'] as const;
 
 export const labSupport = {
-  /** A student's nodes, paced in real time. */
+  /** The features of `lab up`, which runs a student's nodes as a live cluster. */
   live: [
     ...watching,
     ...steps,

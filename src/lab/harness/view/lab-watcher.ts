@@ -48,7 +48,7 @@ interface WatcherOptions {
   readonly startDateMs: number;
   /** Maps virtual time to a date. Overrides `startDateMs` for live runs, whose time can slow down or stop. */
   readonly dateOf?: (atMs: number) => number;
-  /** One of the lists in `labSupport`. The default is `live`. */
+  /** The features that the UIs should offer: one of the lists in `labSupport`, by default `labSupport.live`. */
   readonly supports?: readonly Capability[];
 }
 
@@ -60,7 +60,7 @@ export class LabWatcher {
   #changes: Telemetry[] = [];
   #order = 0;
 
-  /** The view starts at speed 1, and has no nodes until the first call of `see`. */
+  /** The cluster view starts at normal speed, and has no nodes until the first step is passed to `see`. */
   constructor({ cluster, startDateMs, dateOf, supports = labSupport.live }: WatcherOptions) {
     this.#dateOf = dateOf ?? ((atMs) => startDateMs + atMs);
     this.#view = { ...newClusterView(cluster, 1, []), supports };
@@ -70,7 +70,7 @@ export class LabWatcher {
     return this.#view;
   }
 
-  /** Call with each step in order. Returns the changes to the view. `end` is the event to emit for a kill step. */
+  /** Applies a run's next step to the cluster view, and returns the changes. `end` is the event to show for a kill. */
   see(record: StepRecord, end: 'killed' | 'stopped' = 'killed'): Telemetry[] {
     const { step, turns, message, after, isSkipped } = record;
     this.#changes = [];
@@ -84,7 +84,7 @@ export class LabWatcher {
     return this.#changes;
   }
 
-  /** Applies a change that the steps do not show: speed, links, ports, pauses or pending events. */
+  /** Updates the cluster view with a change from outside the harness: speed, links, ports, pauses or pending events. */
   apply(change: Telemetry): void {
     if (change.type === 'event') this.#order = Math.max(this.#order, change.event.order);
     this.#view = foldTelemetry(this.#view, change);
@@ -95,7 +95,7 @@ export class LabWatcher {
     this.#clients.gaveUp(client);
   }
 
-  /** Applies an external event, such as `paused`, at virtual time `atMs`, and returns it as a change. */
+  /** Adds an event from outside the harness, such as `paused`, at virtual time `atMs`. Returns the view's change. */
   record(node: NodeId | null, event: RawEvent, atMs: number): Telemetry {
     const change = {
       type: 'event',
@@ -186,7 +186,7 @@ export class LabWatcher {
     this.#change(node, { state: 'dead', error, startedAtMs: null });
   }
 
-  /** Shows a dropped message as lost, unless its receiver is dead or its link is cut (already shown when sent). */
+  /** Shows a dropped message as lost. One to a dead node or over a cut link was already shown as lost when sent. */
   #lose(message: WaitingMessage, atMs: number): void {
     const { src, dest } = message;
     if (isCutFrom(this.#view, nodeId(src), nodeId(dest)) || !this.#node(dest).state.isRunning)

@@ -46,7 +46,7 @@ function dropEvent(turn: SeenTurn): LabEvent | null {
   return standardEvent(turn, { type: 'truncated', from, to, reason });
 }
 
-/** As in a real cluster, the event's `term` is the leader's term. Its text names the entry's term. */
+/** Builds a leader's `entryCommitted` event, if any. As in a real cluster, `term` is the leader's, not the entry's. */
 function commitEvent(turn: SeenTurn): LabEvent | null {
   const { before, after, nodes, traffic } = turn;
   const { id, commitIndex: index, currentTerm: term } = after;

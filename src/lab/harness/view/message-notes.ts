@@ -53,7 +53,7 @@ function described(body: PeerBody): [details: string, fields: MessageFields] {
   }
 }
 
-/** Counts what one node sends. */
+/** Measures the rate at which one node sends messages to each peer, over a sliding window. */
 export class SendingRate {
   #sent: { readonly to: MessageNote['to']; readonly atMs: number }[] = [];
 

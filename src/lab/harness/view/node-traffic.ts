@@ -6,7 +6,7 @@ import type { LabNodeState, LabTurn } from '../cluster/state.js';
 
 export class NodeTraffic {
   readonly #ids: readonly NodeId[];
-  /** The vote replies received in `#term` since the node last started. */
+  /** Whether each peer granted this node its vote. Cleared when the node restarts or its term changes. */
   readonly #votes = new Map<string, boolean>();
   readonly #acknowledged = new Map<string, number>();
   #term = 0;
@@ -17,7 +17,7 @@ export class NodeTraffic {
     this.#ids = ids.map(nodeId);
   }
 
-  /** Records a message that the node received. Call before deriving the events for that input. */
+  /** Records a vote or acknowledgement that the node received. Call before building the UI events for that input. */
   recordInput({ input: { src, body }, before }: LabTurn): void {
     if (body.type === 'Init' || before.currentTerm !== this.#term) {
       this.#term = before.currentTerm;
@@ -34,7 +34,7 @@ export class NodeTraffic {
     }
   }
 
-  /** Records the vote that the node cast, if any. Call after deriving the events for that input. */
+  /** Records any vote that the node cast. Call after building the UI events, which need its previous vote. */
   recordOutput({ after, sent }: LabTurn): void {
     if (after.votedFor === after.id) this.#given = { term: after.currentTerm, candidate: after.id };
     for (const { dest, body } of sent) {

@@ -24,7 +24,7 @@ export class AnswerReader {
     this.#sender = sender;
   }
 
-  /** Returns null while the answer is incomplete. */
+  /** Consumes a chunk of the node's stdout. Returns its complete response or a fault, or null if more is needed. */
   take(text: string): WireResult | null {
     let start = 0;
     for (let end = text.indexOf('\n'); end >= 0; end = text.indexOf('\n', start)) {
@@ -57,7 +57,7 @@ export class AnswerReader {
   #takeLine(untrimmed: string): WireResult | null {
     this.#lines += 1;
     if (this.#lines > answerLinesMax) return this.#flood(`${answerLinesMax} lines`);
-    // This also removes a carriage return and a byte order mark.
+    // `trim` also removes a Windows carriage return and a byte order mark.
     const line = untrimmed.trim();
     if (line === '') return null;
     const { nodeId } = this.#sender;
@@ -72,7 +72,7 @@ export class AnswerReader {
       const read = readEnvelope(value, this.#sender);
       if ('type' in read) return { messages: this.#messages, done: read };
       this.#messages.push(read);
-      // Client replies are exempt from the line limit: reapplying a long log may answer every client in it.
+      // Client replies do not count as output lines: a node that reapplies a long log may send one per entry.
       if (read.body.type === 'ClientReply') this.#lines -= 1;
       return null;
     } catch (error) {

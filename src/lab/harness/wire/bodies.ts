@@ -150,7 +150,7 @@ export function readEnvelope(
   return { src, dest, body } as unknown as LabAnswer['messages'][number];
 }
 
-/** Runs before the body is validated, because a newer protocol version may break any of the other checks. */
+/** Rejects a node that speaks a newer protocol version. Call before other validation, which such a node may fail. */
 function checkVersion({ type, protocolVersion: version }: Fields): void {
   if (type !== 'Done' || typeof version !== 'number' || version <= protocolVersion) return;
   throw new WireMistake(
@@ -200,7 +200,7 @@ function readEntries(holder: Fields, owner: string, nodeIds: readonly string[]):
   return entries as LabEntry[];
 }
 
-/** Keeps only the protocol's fields. Done is not forwarded to a peer, so custom fields have no use. */
+/** Parses the `Done` message that ends a node's response. Drops custom fields, because no peer ever receives it. */
 function readDone(body: Fields, nodeIds: readonly string[]): DoneBody {
   // Report misspelled optional fields, which would otherwise be silently ignored.
   if (Object.keys(body).some((name) => !doneNames.has(name)))

@@ -10,7 +10,7 @@ export class WireMistake extends Error {}
 /** What a field may hold. */
 export interface FieldKind {
   fits(value: unknown, nodeIds: readonly string[]): boolean;
-  /** Ends the sentence "It must be ...". */
+  /** Describes the valid values, to complete the error message "It must be ...". */
   readonly wanted: string;
   /** The field may be missing or null. */
   readonly isOptional?: boolean;

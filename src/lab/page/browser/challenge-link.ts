@@ -23,7 +23,7 @@ export function toChallengeLink({ challenge, steps }: ChallengePosition): string
 }
 
 /**
- * Returns null for an empty fragment.
+ * Parses a URL fragment into a challenge and the player's steps. Returns null if the fragment is empty.
  * @throws {LetoError} LETO_BAD_OPTION, LETO_DATA_FOREIGN
  */
 export function fromChallengeLink(fragment: string): ChallengePosition | null {

@@ -4,7 +4,7 @@ import { type ReactNode, useEffect, useRef } from 'react';
 import { type ChallengeAttempt, guarantees, type Harm } from '../../harness/index.js';
 
 interface VerdictProps {
-  /** `early` is a violation that does not yet meet the challenge's goal. */
+  /** Whether a guarantee was broken. `early` means that one was, but not yet in the way that the challenge asks for. */
   readonly kind: 'broken' | 'early' | 'safe';
   readonly title: string;
   readonly says: string;

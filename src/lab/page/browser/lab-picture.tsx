@@ -19,9 +19,9 @@ interface LabPictureProps {
   readonly at: number;
   /** Called when the user delivers or drops a message in the drawing. Omit for a read-only view. */
   readonly onIntent?: ((intent: Intent) => void) | undefined;
-  /** Rendered above the node drawing. */
+  /** The banner that says whether a guarantee was broken, shown above the drawing of the nodes. */
   readonly verdict?: ReactNode;
-  /** Rendered below the logs. */
+  /** Extra content to show below the table of the nodes' logs. */
   readonly children?: ReactNode;
 }
 

@@ -18,7 +18,7 @@ interface Taking {
   readonly onTake: (step: LabStep) => void;
 }
 
-/** `records` starts at the player's starting position, after the scripted opening. */
+/** Shows the moves that the player can make next. `records` starts where the challenge's scripted setup ends. */
 export function MovePanel(props: Taking & { readonly records: readonly StepRecord[] }): ReactNode {
   const { records, onTake } = props;
   const moment = records.at(-1)?.after;

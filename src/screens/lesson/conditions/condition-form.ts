@@ -72,7 +72,7 @@ export function wordsIn(form: string, match: RegExpExecArray): readonly string[]
     const known = (places[name] ?? name).match(/\w[\w ]*/g) ?? [];
     const lower = word.toLowerCase();
     const same = known.find((one) => [lower, `${lower}s`].includes(one.toLowerCase()));
-    // Node names keep their case, because lessons can define their own.
+    // Node names keep their letter case, because a lesson can define its own aliases for nodes.
     return name === 'node' && !lower.includes(' ')
       ? word
       : name === 'count'

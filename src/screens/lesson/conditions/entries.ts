@@ -155,7 +155,7 @@ function readSnapshotNeed(scene: LessonScene, name = ''): Finding {
   return { holds: isGone, text };
 }
 
-/** Holds when the named node's log is less up to date than that of every other running node (3.6.1). */
+/** Holds when the named node's log is less up to date than that of every other running node (dissertation 3.6.1). */
 function readLogBehind(scene: LessonScene, name = ''): Finding {
   const [node] = nodesCalled(scene, name);
   if (!node?.report) return missing(`there is no ${name}`);

@@ -106,7 +106,7 @@ function readRoles(scene: LessonScene, count = '', plural = ''): Finding {
   return { holds, text: `${text}${when}` };
 }
 
-/** Holds when the leader's configuration has `count` voters, is committed, and all nodes follow that leader. */
+/** Holds when all nodes follow one leader, whose latest configuration is committed and has `count` voters. */
 function readVoters(scene: LessonScene, count: string | undefined): Finding {
   const leader = leaderIn(scene);
   if (!leader) return { holds: false, text: whyNoLeader(scene) };

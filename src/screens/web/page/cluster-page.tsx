@@ -27,7 +27,7 @@ interface ClusterProps {
   readonly onGoBack: (dateMs: number) => void;
   /** The lesson panel, rendered beside the node drawing. */
   readonly lesson?: ReactNode;
-  /** Set while a new simulation is still untouched, to show the welcome panel. */
+  /** The simulated cluster, passed only until the user first acts on it. While set, the welcome panel is shown. */
   readonly newCluster?: TeachingCluster | undefined;
 }
 
@@ -120,7 +120,7 @@ function SideColumn(props: ClusterProps & { readonly controls: PageControls }): 
   const { cluster, view, mayAct, onGoBack, controls } = props;
   const { chosen, side, actOn, actOnNode, press } = controls;
   const { content } = side;
-  // Used as a React key, to clear replies and entry histories after a rewind or a change of cluster.
+  // `course` changes after a rewind or a switch of cluster. As a React key, it clears the panels' stale content.
   const { course } = cluster.state();
   return (
     <aside ref={side.ref}>

@@ -1,4 +1,4 @@
-/** The components and hooks that the lab's page shares with this one. They run only in a browser. */
+/** The components and hooks of the cluster page that the lab's page reuses. They run only in a browser. */
 
 export { scrolledByKeys } from './input/scrolled-by-keys.js';
 export { freeKeysAfterClicks, useKeys } from './input/use-keys.js';

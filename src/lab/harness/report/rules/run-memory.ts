@@ -9,7 +9,7 @@ export class RunMemory {
   readonly #lastStarts = new Map<string, number>();
   readonly #timeouts = new Set<number>();
   readonly #commands = new Map<string, LabCommand>();
-  /** The next four maps are keyed by node and term, and `#refusals` also by prevLogIndex. */
+  /** The votes cast. All four maps are keyed by `node term`, to which `#refusals` adds the rejected prevLogIndex. */
   readonly #votesGiven = new Map<string, string>();
   readonly #votesGot = new Map<string, Set<string>>();
   readonly #copies = new Map<string, Map<string, number>>();
@@ -80,7 +80,7 @@ export class RunMemory {
     return [node, ...(this.#votesGot.get(`${node} ${term}`) ?? [])].sort();
   }
 
-  /** The leader, and the followers that have confirmed the index to it in this term. */
+  /** Returns `leader` and the followers from which it has received an acknowledgement of `index` in `term`. */
   holdersOf(leader: string, term: number, index: number): string[] {
     const copies = [...(this.#copies.get(`${leader} ${term}`) ?? [])];
     return [leader, ...copies.flatMap(([id, match]) => (match >= index ? id : []))].sort();

@@ -72,7 +72,7 @@ export const serverRules: readonly PaperRule[] = [
     section: '5.3',
     check: ({ input: { body }, before, after }) =>
       after.commitIndex < before.commitIndex &&
-      // Figure 2's min() formula harmlessly lowers commitIndex when an AppendEntries was truncated.
+      // Exempt min(leaderCommit, last new index), which harmlessly lowers commitIndex on a truncated AppendEntries.
       !(body.type === 'AppendEntries' && body.leaderCommit > before.commitIndex) &&
       `lowered its commitIndex from ${before.commitIndex} to ${after.commitIndex}`,
   },

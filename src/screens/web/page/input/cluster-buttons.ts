@@ -16,7 +16,7 @@ export interface ClusterButton {
   readonly obstacle: string | null;
 }
 
-/** The list is the same in every state, so that no button moves away under the pointer. */
+/** Returns the toolbar's buttons. Unusable ones are disabled, not removed, so that none moves under the pointer. */
 export function clusterButtons(view: ClusterView): ClusterButton[] {
   const noLeader = leaderOf(view) ? null : 'there is no leader';
   const noneDead = view.nodes.some(({ state }) => state === 'dead') ? null : 'no node is dead';

@@ -28,7 +28,7 @@ export interface PageControls extends Pick<Actions, 'act' | 'actOn' | 'refuse'> 
     readonly isHelpOpen: (isOpen: boolean) => void;
     readonly isWriting: (isOn: boolean) => void;
   };
-  /** Like `act`, but also pins the selection to the current node. */
+  /** Runs a cluster action and keeps the current node selected. By default, the selection follows the leader. */
   readonly actOnNode: Actions['act'];
   /** Runs an action as if its shortcut key had been pressed. */
   readonly press: (action: DirectAction) => void;
@@ -92,7 +92,7 @@ function latestLeader(view: ClusterView): NodeView | null {
   return leaderOf(view) ?? view.nodes.find(({ id }) => id === led) ?? view.nodes[0] ?? null;
 }
 
-/** Runs the background writes while `isOn`. */
+/** While `isOn`, runs a client that writes to the cluster steadily, so that there is traffic to watch. */
 function useWrites(cluster: ShownCluster, isOn: boolean): void {
   useEffect(() => {
     const writer = new BackgroundWriter({

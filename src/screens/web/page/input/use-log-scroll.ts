@@ -9,7 +9,7 @@ const entryPixels = 24;
 interface LogScroll {
   /** The log index at the centre of the table. Null while the table follows the newest entries. */
   readonly focus: number | null;
-  /** Must be called with the grid after every render. */
+  /** Updates the scroll bounds from the log table's columns. Must be called after every render. */
   readonly shown: (grid: LogGrid) => void;
   readonly unfold: (fold: IndexRange) => void;
   /** Scrolls back to the newest entries. Null if the table already follows them. */
@@ -18,7 +18,7 @@ interface LogScroll {
 
 export function useLogScroll(ref: RefObject<HTMLElement | null>): LogScroll {
   const [focus, setFocus] = useState<number | null>(null);
-  /** The scroll bounds: the end of the last collapsed range, and the last index in the grid. */
+  /** The scroll bounds, as log indexes: the last entry hidden in a collapsed column, and the table's last entry. */
   const limits = useRef({ folded: 0, end: 0 });
   useEffect(() => {
     const move = (by: number) =>

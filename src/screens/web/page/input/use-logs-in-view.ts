@@ -1,4 +1,4 @@
-/** On short phone screens, a lesson's answer can cover the logs that it explains. */
+/** Keeps the log table visible on short phone screens, where the lesson text that explains it could cover it. */
 
 import { useEffect } from 'react';
 import type { LessonCard } from '../../../lesson/index.js';

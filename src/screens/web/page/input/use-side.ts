@@ -10,7 +10,7 @@ export type SideContent =
   /** The panel of the selected node, and the event list. */
   | { readonly type: 'details' }
   | { readonly type: 'legend' }
-  /** The history of the entry at an index. */
+  /** The panel that tells what happened to the log entries at `index`. */
   | { readonly type: 'entry'; readonly index: number };
 
 export interface Side {
@@ -19,9 +19,9 @@ export interface Side {
   readonly content: SideContent | null;
   /** True once the user has opened the details or an entry history. */
   readonly wasWanted: boolean;
-  /** Shows the content and scrolls to the sidebar, which on a phone is further down. */
+  /** Shows `content` in the sidebar, and scrolls the sidebar into view: on a phone it is further down the page. */
   readonly open: (content: SideContent) => void;
-  /** Shows the details without scrolling. */
+  /** Shows the selected node's panel and the event list in the sidebar, without scrolling the page. */
   readonly unfold: () => void;
   readonly close: () => void;
 }
@@ -47,7 +47,7 @@ export function useSide(lessons: DeskState | null): Side {
     return uncovers;
   }, 'first');
   const unfold = () => setContent({ type: 'details' });
-  // The command line can take the focus only once it is visible.
+  // Open the sidebar first when a shortcut focuses its command line, because a hidden input cannot take the focus.
   useKeys((key) => {
     const action = actionOf(key, 'cluster', 'page');
     if (action === 'command' || action === 'nodeCommand') flushSync(unfold);

@@ -79,7 +79,7 @@ export class SimulatedLessonCluster implements LessonCluster {
     return { arrived: Promise.resolve(), replies };
   }
 
-  /** Call whenever time may have advanced, so that a reply resolves at the same event at any playback speed. */
+  /** Resolves commands whose replies have arrived. Call whenever time advances, so playback speed cannot delay them. */
   #deliverReplies(): void {
     for (const [arrived, resolve] of this.#waiting) {
       const replies = arrived();

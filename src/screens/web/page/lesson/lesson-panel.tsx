@@ -38,7 +38,7 @@ function Panel({ lessons, cluster }: { lessons: DeskState; cluster: TeachingClus
     else if (name === 'notes') setNotes(!hasNotes);
     else if (name === 'predict' && card?.isOpen && card.choices[Number(key) - 1])
       choose(Number(key) - 1);
-    // Consume lesson keys even when they do nothing, such as during playback, so they do not move the timeline.
+    // Swallow lesson shortcuts even when they do nothing right now, or the same keys would move the timeline slider.
     return name !== null && (mayAct || name === 'predict');
   });
   const notes = unshownNotes(lessons);

@@ -8,12 +8,12 @@ const storageKey = 'leto-cluster voter';
 const nameBytes = 16;
 let voter: string | null = null;
 
-/** Returns a function that casts a vote, or null unless this page is a viewer. */
+/** Returns a function that votes on the lesson's current question. Null unless this page is a read-only viewer. */
 export function useVoter(
   cluster: TeachingCluster,
   { audience, card }: DeskState,
 ): ((choice: number) => void) | null {
-  // `audience` is a new object in every message, so after a reconnect this retries until the server confirms.
+  // Register as a voter. Each server update is a new `audience`, so this retries until confirmed, also on reconnect.
   useEffect(() => {
     if (audience?.role === 'viewer' && !audience.hasJoined)
       cluster.teach({ type: 'join', voter: voterName() });

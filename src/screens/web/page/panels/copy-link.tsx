@@ -57,7 +57,7 @@ async function copyLink(fragment: Promise<string>): Promise<MadeLink> {
   return { link, isCopied, isLocal, isLong: link.length > linkLimits.mailedLengthMax };
 }
 
-/** Takes a promise, because Safari only allows clipboard access during the click. Returns false on plain HTTP. */
+/** Copies text, or returns false (as on plain HTTP). Takes a promise: Safari requires the call during the click. */
 async function toClipboard(text: Promise<string>): Promise<boolean> {
   const type = 'text/plain';
   const blob = text.then((link) => new Blob([link], { type }));

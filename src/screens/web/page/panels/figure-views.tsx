@@ -18,7 +18,7 @@ import { useSize } from '../use-size.js';
 const columnsMax = 150;
 /** The font size at which drawings are rendered 1:1. They scale with the font, such as in the projector theme. */
 const fontPx = 14;
-/** The role timeline is redrawn when its time span has grown by `share`, and at least every `msMax`. */
+/** The chart of node roles is redrawn when its time span grows by the fraction `share`, and at least every `msMax`. */
 const growth = { share: 0.004, msMax: 1000 };
 
 interface FigureViewProps {

@@ -19,7 +19,7 @@ interface HeaderProps {
   readonly nowMs: number;
   readonly press: (action: DirectAction) => void;
   readonly mayAct: boolean;
-  /** True while a lesson plays a step. */
+  /** True while a lesson, rather than the user, is advancing the cluster's clock. */
   readonly isPlayed: boolean;
   readonly children: ReactNode;
 }
@@ -27,7 +27,7 @@ interface HeaderProps {
 export function Header(props: HeaderProps): ReactNode {
   const { view, nowMs, press, mayAct, isPlayed, children } = props;
   const status = toStatus(view, nowMs);
-  // Pass speed 1 so that stopped time is not reported as an outage. The time controls already show it.
+  // Pretend that the clock runs, or stopping it would be reported as an outage. The time controls show that state.
   const { isServing, text } = serviceOf({ ...status, speed: 1 }, view);
   const [leader = '', ...others] = describeLeader(status, view).split('; ');
   return (

@@ -19,14 +19,14 @@ interface HistoryProps {
   readonly onOpen: (index: number) => void;
   readonly mayAct: boolean;
   readonly act: (intent: Intent) => void;
-  /** Rendered beside the tabs. */
+  /** Extra content to show beside the tab buttons. */
   readonly children: ReactNode;
 }
 
 const tabs = ['Logs', 'Space and time', 'Roles'] as const;
 type Tab = (typeof tabs)[number];
 
-/** The capabilities that each tab needs. Diagrams use node events, and the role timeline also needs a clock. */
+/** The features that a cluster must support for each tab to be offered. Both diagrams are drawn from node events. */
 const needs: Readonly<Record<Tab, readonly Capability[]>> = {
   Logs: ['log'],
   'Space and time': ['messages'],
@@ -40,7 +40,7 @@ export function History(props: HistoryProps): ReactNode {
   const offered = tabs.filter((tab) => needs[tab].every((need) => isSupported(view, need)));
   const chosen = offered.includes(wanted) ? wanted : offered[0];
   const lookingStep = lessons?.card?.look ? `${lessons.current} ${lessons.step}` : null;
-  // Reset to the default tab, which lesson steps assume when they point at a panel.
+  // Switch to the Logs tab when a lesson step points at a panel, because lessons assume that this tab is open.
   useEffect(() => {
     if (lookingStep !== null) setChosen('Logs');
   }, [lookingStep]);

@@ -10,7 +10,9 @@ import {
   termDigitsOf,
 } from '../../../picture/index.js';
 
-/** A column's width includes the gap for its markers. `digit` and `char` depend on the fonts in logs.css. */
+/**
+ * Log table widths in em. A column includes the gap before its cell. `digit` and `char` match the fonts in logs.css.
+ */
 export const logWidths = {
   name: 2.8,
   numbers: 12.6,
@@ -19,12 +21,12 @@ export const logWidths = {
   digit: 0.65,
   char: 0.53,
 };
-/** The gap before a cell. Spare width first adds `wider`, to keep markers visible, and only then goes to commands. */
+/** The gap for markers before a log cell, in em. Spare width grows it by up to `wider` before command texts get any. */
 const gaps = { least: 0.4, wider: 0.35 };
 /** The length of a typical command. */
 const commandChars = 12;
 const columnCounts = { min: 6, max: 48 };
-/** A table this wide always has matchIndex and nextIndex columns. A narrower one only if space is left over. */
+/** From this width in em, the log table always has matchIndex and nextIndex columns. Below it, only if they fit. */
 const numbersAlwaysWidthMin = 52;
 
 interface LogTableLayout {
@@ -75,11 +77,11 @@ export function logTableLayout(
   };
 }
 
-/** The columns of a row that are drawn as one cell. */
+/** One cell of a log table row, which covers `span` columns starting at column `at`. */
 export interface LogBlock {
   readonly at: number;
   readonly span: number;
-  /** True for the block that says "snapshot". */
+  /** True for the row's widest cell of compacted entries, which gets the label "snapshot". */
   readonly isNamed: boolean;
 }
 
@@ -98,7 +100,7 @@ export function blocksOf({ cells, marks }: Pick<LogRow, 'cells' | 'marks'>): Log
   return blocks.map((block) => ({ ...block, isNamed: block === widest }));
 }
 
-/** The first column has room for `n1`, and grows for an id such as `leto-0`. */
+/** Returns the width of the node id column in em. It fits `n1`, and grows for longer ids such as `leto-0`. */
 export function nameWidthOf({ nodes }: ClusterView): number {
   return logWidths.name + logWidths.digit * Math.max(0, ...nodes.map(({ id }) => id.length - 2));
 }

@@ -21,7 +21,7 @@ interface RowProps {
   /** The command text of each cell, shortened to fit after the term. */
   readonly texts: readonly string[];
   readonly commandOf: CommandOf;
-  /** True when matchIndex and nextIndex have columns. */
+  /** Whether the log table shows the matchIndex and nextIndex columns. */
   readonly hasNumbers: boolean;
   /** Opens an entry's history. Null if the cluster does not support entry histories. */
   readonly onOpen: ((index: number) => void) | null;

@@ -17,7 +17,7 @@ interface NarrationProps extends Pick<ClusterView, 'events'> {
   readonly onGoBack: (dateMs: number) => void;
 }
 
-/** Memoized, because most changes of the cluster view add no event. */
+/** The "What happened" list of cluster events. Memoized, because most changes of the cluster view add no event. */
 export const Narration = memo(function Narration({
   events,
   timeText,
@@ -72,7 +72,7 @@ export const Narration = memo(function Narration({
   );
 });
 
-/** The resolution of event timestamps. */
+/** The resolution of event timestamps. Rewinding to just before an event goes back by this much. */
 const dateStepMs = 1;
 
 interface EventLineProps extends Pick<NarrationProps, 'timeText' | 'onGoBack'> {
@@ -80,7 +80,7 @@ interface EventLineProps extends Pick<NarrationProps, 'timeText' | 'onGoBack'> {
   readonly isLatest: boolean;
 }
 
-/** Renders an event's text, of the form "what: why". Only the latest event has its reason expanded. */
+/** Renders one event in the list, split into what happened and why. Only the latest shows the why expanded. */
 function EventLine({ run, isLatest, timeText, onGoBack }: EventLineProps): ReactNode {
   const { last } = run;
   const { text, times } = runWords(run);

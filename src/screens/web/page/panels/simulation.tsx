@@ -19,7 +19,7 @@ interface SimulatedPageProps {
   readonly problem: string | null;
 }
 
-/** Shows the simulation, or pauses it while a dropped recording plays. */
+/** Shows the simulated cluster. If the user drops a recording file on the page, pauses it and plays that instead. */
 export function SimulatedPage({ cluster, problem: firstProblem }: SimulatedPageProps): ReactNode {
   const { recorded, problem, leave, showProblem, closeProblem } = useRecording(firstProblem);
   return (

@@ -48,7 +48,7 @@ export function keepAddress(
   const look = () => {
     if (isPausing || isStopped) return;
     const actionsKey = actionsKeyOf(cluster);
-    // Heartbeats do not count as events, so an idle cluster causes no URL updates.
+    // Update the URL after a user action or, outside lessons, a cluster event. Heartbeats are not events.
     const news = cluster.bookmark ? actionsKey : `${actionsKey} ${lastEventOf(cluster)}`;
     if (written === null ? actionsKey === untouched : news === written) return;
     written = news;

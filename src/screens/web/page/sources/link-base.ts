@@ -1,14 +1,14 @@
 /** Decides where a copied link points, and whether it can work on another device. */
 
 interface LinkBase {
-  /** An address without a fragment. */
+  /** The URL that copied links start with, up to but excluding the `#`. */
   readonly address: string;
   readonly isLocal: boolean;
 }
 
 const loopback = /^(?:127(?:\.\d+){3}|0\.0\.0\.0|\[::1?\]|(?:.+\.)?localhost\.?)$/;
 
-/** `own` is the page's current URL. If that is local, links use `baseUrl`, where the page is published, if any. */
+/** Returns the URL for copied links: the page's `own`, or the published `baseUrl`, if any, when `own` is local. */
 export function linkBaseOf(own: string, baseUrl: string | null): LinkBase {
   const url = new URL(baseUrl !== null && isLocal(new URL(own)) ? baseUrl : own);
   url.hash = '';
@@ -17,7 +17,7 @@ export function linkBaseOf(own: string, baseUrl: string | null): LinkBase {
   return { address: url.href, isLocal: isLocal(url) };
 }
 
-/** A phone opens an attachment as `content:` or `blob:`, which is as local as `file:`. */
+/** Whether a URL works only on this device: loopback, `file:`, or a phone attachment's `content:` or `blob:`. */
 function isLocal({ protocol, hostname }: URL): boolean {
   return !['http:', 'https:'].includes(protocol) || loopback.test(hostname);
 }

@@ -101,7 +101,7 @@ export class LiveCluster implements ShownCluster, TeachingCluster {
     return this.#request({ type: 'act', line: verbLineOf(intent) });
   }
 
-  /** After a disconnect, entry history queries (`why`) are answered from the last known view. */
+  /** Queries the server. After a disconnect, a log entry's history (`why`) is built from the last known state. */
   async ask<Q extends Question>(question: Q): Promise<AnswerTo<Q>> {
     const { view } = this.#state;
     if (this.#lostAt && view && question.type === 'why') {
@@ -201,7 +201,7 @@ export class LiveCluster implements ShownCluster, TeachingCluster {
     this.#change({ view, course, mayAct: this.#isPresenter, trouble: null, timersRun: true });
   }
 
-  /** Draws once per frame. A slow device that drew every batch would fall further and further behind. */
+  /** Renders the view at the next animation frame. A slow device that rendered every update would fall behind. */
   #showSoon(view: ClusterView, nowMs: number): void {
     this.#aheadMs = nowMs - performance.now();
     this.#state = { ...this.#state, view };
@@ -211,7 +211,7 @@ export class LiveCluster implements ShownCluster, TeachingCluster {
     });
   }
 
-  /** Reports that the cluster has ended, except with lessons, where a new cluster follows. */
+  /** Tells the user if the cluster has shut down, unless the server runs lessons, which start a new cluster. */
   #noticeEnd(): void {
     if (!this.#state.lessons && this.#hasEnded()) this.#lose(endedText);
   }

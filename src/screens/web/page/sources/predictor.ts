@@ -11,15 +11,15 @@ import { SlicedReplay } from './sliced-replay.js';
 const horizon = { timeouts: 4, msMin: 3000 };
 /** The step by which the look-ahead copy of the simulation advances. */
 const lookStepMs = 50;
-/** The longest real time that reaching the predicted event may take, however slow the simulation speed is. */
+/** The simulation speeds up if necessary, to reach the predicted event within this much real time. */
 const approachMsMax = 1200;
 /** The simulation stops this long before the predicted event's timestamp, which is in whole milliseconds. */
 const marginMs = 0.001;
 
-/** The events of one simulated millisecond. */
+/** A prediction: the next notable events, which all happen in the simulated millisecond `atMs`. */
 interface TurningPoint {
   readonly atMs: number;
-  /** Empty when nothing is going to happen. */
+  /** A description of each predicted event. Empty if the cluster is going to stay idle. */
   readonly texts: readonly string[];
 }
 
@@ -33,7 +33,7 @@ interface Approach extends WorldVersion {
   /** Events before this time are ignored, because they were already predicted. */
   readonly fromMs: number;
   readonly copying: SlicedReplay;
-  /** The predicted event, or null while copying. `msPerMs` is the speed towards it, in simulated ms per real ms. */
+  /** The predicted event, and the speed to run to it (simulated ms per real ms). Null until the look-ahead is done. */
   goal: (TurningPoint & { readonly msPerMs: number }) | null;
 }
 
@@ -48,7 +48,7 @@ export class Predictor {
 
   /** Starts running towards the next notable event, past any that was already predicted. */
   start(world: World): void {
-    // Starting and stopping the clock takes two actions, which must fit within `actsMax`.
+    // A simulation records at most `actsMax` user actions, and this needs two: starting and stopping the clock.
     if (this.isRunningIn(world) || world.recipe.acts.length + 2 > actsMax) return;
     const predicted = this.#forecastOf(world);
     if (world.view.speed === 0) world.act({ type: 'speed', factor: latestSpeed(world) });
@@ -62,7 +62,7 @@ export class Predictor {
     return this.#approach?.world === world;
   }
 
-  /** Call instead of `World.advance` while running towards a predicted event. */
+  /** Runs the simulation towards the predicted event, stopping just before it. Replaces `World.advance` until then. */
   advance(ms: number): void {
     if (!this.#approach) return;
     const { world, fromMs } = this.#approach;
@@ -110,7 +110,7 @@ function goalOf({ world, fromMs, copying }: Approach): Approach['goal'] {
   };
 }
 
-/** Advances `world` to its next notable event. Returns null if there is none within `horizon`. */
+/** Runs the simulation to its next notable event. Returns null if none occurs within a few election timeouts. */
 function nextTurningPoint(world: World, fromMs: number): TurningPoint | null {
   const timeouts = world.view.nodes.map(({ report }) => report?.electionTimer?.timeoutMs ?? 0);
   const endMs = world.nowMs + Math.max(horizon.msMin, horizon.timeouts * Math.max(0, ...timeouts));

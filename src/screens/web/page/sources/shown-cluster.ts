@@ -5,7 +5,7 @@ import type { DeskRequest, DeskState } from '../../../lesson/index.js';
 import type { LineReply } from '../../../picture/index.js';
 
 export interface ShownState {
-  /** Null until the first view has arrived. */
+  /** The cluster state to display. Null until the server has first sent it. */
   readonly view: ClusterView | null;
   /** False for a read-only viewer, and for a recording. */
   readonly mayAct: boolean;
@@ -13,17 +13,16 @@ export interface ShownState {
   readonly trouble: string | null;
   /** Whether to animate election timers. False after rewinding, and in recordings, which omit most timer resets. */
   readonly timersRun: boolean;
-  /** Identifies the timeline being shown. Changes after a rewind or a switch of cluster, to reset stale UI state. */
+  /** A React key that changes after a rewind or a switch of cluster, so that components drop their stale state. */
   readonly course: string;
   /** Null unless a recording is being shown. */
   readonly playback: PlaybackState | null;
-  /** Null if no lessons are available. */
+  /** The available lessons, and the state of the one that is open. Null if this cluster offers none. */
   readonly lessons: DeskState | null;
   /** The upcoming events once `predict` has stopped time, or empty if there are none. Null at any other time. */
   readonly prediction: readonly string[] | null;
 }
 
-/** The state of the recording player. */
 export interface PlaybackState {
   /** The position and the duration are in milliseconds from the start of the recording. */
   readonly positionMs: number;
@@ -39,15 +38,15 @@ export interface TeachingCluster extends Pick<ShownCluster, 'state' | 'subscribe
 
 /** A cluster handle, extended with the state that React renders. */
 export interface ShownCluster extends Pick<ClusterHandle, 'nowMs' | 'dispatch' | 'ask'> {
-  /** Returns the same object until something has changed. */
+  /** Returns the state to render. The object's identity changes only when the state does. */
   readonly state: () => ShownState;
-  /** Returns a function that unsubscribes. */
+  /** Calls `listener` after each state change. Returns a function that unsubscribes it. */
   readonly subscribe: (listener: () => void) => () => void;
-  /** A cache of log entries' commands, keyed by `index term`, which identifies an entry for good (3.5). */
+  /** A cache of log entries' commands, keyed by `index term`, which uniquely identifies an entry (dissertation 3.5). */
   readonly commands: Map<string, string>;
   /** Formats an event's ISO timestamp for display. */
   readonly timeText: (at: string) => string;
-  /** The current date, in milliseconds. */
+  /** Returns the time being shown, in milliseconds, on the same clock as the events' timestamps. */
   readonly dateMs: () => number;
   /** Runs until just before the next notable event, and predicts it. Only simulations support this. */
   readonly predict?: () => void;

@@ -23,15 +23,15 @@ import type { ShownCluster, ShownState, TeachingCluster } from './shown-cluster.
 import { SlicedReplay } from './sliced-replay.js';
 import { requestAll } from './world-client.js';
 
-/** The interval between simulation ticks, and the most that one tick advances, so a hidden tab does not catch up. */
+/** The simulation ticks every `frameMs`, by at most `stepMsMax`, so it does not jump after the tab was hidden. */
 const frameMs = 40;
 const stepMsMax = 200;
 
-/** A new simulation first runs this long to elect a leader, then slows to `firstSpeed` so that it can be followed. */
+/** A new simulation first runs this long to elect a leader, then slows to `firstSpeed` so the user can follow it. */
 const introductionMs = 2000;
 const firstSpeed = 0.1;
 
-/** How often a lesson polls the simulation: while a change is expected, and while the student is reading. */
+/** How often a lesson polls the simulation: `busy` while it expects a change, `quiet` while the student reads. */
 const lookIntervalMs = { busy: 50, quiet: 200 };
 /** The maximum number of student actions queued for the lesson to check. */
 const studentActionsMax = 1000;
@@ -47,7 +47,7 @@ export class SimulatedCluster implements ShownCluster, TeachingCluster {
   readonly #listeners = new Set<() => void>();
   #branches: readonly Branch[];
   #branch: Branch;
-  /** The earlier state being shown after a rewind. Null while the branch's latest state is shown. */
+  /** The simulation at the earlier time to which the user has rewound. Null while the present is shown. */
   #past: World | null = null;
   /** The replay that is rebuilding an earlier state for `seek`, if one is in progress. */
   #sought: SlicedReplay | null = null;
@@ -57,7 +57,7 @@ export class SimulatedCluster implements ShownCluster, TeachingCluster {
   readonly #predictor = new Predictor();
   readonly #desk: LessonDesk | null;
   #studentActions: StudentAction[] = [];
-  /** A new simulation's setup action, to detect whether the user has acted since. Null if opened from a link. */
+  /** The last action of the initial setup. Any later action is the user's. Null if opened from a shared link. */
   readonly #firstAct: ClusterView['lastAct'];
   #state: ShownState;
 
@@ -123,7 +123,7 @@ export class SimulatedCluster implements ShownCluster, TeachingCluster {
     return { name: lessons.current, step: lessons.step, predictions: lessons.predictions };
   }
 
-  /** True while a lesson is in progress. It runs on the branch's latest state, even if the user has rewound. */
+  /** True while a lesson is in progress, even if the user has rewound: the lesson stays in the simulation's present. */
   get isTaught(): boolean {
     const lessons = this.#desk?.state();
     return lessons?.current != null && !lessons.isOver;
@@ -168,7 +168,7 @@ export class SimulatedCluster implements ShownCluster, TeachingCluster {
     this.#changed();
   }
 
-  /** Switches to the latest state of a branch. */
+  /** Switches to one of the simulation's alternative timelines, at its latest time. */
   show(branch: Branch): void {
     if (branch !== this.#branch) this.commands.clear();
     this.#jumps += 1;
@@ -270,7 +270,7 @@ export class SimulatedCluster implements ShownCluster, TeachingCluster {
 
   #current(): ShownState {
     const lessons = this.#desk?.state() ?? null;
-    // The past is read-only during a lesson, because acting there would branch away from the lesson.
+    // After a rewind in a lesson, actions are disabled: they would fork a timeline that the lesson is not running on.
     const mayAct = !this.#past || !this.isTaught;
     const prediction = this.#predictor.forecastFor(this.#shown);
     return {

@@ -16,7 +16,7 @@ interface TapeSource {
   watch(listener: (telemetry: Telemetry) => void): () => void;
 }
 
-/** Offsets the start of each part, so that rounding cannot make timestamps go backwards between parts. */
+/** Added to the start time of each chunk of the recording, so that rounding cannot make timestamps go backwards. */
 const partGapMs = 1;
 
 /** One part of the recording. It starts with a header line and a full view. */
@@ -36,7 +36,7 @@ export class Tape {
     this.#source = source;
   }
 
-  /** The time since the tape began, in milliseconds. */
+  /** The time from the start of the recording until now, or until it was stopped. */
   get durationMs(): number {
     return (this.#stoppedMs ?? performance.now()) - this.#startedMs;
   }
@@ -45,7 +45,7 @@ export class Tape {
     return this.#startDateMs;
   }
 
-  /** Starts a new part with a full view. Call at the start, and whenever changes may have been missed. */
+  /** Starts a recording chunk with the full cluster state. Call first, and whenever updates may have been missed. */
   cut(): void {
     this.#stoppedMs = null;
     void this.#recorder?.close();
@@ -64,7 +64,7 @@ export class Tape {
     );
   }
 
-  /** Stops recording until the next `cut`. */
+  /** Stops recording. Calling `cut` resumes it. */
   stop(): void {
     this.#stoppedMs ??= performance.now();
     void this.#recorder?.close();

@@ -19,7 +19,7 @@ interface OpenRecording {
   readonly closeProblem: () => void;
 }
 
-/** `firstProblem` is an error message to show initially. */
+/** Tracks the open recording, and opens files dropped on the page. `firstProblem` is an error to show initially. */
 export function useRecording(firstProblem: string | null = null): OpenRecording {
   const [recorded, setRecorded] = useState<RecordedCluster | null>(null);
   const [problem, setProblem] = useState(firstProblem);

@@ -4,7 +4,7 @@ import type { ClusterView, RequestNote } from '../../../../core/control/index.js
 
 export interface ShownRequest extends RequestNote {
   readonly node: string;
-  /** A key that is unique across all nodes. */
+  /** Identifies the request across all nodes: the node id and the request's number, such as `n1 7`. */
   readonly name: string;
   /** True if the node has already answered an earlier request with the same `subject` (command and key). */
   readonly isRepeat: boolean;
@@ -26,8 +26,8 @@ export function requestsOf({ nodes }: ClusterView): ShownRequest[] {
 }
 
 /**
- * Picks up to `linesMax` requests by priority: the latest, then pending ones, then earlier replies. If acknowledged
- * writes `mayBeLost`, the last of them ranks second. The result is in send order, so that a reply never moves a line.
+ * Picks up to `linesMax` client requests to show. In priority order: the latest, the last acknowledged write (only with
+ * `mayBeLost`), pending ones, answered ones. Returns them in send order, so that a reply never moves a line.
  */
 export function chooseLines(
   requests: readonly ShownRequest[],

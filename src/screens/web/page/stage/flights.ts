@@ -12,7 +12,7 @@ export interface Flight {
   readonly note: MessageNote;
   readonly startMs: number;
   readonly endMs: number;
-  /** The position and number of a message that was held while time was stopped. Absent for other messages. */
+  /** Where the message was drawn while time was stopped, and its number. Absent if it was never shown as pending. */
   readonly waited?: { readonly spot: Spot; readonly number: number };
 }
 
@@ -23,10 +23,10 @@ const flightMs = { real: 550, slowest: 900 } as const;
 const restMs = 550;
 /** Messages that a node sends within this interval are animated together as one broadcast. */
 const roundMs = 120;
-/** Above this speed, the acknowledgements of heartbeats are left out. */
+/** Above this simulation speed, replies to heartbeats are not animated. */
 const detailedSpeedMax = 0.25;
 
-/** Returns the messages appended since `before`, or null if `after` does not continue that list. */
+/** Returns the messages in `after` that follow the last one of `before`. Null if `after` lacks that message. */
 export function newNotes(
   before: readonly MessageNote[],
   after: readonly MessageNote[],
@@ -77,7 +77,7 @@ function requestStartMs(
   return isBusy ? null : nowMs;
 }
 
-/** Returns when to animate a reply, which is when its request's animation ends, or null to skip it. */
+/** Returns the start time of a reply's animation: when that of its request ends. Null means do not animate it. */
 function replyStartMs(
   flights: readonly Flight[],
   note: MessageNote,

@@ -54,14 +54,14 @@ export function isInside(inner: Box, outer: Box): boolean {
   );
 }
 
-/** Returns 0 for a point in the box. */
+/** Returns the distance from `point` to the nearest edge of `box`, or 0 if the point is inside. */
 export function distanceToBox(point: Point, box: Box): number {
   const x = Math.max(0, Math.abs(point.x - box.x) - box.width / 2);
   const y = Math.max(0, Math.abs(point.y - box.y) - box.height / 2);
   return Math.hypot(x, y);
 }
 
-/** Clips a segment to where all the linear `excesses` are <= 0. Returns the start and end fractions, or null. */
+/** Clips a segment to where every linear function in `excesses` is <= 0. Returns its ends as fractions, or null. */
 export function sharesWhere(
   { from, to }: Segment,
   excesses: readonly ((point: Point) => number)[],

@@ -15,7 +15,7 @@ const paths: Readonly<Record<MessageKind | 'lost', string>> = {
 
 interface MessageMarkProps {
   readonly kind: MessageKind | 'lost';
-  /** An empty label draws only the icon. */
+  /** The text beside the message's icon. Empty to draw only the icon. */
   readonly label: string;
 }
 

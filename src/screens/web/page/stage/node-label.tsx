@@ -23,7 +23,7 @@ export function NodeLabel({ view, node, layout }: NodeLabelProps): ReactNode {
   const { labelLines } = layout;
   const phase = phaseOf(node);
   const isCramped = layout.isCramped || (layout.isNarrow && phase === 'preCandidate');
-  // Without Raft, the replication offset is always shown here, so require a second line for the keys.
+  // A non-Raft node always has a replication offset to show. Show it only if that leaves a line for the node's keys.
   const hasRoom = labelLines > Number(!isSupported(view, 'raft'));
   const votes = hasRoom ? votesText(view, node, isCramped) : null;
   const lines = labelLines - (votes === null ? 0 : 1);

@@ -71,7 +71,7 @@ export function ClientReply({ state, reply }: Pick<RequestNote, 'state' | 'reply
   );
 }
 
-/** Returns true once `name` has been unchanged for `patienceMs`. */
+/** Returns true once the same client request, identified by `name`, has been pending for `patienceMs`. */
 function useLasting(name: string | null): boolean {
   const [lasting, setLasting] = useState<string | null>(null);
   useEffect(() => {

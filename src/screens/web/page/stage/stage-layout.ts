@@ -32,11 +32,11 @@ export interface StageLayout {
   readonly middle: Point;
   readonly places: ReadonlyMap<string, Point>;
   readonly labels: ReadonlyMap<string, Box>;
-  /** How many lines a label has below the role. */
+  /** How many lines for votes and keys each node's label has, below the line with the node's role. */
   readonly labelLines: number;
   /** Whether the labels are so narrow that their texts must be abbreviated. */
   readonly isCramped: boolean;
-  /** Whether the labels are too narrow for a pre-candidate's longer texts. */
+  /** True for a phone-width drawing, in which the label of a pre-candidate node must be abbreviated. */
   readonly isNarrow: boolean;
   /** Whether there are so many nodes that the labels of moving messages would cover their sender. */
   readonly isCrowded: boolean;
@@ -58,8 +58,8 @@ const crowdMin = 5;
 const crowdScale = 0.85;
 
 /**
- * Label sizes in em, largest first. A size is only used if neighbouring nodes stay at least `apart`, which leaves room
- * for the messages between them.
+ * The sizes to try for the label beside each node, largest first. A size is only used if neighbouring nodes stay at
+ * least `apart` em from each other, which leaves room for the messages between them. `width` is in em too.
  */
 const labelSizes = [
   { lines: 4, width: 8, apart: 12.5 },
@@ -69,7 +69,7 @@ const labelSizes = [
   { lines: 1, width: 5, apart: 3.8 },
   { lines: 0, width: 1.5, apart: 0 },
 ] as const;
-/** Drawings up to `stageMax` em wide (phones) limit labels to `label` em, to leave room for messages. */
+/** In a drawing up to `stageMax` em wide (a phone), node labels are at most `label` em, to leave room for messages. */
 const narrow = { stageMax: 33, label: 7 } as const;
 /** Line heights in em. Must match stage.css. */
 const lineEms = { role: 1.4, key: 1.2, client: 1.65 } as const;
@@ -123,7 +123,7 @@ function isNarrow(room: Box, em: number): boolean {
   return room.width <= narrow.stageMax * em;
 }
 
-/** Returns the largest labels that fit, and the largest ring that leaves them room. */
+/** Lays out `count` nodes in `room`: picks the largest node labels that fit, then the largest ring of nodes. */
 function arrange(count: number, room: Box, em: number) {
   const widthMax = isNarrow(room, em) ? narrow.label : labelSizes[0].width;
   for (const label of labelSizes) {
@@ -178,7 +178,7 @@ function ringPoints(count: number, box: Box): Point[] {
     Math.min(box.width, height * stretchMax[count > crowdMin ? 'crowd' : 'few']),
   );
   const first = count % 2 === 0 ? -0.5 : 0;
-  // On a wide ellipse equal angles would crowd the nodes at its sides. This term evens out the arcs.
+  // Equal angles would crowd the nodes at the sides of a wide ellipse. This correction spaces them more evenly.
   const evening = count > 4 ? (width ** 2 - height ** 2) / (width ** 2 + height ** 2) / 4 : 0;
   const angles = Array.from({ length: count }, (_, at) => (2 * Math.PI * (first + at)) / count).map(
     (angle) => angle - evening * Math.sin(2 * angle),
@@ -192,7 +192,7 @@ function ringPoints(count: number, box: Box): Point[] {
   return xs.map((x, at) => ({ x, y: ys[at] ?? box.y }));
 }
 
-/** Scales the values so that they span `length` around `middle`. */
+/** Scales and shifts coordinates so that their range is `length` wide and centred on `middle`. */
 function spread(values: readonly number[], middle: number, length: number): number[] {
   const [low, high] = [Math.min(...values), Math.max(...values)];
   const scale = high - low < 0.01 ? 0 : length / (high - low);

@@ -19,10 +19,10 @@ interface ShownLink {
 interface StageLinksProps {
   readonly view: ClusterView;
   readonly layout: StageLayout;
-  /** The partitioned pairs of nodes. The wall is drawn instead of their links. */
+  /** The pairs of nodes that a partition separates. A brick wall is drawn between them instead of a link. */
   readonly separated: readonly NodePair[];
   readonly wall: readonly Segment[];
-  /** Null for a read-only viewer. */
+  /** Called to heal the links or the partition that the user clicked. Null if the page is read-only. */
   readonly onHeal: ((pairs: readonly NodePair[]) => void) | null;
 }
 

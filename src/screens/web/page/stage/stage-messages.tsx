@@ -37,7 +37,7 @@ interface StageMessagesProps {
   readonly layout: StageLayout;
   readonly wall: readonly Segment[];
   readonly isPresent: boolean;
-  /** Null for a read-only viewer. */
+  /** Performs the user's action on a pending message, such as delivering it. Null if the page is read-only. */
   readonly act: ((intent: HeldIntent) => void) | null;
 }
 
@@ -146,7 +146,7 @@ function sideAwayFrom(layout: StageLayout, { from, to }: MessageNote): 'left' | 
 
 interface LanesProps {
   readonly layout: StageLayout;
-  /** `end` is the point where the message is lost, or null for a pending message. */
+  /** One arrow per message. `end` is the point where the message is lost, or null if it is still pending. */
   readonly arrows: readonly { readonly note: MessageNote; readonly end: Point | null }[];
 }
 

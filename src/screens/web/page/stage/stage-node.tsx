@@ -19,7 +19,7 @@ interface StageNodeProps {
   readonly onSelect: (id: string) => void;
 }
 
-/** A smaller node has no room for the word "term". */
+/** The smallest node radius, in pixels, at which the word "term" fits inside the node. */
 const wordRadiusMin = 22;
 
 /** The outline of a node, so that its role is seen without colour. */

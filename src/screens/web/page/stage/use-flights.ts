@@ -6,7 +6,7 @@ import { type Flight, flightsFor, flightsMax, newNotes } from './flights.js';
 import { type MessageOnHold, type Spot, spotsOf } from './message-spots.js';
 import type { StageLayout } from './stage-layout.js';
 
-/** The time to animate a message into or out of its pending position. Short, as lessons step a few times a second. */
+/** How long a message slides to or from where it waits while time is stopped. Short, as lessons step quickly. */
 export const hopMs = 380;
 
 export interface NumberedFlight extends Flight {
@@ -20,7 +20,7 @@ interface Traffic {
   readonly land: (key: number) => void;
 }
 
-/** `isPresent` is false after a rewind and in recordings, where the view may jump in time. */
+/** Returns the pending and moving messages. `isPresent` is false in rewinds and recordings, where time may jump. */
 export function useFlights(view: ClusterView, layout: StageLayout, isPresent: boolean): Traffic {
   const [flights, setFlights] = useState<readonly NumberedFlight[]>([]);
   const last = useRef({ view, layout, spots: new Map<number, Spot>() });
@@ -92,13 +92,13 @@ function lostCount({ notes }: ClusterView): number {
   return notes.filter(({ isLost }) => isLost).length;
 }
 
-/** Whether `lost` reports the loss of `note`. The lab reports a pending message again when it is dropped. */
+/** Whether `lost` is the message `note`, marked as lost. The lab reports a message a second time when it drops it. */
 function isSameNote(lost: MessageNote | undefined, note: MessageNote): boolean {
   const fields = ['from', 'to', 'type', 'term', 'details'] as const;
   return lost?.isLost === true && fields.every((field) => lost[field] === note[field]);
 }
 
-/** While time is stopped, undeliverable messages never become pending. Animates one such loss per link. */
+/** Returns one animation per link for undeliverable messages, which never show as pending while time is stopped. */
 function lostFlights(view: ClusterView, notes: readonly MessageNote[], startMs: number): Flight[] {
   const lost = notes.filter(({ isLost, to }) => isLost || isDead(view, to));
   const byLink = new Map(lost.map((note) => [`${note.from} ${note.to}`, note]));

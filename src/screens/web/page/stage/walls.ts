@@ -124,7 +124,7 @@ function part(line: Segment, shares: readonly [number, number] | null): Segment 
   return shares && { from: pointOn(line, shares[0]), to: pointOn(line, shares[1]) };
 }
 
-/** Shortens the outer end of a wall segment, so that it does not cross a node's label. */
+/** Shortens the outer end of a line that marks a network partition, so that it does not cross a node's label. */
 function beforeLabels({ labels, middle }: StageLayout, piece: Segment): Segment {
   let line = piece;
   for (const label of labels.values()) {

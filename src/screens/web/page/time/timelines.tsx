@@ -14,7 +14,7 @@ import { Timeline } from './timeline.js';
 interface LiveTimelineProps {
   readonly cluster: LiveCluster;
   readonly events: readonly ClusterEvent[];
-  /** Called with a recording of what happened so far, and the time to go to. */
+  /** Called when the user rewinds, with the recording so far and the position in it to show, in milliseconds. */
   readonly onGoBack: (recording: string, t: number) => void;
 }
 
