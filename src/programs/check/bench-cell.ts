@@ -1,6 +1,6 @@
 /**
- * Measures one kind of load (a cell of `bench`) at one server: throughput, and the latency of whole
- * pipelines. The server is the leader of a cluster, or any Redis server to compare with.
+ * Measures throughput and pipeline latency under one benchmark workload, called a cell. The server under test is a
+ * cluster's leader, or any Redis server to compare with.
  */
 
 import { randomBytes } from 'node:crypto';
@@ -12,7 +12,7 @@ import { isTransient } from './requests.js';
 /** Finds the server to load; it is called again after a pipeline has failed. */
 export type FindServer = () => Promise<Address>;
 
-/** One kind of load: each client sends one pipeline at a time. */
+/** One benchmark workload. Each client waits for the replies to a pipeline before it sends the next. */
 export interface BenchCell {
   readonly op: 'set' | 'get';
   readonly clients: number;
@@ -26,7 +26,7 @@ export interface CellResult extends BenchCell {
   /** The latency of a pipeline from its sending to its last reply; null when none succeeded. */
   readonly p50Ms: number | null;
   readonly p99Ms: number | null;
-  /** Pipelines that failed, even in part, as when the leader changes. They are not measured. */
+  /** The number of pipelines that failed in whole or in part, as in a failover. They are not measured. */
   readonly refused: number;
 }
 
@@ -167,8 +167,8 @@ async function fill(findServer: FindServer, cell: BenchCell): Promise<void> {
 }
 
 /**
- * Resolves with true when every command succeeded.
- * @throws {LetoError} LETO_NODE_STATE for a permanent refusal
+ * Sends a pipeline, and resolves with true if every command succeeded.
+ * @throws {LetoError} LETO_NODE_STATE for an error reply that a retry cannot fix
  */
 async function runPipeline(connection: ClientConnection, commands: readonly ByteString[][]) {
   let replies: readonly RespReply[];

@@ -13,7 +13,7 @@ import type { RespAddresses } from './resp-addresses.js';
 import { sleep } from './sleep.js';
 import type { Workload } from './workload.js';
 
-/** Clients pause between operations, so that the cluster has time to elect and recover as usual. */
+/** The longest pause between a client's operations. Pausing leaves the cluster time for elections and recovery. */
 const thinkMsMax = 5;
 /** The pause after a refusal that does not name the leader, or a failed connection. */
 const retryMsMin = 10;
@@ -31,7 +31,7 @@ interface ClientOptions {
   readonly probesWrites: boolean;
 }
 
-/** Writes to the leader and reads from random nodes. */
+/** A load-generating client that sends writes to the leader and reads to random nodes. */
 export class Client {
   readonly #options: ClientOptions;
   readonly #requester: Requester;
@@ -67,7 +67,7 @@ export class Client {
     return operation?.ok === true;
   }
 
-  /** Resolves with true when the leader is known, so that the next operation need not wait. */
+  /** Performs a write. Resolves with true if the leader is known afterwards, so the client need not back off. */
   async #write(plan: PlannedOperation): Promise<boolean> {
     const { prng, nodes, probesWrites } = this.#options;
     const address = this.#leader ?? prng.pick(nodes.all);
@@ -86,7 +86,7 @@ export class Client {
   }
 }
 
-/** Returns the leader's address if the operation's outcome reveals it, and otherwise null. */
+/** Returns the leader's address after a write to `address`, judging by its success or redirect. Null if unknown. */
 function leaderAfter(operation: Operation | null, address: Address): Address | null {
   if (!operation) return null;
   return operation.ok ? address : parseLeaderAddress(operation.result ?? '');

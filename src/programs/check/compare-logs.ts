@@ -10,7 +10,7 @@ export interface LoggedEntry {
   readonly command: string;
 }
 
-/** The entries of a range that a node has in memory: those from `firstLogIndex` on. */
+/** A range of one node's Raft log. It lacks entries before `firstLogIndex`, which are no longer in memory. */
 export interface NodeLogSlice {
   readonly node: string;
   readonly firstLogIndex: number;
@@ -55,7 +55,7 @@ export class LogComparison {
   }
 }
 
-/** Returns the entry at its expected place: an entry out of order counts as missing. */
+/** Looks up the log entry with `index` by its offset in the slice, so an out-of-order entry counts as missing. */
 function entryAt({ entries }: NodeLogSlice, index: number): LoggedEntry | undefined {
   const entry = entries[index - (entries[0]?.index ?? 0)];
   return entry?.index === index ? entry : undefined;

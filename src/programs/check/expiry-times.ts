@@ -6,7 +6,7 @@
 
 import type { Expiry, Operation } from '../../core/linearizability/index.js';
 
-/** From `fromNs` on, the time of the cluster runs at `speed`. */
+/** A change in the speed of the cluster's clock at time `fromNs`. 1 is real time, and 0 is stopped. */
 export interface SpeedChange {
   readonly fromNs: number;
   readonly speed: number;
@@ -18,7 +18,7 @@ export interface FaultChange {
   readonly toNs: number;
 }
 
-/** How early a key may expire: a new leader's clock for log entries may be this far ahead of the old leader's. */
+/** How early a key may expire. Keys expire by the leader's clock, which may jump this far ahead in a failover. */
 const earlyMsMax = 500;
 /** How late a key may expire after its deadline. */
 const lateMsMax = 1000;
@@ -26,8 +26,9 @@ const lateMsMax = 1000;
 const pauseMsMax = 250;
 
 /**
- * Adds an `expiry` window to each write with a TTL. `speeds` is sorted and starts at time 0. The intervals in `changes`
- * count as stopped time, because the `align` fault briefly stops the cluster's clock.
+ * Adds to each write with a TTL the time window in which its key must expire. `speeds` lists the cluster's clock speeds
+ * in order, from time 0. The clock counts as stopped while faults are injected or undone (`changes`), because forcing a
+ * split vote (the `align` fault) briefly stops it.
  */
 export function withExpiries(
   history: readonly Operation[],
@@ -45,8 +46,8 @@ export function withExpiries(
 }
 
 /**
- * Returns the earliest possible expiry. The cluster's clock never runs fast, but once it is stopped, single-stepping
- * can advance it by any amount.
+ * Returns the earliest time at which a key written at `startNs` may expire. That is `dueNs`, unless the cluster's clock
+ * is stopped earlier: the clock never runs fast, but single-stepping can advance it by any amount.
  */
 function earliestNs(startNs: number, dueNs: number, speeds: readonly SpeedChange[]): number {
   const stop = speeds.find(({ speed }, at) => {
@@ -83,7 +84,7 @@ class SteadyTime {
     }
   }
 
-  /** Returns the time by which this clock has advanced `durationNs` beyond `sinceNs`; null if it never does. */
+  /** Returns the real time at which the cluster has worked normally for `durationNs` since `sinceNs`, or null. */
   after(sinceNs: number, durationNs: number): number | null {
     const first = lowerBound(this.#acknowledgedNs, sinceNs);
     const since = this.#steadyNs[first];

@@ -8,7 +8,7 @@ import { type FaultName, faultGenerators } from './faults.js';
 import { sleep } from './sleep.js';
 
 const idleMsMin = 300;
-/** The maximum pause between faults is this times the number of fault kinds, so the cluster can make progress. */
+/** The longest pause between faults, per enabled fault kind: more kinds need longer pauses to allow progress. */
 const idleMsMaxPerKind = 1000;
 const faultMsMin = 200;
 const faultMsMax = 2500;
@@ -61,7 +61,7 @@ export class FaultRunner {
     }
   }
 
-  /** Resolves with false if the intent no longer applies because its target node has changed state or gone. */
+  /** Runs a cluster action, such as a kill. Resolves with false if its node has since changed state or gone. */
   async #dispatch(intent: Intent): Promise<boolean> {
     try {
       await this.#cluster.dispatch(intent);

@@ -12,7 +12,7 @@ import {
   type Supporting,
 } from '../../core/control/index.js';
 
-/** The intents that inject a fault, and the intent that undoes it (null if there is nothing to undo). */
+/** The cluster actions that inject a fault, such as a kill, and the action that undoes it, if one is needed. */
 interface FaultInjection {
   readonly intents: readonly Intent[];
   readonly undo: Intent | null;
@@ -34,15 +34,15 @@ export type FaultName =
   | 'speed'
   | 'align';
 
-/** No node is added beyond this number of members. */
+/** The cluster size at which fault injection stops adding nodes. */
 const membersMax = 7;
 
-/** The most messages and timers that are released one by one while time is stopped. */
+/** The most messages and timers that the `speed` fault single-steps through while it has the clock stopped. */
 const stepsMax = 50;
 
 /**
- * The faults, keyed by their names in `--faults`. Raft must survive all of them, so there are no disks that lose synced
- * writes, and no disk errors that stop the node.
+ * The fault generators, keyed by their names in `--faults`. Only faults that Raft must survive are included, which
+ * rules out disks that lose synced writes, and disk errors that stop the node.
  */
 export const faultGenerators: Readonly<Record<FaultName, FaultGenerator>> = {
   kill: (prng, status) => {
@@ -161,7 +161,7 @@ function nextFreeNodeId({ nodes }: Status): string | null {
   return null;
 }
 
-/** Draws two different nodes, running or not. */
+/** Picks two different nodes at random, running or not, as the ends of a link to disrupt. */
 function drawEnds(prng: Prng, { nodes }: Status): { from: string; to: string } | null {
   const [from, to] = prng.shuffle(nodes.map(({ id }) => id));
   return from === undefined || to === undefined ? null : { from, to };

@@ -1,4 +1,4 @@
-/** Records what all clients of a run did, on one clock. */
+/** Records the operations of all clients, timed on one clock, for the linearizability check. */
 
 import type { Operation } from '../../core/linearizability/index.js';
 

@@ -10,7 +10,7 @@ const historyVersion = 1;
 /** An operation in the format of history files and reports. */
 export interface HistoryRecord
   extends Omit<Operation, 'startNs' | 'endNs' | 'expected' | 'ttlMs' | 'expiry'> {
-  /** Present for `cas` only. */
+  /** The value that a compare-and-set (`cas`) expects to find. Absent for other operations. */
   readonly expected?: ByteString | null;
   readonly start_ns: number;
   readonly end_ns: number;

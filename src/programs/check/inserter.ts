@@ -10,9 +10,9 @@ import { isTransient, parseLeaderAddress } from './requests.js';
 import { sleep } from './sleep.js';
 import type { StressEntry } from './stress-entries.js';
 
-/** Twice the 5 s within which a node without a quorum replies UNCERTAIN. */
+/** The reply timeout: twice the 5 s after which a node without a quorum gives up with an UNCERTAIN error. */
 const replyTimeoutMs = 10_000;
-/** The time limit for a batch, including retries. It is long enough for the cluster to recover. */
+/** The time limit for inserting one batch of keys, including retries. It outlasts the cluster's recovery. */
 const batchMsMax = 60_000;
 const retryMs = 20;
 
@@ -34,9 +34,9 @@ export class Inserter {
   }
 
   /**
-   * Resolves when every entry is acknowledged. Entries with an unknown outcome are sent again,
-   * which is safe because each has its own key. Rejects with the signal's reason when that aborts.
-   * @throws {LetoError} LETO_TIMED_OUT after 60 s, or LETO_NODE_STATE for a permanent refusal
+   * Writes a batch of key-value pairs, and resolves when all are acknowledged. Writes with an unknown outcome are
+   * resent, which is safe because each has its own key. Rejects with the signal's reason on abort.
+   * @throws {LetoError} LETO_TIMED_OUT after 60 s, or LETO_NODE_STATE for an error reply that a retry cannot fix
    */
   async insert(batch: readonly StressEntry[]): Promise<void> {
     const deadlineMs = performance.now() + batchMsMax;

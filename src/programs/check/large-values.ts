@@ -12,7 +12,7 @@ const shortNamePattern = /^v\d+\*(\d+)$/;
 /** Each block of a large value starts with the value's name and the block number, so mixed-up parts are detected. */
 const blockBytes = 1024;
 
-/** Returns the short name of a value of `bytes` bytes. */
+/** Returns the placeholder, such as `v17*600000`, that stands for a large value in the recorded history. */
 export function nameLargeValue(value: ByteString, bytes: number): ByteString {
   return `${value}*${bytes}`;
 }

@@ -11,13 +11,13 @@ import type { LoggedEntry, NodeLogSlice } from './compare-logs.js';
 import type { RaftStatus } from './compare-raft-statuses.js';
 import { isTransient } from './requests.js';
 
-/** Twice the 5 s within which a node that cannot serve a command replies with an error. */
+/** The reply timeout: twice the 5 s after which a node that cannot serve a command replies with an error. */
 const replyTimeoutMs = 10_000;
 /** How long a command is retried while the node cannot serve it. */
 const answerMsMax = 30_000;
 const retryMs = 50;
 
-/** Every read rejects with LETO_TIMED_OUT after 30 s, or with LETO_NODE_STATE on a permanent refusal. */
+/** Queries one node, with retries. Rejects with LETO_TIMED_OUT after 30 s, or LETO_NODE_STATE on a fatal error. */
 export class NodeReader {
   readonly node: string;
   readonly #address: Address;
@@ -97,7 +97,7 @@ export class NodeReader {
 
 interface Attempt {
   readonly reply: RespReply | null;
-  /** Why there is no reply yet; empty when there is one. */
+  /** Why this attempt to query the node failed. Empty if it succeeded. */
   readonly failure: string;
 }
 

@@ -1,6 +1,6 @@
 /**
- * Performs single operations on any node and records their outcomes, without retrying. client.ts
- * decides what to do and where.
+ * Sends one read or write at a time to a node, without retrying, and records its outcome for the linearizability check.
+ * client.ts chooses the operation and the node.
  */
 
 import type { Address } from '../../core/control/index.js';
@@ -22,7 +22,7 @@ export class Requester {
     this.#process = recorder.newProcess();
   }
 
-  /** Resolves with null, and records nothing, when the node cannot be reached. */
+  /** Sends an operation and records its outcome. If it cannot connect, records nothing and resolves with null. */
   async perform(plan: PlannedOperation, address: Address): Promise<Operation | null> {
     const connection = await this.#connect(address);
     if (connection === null) return null;

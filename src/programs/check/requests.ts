@@ -14,7 +14,7 @@ export interface PlannedOperation extends Pick<Operation, 'key' | 'value' | 'exp
 /** The outcome of an operation; `result` is an error text when it failed or is unknown. */
 export type OperationOutcome = Pick<Operation, 'ok' | 'result'>;
 
-/** Returns the Redis command. A `cas` must expect an absent key: it is sent as SET NX. */
+/** Returns the Redis command for an operation. Compare-and-set becomes SET NX, so it must expect an absent key. */
 export function commandOf({ op, key, value, ttlMs }: PlannedOperation): ByteString[] {
   const lifetime = ttlMs === undefined ? [] : ['PX', String(ttlMs)];
   switch (op) {
@@ -33,7 +33,7 @@ export function commandOf({ op, key, value, ttlMs }: PlannedOperation): ByteStri
   }
 }
 
-/** The only errors which say that the command did not happen and will not. */
+/** The only error replies that guarantee that the command was not executed, and never will be. */
 const notExecutedErrors = /^(not leader|READONLY|MOVED|CLUSTERDOWN|BUSY|OOM)\b/;
 /** These INCR errors mean that the command was executed, with the error as its result. */
 const executedErrors = /^ERR (value is not an integer|increment or decrement would overflow)/;

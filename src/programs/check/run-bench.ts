@@ -16,7 +16,7 @@ import { leaderAddressOf, untilReady } from './until-ready.js';
 
 interface BenchOptions {
   readonly secondsPerCell: number;
-  /** How many times each load is measured. The round with the median throughput is reported. */
+  /** How many times each workload is measured. The measurement with the median throughput is reported. */
   readonly rounds: number;
   /** Another server that gets the same load, in turn with the cluster. Null for none. */
   readonly against: Address | null;
@@ -87,7 +87,7 @@ async function compareServers(
   return results.map(medianOf);
 }
 
-/** Returns the round with the median throughput. Its `refused` counts the pipelines of all rounds. */
+/** Returns the measurement with the median throughput, with the failed pipelines (`refused`) summed over all. */
 function medianOf(rounds: readonly CellResult[]): CellResult {
   const sorted = rounds.toSorted((a, b) => a.opsPerSecond - b.opsPerSecond);
   const median = assertPresent(sorted[Math.floor(rounds.length / 2)], 'a cell has no round');

@@ -39,7 +39,7 @@ export interface CheckProgress {
   readonly faults: Readonly<Partial<Record<FaultName, number>>>;
 }
 
-/** The result of a run, before its history is checked for linearizability. */
+/** What `check` recorded under load and faults, before the history is checked for linearizability. */
 export interface CheckRun extends CheckProgress {
   readonly history: readonly Operation[];
   readonly longestMsWithoutWrite: number;
@@ -49,7 +49,7 @@ export interface CheckRun extends CheckProgress {
   readonly unreadKeys: number;
 }
 
-/** The last part of a run has no faults. This is its share of the run, and its upper bound. */
+/** `check` ends with a fault-free period, which lasts this fraction of the run but at most `faultFreeMsMax`. */
 const faultFreeShare = 0.25;
 const faultFreeMsMax = 3000;
 const finalReadsMsMax = 30_000;
@@ -142,7 +142,7 @@ async function refreshUntilAborted(
 /** Runs until the signal aborts, and resolves when it has cleaned up. */
 type Task = (stopSignal: AbortSignal) => Promise<void>;
 
-/** Runs the load for `seconds`, with faults except at the end. A failed task stops the others. */
+/** Runs the clients for `seconds`, and injects faults until shortly before the end. If one task fails, all stop. */
 async function runLoadAndFaults(
   load: readonly Task[],
   faults: Task,

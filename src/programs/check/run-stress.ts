@@ -15,12 +15,12 @@ import { type Verification, verify } from './verify.js';
 
 /** One phase of a stress run: what was done to the cluster, and how the nodes compared afterwards. */
 export interface StressPhase extends Verification {
-  /** What was done before the comparison, worded to follow "after" in the report: "the inserts". */
+  /** What preceded this comparison of the nodes, such as "the inserts". The report prints "after the inserts". */
   readonly after: string;
 }
 
 export interface StressRun {
-  /** Null when not all entries were inserted. */
+  /** The statistics of the insert phase. Null if that phase did not complete. */
   readonly insertion: Insertion | null;
   /** The phases in order. The run stops after the first phase in which the nodes differ. */
   readonly stages: readonly StressPhase[];
@@ -93,7 +93,7 @@ class StressTest {
     this.#observe({ step, done: 0, total: 0 });
   }
 
-  /** Resolves with true when the nodes are equal. */
+  /** Compares the nodes' logs and keys, and records the result as a phase. Resolves with true if they match. */
   async #verifyAfter(after: string): Promise<boolean> {
     const nodes = addressesOf(await untilReady(this.#cluster, this.#signal));
     const readers = nodes.map(({ id, address }) => new NodeReader(id, address, this.#signal));
@@ -116,9 +116,8 @@ function leaderFirst(status: Status): Address[] {
 }
 
 /**
- * Kills a follower, removes it from the cluster, deletes its data and adds a new member in its
- * place. The follower must not return under its old id: it has forgotten its vote, and could vote
- * twice in a term (3.8).
+ * Kills a follower, removes it from the cluster, deletes its data and adds a new member in its place. The old id must
+ * not be reused: that node has forgotten its vote, and could vote twice in a term (dissertation 3.8).
  * @throws {LetoError} LETO_NODE_STATE when there is no follower, or the old id came back
  */
 async function loseDisk(

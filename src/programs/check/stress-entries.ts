@@ -1,11 +1,11 @@
-/** The entries of a stress run, which are generated again when they are verified. */
+/** Generates the key-value pairs that `stress` writes. They are deterministic, so verifying can regenerate them. */
 
 import type { ByteString } from '../../core/base/index.js';
 
-/** RAFT LOG truncates arguments to this length, so values of this size are compared in full in the logs. */
+/** The size of each value: the most that RAFT LOG shows untruncated, so that log comparisons cover whole values. */
 const valueBytes = 64;
 
-/** An entry with its own key, and a value derived from it. */
+/** A key-value pair that `stress` writes. The key is unique, and the value is derived from it. */
 export interface StressEntry {
   readonly key: ByteString;
   readonly value: ByteString;

@@ -81,7 +81,7 @@ async function untilConverged(readers: readonly NodeReader[], signal: AbortSigna
   }
 }
 
-/** Calls `act` for ranges of at most `lengthMax` from `first` to `last`, both ends included. */
+/** Splits the inclusive range `first` to `last` into subranges of at most `lengthMax`, and calls `act` on each. */
 async function eachRange(
   first: number,
   last: number,
@@ -104,7 +104,7 @@ async function compareKeys(
   return readers.flatMap(({ node }, at) => compareValues(node, values[at] ?? [], entries));
 }
 
-/** Compares the number of keys, and one value read by GET. */
+/** Checks each node's key count, and reads the last inserted key with GET. Returns a message per mismatch. */
 async function compareTotals(
   readers: readonly NodeReader[],
   entryCount: number,
@@ -147,7 +147,7 @@ export class Differences {
   readonly #shown: string[] = [];
   #count = 0;
 
-  /** The first differences, and how many more there are. */
+  /** The report lines: the first differences found, then "and N more" if some were left out. */
   get summary(): readonly string[] {
     const more = this.#count - this.#shown.length;
     return more === 0 ? this.#shown : [...this.#shown, `and ${more} more`];

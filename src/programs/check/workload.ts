@@ -10,19 +10,19 @@ const largeValueChance = 0.01;
 const largeValueBytesMin = 300_000;
 const largeValueBytesMax = 1_200_000;
 
-/** TTLs are longer than the tolerance for early expiry (expiry-times.ts), and shorter than most faults. */
+/** The range of random TTLs: above the 500 ms by which a key may expire early, and shorter than most faults last. */
 const ttlMsMin = 700;
 const ttlMsMax = 2000;
 
-/** A kind of key and its mix of operations. The shares add up to 1000. */
+/** A kind of test key, such as a counter or a lock. `shares` weights its operations, in parts per 1000. */
 interface KeyKind {
   readonly letter: string;
-  /** A key is replaced after this many operations, because short histories are faster to check. */
+  /** The workload moves to a fresh key after this many operations, because short histories are faster to check. */
   readonly operationsMax: number;
   readonly shares: readonly (readonly [kind: OperationKind, share: number])[];
 }
 
-/** The name prefix of lock keys. They get a TTL when `cas` writes them, but not when `set` does. */
+/** The name prefix of keys that model locks. A compare-and-set gives them a TTL; a plain set does not. */
 const lockLetter = 'l';
 
 const keyKinds: readonly KeyKind[] = [
@@ -56,7 +56,7 @@ const keyKinds: readonly KeyKind[] = [
   },
   {
     letter: lockLetter,
-    // A higher limit: few lock operations write, and the key must stay in use long enough to expire several times.
+    // Keep a lock key longer than other keys: few of its operations write, and it must expire several times.
     operationsMax: 4000,
     shares: [
       ['get', 600],
@@ -67,7 +67,7 @@ const keyKinds: readonly KeyKind[] = [
   },
 ];
 
-/** One of the keys in use. A full key name consists of the slot's name and its generation. */
+/** A key in use, named `<name>.<generation>`. The workload increments `generation` to move to a fresh key. */
 interface KeySlot {
   readonly kind: KeyKind;
   readonly name: string;

@@ -84,7 +84,7 @@ export class DataCopy {
     return { ...this.#counts, expired, warnings };
   }
 
-  /** Reads the whole source, and yields its commands in bounded pipelines. The last one may be empty. */
+  /** Yields the commands that recreate the source's data, in batches of bounded size. The last may be empty. */
   async *#pipelines(step: CopyProgress['step'], total: number): AsyncGenerator<CommandWords[]> {
     this.#omissions.clear();
     this.#counts = { keys: 0, databases: 0, libraries: 0 };
@@ -104,7 +104,7 @@ export class DataCopy {
     yield commands;
   }
 
-  /** Adapts a step to the target and updates the counts. Returns the command to write, or null for none. */
+  /** Counts a command or a report of uncopyable data. Returns the command adapted to the target, or null. */
   #accept(given: CopyStep): CommandWords | null {
     const step = isCommandStep(given) ? this.#target.adapt(given) : given;
     if (step === null) return null;

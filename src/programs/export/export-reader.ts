@@ -74,7 +74,7 @@ export class ExportReader implements CopySource {
     return this.#file.close();
   }
 
-  /** Adds a command to the totals in `read`. Throws unless it is data, the header, or a trailer that matches. */
+  /** Adds a command from the file to the totals in `read`. Throws on a disallowed command or a wrong trailer. */
   #check(command: CommandWords, read: ExportTotals & { hasEnded: boolean }): void {
     if (read.hasEnded) throw this.#damaged('bytes follow its end');
     const text = encodeRequest(command);

@@ -1,6 +1,6 @@
 /** Counts the keys that were written to one database, to say how many it must hold at the end. */
 
-/** Expiry times further ahead than this are not tracked, to bound memory. No copy takes that long. */
+/** Expiry times further ahead than this are not tracked, to bound memory. No export or import takes that long. */
 const trackedMsMax = 7 * 24 * 3_600_000;
 /** The margin of error in our estimate of the target server's clock. */
 const clockErrorMs = 1000;

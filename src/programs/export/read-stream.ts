@@ -31,7 +31,7 @@ function textOfId(id: bigint): ByteString {
   return `${id >> serialBits}-${BigInt.asUintN(Number(serialBits), id)}`;
 }
 
-/** Reads a range of IDs page by page. */
+/** Pages through a Redis stream's entries, or a consumer group's pending entries, in ID order. */
 class Pages {
   readonly #count: number;
   readonly #lastId: bigint;
@@ -46,7 +46,7 @@ class Pages {
     this.#read = read;
   }
 
-  /** The next ID; call `fill` first if needed. When the range is exhausted, a value above every valid ID. */
+  /** The next stream ID, or a value above all valid IDs at the end. Call `fill` first if `needsFill` is true. */
   get nextId(): bigint {
     return this.#page.at(-1)?.id ?? highestId + 1n;
   }
@@ -93,10 +93,10 @@ export async function* readStream(source: Responder, found: FoundKey): AsyncGene
   yield [setId];
   if (!stream.has('entries-added')) return;
   const deletedId = counter('max-deleted-entry-id');
-  // The last ID may have been set below the highest deleted ID, but XSETID rejects such a MAXDELETEDID.
+  // XSETID rejects a MAXDELETEDID above the stream's last ID, so omit it if the source's last ID was lowered.
   const deleted = idOfText(deletedId) <= lastId ? ['MAXDELETEDID', deletedId] : [];
   yield [[...setId, 'ENTRIESADDED', counter('entries-added'), ...deleted]];
-  // Set the groups' read counters last, because Redis 8 caps ENTRIESREAD at the number of entries added so far.
+  // Restore each consumer group's ENTRIESREAD last, because Redis 8 caps it at the stream's ENTRIESADDED.
   yield groups.filter((group) => group.has('entries-read')).map((group) => readCount(key, group));
 }
 
@@ -150,7 +150,7 @@ function pendingPages(
   });
 }
 
-/** Yields the entries in the order of their IDs, each followed by its claims. */
+/** Yields an XADD per stream entry in ID order, each followed by the XCLAIMs that restore its pending state. */
 async function* mergeEntries(
   key: ByteString,
   entries: Pages,

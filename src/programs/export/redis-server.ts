@@ -88,7 +88,7 @@ export class RedisServer implements Responder {
 
   /** Returns the fields of INFO, or an empty map if the ACL user is not allowed to run it. */
   async info(): Promise<ReadonlyMap<string, string>> {
-    // DBSIZE is a barrier: a node answers it only once it knows its leader and its log's start time, which INFO shows.
+    // Send DBSIZE first: a leto node answers it only once it knows the leader and log start time that INFO reports.
     const replies = await this.askAll([['DBSIZE'], ['INFO']]);
     return infoFields(replies[1]);
   }
@@ -133,7 +133,7 @@ export class RedisServer implements Responder {
     );
     const error = errorTextOf(reply ?? (await connection.ask(['PING'])));
     if (error === null || error.startsWith('NOPERM')) return;
-    // The reply to AUTH is not shown, because a server that does not know the command repeats its arguments.
+    // Keep AUTH's reply out of the error: a server that does not know AUTH would echo the password in it.
     if (reply === null) throw new Error(error.startsWith('NOAUTH') ? 'it needs a password' : error);
     if (/without any password|no password is set/.test(error))
       throw new Error('it has no password, but one was given');

@@ -28,7 +28,7 @@ export function replyItems(reply: Given): readonly RespReply[] {
   throw unexpected(reply);
 }
 
-/** Reads a list of names and values. Fields that are null are left out. */
+/** Parses a reply of alternating names and values into a map. Null values are left out. */
 export function replyFields(reply: Given): ReadonlyMap<string, RespReply> {
   const fields = new Map<string, RespReply>();
   const items = replyItems(reply);

@@ -28,7 +28,10 @@ export async function askOrFail(responder: Responder, command: CommandWords): Pr
   return reply as RespReply;
 }
 
-/** Probes for a command by sending it without its required arguments. (Versions vary by product, and need INFO.) */
+/**
+ * True if the server has the command. Sends it without its required arguments instead of checking the server's version,
+ * because version numbers differ between products and INFO may be denied.
+ */
 export async function knowsCommand(responder: Responder, name: string): Promise<boolean> {
   const [reply] = await responder.askAll([[name]]);
   return !/unknown command/i.test(errorTextOf(reply) ?? '');

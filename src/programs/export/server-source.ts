@@ -48,7 +48,7 @@ export class ServerSource implements CopySource {
       await askOrFail(source, select);
       yield [select];
       const count = yield* this.#readDatabase(reader);
-      // The DBSIZE of Redis counts keys that have expired, so a scan may find fewer.
+      // Redis's DBSIZE includes expired keys that are not yet deleted, so SCAN may find fewer.
       isComplete &&= count === announced || (this.isLive && count < announced);
     }
     const hasChanged = reader.changedCount > 0 || (await this.#countWrites()) > writesBefore;

@@ -141,7 +141,7 @@ export class ServerTarget implements CopyTarget {
       this.#tallies.set(Number(first), this.#tally);
     } else if (name === 'DEL') {
       this.#confirmedKeys += 1;
-      // SCAN on a live source may return a key twice, so count the key only if DEL found no earlier copy.
+      // Each key starts with a DEL. If that deleted something, SCAN may have repeated the key, so do not count it.
       if (!this.#source.isLive || replyNumber(reply) === 0) this.#tally.addKey();
     } else if (name === 'PEXPIREAT') this.#tally.addExpiry(Number(second));
     else if (name === 'XCLAIM') this.#takeClaim(command, reply);
@@ -150,7 +150,7 @@ export class ServerTarget implements CopyTarget {
   #takeClaim(command: CommandWords, reply: RespReply | undefined): void {
     if (replyItems(reply).length !== 1)
       throw copyError(`${this.label} ignored ${commandText(command)}`);
-    // A leto cluster cannot store a delivery time from before its log began. Count such claims for a warning.
+    // leto cannot store an XCLAIM delivery time older than its Raft log. Count such commands for a warning.
     const startMs = Number(this.#infoBefore.get('raft_log_start_ms') ?? 0);
     if (Number(command[claimDateAt]) < startMs) this.#youngerClaims += 1;
   }

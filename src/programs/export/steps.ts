@@ -9,7 +9,7 @@ import { type ByteString, LetoError, printable } from '../../core/base/index.js'
 
 export type CommandWords = readonly ByteString[];
 
-/** Something in the source that plain commands cannot carry, or that the target cannot hold. */
+/** Data that an export or import must leave out, because no command recreates it or the target cannot hold it. */
 export interface Omission {
   /** The kind of data that is left out, as a plural for messages, such as `TTLs of hash fields`. */
   readonly what: string;
@@ -26,7 +26,7 @@ export function isCommandStep(step: CopyStep): step is CommandWords {
 export interface CopySource {
   /** The source's name in messages. It never contains a password. */
   readonly label: string;
-  /** True if clients may change the source while it is read, so that a key may even appear twice. */
+  /** True if clients may write to the source during the copy, in which case SCAN may return a key twice. */
   readonly isLive: boolean;
   /** How far the source's clock is ahead of this machine's. Null for a file, whose times are used unchanged. */
   readonly clockAheadMs: number | null;
@@ -44,7 +44,7 @@ export interface CopyTarget {
    * The dry run: called with every command before any is written, and may throw. Null if the target accepts anything.
    */
   readonly dryRun: ((command: CommandWords) => void) | null;
-  /** Returns the command in the form that this target takes; null when it is not needed. */
+  /** Rewrites a command for this target. Returns an `Omission` if it is unsupported, or null to skip it. */
   adapt(command: CommandWords): CopyStep | null;
   begin(source: CopySource): Promise<void>;
   write(commands: readonly CommandWords[]): Promise<void>;

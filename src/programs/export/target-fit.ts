@@ -12,12 +12,12 @@ interface TargetFacts {
   readonly memoryBytesMax: number | null;
   readonly hasStreams: boolean;
   readonly createsConsumers: boolean;
-  /** Also implies support for stream counters, because both arrived in Redis 7. */
+  /** True if the target has FUNCTION, and thus Redis 7's stream counters (ENTRIESADDED, ENTRIESREAD) too. */
   readonly hasFunctions: boolean;
 }
 
 export class TargetFit {
-  /** True once stream counters were dropped because the target is older than Redis 7. */
+  /** True once a stream's ENTRIESADDED or ENTRIESREAD was left out because the target is older than Redis 7. */
   hasDroppedCounters = false;
   readonly #server: RedisServer;
   readonly #facts: TargetFacts;
@@ -61,7 +61,10 @@ export class TargetFit {
     return null;
   }
 
-  /** Call once per command, because it sums their sizes. @throws {LetoError} LETO_TRANSFER_FAILED if data cannot fit */
+  /**
+   * Checks a command against the target's limits. Call it once per command, because it sums their sizes.
+   * @throws {LetoError} LETO_TRANSFER_FAILED if the data cannot fit
+   */
   check(command: CommandWords): void {
     const { label, isNode } = this.#server;
     const { databaseCount, memoryBytesMax } = this.#facts;
@@ -93,8 +96,9 @@ export class TargetFit {
 }
 
 /**
- * Drops stream commands for a target older than Redis 5. The XGROUP CREATE that starts a stream becomes an expiry, so
- * that the key counts still match, and the XGROUP DESTROY after it reports the omission.
+ * Drops stream commands for a target older than Redis 5. Each copied stream starts by creating and destroying a
+ * temporary group. The XGROUP CREATE becomes a PEXPIREAT in the past, so that the final key count does not expect the
+ * key, and the XGROUP DESTROY becomes the report that the stream was left out.
  */
 function withoutStreams(command: CommandWords): CopyStep | null {
   const [name, subcommand, key = ''] = command;
@@ -103,7 +107,7 @@ function withoutStreams(command: CommandWords): CopyStep | null {
   return command[5] === 'MKSTREAM' ? ['PEXPIREAT', key, '1'] : null;
 }
 
-/** Commands whose arguments are stored, so that their length is a lower bound on a node's memory use. */
+/** Commands that store their arguments. The arguments' total size is a lower bound on the memory needed. */
 const storingCommands = new Set(['SET', 'APPEND', 'RPUSH', 'HMSET', 'SADD', 'ZADD', 'XADD']);
 
 function mebibytes(bytes: number): string {

@@ -12,14 +12,14 @@ export interface FoundKey {
   readonly type: string;
   /** The number of elements in a collection, or of bytes in a string. */
   readonly length: number;
-  /** How many elements or bytes to request at a time. */
+  /** The chunk size for reading the value: in elements for a collection, in bytes for a string. */
   readonly step: number;
 }
 
 interface ValuePiece {
   /** The elements, flattened into arguments in the order that the write command expects. */
   readonly words: readonly ByteString[];
-  /** Where the next piece begins; null after the last one. */
+  /** The SCAN cursor or offset of the value's next chunk. Null after the last chunk. */
   readonly next: string | null;
 }
 
@@ -58,7 +58,7 @@ function withScoresFirst(words: ByteString[]): ByteString[] {
   return words.map((_, at) => words[at % 2 === 0 ? at + 1 : at - 1] as ByteString);
 }
 
-/** Also covers bitmaps and HyperLogLogs, which are strings with the same encoding in Redis and leto. */
+/** How to copy a string. This covers bitmaps and HyperLogLogs, which Redis and leto encode identically. */
 const stringForm: PieceForm = {
   lengthCommand: 'STRLEN',
   writeCommand: 'APPEND',
@@ -112,7 +112,7 @@ export const valueForms: ReadonlyMap<string, PieceForm> = new Map([
 /** Limits a write command's arguments, because scanning a compact hash or set returns all of it, ignoring COUNT. */
 const commandWordsMax = 2048;
 
-/** Returns the commands that add the words of a piece to a key. */
+/** Returns the commands, such as RPUSH, that add the elements in `words` to a key, split to limit their size. */
 export function writingCommands(
   { writeCommand, wordsPerElement }: PieceForm,
   key: ByteString,

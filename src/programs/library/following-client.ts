@@ -29,7 +29,8 @@ export function followingClient(cluster: LocalCluster, access: ClientAccess): Re
       super(options);
       // Swallow connection errors: they are expected in a failover, and the client reconnects.
       this.on('error', () => {});
-      // When the cluster closes, force a last failing connect to end the client: the test may mock its retry timer.
+      // End the client when the cluster closes, by making one connect fail now. Its own retry may never come, because
+      // the user's test may have mocked the timers.
       cluster.onEvent((event) => {
         if (isEndOfCluster(event)) this.connect().catch(() => {});
       });

@@ -5,10 +5,7 @@
 
 import { LetoError } from '../../core/base/index.js';
 
-/**
- * Returns the same error with a message about options and methods. Anything but a LetoError is returned
- * as it is.
- */
+/** Rewords a LetoError to name library options and methods instead of CLI flags. Other errors pass through. */
 export function toLibraryError(error: unknown): unknown {
   if (!(error instanceof LetoError)) return error;
   const message = inLibraryWords(error.message);

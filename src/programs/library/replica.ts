@@ -1,8 +1,8 @@
 /**
- * `leto-cluster/replica`: one node of a cluster that replicates the commands of Redis, without any I/O. The driver
- * of a real node, the simulator and the world in a page all run this class.
+ * `leto-cluster/replica`: one node of a cluster that replicates Redis commands, without any I/O. Real nodes, the
+ * test simulator and the in-browser cluster all run this class.
  *
- * You create a `Replica` from what its disk holds, and repeat turns:
+ * You create a `Replica` from what its disk holds, then loop over these steps. One iteration is called a turn:
  *
  * 1. `handle({ type: 'clock', nowMs, dateMs })`, from a clock that never goes back. Without `dateMs`, the date,
  *    commands such as EXPIREAT are refused.

@@ -7,9 +7,9 @@ import { toLibraryError } from './library-words.js';
 import { addOpenCluster, closeCluster, keepAliveDuring, placeOfCaller } from './open-clusters.js';
 import { checkOptions, type StartOptions } from './options.js';
 
-/** The startup timeout. It is extended if `electionsMax` election timeouts take longer. */
+/** The minimum time that `startCluster` waits for the cluster to be ready. Slow elections extend it. */
 const readyMsMax = 30_000;
-/** Startup may take this many election timeouts, which matters with long timeouts or a low `speed`. */
+/** `startCluster` waits at least this many election timeouts, which matters if they are long or `speed` is low. */
 const electionsMax = 5;
 
 /**

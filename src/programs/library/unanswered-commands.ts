@@ -22,7 +22,7 @@ export class UnansweredCommands {
       this.#isInHandshake = false;
     });
     client.on('close', () => {
-      // Stop waiting for the commands of an interrupted handshake: the next connection sends new ones.
+      // Stop tracking ioredis's own handshake commands if the connection broke: the next one sends new ones.
       if (this.#isInHandshake)
         for (const { command } of client.commandQueue.toArray()) this.#release(command);
       this.#isInHandshake = false;
@@ -30,7 +30,7 @@ export class UnansweredCommands {
     client.on('end', () => {
       // The event comes a tick late, and the client may have begun to connect again.
       if (client.status !== 'end') return;
-      // Reject the remaining commands: ioredis would have resent them after a handshake that never completed.
+      // The client has ended. Reject the commands that ioredis had set aside to resend, or they would hang.
       for (const command of this.#releases.keys()) command.reject(new Error(closedMessage));
     });
   }

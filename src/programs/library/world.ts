@@ -1,7 +1,7 @@
 /**
- * `leto-cluster/world`: a whole cluster in simulated time, for tests and for pages. It is the code that
- * ships, on simulated links, disks and clocks. A minute of it takes less than a second, and the same seed
- * gives the same minute on every machine.
+ * `leto-cluster/world`: a whole cluster in simulated time, for tests and web pages. It runs the production code
+ * on simulated links, disks and clocks. A simulated minute takes less than a second, and the same seed gives the
+ * same run on every machine.
  *
  * @module leto-cluster/world
  * @example

@@ -103,7 +103,7 @@ function quitWhenTerminalCloses({ stdin }: TuiOptions, quit: () => void): void {
   stdin.on('error', quit);
 }
 
-/** How long to wait for a terminal that does not answer. */
+/** How long to wait for the terminal to answer the query for its background colour. */
 const answerMsMax = 500;
 
 type Background = Extract<TerminalInput, { readonly type: 'background' }>['rgb'];

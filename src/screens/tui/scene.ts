@@ -16,13 +16,13 @@ export interface Scene {
   readonly version: string;
   /** The current time, on the same clock as each node's `startedAtMs`. */
   readonly nowMs: number;
-  /** The position in the recording that is played. Absent for a live cluster. */
+  /** The playback position of a recording, such as `REPLAY 0:34 / 2:10`. Absent for a live cluster. */
   readonly playback?: string | undefined;
   /** True while the lesson pane is shown. Its key bindings take precedence over those of the panels. */
   readonly isGuided?: boolean;
   /** The panel that the current lesson step is about. Null or absent means the log panel. */
   readonly look?: GuideLook | null;
-  /** Answered client requests up to this sequence number (`order`) were lesson setup, and are not shown. */
+  /** Hides the lesson's own setup commands: answered client requests with a sequence number up to this one. */
   readonly hiddenOrder?: number | undefined;
 }
 
@@ -41,7 +41,7 @@ export const panelNames = [
 
 export type PanelName = (typeof panelNames)[number];
 
-/** False for a panel that this kind of cluster does not support. Other panels keep their shortcut digits. */
+/** True if the cluster supports what the panel shows. Hiding a panel does not renumber the panel shortcut keys. */
 export function hasPanel(view: Supporting, name: PanelName): boolean {
   if (name === 'links') return isSupported(view, 'messages') || isSupported(view, 'heal');
   return (name !== 'log' && name !== 'messages') || isSupported(view, name);
@@ -55,11 +55,11 @@ export type QuitMode = 'stop' | 'delete' | 'detach';
 /** The terminal UI's own state: selections, scroll positions, prompts and the results of recent actions. */
 export interface UiState {
   readonly quitMode: QuitMode;
-  /** Null until the user selects a node; `selectedNode` then falls back to the first. */
+  /** The node that the user selected. While it is null, the first node counts as selected. */
   readonly selected: NodeId | null;
   /** The panel that keys such as `j` act on. */
   readonly focus: PanelName;
-  /** The panel below nodes and log on a small terminal: the last one that had the focus. */
+  /** The bottom panel on a small terminal: the most recently focused one, other than the nodes and log panels. */
   readonly lower: PanelName;
   /** The panel that the user chose instead of the one that the lesson step shows. Reset at the next step. */
   readonly picked: PanelName | null;
@@ -68,11 +68,11 @@ export interface UiState {
   readonly isHelpOpen: boolean;
   /** The number of help lines scrolled off the top. */
   readonly helpTop: number;
-  /** The result of the last action. */
+  /** The message in the status line, which reports the result of the user's last action. */
   readonly note: StatusNote | null;
   /** The open question or text input. Null when there is none. */
   readonly prompt: Prompt | null;
-  /** The `heldName` of the pending message or timer under the cursor. Null selects the first in the list. */
+  /** The selected pending message (by number) or timer (by node id) while time is stopped. Null means the first. */
   readonly heldEvent: string | null;
   /** The event filter: words that an event must contain, in any order. Empty shows all events. */
   readonly filter: string;
@@ -86,11 +86,11 @@ export interface UiState {
   readonly commands: ReadonlyMap<string, string>;
   /** The history panel for the entry under the log cursor. Null while that panel is closed. */
   readonly entryHistory: EntryHistoryState | null;
-  /** The latest `exchangesKeptMax` commands and replies, oldest first. */
+  /** The most recent Redis commands that the user sent, with their replies, oldest first. */
   readonly transcript: readonly ClientExchange[];
   /** The latest lines that were entered after `:`, oldest first. */
   readonly history: readonly string[];
-  /** Null until the selected node has answered. */
+  /** The selected node's keys and log output, for the inspector panel. Null until the node has answered. */
   readonly inspection: Inspection | null;
   readonly backgroundWrites: BackgroundWrites;
   /** The speed to resume with after time was stopped. */
@@ -99,9 +99,9 @@ export interface UiState {
 
 /** The state of the open panel that shows the history of one log entry. */
 export interface EntryHistoryState {
-  /** Null until the nodes have answered. */
+  /** The history of the log entry, collected from the nodes. Null until they have answered. */
   readonly result: Biography | null;
-  /** The number of lines scrolled off the top. */
+  /** The scroll position: how many lines of the log entry's history are hidden above the panel. */
   readonly top: number;
 }
 
@@ -116,7 +116,7 @@ export type Prompt = ChoicePrompt | RemovalPrompt | QuitPrompt | TextPrompt;
 export interface ChoicePrompt {
   readonly type: 'cut' | 'cutOneWay' | 'link' | 'linkFault' | 'disk';
   readonly node: NodeId;
-  /** The other end of the link whose fault is chosen. */
+  /** When the menu offers link faults: the node at the other end of the link from `node`. */
   readonly peer?: NodeId;
   readonly options: readonly string[];
   /** The index of the highlighted option. */
@@ -129,7 +129,7 @@ export interface RemovalPrompt {
   readonly node: NodeId;
 }
 
-/** Asks whether to stop a cluster whose data are then deleted. */
+/** Asks for confirmation when quitting would stop the cluster and delete its data. */
 export interface QuitPrompt {
   readonly type: 'quit';
 }
@@ -140,12 +140,12 @@ export interface TextPrompt {
   readonly text: string;
   /** The text being typed, restored when the user returns from browsing the command history. */
   readonly draft: string;
-  /** The position in the history, counted back from the newest command. 0 is the draft. */
+  /** How many commands back the user has browsed in the command history. 0 is the new text being typed. */
   readonly historyOffset: number;
 }
 
 export interface ClientExchange {
-  /** The line with its node in front, as in `n2> set a 1`. */
+  /** The command that the user typed, prefixed with the node that it was sent to, as in `n2> set a 1`. */
   readonly command: string;
   /** The lines of the reply, as redis-cli shows them. Empty until it arrives. */
   readonly reply: readonly string[];

@@ -14,7 +14,7 @@ export interface Playback extends ReplayControls {
 
 export interface TuiOptions {
   readonly cluster: ClusterHandle;
-  /** Sends a line to its node's RESP port. A rejection is shown as the reply. */
+  /** Sends a Redis command that the user typed to the chosen node. If it rejects, the error is shown as the reply. */
   readonly sendCommand: (line: ClientLine) => Promise<LineReply>;
   readonly quitMode: QuitMode;
   readonly stdin: NodeJS.ReadStream;
@@ -30,7 +30,7 @@ export interface TuiOptions {
   /** Defaults to the theme that suits the terminal's background colour. */
   readonly theme?: Theme | undefined;
   readonly version: string;
-  /** Shown below the panels until the user does something. */
+  /** A welcome message, shown below the panels until the user's first action. */
   readonly greeting?: string | undefined;
   /** Set when showing a recording. Keys then control the playback, and cannot act on nodes. */
   readonly playback?: Playback | undefined;

@@ -9,7 +9,7 @@ import { badOption } from '../../../core/base/index.js';
 const advice =
   'put your options after "node bin/leto-cluster.js up" instead, which works in every shell';
 
-/** Flags that npm also has. Their values may come from an .npmrc file, so they only cause a warning. */
+/** Our flags that npm also has. Finding one in npm's settings only warns, since it may come from an .npmrc file. */
 const sharedWithNpm = [
   { flag: '-d', setting: 'loglevel', value: 'info' },
   { flag: '--json', setting: 'json', value: 'true' },
@@ -34,7 +34,7 @@ export function checkNpmStart(
     .filter(({ long, short }) => {
       if (sharedWithNpm.some(({ flag }) => flag === long)) return false;
       const name = long?.replace(/^--(no-)?/, '').replaceAll('-', '_');
-      // `-n5` becomes `npm_config_n5`.
+      // Strip trailing digits to match short flags: npm turns `-n5` into the variable `npm_config_n5`.
       return settings.some((it) => it === name || `-${it.replace(/\d+$/, '')}` === short);
     })
     .map(({ long }) => long);

@@ -95,7 +95,7 @@ export function buildProgram(argv: readonly string[], act = carryOut): Command {
     expandPaths(command);
     addGlobalOptions(command);
   }
-  // Set last, because a verb inherits the help settings that its parent has when it is added.
+  // Set the top-level help format last, or the subcommands would inherit it when they are added.
   return program
     .configureHelp({ formatHelp: overview })
     .on('command:*', ([word = '']: string[]) => {
@@ -152,7 +152,7 @@ class TolerantCommand extends Command {
     const withUnits = options.filter(takesUnit).map(({ long }) => long);
     const isValue = (at: number) =>
       withUnits.some((flag) => words[at - 1] === flag || words[at]?.startsWith(`${flag}=`));
-    // Do not take an existing file for a unit: in `replay --at 5 s`, `s` may be the recording.
+    // Join `5 s` into one value unless a file named `s` exists: in `replay --at 5 s` it may be the recording.
     const mayJoin = (at: number) => isValue(at) && !existsSync(words[at + 1] ?? '');
     return super.parseOptions(withUnitsJoined(words, mayJoin));
   }

@@ -5,7 +5,7 @@ import { LocalCluster } from '../../../engines/cluster/index.js';
 import { setV8Flags } from '../shell/v8-flags.js';
 
 /**
- * `whileLoading` is called when the node threads start loading their code, while this thread is idle.
+ * Starts a cluster and tunes V8. `whileLoading` can use this thread's idle time while the node threads load.
  * @throws {LetoError} whatever `LocalCluster.start` throws
  */
 export function startLocalCluster(

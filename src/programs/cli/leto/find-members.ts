@@ -12,15 +12,15 @@ const askIntervalMs = 1000;
 
 interface FindOptions {
   readonly clusterId: string;
-  /** Ends the search. */
+  /** Aborting it stops the polling for member addresses. */
   readonly signal: AbortSignal;
   hasLeader(): boolean;
-  /** Returns the members to ask. Called in every round, because the list may change. */
+  /** Returns the members to ask for addresses. Called before every poll, because the list may change. */
   endpoints(): readonly MemberEndpoint[];
   onFound(addresses: ReadonlyMap<NodeId, Address>): void;
 }
 
-/** Resolves when `signal` is aborted. */
+/** Polls other members for their addresses whenever this node knows no leader, until `signal` aborts. */
 export async function keepFindingMembers(options: FindOptions): Promise<void> {
   const { signal, hasLeader, endpoints } = options;
   while (!signal.aborted) {
@@ -31,7 +31,7 @@ export async function keepFindingMembers(options: FindOptions): Promise<void> {
   }
 }
 
-/** A member that does not answer, or refuses, is asked again in the next round. */
+/** Asks one member for all members' addresses. Failures are ignored, because the next poll asks again. */
 async function askOnce(endpoint: MemberEndpoint, options: FindOptions): Promise<void> {
   const { clusterId, signal, onFound } = options;
   const addresses = await askForAddresses(endpoint, clusterId, signal).catch(() => null);

@@ -27,8 +27,8 @@ export function withUserPaths(given: FlagValues, care: PathCare): FlagValues {
 }
 
 /**
- * Resolves the path in a line of a settings file. `literal` is the value as earlier releases parsed it, if they could.
- * Existing data at that path is never abandoned, and a syntax mistake never creates a folder.
+ * Resolves the path in a line of a settings file. Earlier releases may have parsed the same line as another path,
+ * `literal`; existing data there is never abandoned. A syntax mistake never creates a folder.
  * @throws {LetoError} LETO_BAD_OPTION
  */
 export function pathOfSetting(
@@ -67,7 +67,7 @@ function likelyMistakeIn({ name, value, quotes }: SettingLine): string | null {
   return /^[=:[{<]|["'”’]$/.test(value) ? `"${value}" does not look like a path; ${advice}` : null;
 }
 
-/** Drops `isInUse` for flags that name a file, because that callback checks a folder for node data. */
+/** Returns the path-checking callbacks for a flag. `isInUse` looks for node data, so only folder flags get it. */
 function careFor(name: string, care: PathCare): PathCare {
   const { isInUse: _, ...forFiles } = care;
   return argumentOf(name) === 'folder' ? care : forFiles;

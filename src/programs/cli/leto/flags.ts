@@ -17,12 +17,12 @@ export interface Flag {
 }
 
 /**
- * The default HTTP port (-p), and the offsets from it of the Redis and Raft ports. Up to 100 nodes with consecutive
- * ports do not collide, and all ports stay below the ephemeral range.
+ * The default HTTP port (flag -p). The Redis and Raft ports are the HTTP port plus these offsets, so up to 100 nodes
+ * with consecutive HTTP ports do not collide, and all ports stay below the ephemeral range.
  */
 export const raftdPorts = { http: 4001, listenOffset: 100, raftOffset: 200 } as const;
 
-/** The key that is set when the data directory was given as an argument. No flag has this name. */
+/** A pseudo-flag in the parsed flags, which records that the data directory was a positional argument. */
 export const folderArgument = '<folder>';
 
 /** All flags, in the order of the usage. */
@@ -162,7 +162,7 @@ export const flags = [
 
 export type FlagName = (typeof flags)[number]['name'];
 
-/** The given flags by name. A switch that is on has the value `true`, one that is off is empty. */
+/** The parsed flags by name. A boolean flag has the string 'true' when on, and the empty string when off. */
 export type FlagValues = ReadonlyMap<string, string> & {
   get(name: FlagName): string | undefined;
 };
@@ -214,7 +214,7 @@ function asksForHelp(name: string, next = '-'): boolean {
   return name === 'help' || (name === 'h' && next.startsWith('-'));
 }
 
-/** Sets -raftdir from the positional argument. Rejects likely mistakes: `leto status`, `-v true`, a bare host:port. */
+/** Takes the positional argument as -raftdir, unless it looks like a mistake: `leto status`, `-v true`, host:port. */
 function withFolder(values: FlagValues, words: readonly string[]): FlagValues {
   const [folder, another] = words;
   if (folder === undefined) return values;

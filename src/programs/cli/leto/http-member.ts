@@ -26,7 +26,8 @@ const statusBytesMax = 1024 * 1024;
 const answerMsMax = 5000;
 
 /**
- * Returns the member with its Redis port. The host is kept, so a response cannot redirect the password elsewhere.
+ * Asks a member over HTTP for its Redis port, and returns its endpoint with that port. The host is never taken from the
+ * response, which could otherwise redirect the password elsewhere.
  * @throws {LetoError} LETO_NODE_STATE for a wrong password, LETO_BAD_OPTION when the server is not a node
  * @throws a plain Error, worth a retry, for a connection failure or HTTP status 429 or 5xx
  */

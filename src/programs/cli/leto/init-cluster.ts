@@ -15,8 +15,8 @@ import { checkOwnData } from './named-cluster.js';
 import { initialMembers, type LetoPlan } from './plan.js';
 
 /**
- * Creates the data of a cluster's only member, unless the folder holds data, and returns the cluster's id.
- * @throws {LetoError} LETO_NODE_STATE when the node's settings lead to an existing cluster; LETO_DATA_...
+ * Initializes the data folder as a new single-node cluster, unless it already holds data. Returns the cluster id.
+ * @throws {LetoError} LETO_NODE_STATE when -cluster-id or -join names an existing cluster; LETO_DATA_...
  */
 export async function initCluster(plan: LetoPlan, backupFile: string | undefined): Promise<string> {
   const own = await clusterIdIn(plan.folder);

@@ -40,7 +40,7 @@ export interface RetryLimits {
 export type JoinAttempt<T> = { readonly result: T } | { readonly retryReason: string };
 
 const statusCommand = ['raft', 'status'];
-/** A linearizable read, used as a barrier: once it is answered, the node has applied all earlier commits (6.4). */
+/** A linearizable read as a barrier: a node answers it only after applying all earlier commits (dissertation 6.4). */
 const catchUpCommand = ['exists', 'leto'];
 
 /**
@@ -61,7 +61,7 @@ export function askForCluster(member: MemberEndpoint, limits: RetryLimits): Prom
   });
 }
 
-/** Throws a helpful error if the connection closed silently because it went to a Raft port; else rethrows `error`. */
+/** Rethrows a connection error, or a clearer one if -join was mistakenly given a node's Raft port. */
 async function explainHangUp(
   member: MemberEndpoint,
   error: unknown,
@@ -105,8 +105,8 @@ export interface MemberStatus {
 }
 
 /**
- * Asks a member once for its status, after a read that makes it catch up. With a stale membership, an existing member
- * that has lost its data would be mistaken for a new node.
+ * Asks a member once for its status, after a linearizable read that brings it up to date. A stale member list could
+ * make this node look new when it is really an existing member that has lost its data.
  * @throws {LetoError} LETO_NODE_STATE on a permanent refusal
  * @throws any connection error
  */
@@ -183,7 +183,7 @@ export function askToJoin(
   limits: RetryLimits,
 ): Promise<void> {
   const { signal } = limits;
-  // The answer comes when the node has caught up, which may take all of the time that is left.
+  // JOIN is answered only once this node has caught up with the log, so let it wait until the deadline.
   return retryUntilDeadline(member, limits, (leftMs) =>
     askForChange(member, ['join', formatAddress(raft), id], leftMs, signal),
   );
@@ -207,13 +207,13 @@ export async function retryUntilDeadline<T>(
     const hasTime = performance.now() + backoffMs < deadlineMs;
     if (hasTime) onRetry?.(outcome.retryReason);
     if (hasTime) await setTimeout(backoffMs, null, { signal });
-    // Also give up if the timer fired late: a rushed attempt would only replace the real reason with a timeout.
+    // Give up if the backoff overran too: a rushed last attempt would time out and hide the real failure.
     if (!hasTime || performance.now() + backoffMsMin >= deadlineMs)
       throw joinTimeoutError(member, outcome.retryReason);
   }
 }
 
-/** Any error that is not a LetoError comes from a failed connection. */
+/** Turns a connection failure into a reason to retry. A LetoError is permanent, and is rethrown. */
 function toAttempt(member: MemberEndpoint, error: unknown): { readonly retryReason: string } {
   if (error instanceof LetoError) throw error;
   return { retryReason: failureText(member, error as NodeJS.ErrnoException) };

@@ -107,7 +107,7 @@ export class LetoNode implements Closable {
     this.#node?.protect(next);
   }
 
-  /** Rejects `failed` with the error and closes the node by force. */
+  /** Handles a fatal error: rejects the `failed` promise with it, and closes the node by force. */
   crash(error: unknown): void {
     this.#fail(error);
     void this.close({ force: true });
@@ -139,7 +139,7 @@ export class LetoNode implements Closable {
     if (this.#node) await this.#handOver(this.#node);
     await this.#node?.stop();
     await this.#disk?.close();
-    // After a refused join, delete the empty data: it would tie the next start to a possibly wrong id or cluster.
+    // After a refused join, delete the unused data: it records a node id and a cluster id that may be wrong.
     if (this.#isRefused && this.#node?.isBlank) await deleteUnusedData(this.#plan.folder);
   }
 
@@ -184,14 +184,14 @@ export class LetoNode implements Closable {
     return clusterId;
   }
 
-  /** Null unless the node has both -cluster-id and -join. */
+  /** A helper for joining the cluster that -cluster-id names. Null unless both -cluster-id and -join are set. */
   get #namedCluster(): NamedCluster | null {
     const join = this.#joinMember;
     if (!join || !this.#plan.clusterId) return null;
     return new NamedCluster(this.#plan, join, this.#signal, (text) => this.#log.notice(text));
   }
 
-  /** Throws if the -join member is in another cluster. If it is unreachable, a node with data starts anyway. */
+  /** Throws if the node at -join has a different cluster id than `own`. Passes if that node is unreachable. */
   async #checkCluster(own: string, join: MemberEndpoint): Promise<void> {
     const signal = this.#signal;
     const joined = await askForCluster(join, { retryMsMax: 0, signal }).catch(() => null);
@@ -246,7 +246,7 @@ export class LetoNode implements Closable {
       this.#node = await this.#startNode(disk, clusterId);
     } catch (error) {
       await disk.close();
-      // Delete the new data, except in a static cluster, whose other members have started and expect it to exist.
+      // Startup failed, so delete the data just created. With --cluster keep it: the other members now rely on it.
       if (!hadData && !cluster) await deleteUnusedData(folder);
       throw error;
     }

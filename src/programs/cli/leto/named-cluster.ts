@@ -19,7 +19,7 @@ import type { LetoPlan } from './plan.js';
 
 /** How long to wait for the answer to JOIN or LEAVE before it is sent again. */
 const changeMsMax = 60_000;
-/** How many different reasons for waiting are logged. */
+/** The maximum number of distinct retry reasons that are logged while the node waits to join. */
 const reasonsMax = 10;
 
 /**
@@ -39,7 +39,7 @@ export function checkOwnData({ clusterId, folder, join }: LetoPlan, own: string 
   throw new LetoError('LETO_NODE_STATE', message);
 }
 
-/** The error for a member that has lost its data. It must not start: it could vote twice in one term (3.8). */
+/** The error for a member that has lost its data. If it started, it could vote twice in a term (dissertation 3.8). */
 export function alreadyMemberError({ id, folder }: LetoPlan): LetoError {
   const message =
     `${id} is already a member of that cluster, but its data is not in ${folder}; give the ` +
@@ -116,9 +116,10 @@ export class NamedCluster {
 
   async #leave({ addresses }: MemberStatus): Promise<JoinAttempt<never>> {
     const { id, advertised } = this.#plan;
-    // Check the address, so that settings copied to another machine do not evict the original node.
+    // Remove the old member only if it has our address: copied settings on another machine must not evict it.
     if (addresses.get(id) !== formatAddress(advertised.raft)) throw alreadyMemberError(this.#plan);
-    // Do not evict a running node when it is started twice with another -raftdir. The port clash would come too late.
+    // Do not evict a member that is still running, as when a node is started twice with different -raftdir values.
+    // Binding the port would reveal the clash only after the removal.
     if (await isRaftPort(advertised.raft, this.#member.tls)) throw stillRunningError(this.#plan);
     const left = await this.#change('leave', id);
     if (!('result' in left)) return left;

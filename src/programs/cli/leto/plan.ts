@@ -37,12 +37,12 @@ import { parseStaticCluster, type StaticCluster } from './static-members.js';
 export interface LetoPlan {
   readonly id: NodeId;
   readonly folder: string;
-  /** Port 0 means any free port. */
+  /** The address to listen on for Redis clients. Port 0 means any free port. */
   readonly listen: Address;
   /** Null when the node serves no HTTP. */
   readonly http: Address | null;
   readonly raftBind: Address;
-  /** Present when the ports follow from -p, so that errors name that flag. */
+  /** Set when all ports are derived from the base port flag -p, so that port errors can mention that flag. */
   readonly usesPortFlag?: true;
   /** The addresses at which peers and clients reach the node. */
   readonly advertised: NonNullable<NodeSettings['advertised']>;
@@ -54,7 +54,7 @@ export interface LetoPlan {
   readonly join: Address | null;
   readonly protection: LetoProtection;
   readonly follower: FollowerMode;
-  /** Present when -master-name is given. */
+  /** From -master-name: an additional name under which Sentinel clients can look up the leader. */
   readonly masterName?: string;
   readonly level: LogLevel;
   /** Warnings to log before the node starts. */
@@ -132,7 +132,7 @@ export interface BackupPlan {
   readonly file: string;
   readonly member: MemberEndpoint | null;
   readonly folder: string;
-  /** The log entries from this index on are left out of the backup of a folder. */
+  /** When backing up a data folder, log entries at this index and later are left out. */
   readonly beforeIndex?: number;
 }
 
@@ -203,7 +203,7 @@ function folderOf(
   return resolve(userPath(flags.get('raftdir') ?? initial, { warn }));
 }
 
-/** Parses -join, which may be a URL. The scheme never disables TLS or picks the protocol, which is detected. */
+/** Parses -join: host:port or a URL. A URL's scheme cannot turn TLS off, and Redis or HTTP is auto-detected. */
 function joinAddressOf(flags: FlagValues, { tls }: LetoProtection): Address {
   const text = flags.get('join') ?? '';
   if (text.includes('@'))
@@ -216,10 +216,10 @@ function joinAddressOf(flags: FlagValues, { tls }: LetoProtection): Address {
   throw badFlag('join', `is "${text}"; it must be host:port, as in localhost:4001, or such a URL`);
 }
 
-/** The default Redis address in a static cluster: any free port, because its clients normally use HTTP. */
+/** The default Redis address with --cluster: any free port, because such a cluster's clients normally use HTTP. */
 const anyPort: Address = { host: '127.0.0.1', port: 0 };
 
-/** Parses the flags of a static cluster, if any. The error texts match goraft's, including its double dashes. */
+/** Parses the fixed member list of --cluster, if given. Errors copy goraft's wording, including its `--` flags. */
 function staticClusterOf(flags: FlagValues): StaticCluster | null {
   if (!flags.has('cluster') && !flags.has('node')) return null;
   if (!flags.has('node')) throw missing('--node $index');
@@ -309,7 +309,7 @@ function badFlag(name: FlagName, message: string): LetoError {
   return new LetoError('LETO_BAD_OPTION', `-${name} ${message}`);
 }
 
-/** Returns the first configuration; a node that joins gets its configuration from the leader. */
+/** Returns a new node's initial Raft membership. It is empty for a joining node, which gets it from the leader. */
 export function initialMembers({ id, join, cluster, advertised }: LetoPlan) {
   if (join) return { voters: [] };
   const members = cluster?.members ?? new Map([[id, advertised.raft]]);
@@ -342,7 +342,7 @@ export function toLetoNodeSettings(plan: LetoPlan, clusterId: string): NodeSetti
       http: plan.usesPortFlag ? '-p' : '-http',
     },
     advertised,
-    // In a static cluster no member campaigns early: they start in any order, with no designated first node.
+    // With --cluster, no node skips its first election timeout: members start in any order, and none is first.
     campaignsFirst: cluster === null,
     ...protection,
     dataDir: folder,

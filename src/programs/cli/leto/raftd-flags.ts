@@ -10,7 +10,7 @@ import { type FlagValues, folderArgument, raftdPorts } from './flags.js';
 const portMax = 65_535;
 const idLengthMax = 64;
 
-/** Flags that set the node's id or address in the style of Leto or goraft, and so rule out raftd's defaults. */
+/** With any of these flags, a positional data directory does not imply the default id and ports of goraft's raftd. */
 const otherStyleFlags = ['id', 'node', 'listen', 'http'];
 
 /** True for a raftd-style command line, where the node id is read from the data or generated unless -id is given. */
@@ -34,7 +34,7 @@ export function withRaftdFlags(flags: FlagValues, storedId: string | null): Flag
   const invented = `${name}-${port}`.slice(-idLengthMax);
   return new Map([
     ['id', storedId ?? invented],
-    // With -id, keep the default -raftdir, so that adding -p does not point the node at a different folder.
+    // Name the data folder after the port (-p) only without -id: a node with -id must keep its folder if -p is added.
     ...(flags.has('id') ? [] : [['raftdir', invented] as const]),
     ['http', at(0)],
     ['listen', at(raftdPorts.listenOffset)],

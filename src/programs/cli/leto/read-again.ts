@@ -9,10 +9,10 @@ import type { LetoLog } from './log.js';
 import { type LetoPlan, planLeto } from './plan.js';
 
 /**
- * Reads the settings again and applies what may change while the node runs. When one of them is wrong,
- * all stay as they were, and the log says why.
+ * Reloads the settings and applies those that can change at run time. If any setting is invalid, nothing changes and
+ * the reason is logged.
  * @param given The flags of the command line.
- * @param started The plan with which the node was started.
+ * @param started The settings with which the node was started.
  */
 export function readAgain(
   given: FlagValues,

@@ -21,7 +21,7 @@ export interface StaticCluster {
 
 /** How many hexadecimal digits of the SHA-256 digest go into a clusterId. */
 const digestChars = 32;
-/** The size limit of a static cluster. goraft has none, but larger clusters are slow to reach a majority. */
+/** The most members that --cluster may list. Larger clusters, which goraft allows, are slow to reach a majority. */
 export const staticMembersMax = 9;
 
 /**

@@ -88,7 +88,7 @@ class Member {
     });
   }
 
-  /** Does a linearizable read, after which the member has applied every write acknowledged earlier (6.4). */
+  /** Waits until the member has applied all acknowledged writes, by a linearizable read (dissertation 6.4). */
   async catchUp(): Promise<void> {
     await this.ask('raft', 'reads', 'linearizable');
     await this.ask('exists', 'leto');

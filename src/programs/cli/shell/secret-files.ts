@@ -16,7 +16,7 @@ import {
   typedFileBytesMax,
 } from '../../../node/platform/index.js';
 
-/** An attacker who recorded a handshake could guess a shorter secret. */
+/** The minimum length of the nodes' shared secret. A shorter one could be guessed from a recorded handshake. */
 const secretCharsMin = 16;
 
 /** A password or a secret. */
@@ -75,7 +75,7 @@ export function readPassword(file: string, flag: string): Credential {
   };
 }
 
-/** Decodes the file as an editor would. Null for binary data, where a stray CR must not shorten the password. */
+/** Decodes a password file as an editor would. Null if binary, where a CR byte must not be read as a line end. */
 function shownText(bytes: Buffer): string | null {
   const text = decodeText(bytes);
   return /[^\P{Cc}\t\n]/u.test(text) ? null : text;

@@ -13,8 +13,8 @@ import { setFlagsFromString } from 'node:v8';
 const heapGrowthPercent = 100;
 
 /**
- * Up to this many cores, a cluster's nodes keep all of them busy, so parallel scavenging is turned off. That saves 5 %
- * of the CPU time per write.
+ * V8's parallel young-generation GC is turned off on machines with at most this many cores, because the nodes already
+ * keep them all busy. That saves 5 % of the CPU time per write.
  */
 const busyCoresMax = 4;
 

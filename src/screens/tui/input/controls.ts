@@ -131,7 +131,7 @@ export class Controls implements ExternalStore<UiState> {
     else this.press(typed);
   }
 
-  /** Sets whether any visible panel marks the selected node. If none does, keys that act on that node are refused. */
+  /** Sets whether any visible panel shows which node is selected. If not, key presses that act on it are refused. */
   showMark(isShown: boolean): void {
     this.#isMarkShown = isShown;
   }
@@ -201,7 +201,7 @@ export class Controls implements ExternalStore<UiState> {
       one === exchange ? { ...one, reply, isFailure } : one,
     );
     this.#show({ ...this.#ui, transcript: answered });
-    // In a lesson, use the status line: the client panel is hidden, and the client row shows only reads and writes.
+    // Lessons hide the client panel and list only reads and writes, so show the reply in the status line.
     if (this.#options.guide)
       this.#setNote({ text: `${line.text} → ${reply.join('; ')}`, isFailure });
   }

@@ -42,7 +42,7 @@ export function decideCommand(text: string, before: UiState, view: ClusterView):
   }
 }
 
-/** Shows the client panel for the reply without focusing it, so that the arrow keys keep their function. */
+/** Sends a typed Redis command. Its reply panel is shown but not focused, so the arrow keys keep their function. */
 function sendToNode(text: string, ui: UiState, view: ClusterView): UiDecision {
   const line = readClientLine(text, selectedNode(view, ui)?.id ?? '', view);
   const scroll = { ...ui.scroll, client: 0 };

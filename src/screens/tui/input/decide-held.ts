@@ -18,7 +18,7 @@ export function hasHeldCursor({ focus }: UiState, { speed, held }: ClusterView):
   return focus === 'messages' && speed === 0 && held.length > 0;
 }
 
-/** Returns the index of the selected event in `view.held`: 0 unless the user has moved the cursor. */
+/** Returns the cursor's index in the list of messages and timers that wait while time is stopped. Defaults to 0. */
 export function heldCursor({ heldEvent }: UiState, { held }: ClusterView): number {
   return Math.max(
     0,

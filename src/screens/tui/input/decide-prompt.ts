@@ -165,7 +165,7 @@ function withText(ui: UiState, prompt: TextPrompt, text: string): UiDecision {
   );
 }
 
-/** Filters apply as they are typed. */
+/** Returns the UI state change that applies a filter while it is being typed. Empty for other prompts. */
 function filterChange({ type }: TextPrompt, text: string): Partial<UiState> {
   return type === 'filter' || type === 'prefix' ? { [type]: text } : {};
 }

@@ -1,4 +1,4 @@
-/** Polls a node for the inspector panel's data that the cluster view lacks: its log output and its keys. */
+/** Polls a node for its log output and its keys, which the inspector panel shows. */
 
 import { isDeepStrictEqual } from 'node:util';
 import type { ClusterHandle, NodeView } from '../../../core/control/index.js';

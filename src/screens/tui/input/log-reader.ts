@@ -15,7 +15,7 @@ export class LogReader {
   }
 
   follow({ events: [first] }: ClusterView, grid: LogGrid | null): void {
-    // Clear the cache for a new cluster (going back in a lesson starts one): it reuses the indexes and terms.
+    // Clear the cached commands if the cluster was replaced, as lessons do: the new one reuses indexes and terms.
     if (first?.order === 1 && first.at !== this.#beganAt) {
       this.#beganAt = first.at;
       this.#known.clear();

@@ -1,6 +1,6 @@
 /**
- * Handles keys while a recording is playing, when they can only control the playback or change what is shown. decide.ts
- * handles keys for a live cluster.
+ * Handles key presses while a recording is replayed: they control the playback or the display, never a cluster.
+ * decide.ts handles key presses for a live cluster.
  */
 
 import type { ClusterView } from '../../../core/control/index.js';
@@ -44,7 +44,7 @@ export function decideInPlayback(
 ): UiDecision {
   if (ui.prompt || ui.isHelpOpen) return decide(key, ui, view);
   const action = actionOf(key, 'cluster', 'terminal');
-  // In the log panel the arrow keys select an entry instead of seeking. `,` and `.` still seek.
+  // In the log panel, left and right select an entry instead of seeking in the recording. `,` and `.` still seek.
   if (ui.focus === 'log' && (action === 'left' || action === 'right')) return decide(key, ui, view);
   const replayAction = actionOf(key, 'replay', 'terminal');
   if (replayAction) {

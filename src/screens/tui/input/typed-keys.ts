@@ -8,9 +8,12 @@ import type { Scene } from '../scene.js';
 import { decide } from './decide.js';
 import type { UiDecision } from './ui-decision.js';
 
-/** The longest run of cluster-changing keys that counts as typed: a key and its prompt's answer, such as `c2`. */
+/** The most cluster-changing keys in one stdin read that count as typed, not pasted: `c2` cuts the link to n2. */
 const actingKeysMax = 2;
-/** The longest burst that may submit a destructive command: its last keys and Enter, typed while the UI was busy. */
+/**
+ * Enter submits a destructive command only if at most this many keys arrived together, as when the user types while the
+ * UI is busy. More are likely a paste.
+ */
 const lineEndKeysMax = 3;
 
 const harmless: readonly (KeyAction | null)[] = [
@@ -20,7 +23,7 @@ const harmless: readonly (KeyAction | null)[] = [
 
 type Seen = Pick<Scene, 'view' | 'ui' | 'isGuided'>;
 
-/** Given keys that arrived in one read, returns the prefix that is safe to treat as typed rather than pasted. */
+/** Given key presses from one read of stdin, returns the leading ones that are safe to treat as typed, not pasted. */
 export function typedKeysOf(keys: readonly string[], seen: Seen): readonly string[] {
   if (keys.includes('Ctrl-C')) return ['Ctrl-C'];
   let { ui } = seen;
@@ -36,7 +39,7 @@ export function typedKeysOf(keys: readonly string[], seen: Seen): readonly strin
   return keys;
 }
 
-/** True if the key at `at` looks typed, not pasted. Lesson keys never pass, because a step may kill a node. */
+/** True if `keys[at]` looks typed, not pasted. False for keys that drive a lesson, whose steps may kill a node. */
 function looksTyped(
   keys: readonly string[],
   at: number,
@@ -62,7 +65,7 @@ function isSelecting(action: KeyAction | null): boolean {
   return action === 'up' || action === 'down';
 }
 
-/** True for a decision that kills or removes a node, or quits. */
+/** True if the response to a key press is destructive: it kills or removes a node, or quits. */
 function isFatal(decision: UiDecision): boolean {
   const type = decision.type === 'dispatch' ? decision.intent.type : decision.type;
   return type === 'kill' || type === 'remove' || type === 'quit';

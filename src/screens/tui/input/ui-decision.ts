@@ -12,12 +12,12 @@ export type UiDecision =
   | { readonly type: 'suspend' }
   | { readonly type: 'quit' };
 
-/** Changes only the UI state. */
+/** Returns a response to user input that changes the UI state and leaves the cluster alone. */
 export function updateUi(ui: UiState, change: Partial<UiState>): UiDecision {
   return { type: 'update', ui: { ...ui, ...change } };
 }
 
-/** Refuses a key and shows why. */
+/** Returns a response that rejects the user's input, and shows `text` as an error in the status line. */
 export function refuse(ui: UiState, text: string): UiDecision {
   return updateUi(ui, { note: { text, isFailure: true } });
 }

@@ -26,7 +26,7 @@ const panelOfLook: Readonly<Record<GuideLook, Panel>> = {
 /** Variants of the log and keys panels that include node roles, and replace the nodes panel on short screens. */
 const mergedPanels = new Map([panels.log, keysPanel].map((panel) => [panel, withRoles(panel)]));
 
-/** Height thresholds, in rows, for list panels such as the events panel. */
+/** The minimum, comfortable and generous heights of a panel that shows a list, such as the events panel. */
 const listRows = { min: 3, good: 4, ample: 7 };
 
 /** Returns the panels from top to bottom, with heights that add up to `rows`. */
@@ -46,7 +46,7 @@ export function lessonPanels({ view, ui, look }: Scene, rows: number): PlacedPan
   return all.filter((one) => one.rows > 0);
 }
 
-/** Row counts: the height of a per-node table, the maximum height of the log panel, and the total available. */
+/** The heights for a lesson's layout: of a table with a row per node, of the log panel at most, and in total. */
 type Room = Readonly<Record<'tableRows' | 'logRowsMax' | 'free', number>>;
 
 function withTable(

@@ -47,7 +47,6 @@ export function arrange(scene: Scene, size: Size): readonly Band[] {
     : oneStack(scene, size, lowerPanels(scene, size));
 }
 
-/** True when `bands` contain the panel. */
 export function isPanelShown(bands: readonly Band[], name: Panel['name']): boolean {
   return bands.flat().some((stack) => stack.panels.some(({ panel }) => panel.name === name));
 }
@@ -89,22 +88,22 @@ function stackOf(demands: readonly PanelDemand[], columns: number, rows: number)
   return { columns, panels: placed.filter((one) => one.rows > 0) };
 }
 
-/** The rows that the lower panel gets before the log is shown above it. */
+/** On a small terminal, the bottom panel gets this many rows before the Raft log panel gets any. */
 const lowerRowsPreferred = 6;
 
 /** The minimum height at which the events panel is shown below the client panel. */
 const eventRowsMin = 3;
 
 /**
- * Returns the panel to show below the nodes and log panels. While time is stopped, the messages panel takes that place,
- * unless the current lower panel has the focus or is the client panel.
+ * Returns the bottom panel for a small terminal, normally `ui.lower`. While the cluster's clock is stopped, the
+ * messages panel replaces it, unless it has the focus or is the client panel.
  */
 function lowerPanel({ view, ui }: Scene): PanelName {
   const { focus, lower } = ui;
   return view.speed === 0 && focus !== lower && lower !== 'client' ? 'messages' : lower;
 }
 
-/** The panels of a small terminal: nodes, the log if there is room, and the lower panel. */
+/** Chooses the panels for a small terminal: the nodes, the Raft log if it fits, and one more panel below them. */
 function lowerPanels(scene: Scene, size: Size): PanelDemand[] {
   const { focus } = scene.ui;
   const lower = lowerPanel(scene);
@@ -132,7 +131,7 @@ function clientAndEvents(scene: Scene, { columns }: Size): PanelDemand[] {
   ];
 }
 
-/** The entry history panel's height in each allocation round. It gets 18 rows before the nodes panel gets any. */
+/** The heights through which the log entry history panel grows. It reaches 18 before the nodes panel gets a row. */
 const historyHeights = [6, 9, 12, 15, 18, 18, all];
 
 /** Lays out the entry history below the log panel. The nodes panel is shown only if all three fit. */
@@ -149,7 +148,7 @@ function historyPanels(scene: Scene, { columns }: Size): PanelDemand[] {
 const left: readonly PanelName[] = ['links', 'events'];
 const right: readonly PanelName[] = ['messages', 'inspector', 'client'];
 
-/** The candidate heights of the two-column area below the full-width panels. */
+/** The possible heights, smallest first, of the two columns of panels in the lower part of a wide terminal. */
 const bodyHeights = [3, 9, 15, 20, all];
 
 function wideScreen(scene: Scene, { columns, rows }: Size): Band[] {
@@ -185,7 +184,7 @@ function twoColumns(scene: Scene, columns: number, rows: number): Band {
   return [column(scene, left, leftColumns, rows), column(scene, right, rightColumns, rows)];
 }
 
-/** Height limits for the non-growing panels of a column: normally, and while time is stopped. */
+/** Height limits for side-by-side panels that do not fill spare rows. The second applies while time is stopped. */
 const columnRowsMax = 8;
 const stoppedTimeRowsMax = 3;
 

@@ -2,8 +2,8 @@ import type { Supporting } from '../../../core/control/index.js';
 import { hasPanel, type PanelName, panelNames, type UiState } from '../scene.js';
 
 /**
- * Focuses a panel. Any panel other than nodes and log also takes the lower slot on small terminals. The entry history
- * closes when the log panel loses the focus.
+ * Focuses a panel. On a small terminal, any panel other than nodes and log also becomes the bottom panel. The history
+ * of a log entry, if open, closes when the log panel loses the focus.
  */
 export function focusOn(ui: UiState, focus: PanelName): UiState {
   const lower = focus === 'nodes' || focus === 'log' ? ui.lower : focus;
@@ -16,7 +16,7 @@ export function followGuide(ui: UiState): UiState {
   return { ...focusOn(ui, 'nodes'), picked: null, isZoomed: false, entry: null, scroll: {} };
 }
 
-/** Shows a panel without focusing it. If this hides the focused panel, the focus moves to the nodes panel. */
+/** Makes `lower` the bottom panel without focusing it. If that hides the focused panel, focuses the nodes panel. */
 export function showBelow(ui: UiState, lower: PanelName): UiState {
   const isKept = ui.focus === 'log' || ui.focus === lower;
   const isZoomed = ui.isZoomed && ui.focus === lower;

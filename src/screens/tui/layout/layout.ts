@@ -28,15 +28,15 @@ export function rowsForGuide(lines: number, screenRows: number): number {
 }
 
 export interface RowDemand {
-  /** Higher numbers are served first when rows are scarce. */
+  /** When the screen is too short for all panels, those with a higher priority get their rows first. */
   readonly priority: number;
   /** The heights that the panel can use, smallest first. The last may be Infinity, for all remaining rows. */
   readonly heights: readonly number[];
 }
 
 /**
- * Returns the rows for each demand, in the same order; 0 hides it. In each round every demand is
- * raised to its next height, by priority, as long as there are enough rows.
+ * Divides `rows` among panels, and returns each panel's height in the order of `demands`; 0 hides it. Works in rounds:
+ * in each, every panel in priority order grows to its next listed height if enough rows are left.
  */
 export function allocateRows(rows: number, demands: readonly RowDemand[]): number[] {
   const shares = demands.map(() => 0);

@@ -22,7 +22,7 @@ function ClientPanel({ scene, columns, rows }: PanelProps): ReactNode {
   return <Lines lines={clientLines(scene, columns, rows)} columns={columns} rows={rows} />;
 }
 
-/** Returns the lines of the panel, with the newest exchange at the bottom. */
+/** Renders the client panel: the Redis commands that the user sent and their replies, newest at the bottom. */
 export function clientLines({ view, ui }: Scene, columns: number, rows: number): Line[] {
   const back = ui.scroll.client ?? 0;
   const head = panelHead(ui, 'client', `client${scrollLabel(back, 'lines')}`, columns);

@@ -1,4 +1,4 @@
-/** The panel of events, with repeated ones grouped by event-runs.ts. */
+/** The panel that lists cluster events, such as elections and crashes. event-runs.ts groups repeated events. */
 
 import type { ReactNode } from 'react';
 import type { ClusterEvent } from '../../../core/control/index.js';
@@ -39,8 +39,8 @@ function EventsPanel({ scene, columns, rows }: PanelProps): ReactNode {
 }
 
 /**
- * Returns the lines of the panel: the events that match the filter, with the newest at the bottom.
- * A panel of one row shows only the newest event, without a head.
+ * Renders the events panel: the events that match the user's filter, newest at the bottom. With only one row, it shows
+ * the newest event and no heading.
  */
 export function eventLines({ view, ui }: Scene, columns: number, rows: number): Line[] {
   const head = rows > 1 ? [panelHead(ui, 'events', headText(ui), columns)] : [];
@@ -62,7 +62,7 @@ export function eventLines({ view, ui }: Scene, columns: number, rows: number): 
   return [...head, ...lines];
 }
 
-/** Returns how many of the oldest event groups fit in the panel, which limits how far back it scrolls. */
+/** Returns how many events fill the panel when it is scrolled to the top. A group of repeats counts as one. */
 function countFittingRuns(runs: readonly EventRun[], columns: number, linesMax: number): number {
   let left = linesMax;
   const beyond = runs.findIndex((run) => {

@@ -17,11 +17,11 @@ export interface GuideText {
   readonly pinned: readonly GuideParagraph[];
   /** What the lesson observed in the cluster. Shown on separate pages after the main text. */
   readonly evidence: readonly GuideParagraph[];
-  /** How many times the user has turned the page. Paging wraps around to the first page. */
+  /** How often the user has paged forward in the lesson text. The page shown is this modulo the page count. */
   readonly page: number;
   /** Key hints, each a key followed by what it does: `H hint`. */
   readonly keys: readonly string[];
-  /** Answered client requests up to this sequence number (`order`) were lesson setup, and are not shown. */
+  /** Hides the lesson's own setup commands: answered client requests with a sequence number up to this one. */
   readonly hiddenOrder?: number | undefined;
 }
 
@@ -37,7 +37,7 @@ export interface Guide extends ExternalStore<GuideText | null> {
   press(key: string): boolean;
 }
 
-/** An empty guide, used when no lesson is shown. */
+/** A lesson pane with no text and no key bindings, used when no lesson is running. */
 export const noGuide: Guide = {
   current: () => null,
   subscribe: () => () => {},
@@ -46,13 +46,13 @@ export const noGuide: Guide = {
 
 /** The minimum number of rows left for the panels, however long the lesson text is. */
 const panelRowsMin = 7;
-/** The rows normally left for the panels, enough for five nodes' logs. Pinned lesson text may take some. */
+/** The rows left for panels above the lesson text, enough for five nodes' logs. Always-visible text may take some. */
 const panelRowsUsual = 12;
 /** The usual height of the lesson pane. Shorter text is padded, so that the panels above do not move. */
 const usualRows = 11;
 /** The rows taken by the heading and the line of key hints. */
 const frameRows = 2;
-/** The minimum number of text rows per page, above the pinned paragraphs. */
+/** The minimum rows of lesson text per page, not counting the paragraphs that repeat on every page. */
 const pageRowsMin = 2;
 
 /** Renders the lesson pane for the given terminal size. Text that is too long is split into pages. */

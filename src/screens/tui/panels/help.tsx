@@ -37,7 +37,7 @@ const panelDescriptions: Readonly<Record<PanelName, string>> = {
   client: 'the commands that you sent to nodes, and their replies',
 };
 
-/** Panel descriptions for clusters whose messages cannot be observed, and whose nodes are only polled. */
+/** Alternative help texts for the panels, used when the UI can only poll the nodes and cannot see their messages. */
 const plainDescriptions: Partial<Record<PanelName, string>> = {
   nodes: 'what each node answers when it is asked for its state',
   links: 'the faults of each link, by direction',

@@ -66,7 +66,7 @@ function hintsOfMode(mode: KeyMode, view: Supporting = {}): string[] {
   return keyBindings(mode, 'terminal', view).flatMap((binding) => binding.hint ?? []);
 }
 
-/** Returns the default hints. If nodes cannot be killed, the spare room shows the transfer and snapshot keys. */
+/** Returns the default key hints. If this cluster's nodes cannot be killed, adds hints for transfer and snapshot. */
 function hintsOfCluster(view: Supporting): string[] {
   const hints = hintsOfMode('cluster', view);
   if (keyRefusal('kill', view) === null) return hints;

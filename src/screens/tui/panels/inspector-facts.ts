@@ -1,4 +1,4 @@
-/** Formats the inspector panel's facts about a node: state, ports, election, log, members and peers. */
+/** Formats a node's details for the inspector panel: state, ports, election, log, members and peers. */
 
 import {
   type ElectionTimer,
@@ -20,7 +20,7 @@ const nameColumns = 9;
 
 type Fact = readonly [name: string, text: string];
 
-/** Renders the facts about a node, one or more lines each. `nowMs` uses the same clock as `node.startedAtMs`. */
+/** Renders a node's details as labelled, wrapped lines. `nowMs` uses the same clock as `node.startedAtMs`. */
 export function factLines(
   node: NodeView,
   nowMs: number,
@@ -120,7 +120,7 @@ function dataText({ keys, usedBytes, clients, sessions, syncMsP99 }: NodeReport)
   return `${stored}; ${connected}${sync}`;
 }
 
-/** Describes what the leader knows of a peer's log (Figure 3.1). */
+/** Formats the leader's nextIndex and matchIndex for a peer, and how far it lags (dissertation Figure 3.1). */
 function peerText({ nextIndex, matchIndex }: PeerReport, lastLogIndex: number): string {
   const behind = Math.max(0, lastLogIndex - matchIndex);
   return `nextIndex ${nextIndex}, matchIndex ${matchIndex}, ${behind} behind`;

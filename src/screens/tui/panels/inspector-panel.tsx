@@ -30,7 +30,7 @@ function InspectorPanel({ scene, columns, rows }: PanelProps): ReactNode {
 /** The minimum width at which a node's keys are shown beside its state instead of below it. */
 const columnsForTwo = 100;
 
-/** Returns the lines of the panel: the facts, the keys and the last log lines of the node. */
+/** Renders the inspector panel: the selected node's state, its keys and its latest log output. */
 export function inspectorLines(scene: Scene, columns: number, rows: number): Line[] {
   const { view, ui } = scene;
   const node = selectedNode(view, ui);
@@ -56,7 +56,7 @@ interface InspectedNode {
 const rowsBelowFactsMin = 6;
 const shareBelowFactsMin = 0.4;
 
-/** A section needs a heading and one line below it. */
+/** The minimum height of the inspector's list of keys or log output: a heading and one line. */
 const sectionRowsMin = 2;
 
 /** The narrow layout: node state, then keys, then log output. The last two share the remaining rows. */

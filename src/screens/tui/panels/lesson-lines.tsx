@@ -1,4 +1,4 @@
-/** The title, client and status lines of a lesson. They have fixed heights and never mention stopped time. */
+/** The title, client request and status lines during a lesson. They do not resize or show that the clock stopped. */
 
 import {
   armedFaultTexts,

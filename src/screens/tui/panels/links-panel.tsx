@@ -40,9 +40,8 @@ function LinksPanel({ scene, columns, rows }: PanelProps): ReactNode {
 }
 
 /**
- * Returns the lines of the panel: a matrix with a row per sender and a column per receiver, whose
- * cells show the messages per second and the fault. Below it are the faults in words, as far as
- * there is room.
+ * Renders the links panel: a matrix with a row per sender and a column per receiver, whose cells show the message rate
+ * and any injected fault. Descriptions of the faults follow if there is room.
  */
 export function linkLines(scene: Scene, columns: number, rows: number): Line[] {
   const faults = diffLinks([], scene.view.links);
@@ -72,7 +71,7 @@ function faultsToDescribe({ links }: ClusterView): readonly LinkFault[] {
 const descriptionIndent = '  ';
 const linesPerFaultMax = 2;
 
-/** Returns `3 cut, 1 lossy, 2 slow`. A fault of both directions of a link counts once. */
+/** Summarizes link faults, as in `3 cut, 1 lossy, 2 slow`. A fault in both directions of a link counts once. */
 function faultSummary(faults: readonly LinkFault[]): string {
   const counts = [
     [faults.filter(({ cut }) => cut).length, 'cut'],
@@ -126,7 +125,7 @@ function linkBetween(view: ClusterView, from: NodeView, to: NodeView): LinkCell 
   };
 }
 
-/** A link to or from a dead or paused node is dimmed, because it carries no traffic, faulty or not. */
+/** Renders a link's matrix cell. It is dimmed if either node is dead or paused, because no traffic flows then. */
 function cellOf(link: LinkCell, width: number): Span {
   const text = cut(textThatFits(link, width - 1), width - 1).padEnd(width);
   const isAlive = link.from.state === 'running' && link.to.state === 'running';
@@ -134,7 +133,7 @@ function cellOf(link: LinkCell, width: number): Span {
   return link.fault ? { text, tone: 'alert' } : { text };
 }
 
-/** Returns as much detail as fits: at least whether the link is cut, lossy or slow. */
+/** Describes a link's message rate and fault within `columns`. At the least, shows if it is cut, lossy or slow. */
 function textThatFits({ from, to, fault, perSecond }: LinkCell, columns: number): string {
   if (from === to) return '╲';
   const rate = perSecond === null ? noValue : shortNumber(perSecond);
@@ -145,7 +144,7 @@ function textThatFits({ from, to, fault, perSecond }: LinkCell, columns: number)
 
 const cutTexts = ['✂ cut', '✂'];
 
-/** Texts for a fault, from the longest to the shortest. */
+/** Returns alternative labels for a lossy or slow link, longest first, such as `20 10% +50ms` and `10%+`. */
 function faultTexts(rate: string, { drop, delayMs, jitterMs }: FaultyLink): string[] {
   const maxMs = delayMs + jitterMs;
   const loss = drop > 0 ? `${Math.round(drop * 100)}%` : '';

@@ -38,7 +38,7 @@ export const logPanel: Panel = {
   }),
 };
 
-/** Moves the cursor to the clicked entry, and closes the entry history. */
+/** Selects the log entry at the clicked column, and closes the history panel of the previous selection. */
 function pickEntry({ grid, starts }: LogLayout, column: number): Partial<UiState> {
   const picked = grid.columns[starts.findLastIndex((start) => start <= column)];
   return picked ? { entry: picked.to, entryHistory: null } : {};
@@ -52,7 +52,7 @@ function LogPanel({ scene, columns, rows }: PanelProps): ReactNode {
 interface LogLayout extends ReturnType<typeof logLabels> {
   readonly grid: LogGrid;
   readonly idColumns: number;
-  /** The number of digits reserved for a term. */
+  /** The number of digits reserved for the Raft term in each log entry's cell. */
   readonly digits: number;
   /** The screen column where each cell starts, including its leading gap, followed by the end of the last cell. */
   readonly starts: readonly number[];
@@ -88,7 +88,7 @@ export function logLayoutOf({ view, ui, playback }: Scene, columns: number): Log
   return { ...labels, grid, idColumns, digits, starts, numbers };
 }
 
-/** Returns the lines of the panel. A legend follows when there is a row left. */
+/** Renders the Raft log panel: a heading, one row per node and, if a row is left, a legend. */
 export function logLines(scene: Scene, columns: number, rows: number): Line[] {
   const layout = logLayoutOf(scene, columns);
   const body = layout.grid.rows.map((row, at) =>
@@ -124,7 +124,7 @@ interface IndexLabel extends Span {
   readonly start: number;
 }
 
-/** Places as many index labels as fit between `left` and `right`, by priority, each right-aligned above its term. */
+/** Positions log index labels above their entries: as many as fit from `left` to `right`, most important first. */
 function indexLabels(
   { grid, starts, digits }: LogLayout,
   cursor: number | null,
@@ -183,7 +183,10 @@ function nodeLine(
   return [{ text: label, isHighlighted: isSelected }, ...body];
 }
 
-/** Picks the one mark that fits between two cells. matchIndex and nextIndex also appear at the end of the row. */
+/**
+ * Picks the single symbol between two log entries: a dropped entry wins over nextIndex, and that over matchIndex.
+ * Hiding either index loses nothing, because both also appear as numbers at the end of the row.
+ */
 function gapOf(before: readonly LogMark[], after: readonly LogMark[]): Span {
   if (after.includes('dropped')) return { text: glyphs.dropped, tone: 'alert' };
   if (after.includes('nextIndex')) return { text: glyphs.nextIndex, tone: 'strong' };
@@ -208,7 +211,7 @@ function cellSpans(cell: LogCell, text: string, digits: number): Span[] {
   ];
 }
 
-/** Adds matchIndex and nextIndex at the right edge. */
+/** Appends the leader's matchIndex and nextIndex for a node to that node's log row, right-aligned. */
 function withNumbers(
   line: Line,
   { progress }: LogRow,

@@ -39,14 +39,14 @@ function heldRows(rows: number): number {
 const perSecondReadableMax = 20;
 
 /**
- * Returns the lines of the panel: the messages with the newest at the bottom, repeated ones counted
- * when there are many. While time is stopped, the held events are on top, the next one first.
+ * Renders the messages panel, newest at the bottom. Under heavy traffic, repeats collapse into a count. While the
+ * cluster's clock is stopped, the pending messages and timers are listed on top, the next one first.
  */
 export function messageLines(scene: Scene, columns: number, rows: number): Line[] {
   const { view, ui } = scene;
   const back = ui.scroll.messages ?? 0;
   const perSecond = view.rates.reduce((sum, rate) => sum + rate.perSecond, 0);
-  // A lesson steps time itself, so hide the rate and the pending events unless the user focuses this panel.
+  // Lessons stop and advance the clock themselves, so hide the message rate and pending list unless focused.
   const isPlain = scene.isGuided === true && ui.focus !== 'messages';
   const isCounted = isPlain || perSecond > perSecondReadableMax;
   const heading = headText(perSecond, view.notes.length, isCounted) + scrollLabel(back, 'messages');
@@ -68,7 +68,7 @@ function headText(perSecond: number, notes: number, isCounted: boolean): string 
   return `${sample}${shortNumber(perSecond)} per second${repeats}`;
 }
 
-/** Repeated messages and heartbeats get one line only. */
+/** Renders a message with its repeat count. Repeated messages and heartbeats are cut to one line. */
 function runLines({ note, count }: NoteRun, columns: number, linesMax: number): Line[] {
   const isUsual = count > 1 || note.details.startsWith('heartbeat');
   const countText = (count > 1 ? `×${count}` : '').padEnd(countColumns);
@@ -98,11 +98,11 @@ function textOf({ type, term, details, isLost }: MessageNote, columns: number): 
   return `${lost}${typeText}  term ${term}  ${oneLine(details)}`.trimEnd();
 }
 
-/** Renders the pending events in the order in which the `n` key runs them, highlighting the selected event. */
+/** Renders the messages and timers that wait while time is stopped, in the order in which stepping runs them. */
 function heldLines({ view, ui }: Scene, columns: number, rows: number): Line[] {
   const { held } = view;
   if (rows < 1) return [];
-  // With few rows, show the next event instead of an "and N more" line.
+  // With room for only one pending message or timer, show it instead of an "and N more" line.
   const isTight = rows < 3 && held.length > 1;
   const these = isTight ? held.length : 'these';
   const hint = held.length === 0 ? 'nothing is held' : `n runs the first of ${these}`;
@@ -124,14 +124,14 @@ function heldLines({ view, ui }: Scene, columns: number, rows: number): Line[] {
   return [title, ...lines, ...more].slice(0, rows);
 }
 
-/** Returns the range of pending events to show, scrolled so that the cursor is visible. */
+/** Returns which of the `held` pending messages and timers fit in `rows`, scrolled to keep the cursor visible. */
 function heldRange(held: number, cursor: number, rows: number): { from: number; count: number } {
   const room = rows - 1;
   const count = held > room ? Math.max(1, room - 1) : room;
   return { from: Math.max(0, cursor - count + 1), count };
 }
 
-/** The row of the first pending event, below the panel's heading and the "time is stopped" line. */
+/** The panel row of the first pending message or timer, below the heading and the "time is stopped" line. */
 const firstHeldRow = 2;
 
 function pickHeld({ view, ui, isGuided }: Scene, { row, rows }: PanelCell): Partial<UiState> {

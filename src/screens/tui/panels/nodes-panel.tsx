@@ -40,7 +40,7 @@ export const nodesPanel: Panel = {
   priority: 4,
   heights: (scene, columns) => {
     const table = 1 + scene.view.nodes.length;
-    // Ask for room for full crash messages only in the last round, after the other panels have a good height.
+    // Panels grow one listed height at a time. Repeat `table`, so that others grow before crash messages do.
     return [table, table, nodeLines(scene, columns, reasonLinesMax).length];
   },
   Show: NodesPanel,
@@ -97,15 +97,15 @@ interface Row {
 
 type NodeColumn = Column<Row> & { readonly needs?: Capability };
 
-/** The columns that a crashed node keeps: its id and its state. */
+/** How many table columns (id and state) a crashed node's row shows before its error message. */
 const columnsKeptWithReason = 2;
 
-/** True if a node's row shows its error. An unreachable node shows its last report instead, if there is one. */
+/** True if a node's row shows its error message. An unreachable node shows its last known status, if any, instead. */
 function showsReason({ state, error, report }: NodeView): boolean {
   return error !== null && (state === 'dead' || (state === 'unreachable' && !report));
 }
 
-/** Replaces all cells of a node's row except the first two with its error message. */
+/** Renders the table row of a failed node: its id and state, then its error message in place of the other cells. */
 function withReason(
   cells: Line,
   { state, error }: NodeView,
@@ -125,7 +125,7 @@ function withReason(
   ]);
 }
 
-/** The width of the focus mark and the number of the panel. */
+/** Leaves room in the table header for the panel's focus marker and shortcut digit. */
 const headIndent = '   ';
 
 const id: NodeColumn = {
@@ -149,7 +149,7 @@ const role: NodeColumn = {
   cell: ({ node, view }) => roleSpan(node, view) ?? { text: noValue, tone: 'quiet' },
 };
 
-/** For narrow terminals: the role of a running node, or the state of any other. */
+/** A merged column for narrow terminals: a node's Raft role while it runs, otherwise its state, such as dead. */
 const roleOrState: NodeColumn = {
   title: 'role',
   columnsMin: 14,
@@ -168,7 +168,7 @@ const term: NodeColumn = {
   },
 };
 
-/** For a candidate, which always votes for itself, this column shows the vote count instead. */
+/** The column that shows whom a node voted for. For a candidate, it shows the votes won and needed instead. */
 const vote = reportColumn('vote', 6, 'left', ({ votedFor, votes }) =>
   votes ? `${votes.granted} of ${votes.needed}` : (votedFor ?? noValue),
 );
@@ -189,7 +189,7 @@ const clients: NodeColumn = {
   needs: 'internals',
 };
 
-/** The time left on the election timer, which heartbeats reset. */
+/** The column that shows, as a bar, the time left until a node's election timeout. */
 const timer = (width: number): NodeColumn => ({
   title: 'timer',
   needs: 'messages',
@@ -235,7 +235,7 @@ const faults: NodeColumn = {
 
 const indexes = (width: number) => [last(width), commit(width), applied(width)];
 
-/** The table layouts, widest first. Each starts with id and state, the two columns that a crashed node keeps. */
+/** The column sets of the nodes table, widest first. Each starts with id and state, which crashed nodes show too. */
 const columnLayouts: readonly (readonly NodeColumn[])[] = [
   [
     ...[id, state, role, leader, term, vote, timer(16), ...indexes(8)],
@@ -276,7 +276,7 @@ function reportColumn(
   return { title, columnsMin, align, cell: ({ node }) => reportedCell(node, textOf) };
 }
 
-/** The last report of a dead or unreachable node is dimmed, because it is out of date. */
+/** Renders a table cell from a node's last reported status, dimmed as stale if the node is dead or unreachable. */
 function reportedCell({ state, report }: NodeView, textOf: (report: NodeReport) => string): Span {
   if (!report) return { text: noValue, tone: 'quiet' };
   return isOutdated({ state }) ? { text: textOf(report), tone: 'quiet' } : { text: textOf(report) };

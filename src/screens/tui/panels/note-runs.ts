@@ -1,17 +1,17 @@
-/** Groups repeated messages for the messages panel. event-runs.ts does the same for events. */
+/** Collapses repeated Raft messages, such as heartbeats, into one item with a count for the messages panel. */
 
 import type { MessageNote } from '../../../core/control/index.js';
 
-/** A run of equal messages of one type on one link. */
+/** A Raft message, and how many times in a row it was sent from one node to another. */
 export interface NoteRun {
   readonly note: MessageNote;
   readonly count: number;
 }
 
 /**
- * Groups messages, in order of first occurrence. A message that repeats the previous one of its link and type is only
- * counted, so that heartbeats do not push new messages off the screen. Groups that were already repeating when the
- * sample began are sorted by link, because the sample does not show which came first.
+ * Collapses repeated Raft messages, so that heartbeats do not push new ones off the screen. A repeat equals the
+ * previous message with the same sender, receiver and type. Groups are in order of first occurrence, except that those
+ * already repeating at the start of `notes` are sorted by link, because their true order is unknown.
  */
 export function noteRuns(notes: readonly MessageNote[]): NoteRun[] {
   const runs: { note: MessageNote; count: number }[] = [];

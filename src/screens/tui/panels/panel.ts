@@ -18,16 +18,16 @@ export interface PanelCell extends Omit<PanelProps, 'scene'> {
 
 /** A rectangular part of the screen. To add a panel, create a file for it and list it in panels.ts. */
 export interface Panel {
-  /** Panels with a `PanelName` can have the focus. */
+  /** Identifies the panel. Only the panels listed in `PanelName` can be focused. */
   readonly name: PanelName | 'history' | 'keys' | 'request' | 'title' | 'help' | 'status' | 'hint';
   /** The name that users see. */
   readonly title: string;
-  /** Higher numbers get rows first when they are scarce. */
+  /** When the screen is too short for all panels, those with a higher priority get their rows first. */
   readonly priority: number;
   /** The heights that the panel can use, smallest first. Empty when there is nothing to show. */
   readonly heights: (scene: Scene, columns: number) => readonly number[];
   readonly Show: (props: PanelProps) => ReactNode;
-  /** Returns the lines that `Show` draws. Needed only by panels that `withRoles` wraps. */
+  /** Returns the panel's content as lines. Needed only if `withRoles` adds role and term columns to the panel. */
   readonly lines?: (scene: Scene, columns: number, rows: number) => Line[];
   /** Returns the change to the UI state, such as a new selection, for a click at the given position. */
   readonly pick?: (scene: Scene, cell: PanelCell) => Partial<UiState>;

@@ -1,4 +1,4 @@
-/** The line above the hints: the open prompt, or the result of the last action. */
+/** The status line near the bottom of the screen: the open prompt, or the result of the user's last action. */
 
 import type { ReactNode } from 'react';
 import { unreachable } from '../../../core/base/index.js';

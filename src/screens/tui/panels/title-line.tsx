@@ -41,7 +41,7 @@ export function titleLines(scene: Scene, columns: number): Line[] {
 
 const harmLinesMax = 3;
 
-/** Renders a permanent full-width alert that describes a violated guarantee, if there is one. */
+/** Renders `harm`, the description of a violated Raft guarantee, as a permanent full-width alert. */
 function harmLines(harm: string | undefined, columns: number): Line[] {
   if (harm === undefined) return [];
   return wrap(oneLine(harm), columns - 2, harmLinesMax).map((line) => [
@@ -53,7 +53,7 @@ function harmLines(harm: string | undefined, columns: number): Line[] {
   ]);
 }
 
-/** Returns one line, or two when faults and differing terms do not fit into the first. */
+/** Renders the cluster summary in the title. Active faults and nodes in other terms may overflow to a second line. */
 function stateLines(scene: Scene, columns: number): Line[] {
   const facts = factsOf(scene);
   const more = moreOf(scene);
@@ -130,7 +130,7 @@ function speedSpans(speed: number): Span[] {
   return speed === 1 || speed === 0 ? [] : [{ text: `  ${speedText(speed)}`, tone: 'alert' }];
 }
 
-/** The counts stay visible after the writes have stopped. */
+/** Renders how many of the UI's background writes succeeded and failed, even after they have been turned off. */
 function backgroundWriteSpans({ isOn, acknowledged, failed }: BackgroundWrites): Span[] {
   if (!isOn && acknowledged + failed === 0) return [];
   const text = `  ${isOn ? 'writing' : 'wrote'} ${acknowledged}`;

@@ -1,12 +1,12 @@
 import type { Line } from '../terminal/paint.js';
 
-/** Returns the last items that fit into `rows`, scrolled back by `back` items. */
+/** Returns the visible part of a list that is scrolled up `back` items from its end, at one item per row. */
 export function visibleItems<T>(items: readonly T[], rows: number, back: number): T[] {
   const end = Math.max(Math.min(rows, items.length), items.length - back);
   return items.slice(Math.max(0, end - rows), end);
 }
 
-/** Like `visibleItems`, for multi-line items: returns the lines of the last items that fit completely. */
+/** Returns the lines of the multi-line items that fit whole into `rows`, scrolled up `back` items from the end. */
 export function visibleWholeItems<T>(
   items: readonly (readonly T[])[],
   rows: number,

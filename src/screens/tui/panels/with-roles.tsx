@@ -12,7 +12,7 @@ const roleColumns = 'candidate'.length;
 const termColumns = 3;
 const addedColumns = 1 + roleColumns + termColumns + 1;
 
-/** Inserts the role and term after each line's first span, which must be the panel's heading or a node's label. */
+/** Adds role and term columns to a panel, after each line's first span, which must be its heading or a node label. */
 export function withRoles(panel: Panel): Panel {
   const linesOf = (scene: Scene, columns: number, rows: number) =>
     (panel.lines?.(scene, columns - addedColumns, rows) ?? []).map((line, at) => {
@@ -33,7 +33,7 @@ export function withRoles(panel: Panel): Panel {
   };
 }
 
-/** The width of `> n1 ★`. */
+/** The width of the label that starts a node's row: selection marker, node id and role symbol. */
 const labelColumns = 6;
 
 /** Renders the `term` heading, right-aligned with the term column whatever the length of the panel's title. */

@@ -3,7 +3,7 @@
  * library output do not corrupt the screen. The buffer is flushed when the terminal is restored.
  */
 
-/** The buffer size. Later output is dropped, because the first error is the informative one. */
+/** The most stderr output to buffer. Any more is dropped, because the first error is the informative one. */
 const heldBytesMax = 64 * 1024;
 
 /** Buffers writes to the stream. Returns a function that flushes the buffer and restores normal writing. */

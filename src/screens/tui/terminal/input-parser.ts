@@ -7,7 +7,7 @@ import { keyNames, keyOfSequence } from './keys.js';
 
 /** One parsed input: a user action, or the terminal's response to a query. */
 export type TerminalInput =
-  /** The names of keys, as in keys.ts. */
+  /** Key presses by name, such as `a`, `Enter` or `Ctrl-C` (see keys.ts). */
   | { readonly type: 'keys'; readonly keys: readonly string[] }
   | { readonly type: 'paste'; readonly text: string }
   /** Characters that arrived together: typed fast, or pasted in a terminal that does not mark pastes. */

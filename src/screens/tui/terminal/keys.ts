@@ -21,7 +21,7 @@ const namesOfFinals: Readonly<Record<string, string>> = {
   Z: 'Shift-Tab',
 };
 
-/** Key names by the number in the escape sequence, as in `\x1b[5~`. */
+/** Maps the number in a key's escape sequence to the key's name: `\x1b[5~` is PageUp. */
 const namesOfNumbers: Readonly<Record<string, string>> = {
   1: 'Home',
   3: 'Backspace',
@@ -39,7 +39,7 @@ export function keyNames(text: string): string[] {
 
 /** Returns the name of the key that sends an escape sequence, or null for any other sequence. */
 export function keyOfSequence(sequence: string): string | null {
-  // The Linux console sends its function keys in this form.
+  // Ignore the Linux console's function keys, such as `\x1b[[A`, which would be mistaken for arrow keys.
   if (sequence.startsWith('\x1b[[')) return null;
   const final = sequence.at(-1) ?? '';
   if (final !== '~') return namesOfFinals[final] ?? null;

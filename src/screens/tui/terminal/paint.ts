@@ -33,8 +33,8 @@ type Style = readonly [weight: string, colour: string, highlight: string];
 const plainStyle: Style = ['22', '39', '27'];
 
 /**
- * Writes only what changes from span to span. The time that ink takes to parse a line grows with the
- * square of its length, escape sequences included, and a row of the log has a hundred spans.
+ * Converts a styled line to terminal text, with escape sequences only where the style changes. ink's parsing time is
+ * quadratic in a line's length, including escape sequences, and a row of the log panel has a hundred styled spans.
  */
 function paintLine(line: Line, palette: Palette): string {
   let painted = '';

@@ -116,7 +116,7 @@ export class FrameStream extends Writable {
   }
 }
 
-/** Returns the output that turns one frame into another. `before` is null to clear the terminal. */
+/** Returns the terminal output that redraws the lines that changed. If `before` is null, clears the screen first. */
 export function changesBetween(before: readonly string[] | null, after: readonly string[]): string {
   let changes = before ? '' : clearSequence;
   const rows = Math.max(before?.length ?? 0, after.length);

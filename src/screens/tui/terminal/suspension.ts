@@ -3,9 +3,9 @@
 import { hasJobControl } from '../../../node/platform/index.js';
 
 interface Suspended {
-  /** Gives the terminal back to the shell. */
+  /** Called before the process is suspended, to restore the terminal for the shell. */
   readonly leave: () => void;
-  /** Takes the terminal over again. */
+  /** Called when the process continues after a suspension, to set the terminal up for the UI again. */
   readonly resume: () => void;
 }
 

@@ -37,7 +37,7 @@ const palettes16: Readonly<Record<Theme, Palette>> = {
   mono: none,
 };
 
-/** `depth` is `stdout.getColorDepth()`, in bits per pixel. */
+/** Returns the theme's 16-colour or 256-colour palette. `depth` is `stdout.getColorDepth()`, in bits. */
 export function paletteFor(theme: Theme, depth: number): Palette {
   return (depth < 8 ? palettes16 : palettes256)[theme];
 }

@@ -22,7 +22,7 @@ export function nodeGlyph(node: NodeView): string {
   return phaseGlyphs[phaseOf(node)];
 }
 
-/** Returns one line for the help: each role with its glyph. */
+/** Returns the help screen's legend of the symbols that stand for Raft roles. */
 export function glyphLegend(view: Supporting): string {
   const roles = [
     ...(['leader', 'follower', 'candidate'] as const),
@@ -55,7 +55,7 @@ export function cutLine(line: Line, columns: number): Line {
   let left = columns;
   for (const span of line) {
     if (left <= 0) break;
-    // A span that fits exactly is cut too, because more follows and the `…` needs a cell.
+    // Truncate even text that fits exactly, because more follows and the ellipsis needs a column.
     if (widthOf(span.text) >= left)
       return [...spans, { ...span, text: cut(`${span.text} `, left) }];
     spans.push(span);

@@ -11,7 +11,7 @@ export type StarterLanguage = (typeof starterLanguages)[number];
 interface Starter {
   /** The text of each file, by its name. */
   readonly files: ReadonlyMap<string, string>;
-  /** The command that starts the node in its folder. */
+  /** The shell command that runs the student's node from the project folder, such as `node raft.mjs`. */
   readonly program: string;
 }
 

@@ -9,8 +9,8 @@ import { defineLabInit } from './init-verb.js';
 import { defineLabUp } from './up-verb.js';
 
 /**
- * The subcommands in help order. Each function adds a description, arguments, options and an action. The first
- * paragraph of the description becomes the summary. The usage examples are in the table of verbs.
+ * The subcommands of `lab`, in help order. Each function adds a description, arguments, options and an action. The
+ * first paragraph of the description becomes the summary. The usage examples are in src/core/control.
  */
 const labVerbs: Record<string, (verb: Command, argv: readonly string[]) => void> = {
   break: defineLabBreak,

@@ -79,7 +79,7 @@ export class ConsoleLessonUi implements LessonUi {
     const { predictions } = this.#transcript;
     if (Object.hasOwn(requests, line)) this.#request = requests[line] ?? null;
     else if (!/^\d+$/.test(line)) this.emit({ type: 'hint', text: usage });
-    // The student has already pressed Enter to submit the choice, so run the step too.
+    // The Enter that submits a multiple-choice answer also runs the lesson step, so one press is enough.
     else if (predictions.choose(Number(line) - 1)) this.#request = 'go';
     else this.emit({ type: 'hint', text: predictions.isOpen ? noSuchChoice : nothingToChoose });
   }

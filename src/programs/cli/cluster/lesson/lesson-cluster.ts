@@ -13,14 +13,14 @@ import type {
 import { replyLines } from '../../../../screens/picture/index.js';
 import type { LessonHost } from './lesson-host.js';
 
-/** How long to wait for a reply: longer than a write may wait for a majority. */
+/** The reply timeout for a lesson's Redis commands. It exceeds the time that a node waits for a majority. */
 const replyTimeoutMs = 30_000;
 /** The timeout for a reply that arrives only in a later step, which the student may take hours to reach. */
 const deferredReplyTimeoutMs = 24 * 3_600_000;
 /** How often the nodes are polled: `busy` while a change is expected, `quiet` while the student reads. */
 const pollIntervalMs = { busy: 50, quiet: 200 };
 
-/** Event loop turns that a node needs to accept a connection, read its commands, and append them to the log. */
+/** How many event loop iterations a node needs to accept a connection, read its commands and log them. */
 const readingTurns = 3;
 const readingTurnMs = 10;
 
@@ -88,8 +88,8 @@ function sendCommands(
 }
 
 /**
- * Gives a node time to read the commands just sent. A pending command has no receipt to wait for, so this sends a few
- * queries, each of which takes a turn of the node's event loop.
+ * Gives a node time to read the Redis commands just sent to it. Nothing signals that they have arrived, so this waits
+ * for a few dummy queries, each of which takes one iteration of the node's event loop.
  */
 async function untilRead(cluster: LocalCluster, node: NodeId): Promise<void> {
   for (let turn = 0; turn < readingTurns; turn += 1) {

@@ -19,12 +19,12 @@ import { readLessons } from './lesson-files.js';
 export class LessonGuide extends LessonDisplay implements Guide {
   readonly #isAuto: boolean;
   #page = 0;
-  /** The step and phase being shown. `#page` is reset when they change. */
+  /** Identifies the lesson step and phase on screen. When it changes, the text returns to its first page. */
   #place = '';
   /** The current text, cached because every redraw must get the same object until the text changes. */
   #text: GuideText | null = null;
 
-  /** `pace` is null when a student sets the pace. */
+  /** `pace` is the timer that advances the lesson with `--auto`. It is null when the student advances it. */
   constructor(view: () => ClusterView, pace: LessonPace | null) {
     const goKey = pace ? keyOf('stopTime', 'cluster') : keyOf('go', 'lesson');
     super({ view, pace, goKey, course: readLessons() });
@@ -39,7 +39,7 @@ export class LessonGuide extends LessonDisplay implements Guide {
   press(key: string): boolean {
     const isPresenter = this.#isAuto && actionOf(key, 'cluster', 'terminal') === 'stopTime';
     const action = isPresenter ? 'go' : actionOf(key, 'lesson', 'terminal');
-    // Leaving the lesson quits the program, so let the terminal UI handle that key.
+    // Pass the `leave` key on to the terminal UI, because leaving the lesson means quitting the program.
     if (action === null || action === 'leave' || action === 'notes') return false;
     if (action === 'predict') return this.predict(Number(key) - 1);
     if (action === 'more') this.#turnPage();
@@ -121,7 +121,7 @@ function choiceParagraph(
   ];
 }
 
-/** Code keeps its backticks, which show where it ends on a terminal without colours too. */
+/** Converts a line of lesson markup to styled text. Inline code keeps its backticks, to stand out without colour. */
 function toSpans(line: string, tone?: 'strong'): GuideParagraph['spans'] {
   return proseSpans(line).map(({ text, style }) => {
     const shown = style === 'code' ? `\`${text}\`` : text;

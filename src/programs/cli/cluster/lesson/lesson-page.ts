@@ -16,11 +16,11 @@ import type { LessonHost } from './lesson-host.js';
 
 interface PageTeaching {
   readonly lesson: Lesson;
-  /** The host's cluster must already be ready. */
+  /** Hosts the lesson's cluster, which must already be ready. */
   readonly host: LessonHost;
   readonly shutdown: ProcessShutdown;
   readonly flags: WebFlags & { readonly json: boolean };
-  /** Null when a student sets the pace. */
+  /** The timer that advances the lesson with `--auto`. Null when the student advances it. */
   readonly pace: LessonPace | null;
   readonly onEvent: (event: TimedLessonEvent) => void;
 }
@@ -29,7 +29,8 @@ interface PageTeaching {
 const endIntervalMs = 100;
 
 /**
- * Serves lessons until shutdown or, with `--auto`, until the first one ends. Resolves with the last outcome.
+ * Serves lessons in the web UI until shutdown or, with `--auto`, until the first lesson ends. Resolves with the outcome
+ * of the last lesson that ran.
  * @throws {LetoError} LETO_PORT_TAKEN or LETO_BAD_OPTION when the page's address cannot be used
  */
 export async function teachOnPage(teaching: PageTeaching): Promise<LessonOutcome> {

@@ -29,8 +29,8 @@ export function lessonTable(lessons: readonly Lesson[]): string {
 }
 
 /**
- * Returns a function that formats each lesson event. `isAuto` omits the instructions for running a step. The `teaches`
- * summary is held back until the end, because it would give the answers away.
+ * Returns a function that formats each lesson event. `isAuto` omits the instructions for running a step. The summary of
+ * what the lesson teaches is printed only at the end, because it would give the answers away.
  */
 export function lessonNarrator(isAuto: boolean): (event: LessonEvent) => string {
   let teaches = '';
@@ -127,7 +127,7 @@ function textLines(text: string): string[] {
   );
 }
 
-/** Emphasis is dropped and code keeps its backticks. `prefix` indents the later lines too. */
+/** Wraps lesson markup as plain text, indented under `prefix` (a bullet, say). Inline code keeps its backticks. */
 function itemLines(prefix: string, line: string): string[] {
   const spans = proseSpans(line).map(({ text, style }) =>
     style === 'code' ? `\`${text}\`` : text,

@@ -45,7 +45,7 @@ export interface LessonFlags extends WebFlags {
   readonly report?: string;
 }
 
-/** How long a step may take to complete after the program has run its command. */
+/** How long a lesson step may take to complete once its command has been run on the student's behalf. */
 const stepTimeoutMs = 120_000;
 /** The default `--pace` in the terminal and web UIs: long enough to read a step aloud. */
 const screenPaceMs = 20_000;

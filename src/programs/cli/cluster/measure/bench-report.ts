@@ -31,7 +31,7 @@ const columns: readonly Column[] = [
   ['P99 MS', ({ p99Ms }) => String(p99Ms ?? '-')],
 ];
 
-/** `before` is an earlier report to compare with; null for none. */
+/** Formats a benchmark report as text, compared with the earlier report `before` if there is one. */
 export function benchText(report: BenchReport, before: BenchReport | null): string {
   const { nodes, transport, throughput, against, failover, memory, firstWriteMs } = report;
   const compared = [
@@ -53,7 +53,7 @@ export function benchText(report: BenchReport, before: BenchReport | null): stri
   ].join('\n');
 }
 
-/** Returns a column with the throughput of `others`, and one with the ratio to it. */
+/** Returns two table columns: the throughput of the baseline results `others`, and ours as a ratio of it. */
 function comparison(title: string, ratioTitle: string, others: readonly CellResult[]): Column[] {
   const rateOf = (cell: BenchCell) => others.find((other) => isSameLoad(cell, other))?.opsPerSecond;
   return [

@@ -51,7 +51,7 @@ export function toCheckReport(
   return { ...facts, verdict: 'unknown', reason };
 }
 
-/** Returns why the run is inconclusive, or null. A pass needs an acknowledged write and a final read of all keys. */
+/** Returns why `check` is inconclusive, or null. Passing needs an acknowledged write and a final read of all keys. */
 function reasonForUnknown(
   { history, unreadKeys }: CheckRun,
   verdict: HistoryVerdict,

@@ -103,7 +103,7 @@ async function runOnExistingCluster(
   options: CheckOptions,
   signal: AbortSignal,
 ): Promise<CheckRun> {
-  // Use a separate, short-lived connection, because nodes report every message while a watcher is connected.
+  // Fetch the cluster's capabilities on a short-lived connection: `watch` makes the nodes report every message.
   const { supports } = await withCluster(name, async (client) => (await client.watch()).view());
   return withCluster(name, async (client) => {
     const listeners = new Set<(event: ClusterEvent) => void>();

@@ -1,6 +1,6 @@
 /**
- * Shows progress as a bar that is overwritten on a terminal, and as occasional lines elsewhere. Text without a
- * percentage is shown by ../../shell/output.ts.
+ * Shows progress as a bar that updates in place on a terminal, and as occasional lines in a pipe or file. For progress
+ * text without a percentage, see ../../shell/output.ts.
  */
 
 import type { StressProgress } from '../../../check/index.js';
@@ -40,7 +40,7 @@ export class ProgressBar {
   }
 }
 
-/** `inserting [######------------------]  25 %` */
+/** Formats a progress bar, such as `inserting [######------------------]  25 %`. */
 function barText({ step, done, total }: StressProgress): string {
   if (total === 0) return step;
   const percent = percentOf(done, total);

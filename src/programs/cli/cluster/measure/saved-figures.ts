@@ -1,6 +1,6 @@
 /**
- * The file of `bench --save`: one report in JSON a line, the latest last, so that a run can be
- * compared with the one before. What a report holds is in bench-report.ts.
+ * Reads and appends to the file of `bench --save`, so that a benchmark can be compared with the previous one. The file
+ * holds one JSON report (bench-report.ts) per line, oldest first.
  */
 
 import { type FileHandle, open, rm } from 'node:fs/promises';

@@ -84,7 +84,7 @@ async function attach(flags: AttachFlags, globals: GlobalOptions): Promise<void>
   });
 }
 
-/** Shows a cluster of `leto` processes until the user quits. Its shutdown only shows as unreachable nodes. */
+/** Shows a cluster of `leto` processes until the user quits. If the nodes stop, they just appear unreachable. */
 async function attachToProcesses(
   address: Address,
   flags: AttachFlags,
@@ -126,7 +126,7 @@ async function showTui(
   });
 }
 
-/** Serves the page in place of the terminal UI, until a signal arrives or the cluster has `ended`. */
+/** Serves the web UI until the process is signalled, or `ended` reports that the cluster has gone. */
 async function servePage(
   backend: PageBackend,
   flags: AttachFlags,

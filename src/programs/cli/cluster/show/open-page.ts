@@ -32,7 +32,7 @@ export async function pageLine(address: string, opens: boolean): Promise<string>
   return `${line} (found no browser to open here: open this address yourself)`;
 }
 
-/** Resolves with false when there is no browser. */
+/** Opens `address` in the user's browser. Resolves with false if no browser could be launched. */
 async function openInBrowser(address: string): Promise<boolean> {
   const file = writeRedirect(address);
   // Loaded on demand: most runs open nothing.

@@ -67,7 +67,7 @@ async function replay(file: string, flags: ReplayFlags, globals: GlobalOptions):
   }
 }
 
-/** Prints the events as `events --json` printed them. */
+/** Prints a recording's events in the format of `leto-cluster events --json`. */
 function printEvents(recording: Recording): void {
   for (const { events } of recording.moments()) for (const { event } of events) printJson(event);
 }

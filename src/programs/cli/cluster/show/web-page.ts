@@ -37,7 +37,7 @@ export function wantsPage({ web, webHost, open }: WebFlags): boolean {
   return web !== undefined || webHost !== undefined || open === true;
 }
 
-/** Parses the optional port of `--web`. The error has a hint for `lesson --web election`, where it gets the name. */
+/** Parses the optional port of `--web`. In `lesson --web election` it receives `election`, hence the error's hint. */
 function readWebPort(text: string): number {
   try {
     return readPort(text);

@@ -14,7 +14,7 @@ interface WorldFlags extends DocumentFlags {
   readonly lesson?: readonly string[];
 }
 
-/** The URL of the challenges page, relative to the main page, when both are served. */
+/** The relative URL of the page with the Raft challenges (`lab break`), when served alongside the simulator. */
 const challengesQuery = '?break-a-rule';
 
 export function defineWorld(verb: Command): void {
@@ -51,7 +51,7 @@ async function showWorld(flags: WorldFlags, command: Command): Promise<void> {
     return serveDocument(served, { json: options.json, open });
   }
   const file = preparedFile(out);
-  // Only a site (index.html) gets the challenges as a second file. Any other page may be shared on its own.
+  // Write the linked page of Raft challenges only next to an index.html. Any other file may be shared on its own.
   if (basename(file) !== 'index.html') {
     return writePage(pageDocument(lessons, baseUrl).html, { out: file, force }, options);
   }

@@ -9,7 +9,7 @@ import type { GlobalOptions } from '../verbs/verb.js';
 export interface PageFlags {
   /** A file, or `-` for standard output. */
   readonly out: string;
-  /** Replaces a file that exists. */
+  /** If true, an existing output file is overwritten. */
   readonly force?: boolean;
 }
 

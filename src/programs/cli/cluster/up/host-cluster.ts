@@ -39,9 +39,9 @@ export function addDisplayOptions(command: Command): Command {
 }
 
 interface Hosting<Cluster> {
-  /** Starts the cluster, once its name is claimed. May call `whileLoading` while this thread is idle. */
+  /** Starts the cluster, whose name is already reserved. May call `whileLoading` to preload the UI meanwhile. */
   start(whileLoading: () => void, shutdown: AbortSignal): Promise<Cluster>;
-  /** Reports readiness while the UI runs. A rejection stops the cluster. `pageLines` has the web UI's URLs. */
+  /** Announces readiness and the web UI URLs (`pageLines`) while the UI runs. A rejection stops the cluster. */
   announce(cluster: Cluster, pageLines: readonly string[]): Promise<void>;
   readonly access: ClientAccess;
 }

@@ -37,7 +37,7 @@ export async function upDetached(
   const { options, warnings } = readClusterOptions(flags, name);
   planCluster(options);
   for (const warning of warnings) printError(warning);
-  // Called for its error: if the control socket is unusable, fail before creating a folder and a log.
+  // The result is unused: this throws if the control socket is unusable, before a folder and a log are created.
   await isClusterRunning(name);
   await makeClusterHome(name);
   const log = openLog(name);

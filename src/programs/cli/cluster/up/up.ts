@@ -22,7 +22,7 @@ import { readClusterOptions, type UpFlags } from './up-options.js';
 
 /** A message from a cluster in the background to the process that started it. */
 export type BackgroundMessage =
-  /** `failure` says which nodes could not start. Null when all run. */
+  /** The cluster is ready. `failure` describes the nodes that could not start, or is null if all are running. */
   | {
       readonly type: 'ready';
       readonly status: Status;

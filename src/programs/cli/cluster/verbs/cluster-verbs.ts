@@ -49,7 +49,7 @@ async function showStatus({ name, json }: GlobalOptions): Promise<void> {
   else print(statusTable(status));
 }
 
-/** With `follow`, prints until the cluster ends or the reader of stdout has gone. */
+/** Prints the cluster's recent events. With `follow`, continues until the cluster stops or stdout is closed. */
 async function showEvents(follow: boolean, { name, json }: GlobalOptions): Promise<void> {
   const show = (event: ClusterEvent) => (json ? printJson(event) : print(eventLine(event)));
   await withCluster(name, async (client) => {
@@ -68,7 +68,7 @@ async function showEvents(follow: boolean, { name, json }: GlobalOptions): Promi
   });
 }
 
-/** Returns a line with the local time; `--json` has the date and the time zone too. */
+/** Formats an event as `HH:MM:SS text` in local time. Only the `--json` output has the date and time zone. */
 export function eventLine(event: ClusterEvent): string {
   const time = new Date(event.at).toTimeString().slice(0, 8);
   return `${time} ${event.text}`;
@@ -136,7 +136,7 @@ async function down(all: boolean, { name, json }: GlobalOptions): Promise<void> 
   }
 }
 
-/** Returns false when no cluster of that name was running. */
+/** Stops the named cluster. Returns false if it was not running. */
 async function stop(name: string): Promise<boolean> {
   try {
     await withCluster(name, (client) => client.down());
@@ -150,10 +150,10 @@ async function stop(name: string): Promise<boolean> {
 async function destroy({ name, json }: GlobalOptions): Promise<void> {
   const before = await readHomeRecord(name);
   const wasRunning = await stop(name);
-  // An unreadable record may come from a newer version: refuse in that case, rather than forget the cluster.
+  // If the cluster's home.json is unreadable because a newer version wrote it, fail instead of deleting it.
   if (!before) await checkHomeVersion(name);
   else await deleteUnlessUsed(before.dataDir);
-  // If a temporary cluster had reused the name of a stopped one, keep the stopped cluster's record.
+  // A temporary cluster may have reused a stopped cluster's name. Keep the record of where the stopped one's data is.
   const isStoppedKept = before?.isTemporary === true && stoppedDataDirOf(before) !== null;
   if (!isStoppedKept) await forgetCluster(name);
   if (json) printJson({ destroyed: before !== null || wasRunning });

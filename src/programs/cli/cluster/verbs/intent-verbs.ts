@@ -35,8 +35,8 @@ export function describeFields(command: Command, verb: IntentVerb): Command {
 }
 
 /**
- * Carries out an intent on a running cluster. Prints a line when it is done, which names the affected
- * nodes when the user did not.
+ * Runs an action such as `kill leader` on a running cluster, and prints a confirmation. The confirmation lists the
+ * affected nodes unless the user named them.
  */
 export async function carryOut(typed: Intent, { name, json }: GlobalOptions): Promise<void> {
   const intent = withAbsolutePath(typed);

@@ -59,7 +59,7 @@ function cellsOf({ index, term, command, committed, applied }: LogEntryView): st
   return [String(index), String(term), yesNo(committed), yesNo(applied), command];
 }
 
-/** With `follow`, prints until the cluster ends or the reader of stdout has gone. */
+/** Prints a node's log output. With `follow`, continues until the cluster stops or stdout is closed. */
 async function showLines(
   node: string,
   follow: boolean,
@@ -82,9 +82,9 @@ async function showLines(
   });
 }
 
-/** Returns `{"at", "node", "line"}`. A line starts with its time, up to the first space. */
+/** Converts a node's log line, which starts with a timestamp and a space, to the object that `--json` prints. */
 function lineObject(node: string, text: string) {
   const [at = ''] = text.split(' ', 1);
-  // The cluster accepts `N1`, but its ids are in lower case.
+  // The user may have typed `N1`, but node ids are lower case.
   return { at, node: node.toLowerCase(), line: text.slice(at.length + 1) };
 }

@@ -57,7 +57,7 @@ class Move {
     this.#flags = flags;
   }
 
-  /** `place` is a server, or the path of a file. */
+  /** Exports the cluster's data to `place`, or imports from it. `place` is a Redis server or a file path. */
   async run(direction: Direction, place: ServerAccess | string): Promise<CopyResult> {
     const cluster = this.#keep(await RedisServer.open(this.#access));
     const other = typeof place === 'string' ? place : this.#keep(await RedisServer.open(place));

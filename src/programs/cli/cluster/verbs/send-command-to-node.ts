@@ -23,8 +23,8 @@ export async function sendCommandToNode(
 }
 
 /**
- * Sends a line to its node's RESP port, after AUTH when there is a password.
- * @throws {LetoError} LETO_NODE_STATE when the node does not answer; the commands may still happen
+ * Sends the Redis commands that the user typed to the chosen node, after AUTH if there is a password.
+ * @throws {LetoError} LETO_NODE_STATE when the node does not answer; the commands may still take effect
  */
 export async function repliesToLine(
   cluster: Viewed,
@@ -49,7 +49,10 @@ export async function repliesToLine(
   }
 }
 
-/** Sends the commands, then closes. The timeout follows the cluster's clock, and does not keep the process alive. */
+/**
+ * Sends the commands, then closes the connection. The reply timeout runs on the cluster's clock, which the user may
+ * slow or stop. Waiting does not keep the process alive.
+ */
 function inClusterTime(
   cluster: Viewed,
   connection: ClientConnection,

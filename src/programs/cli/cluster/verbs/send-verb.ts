@@ -39,7 +39,7 @@ export function defineSend(verb: Command, argv: readonly string[]): void {
 /** Rejects unknown `--options`, so that a typo is not sent as data. @throws {LetoError} LETO_BAD_OPTION */
 function checkOptionWords(words: readonly string[], argv: readonly string[]): void {
   const beforeEnd = argv.includes('--') ? argv.slice(0, argv.indexOf('--')) : argv;
-  // After a word such as `-inf`, commander leaves `--` among the words.
+  // Detect a misplaced `--`: after a dashed argument such as `-inf`, commander passes it on as data.
   const isLateEnd = words.includes('--') && argv.indexOf('--') === argv.lastIndexOf('--');
   const unknown = isLateEnd
     ? '--'

@@ -26,7 +26,7 @@ export function defineWhy(verb: Command): void {
     );
 }
 
-/** Without an index: prints the full history if exactly one entry was dropped, and a list if several were. */
+/** Runs `why` without an index: lists the discarded log entries, or prints the full history if there is just one. */
 async function showDropped({ name, json }: GlobalOptions): Promise<void> {
   const view = await withCluster(name, async (client) => (await client.watch()).view());
   checkSupported(view, 'why');
