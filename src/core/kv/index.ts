@@ -1,6 +1,18 @@
 /** The public interface of kv, the replicated state machine: a Redis-like key-value store. */
 
 export { databaseCount, findDatabase } from './arguments/database-number.js';
+export {
+  type AccessFacts,
+  allKeys,
+  type Command,
+  type CommandSpec,
+  categories,
+  hasRightArity,
+  type KeyPositions,
+  mayChangeKeys,
+  mayGrowMemory,
+  type Usage,
+} from './command-spec/command.js';
 export type { WatchedKey } from './commands/fingerprint.js';
 export { type SubcommandShape, subcommandCheck } from './commands/subcommands.js';
 export { allCommands, findCommand, joinCommands } from './commands/table.js';
@@ -42,18 +54,6 @@ export { parseInt64 } from './numbers/integers.js';
 export { unknownCommand, wrongArity } from './replies/command-errors.js';
 export { refusalIn } from './replies/refusal.js';
 export { allRuleSets, firstRuleSet } from './rule-sets.js';
-export {
-  type AccessFacts,
-  allKeys,
-  type Command,
-  type CommandSpec,
-  categories,
-  hasRightArity,
-  type KeyPositions,
-  mayChangeKeys,
-  mayGrowMemory,
-  type Usage,
-} from './spec/command.js';
 export { matchesGlob, patternFinder } from './store/glob.js';
 export { type KeyEvent, type KeyEventKind, KeyEvents } from './store/key-events.js';
 export type { Keyspace } from './store/keyspace.js';

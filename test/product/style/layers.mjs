@@ -115,7 +115,7 @@ export const subfolders = {
     'values',
     'arguments',
     'store',
-    'spec',
+    'command-spec',
     'costs',
     'commands',
     'machine',

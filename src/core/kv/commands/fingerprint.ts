@@ -5,8 +5,8 @@
 
 import { arrayReply, type ByteString, bulkReply, errorReply } from '../../base/index.js';
 import { findDatabase } from '../arguments/database-number.js';
+import type { CommandSpec } from '../command-spec/command.js';
 import { ofKeys, scannedBytes } from '../costs/size-estimates.js';
-import type { CommandSpec } from '../spec/command.js';
 import type { Store } from '../store/store.js';
 import { textLengthOf } from '../values/chunked-string.js';
 

@@ -1,8 +1,8 @@
 /** The table of all commands of the state machine. */
 
 import { assertPresent, type ByteString, type Reply } from '../../base/index.js';
+import type { Command, CommandSpec } from '../command-spec/command.js';
 import { replyOfRefusal } from '../replies/refusal.js';
-import type { Command, CommandSpec } from '../spec/command.js';
 import type { Store } from '../store/store.js';
 import { bitCommands } from './bitmaps/bit-commands.js';
 import { bitfieldCommands } from './bitmaps/bitfield-command.js';

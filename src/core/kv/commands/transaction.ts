@@ -12,9 +12,6 @@ import {
   valueBytesMax,
 } from '../../base/index.js';
 import { findDatabase } from '../arguments/database-number.js';
-import { TransactionVisits } from '../costs/visits.js';
-import { contentBytes } from '../replies/reply-codec.js';
-import type { RuleSet } from '../rule-sets.js';
 import {
   arityUnder,
   type Command,
@@ -22,7 +19,10 @@ import {
   type FindCommand,
   hasRightArity,
   mayGrowMemory,
-} from '../spec/command.js';
+} from '../command-spec/command.js';
+import { TransactionVisits } from '../costs/visits.js';
+import { contentBytes } from '../replies/reply-codec.js';
+import type { RuleSet } from '../rule-sets.js';
 import type { Store } from '../store/store.js';
 import { hasChanged, type WatchedKey } from './fingerprint.js';
 

@@ -10,9 +10,9 @@ import {
   type Reply,
   type Wait,
 } from '../../base/index.js';
+import type { Command } from '../command-spec/command.js';
 import { parseDouble } from '../numbers/doubles.js';
 import { refuseCommand } from '../replies/refusal.js';
-import type { Command } from '../spec/command.js';
 import type { Store } from '../store/store.js';
 import type { CollectionType } from '../values/collection.js';
 

@@ -5,8 +5,8 @@
 
 import type { ByteString } from '../../base/index.js';
 import { type RangeKind, rangeOf } from '../arguments/ranges.js';
+import type { Estimate } from '../command-spec/command-cost.js';
 import { shardCount } from '../hashing/shards.js';
-import type { Estimate } from '../spec/command-cost.js';
 import type { Store } from '../store/store.js';
 import type { Value } from '../store/store-snapshot.js';
 import { SortedSet } from '../values/sorted-set.js';

@@ -2,9 +2,9 @@
 
 import type { ByteString } from '../../base/index.js';
 import { findDatabase } from '../arguments/database-number.js';
+import { type CommandSpec, costOf, type FindCommand } from '../command-spec/command.js';
+import type { CommandCost } from '../command-spec/command-cost.js';
 import { refusalIn } from '../replies/refusal.js';
-import { type CommandSpec, costOf, type FindCommand } from '../spec/command.js';
-import type { CommandCost } from '../spec/command-cost.js';
 import { hashedCharsMax } from '../store/key-maps.js';
 import type { Store } from '../store/store.js';
 import { fieldsPerVisit, scannedBytes } from './size-estimates.js';

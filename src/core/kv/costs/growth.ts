@@ -5,8 +5,8 @@
  */
 
 import { errorReply } from '../../base/index.js';
+import { type Command, type CommandSpec, costOf, mayGrowMemory } from '../command-spec/command.js';
 import type { RuleSet } from '../rule-sets.js';
-import { type Command, type CommandSpec, costOf, mayGrowMemory } from '../spec/command.js';
 
 export const outOfMemoryText = "OOM command not allowed when used memory > 'maxmemory'.";
 export const outOfMemoryReply = errorReply(outOfMemoryText);

@@ -4,8 +4,8 @@
  */
 
 import type { ByteString } from '../../base/index.js';
+import type { Estimate } from '../command-spec/command-cost.js';
 import { shardCount } from '../hashing/shards.js';
-import type { Estimate } from '../spec/command-cost.js';
 import type { Value } from '../store/store-snapshot.js';
 import { textLengthOf, wholeBytesMax } from '../values/chunked-string.js';
 import { Hash } from '../values/hash.js';

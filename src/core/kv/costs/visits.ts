@@ -5,7 +5,7 @@
  */
 
 import { type ByteString, errorReply, type Reply } from '../../base/index.js';
-import { type Command, type CommandSpec, mayGrowMemory } from '../spec/command.js';
+import { type Command, type CommandSpec, mayGrowMemory } from '../command-spec/command.js';
 import type { Store } from '../store/store.js';
 import { stepsPerVisit, tooManyVisits } from '../store/work-meter.js';
 import { estimatedVisits } from './estimated-visits.js';

@@ -4,6 +4,7 @@
  */
 
 import { assert, type ByteString, okReply, type Reply } from '../../base/index.js';
+import type { Command } from '../command-spec/command.js';
 import { longestScriptUs, scriptUseOf, trialEnded } from '../commands/scripts/trial.js';
 import { findCommand } from '../commands/table.js';
 import { transactionWords } from '../commands/transaction.js';
@@ -12,7 +13,6 @@ import { isOutOfMemory, outOfMemoryReply } from '../costs/growth.js';
 import { runCounted, stepsPerSlowVisit } from '../costs/visits.js';
 import { combine, digestOfAll, digestOfNumber } from '../hashing/digest.js';
 import { allRuleSets, findRuleSet, type RuleSet } from '../rule-sets.js';
-import type { Command } from '../spec/command.js';
 import { Keyspace } from '../store/keyspace.js';
 import type { Store } from '../store/store.js';
 import { describeUser, type User } from '../store/user.js';

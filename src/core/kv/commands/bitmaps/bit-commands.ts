@@ -2,6 +2,7 @@
 
 import { type ByteString, integerReply, type Reply, valueBytesMax } from '../../../base/index.js';
 import { checkBy, numberOf } from '../../arguments/arguments.js';
+import { type CommandSpec, oneKey } from '../../command-spec/command.js';
 import { wholeKeys } from '../../costs/element-estimates.js';
 import { bitsCombined, bitsWritten, readTexts } from '../../costs/size-estimates.js';
 import {
@@ -10,7 +11,6 @@ import {
   refuseCommand,
   refuseSyntax,
 } from '../../replies/refusal.js';
-import { type CommandSpec, oneKey } from '../../spec/command.js';
 import type { Store } from '../../store/store.js';
 import { readBitmapBytes, writeBytes } from './bytes.js';
 

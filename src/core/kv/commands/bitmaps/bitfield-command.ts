@@ -8,9 +8,9 @@ import {
   type Reply,
 } from '../../../base/index.js';
 import { checkBy, integerOf } from '../../arguments/arguments.js';
+import { type CommandSpec, oneKey } from '../../command-spec/command.js';
 import { bitsWritten } from '../../costs/size-estimates.js';
 import { refuseCommand, refuseSyntax } from '../../replies/refusal.js';
-import { type CommandSpec, oneKey } from '../../spec/command.js';
 import type { Store } from '../../store/store.js';
 import { offsetOf } from './bit-commands.js';
 import { readBitmapBytes, writeBytes } from './bytes.js';

@@ -9,9 +9,9 @@ import {
   type Reply,
 } from '../../../base/index.js';
 import { checkBy } from '../../arguments/arguments.js';
+import { type CommandSpec, oneKey } from '../../command-spec/command.js';
 import { comparedArguments, encodedPlaces } from '../../costs/size-estimates.js';
 import { refuseSyntax } from '../../replies/refusal.js';
-import { type CommandSpec, oneKey } from '../../spec/command.js';
 import type { Store } from '../../store/store.js';
 import { SortedSet } from '../../values/sorted-set.js';
 import { addTo, readAddition } from '../sorted-sets/add-command.js';

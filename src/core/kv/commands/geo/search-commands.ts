@@ -8,10 +8,10 @@ import {
   type Reply,
 } from '../../../base/index.js';
 import { numberOf, readOptions } from '../../arguments/arguments.js';
+import { type CommandSpec, oneKey } from '../../command-spec/command.js';
 import { longElementsOfKey, longElementsOfKeys } from '../../costs/size-estimates.js';
 import { int64Min } from '../../numbers/integers.js';
 import { refuseCommand } from '../../replies/refusal.js';
-import { type CommandSpec, oneKey } from '../../spec/command.js';
 import type { Store } from '../../store/store.js';
 import { SortedSet } from '../../values/sorted-set.js';
 import { keyAndDestinations } from '../users/key-access.js';
@@ -216,7 +216,7 @@ function prepare(store: Store, args: Args, form: Form) {
 /** The cost of testing a member against the area and formatting its position, relative to just reading it. */
 const visitsPerMember = 4;
 
-/** Estimates the cost of a search (see spec/command-cost.ts). Throws the same parse errors as the search itself. */
+/** Estimates the cost of a search (see command-spec/command-cost.ts). Throws the same parse errors as the search itself. */
 function estimateSearch(store: Store, args: Args, form: Form): number {
   const { set, search } = prepare(store, args, form);
   const { center, shape } = search;

@@ -11,6 +11,7 @@ import {
   type Reply,
 } from '../../../base/index.js';
 import { checkBy, integerOf } from '../../arguments/arguments.js';
+import { type CommandSpec, oneKey } from '../../command-spec/command.js';
 import { drawnCount, upToOption, wholeKeys } from '../../costs/element-estimates.js';
 import { addedFieldDigits, repeatedOptions } from '../../costs/size-estimates.js';
 import { isInt64 } from '../../numbers/integers.js';
@@ -21,7 +22,6 @@ import {
   parseLongDouble,
 } from '../../numbers/long-doubles.js';
 import { refuseCommand, refuseSyntax } from '../../replies/refusal.js';
-import { type CommandSpec, oneKey } from '../../spec/command.js';
 import { drawCountOf, drawPositions } from '../../store/random.js';
 import type { Store } from '../../store/store.js';
 import { type Field, Hash } from '../../values/hash.js';

@@ -1,6 +1,7 @@
 /** PFADD, PFCOUNT and PFMERGE. */
 
 import { type ByteString, integerReply, okReply, type Reply } from '../../../base/index.js';
+import { allKeys, type CommandSpec, oneKey } from '../../command-spec/command.js';
 import { wholeKeys } from '../../costs/element-estimates.js';
 import {
   copiedText,
@@ -9,7 +10,6 @@ import {
   oneCounter,
 } from '../../costs/size-estimates.js';
 import { refuseCommand } from '../../replies/refusal.js';
-import { allKeys, type CommandSpec, oneKey } from '../../spec/command.js';
 import type { Store } from '../../store/store.js';
 import {
   decodeRegisters,

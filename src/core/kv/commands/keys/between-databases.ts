@@ -3,9 +3,9 @@
 import { type ByteString, integerReply, okReply, type Reply } from '../../../base/index.js';
 import { checkBy, readOptions } from '../../arguments/arguments.js';
 import { databaseOf, existing, int32Of } from '../../arguments/database-number.js';
+import { type CommandSpec, oneKey } from '../../command-spec/command.js';
 import { copiedKey, forkedKey } from '../../costs/size-estimates.js';
 import { refuseCommand } from '../../replies/refusal.js';
-import { type CommandSpec, oneKey } from '../../spec/command.js';
 import type { Store } from '../../store/store.js';
 
 type Args = readonly ByteString[];

@@ -10,10 +10,10 @@ import {
   type Reply,
   syntaxErrorReply,
 } from '../../../base/index.js';
+import type { CommandSpec } from '../../command-spec/command.js';
 import { scannedKeys } from '../../costs/element-estimates.js';
 import { allMaps, searchedMaps } from '../../costs/size-estimates.js';
 import { refuseAtLimit } from '../../replies/refusal.js';
-import type { CommandSpec } from '../../spec/command.js';
 import { globMatcher } from '../../store/glob.js';
 import type { Store } from '../../store/store.js';
 import { WorkMeter } from '../../store/work-meter.js';

@@ -6,9 +6,9 @@
 
 import { type ByteString, integerReply, type Reply } from '../../../base/index.js';
 import { checkBy } from '../../arguments/arguments.js';
+import { type CommandSpec, oneKey } from '../../command-spec/command.js';
 import { forkedKey } from '../../costs/size-estimates.js';
 import { refuseCommand } from '../../replies/refusal.js';
-import { type CommandSpec, oneKey } from '../../spec/command.js';
 import type { Store } from '../../store/store.js';
 import { dateAheadOf, epochMsOf, lifetimeOf } from './lifetime.js';
 

@@ -10,8 +10,8 @@ import {
   okReply,
   type Reply,
 } from '../../../base/index.js';
+import { allKeys, type CommandSpec, oneKey } from '../../command-spec/command.js';
 import { forkedKey } from '../../costs/size-estimates.js';
-import { allKeys, type CommandSpec, oneKey } from '../../spec/command.js';
 import type { Store } from '../../store/store.js';
 import { typeOf } from './type-of.js';
 

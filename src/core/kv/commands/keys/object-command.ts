@@ -1,9 +1,9 @@
 /** OBJECT, which shows how a value is stored, and the internal command behind MEMORY USAGE. */
 
 import { bulkReply, integerReply, nullReply, type Reply } from '../../../base/index.js';
+import { type CommandSpec, oneKey } from '../../command-spec/command.js';
 import { parseInt64 } from '../../numbers/integers.js';
 import { refuseCommand } from '../../replies/refusal.js';
-import { type CommandSpec, oneKey } from '../../spec/command.js';
 import type { Value } from '../../store/store-snapshot.js';
 import { helpReply } from '../help.js';
 import { type SubcommandShape, subcommandCheck } from '../subcommands.js';

@@ -9,11 +9,11 @@ import {
   type Reply,
 } from '../../../base/index.js';
 import { checkBy, numberOf, readOptions } from '../../arguments/arguments.js';
+import { type CommandSpec, oneKey } from '../../command-spec/command.js';
 import { wholeKeys } from '../../costs/element-estimates.js';
 import { longElementsOfKey } from '../../costs/size-estimates.js';
 import { toDouble } from '../../numbers/doubles.js';
 import { refusalIn, refuseAtLimit, refuseCommand } from '../../replies/refusal.js';
-import { type CommandSpec, oneKey } from '../../spec/command.js';
 import type { Store } from '../../store/store.js';
 import { stepsPerVisit, WorkMeter } from '../../store/work-meter.js';
 import { textOf } from '../../values/chunked-string.js';

@@ -11,9 +11,9 @@ import {
 } from '../../../base/index.js';
 import { checkBy, countOf } from '../../arguments/arguments.js';
 import { readMultiPop } from '../../arguments/multi-pop.js';
+import { type CommandSpec, keysAfterCount, oneKey } from '../../command-spec/command.js';
 import { countAfterKey, poppedCount } from '../../costs/element-estimates.js';
 import { refuseCommand, refuseSyntax } from '../../replies/refusal.js';
-import { type CommandSpec, keysAfterCount, oneKey } from '../../spec/command.js';
 import type { Store } from '../../store/store.js';
 import { type End, List } from '../../values/list.js';
 

@@ -10,6 +10,7 @@ import {
   type Reply,
 } from '../../../base/index.js';
 import { checkBy, countOf, numberOf, readOptions } from '../../arguments/arguments.js';
+import { type CommandSpec, oneKey } from '../../command-spec/command.js';
 import {
   inRankRange,
   outsideRankRange,
@@ -18,7 +19,6 @@ import {
 } from '../../costs/element-estimates.js';
 import { comparedElements, repeatedOptions } from '../../costs/size-estimates.js';
 import { refuseCommand, refuseSyntax } from '../../replies/refusal.js';
-import { type CommandSpec, oneKey } from '../../spec/command.js';
 import type { Store } from '../../store/store.js';
 import { List } from '../../values/list.js';
 

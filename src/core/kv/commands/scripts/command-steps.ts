@@ -4,9 +4,9 @@
  */
 
 import type { ByteString } from '../../../base/index.js';
+import type { CommandSpec } from '../../command-spec/command.js';
+import type { CommandCost, ScriptTrait } from '../../command-spec/command-cost.js';
 import { estimatedElements, sizeVisits } from '../../costs/estimated-visits.js';
-import type { CommandSpec } from '../../spec/command.js';
-import type { CommandCost, ScriptTrait } from '../../spec/command-cost.js';
 import type { Store } from '../../store/store.js';
 import { ruleCountsOf } from '../../store/user.js';
 import { stepsPerVisit } from '../../store/work-meter.js';

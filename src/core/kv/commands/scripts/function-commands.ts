@@ -10,9 +10,9 @@ import {
   okReply,
   type Reply,
 } from '../../../base/index.js';
+import { type CommandSpec, keysAfterCount } from '../../command-spec/command.js';
 import { parseInt64 } from '../../numbers/integers.js';
 import { refuseCommand } from '../../replies/refusal.js';
-import { type CommandSpec, keysAfterCount } from '../../spec/command.js';
 import type { FunctionLibrary } from '../../store/function-libraries.js';
 import { globMatcher, matchesGlob } from '../../store/glob.js';
 import type { Store } from '../../store/store.js';

@@ -15,9 +15,9 @@ import {
   ScriptLimitError,
   type ScriptLimits,
 } from '../../../lua/index.js';
+import type { CommandSpec } from '../../command-spec/command.js';
 import { refuseCommand } from '../../replies/refusal.js';
 import type { RedisVersion } from '../../rule-sets.js';
-import type { CommandSpec } from '../../spec/command.js';
 import {
   type FunctionLibrary,
   functionsMax,

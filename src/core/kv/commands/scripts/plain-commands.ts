@@ -11,7 +11,7 @@ import {
 } from '../../../base/index.js';
 import { ScriptLimitError } from '../../../lua/index.js';
 import { findDatabase } from '../../arguments/database-number.js';
-import type { CommandCost, ScriptTrait } from '../../spec/command-cost.js';
+import type { CommandCost, ScriptTrait } from '../../command-spec/command-cost.js';
 import type { Store } from '../../store/store.js';
 import { sortSteps } from '../keys/sort-command.js';
 import type { JudgedCommand } from '../users/permissions.js';

@@ -9,8 +9,8 @@ import {
   ScriptLimitError,
   type ScriptLimits,
 } from '../../../lua/index.js';
+import type { CommandSpec } from '../../command-spec/command.js';
 import type { RedisVersion } from '../../rule-sets.js';
-import type { CommandSpec } from '../../spec/command.js';
 import type { Store } from '../../store/store.js';
 import { redisLibrary, type ScriptScope } from './script-library.js';
 import { isTable, onOneLine, ReplyMaker } from './script-replies.js';

@@ -9,7 +9,7 @@ import {
   okReply,
   type Reply,
 } from '../../../base/index.js';
-import type { CommandSpec } from '../../spec/command.js';
+import type { CommandSpec } from '../../command-spec/command.js';
 import type { Store } from '../../store/store.js';
 import { helpReply } from '../help.js';
 import { type SubcommandShape, subcommandCheck } from '../subcommands.js';

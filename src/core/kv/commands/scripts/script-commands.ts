@@ -4,8 +4,8 @@
  */
 
 import { type ByteString, errorReply, notAnIntegerReply, type Reply } from '../../../base/index.js';
+import { type CommandSpec, keysAfterCount } from '../../command-spec/command.js';
 import { parseInt64 } from '../../numbers/integers.js';
-import { type CommandSpec, keysAfterCount } from '../../spec/command.js';
 import type { Store } from '../../store/store.js';
 import type { Script } from './compiled-texts.js';
 import { scriptCommand } from './script-command.js';

@@ -3,8 +3,8 @@
  * simulator, share the command table, and Lua state must not leak between them through it.
  */
 
+import type { CommandSpec } from '../../command-spec/command.js';
 import type { RedisVersion } from '../../rule-sets.js';
-import type { CommandSpec } from '../../spec/command.js';
 import type { ScriptCache } from '../../store/script-cache.js';
 import type { Store } from '../../store/store.js';
 import { CompiledTexts } from './compiled-texts.js';

@@ -10,16 +10,16 @@ import {
   ScriptLimitError,
   sha1,
 } from '../../../lua/index.js';
-import { outOfMemoryReply } from '../../costs/growth.js';
-import { isLimitReply } from '../../replies/refusal.js';
-import type { RedisVersion } from '../../rule-sets.js';
 import {
   arityUnder,
   type CommandSpec,
   type FindCommand,
   hasRightArity,
   mayGrowMemory,
-} from '../../spec/command.js';
+} from '../../command-spec/command.js';
+import { outOfMemoryReply } from '../../costs/growth.js';
+import { isLimitReply } from '../../replies/refusal.js';
+import type { RedisVersion } from '../../rule-sets.js';
 import type { Store } from '../../store/store.js';
 import { denialOf, type JudgedCommand } from '../users/permissions.js';
 import { aclCheckSteps, commandSteps } from './command-steps.js';

@@ -2,8 +2,8 @@
 
 import { type ByteString, errorReply, type Reply } from '../../../base/index.js';
 import { LuaError, ScriptLimitError, sha1 } from '../../../lua/index.js';
+import type { CommandSpec } from '../../command-spec/command.js';
 import type { RedisVersion } from '../../rule-sets.js';
-import type { CommandSpec } from '../../spec/command.js';
 import type { Store } from '../../store/store.js';
 import {
   type CompiledTexts,

@@ -6,9 +6,9 @@
  */
 
 import type { ByteString } from '../../../base/index.js';
+import type { Command, FindCommand } from '../../command-spec/command.js';
 import { stepsPerSlowVisit } from '../../costs/visits.js';
 import type { RuleSet } from '../../rule-sets.js';
-import type { Command, FindCommand } from '../../spec/command.js';
 import { transactionWords } from '../transaction.js';
 
 /** Thrown when a script hits any limit in its first, small-budget attempt. The state machine then rolls back. */

@@ -8,10 +8,10 @@ import {
   type Reply,
 } from '../../../base/index.js';
 import { checkBy, countOf, numberOf, readOptions } from '../../arguments/arguments.js';
+import { allKeys, type CommandSpec, keysAfterCount } from '../../command-spec/command.js';
 import { wholeKeys } from '../../costs/element-estimates.js';
 import { longElementsOfKeys, subtractedFrom } from '../../costs/size-estimates.js';
 import { refuseCommand } from '../../replies/refusal.js';
-import { allKeys, type CommandSpec, keysAfterCount } from '../../spec/command.js';
 import type { Store } from '../../store/store.js';
 import { type DictionaryEntry, joinEntries } from '../../values/dictionary.js';
 import { MemberSet } from '../../values/member-set.js';

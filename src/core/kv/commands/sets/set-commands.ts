@@ -9,10 +9,10 @@ import {
   type Reply,
 } from '../../../base/index.js';
 import { checkBy, countOf } from '../../arguments/arguments.js';
+import { type CommandSpec, oneKey } from '../../command-spec/command.js';
 import { countAfterKey, drawnCount, upToOption, wholeKeys } from '../../costs/element-estimates.js';
 import { comparedArguments, repeatedOptions } from '../../costs/size-estimates.js';
 import { refuseSyntax } from '../../replies/refusal.js';
-import { type CommandSpec, oneKey } from '../../spec/command.js';
 import { drawCountOf, drawPositions } from '../../store/random.js';
 import type { Store } from '../../store/store.js';
 import { MemberSet } from '../../values/member-set.js';

@@ -2,10 +2,10 @@
 
 import { type ByteString, integerReply, nullReply, type Reply } from '../../../base/index.js';
 import { checkBy } from '../../arguments/arguments.js';
+import { type CommandSpec, oneKey } from '../../command-spec/command.js';
 import { comparedArguments } from '../../costs/size-estimates.js';
 import { parseDouble } from '../../numbers/doubles.js';
 import { refuseCommand, refuseSyntax } from '../../replies/refusal.js';
-import { type CommandSpec, oneKey } from '../../spec/command.js';
 import type { Store } from '../../store/store.js';
 import { SortedSet } from '../../values/sorted-set.js';
 import { scoreReply } from './scored-reply.js';

@@ -3,8 +3,8 @@
 import { arrayReply, type ByteString, bulkReply, type Reply } from '../../../base/index.js';
 import { checkBy } from '../../arguments/arguments.js';
 import { readMultiPop } from '../../arguments/multi-pop.js';
+import { type CommandSpec, keysAfterCount } from '../../command-spec/command.js';
 import { poppedCount } from '../../costs/element-estimates.js';
-import { type CommandSpec, keysAfterCount } from '../../spec/command.js';
 import type { Store } from '../../store/store.js';
 import { SortedSet } from '../../values/sorted-set.js';
 import { timeoutOf, waitReply } from '../waiting.js';

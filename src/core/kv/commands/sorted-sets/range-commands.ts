@@ -3,11 +3,11 @@
 import { type ByteString, integerReply } from '../../../base/index.js';
 import { checkBy, numberOf, readOptions } from '../../arguments/arguments.js';
 import { type Range, type RangeKind, rangeOf } from '../../arguments/ranges.js';
+import { type CommandSpec, oneKey } from '../../command-spec/command.js';
+import type { CommandCost } from '../../command-spec/command-cost.js';
 import { inChosenRange, inRangeOf } from '../../costs/element-estimates.js';
 import { longElementsOfKeys, repeatedOptions } from '../../costs/size-estimates.js';
 import { refuseCommand, refuseSyntax } from '../../replies/refusal.js';
-import { type CommandSpec, oneKey } from '../../spec/command.js';
-import type { CommandCost } from '../../spec/command-cost.js';
 import type { Store } from '../../store/store.js';
 import { type Scored, SortedSet } from '../../values/sorted-set.js';
 import { scoredReply } from './scored-reply.js';

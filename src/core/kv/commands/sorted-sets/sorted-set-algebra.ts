@@ -2,11 +2,11 @@
 
 import { type ByteString, integerReply } from '../../../base/index.js';
 import { checkBy, countOf, numberOf, readOptions } from '../../arguments/arguments.js';
+import { type CommandSpec, keysAfterCount } from '../../command-spec/command.js';
 import { wholeKeys } from '../../costs/element-estimates.js';
 import { longElementsOfKeys, subtractedFrom } from '../../costs/size-estimates.js';
 import { parseDouble } from '../../numbers/doubles.js';
 import { refuseCommand, refuseSyntax } from '../../replies/refusal.js';
-import { type CommandSpec, keysAfterCount } from '../../spec/command.js';
 import type { Store } from '../../store/store.js';
 import { joinEntries, withValue } from '../../values/dictionary.js';
 import { MemberSet } from '../../values/member-set.js';

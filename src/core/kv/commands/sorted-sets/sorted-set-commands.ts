@@ -9,12 +9,12 @@ import {
   nullReply,
   type Reply,
 } from '../../../base/index.js';
+import { type CommandSpec, oneKey } from '../../command-spec/command.js';
 import { drawnCount, upToOption } from '../../costs/element-estimates.js';
 import { comparedArguments, repeatedOptions } from '../../costs/size-estimates.js';
 import { formatDouble } from '../../numbers/doubles.js';
 import { wrongArity } from '../../replies/command-errors.js';
 import { refuseSyntax } from '../../replies/refusal.js';
-import { type CommandSpec, oneKey } from '../../spec/command.js';
 import { drawCountOf, drawPositions } from '../../store/random.js';
 import type { Store } from '../../store/store.js';
 import { SortedSet } from '../../values/sorted-set.js';

@@ -2,9 +2,9 @@
 
 import { arrayReply, type ByteString, type Reply } from '../../../base/index.js';
 import { numberOf, readOptions } from '../../arguments/arguments.js';
+import { type CommandSpec, oneKey } from '../../command-spec/command.js';
 import { membersOfKey, repeatedOptions } from '../../costs/size-estimates.js';
 import { refuseCommand } from '../../replies/refusal.js';
-import { type CommandSpec, oneKey } from '../../spec/command.js';
 import type { Store } from '../../store/store.js';
 import type { ConsumerGroup } from '../../values/consumer-group.js';
 import type { StreamEntry } from '../../values/saved-stream.js';

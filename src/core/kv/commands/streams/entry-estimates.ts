@@ -4,7 +4,7 @@
  */
 
 import type { ByteString } from '../../../base/index.js';
-import type { Estimate } from '../../spec/command-cost.js';
+import type { Estimate } from '../../command-spec/command-cost.js';
 import type { Store } from '../../store/store.js';
 import type { ConsumerGroup } from '../../values/consumer-group.js';
 import { Stream } from '../../values/stream.js';

@@ -5,9 +5,9 @@
  */
 
 import type { ByteString } from '../../../base/index.js';
+import type { FieldCount } from '../../command-spec/command-cost.js';
 import { fieldsPerVisit } from '../../costs/size-estimates.js';
 import { refusalIn } from '../../replies/refusal.js';
-import type { FieldCount } from '../../spec/command-cost.js';
 import type { Store } from '../../store/store.js';
 import type { StreamEntry } from '../../values/saved-stream.js';
 import { Stream, wideFieldsOf } from '../../values/stream.js';

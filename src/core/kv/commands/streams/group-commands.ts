@@ -11,10 +11,10 @@ import {
   type Reply,
 } from '../../../base/index.js';
 import { checkBy, integerOf, numberOf, readOptions } from '../../arguments/arguments.js';
+import type { KeyFlags } from '../../command-spec/command.js';
+import { type CommandSpec, oneKey } from '../../command-spec/command.js';
 import { membersOfKey, summedMembers } from '../../costs/size-estimates.js';
 import { refuseAtLimit, refuseCommand, refuseSyntax } from '../../replies/refusal.js';
-import type { KeyFlags } from '../../spec/command.js';
-import { type CommandSpec, oneKey } from '../../spec/command.js';
 import type { Store } from '../../store/store.js';
 import { ConsumerGroup } from '../../values/consumer-group.js';
 import { Stream } from '../../values/stream.js';

@@ -10,9 +10,9 @@ import {
   type Reply,
 } from '../../../base/index.js';
 import { numberOf } from '../../arguments/arguments.js';
+import type { CommandSpec } from '../../command-spec/command.js';
 import { describedMembers, membersOfKey } from '../../costs/size-estimates.js';
 import { refuseCommand } from '../../replies/refusal.js';
-import type { CommandSpec } from '../../spec/command.js';
 import type { Store } from '../../store/store.js';
 import type { ConsumerGroup, Pending } from '../../values/consumer-group.js';
 import { lagOf } from '../../values/group-lag.js';

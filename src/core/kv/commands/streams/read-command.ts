@@ -7,9 +7,9 @@ import {
   nullArrayReply,
   type Reply,
 } from '../../../base/index.js';
+import type { CommandSpec, TimeoutPlace } from '../../command-spec/command.js';
 import { membersOfFirstStream } from '../../costs/size-estimates.js';
 import { refuseCommand } from '../../replies/refusal.js';
-import type { CommandSpec, TimeoutPlace } from '../../spec/command.js';
 import type { Store } from '../../store/store.js';
 import { advance } from '../../values/group-lag.js';
 import type { StreamEntry } from '../../values/saved-stream.js';

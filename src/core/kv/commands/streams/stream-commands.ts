@@ -10,9 +10,9 @@ import {
   type Reply,
 } from '../../../base/index.js';
 import { checkBy, integerOf, numberOf, readOptions } from '../../arguments/arguments.js';
+import { type CommandSpec, oneKey } from '../../command-spec/command.js';
 import { repeatedOptions } from '../../costs/size-estimates.js';
 import { refuseCommand, refuseSyntax } from '../../replies/refusal.js';
-import { type CommandSpec, oneKey } from '../../spec/command.js';
 import type { Store } from '../../store/store.js';
 import { Stream } from '../../values/stream.js';
 import { idMax, idOf, msOf, readId, readRangeEnd, readRangeStart } from '../../values/stream-id.js';

@@ -8,10 +8,10 @@ import {
   notAnIntegerReply,
   type Reply,
 } from '../../../base/index.js';
+import { type CommandSpec, oneKey } from '../../command-spec/command.js';
 import { addedDigits } from '../../costs/size-estimates.js';
 import { int64Min, isInt64, parseInt64 } from '../../numbers/integers.js';
 import { addLongDoubles, formatLongDouble, parseLongDouble } from '../../numbers/long-doubles.js';
-import { type CommandSpec, oneKey } from '../../spec/command.js';
 import type { Store } from '../../store/store.js';
 
 const write = { kind: 'write', group: 'string', growsMemory: true, keys: oneKey } as const;

@@ -11,10 +11,10 @@ import {
   type Reply,
   syntaxErrorReply,
 } from '../../../base/index.js';
+import type { CommandSpec } from '../../command-spec/command.js';
 import { bytesPerVisit, sizeOf } from '../../costs/element-estimates.js';
 import { readTexts } from '../../costs/size-estimates.js';
 import { limitReply } from '../../replies/refusal.js';
-import type { CommandSpec } from '../../spec/command.js';
 import type { Store } from '../../store/store.js';
 import { textOf } from '../../values/chunked-string.js';
 

@@ -9,11 +9,11 @@ import {
   type Reply,
   valueBytesMax,
 } from '../../../base/index.js';
+import { type CommandSpec, oneKey } from '../../command-spec/command.js';
 import { copiedText, joinedText } from '../../costs/size-estimates.js';
 import { copiedSlice } from '../../encoding/detached-slice.js';
 import { parseInt64 } from '../../numbers/integers.js';
 import { limitReply, redisValueBytesMax } from '../../replies/refusal.js';
-import { type CommandSpec, oneKey } from '../../spec/command.js';
 import type { Store } from '../../store/store.js';
 import { textLengthOf } from '../../values/chunked-string.js';
 import { readBitmapBytes } from '../bitmaps/bytes.js';

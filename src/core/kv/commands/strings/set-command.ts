@@ -2,8 +2,8 @@
 
 import { type ByteString, bulkReply, nullReply, okReply, type Reply } from '../../../base/index.js';
 import { checkBy, readOptions } from '../../arguments/arguments.js';
+import { type CommandSpec, oneKey } from '../../command-spec/command.js';
 import { refuseSyntax } from '../../replies/refusal.js';
-import { type CommandSpec, oneKey } from '../../spec/command.js';
 import type { Store } from '../../store/store.js';
 import { deadlineAfter, type ExpiryOption, haveDate, timeAfter } from '../keys/lifetime.js';
 

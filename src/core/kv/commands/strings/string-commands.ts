@@ -11,9 +11,9 @@ import {
   type Reply,
 } from '../../../base/index.js';
 import { checkBy } from '../../arguments/arguments.js';
+import { allKeys, type CommandSpec, oneKey } from '../../command-spec/command.js';
 import { joinedChunks, joinedText } from '../../costs/size-estimates.js';
 import { refuseSyntax } from '../../replies/refusal.js';
-import { allKeys, type CommandSpec, oneKey } from '../../spec/command.js';
 import type { Store } from '../../store/store.js';
 import type { Value } from '../../store/store-snapshot.js';
 import { textOf } from '../../values/chunked-string.js';

@@ -1,7 +1,7 @@
 /** Finds a command's keys and whether it reads or writes each, because ACL rules can grant these separately. */
 
 import type { ByteString } from '../../../base/index.js';
-import type { AccessFacts, KeyFlags, KeyPositions } from '../../spec/command.js';
+import type { AccessFacts, KeyFlags, KeyPositions } from '../../command-spec/command.js';
 
 type Args = readonly ByteString[];
 type FindKeys = (args: Args) => readonly ByteString[];

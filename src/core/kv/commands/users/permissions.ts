@@ -1,7 +1,7 @@
 /** ACL checks: whether a user may run a command, and access its keys and channels. */
 
 import type { ByteString } from '../../../base/index.js';
-import type { KeyPositions } from '../../spec/command.js';
+import type { KeyPositions } from '../../command-spec/command.js';
 import { matchesGlob } from '../../store/glob.js';
 import { everyChannel, everyKey, mayDoAll, type Selector, type User } from '../../store/user.js';
 import { type Categorized, categoriesOf } from './categories.js';

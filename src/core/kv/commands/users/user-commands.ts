@@ -16,7 +16,7 @@ import {
   type FindCommand,
   hasRightArity,
   mayGrowMemory,
-} from '../../spec/command.js';
+} from '../../command-spec/command.js';
 import type { Store } from '../../store/store.js';
 import { countWords, ruleCountsOf, type User } from '../../store/user.js';
 
