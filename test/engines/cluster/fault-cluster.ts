@@ -8,15 +8,6 @@ import { openClient, turn } from '../../helpers/load.js';
 
 export const patienceMs = 60_000;
 
-export async function untilRole(
-  cluster: LocalCluster,
-  id: string,
-  ...roles: string[]
-): Promise<void> {
-  const role = () => cluster.status().nodes.find((node) => node.id === id)?.role ?? '';
-  await cluster.waitUntil(() => roles.includes(role()), patienceMs, `${id} to be ${roles}`);
-}
-
 export function othersThan(cluster: LocalCluster, ...ids: readonly string[]): string[] {
   return cluster.status().nodes.flatMap(({ id }) => (ids.includes(id) ? [] : [id]));
 }
@@ -43,10 +34,6 @@ export async function write(cluster: LocalCluster, id: string, key: string, valu
 
 export async function writeToLeader(cluster: LocalCluster, key: string, value: string) {
   await write(cluster, await leaderAfter(cluster, null), key, value);
-}
-
-export function read(cluster: LocalCluster, id: string, key: string): Promise<string | null> {
-  return withClient(cluster, id, (client) => client.get(key));
 }
 
 /** Waits until all nodes have the same log and have applied it; fails when they never do. */

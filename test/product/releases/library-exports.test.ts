@@ -55,7 +55,7 @@ test('a served cluster is known in the home folder until it is forgotten', async
 
 test('a disk thread opens the data of a node, and keeps a second one out', async (t) => {
   const entry = pathToFileURL(createRequire(import.meta.url).resolve('leto-cluster'));
-  const worker = new URL('../../node/storage/disk-worker.js', entry);
+  const worker = new URL('../storage/disk-worker.js', entry);
   const folder = join(temporaryFolder(t), 'n1');
   const options = { folder, clusterId: randomUUID(), nodeId: 'n1', voters: ['n1'], isNew: true };
   const disk = endWithTest(t, new leto.DiskThread(worker, options));
