@@ -41,7 +41,7 @@ const defaultThreads: Threads = {
   keeper: packageFile('dist/app/sentinel/index.js'),
 };
 
-/** The start function of each engine. No other code branches on the kind of engine. */
+/** The function that starts each engine that `--engine` can name. */
 const engineStarts = { raft: startSupervisor, sentinel: startSentinelEngine };
 
 const readyMsMaxDefault = 30_000;
