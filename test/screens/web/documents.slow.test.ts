@@ -77,7 +77,7 @@ test('a recording that is dropped onto a simulated world plays in its place', op
   const text = textOf([{ t: 0, view: healthy() }, eventLine(60_000, 'n2', 'killed')]);
   const utf16 = Buffer.from(`\ufeff${text}\r\n`, 'utf16le');
   await page.evaluate(`{
-    const dataTransfer = new DataCopy();
+    const dataTransfer = new DataTransfer();
     dataTransfer.items.add(new File([new Uint8Array([${utf16.join()}])], 'run.jsonl'));
     dispatchEvent(new DragEvent('drop', { dataTransfer }));
   }`);

@@ -276,7 +276,7 @@ test(
 test('a file that is no recording is refused, and Escape closes the refusal', options, async () => {
   const { page } = await show();
   await page.evaluate(`{
-    const dataTransfer = new DataCopy();
+    const dataTransfer = new DataTransfer();
     dataTransfer.items.add(new File(['hello'], 'notes.txt'));
     dispatchEvent(new DragEvent('drop', { dataTransfer }));
   }`);
