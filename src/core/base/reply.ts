@@ -1,4 +1,4 @@
-/** Replies of commands, and functions to make them. Their RESP form is made in src/node/resp. */
+/** The types and constructors of Redis command replies. src/node/resp encodes them as RESP. */
 
 import type { ByteString } from './bytes.js';
 
@@ -20,7 +20,7 @@ export interface Wait {
   readonly keys: readonly ByteString[];
   /** The Redis type, such as `list`, that a key must hold to unblock the command. */
   readonly type: string;
-  /** True when the command fails, rather than waits, once a key is gone or holds another type. */
+  /** If true, the blocked command fails when one of `keys` is deleted or changes type, as XREADGROUP does. */
   readonly needsKeys?: boolean;
   /** How long to block; 0 means forever. */
   readonly timeoutMs: number;

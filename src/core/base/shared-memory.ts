@@ -3,7 +3,6 @@
 /** A SharedArrayBuffer, or a plain ArrayBuffer where shared memory is unavailable, as on most web pages. */
 export type SharedMemory = ArrayBufferLike;
 
-/** Allocates `bytes` bytes of zeroed memory. */
 export function newSharedMemory(bytes: number): SharedMemory {
   return typeof SharedArrayBuffer === 'undefined'
     ? new ArrayBuffer(bytes)

@@ -34,8 +34,9 @@ export function shortMessage(message: string): string {
 }
 
 /**
- * C0, DEL and C1, the line and paragraph separators, and the bidirectional embeddings, overrides and isolates. The
- * direction marks are not among them: Arabic and Hebrew text needs them, and they act like any letter of those scripts.
+ * Matches the characters that are unsafe to display: ASCII and C1 controls, line and paragraph separators, and bidi
+ * embeddings, overrides and isolates. The direction marks are allowed: Arabic and Hebrew text needs them, and they act
+ * like any letter of those scripts.
  */
 const controls = /[\p{Cc}\u2028-\u202e\u2066-\u2069]/gu;
 

@@ -11,7 +11,7 @@ const configurationsPerAttempt = 10_000;
 /** How many search states all attempts to shrink a counterexample may explore in total. */
 const configurationsInTotal = 500_000;
 
-/** A history that is not linearizable, whether or not its unknown and optional operations took effect. */
+/** A history that is not linearizable, whether or not the operations in `unknown` and `optional` took effect. */
 interface Counterexample {
   readonly answered: readonly Operation[];
   readonly unknown: readonly Operation[];
@@ -80,7 +80,7 @@ function shortestPrefix(
   return prefix(operations, endsNs[high] ?? 0);
 }
 
-/** Returns the history up to `untilNs`. Operations still in flight at that time become optional. */
+/** Cuts a history off at `untilNs`. Operations in flight at that time may or may not have taken effect. */
 function prefix(operations: readonly Operation[], untilNs: number): Counterexample {
   const started = operations.filter(({ startNs }) => startNs <= untilNs);
   return {
@@ -91,8 +91,8 @@ function prefix(operations: readonly Operation[], untilNs: number): Counterexamp
 }
 
 /**
- * Tries to remove ranges of completed operations, halving the range length down to 1. Reads are removed first, because
- * a removed write is still reported if a remaining read observed it.
+ * Shrinks a counterexample by removing ranges of completed operations, halving the range length down to 1. Reads are
+ * removed first, because a removed write must still be shown if a remaining read observed it.
  */
 function shrink(
   { answered, unknown, optional }: Counterexample,

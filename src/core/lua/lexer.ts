@@ -164,7 +164,7 @@ export class Lexer {
     }
   }
 
-  /** Reads what follows a backslash; `before` is the string so far. */
+  /** Decodes the escape after a backslash in a string literal. `before`, the literal so far, is quoted in errors. */
   #escaped(before: ByteString): ByteString {
     const digits = this.#take(decimalEscape);
     if (digits !== null) {

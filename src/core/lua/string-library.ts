@@ -1,4 +1,4 @@
-/** The library `string`, whose functions are also the methods of strings. */
+/** Lua's `string` library. Its functions can also be called as methods, as in `s:upper()`. */
 
 import { type ByteString, valueBytesMax } from '../base/index.js';
 import { type ArgumentReader, toInt } from './arguments.js';
@@ -13,7 +13,7 @@ import { isFunction, isTrue, type LuaValue, luaTypeOf } from './values.js';
 
 const specialChars = /[\^$*+?.([%-]/;
 
-/** The step cost per character of expanding a `gsub` replacement template. */
+/** How much of a script's CPU budget, in steps, each character of a `gsub` replacement template costs. */
 const templateSteps = 4;
 
 /** The maximum number of values that `string.byte` may return. */
@@ -22,13 +22,13 @@ const resultsMax = 8000;
 export function stringLibrary(interpreter: Interpreter, check: ArgumentReader): Library {
   const { meter } = interpreter;
   const gmatch = (args: LuaValue[]) => [iterateMatches(interpreter, check, args)];
-  /** Charges the script for a newly built string, and wraps it as a Lua function's list of results. */
+  /** Counts a new string against the script's CPU and memory budgets, and returns it as a Lua result list. */
   const made = (text: ByteString) => {
     meter.spendSteps(6);
     meter.spendBytes(text.length);
     return [text];
   };
-  /** Returns the first argument as a string, charging one step per character. */
+  /** Returns the first argument as a string, and counts its length against the script's CPU budget. */
   const scanned = (args: LuaValue[]) => {
     const text = check.text(args, 1);
     meter.spendSteps(text.length);
@@ -141,7 +141,7 @@ function find(
   return [undefined];
 }
 
-/** Plain substring search, charged for the worst case in which most of `part` is compared at every position. */
+/** `string.find` without patterns. The script's CPU budget pays for the worst case: a near match at each position. */
 function findPlain(
   interpreter: Interpreter,
   text: ByteString,

@@ -6,7 +6,7 @@
 import type { ByteString } from '../base/index.js';
 import type { Meter } from './meter.js';
 
-/** Builds a string from parts, checking only its length. The caller must charge the meter for steps and memory. */
+/** Builds a string within the length limit. The caller must count it against the script's CPU and memory budgets. */
 export class TextBuilder {
   length = 0;
   readonly #meter: Meter;
@@ -31,7 +31,7 @@ export class TextBuilder {
 /** V8 represents substrings of this length or more as slices that retain the parent string. */
 const sharedBytesMin = 13;
 
-/** Detaches a string from any parent that it is a slice of, because the meter counts only its own length. */
+/** Copies a string, because a V8 substring keeps its parent alive, which the script's memory limit would not count. */
 export function ownCopy(text: ByteString): ByteString {
   return text.length < sharedBytesMin ? text : ` ${text}`.slice(1);
 }

@@ -23,7 +23,6 @@ export function peersOf(configuration: Configuration, self: NodeId): NodeId[] {
   return [...configuration.voters, ...configuration.learners].filter((id) => id !== self);
 }
 
-/** True when another member has the address of `id`. */
 export function sharesAddress(addresses: AddressesById, id: NodeId): boolean {
   const others = Object.entries(addresses).filter(([other]) => other !== id);
   return others.some(([, address]) => address === addresses[id]);
@@ -35,7 +34,6 @@ export function checkConfiguration(configuration: Configuration): void {
   assert(new Set(members).size === members.length, 'a member is listed twice', ...members);
 }
 
-/** Returns the data of an entry of kind `configuration`. */
 export function encodeConfiguration({ voters, learners, addresses }: Configuration): ByteString {
   return JSON.stringify({ voters, learners, addresses });
 }

@@ -1,6 +1,6 @@
 /**
- * The reasons that events carry, as plain data: the rule that decided, and the facts that it looked
- * at. events.ts has the events; the sentences that users read are made in src/core/control.
+ * Why a Raft event such as a vote or a step-down happened, as plain data: the rule that applied and its inputs.
+ * events.ts defines the events, and src/core/control turns the reasons into sentences for users.
  * Section numbers: Ongaro's dissertation, "Consensus: Bridging Theory and Practice" (2014).
  */
 
@@ -44,8 +44,8 @@ export type VoteRefusal =
   /** The node has already voted for `votedFor` in this term (3.4). */
   | { readonly type: 'votedAlready'; readonly votedFor: NodeId }
   /**
-   * This node heard from a leader `heardMsAgo` ms ago by its Raft clock, which is within the minimum election timeout,
-   * `protectedMs` (4.2.3). `leader` is null when that leader's term is over.
+   * The vote is refused because this node heard from a leader `heardMsAgo` ms ago on Raft's clock, within the minimum
+   * election timeout, `protectedMs` (4.2.3). `leader` is null when that leader's term is over.
    */
   | {
       readonly type: 'leaderAlive';

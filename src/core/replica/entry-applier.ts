@@ -8,7 +8,7 @@ import type { PendingWrites } from './pending-writes.js';
 import type { ReplicaOptions } from './replica-options.js';
 import { StateDigests } from './state-digests.js';
 
-/** After this many steps of work (about 10 ns each), the remaining entries wait for the next event loop turn. */
+/** The work budget for applying entries in one event loop iteration, in steps of about 10 ns. */
 const stepsPerTurnMax = 2_000_000;
 
 export class EntryApplier {
@@ -23,12 +23,12 @@ export class EntryApplier {
     this.#longTurns = new LongTurns(options, raft);
   }
 
-  /** Must be called at the start of each event loop turn, so that an entry postponed as slow can be applied. */
+  /** Call first in each event loop iteration. Lets a slow entry run once the peers have been warned of the pause. */
   beginTurn(): void {
     this.#longTurns.beginTurn();
   }
 
-  /** Applies entries in order, calling `applied` after each. Those over the work budget go back to Raft for later. */
+  /** Applies entries in order, calling `applied` after each. Any that exceed the work budget are postponed. */
   apply(
     entries: readonly Entry[],
     machine: StateMachine,

@@ -7,7 +7,7 @@ export interface ReplicaOptions extends RaftOptions {
   readonly requestTimeoutMs: number;
   /** How long an admin command may take. Then it is answered `timedOut`. */
   readonly adminTimeoutMs: number;
-  /** The memory of the store at which writes that may grow it are refused. */
+  /** Once the key-value store uses this much memory, writes that may grow it are refused. */
   readonly maxMemoryBytes: number;
   /**
    * A snapshot is due when the log since the last one reaches both this size and the size of the state; 1/16 of that
@@ -17,8 +17,8 @@ export interface ReplicaOptions extends RaftOptions {
   readonly snapshotLogBytesMin: number;
   readonly snapshotLogEntriesMin: number;
   /**
-   * Commands estimated (by `StateMachine.foresee`) to take more microseconds than this are announced to the peers
-   * first. Shorter ones fit within the minimum election timeout, even on a machine that is a few times slower.
+   * Before a command that is estimated to take more microseconds than this, the node warns its peers that it will be
+   * silent. Shorter commands fit within the minimum election timeout, even on a machine that is a few times slower.
    */
   readonly foreseenUsMax: number;
   /** The safety factor applied to a command's estimated run time, to allow for a slow or busy machine. */

@@ -10,7 +10,7 @@ export class ClientNews {
   readonly #replica: Replica;
   readonly #sampler: StoreSampler;
 
-  /** `takeOrder` returns increasing sequence numbers that are comparable across nodes. */
+  /** `takeOrder` returns the next cluster-wide sequence number, used to sort the requests of different nodes. */
   constructor(replica: Replica, takeOrder: () => number, hideValues: boolean) {
     this.#replica = replica;
     this.requests = new ClientRequests(takeOrder, hideValues);

@@ -1,4 +1,4 @@
-/** A node: a server and its Sentinel, which are killed, paused and cut off together, as on one machine. */
+/** A real Redis server and its Sentinel, treated as one node: they are killed, paused and partitioned together. */
 
 import { mkdir, writeFile } from 'node:fs/promises';
 import type { Server } from 'node:net';
@@ -99,7 +99,7 @@ export class RedisHost {
     }
   }
 
-  /** @throws {LetoError} LETO_NODE_STATE, LETO_PORT_TAKEN, LETO_TIMED_OUT */
+  /** @throws {LetoError} LETO_NODE_STATE in the wrong state; LETO_PORT_TAKEN or LETO_TIMED_OUT if a restart fails */
   change(type: 'kill' | 'restart' | 'pause' | 'resume'): Promise<void> {
     return this.#serialize(async () => {
       const error = lifeError(type, this.id, this.state);
@@ -122,7 +122,7 @@ export class RedisHost {
     });
   }
 
-  /** Sends commands to the server or the Sentinel. Resolves with null if that process is unreachable. */
+  /** Sends commands to this node's Redis server or its Sentinel. Resolves with null if that one is unreachable. */
   async ask(part: Part, commands: string[][]): Promise<readonly RespReply[] | null> {
     return (await this.#processes.get(part)?.ask(commands)) ?? null;
   }
@@ -162,7 +162,7 @@ export class RedisHost {
     }
   }
 
-  /** The server and the Sentinel are polled separately, so that a blocked server does not delay Sentinel updates. */
+  /** Polls the Redis server or its Sentinel. Each has its own loop, so a blocked server cannot delay the other. */
   async #poll(part: Part, isCurrent: () => boolean): Promise<void> {
     while (isCurrent()) {
       await this.read([part]);

@@ -19,8 +19,8 @@ export const recipeShape: ShapeLimits = { depthMax: 8, itemsMax: 100, textLength
 const hourMs = 3_600_000;
 
 /**
- * Returns how much simulated time a replay may cover. `usualMsMax` is the limit at the default heartbeat interval.
- * Heartbeats are most of the work, so half the interval gives half the limit.
+ * Returns the most simulated time that a saved simulation may replay. Heartbeats dominate the cost of a replay, so the
+ * limit is proportional to the heartbeat interval. `usualMsMax` is the limit at the default interval.
  */
 export function replayMsMaxOf({ options }: WorldRecipe, usualMsMax: number): number {
   const share = planWorld(options).heartbeatIntervalMs / planWorld({}).heartbeatIntervalMs;
@@ -36,7 +36,7 @@ export function checkReplayTime(ms: number, msMax: number): void {
   );
 }
 
-/** @throws {LetoError} LETO_BAD_OPTION, LETO_DATA_FOREIGN when a newer build made the recipe */
+/** @throws {LetoError} LETO_BAD_OPTION for a malformed saved simulation, LETO_DATA_FOREIGN for a newer format */
 export function checkRecipe(recipe: WorldRecipe): void {
   if (!isObject(recipe)) throw notARecipeError();
   const { version, options, acts, nowMs } = recipe;

@@ -43,8 +43,8 @@ export interface WorldPlan extends ClusterPlan {
 }
 
 /**
- * Slow enough to watch at 0.1x speed. The maximum is below 1.5 times the minimum, so that election timers that expire
- * together split the vote.
+ * The range of simulated message delays, long enough to watch at 0.1x speed. The maximum is below 1.5 times the
+ * minimum, so that when election timers expire together, no candidate gets far enough ahead to avoid a split vote.
  */
 const defaultLatencyMs = [9, 12] as const;
 const latencyMsMax = 10_000;

@@ -24,10 +24,9 @@ export abstract class VirtualCluster<Node extends VirtualNode, Kind extends stri
   protected abstract scheduleTick(node: Node, replica: Replica): void;
   /** Returns how long the node stays busy after handling a batch of inputs. */
   protected abstract busyMsAfter(node: Node): number;
-  /** Handles the arrival of a message. */
   protected abstract receive(event: Scheduled<Node, NodeEventKind | Kind>, node: Node): void;
 
-  /** Gives the node an input, which it handles when it is not busy. */
+  /** Queues an input, such as a message or a timer tick, which the node handles as soon as it is not busy. */
   deliver(node: Node, input: Input): void {
     if (node.replica !== null && node.offer(input)) this.maybeTakeTurn(node);
   }
@@ -75,12 +74,10 @@ export abstract class VirtualCluster<Node extends VirtualNode, Kind extends stri
     this.queue.add(untilMs, 'wake', node, node.life);
   }
 
-  /** Completes the write in progress. */
   protected finishWrite(node: Node): void {
     node.disk.finish();
   }
 
-  /** Runs the timers of the replica. */
   protected tick(node: Node, replica: Replica): void {
     this.deliver(node, { type: 'tick' });
     if (node.replica === replica) this.scheduleTick(node, replica);

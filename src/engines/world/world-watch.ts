@@ -20,7 +20,7 @@ import { dateOf, type WorldBoard } from './world-board.js';
 import type { WorldCluster } from './world-cluster.js';
 import type { WorldNode } from './world-node.js';
 
-/** The minimum interval between reports of message traffic, in real time as passed to `world.advance`. */
+/** The minimum interval between reports of Raft messages to the UI, in the viewer's time, not simulated time. */
 const trafficMsMin = 100;
 /** When a node truncates its log, we publish what happened to at most this many of the dropped entries. */
 const droppedHistoriesMax = 10;
@@ -89,7 +89,7 @@ export class WorldWatch {
     }
   }
 
-  /** Publishes the events in a node's effects. Must be called before the effects are carried out. */
+  /** Publishes the Raft events in a node's output. Call before that output's sends and disk writes are performed. */
   turnTaken(node: WorldNode, effects: Effects): void {
     const { nowMs } = this.#cluster;
     for (const event of node.telemetry?.turnTaken(effects) ?? []) {
@@ -154,7 +154,7 @@ export class WorldWatch {
     }
   }
 
-  /** Reports traffic while single-stepping, when the report interval never elapses, so lost messages still show. */
+  /** Reports messages at once while single-stepping. Periodic reports stall then, which would hide lost messages. */
   #refreshSteppedTraffic(alive: readonly WorldNode[]): void {
     if (!alive.some(({ telemetry }) => telemetry?.hasUnreportedMessages)) return;
     this.#watchedMs += trafficMsMin;

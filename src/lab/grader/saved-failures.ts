@@ -14,7 +14,7 @@ const fileBytesMax = 64 * 2 ** 20;
 export class SavedFailures {
   readonly #folder: string;
   readonly #warn: (message: string) => void;
-  /** Grading stages with an unreadable failure file. It may be the user's or a newer release's, so it is kept. */
+  /** Grading stages whose failure file is unreadable. It is kept: the user or a newer release may have written it. */
   readonly #foreign = new Set<LabStage>();
 
   constructor(folder: string, warn: (message: string) => void) {

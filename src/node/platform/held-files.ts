@@ -10,7 +10,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { codeOf } from './system.js';
 import { isMissing } from './system-errors.js';
 
-/** The delays between retries on a busy file, 2 s in all. Permanent errors have the same codes, so they wait too. */
+/** The retry delays for a busy file, 2 s in all. A real permission error looks the same, so it is retried too. */
 const pausesMs = [5, 15, 30, 50, 100, 200, 400, 400, 400, 400];
 
 const heldCodes = ['EPERM', 'EACCES', 'EBUSY'];

@@ -40,8 +40,8 @@ export async function listenLocally(
 }
 
 /**
- * Resolves to null when the owner of the path is gone: the socket is not found, or refuses the connection.
- * @throws any other error of the system, such as denied access, after which the owner may well be running
+ * Connects to the socket at `path`. Resolves to null if its server is gone: the path is missing or refuses to connect.
+ * @throws any other system error, such as denied access, in which case the server may still be running
  */
 export async function connectLocally(path: string): Promise<Socket | null> {
   try {

@@ -11,7 +11,7 @@ const strictIntegerPattern = /^(0|-?[1-9][0-9]{0,18})$/;
 
 /** Parses RESP headers such as `*3` and `$64`. Like Redis, it rejects a plus sign and leading zeros. */
 export class HeaderReader {
-  /** The position after the CR LF of the last header that was read. */
+  /** The buffer offset just past the last RESP header read, such as `$64`, and its CR LF. */
   end = 0;
 
   /**
@@ -36,7 +36,7 @@ export class HeaderReader {
     return number;
   }
 
-  /** Handles every header that the fast path does not: partial, long, negative or wrong. */
+  /** Parses a RESP header that the fast path in `read` cannot: incomplete, long, negative or malformed. */
   #readSlow(bytes: Buffer, start: number): number {
     const lineBreak = findLineBreak(bytes, start);
     if (lineBreak < 0) return lineBreak;

@@ -1,9 +1,9 @@
-/** Finds the ends of lines, and defines the codes that every scan of the protocol returns. */
+/** Finds line ends in RESP input, and defines the codes that the parsers return for incomplete or bad input. */
 
 /** The longest line in bytes, whether an inline command, a header or a simple string. */
 export const lineBytesMax = 64 * 1024;
 
-/** The codes that a scan returns instead of a position or a length. All are negative. */
+/** Failure codes of the RESP parsers. They are negative, so they cannot be mistaken for a position or a length. */
 export const incomplete = -1;
 export const tooLong = -2;
 export const invalid = -3;

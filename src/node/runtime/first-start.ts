@@ -15,7 +15,6 @@ type MemberAddresses = ReadonlyMap<NodeId, Address>;
 
 interface WaitOptions {
   readonly signal: AbortSignal;
-  /** Called with a sentence that says why a peer cannot be reached. */
   readonly onPeerUnreachable: (reason: string) => void;
 }
 

@@ -1,18 +1,21 @@
 /**
- * Batches client requests for the driver. Each batch of writes costs every node messages and an fsync, whatever its
- * size, so a small batch is delayed while many entries are in flight (dissertation 10.2.2). Reads are never delayed,
- * nor is a write with at most one uncommitted entry ahead of it.
+ * Batches client requests before Raft handles them. Each batch of writes costs every node messages and an fsync,
+ * whatever its size, so a small batch is delayed while many entries are uncommitted (dissertation 10.2.2). Reads are
+ * never delayed, nor is a write with at most one uncommitted entry ahead of it.
  */
 
 import type { Request } from '../../core/replica/index.js';
 
 /** The longest batching delay, in real ms. It is bounded because the entries in flight may never commit. */
 export const gatherMsMax = 4;
-/** A batch of this many writes is processed without further delay. */
+/** Once this many client writes are waiting, they go to Raft without waiting for a larger batch. */
 export const gatheredWritesMax = 256;
 
 export interface DriverRequest extends Request {
-  /** `isForwarder` marks a peer that forwards writes. To keep their order, all after a rejected write are rejected. */
+  /**
+   * The sender. `isForwarder` is set for a peer that forwards its own clients' writes. Once one of those writes is
+   * rejected, the later ones are rejected too, so that they cannot overtake it.
+   */
   readonly client: Request['client'] & { readonly isForwarder?: boolean };
 }
 
@@ -34,7 +37,7 @@ export class GatheredRequests {
     return this.#requests;
   }
 
-  /** True if the waiting requests should be processed now. May become true when entries commit. */
+  /** True if the batch should go to Raft now: it is urgent, full, or at least as long as the uncommitted log. */
   get isDue(): boolean {
     const { length } = this.#requests;
     if (length === 0) return false;

@@ -45,7 +45,7 @@ export class MemberLinks {
     this.#addresses = addresses;
   }
 
-  /** Links new and moved members, and stops dialling removed ones. */
+  /** Connects to members that are new or have a new address, and stops redialling removed ones. */
   updateConfiguration({ addresses }: Configuration): void {
     if (!addresses) return;
     for (const [member, text] of Object.entries(addresses)) {
@@ -56,7 +56,7 @@ export class MemberLinks {
     }
   }
 
-  /** A peer that is not a member is linked, so that it gets replies, but is not dialled again. */
+  /** Records a peer's addresses and dials it back. A non-member needs replies too, but is never redialled. */
   handlePeerConnected(peer: NodeId, { raft, resp, http }: AdvertisedAddresses): void {
     setOrDelete(this.#addresses.resp, peer, resp);
     setOrDelete(this.#addresses.http, peer, http);
@@ -66,7 +66,7 @@ export class MemberLinks {
     if (isNonMember) this.#tcp.stopRedialing(peer);
   }
 
-  /** Adds addresses reported by another member to those tried for members that are not connected. */
+  /** Takes peer addresses that another member reported, and tries them for the peers that we cannot reach yet. */
   handleNamedAddresses(addresses: ReadonlyMap<NodeId, Address>): void {
     for (const [member, address] of addresses) {
       if (!this.#members.has(member) || this.#tcp.isLinked(member)) continue;

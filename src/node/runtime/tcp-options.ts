@@ -30,7 +30,7 @@ export function toTcpOptions(
     },
     ruleSetMax: allRuleSets.length,
     flag: portFlags.raft,
-    // Passed by reference, because the certificates in `settings` may be replaced later.
+    // Pass `settings` itself instead of a copy, so that the transport sees TLS certificates that are renewed later.
     protection: settings,
   };
 }

@@ -1,4 +1,4 @@
-/** The parts of a node that its ports and commands use. ClientService implements it. */
+/** The node state and services that the RESP and HTTP handlers can use. ClientService implements the interface. */
 
 import type { Address, NodeSettings } from '../../core/control/index.js';
 import type { AdminOutcome, NodeId } from '../../core/raft/index.js';
@@ -26,7 +26,6 @@ export interface NodeContext {
   readonly addresses: ReadonlyMap<NodeId, Address>;
   readonly health: MemberHealth;
   readonly connections: ReadonlySet<Connection>;
-  /** The most concurrent client connections. */
   readonly connectionsMax: number;
   readonly clientMemory: ClientMemory;
   readonly access: AccessControl;
@@ -47,7 +46,7 @@ export interface NodeContext {
   sendToPeers(publications: readonly Publication[]): void;
   /** Submits a request to the replica, which answers it later. */
   readonly submit: (request: NodeRequest) => void;
-  /** Submits an admin command to the replica, which settles it later. */
+  /** Starts a membership change, leadership transfer or snapshot. The result goes to `request.settle` later. */
   admin(request: NodeAdminRequest): void;
   readonly backupReads: BackupReads;
 }
@@ -57,7 +56,7 @@ export interface NodeAdminRequest extends AdminRequest {
   settle(outcome: AdminOutcome): void;
 }
 
-/** Counters since the node last started. */
+/** Statistics on client commands and traffic since the node last started. */
 export interface Counters extends CommandCounters {
   /** The bytes that closed connections had received and sent. */
   closedInputBytes: number;
@@ -76,7 +75,7 @@ interface KnownLeader {
   readonly address: Address;
 }
 
-/** Returns the leader that this node knows, or null when it knows no leader or no address of it. */
+/** Returns the current leader's id and client address, or null if this node lacks either. */
 export function knownLeader({ replica, addresses }: NodeContext): KnownLeader | null {
   return leaderWithAddress(replica.raftState.leaderId, addresses);
 }

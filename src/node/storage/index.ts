@@ -1,6 +1,6 @@
 /**
- * A node's durable storage. The disk thread runs `disk-worker.js` from this folder, and the supervisor and the nodes
- * talk to it with the messages in thread/disk-messages.ts.
+ * A node's durable storage. Disk I/O runs in its own thread (`disk-worker.js`). The nodes, and the thread that manages
+ * them, talk to it with the messages in thread/disk-messages.ts.
  */
 
 export type { BackupHeader } from './backup/backup-format.js';

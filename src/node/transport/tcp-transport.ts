@@ -31,11 +31,11 @@ export interface TcpTransportOptions {
   /** The addresses to announce to peers; null when the process that manages the cluster distributes them instead. */
   readonly advertisedAddresses: AdvertisedAddresses | null;
   readonly protection: Protection;
-  /** Returns what to tell `peer` in the handshake about whether this node has Raft state. Called on each dial. */
+  /** Returns what the handshake tells `peer` about whether this node has a term or a log. Called on each dial. */
   historyClaim(peer: NodeId): HistoryClaim;
   /** The newest rule set (version of the state machine's limits and costs) that this node supports. */
   readonly ruleSetMax: number;
-  /** Returns the version of the state machine's limits and costs now in use. Peers that lack it are refused. */
+  /** Returns the version of the command limits and costs in use. Peers too old to support it cannot connect. */
   currentRuleSet(): number;
 }
 
@@ -86,7 +86,7 @@ export class TcpTransport implements Transport {
     if (tls) this.#server.on('connection', (socket) => this.#pendingHandshakes.add(socket));
   }
 
-  /** Starts to listen. @throws {LetoError} LETO_PORT_TAKEN or LETO_BAD_OPTION */
+  /** Listens for peers on the Raft port. @throws {LetoError} LETO_PORT_TAKEN or LETO_BAD_OPTION */
   static async listen(options: TcpTransportOptions, handlers: TcpHandlers): Promise<TcpTransport> {
     const transport = new TcpTransport(options, handlers);
     transport.#port = await listen(transport.#server, options);

@@ -1,6 +1,6 @@
 /**
- * One client of a `check` run. It draws operations from the workload, performs them through a Requester (requester.ts),
- * and finds the leader by following redirects.
+ * One client of the linearizability test, `leto-cluster check`. It sends random operations (workload.ts), records their
+ * outcomes (requester.ts), and finds the leader by following redirects.
  */
 
 import type { Prng } from '../../core/base/index.js';
@@ -15,7 +15,7 @@ import type { Workload } from './workload.js';
 
 /** The longest pause between a client's operations. Pausing leaves the cluster time for elections and recovery. */
 const thinkMsMax = 5;
-/** The pause after a refusal that does not name the leader, or a failed connection. */
+/** The range of the client's back-off after a failed connection, or an error reply that does not name the leader. */
 const retryMsMin = 10;
 const retryMsMax = 60;
 /** Each client picks a random timeout in this range, so that some still wait when a paused node resumes. */

@@ -5,7 +5,6 @@ import type { Operation } from '../../core/linearizability/index.js';
 /** The maximum number of operations in one history, to bound memory. */
 export const operationsMax = 2_000_000;
 
-/** The number of operations by outcome. */
 export interface Tally {
   ok: number;
   failed: number;
@@ -23,7 +22,7 @@ export class HistoryRecorder {
     return Number(process.hrtime.bigint() - this.#startedAt);
   }
 
-  /** Allocates the id of a new logical client; see `Operation.process`. */
+  /** Allocates the id of a new logical client (a "process"), which has at most one operation in flight. */
   newProcess(): number {
     this.#processes += 1;
     return this.#processes - 1;

@@ -1,4 +1,4 @@
-/** Inserts the entries of a stress run with several clients (inserter.ts). */
+/** Writes the test data of `leto-cluster stress` to the cluster, using several concurrent clients (inserter.ts). */
 
 import { setMaxListeners } from 'node:events';
 import type { Address } from '../../core/control/index.js';
@@ -14,9 +14,9 @@ export interface StressOptions {
 }
 
 export interface Insertion {
-  /** The time from the first batch to the last acknowledgement. */
+  /** The time from sending the first write of the stress test until the last one is acknowledged. */
   readonly insertMs: number;
-  /** Entries that were sent again, for instance because the leader had changed. */
+  /** How many writes had to be sent again, for instance because the leader had changed. */
   readonly resent: number;
 }
 

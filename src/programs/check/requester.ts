@@ -31,7 +31,7 @@ export class Requester {
     const outcome = await ask(connection, plan);
     const operation = { process, ...plan, ...outcome, startNs, endNs: this.#recorder.nowNs() };
     this.#recorder.add(operation);
-    // An operation with an unknown outcome may still be in flight, so continue under a new process id.
+    // The checker allows one pending operation per client id. This one may still be pending, so switch to a new id.
     if (operation.ok === null) this.#process = this.#recorder.newProcess();
     return operation;
   }

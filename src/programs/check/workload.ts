@@ -5,12 +5,15 @@ import type { OperationKind } from '../../core/linearizability/index.js';
 import { nameLargeValue } from './large-values.js';
 import type { PlannedOperation } from './requests.js';
 
-/** Some values are large enough to span several log entries, each of which holds up to 256 KiB of a command. */
+/** The chance that a test SET writes a value large enough to be split over several log entries of 256 KiB each. */
 const largeValueChance = 0.01;
 const largeValueBytesMin = 300_000;
 const largeValueBytesMax = 1_200_000;
 
-/** The range of random TTLs: above the 500 ms by which a key may expire early, and shorter than most faults last. */
+/**
+ * The range of the test keys' TTLs. A key may expire up to 500 ms early, so the minimum is above that. The maximum is
+ * shorter than most injected faults, so that keys expire during them.
+ */
 const ttlMsMin = 700;
 const ttlMsMax = 2000;
 
@@ -86,7 +89,7 @@ export class Workload {
   readonly #slots: readonly KeySlot[];
   #lastValue = 0;
 
-  /** The prefix of the key names must differ from those of earlier runs on the same cluster. */
+  /** `prefix` starts every key name. It must be new to the cluster, so that no key has a value from an earlier run. */
   constructor(keyCount: number, prefix: string) {
     this.#slots = Array.from({ length: keyCount }, (_, at) => {
       const kind = keyKinds[at % keyKinds.length] as KeyKind;

@@ -41,7 +41,7 @@ export class ExportWriter implements CopyTarget {
     this.#options = options;
   }
 
-  /** @throws {LetoError} LETO_DATA_UNWRITABLE, also when the file exists */
+  /** @throws {LetoError} LETO_DATA_UNWRITABLE if `path` cannot be written, or exists without `options.replaces` */
   static async create(path: string, options: ExportOptions): Promise<ExportWriter> {
     if (isDevice(path))
       throw unwritable(`${path} is a device or a pipe, but an export is read back; choose a file`);

@@ -1,4 +1,4 @@
-/** Counts the keys that were written to one database, to say how many it must hold at the end. */
+/** Counts the keys copied to a Redis database and when they expire, so that its final key count can be verified. */
 
 /** Expiry times further ahead than this are not tracked, to bound memory. No export or import takes that long. */
 const trackedMsMax = 7 * 24 * 3_600_000;

@@ -1,4 +1,4 @@
-/** How each type of value, except a stream, is read and written in pieces. */
+/** The commands with which export and import copy a value chunk by chunk, for each Redis type except streams. */
 
 import type { ByteString } from '../../core/base/index.js';
 import type { RespReply } from '../../node/client/index.js';
@@ -40,7 +40,7 @@ function afterRange({ step }: FoundKey, cursor: string, count: number): string |
   return count < step ? null : `${Number(cursor) + count}`;
 }
 
-/** Reads with a SCAN-family command, which unlike reading by rank misses no element during concurrent writes. */
+/** Returns a reader that uses HSCAN, SSCAN or ZSCAN. Paging by index could miss elements during concurrent writes. */
 function scanned(name: string, arrange = (words: ByteString[]) => words) {
   return {
     request: ({ key, step }: FoundKey, cursor: string) => [name, key, cursor, 'COUNT', `${step}`],

@@ -15,7 +15,7 @@ export const lessonLimits = {
   nameLengthMax: 64,
 } as const;
 
-/** Returns the first place at which the sections of a file exceed a limit, or null. */
+/** Returns the line and error message for the first size limit that a lesson file exceeds, or null. */
 export function firstExcess(head: Section, steps: readonly Section[]): Mistake | null {
   const { stepsMax, itemsMax, textLengthMax, namesMax } = lessonLimits;
   const extraStep = steps[stepsMax];

@@ -6,7 +6,7 @@ import { type Inline, type MarkdownBlock, toMarkdown } from './markdown.js';
 import { scoreOf, scoreText } from './predictions.js';
 import { proseBlocks } from './prose.js';
 
-/** Renders each step, what was predicted and done in it, and the evidence for it. */
+/** Renders a lesson as Markdown: for each step, the student's prediction, the actions taken and the observed result. */
 export function renderLessonReport(events: readonly TimedLessonEvent[]): string {
   const blocks: MarkdownBlock[] = [];
   let place: Place = { step: null, predictions: [] };
@@ -98,7 +98,7 @@ function answerBlocks(
   ];
 }
 
-/** Lists all predictions in one section, because the report of a resumed lesson omits the earlier steps. */
+/** Lists all of the student's predictions, including those from before a resume, whose steps the report omits. */
 function predictionBlocks(predictions: Place['predictions']): MarkdownBlock[] {
   if (predictions.length === 0) return [];
   const score = scoreText(scoreOf(predictions));

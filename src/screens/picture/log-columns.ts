@@ -1,12 +1,12 @@
 /** Chooses which log indexes get a column in the log grid (log-grid.ts), and collapses the ranges between them. */
 
-/** One index, or several that are folded into one column. */
+/** The log indexes that one column of the log table covers: a single index, or a collapsed range. */
 export interface IndexRange {
   readonly from: number;
   readonly to: number;
 }
 
-/** Returns the columns from 1 to `end`: one for each of the indexes, and one for each gap between them. */
+/** Splits log indexes 1 to `end` into table columns: one for each of `indexes`, and one for each gap around them. */
 export function columnsAround(indexes: Iterable<number>, end: number): IndexRange[] {
   const columns: IndexRange[] = [];
   let from = 1;

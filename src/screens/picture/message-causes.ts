@@ -11,7 +11,10 @@ export interface CausingMessage {
   readonly isRefused?: boolean;
 }
 
-/** Events after which a node may first hear of a leader long after its election, so the two must not be linked. */
+/**
+ * Events that may reconnect a node. It may then hear from a leader that was elected long ago, so that message must not
+ * be shown as sent at the time of the election.
+ */
 const reconnections: ReadonlySet<string> = new Set(['linkChanged', 'started', 'restarted']);
 
 export class MessageCauses {

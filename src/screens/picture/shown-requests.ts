@@ -2,7 +2,7 @@
 
 import type { ClusterView } from '../../core/control/index.js';
 
-/** Returns the view without the answered requests whose sequence number is at most `order`. */
+/** Returns the cluster state without the client requests numbered up to `order`, except those still unanswered. */
 export function withRequestsAfter(view: ClusterView, order: number): ClusterView {
   if (order === 0) return view;
   const nodes = view.nodes.map(({ requests, ...node }) => {

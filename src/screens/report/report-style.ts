@@ -1,4 +1,4 @@
-/** The style sheet of a report. Its only hues are those of terms, and the red of faults. */
+/** The style sheet of a recorded run's HTML report. Colour only tells Raft terms apart, and marks faults in red. */
 
 export const reportStyle = `
 :root {

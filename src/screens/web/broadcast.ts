@@ -9,9 +9,9 @@ import type { ServerMessage } from './protocol.js';
 
 /** The interval at which batched changes of the cluster view are sent to the browsers. */
 const batchIntervalMs = 50;
-/** A batch with this many changes is replaced by a full view, which is smaller. */
+/** Once this many changes are queued, browsers are sent the full cluster state instead, which is smaller. */
 const batchMax = 2000;
-/** A page with more unread bytes than this gets nothing more until it has caught up. */
+/** A browser whose WebSocket has more bytes than this buffered gets no updates until it has caught up. */
 export const unreadBytesMax = 1024 ** 2;
 
 export class Broadcast {
@@ -26,7 +26,7 @@ export class Broadcast {
     this.#cluster = cluster;
   }
 
-  /** Sends a full view, and from then on all changes, until the page leaves. */
+  /** Subscribes a browser: sends it the full cluster state, and then every change until it disconnects. */
   add(page: WebSocket): void {
     if (this.#pages.size === 0) {
       this.#stopWatching = this.#cluster.watch(
@@ -53,7 +53,7 @@ export class Broadcast {
     this.#flushSoon();
   }
 
-  /** Resends the full view to every page, because the cluster was replaced. */
+  /** Resends the full cluster state to every browser. Called when a new cluster replaces the one being shown. */
   #beginAgain(): void {
     this.#batch = [];
     for (const page of this.#pages.keys()) this.#pages.set(page, false);

@@ -1,4 +1,4 @@
-/** Checks of the intents that control the cluster's virtual time. */
+/** Validates user requests to change the speed of the cluster's clock, or to single-step it. */
 
 import { isWithin, LetoError } from '../../base/index.js';
 import type { TimeIntent } from './intents.js';
@@ -10,7 +10,7 @@ const speedMax = 1;
 /** The maximum number of waiting messages and timers that one `leto-cluster step` may release. */
 const stepsMax = 10_000;
 
-/** @throws {LetoError} LETO_BAD_OPTION */
+/** @throws {LetoError} LETO_BAD_OPTION unless the clock speed is 0 (stopped) or from `speedMin` to `speedMax` */
 export function checkSpeed(speed: number): void {
   if (speed === 0 || isWithin(speed, speedMin, speedMax)) return;
   throw new LetoError(
@@ -19,7 +19,7 @@ export function checkSpeed(speed: number): void {
   );
 }
 
-/** @throws {LetoError} LETO_BAD_OPTION */
+/** @throws {LetoError} LETO_BAD_OPTION if the requested clock speed or number of single steps is out of range */
 export function checkTimeIntent(intent: TimeIntent): void {
   if (intent.type === 'speed') checkSpeed(intent.factor);
   if (intent.type !== 'step') return;

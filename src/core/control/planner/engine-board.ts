@@ -12,7 +12,7 @@ import type { DiskOrder } from './order.js';
 
 export interface EngineBoard {
   readonly view: ClusterView;
-  /** The current time, on the same clock as `NodeView.startedAtMs`. */
+  /** Returns the current time, on the clock that also stamps node start times (`NodeView.startedAtMs`). */
   nowMs(): number;
   publish(change: Telemetry): void;
   /** Publishes an event of a node, or of the whole cluster if `node` is null. */

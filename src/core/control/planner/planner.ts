@@ -1,6 +1,6 @@
 /**
- * The planner turns a user's intent into orders for an engine. It resolves targets such as `leader`, refuses what cannot
- * be done, and remembers how to undo each fault, so that all engines agree on these.
+ * Turns an action that a user requests (an intent) into concrete orders for a cluster backend (an engine). It resolves
+ * targets such as `leader`, refuses impossible actions and remembers how to undo each fault, alike for all backends.
  *
  * Call `plan`, have the engine carry out the orders, and then call `complete`.
  */
@@ -25,14 +25,14 @@ import {
 } from './targets.js';
 
 export interface IntentPlan {
-  /** The intent, with node names normalized (`N1` becomes `n1`). */
+  /** The action that the user requested, with node names normalized (`N1` becomes `n1`). */
   readonly intent: Intent;
   /** The equivalent command line, for display. */
   readonly verb: string;
   /** The cluster's state before the plan runs, from which an undo restores link and disk settings. */
   readonly before: ClusterView;
   readonly orders: readonly Order[];
-  /** The affected nodes. Empty for a `MemberIntent`, whose nodes the engine returns. */
+  /** The affected nodes. Empty for a membership change, leader transfer or snapshot: those are known afterwards. */
   readonly nodes: readonly NodeId[];
 }
 
@@ -46,7 +46,7 @@ export class Planner {
     this.#stateOf = stateOf;
   }
 
-  /** @throws {LetoError} LETO_BAD_OPTION, LETO_NO_SUCH_NODE, LETO_NODE_STATE */
+  /** @throws {LetoError} LETO_BAD_OPTION, LETO_NO_SUCH_NODE or LETO_NODE_STATE if the action cannot be done */
   plan(given: Intent): IntentPlan {
     const before = this.#board.view;
     const intent = withExactNames(before, given);
@@ -63,7 +63,7 @@ export class Planner {
 
   /**
    * Tells the UIs that a planned action was carried out, and remembers any fault that it injected, for undo. `members`
-   * are the nodes affected by a `MemberIntent`, which are known only once it has run.
+   * are the nodes affected by a membership change, leader transfer or snapshot, known only once it has run.
    */
   complete(
     plan: IntentPlan,

@@ -1,4 +1,4 @@
-/** The engines that a cluster can be started on, and the options that each takes. */
+/** The cluster backends (engines), our Raft or a real Redis with Sentinel, and the options that each accepts. */
 
 import { badOption } from '../../base/index.js';
 
@@ -7,7 +7,7 @@ export const engineNames = ['raft', 'sentinel'] as const;
 /** `raft` is our own. `sentinel` is a real Redis or Valkey master with replicas and Sentinels. */
 export type EngineName = (typeof engineNames)[number];
 
-/** The options that the engine `sentinel` accepts. `hideValues` is allowed because it never shows values. */
+/** The options allowed for a real Redis with Sentinel. That backend shows no values, so `hideValues` always holds. */
 const sentinelOptions = [
   'engine',
   'name',

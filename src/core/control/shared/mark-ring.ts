@@ -1,7 +1,7 @@
 /**
- * A ring buffer of marks, the records of a node's ledger. A mark says what happened to a range of log entries, and
- * when. One mark covers a whole batch, so recording is cheap even under load. why/entry-trace.ts interprets the marks
- * for a single entry.
+ * A ring buffer with the history of a node's recent log entries. Each record (a mark) says what happened to a range of
+ * entries, such as being synced or committed, and when. One mark covers a whole batch, so recording is cheap even under
+ * load. why/entry-trace.ts interprets the marks for a single entry.
  */
 
 import type { SharedMemory } from '../../base/index.js';
@@ -15,26 +15,26 @@ const otherMarksMax = 1000;
 const marksMax = marksPerEntryMax * ledgerEntriesMin + otherMarksMax;
 
 const markKinds = [
-  /** The node started with a log that ends at `to`, so any later entry was lost. */
+  /** The node started with a log that ends at index `to`. If it had later entries before, it has lost them. */
   'began',
   /** The node stopped, crashed or was killed. */
   'ended',
-  /** The entries were read from disk when the node started. */
+  /** Log entries `from` through `to` were read from disk when the node started. */
   'recovered',
-  /** This node appended the entries as leader. `nodes` are the voters. */
+  /** This node, as leader, appended log entries `from` through `to`. The record's `nodes` are the voters. */
   'proposed',
-  /** The entries arrived from the leader. */
+  /** Log entries `from` through `to` arrived from the leader. */
   'received',
-  /** The entries were synced to this node's disk. */
+  /** Log entries `from` through `to` were synced to this node's disk. */
   'synced',
-  /** The node learned in `term` that the entries are committed. On the leader, `nodes` are the nodes storing them. */
+  /** The node learned in `term` that a range of entries is committed. A leader lists their holders in `nodes`. */
   'committed',
   'applied',
-  /** The entries were removed from the log without being committed. */
+  /** Entries `from` through `to` were removed from the log without being committed. */
   'dropped',
-  /** The entries' clients got UNCERTAIN because no quorum answered in time. */
+  /** No quorum stored a range of entries in time, so their clients got the error UNCERTAIN (outcome unknown). */
   'timedOut',
-  /** The entries' clients got UNCERTAIN because this node lost its leadership. */
+  /** This node lost leadership with entries pending, so their clients got the error UNCERTAIN (outcome unknown). */
   'deposed',
   /** A snapshot of this node's own state covers everything up to `to`. */
   'compacted',
@@ -52,22 +52,22 @@ export interface Mark {
   readonly kind: MarkKind;
   readonly from: number;
   readonly to: number;
-  /** In milliseconds, on a clock that all threads share. */
+  /** When the recorded event happened, in milliseconds on a clock that all threads share. */
   readonly atMs: number;
-  /** The entries' term or, for `committed`, the node's term. 0 for kinds that need none, such as `synced`. */
+  /** The term of the log entries in this record; for kind `committed`, the node's term. 0 if the kind needs none. */
   readonly term: number;
-  /** A bit set of nodes; the lowest bit is n1. */
+  /** The voters (for kind `proposed`) or the nodes storing the entries (`committed`), as a bit set. Bit 0 is n1. */
   readonly nodes: number;
 }
 
-/** The numbers stored per record, one for each field of `Mark`. `kind` counts from 1, so 0 means an empty slot. */
+/** A record takes this many floats, one per field of `Mark`. `kind` is stored from 1 up, so 0 marks an empty slot. */
 const columns = 6;
 /** The count of records written wraps around at this value, well before it would overflow an Int32. */
 const countMax = marksMax * 10_000;
 
 export const markRingBytes = 8 + marksMax * columns * Float64Array.BYTES_PER_ELEMENT;
 
-/** Safe for one writer thread and any number of concurrent readers. */
+/** A ring buffer of events in a node's Raft log. Safe for one writer thread and any number of concurrent readers. */
 export class MarkRing {
   /** The number of records added to the ring buffer. Incremented only after a record is fully written. */
   readonly #count: Int32Array;

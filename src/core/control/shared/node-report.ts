@@ -1,6 +1,6 @@
 /**
- * The status that a node reports about itself. node/runtime/telemetry collects it, and the view (view.ts) holds each
- * node's latest report. The `NodeRow` fields are also in shared memory, where they are more up to date.
+ * The status that a node reports about itself. node/runtime/telemetry collects it, and view.ts keeps each node's latest
+ * report for the UIs. Core fields such as role and term (`NodeRow`) also have a fresher copy in shared memory.
  */
 
 import type { LogIndex, NodeId, ProgressMode } from '../../raft/index.js';
@@ -21,7 +21,7 @@ export interface NodeReport extends NodeRow {
   readonly sessions: number;
   /** Null on leaders and learners, which have no election timer, and while nobody watches the cluster. */
   readonly electionTimer: ElectionTimer | null;
-  /** The 99th percentile of recent synced writes, in real milliseconds. Null before the first. */
+  /** The 99th percentile latency of recent synced disk writes, in real ms. Null before the first write. */
   readonly syncMsP99: number | null;
 }
 

@@ -12,7 +12,6 @@ export function readNumber(first: number, rest: { takeByte(): number }): number 
   return value;
 }
 
-/** Encodes the length and then the bytes. */
 export function encodeBytes(bytes: ByteString): ByteString {
   return encodeNumber(bytes.length) + bytes;
 }

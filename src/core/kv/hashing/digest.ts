@@ -2,8 +2,8 @@
  * The hash functions for the digest that nodes compare to detect diverging states. The digest is a 32-bit sum with one
  * term per key and element, so it is updated incrementally and does not depend on the order of changes.
  *
- * Nodes of different versions compare digests, so only a new rule set may change what is computed here.
- * Reasons: docs/internals/design.md#state-digests
+ * Nodes of different releases compare digests, so any change here needs a new rule set (a version of the state
+ * machine's behaviour that all nodes switch to together). Reasons: docs/internals/design.md#state-digests
  */
 
 import { type ByteString, copyInto, newByteArray } from '../../base/index.js';
@@ -11,7 +11,7 @@ import { type ByteString, copyInto, newByteArray } from '../../base/index.js';
 const wordBytes = 4;
 /** Above this length, `digestOf` hashes only the length and 4 bytes at each end, because it runs on every write. */
 const wholeBytesMax = 16;
-/** Above this length, `digestOf` hashes only the length: reading a byte makes V8 copy the string after each APPEND. */
+/** A longer string is hashed by its length alone: reading any byte after an APPEND makes V8 copy the whole string. */
 const readBytesMax = 16 * 1024;
 
 export function digestOf(text: ByteString): number {
@@ -76,8 +76,8 @@ export function combine(first: number, second: number): number {
 }
 
 /**
- * Returns a key's contribution to the store's digest. It is linear in `valueDigest`, so an update needs only the
- * difference. The factor is odd, so a non-zero difference never becomes zero.
+ * Returns a key's contribution to the store's digest: key hash times value hash. When the value changes, the digest can
+ * thus be updated from the difference alone. The key hash is made odd, so that no change is lost modulo 2^32.
  */
 export function keyTerm(keyDigest: number, valueDigest: number): number {
   return Math.imul(keyDigest | 1, valueDigest);

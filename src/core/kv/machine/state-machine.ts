@@ -36,9 +36,9 @@ export class StateMachine {
   readonly sessions: Sessions;
   /** Reassembles a large command that is split over several log entries. */
   readonly parts: CommandParts;
-  /** The rule sets that this machine supports. The current one is part of the state: `keyspace.rules`. */
+  /** The supported versions of the command limits and costs. The one in use is replicated, as `keyspace.rules`. */
   readonly ruleSets: readonly RuleSet[];
-  /** The name of the command being estimated or applied, for `entryFailure`. Not replicated. */
+  /** The name of the command being estimated or applied, for the error message if it throws. Not replicated. */
   commandName: string | null = null;
   /** Counts reads, so that two in the same millisecond get different random seeds. Not replicated. */
   #readCount = 0;
@@ -129,7 +129,7 @@ export class StateMachine {
     const { keyspace, sessions } = this;
     const { rules, logTimeMs, scripts } = keyspace;
     const { runCount } = scripts;
-    // Save the script cache for rollback only in a transaction: a single EVAL changes it only after finishing.
+    // Only a transaction needs the script cache saved for rollback. An interrupted EVAL has not changed it yet.
     const restoreScripts = command.spec.group === 'scripting' ? null : scripts.save();
     const expired: Session[] = [];
     if (metadata.logTimeMs > logTimeMs) sessions.expire(metadata.logTimeMs, expired);
@@ -147,7 +147,7 @@ export class StateMachine {
     return null;
   }
 
-  /** Calls `run` with a budget of `stepsMax` Lua steps. If a script hits a limit, rolls back and returns null. */
+  /** Calls `run`. If its scripts exceed `stepsMax` Lua steps or another limit, undoes its writes and returns null. */
   #onTrial(stepsMax: number, run: () => Reply): Reply | null {
     const { keyspace } = this;
     keyspace.trialEndSteps = keyspace.scripts.spentSteps + stepsMax;
@@ -181,7 +181,7 @@ export class StateMachine {
   }
 
   /**
-   * Runs a command as `run` does, within the memory limit that its entry carries.
+   * Like `run`, but may refuse the command as out of memory. `usedBytesMax` is the limit stored in its log entry.
    * @internal
    */
   runWithin(usedBytesMax: number | undefined, command: Command): Reply {
@@ -238,7 +238,7 @@ export class StateMachine {
     );
   }
 
-  /** Runs read-only work under the newest rule set. It changes no state, so nodes need not agree on its limits. */
+  /** Calls read-only `look` under the newest command limits. It changes no state, so nodes need not agree on them. */
   #byLatestRules<T>(look: () => T): T {
     const { keyspace } = this;
     const { rules } = keyspace;
@@ -282,7 +282,7 @@ export class StateMachine {
     );
     const use = scriptUseOf(command, findCommand, commands);
     const mayRunToLimit = use === 'unlimited' || (wasLong && use === 'tried');
-    // Use the newest rule set's step limit, because this very command may switch to that rule set.
+    // Assume the newest version of the script limits, because this command's own entry may upgrade the cluster to it.
     const scriptUs = mayRunToLimit ? longestScriptUs(this.ruleSets.at(-1) as RuleSet) : 0;
     return Math.min(visits, 2 * this.keyspace.rules.visitsMax) + scriptUs;
   }
@@ -356,7 +356,7 @@ function drawSeed(timeMs: number, count: number): number {
 /** Caches each user's digest, which is safe because User objects are immutable. */
 const userDigests = new WeakMap<User, number>();
 
-/** Returns an unsigned 32-bit digest of the whole state. It uses each database's running sum, and reads no keys. */
+/** Returns an unsigned 32-bit digest of the whole state. It reads no keys: each database keeps its digest current. */
 function digestOfState(keyspace: Keyspace, sessions: Sessions): number {
   const { logTimeMs, rules, ownership, scripts, users, usedBytes } = keyspace;
   const numbers = [

@@ -40,7 +40,7 @@ export class AwaitedKeys {
     return this.#changed.size;
   }
 
-  /** Keeps only the first `count` recorded changes. Called when the later writes are rolled back. */
+  /** Forgets all but the first `count` changed keys, so that rolled-back writes do not wake blocked clients. */
   forgetChangesAfter(count: number): void {
     if (this.#changed.size > count) this.#changed = new Set([...this.#changed].slice(0, count));
   }

@@ -17,8 +17,9 @@ import { type LogBase, type LogIndex, maxIndex, type NodeId } from '../types.js'
 const readerPatienceTimeouts = 4;
 
 /**
- * Throttles snapshots: a disk write may carry this many snapshot bytes per byte of unsynced entries. This only takes
- * effect under light load. With 8, heavy load lost 17% of throughput, as more writes fsynced both log and snapshot.
+ * Throttles snapshots: a disk write may carry this many snapshot bytes per byte of unsynced log entries. The value is
+ * so high that it only throttles under light load. A value of 8 cost 17% of throughput under heavy load, because a
+ * snapshot was spread over more writes, each of which had to fsync both the log and the snapshot.
  */
 const snapshotPace = 128;
 
@@ -66,8 +67,9 @@ export function wantsChunk(state: Readonly<RaftState>): boolean {
 }
 
 /**
- * Returns how many snapshot chunks the next disk write may carry. Chunks delay the entries written with them, so it is
- * one, plus enough to outpace log growth. It is the maximum when the log is idle or a peer needs the snapshot.
+ * Returns how many snapshot chunks the next disk write may carry. Chunks delay the log entries in the same write, so
+ * normally allow just one, plus enough to keep ahead of the log's growth. Allow the configured maximum when the log is
+ * idle or a peer is waiting for the snapshot.
  */
 function chunksForNextWrite(state: Readonly<RaftState>, { logGrewAtMs }: Staging): number {
   const { log, durable, nowMs, options } = state;
@@ -107,7 +109,7 @@ export function stageChunk(state: RaftState, data: ByteString, isLast: boolean):
   });
 }
 
-/** Returns the chunks that the next write carries, or null when there are none. */
+/** Dequeues the snapshot chunks for the next disk write. Returns null when there are none. */
 export function takeSnapshotPersist(state: RaftState): SnapshotPersist | null {
   const { staging } = state;
   if (!staging) return null;
@@ -126,7 +128,7 @@ export function takeSnapshotPersist(state: RaftState): SnapshotPersist | null {
  * that is still being read.
  */
 function mayInstall(state: RaftState, { snapshot, leaderId }: Staging): boolean {
-  // A local snapshot may cover entries committed before this node synced them (10.2.1). Wait until they are.
+  // Entries can commit before this node syncs them (10.2.1). Install our own snapshot only once its entries are synced.
   if (leaderId === null) {
     return state.durable.lastIndex >= snapshot.index && !isSnapshotInUse(state);
   }

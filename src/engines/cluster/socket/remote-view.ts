@@ -1,4 +1,4 @@
-/** A copy of the view of a cluster in another process, kept up to date by the changes it sends. */
+/** Mirrors the displayed state of a cluster in another process, by applying the changes that the process sends. */
 
 import { type ClusterView, foldTelemetry, type Telemetry } from '../../../core/control/index.js';
 import type { DatedView } from './control-protocol.js';
@@ -22,7 +22,7 @@ export class RemoteView {
     return performance.now() + this.#aheadMs;
   }
 
-  /** Returns the same object until something has changed. */
+  /** Returns the cluster's latest state. The object keeps its identity until the state changes. */
   view(): ClusterView {
     return this.#view;
   }

@@ -80,7 +80,7 @@ export class NodeHandle {
     return this.#life ? 'running' : 'dead';
   }
 
-  /** Returns the current incarnation. Throws if the node's state does not allow the action `type`. */
+  /** Throws if the node's state forbids an action, such as `pause`. Returns its thread's handle, or null if dead. */
   #checked(type: NodeIntent['type']): NodeLife | null {
     const error = lifeError(type, this.id, this.state);
     if (error) throw error;
@@ -91,7 +91,10 @@ export class NodeHandle {
     this.#life?.post(message);
   }
 
-  /** Resolves once the data is open. @throws {LetoError} as `DiskHandle.opened` does */
+  /**
+   * Resolves once the node's data folder has been opened.
+   * @throws {LetoError} if the data is damaged, foreign, locked or unwritable, or the disk fails
+   */
   get diskOpened(): Promise<void> {
     return this.#disk.opened;
   }
@@ -164,7 +167,7 @@ export class NodeHandle {
     return outcome ?? this.#failToAnswer();
   }
 
-  /** @throws {LetoError} LETO_NODE_STATE as `admin` does, LETO_TIMED_OUT */
+  /** @throws {LetoError} LETO_NODE_STATE if the node is dead or paused before it answers, LETO_TIMED_OUT if late */
   async ask(question: NodeQuestion): Promise<NodeAnswer> {
     this.checkAnswers();
     const answer = await this.#life?.ask(question);
@@ -239,7 +242,7 @@ export class NodeHandle {
     await this.#checked('stop')?.stop({ handsOver: true, keepsData: this.#isDiskHealthy });
   }
 
-  /** A stop skips its final snapshot on a faulty disk, where the snapshot would crash or delay the node. */
+  /** False during an injected disk fault. A stopping node then skips its last snapshot, which would fail or stall. */
   get #isDiskHealthy(): boolean {
     return this.#diskFault.type === 'ok';
   }

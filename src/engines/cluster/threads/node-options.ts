@@ -4,7 +4,7 @@
  * `--input-type` forbids loading a file. V8's flags are not affected, because they apply to the whole process.
  */
 
-/** Flags that threads inherit: module resolution, warnings, permissions, TLS versions and profiling. */
+/** The Node.js flags without a value that worker threads inherit from this process. */
 const keptSwitch = anyOf([
   'preserve-symlinks(-main)?',
   'no-(warnings|deprecation)',
@@ -30,7 +30,6 @@ function anyOf(names: readonly string[]): RegExp {
   return new RegExp(`^--(${names.join('|')})$`);
 }
 
-/** Returns the `execArgv` and `env` for a new thread. */
 export function threadOptions(
   execArgv: readonly string[] = process.execArgv,
   env: NodeJS.ProcessEnv = { ...process.env },

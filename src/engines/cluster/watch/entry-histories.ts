@@ -31,7 +31,7 @@ export class EntryHistories {
     this.#nodes = nodes;
   }
 
-  /** @throws {LetoError} LETO_NO_SUCH_NODE, also for `leader` while there is none */
+  /** @throws {LetoError} LETO_NO_SUCH_NODE if `node` is unknown, or is `leader` while the cluster has no leader */
   async historyOf({
     index,
     node,

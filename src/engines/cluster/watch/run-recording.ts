@@ -16,11 +16,11 @@ type RecordIntent = Extract<Intent, { readonly type: 'record' }>;
 interface Recording {
   readonly path: string;
   readonly file: RecordingFile;
-  /** Null until something is recorded. */
+  /** Writes the cluster's changes to `file`. Null between creating the file and starting to record. */
   recorder: Recorder | null;
 }
 
-/** Manages at most one recording at a time, and publishes its status in the view. */
+/** Records a cluster's activity to one file at a time, and tells the UIs whether a recording is in progress. */
 export class RunRecording {
   readonly #board: Board;
   readonly #watch: (listener: (telemetry: Telemetry) => void) => () => void;
@@ -101,13 +101,12 @@ export class RunRecording {
     await this.#end();
   }
 
-  /** Ends the recording, if any. */
   async close(): Promise<void> {
     await this.#lastChange;
     await this.#end();
   }
 
-  /** Deletes the file when nothing was recorded. */
+  /** Ends the current recording and closes its file, or deletes the file if recording never started. */
   async #end(): Promise<void> {
     const current = this.#current;
     this.#current = null;

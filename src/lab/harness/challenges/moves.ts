@@ -4,12 +4,12 @@ import { nameOfMessage } from '../cluster/network.js';
 import type { LabMoment, LabNodeState, WaitingMessage } from '../cluster/state.js';
 import type { CalmStep, LabStep } from '../cluster/steps.js';
 
-/** Maps the name of each move to the step that performs it, or to null if the move is not possible now. */
+/** Maps each player action, such as `kill`, to the simulation step that performs it, or to null if unavailable. */
 type Moves<Name extends string> = Readonly<Record<Name, LabStep | null>>;
 
 export const letTimeRun: CalmStep = { type: 'calm', goal: 'leader' };
 
-/** Returns the player's moves for a node. Only leaders accept writes, so only they get one, each with a new value. */
+/** Returns what a challenge's player can do to a node. Only a leader offers `write`, which sets x to a new value. */
 export function nodeMoves(
   { calls }: LabMoment,
   { id: node, isRunning, role }: LabNodeState,

@@ -22,7 +22,7 @@ function operationOf(
     expected: null,
     ok: reply?.ok ? true : null,
     result: command.op === 'set' ? 'OK' : read,
-    // Double the logical times and add 1, so that a request that is answered at once still ends after it starts.
+    // Map logical time t to 2t for a start and 2t + 1 for an end, so that even an instant reply follows its request.
     startNs: 2 * sentInTurn,
     endNs: 2 * (answeredInTurn ?? sentInTurn) + 1,
   };
@@ -36,7 +36,8 @@ function callText({ command, node, reply }: LabCall): string {
 }
 
 export function judgeCalls(calls: readonly LabCall[]): HarmSeen[] {
-  // Skip the check if the history no longer starts at the first client, c1: reads of evicted writes would look wrong.
+  // Only recent requests are kept. Once the first (from client c1) is gone, skip the check, because a read of a value
+  // whose write was discarded would look like a violation.
   if (calls[0]?.command.client !== 'c1') return [];
   const seen = calls.filter(({ command, reply }) => command.op === 'set' || reply?.ok);
   const verdict = judge(seen.map(operationOf), bounds);

@@ -1,4 +1,4 @@
-/** The non-Raft part of a lab node, as in starters/: dispatches each input to a handler and collects the output. */
+/** The non-Raft half of a node, as given to students in starters/: calls a handler per input, and collects output. */
 
 import { assertPresent, unreachable } from '../../../core/base/index.js';
 import type {
@@ -36,7 +36,7 @@ export abstract class LabNode {
   nextIndex: Record<string, number> = {};
   matchIndex: Record<string, number> = {};
 
-  /** A random number in [0, 1), supplied with each input. */
+  /** A random number in [0, 1) for election timeouts. The test harness supplies a new one with each input. */
   random = 0;
   #messages: LabAnswer['messages'][number][] = [];
   #persist = new Set<keyof LabDisk>();
@@ -139,7 +139,7 @@ export abstract class LabNode {
 
 export type LabNodeClass = new (init: InitBody) => LabNode;
 
-/** Returns a function that runs harness tasks on in-process nodes of this class, which persist across tasks. */
+/** Returns a function that runs a test task on in-process `NodeClass` nodes, which keep their state between tasks. */
 export function nodesOfClass(NodeClass: LabNodeClass): <Result>(task: LabTask<Result>) => Result {
   const nodes = new Map<string, LabNode>();
   return (task) => {

@@ -1,4 +1,4 @@
-/** Turns a failing trace into the shortest and clearest failure that can be found within a fixed budget. */
+/** Given the steps of a failing Raft test, searches within a fixed budget for a shorter and clearer way to fail. */
 
 import { assertPresent, Prng } from '../../../core/base/index.js';
 import type { LabTask } from '../cluster/protocol.js';
@@ -16,7 +16,7 @@ import { shrinkRoughly, shrinkRun } from './shrinker.js';
 import type { SearchPowers } from './stages.js';
 
 const explainInputsMax = 33_000;
-/** How many node inputs may be spent minimizing the failing run that is reported, on top of the search's budget. */
+/** The extra budget for shrinking the failure finally reported, counted in inputs (such as messages) fed to nodes. */
 const finishInputsMax = 6000;
 /** A failure with more steps than this is hard to follow, so the search looks for a shorter one. */
 const clearStepsMax = 20;
@@ -39,7 +39,7 @@ function harmsLike(found: Harm): HarmTest {
     : breaksSafety;
 }
 
-/** Limits the search to the kinds of step in the trace: the student may not have implemented the others yet. */
+/** Returns whether a test run used writes, restarts and reads. The student may not have implemented the unused ones. */
 function powersUsedIn({ steps }: LabTrace): SearchPowers {
   const kinds = steps.map((step) => (step.type === 'calm' ? step.goal : step.type));
   const reads = kinds.includes('get') || kinds.includes('read');
@@ -57,8 +57,9 @@ function isObvious({ harms }: JudgedRun): boolean {
 }
 
 /**
- * Makes one attempt to find another failing run. Long failures usually need several leaders, so most attempts only
- * depose and re-elect a leader (comeback.ts), which is cheap. The rest continue randomly from a prefix of the trace.
+ * Makes one attempt to find another run in which the Raft code under test fails. Long failures usually need several
+ * leaders, so most attempts play a cheap scenario that deposes and re-elects a leader (comeback.ts). The other attempts
+ * replay the start of the known failure and continue at random.
  */
 function* searchAgain(
   { nodes, seed, steps }: LabTrace,
@@ -68,7 +69,7 @@ function* searchAgain(
 ): LabTask<JudgedRun | null> {
   const prng = new Prng(seed + attempt);
   const isComeback = powers.writes && attempt % continuationEvery !== 0;
-  // Also try five nodes: a leader can then replicate to one peer without committing, which may save elections.
+  // Also try five nodes, where an entry on two nodes is still uncommitted, so a failure may need fewer elections.
   const isWider = isComeback && steps.length > clearStepsMax && attempt % 2 === 1;
   const explorer = new Explorer({ nodes: isWider ? 5 : nodes, seed }, powers, isWanted);
   yield* explorer.start();

@@ -1,4 +1,4 @@
-/** The numbered steps of a run, and the buttons that move through them. */
+/** Lists the steps of a Raft test scenario, such as timeouts and deliveries, with buttons to move through them. */
 
 import { type ReactNode, useEffect, useRef } from 'react';
 import type { Playhead } from './use-playhead.js';

@@ -1,6 +1,6 @@
 /**
- * Everything that a node reports about itself: its state and events to the supervisor, its messages
- * to the observers of the cluster, and connections to its log. Nothing in the node depends on it.
+ * A node's reporting: its state and events go to the thread that manages the cluster, its Raft traffic to the UIs, and
+ * its connections to its text log. None of this affects the node's behaviour.
  */
 
 import { performance } from 'node:perf_hooks';
@@ -107,7 +107,7 @@ export class NodeTelemetry implements NodeObserver, RaftCounters {
     this.#reporter.reportEvents([{ type: 'warned', reason: { type: 'warning', message } }]);
   }
 
-  /** Passes activity to the observer, and schedules a report because the number of clients may have changed. */
+  /** Reports a connect, disconnect or command, and schedules a status update, as the client count may have changed. */
   observe(activity: NodeActivity): void {
     this.#reporter.reportSoon();
     this.#observer?.observe(activity);

@@ -15,7 +15,7 @@ import type { NodeRequest, RequestOrigin } from '../node-request.js';
 import type { AnswerSlot } from './answer-queue.js';
 import type { ClientState, Protocol } from './client-state.js';
 
-/** Estimated overhead per argument: the string object, plus a short value that the reply may copy for that key. */
+/** Estimated memory per command argument beyond its bytes: the string object, plus a short value in the reply. */
 const wordOverheadBytes = 192;
 
 /** The part of CommandRouter that a connection and its commands use. */
@@ -28,7 +28,6 @@ export interface Router {
 /** The part of a connection that its pending commands use. */
 export interface CommandOrigin extends RequestOrigin {
   readonly isClosed: boolean;
-  /** The host and port of the client. */
   readonly address: string;
   readonly client: ClientState;
   readonly router: Router;
@@ -38,7 +37,7 @@ export interface CommandOrigin extends RequestOrigin {
   submittedCount: number;
   submittedWrites: number;
   awaitReply(slot: AnswerSlot): void;
-  /** Accounts for a reply that arrived after its slot was added. Call once `replyBytes` is set. */
+  /** Counts a queued command's reply toward the connection's memory use. Call once `slot.replyBytes` is set. */
   replyArrived(slot: AnswerSlot): void;
 }
 
@@ -59,7 +58,7 @@ export class PendingCommand implements NodeRequest, AnswerSlot, ProxiedCommand {
   constructor(
     command: Command,
     readonly origin: CommandOrigin,
-    /** The client's session, or one from `ForwardingSessions` that makes a retry on the next leader safe. */
+    /** Deduplicates retries on a new leader. It is the client's session, or one this node lends for forwarding. */
     public session: SessionSerial | null,
   ) {
     this.#command = command;
@@ -90,8 +89,8 @@ export class PendingCommand implements NodeRequest, AnswerSlot, ProxiedCommand {
   }
 
   /**
-   * True when an earlier command was forwarded to the leader after this one had been submitted
-   * here. A read may then have missed that command's effect.
+   * True if an earlier command of this connection was forwarded to the leader after this one had started locally. If
+   * this one is a read, it may have missed the earlier command's effect.
    */
   get isOvertaken(): boolean {
     return this.#forwardedBefore !== this.origin.routes.forwardedCount;
@@ -115,7 +114,8 @@ export class PendingCommand implements NodeRequest, AnswerSlot, ProxiedCommand {
     const { origin, client } = this;
     origin.submittedCount -= 1;
     if (!this.isRepeatable) origin.submittedWrites -= 1;
-    // A node that forwarded this write may miss its rejection and resend it, so reject later writes to keep order.
+    // A peer that forwarded this write may miss the rejection and resend it. Reject that peer's later writes too, so
+    // that they cannot be applied before the resent one.
     const lacksRoom = outcome.type === 'overloaded' || outcome.type === 'outOfMemory';
     if (lacksRoom && client.isForwarder && !this.isRepeatable) client.writeOrder = 'broken';
     origin.router.handleOutcome(this, outcome, nowMs);
@@ -136,7 +136,7 @@ export class PendingCommand implements NodeRequest, AnswerSlot, ProxiedCommand {
 
   /** True when the client's next command must not run before this one has its reply. */
   get holdsNext(): boolean {
-    // Block after a large forwarded write: later writes in the same batch would overtake it if it were rejected.
+    // A large write from a peer may be rejected, so its later writes must wait, or they could overtake it.
     const mayBeLarge = this.requestBytes > defaultReplicaOptions.commandBytesPerEntryMax;
     return this.mayWait || (mayBeLarge && this.client.isForwarder);
   }

@@ -44,7 +44,7 @@ type Args = readonly ByteString[];
 const secretBytes = 32;
 const passwordBitsMax = 4096;
 const shownLogEntries = 10;
-/** The most words in ACL SETUSER's rules, as comparing them takes quadratic time. A user cannot store more anyway. */
+/** Limits ACL SETUSER's arguments, as comparing rules takes quadratic time. No ACL user can hold more rules anyway. */
 const ruleWordsMax = 16 * 1024;
 
 const badBits = errorReply(
@@ -77,7 +77,7 @@ function change(context: CommandContext, name: string, args: Args): null {
   const spec = assertPresent(findCommand(name), 'no command changes users');
   const pending = new UserChange(context, { spec, args });
   connection.awaitOutcome(pending);
-  // Block later commands, because the next one may be an AUTH as the new user.
+  // Hold this connection's later commands until the ACL change is done: the next may be an AUTH as the new user.
   connection.waitFor(pending);
   submit(pending);
   return null;
@@ -130,7 +130,7 @@ function setUser(
   return change(context, 'user_set', [secret, access.firstPassword, name, ...rules]);
 }
 
-/** Rewrites an error to quote the rule as the client sent it, instead of its hashed form. */
+/** Rewrites an ACL SETUSER error to quote the rule as the client sent it, not with its password already hashed. */
 function withPlainRule(refusal: Reply, words: Args, rules: Args): Reply {
   const at = rules.findIndex(
     (rule) => refusal.type === 'error' && refusal.text.includes(`'${rule}'`),

@@ -85,7 +85,7 @@ function flagsOf(command: CommandSpec | NodeCommand): string[] {
 function describe(command: CommandSpec | NodeCommand): Description {
   const { name, arity, group, summary, since = ownSince } = command;
   const flags = flagsOf(command);
-  // Report key positions only if no `numkeys` argument precedes the keys; otherwise clients cannot use them.
+  // Report no fixed key positions if a `numkeys` argument precedes the keys, as in EVAL: they vary from call to call.
   const keys =
     command.keys && (command.keys.countAt ?? Infinity) > command.keys.first ? command.keys : null;
   const categories = categoriesOf(command);
@@ -209,7 +209,7 @@ function findKeys(
   if (!hasRightArity(command.arity, args.length))
     return errorReply('ERR Invalid number of arguments specified for command');
   const keys = keysOf(command, args);
-  // For a script, having no keys is not an error.
+  // COMMAND GETKEYS fails for a command without keys, except for scripts such as EVAL, whose keys are optional.
   return keys.length > 0 || command.group === 'scripting'
     ? arrayReply(keys.map(show))
     : errorReply('ERR The command has no key arguments');

@@ -23,8 +23,8 @@ type ParseAdminCommand = (node: NodeContext, args: readonly ByteString[]) => Adm
 const invalidId = 'ERR a node id is 1 to 64 letters, digits, - and _';
 
 /**
- * JOIN raftAddr id: adds a voter, or changes a member's address. In a supervised cluster only the supervisor adds
- * nodes, so there JOIN just promotes a learner, and does nothing for a voter.
+ * JOIN raftAddr id: adds a voter, or changes a member's address. In a cluster run by `leto-cluster`, only `leto-cluster
+ * add` can add nodes, so there JOIN just promotes a learner, and does nothing for a voter.
  */
 function joinCommand({ replica }: NodeContext, [text = '', id = '']: readonly ByteString[]) {
   const { voters, learners, addresses } = replica.raftState.configuration;

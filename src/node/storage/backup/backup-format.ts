@@ -10,7 +10,6 @@ import type { LogIndex, Term } from '../../../core/raft/index.js';
 const formatVersion = 1;
 const formatName = 'leto-backup';
 
-/** What a backup covers, and where it comes from. */
 export interface BackupHeader {
   /** The index of the last entry that the state includes. */
   readonly index: LogIndex;
@@ -40,7 +39,7 @@ export function encodeHeader(header: BackupHeader): string {
   return `${JSON.stringify({ ...content, checksum: checksumOf(content) })}\n`;
 }
 
-/** @throws {LetoError} LETO_DATA_FOREIGN, or LETO_DATA_DAMAGED */
+/** @throws {LetoError} LETO_DATA_FOREIGN if not a backup of a known version, LETO_DATA_DAMAGED for a bad checksum */
 export function decodeHeader(path: string, line: string): BackupHeader {
   const { checksum, ...content } = parseObject(line);
   if (content.format !== formatName) throw notBackup(path);
@@ -87,7 +86,7 @@ export function notBackup(path: string): LetoError {
   return new LetoError('LETO_DATA_FOREIGN', message);
 }
 
-/** `what` completes the sentence "<path> is damaged: ...". */
+/** Builds the error for a corrupt backup file. `what` completes the sentence "<path> is damaged: ...". */
 export function damagedBackup(path: string, what: string): LetoError {
   const message = `${path} is damaged: ${what}; nothing was restored; use another copy or an older backup`;
   return new LetoError('LETO_DATA_DAMAGED', message);

@@ -28,7 +28,7 @@ export class BackupReader {
     this.#headerBytes = headerBytes;
   }
 
-  /** @throws {LetoError} LETO_FILE_UNREADABLE, LETO_DATA_FOREIGN or LETO_DATA_DAMAGED */
+  /** @throws {LetoError} LETO_FILE_UNREADABLE; LETO_DATA_FOREIGN or LETO_DATA_DAMAGED for a bad backup header */
   static async open(path: string): Promise<BackupReader> {
     const file = await open(path, 'r').catch((error) => {
       throw unreadable(path, error);

@@ -1,8 +1,8 @@
 /**
- * The format version of segments, chunk files and synced.mark. A version 1 file has no header. Later versions start
- * with the text `leto-version`, the version, and the CRC-32C of both, each number as a little-endian uint32. Clients
- * control none of a file's first four bytes, so a stored value cannot be mistaken for a header. format-version.ts has
- * the version of the whole folder.
+ * The format version of the log files, the snapshot files and synced.mark (which records how far the log is synced). A
+ * version 1 file has no header. Later versions start with the text `leto-version`, the version, and the CRC-32C of
+ * both, each number as a little-endian uint32. Clients control none of a file's first four bytes, so a stored value
+ * cannot be mistaken for a header. format-version.ts has the version of the whole data folder.
  */
 
 import { open } from 'node:fs/promises';

@@ -33,7 +33,7 @@ export async function claimData(folder: string): Promise<Lock> {
   let claim: Lock | null = null;
   try {
     claim = await claimFolder(folder);
-    // Older releases take only LevelDB's lock, so also check that none in this process has the LOCK file open.
+    // An older release loaded in this process ignores our folder lock. Detect it by its open LevelDB LOCK file.
     if (claim && !isOpenInProcess(join(location, lockName))) return claim;
     throw dataLocked(location);
   } catch (error) {
@@ -81,7 +81,10 @@ async function lockThroughLink(path: string, scratchParent: string): Promise<Loc
   }
 }
 
-/** If the temporary folder is full or read-only, uses the folder that is about to be deleted as scratch space. */
+/**
+ * Locks a database that is about to be deleted. Locking needs a scratch folder, so if the system's temporary folder is
+ * full or read-only, the database's own folder is used.
+ */
 function lockForDeletion(location: string): Promise<Lock> {
   return lockDatabase(location).catch((error: LetoError) => {
     if (error.code !== 'LETO_DATA_UNWRITABLE') throw error;
@@ -103,7 +106,7 @@ export async function whileUnused(
       if (!exists(folder)) continue;
       locks.unshift(await claimData(folder));
       const lock = await lockForDeletion(join(folder, databaseName));
-      // On Windows this lock is an open file, which would keep `task` from renaming the folder, so release it now.
+      // On Windows, holding LevelDB's lock keeps a file open, so `task` could not rename the folder. Release it now.
       if (locksByOpening) await lock.release();
       else locks.unshift(lock);
     }

@@ -20,7 +20,7 @@ import { type BatchOperation, type Database, metaKey } from './database.js';
 import { encodeMeta } from './meta-record.js';
 import { type Version1Content, Version1Log, verifyVersion1 } from './version-1.js';
 
-/** The upgrade copies log entries in writes of about this size, because each write costs a sync. */
+/** When the log is migrated out of LevelDB, it is copied in writes of about this size, because each costs an fsync. */
 const recordBytesMin = 1024 * 1024;
 
 /**
@@ -40,10 +40,10 @@ export async function upgradeDatabase(
   await database.batch([...removals, { type: 'put', key: metaKey, value }], { sync: true });
 }
 
-/** Copies the log to new segments in `location`. Returns the meta record that goes with them. */
+/** Copies a version 1 log from LevelDB to segment files. Returns the encoded metadata that points to the copy. */
 export async function convertLog(old: Version1Content, location: string): Promise<Uint8Array> {
   const { storeId, writes, snapshot, base } = old.meta;
-  // Number the new log records on from the old write count. Startup rejects a count lower than that in node.json.
+  // Continue the old store's write counter: a node refuses to start if it is below the count saved in node.json.
   const start = firstStart(writes);
   const folder = join(location, segmentsName);
   await deleteFolder(folder);

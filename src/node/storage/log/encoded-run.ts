@@ -24,7 +24,6 @@ export interface EncodedRun {
   readonly firstIndex: LogIndex;
   readonly lastIndex: LogIndex;
   readonly lastTerm: Term;
-  /** The entries as codec's `writeEntryRun` encodes them. */
   readonly bytes: ByteString;
 }
 

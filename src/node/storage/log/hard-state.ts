@@ -1,4 +1,4 @@
-/** The binary form of the hard state, in records of the log and in the meta record. */
+/** Encodes and decodes Raft's hard state (currentTerm and votedFor) for storage on disk. */
 
 import { type HardState, nodeId, type Term } from '../../../core/raft/index.js';
 import { type ByteReader, type ByteWriter, readText, writeText } from '../../codec/index.js';

@@ -1,6 +1,6 @@
 /**
- * Assertions about a write, which every store makes before it changes anything. They catch bugs in
- * the code that writes; damage that is already on the disk is found by verify-content.ts.
+ * Assertions that a log store runs on each write of Raft state before it changes anything. They catch bugs in the
+ * calling code; damage that is already on the disk is found by verify-content.ts.
  */
 
 import { assert, crc32c } from '../../../core/base/index.js';

@@ -9,7 +9,7 @@ import { badOption } from '../../../core/base/index.js';
 const advice =
   'put your options after "node bin/leto-cluster.js up" instead, which works in every shell';
 
-/** Our flags that npm also has. Finding one in npm's settings only warns, since it may come from an .npmrc file. */
+/** Our flags that npm also has. If npm has one set, we warn instead of failing, as it may come from an .npmrc file. */
 const sharedWithNpm = [
   { flag: '-d', setting: 'loglevel', value: 'info' },
   { flag: '--json', setting: 'json', value: 'true' },

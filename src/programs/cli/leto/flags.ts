@@ -7,7 +7,6 @@
 import { LetoError } from '../../../core/base/index.js';
 import { checkDashes } from '../../../core/control/index.js';
 
-/** One flag of the command line. */
 export interface Flag {
   readonly name: string;
   /** The name of the value in the usage; undefined for a switch. */
@@ -25,7 +24,7 @@ export const raftdPorts = { http: 4001, listenOffset: 100, raftOffset: 200 } as 
 /** A pseudo-flag in the parsed flags, which records that the data directory was a positional argument. */
 export const folderArgument = '<folder>';
 
-/** All flags, in the order of the usage. */
+/** All flags of `leto`, in the order in which `leto -h` lists them. */
 export const flags = [
   {
     name: 'advertise',
@@ -214,7 +213,7 @@ function asksForHelp(name: string, next = '-'): boolean {
   return name === 'help' || (name === 'h' && next.startsWith('-'));
 }
 
-/** Takes the positional argument as -raftdir, unless it looks like a mistake: `leto status`, `-v true`, host:port. */
+/** Uses the positional argument as the data directory. Rejects likely mistakes: `leto status`, `-v true`, host:port. */
 function withFolder(values: FlagValues, words: readonly string[]): FlagValues {
   const [folder, another] = words;
   if (folder === undefined) return values;
@@ -242,7 +241,6 @@ export function parseSetting(name: string, text: string): string | null {
 export const flagNames: readonly FlagName[] = flags.map(({ name }) => name);
 const dashedNames = [...flagNames, 'help'].map((name) => `-${name}`);
 
-/** Returns the default value of a flag; empty when it has none. */
 export function defaultValueOf(name: FlagName): string {
   const flag: Flag | undefined = flags.find((known) => known.name === name);
   return flag?.defaultValue ?? '';

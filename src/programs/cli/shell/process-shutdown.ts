@@ -59,7 +59,7 @@ export class ProcessShutdown {
     this.#controller.abort();
   }
 
-  /** Resolves when the target has closed. Closes it by force after two or more requests. */
+  /** Closes the cluster or node: gracefully, or by force if shutdown was requested more than once. */
   async stop(): Promise<void> {
     if (this.#requestCount === 0) this.request();
     await this.#target?.close({ force: this.#requestCount > 1 });

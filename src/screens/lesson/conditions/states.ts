@@ -1,4 +1,4 @@
-/** Lesson conditions about nodes, links, disks and time, and about events since the step began. */
+/** Conditions that a lesson step can check, such as `n1 is dead`: on nodes, links, disks, time and recent events. */
 
 import type { ClusterEvent, NodeId } from '../../../core/control/index.js';
 import { speedText } from '../../../core/control/index.js';
@@ -74,7 +74,7 @@ function readEvent(scene: LessonScene, type = '', name = ''): Finding {
   return { holds, text: textOfEvents(found, type) };
 }
 
-/** Returns each node's latest event of the given type since the step began. */
+/** Returns each node's latest event of the given type since the current lesson step began. */
 function latestEvents(
   scene: LessonScene,
   type: string,

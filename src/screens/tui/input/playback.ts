@@ -35,7 +35,7 @@ export function isViewOnly(action: KeyAction): boolean {
   return viewOnlyActions.has(action);
 }
 
-/** Returns the decision for a key while a recording is played. */
+/** Handles a key press while a recording is replayed. Keys that would change the cluster are refused. */
 export function decideInPlayback(
   key: string,
   ui: UiState,

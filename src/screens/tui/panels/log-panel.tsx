@@ -60,7 +60,7 @@ interface LogLayout extends ReturnType<typeof logLabels> {
   readonly numbers: readonly string[];
 }
 
-/** The marks drawn between log cells: matchIndex after its entry, and the others before theirs. */
+/** The symbols between log cells. matchIndex is drawn after its entry; nextIndex and `dropped` before theirs. */
 const glyphs: Readonly<Record<LogMark, string>> = { dropped: '×', nextIndex: '▸', matchIndex: '•' };
 
 /** The minimum width at which the headings read `matchIndex` and `nextIndex` instead of `match` and `next`. */
@@ -76,7 +76,7 @@ export function logLayoutOf({ view, ui, playback }: Scene, columns: number): Log
   const headings = [`${glyphs.matchIndex}match${suffix}`, ` ${glyphs.nextIndex}next${suffix}`];
   const numbers = view.nodes.length > 1 ? headings : [];
   const width = columns - indent - numbers.join('').length;
-  // The narrowest cell: a gap, the term's digits and two border characters.
+  // The minimum width of a log entry on screen: a one-column gap, the digits of its term, and two borders.
   const cell = digits + 3;
   // Recordings contain hardly any command text, so reserve no room for it.
   const usualChars = playback === undefined ? commandChars : 0;
@@ -184,8 +184,8 @@ function nodeLine(
 }
 
 /**
- * Picks the single symbol between two log entries: a dropped entry wins over nextIndex, and that over matchIndex.
- * Hiding either index loses nothing, because both also appear as numbers at the end of the row.
+ * Picks the one symbol that fits between two log cells. In order of priority, it marks a dropped entry, nextIndex or
+ * matchIndex. Hiding either index loses nothing, because both also appear as numbers at the end of the row.
  */
 function gapOf(before: readonly LogMark[], after: readonly LogMark[]): Span {
   if (after.includes('dropped')) return { text: glyphs.dropped, tone: 'alert' };

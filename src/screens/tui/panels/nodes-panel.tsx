@@ -40,7 +40,8 @@ export const nodesPanel: Panel = {
   priority: 4,
   heights: (scene, columns) => {
     const table = 1 + scene.view.nodes.length;
-    // Panels grow one listed height at a time. Repeat `table`, so that others grow before crash messages do.
+    // The layout hands out spare rows in rounds, moving each panel to its next listed height. Listing `table` twice
+    // skips a round, so other panels grow before this one gets rows for long crash messages.
     return [table, table, nodeLines(scene, columns, reasonLinesMax).length];
   },
   Show: NodesPanel,
@@ -235,7 +236,7 @@ const faults: NodeColumn = {
 
 const indexes = (width: number) => [last(width), commit(width), applied(width)];
 
-/** The column sets of the nodes table, widest first. Each starts with id and state, which crashed nodes show too. */
+/** Alternative columns for the nodes table, widest first. Id and state must lead: a crashed node shows only those. */
 const columnLayouts: readonly (readonly NodeColumn[])[] = [
   [
     ...[id, state, role, leader, term, vote, timer(16), ...indexes(8)],

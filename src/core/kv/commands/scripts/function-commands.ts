@@ -94,7 +94,7 @@ function runCall(
   const neverWrites = flags.includes('no-writes');
   if (isReadOnly && !neverWrites)
     return refuseCommand('ERR Can not execute a script with write flag using *_ro command.');
-  // `runCount` is replicated state, so a read-only call must not increment it.
+  // `runCount`, which seeds a script's random numbers, is replicated, so a read-only call must not increment it.
   if (!isReadOnly) store.scripts.runCount += 1;
   const seed = isReadOnly ? nowMs : store.scripts.runCount;
   const call = { keys: words.slice(0, count), args: words.slice(count), seed };

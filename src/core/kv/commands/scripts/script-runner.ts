@@ -41,7 +41,7 @@ export class ScriptRunner {
   load(store: Store, body: ByteString): Script | Reply {
     const script = this.#compile(body);
     const isWarm = !('type' in script) && store.scripts.isRecent(script.sha, warmBytesMax);
-    // The shebang is parsed on every call, so even a cached script is charged for it.
+    // The shebang line is parsed on every call, so it counts toward the command's cost even if the script is cached.
     const header = body.startsWith('#!') ? body.slice(0, body.indexOf('\n')) : '';
     chargeCompiling(store, isWarm ? header : body);
     return script;

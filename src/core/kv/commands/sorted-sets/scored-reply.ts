@@ -1,4 +1,4 @@
-/** The replies that show members of sorted sets. */
+/** Builds the replies that contain members and scores of sorted sets, as for ZRANGE and ZSCORE. */
 
 import { arrayReply, bulkReply, doubleReply, nullReply, type Reply } from '../../../base/index.js';
 import { formatDouble } from '../../numbers/doubles.js';

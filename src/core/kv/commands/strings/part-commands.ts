@@ -51,7 +51,8 @@ function runGetRange(
   const start = positionOf(from);
   const count = Math.max(0, Math.min(length, positionOf(to) + 1) - start);
   const part = readBitmapBytes(store, key, start, count);
-  // Copy the slice, or a reply kept by a session or script would pin the whole value. Chunks are too small to matter.
+  // In V8 a substring keeps its whole parent alive, and a session or script may retain this reply, so copy it. A value
+  // stored in chunks needs no copy, because only small chunks would be kept alive.
   const isView = count < length && typeof store.value(key) === 'string';
   return bulkReply(isView ? copiedSlice(part, 0, count) : part);
 }

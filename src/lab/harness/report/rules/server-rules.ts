@@ -13,7 +13,7 @@ function unsaved(turn: LabTurn): string | null {
   if (sent.length > 0 && after.votedFor !== null && disk.votedFor !== after.votedFor) {
     return `votedFor (${after.votedFor})`;
   }
-  // A leader may send entries before it has persisted them, as long as it does not count its own copy.
+  // Entries must be on disk before a node acknowledges or commits them. A leader may send them earlier.
   const needed = acceptsEntries(turn)
     ? log.length
     : after.commitIndex > before.commitIndex
@@ -72,7 +72,8 @@ export const serverRules: readonly PaperRule[] = [
     section: '5.3',
     check: ({ input: { body }, before, after }) =>
       after.commitIndex < before.commitIndex &&
-      // Exempt min(leaderCommit, last new index), which harmlessly lowers commitIndex on a truncated AppendEntries.
+      // Allow one harmless case: Figure 2 sets commitIndex to min(leaderCommit, index of last new entry), which lowers
+      // it when an AppendEntries ends before the follower's commitIndex.
       !(body.type === 'AppendEntries' && body.leaderCommit > before.commitIndex) &&
       `lowered its commitIndex from ${before.commitIndex} to ${after.commitIndex}`,
   },

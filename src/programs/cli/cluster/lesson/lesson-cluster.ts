@@ -45,7 +45,7 @@ export function toLessonCluster(host: LessonHost, signal: AbortSignal): LessonCl
   };
 }
 
-/** Returns null when the node has been killed or paused in the meantime. */
+/** Fetches a node's log entries and key-value pairs. Returns null if the node is dead or paused. */
 async function readContents(cluster: LocalCluster, node: NodeId): Promise<NodeContents | null> {
   try {
     const [{ entries }, { pairs }] = await Promise.all([

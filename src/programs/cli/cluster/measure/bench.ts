@@ -12,7 +12,6 @@ import { type BenchReport, benchText } from './bench-report.js';
 import { ProgressBar } from './progress-bar.js';
 import { SavedFigures } from './saved-figures.js';
 
-/** The options of `bench` as they come from the command line. */
 export interface BenchFlags {
   readonly seconds: number;
   readonly rounds: number;
@@ -51,7 +50,7 @@ async function measure(
   shutdown.setTarget(cluster);
   const checked = cluster;
   await untilFirstWrite(checked, shutdown.signal);
-  // performance.now() counts from the start of the process.
+  // The time from process start to the first write: performance.now() is 0 when the process starts.
   const firstWriteMs = Math.round(performance.now());
   const idleBytes = process.memoryUsage.rss();
   const bar = new ProgressBar(process.stderr);

@@ -11,7 +11,6 @@ import { encodeAs } from '../../../../node/platform/index.js';
 
 const chunkBytes = 256 * 1024;
 
-/** An open file, and how its text is stored. */
 interface LineFile {
   readonly descriptor: number;
   readonly encoding: TextEncoding;

@@ -4,7 +4,7 @@ import { reportPage, summarize } from '../../../../screens/report/index.js';
 import type { PageDocument } from '../../../../screens/web/index.js';
 import { openRecording } from './open-recording.js';
 
-/** @throws {LetoError} the errors of `openRecording` */
+/** @throws {LetoError} if `file` is unreadable, damaged, or not a recording that this version can read */
 export async function reportOf(file: string): Promise<PageDocument> {
   const recording = openRecording(file);
   try {

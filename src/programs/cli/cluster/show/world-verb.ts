@@ -51,7 +51,7 @@ async function showWorld(flags: WorldFlags, command: Command): Promise<void> {
     return serveDocument(served, { json: options.json, open });
   }
   const file = preparedFile(out);
-  // Write the linked page of Raft challenges only next to an index.html. Any other file may be shared on its own.
+  // An index.html implies a site, so the Raft challenges page is written beside it. Other files must work on their own.
   if (basename(file) !== 'index.html') {
     return writePage(pageDocument(lessons, baseUrl).html, { out: file, force }, options);
   }

@@ -39,9 +39,9 @@ export function addDisplayOptions(command: Command): Command {
 }
 
 interface Hosting<Cluster> {
-  /** Starts the cluster, whose name is already reserved. May call `whileLoading` to preload the UI meanwhile. */
+  /** Starts the cluster; its name is already reserved. Calling `whileLoading` loads the terminal UI in parallel. */
   start(whileLoading: () => void, shutdown: AbortSignal): Promise<Cluster>;
-  /** Announces readiness and the web UI URLs (`pageLines`) while the UI runs. A rejection stops the cluster. */
+  /** Tells the user that the cluster is ready, and its web URLs, while the UI runs. A rejection stops the cluster. */
   announce(cluster: Cluster, pageLines: readonly string[]): Promise<void>;
   readonly access: ClientAccess;
 }

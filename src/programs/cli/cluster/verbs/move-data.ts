@@ -26,7 +26,10 @@ import type { GlobalOptions } from './verb.js';
 
 type Direction = 'export' | 'import';
 
-/** @throws {LetoError} LETO_TRANSFER_FAILED, LETO_BAD_OPTION, and the errors of files and of finding a cluster */
+/**
+ * Runs `export` or `import`. `text` is the file path or Redis URL to copy to or from.
+ * @throws {LetoError} LETO_TRANSFER_FAILED, LETO_BAD_OPTION; other codes if the file or the cluster cannot be opened
+ */
 export async function moveData(
   direction: Direction,
   text: string,

@@ -16,7 +16,7 @@ interface Exchange {
   readonly number: number;
   /** The command as displayed, prefixed with its node. */
   readonly command: string;
-  /** Null while the node has not answered. */
+  /** The node's reply as lines of text, or null until it arrives. */
   readonly lines: readonly string[] | null;
   readonly isFailure: boolean;
 }

@@ -27,7 +27,7 @@ interface HeaderProps {
 export function Header(props: HeaderProps): ReactNode {
   const { view, nowMs, press, mayAct, isPlayed, children } = props;
   const status = toStatus(view, nowMs);
-  // Pretend that the clock runs, or stopping it would be reported as an outage. The time controls show that state.
+  // Pass speed 1, so that a clock stopped by the user is not shown as an outage. The speed controls already show it.
   const { isServing, text } = serviceOf({ ...status, speed: 1 }, view);
   const [leader = '', ...others] = describeLeader(status, view).split('; ');
   return (

@@ -1,4 +1,4 @@
-/** One node's log in the table of log-view.tsx. */
+/** A row of the web UI's log table (log-view.tsx), which shows one node's Raft log. */
 
 import type { ReactNode } from 'react';
 import {
@@ -67,7 +67,7 @@ function Cell(props: RowProps & LogBlock): ReactNode {
     >
       <button
         type="button"
-        // Keyboard users have the equivalent button in the column header.
+        // Keep log cells out of the tab order: the column header has a button that does the same.
         tabIndex={-1}
         title={`${titleOf(cell, column)}${command ? `: ${command}` : ''}`}
         disabled={!isFolded && !onOpen}

@@ -26,8 +26,9 @@ export function requestsOf({ nodes }: ClusterView): ShownRequest[] {
 }
 
 /**
- * Picks up to `linesMax` client requests to show. In priority order: the latest, the last acknowledged write (only with
- * `mayBeLost`), pending ones, answered ones. Returns them in send order, so that a reply never moves a line.
+ * Picks up to `linesMax` client requests to show. It prefers the latest, then the last acknowledged write if this
+ * cluster can lose such writes (`mayBeLost`), then pending requests, then answered ones. Returns them in send order, so
+ * that a request keeps its place on screen when its reply arrives.
  */
 export function chooseLines(
   requests: readonly ShownRequest[],
