@@ -14,19 +14,18 @@ export type RedisVersion = '7.0.0' | '7.2.0';
 
 export interface RuleSet {
   readonly number: number;
-  /** How many elements one command or transaction may look at. A visit takes about a microsecond. */
+  /** How many elements (list items, say) one command or transaction may process, at about a microsecond each. */
   readonly visitsMax: number;
-  /** The resource limits for one run of a script or function. */
   readonly scriptLimits: ScriptLimits;
   /** By how much one script may make the store larger, in bytes. */
   readonly grownBytesMax: number;
-  /** Whether limits also count bytes, not only elements: see size-estimates.ts, work-meter.ts and growth.ts. */
+  /** Whether a command's work limits count bytes as well as elements (size-estimates.ts, work-meter.ts, growth.ts). */
   readonly countsSizes: boolean;
   /** How much one script may publish, in bytes. */
   readonly publishedBytesMax: number;
   /** Whether the writes and messages of a script are undone when a limit ends it. */
   readonly undoesEndedScripts: boolean;
-  /** Commands that fail as unknown when a script calls them, so that old logs replay as they first ran. */
+  /** Commands that scripts could not yet call under these rules. They still fail, so old logs replay unchanged. */
   readonly unknownToScripts: readonly string[];
   /**
    * The version of Redis that scripts see. It decides whether ZRANK takes WITHSCORE, and which
@@ -35,7 +34,7 @@ export interface RuleSet {
   readonly redisVersion: RedisVersion;
 }
 
-/** The default, for a log or snapshot that specifies no rule set. */
+/** The original command limits and costs. They apply when a log or snapshot names no later version. */
 export const firstRuleSet: RuleSet = {
   number: 1,
   visitsMax: 2 ** 22,
@@ -61,7 +60,6 @@ const secondRuleSet: RuleSet = {
 
 const thirdRuleSet: RuleSet = { ...secondRuleSet, number: 3, redisVersion: '7.2.0' };
 
-/** All rule sets that this version supports, in ascending order. */
 export const allRuleSets: readonly RuleSet[] = [firstRuleSet, secondRuleSet, thirdRuleSet];
 
 /**

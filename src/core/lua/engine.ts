@@ -87,7 +87,6 @@ export class Engine {
     interpreter.meter.fixIds();
   }
 
-  /** Makes a table of functions and constants. */
   library(functions: Library, constants: Constants = {}): LuaTable {
     const table = this.interpreter.newTable();
     this.#define(table, functions);

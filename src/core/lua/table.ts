@@ -20,7 +20,7 @@ const arraySlotBytes = 8;
 const nodeBytes = 64;
 const tableBytes = 128;
 
-/** The steps charged to a script for each new table, to cover the time that V8's GC spends copying it. */
+/** What each new table counts towards a script's step limit, for the time that V8's GC spends copying it. */
 const collectingSteps = 3;
 
 /** Past this index, the exponential search for the table's length falls back to a linear scan. */
@@ -29,21 +29,21 @@ const searchedIndexMax = 2 ** 31 - 1;
 /** Hash parts up to this size are searched linearly; larger ones get a Map index. */
 const comparedNodesMax = 8;
 
-/** Length thresholds above which looking up a string key costs the script more, because V8 takes longer. */
+/** Past each of these lengths, looking up a string key uses more of a script's step limit, as V8 takes longer. */
 const shortKeyChars = 64;
 const freelyFoundChars = 256;
 const hashedCharsMax = 16_383;
 
-/** Hash parts larger than this overflow the CPU cache, so each lookup costs `cacheMissSteps` extra. */
+/** A table with more hash slots overflows the CPU cache, so a script is charged extra steps for each lookup. */
 const cachedNodesMax = 8192;
 const cacheMissSteps = 3;
 
-/** Following this many links of a collision chain costs one step. */
+/** A script is charged one execution step for following this many links of a hash collision chain. */
 const linksPerStep = 4;
 
 /** A slot of the hash part. It keeps its key after the value is set to nil, until it is reused or rehashed. */
 interface Node<Value> {
-  /** `undefined` while the node is free. */
+  /** `undefined` while this hash slot is unused. */
   key: Value | undefined;
   value: Value | undefined;
   hash: number;
@@ -62,11 +62,11 @@ export class Table<Value> {
   /** The hash part. Its length is 0 or a power of 2. */
   #nodes: Node<Value>[] = [];
   /**
-   * Maps keys to nodes in a large hash part. Numbers are excluded: V8 hashes them without a random seed, so a script
-   * could cause unmetered collisions. Stale keys are not deleted, because V8 scans deleted entries too.
+   * Speeds up key lookups in a large table. It omits numeric keys: V8 hashes them without a random seed, so a script
+   * could cause collisions that it is not charged for. Removed keys stay in it, as V8 scans deleted entries anyway.
    */
   #index: Map<Value, Node<Value>> | null = null;
-  /** Nodes at this index and above are in use. The search for a free node moves downward from here. */
+  /** Hash slots at this index and above are in use. The search for a free slot moves downward from here. */
   #firstTaken = 0;
 
   /** `arraySize` and `nodeCount` preallocate the array part and the hash part. */
@@ -213,7 +213,7 @@ export class Table<Value> {
     if (count >= linksPerStep) this.#meter.surcharge(Math.floor(count / linksPerStep));
   }
 
-  /** Adds a hash node to the key lookup Map. Rebuilds the Map once stale keys make it twice the node count. */
+  /** Adds a slot to the Map that speeds up lookups. Removed keys linger there, so it is rebuilt when too large. */
   #addToIndex(node: Node<Value>): void {
     const index = this.#index;
     if (index === null || typeof node.key === 'number') return;
@@ -223,7 +223,10 @@ export class Table<Value> {
     for (const each of this.#nodes) if (each.key !== undefined) this.#addToIndex(each);
   }
 
-  /** Charges for a long key. V8 hashes every character, or for very long keys compares all keys of that length. */
+  /**
+   * Charges the script execution steps for looking up a long string key. V8 hashes every character of it or, if it is
+   * very long, compares it with all keys of the same length.
+   */
   #spendSearch(chars: number): void {
     const comparedCount = chars > hashedCharsMax ? this.#nodes.length : 1;
     if (chars > freelyFoundChars) this.#meter.spendSteps(comparedCount * (chars >> 6));
@@ -236,7 +239,7 @@ export class Table<Value> {
     return this.#nodes[isPower ? hash & (length - 1) : hash % ((length - 1) | 1)] as Node<Value>;
   }
 
-  /** Inserts a new key using Brent's variation: a colliding node is moved away unless it is in its main position. */
+  /** Inserts a new key. If its slot holds a key that hashes elsewhere, that key is moved (Brent's variation). */
   #add(key: Value, value: Value | undefined): void {
     this.#meter.spendSteps(4);
     const hash = hashOf(key);

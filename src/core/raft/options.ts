@@ -19,7 +19,7 @@ export interface RaftOptions {
   readonly preVote: boolean;
   /** A leader without a majority steps down (6.2), and nodes refuse votes while they hear from a leader (4.2.3). */
   readonly checkQuorum: boolean;
-  /** A lost connection to the leader counts as an election timeout. */
+  /** If true, a follower treats a lost connection to its leader as an election timeout. */
   readonly fastFailover: boolean;
   /**
    * Makes this node campaign immediately in term 0, and announce its first commit without waiting for a heartbeat. Set
@@ -34,7 +34,7 @@ export interface RaftOptions {
   readonly sendBytesPerTurnMax: number;
   /** The number of AppendEntries in flight to one peer at which the leader waits for replies (10.2.2). */
   readonly inflightMessagesMax: number;
-  /** The size of the entries in flight to one peer before the leader waits for replies. */
+  /** The leader stops sending entries to a peer while this many bytes of them are unacknowledged. */
   readonly inflightBytesMax: number;
   /** The maximum size of the entries in one disk write. A single larger entry is still written, alone. */
   readonly persistBytesMax: number;
@@ -43,13 +43,13 @@ export interface RaftOptions {
   /** The maximum size of the committed entries returned by one `drainReady`. A larger entry is returned alone. */
   readonly applyBytesMax: number;
   /**
-   * Roughly this many bytes of the entries that all members hold stay in memory, for inspection. Older entries are
-   * evicted once they are applied and on the disk, although no snapshot covers them yet (see log-eviction.ts).
+   * Roughly how many bytes of recent log entries stay in memory for users to inspect, though no member needs them.
+   * Older ones are evicted once applied and on disk, even if no snapshot covers them yet (see log-eviction.ts).
    */
   readonly shownBytesMin: number;
   /**
-   * Applied entries are first evicted from memory when they exceed this many bytes. Above this size, a follower also
-   * evicts entries that lagging peers still lack.
+   * The whole log stays in memory until its applied entries exceed this many bytes. Whenever they do, a follower evicts
+   * even entries that lagging peers still lack.
    */
   readonly evictLogBytesMin: number;
   /** The bytes of applied entries kept when the log is trimmed, so that a slightly lagging peer needs no snapshot. */
@@ -61,7 +61,7 @@ export interface RaftOptions {
    * exceed `snapshotChunksInflightMax`.
    */
   readonly snapshotChunksPerWriteMax: number;
-  /** The chunks in flight to one peer before the leader waits for replies. */
+  /** The maximum number of snapshot chunks that the leader has sent to one peer without an acknowledgement. */
   readonly snapshotChunksInflightMax: number;
   /** The in-memory log size at which a leader refuses commands, because snapshots are not keeping up. */
   readonly logBytesMax: number;
@@ -69,9 +69,9 @@ export interface RaftOptions {
   readonly promotionLagEntriesMax: number;
   /** The size of the uncommitted entries at which a leader refuses commands. */
   readonly uncommittedBytesMax: number;
-  /** The number of reads, or batches of reads, that may wait for a heartbeat round. */
+  /** How many reads, or batches of reads, may wait for the leader to confirm its leadership by heartbeats. */
   readonly readsWaitingMax: number;
-  /** The number of messages that may wait for the disk. Beyond it the oldest is dropped. */
+  /** How many outgoing messages may wait for a disk write to be synced. Beyond that, the oldest is dropped. */
   readonly outboxMessagesMax: number;
   /** The seed of all random choices. Every incarnation of a node needs a different one. */
   readonly prngSeed: number;

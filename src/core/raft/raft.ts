@@ -200,7 +200,7 @@ export class Raft {
   }
 
   /**
-   * Asks for the index that a read must wait for. The result is in a later `Ready.readResults`.
+   * Asks which log index must be applied before a linearizable read (6.4). A later `Ready.readResults` has the answer.
    * @example raft.requestRead(1, 'round');
    */
   requestRead(readId: number, proof: LeadershipProof): void {
@@ -224,7 +224,7 @@ export class Raft {
   }
 
   /**
-   * Starts a transfer to `target` (3.10). Returns false when this is not possible.
+   * Starts transferring leadership to `target` (3.10). Returns false when this is not possible.
    * @example const hasBegun = raft.transferLeadership(nodeId('n2'));
    */
   transferLeadership(target: NodeId): boolean {
@@ -275,7 +275,7 @@ export class Raft {
   }
 
   /**
-   * Removes and returns received chunks of a leader's snapshot, in order; 0 starts a new one.
+   * Removes and returns the snapshot chunks received from the leader, in order. Chunk number 0 begins a new snapshot.
    * @example const texts = raft.takeReceivedChunks().map(({ data }) => data);
    */
   takeReceivedChunks(): readonly SnapshotChunk[] {
@@ -284,7 +284,7 @@ export class Raft {
   }
 
   /**
-   * Returns true once after a received snapshot was installed and must replace the state.
+   * Returns true once after a leader's snapshot was installed. The caller must then restore its state machine from it.
    * @example const mustRestore = raft.takeHasInstalledSnapshot();
    */
   takeHasInstalledSnapshot(): boolean {

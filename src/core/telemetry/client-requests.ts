@@ -13,7 +13,7 @@ import { describeRequest, hiddenText, keysAmong } from './log-lines.js';
 const followedMax = 1000;
 /** How many of the most recently answered requests are kept as candidates for display. */
 const answersKeptMax = 16;
-/** How many requests of each kind a sample shows. */
+/** How many pending and how many answered client requests a node reports for display. */
 const notesMax = { waiting: 4, answered: 4 } as const;
 const commandCharsMax = 60;
 const replyCharsMax = 40;
@@ -36,7 +36,7 @@ export class ClientRequests {
   #answeredNotes: readonly RequestNote[] = [];
   #hasChanged = false;
 
-  /** `takeOrder` returns increasing sequence numbers that are comparable across nodes. */
+  /** `takeOrder` returns increasing numbers, by which requests to different nodes can be put in order. */
   constructor(takeOrder: () => number, hideValues: boolean) {
     this.#takeOrder = takeOrder;
     this.#hideValues = hideValues;
@@ -58,7 +58,7 @@ export class ClientRequests {
     this.#hasChanged = true;
   }
 
-  /** Returns null when nothing has changed since the last sample. */
+  /** Returns the latest pending and answered requests for display, or null if unchanged since the last call. */
   takeSample(): RequestSample | null {
     if (!this.#hasChanged) return null;
     this.#hasChanged = false;

@@ -36,7 +36,7 @@ interface ClientRequest extends Request {
   readonly client: Request['client'] & { readonly port: number };
 }
 
-/** Only this many commands of each batch of new entries are recorded as text, because formatting is expensive. */
+/** Of each batch of new log entries, only this many have their command saved as text, as formatting is slow. */
 const commandsPerTurnMax = 4;
 
 export class LedgerWriter {
@@ -72,7 +72,10 @@ export class LedgerWriter {
     this.#snapshot = snapshot.index;
   }
 
-  /** Records what a batch of inputs did to the log. Call it before sending anything, as the node may be killed. */
+  /**
+   * Records how a batch of inputs changed the log. Call it before sending messages or replies, so that the history
+   * covers everything that others saw even if the node is then killed.
+   */
   turnTaken(replica: Replica, { answers, dropped, events, uncertain }: Effects): void {
     const { raftState: raft } = replica;
     const atMs = this.#nowMs();
@@ -167,7 +170,7 @@ export class LedgerWriter {
   }
 }
 
-/** True for the reply of an executed command. UNCERTAIN is recorded separately, and a refusal has no log entry. */
+/** True if the command ran and has a Redis reply. False if it was refused, or its outcome is unknown. */
 function isReply(outcome: Outcome): outcome is Extract<Outcome, { readonly type: ReplyKind }> {
   const { type } = outcome;
   if (type === 'uncertain') return false;

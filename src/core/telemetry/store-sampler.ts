@@ -7,7 +7,7 @@ import { shownPairOf } from './find-keys.js';
 import { entriesBetween, hiddenText, keysOfEntry } from './log-lines.js';
 
 const sampledKeysMax = 8;
-/** How many of the latest applied entries are searched for keys. */
+/** How many of the latest applied log entries are searched for recently written keys to display. */
 const recentEntriesMax = 16;
 /** A store with more keys than this is not scanned; only keys from recent entries are shown. */
 const scannedKeysMax = 256;
@@ -21,7 +21,7 @@ export class StoreSampler {
     this.#hideValues = hideValues;
   }
 
-  /** Returns null when the keys have not changed since the last sample. */
+  /** Returns a few keys and values for display, or null if the store is unchanged since the last call. */
   takeSample({ raftState: raft, machine: { store } }: Replica): StoreSample | null {
     const { size: count, digest } = store;
     const state = `${count} ${digest}`;

@@ -8,7 +8,7 @@ import { checkOptionNames, type DiskFault, type Intent } from '../../core/contro
 
 /** The ids of the nodes that a call affected, such as the node that was `leader`. */
 export interface MetNodes {
-  /** Empty for calls that change links or time, because they affect no single node. */
+  /** The ids of the affected nodes. Empty for actions on links or on the clock, such as `cut` or `speed`. */
   readonly nodes: readonly string[];
 }
 

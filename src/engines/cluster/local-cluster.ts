@@ -34,7 +34,7 @@ import type { Threads } from './threads/threads.js';
 import { waitUntil } from './wait-until.js';
 import { sharedNowMs } from './watch/board.js';
 
-/** The scripts that threads run. They are the bundled builds even in tests, because those load much faster. */
+/** The entry scripts of the workers. Even tests use these bundled builds, because they load much faster. */
 const defaultThreads: Threads = {
   node: packageFile('dist/app/node/worker.js'),
   disk: packageFile('dist/app/storage/disk-worker.js'),
@@ -47,7 +47,6 @@ const engineStarts = { raft: startSupervisor, sentinel: startSentinelEngine };
 const readyMsMaxDefault = 30_000;
 
 interface DispatchedIntent {
-  /** The ids of the affected nodes. */
   readonly nodes: readonly string[];
   /** Reverts the injected fault, regardless of later actions. Null when the intent injected no fault. */
   readonly undo: (() => Promise<void>) | null;
@@ -70,7 +69,7 @@ export class LocalCluster extends ClusterVerbs implements HostedCluster {
     this.#planner = new Planner(engine.board, engine.stateOf);
   }
 
-  /** Wraps an engine that is already running. */
+  /** Creates a cluster object for nodes that `engine` has already started. */
   static on(engine: ClusterEngine): LocalCluster {
     return new LocalCluster(engine);
   }
@@ -145,7 +144,7 @@ export class LocalCluster extends ClusterVerbs implements HostedCluster {
     return (await this.dispatchFault(intent)).nodes;
   }
 
-  /** Like `dispatch`, but also returns a function that reverts the injected fault. */
+  /** Executes an action such as a kill. Returns the affected nodes and, for a fault, a function that reverts it. */
   async dispatchFault(given: Intent): Promise<DispatchedIntent> {
     this.#engine.board.checkOpen();
     const plan = this.#planner.plan(given);

@@ -52,7 +52,7 @@ export async function forceFailover(target: RedisHost, context: FailoverContext)
   }
 }
 
-/** Requires a running target that reaches a majority. Forcing a failover in a minority would create a second master. */
+/** Throws unless the future master runs and reaches a majority. A failover in a minority would make two masters. */
 function checkTarget({ id, state }: RedisHost, hasMajority: boolean): void {
   const refuse = (why: string) => new LetoError('LETO_NODE_STATE', `can't transfer: ${id} ${why}`);
   if (state !== 'running')
@@ -60,7 +60,7 @@ function checkTarget({ id, state }: RedisHost, hasMajority: boolean): void {
   if (!hasMajority) throw refuse('reaches no majority; heal the links, or restart a node');
 }
 
-/** Sets `replica-priority`, also in the config file, where a promotion may have saved our temporary value. */
+/** Sets `replica-priority` and rewrites the config file, where a failover may have saved the previous value. */
 async function setPriority(host: RedisHost, priority: string): Promise<boolean> {
   const commands = [
     ['CONFIG', 'SET', 'replica-priority', priority],

@@ -1,4 +1,4 @@
-/** Lists the keys of a server's first database, for the screens and for lessons. */
+/** Lists the keys in database 0 of a real Redis server, for the UIs and for lessons. */
 
 import { LetoError, printable } from '../../core/base/index.js';
 import { foundCharsMax, type KeysAnswer } from '../../core/control/index.js';

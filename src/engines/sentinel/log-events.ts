@@ -2,7 +2,7 @@
 
 import type { NodeId } from '../../core/control/index.js';
 
-/** Describes a log line in words. `own` logged it, and `nodes` are those whose addresses appear in it, in order. */
+/** Explains a Sentinel log line. `own` is the node that logged it, and `nodes` are those it mentions, in order. */
 type Sentence = (own: NodeId, nodes: readonly string[]) => string;
 
 const sentences: readonly (readonly [RegExp, Sentence])[] = [

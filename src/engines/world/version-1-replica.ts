@@ -11,9 +11,9 @@ import { type Input, Replica } from '../../core/replica/index.js';
 const leadMsMax = 500;
 
 export class Version1Replica extends Replica {
-  /** Anchors the log clock, by which keys expire: it read `logTimeMs` when the node's own clock read `atMs`. */
+  /** The key-expiry clock showed `logTimeMs` at local time `atMs`. Later readings are extrapolated from this. */
   #reading = { logTimeMs: this.machine.logTimeMs, atMs: this.raftState.nowMs };
-  /** The last AppendEntries: its arrival time, the leader's key-expiry clock in it, and ours just before it. */
+  /** When the last AppendEntries arrived, and what the leader's and this node's key-expiry clocks showed then. */
   #heard = { atMs: Number.NEGATIVE_INFINITY, leaderMs: 0, ownMs: 0 };
 
   override get logTimeMs(): number {

@@ -31,7 +31,7 @@ interface ClusterSettings {
 interface ClusterListener {
   /** Called before the node's effects (messages, replies, disk writes) are carried out. */
   turnTaken(node: WorldNode, effects: Effects): void;
-  /** Called after the node's messages have been sent. */
+  /** Called after a node has handled a batch of inputs and sent the resulting messages. */
   turnEnded(effects: Effects): void;
   /** Called when the replica throws or its disk fails. */
   crashed(node: WorldNode, error: ErrorData): void;
@@ -43,7 +43,7 @@ const diskMs = { min: 0.5, max: 1.5 } as const;
 /** If a node's next deadline has already passed, its timers are scheduled to run after this delay. */
 const overdueMs = 1;
 
-/** The smallest amount by which the clock is moved while the simulation is stopped. */
+/** The smallest clock step of a stopped simulation, and how far it stays short of the next message or timer. */
 const instantMs = 0.001;
 
 type WorldEvent = Scheduled<WorldNode, string>;
@@ -223,14 +223,14 @@ export class WorldCluster extends VirtualCluster<WorldNode> {
     }
   }
 
-  /** Only reschedules if the deadline has moved. Skips a paused node, whose timers `resume` checks. */
+  /** Fires a node's timers if due, or else schedules another check. A paused node is checked when it resumes. */
   protected override tick(node: WorldNode, replica: Replica): void {
     if (node.isPaused) return;
     if (replica.nextDeadlineMs <= this.nowMs) super.tick(node, replica);
     else this.scheduleTick(node, replica);
   }
 
-  /** Schedules a timer check at the next deadline, unless an earlier check is pending, which will do so itself. */
+  /** Schedules a check of the node's timers, unless an earlier one is pending: each check schedules the next. */
   protected override scheduleTick(node: WorldNode, { nextDeadlineMs }: Replica): void {
     const atMs = nextDeadlineMs > this.nowMs ? nextDeadlineMs : this.nowMs + overdueMs;
     if (atMs >= node.tickAtMs || atMs === Number.POSITIVE_INFINITY) return;

@@ -11,14 +11,14 @@ import type { OpenRequest, WorldConnection } from './world-request.js';
 export class WorldNode extends VirtualNode {
   readonly ledger = new Ledger();
   readonly diskPrng: Prng;
-  /** The telemetry of the current incarnation. Null while the node is dead. */
+  /** Collects what the UIs show about this node since its last start. Null while the node is dead. */
   telemetry: LifeTelemetry | null = null;
   isPaused = false;
   /** The connection that all clients share. It is dropped when the node dies. */
   connection: WorldConnection | null = null;
   readonly openRequests = new Set<OpenRequest>();
   #diskFault: DiskFault = { type: 'ok' };
-  /** The data that is really durable while the disk lies about fsync. Null without that fault. */
+  /** What would survive a power loss while the disk fakes fsync (the `lying` fault). Null without that fault. */
   #written: MemoryDisk | null = null;
 
   constructor(index: number, configuration: Configuration, seed: number) {
@@ -35,14 +35,14 @@ export class WorldNode extends VirtualNode {
     return this.#diskFault;
   }
 
-  /** Ending the `lying` fault, in which the disk fakes fsync, makes all writes so far durable. */
+  /** Sets the injected disk fault. Ending `lying`, in which fsync is faked, makes all writes so far durable. */
   set diskFault(fault: DiskFault) {
     this.#diskFault = fault;
     if (fault.type === 'lying') this.#written ??= this.disk.copy();
     else this.#written = null;
   }
 
-  /** A write in progress still completes, because the disk outlives the node. */
+  /** Kills the node. A disk write in progress still completes, because the disk outlives the node. */
   override die(): void {
     if (this.disk.writing) this.disk.finish();
     super.die();

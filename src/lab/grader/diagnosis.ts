@@ -1,4 +1,4 @@
-/** Turns a failed run into the failure to report, by reproducing it on fresh processes and then shrinking it. */
+/** Prepares a failed test of a student's Raft for reporting: reproduces it on fresh processes, then minimizes it. */
 
 import {
   explainTrace,
@@ -13,7 +13,10 @@ import { divergentExchanges } from './nondeterminism.js';
 import type { ProgramSets } from './program-sets.js';
 import { type Exchange, runOfExchanges, transcribed } from './transcript.js';
 
-/** Cuts a run off at its first violation, without shrinking. A program fault, such as a crash, takes priority. */
+/**
+ * Returns a test run up to its first violation, or null if it passed. A fault of the student's program, such as a
+ * crash, is reported in preference to a broken Raft guarantee. The steps are not minimized.
+ */
 export function failureOfRun({ trace, records: all, harms }: JudgedRun): LabFailure | null {
   const harm = harms.find(({ guarantee }) => guarantee === 'program') ?? harms[0];
   if (!harm) return null;
@@ -27,7 +30,7 @@ export function faultOfFailure({ records }: LabFailure): ProgramFault['fault'] |
   return records.at(-1)?.turns.find(({ fault }) => fault)?.fault?.fault ?? null;
 }
 
-/** Returns the failure to report for a recorded run of `trace`, or null if the run is reproducible and correct. */
+/** Reruns a recorded test of a student's nodes. Returns the failure to report, or null if it passes reproducibly. */
 export async function diagnose(
   sets: ProgramSets,
   trace: LabTrace,
@@ -35,7 +38,7 @@ export async function diagnose(
 ): Promise<LabFailure | null> {
   const divergent = await divergentExchanges(sets, exchanges);
   const found = failureOfRun(runOfExchanges(trace, divergent ?? exchanges));
-  // Hangs are not shrunk, because every attempt would wait for the full timeout.
+  // Do not search for a shorter reproduction of a hang, because every attempt would wait for the full timeout.
   if (divergent || !found || faultOfFailure(found) === 'hang') return found;
   return (await shrunkFailure(sets, trace)) ?? found;
 }

@@ -3,7 +3,7 @@
 import { isWindows } from './system.js';
 
 /**
- * True where locking a file means opening it without sharing. There, opening the file tests the lock and also keeps
- * others from taking it. Other systems use a POSIX lock, which Node cannot take.
+ * True on systems where LevelDB locks a file by opening it exclusively. There, opening the file from Node both tests
+ * the lock and keeps others from taking it. Other systems use a POSIX lock, which Node cannot take.
  */
 export const locksByOpening = isWindows;

@@ -10,7 +10,7 @@ import { badOption } from '../../core/base/index.js';
 import { isClutter } from './clutter.js';
 
 export interface PathCare {
-  /** Gets the warning when `~` is not expanded because the literal path holds data. Default: `process.emitWarning`. */
+  /** Called with a warning if a folder literally named `~` holds data and is used. Default: `process.emitWarning`. */
   readonly warn?: (message: string) => void;
   /** True when a path holds something worth keeping. The default is a file, or a folder that is not empty. */
   readonly isInUse?: (path: string) => boolean;
@@ -37,7 +37,6 @@ export function expandHome(path: string): string {
   return join(home, path.slice(prefix.length).replaceAll('\\', sep));
 }
 
-/** Returns the current user's home folder, or null if there is none. */
 export function homeOfUser(): string | null {
   try {
     return homedir() || null;
@@ -65,7 +64,7 @@ export function choosePath(literal: string, intended: string, care: PathCare = {
   );
 }
 
-/** If the unexpanded path is in use, warns with `advice` and returns it as an absolute path. Otherwise null. */
+/** If `literal`, a path with `~` unexpanded, holds data, warns and returns it as an absolute path. Else null. */
 export function keepIfInUse(literal: string, advice: string, care: PathCare): string | null {
   const { warn = (message) => process.emitWarning(message), isInUse = holdsAnything } = care;
   const kept = resolve(literal);

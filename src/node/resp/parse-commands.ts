@@ -7,7 +7,7 @@
 import Parser from 'redis-parser';
 import { assert, type ByteString } from '../../core/base/index.js';
 
-/** The words of a command. Null for an array with a negative count. */
+/** A command's name and arguments. Null if the client sent a RESP array of negative length, such as `*-1`. */
 type Words = readonly ByteString[] | null;
 
 let parsed: Words[] = [];

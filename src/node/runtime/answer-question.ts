@@ -26,7 +26,7 @@ export async function answerQuestion(
 /** How long a key search may run before it yields to the event loop. */
 const sliceMsMax = 2;
 
-/** Runs `findKeys` in time slices, so that searching a large store does not block the node. */
+/** Finds up to `max` keys with `prefix`. Yields to the event loop, so a large store does not block the node. */
 export async function searchKeys(
   store: Store,
   prefix: ByteString,

@@ -80,7 +80,7 @@ async function readBack(file: string, temporaryPath: string): Promise<void> {
         `${file} was not written, because it could not be checked: ${reason}`,
       );
     }
-    // Drop the advice after the semicolon: it applies to restoring a backup, not to taking one.
+    // Messages have the form "reason; advice". Drop the advice, which is about restoring a backup, not taking one.
     const [reason] = message.replace(temporaryPath, 'the file').split('; ');
     const isNewer = code === 'LETO_DATA_FOREIGN';
     const advice = isNewer
@@ -119,7 +119,6 @@ export async function backupFolder(
   return header;
 }
 
-/** A backup's header and its number of keys. */
 export interface BackupContent extends BackupHeader {
   readonly keys: number;
 }
@@ -155,7 +154,7 @@ async function countKeys(file: string, backup: BackupReader): Promise<number> {
     return (await restoreState(backup)).keyspace.size;
   } catch (error) {
     if (!(error instanceof LetoError) || error.code !== 'LETO_DATA_FOREIGN') throw error;
-    // Replace the state machine's message, whose advice is meant for a running cluster member.
+    // A newer release wrote the snapshot. Reword the error, whose advice is meant for a running cluster member.
     const advice = `use leto ${backup.header.writtenBy} or a later one`;
     throw new LetoError(error.code, `${file} holds a snapshot of a newer version; ${advice}`);
   }

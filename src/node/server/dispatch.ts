@@ -45,7 +45,7 @@ export function dispatch(
   const { client } = connection;
   const name = request[0] ?? '';
   const args = request.slice(1);
-  // A session is for the next command only, even when that is refused.
+  // RAFT SESSION sets a deduplication id for one command only, so consume it even if this command is refused.
   const session = client.takeSession();
   // After a failed RAFT SESSION, reject the next command, except RAFT, so the client can retry the session.
   const isRefused = session === 'refused' && name.toLowerCase() !== 'raft';
@@ -54,7 +54,7 @@ export function dispatch(
   if (refusal) refuse(node, connection, request, refusal);
 }
 
-/** Runs, submits or queues a command and returns null, or returns an error reply if the command is rejected. */
+/** Looks up a command and starts it, or queues it inside MULTI. Returns an error reply if rejected, else null. */
 function run(context: CommandContext, name: ByteString, args: readonly ByteString[]): Reply | null {
   const { client } = context.connection;
   if (
@@ -92,13 +92,13 @@ function submitCommand(
   return null;
 }
 
-/** Submits a command outside MULTI. `allowed` is `command` after the ACL check, which may wrap a script call. */
+/** Submits a data command outside MULTI. `allowed` is `command`, wrapped if it is a script that ACLs restrict. */
 function submitAlone(
   { node, connection, session, submit }: CommandContext,
   command: Command,
   allowed: Command,
 ): void {
-  // A command with a session always goes through the log, so that a retry gets the stored reply.
+  // A command sent after RAFT SESSION always goes through the Raft log, so that a retry gets the stored reply.
   const service = session ? null : followerServiceOf(node, connection.client, command);
   if (service === 'atLeader') {
     const reply = new PendingReply(connection);
@@ -139,7 +139,7 @@ function runServerCommand(
   return null;
 }
 
-/** Runs a server command, which replies immediately or reserves a slot to reply later. */
+/** Runs a non-data command, such as INFO. If it returns no reply, it has arranged to send one later. */
 function runNow(context: CommandContext, command: NodeCommand, args: readonly ByteString[]): void {
   const { connection, node } = context;
   const reply = command.run(context, args);
@@ -150,7 +150,7 @@ function runNow(context: CommandContext, command: NodeCommand, args: readonly By
     node.statistics.slowLog.add({ words: [command.name, ...args], origin: connection }, tookMs);
 }
 
-/** Queues a server command for EXEC. Returns an error reply if the command is not allowed in a transaction. */
+/** Queues a non-data command, such as PING, for EXEC. Returns an error reply if it is not allowed in MULTI. */
 function queue(
   transaction: TransactionQueue,
   command: NodeCommand,

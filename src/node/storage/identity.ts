@@ -12,8 +12,8 @@ import { replaceFile } from './files/durable-file.js';
 import { formatVersion } from './leveldb/format-version.js';
 
 /**
- * The content of the identity file. It detects data that has lost files: LevelDB silently treats a
- * database without files as an empty one, and a log without its last segment is only shorter.
+ * The content of node.json. Its counts reveal lost files, which would otherwise go unnoticed: LevelDB treats a database
+ * without files as empty, and a Raft log without its last file just looks shorter.
  */
 export interface Identity {
   readonly formatVersion: number;
@@ -22,8 +22,8 @@ export interface Identity {
   /** A random id chosen when the data is created. The database stores the same id. */
   readonly storeId: string;
   /**
-   * The number of log records synced when this file was written, and thus a lower bound. The last index cannot serve as
-   * a bound, because the log may be truncated.
+   * The number of log records synced when node.json was written. A log with fewer has lost data. The last entry's index
+   * could not show that, because it also decreases when Raft truncates the log.
    */
   readonly writes: number;
   /** The number of LevelDB batches synced when node.json was written. A database with fewer has lost data. */
@@ -80,7 +80,7 @@ function parseIdentity(path: string, text: string): Identity {
   const { checksum, ...content } = parseObject(path, text);
   if (checksum !== checksumOf(content)) throw dataDamaged(path, 'its checksum is wrong');
   const { formatVersion: found } = content;
-  // Version 1 has no `batches` field, because it counted batches in `writes`.
+  // Format version 1 of node.json has no `batches` field: it counted LevelDB batches in `writes`.
   if (found === 1) return { ...content, batches: 0 } as unknown as Identity;
   if (found !== formatVersion) throw dataOfNewerVersion(path, found, formatVersion);
   return content as unknown as Identity;

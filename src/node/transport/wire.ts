@@ -223,7 +223,6 @@ const codecs: { readonly [T in Type]: Codec<T> } = {
   },
 };
 
-/** Appends a message to the frame that `writer` holds. */
 export function writeMessage(writer: ByteWriter, message: PeerMessage): void {
   writer.uint8(typeNumbers[message.type]);
   writer.varint(message.term);
@@ -247,10 +246,10 @@ export function readMessages(reader: ByteReader, from: NodeId, to: NodeId): Peer
   return messages;
 }
 
-/** The target size of a batch of encoded messages, well below the 128 KiB at which V8 gives a string its own pages. */
+/** The target size of a batch of encoded messages. It is well below 128 KiB, where V8 strings get slow to allocate. */
 const frameBytesTarget = 16 * 1024;
 
-/** Encodes the messages that are for one peer, in their order. Small ones share a frame. */
+/** Encodes the messages addressed to `peer`, in order, batching small ones into one string (a frame). */
 export function encodeFrames(
   writer: ByteWriter,
   messages: readonly PeerMessage[],

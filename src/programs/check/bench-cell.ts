@@ -44,7 +44,7 @@ export const benchCells: readonly BenchCell[] = [64, 1024].flatMap((valueBytes) 
 
 const keyCount = 10_000;
 const keysPerFill = 500;
-/** How many writes may fail (in an election, say) while filling the keys for a GET load, before giving up. */
+/** How many writes may fail, as in an election, while creating the keys that a GET benchmark will read. */
 const fillRefusalsMax = 100;
 const replyTimeoutMs = 10_000;
 const randomBytesPerDraw = 64 * 1024;
@@ -118,7 +118,7 @@ class CellLoad {
     }
   }
 
-  /** Sends pipelines until the time is over or one of them fails. */
+  /** Sends pipelined commands and records their latency, until the deadline passes or a pipeline fails. */
   async #load(connection: ClientConnection, deadlineMs: number): Promise<void> {
     while (!this.#isOver(deadlineMs) && !this.#signal.aborted) {
       const beganMs = performance.now();

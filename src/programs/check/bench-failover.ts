@@ -70,7 +70,6 @@ async function untilAnyAcknowledgesWrite(
   }
 }
 
-/** Resolves when the node at `address` has acknowledged a write. */
 async function untilAcknowledgesWrite(address: Address, signal: AbortSignal): Promise<void> {
   const connection = await ClientConnection.open(address, replyTimeoutMs);
   try {

@@ -18,8 +18,8 @@ export interface NodeLogSlice {
 }
 
 /**
- * Compares log ranges, which must come in ascending order. RAFT LOG omits entries that are in a snapshot or only on
- * disk, so the comparison starts at the first index that all nodes have in memory.
+ * Compares the nodes' Raft logs, one index range at a time in ascending order. It starts at the first index that all
+ * nodes have in memory, because RAFT LOG omits entries that are in a snapshot or only on disk.
  */
 export class LogComparison {
   /** The first and the last compared index; null when no entry was compared. */
@@ -55,7 +55,7 @@ export class LogComparison {
   }
 }
 
-/** Looks up the log entry with `index` by its offset in the slice, so an out-of-order entry counts as missing. */
+/** Returns a node's log entry at `index`, or undefined if it is missing or not at its expected position. */
 function entryAt({ entries }: NodeLogSlice, index: number): LoggedEntry | undefined {
   const entry = entries[index - (entries[0]?.index ?? 0)];
   return entry?.index === index ? entry : undefined;

@@ -8,7 +8,7 @@ import { type FaultName, faultGenerators } from './faults.js';
 import { sleep } from './sleep.js';
 
 const idleMsMin = 300;
-/** The longest pause between faults, per enabled fault kind: more kinds need longer pauses to allow progress. */
+/** The longest pause between faults is this times the number of fault kinds, so the cluster still makes progress. */
 const idleMsMaxPerKind = 1000;
 const faultMsMin = 200;
 const faultMsMax = 2500;
@@ -68,7 +68,7 @@ export class FaultRunner {
       return true;
     } catch (error) {
       if (!(error instanceof LetoError)) throw error;
-      // A Raft command that found no quorum in time may still take effect.
+      // Count a timeout as success: an action that found no quorum in time may still take effect.
       if (error.code === 'LETO_TIMED_OUT') return true;
       if (error.code === 'LETO_NODE_STATE' || error.code === 'LETO_NO_SUCH_NODE') return false;
       throw error;

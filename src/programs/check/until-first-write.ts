@@ -1,4 +1,4 @@
-/** Waits for the first acknowledged write, whose time `bench` reports. */
+/** Waits until a new cluster acknowledges its first write, so that `bench` can report how long that took. */
 
 import type { ClusterUnderTest } from './cluster-under-test.js';
 import { Inserter } from './inserter.js';

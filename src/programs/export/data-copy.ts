@@ -16,7 +16,6 @@ import {
 
 interface CopyProgress {
   readonly step: 'checking' | 'copying';
-  /** The number of keys processed so far. */
   readonly done: number;
   readonly total: number;
 }
@@ -104,7 +103,7 @@ export class DataCopy {
     yield commands;
   }
 
-  /** Counts a command or a report of uncopyable data. Returns the command adapted to the target, or null. */
+  /** Returns a command adapted to the target server, and counts it. Returns null for data that is left out. */
   #accept(given: CopyStep): CommandWords | null {
     const step = isCommandStep(given) ? this.#target.adapt(given) : given;
     if (step === null) return null;

@@ -1,4 +1,4 @@
-/** Reads keys from a server and yields the commands that recreate them. Small keys are read in shared pipelines. */
+/** Reads keys from a server and yields the commands that recreate them. Many small keys share one round trip. */
 
 import type { ByteString } from '../../core/base/index.js';
 import type { RespReply } from '../../node/client/index.js';
@@ -19,7 +19,7 @@ import { type FoundKey, type PieceForm, valueForms, writingCommands } from './va
 type Steps = AsyncGenerator<readonly CopyStep[]>;
 
 interface SizedKey extends FoundKey {
-  /** The estimated size of the first chunk of the key's value. */
+  /** The estimated bytes that the first read of this key returns. A large value takes several reads. */
   readonly pieceBytes: number;
 }
 
@@ -120,7 +120,7 @@ export class KeyReader {
     return [['TIME'], ...keys.map((key) => [name, key])];
   }
 
-  /** Converts the replies to absolute expiry times on the source's clock; null for keys that do not expire. */
+  /** Converts replies to TIME and to PTTL or PEXPIRETIME into each key's expiry in Unix ms, or null for none. */
   #expiriesIn([time, ...replies]: readonly RespReply[]): (ByteString | null)[] {
     const startMs = BigInt(this.#hasExpiryDates ? 0 : dateOfTime(time));
     const [, request = []] = this.#expiryRequests(['']);

@@ -8,11 +8,11 @@ import { bytesOfWords, type CommandWords, type CopyStep, copyError, quotedName }
 
 interface TargetFacts {
   readonly databaseCount: number;
-  /** A leto node's memory limit. Null for Redis, where compact encodings can fit more raw data than the limit. */
+  /** The target's maxmemory if it is a leto node. Null for Redis, whose compact encodings may fit more data. */
   readonly memoryBytesMax: number | null;
   readonly hasStreams: boolean;
   readonly createsConsumers: boolean;
-  /** True if the target has FUNCTION, and thus Redis 7's stream counters (ENTRIESADDED, ENTRIESREAD) too. */
+  /** True if the target knows FUNCTION. That implies Redis 7, so it also accepts ENTRIESADDED and ENTRIESREAD. */
   readonly hasFunctions: boolean;
 }
 

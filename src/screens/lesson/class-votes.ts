@@ -7,17 +7,17 @@ import { LetoError } from '../../core/base/index.js';
 import type { LessonEvent } from './lesson-events.js';
 import type { Score } from './predictions.js';
 
-/** The maximum number of distinct voters in one lesson. */
+/** How many different students may vote on the multiple-choice questions of one lesson. */
 export const votersMax = 1000;
 
 export class ClassVotes {
   readonly #scores = new Map<string, Score>();
   readonly #votes = new Map<string, number>();
-  /** The steps whose answer the class has seen. */
+  /** The numbers of the lesson steps whose correct answer has been shown. Votes on them no longer score. */
   readonly #revealed = new Set<number>();
   #tally: readonly number[] = [];
 
-  /** The votes for each choice of the step that is shown. Null while there are none. */
+  /** How many students chose each answer to the current question. Null until someone has voted. */
   get tally(): readonly number[] | null {
     return this.#votes.size === 0 ? null : this.#tally;
   }
@@ -49,7 +49,10 @@ export class ClassVotes {
     );
   }
 
-  /** Tracks a lesson event. If it reveals an answer, scores any votes and returns a `voted` event to emit first. */
+  /**
+   * Clears the students' votes when a lesson step begins, and scores them when its answer is revealed. In that case, if
+   * anyone voted, returns a `voted` event with the counts, which must be emitted before `event`.
+   */
   follow(event: LessonEvent): readonly LessonEvent[] {
     if (event.type === 'step') {
       this.#votes.clear();

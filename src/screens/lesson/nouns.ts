@@ -11,7 +11,10 @@ interface Noun {
 const roleIs = (scene: LessonScene, role: string) =>
   runningIn(scene).filter(({ report }) => report.role === role);
 
-/** The built-in node selectors, ordered as in docs/teaching/writing-lessons.md. Only plurals match several nodes. */
+/**
+ * The words that select nodes in a lesson file, in the order of docs/teaching/writing-lessons.md. A singular word, such
+ * as `follower`, selects at most one node.
+ */
 export const nouns: Readonly<Record<string, Noun>> = {
   leader: { means: 'the leader', find: (scene) => [leaderIn(scene) ?? []].flat() },
   follower: {

@@ -14,7 +14,6 @@ function missingNodes({ view }: LessonScene): string | null {
   return texts.length === 0 ? null : texts.join('; ');
 }
 
-/** Returns an explanation for the student of why there is no leader. */
 export function whyNoLeader(scene: LessonScene): string {
   const { nodes, speed, links } = scene.view;
   const running = runningIn(scene).length;

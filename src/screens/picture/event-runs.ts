@@ -28,16 +28,15 @@ const sharedChanges = new Map<ClusterEvent['event'], SharedChange>([
   ],
 ]);
 
-/** Returns the groups for an event list: all events that match `filter`, or the non-routine ones if it is empty. */
+/** Returns the events that match `filter`, with repeats grouped. An empty filter hides only routine events. */
 export function eventRuns(events: readonly ClusterEvent[], filter: string): EventRun[] {
   return groupEvents(filter === '' ? newsAmong(events) : events, filter);
 }
 
 /**
- * Groups the events that match the filter, in order of first occurrence. An event that repeats the
- * previous one of its node is only counted. Otherwise an isolated node, which starts a PreVote
- * twice a second, would push everything else off the screen. Links that change alike are one event, and
- * so are the candidates that split the votes of a term.
+ * Groups the events that match the filter, in order of first occurrence. An event that repeats its node's previous one
+ * joins that group, or else an isolated node's PreVotes, two a second, would fill the screen. Identical changes to
+ * several links also form one group, as do the failed elections of a split vote.
  */
 export function groupEvents(events: readonly ClusterEvent[], filter = ''): EventRun[] {
   const runs: (EventRun & { readonly failures: ClusterEvent[] })[] = [];
@@ -50,7 +49,7 @@ export function groupEvents(events: readonly ClusterEvent[], filter = ''): Event
     const { source, isSame } = groupOf(event, wonTerms);
     const previous = latest.get(source);
     const run = previous && runs[previous.at];
-    // Merge link or membership changes only if adjacent: an event in between may be an effect of the first.
+    // Group link or membership changes only if consecutive, as an event in between may result from the earlier one.
     const isApart = sharedChanges.has(event.event) && lastSource !== source;
     if (run && isSame(event, previous.event) && !isApart) {
       if (run.failures.length > 0) run.failures.push(event);
@@ -65,7 +64,10 @@ export function groupEvents(events: readonly ClusterEvent[], filter = ''): Event
   return runs;
 }
 
-/** Returns the event at which a group of repeats is drawn: the first, but for commits the last, which it describes. */
+/**
+ * Returns the event that positions a group of repeats on screen. That is the first one, except for commits, whose group
+ * is labelled with the last commit.
+ */
 export function placeOfRun({ first, last }: EventRun): ClusterEvent {
   return last.event === 'entryCommitted' ? last : first;
 }
@@ -76,7 +78,6 @@ interface RunWords {
   readonly times: number;
 }
 
-/** Returns the text and the repeat count to display for a group of events. */
 export function runWords({ first, last, count, failures }: EventRun): RunWords {
   if (count === 1) return { text: first.text, times: 1 };
   if (failures.length > 0) return { text: splitVoteText(failures), times: 1 };
@@ -102,7 +103,7 @@ function splitVoteText(failures: readonly ClusterEvent[]): string {
 
 interface Group {
   readonly source: string;
-  /** True when `event` should be merged with `other`, an earlier event from the same source. */
+  /** True when `event` belongs on one line with `other`, an earlier event, such as one of the same node. */
   readonly isSame: (event: ClusterEvent, other: ClusterEvent) => boolean;
 }
 

@@ -21,12 +21,11 @@ export interface RunSummary extends RoleHistory {
   readonly durationMs: number;
   /** The leader's id during each interval of time, or null while there was no leader. */
   readonly leaders: readonly Interval<string | null>[];
-  /** The latest history of each log index at which an entry was dropped. */
+  /** For each log index at which a node removed an entry from its log, the last known account of what happened. */
   readonly dropped: readonly Biography[];
   readonly missed: Missed;
 }
 
-/** Reads the whole recording and summarises it. */
 export function summarize(recording: Recording): RunSummary {
   const { head, durationMs } = recording;
   const lanes = new Map<string, IntervalBuilder<Standing>>();

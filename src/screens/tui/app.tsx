@@ -29,7 +29,6 @@ import type { Line, Paint } from './terminal/paint.js';
 import { Lines, PaintContext } from './text/lines.js';
 import type { Playback, TuiOptions } from './tui-options.js';
 
-/** A source of user input: keys, pasted text and mouse events. */
 interface InputSource {
   /** Returns a function that unsubscribes the listener. */
   subscribe(listener: (input: TerminalInput) => void): () => void;

@@ -66,7 +66,7 @@ export type LifeEvent =
       readonly delayMs: number;
     }
   | { readonly type: 'speedChanged'; readonly speed: number }
-  /** The election timers of all followers will expire together, now or when the leader is lost. */
+  /** A split vote was forced: all followers' election timers expire together, now or when the leader is lost. */
   | { readonly type: 'timersAligned' }
   | { readonly type: 'recordingStarted'; readonly file: string }
   | { readonly type: 'recordingStopped'; readonly file: string }
@@ -80,11 +80,11 @@ export type LifeEvent =
 /** Any event, before its node, timestamp and sequence number are attached. */
 export type RawEvent = LifeEvent | NodeEvent;
 
-/** The reason for an event that is not one of Raft's decisions. */
+/** Why an event happened that Raft itself gives no reason for, such as a kill or a snapshot. */
 export type PlainReason =
   /** A user, a program or a signal requested the change. */
   | { readonly type: 'requested' }
-  /** Every node has applied the first entry of the leader's term. */
+  /** Every node has applied the no-op entry with which the leader began its term. */
   | { readonly type: 'allApplied' }
   /** The node took a snapshot to free the space of its log up to `index` (dissertation 5.1). */
   | { readonly type: 'logCompaction'; readonly index: LogIndex }
@@ -100,9 +100,9 @@ export type EventReason = Extract<RawEvent, { readonly reason: unknown }>['reaso
 
 /** When and where an event happened. */
 export interface EventPlace {
-  /** An ISO 8601 timestamp. */
+  /** When the event happened, in ISO 8601. */
   readonly at: string;
-  /** Null when the event concerns no single node. */
+  /** The node that the event is about. Null when it concerns no single node. */
   readonly node: NodeId | null;
   /** A cluster-wide sequence number. A cause always has a lower number than its effects. */
   readonly order: number;
@@ -127,7 +127,7 @@ export interface ClusterEvent extends Partial<LinkFault>, EventPlace {
   readonly learners?: readonly NodeId[];
   readonly target?: NodeId;
   readonly answer?: 'UNCERTAIN';
-  /** Absent only in recordings made by earlier versions. */
+  /** Why the event happened. Absent only in recordings made by earlier versions. */
   readonly reason?: EventReason;
   readonly speed?: number;
   readonly file?: string;
@@ -140,7 +140,7 @@ export function isEndOfCluster({ event, node }: ClusterEvent): boolean {
   return event === 'stopped' && node === null;
 }
 
-/** The reason types of recurring events. For example, an isolated node keeps asking for votes forever. */
+/** Events with these reasons can repeat endlessly, as when an isolated node keeps asking for votes. */
 const recurringReasons: readonly unknown[] = ['electionTimeout', 'leaderAlive', 'stored'];
 
 /**
@@ -159,8 +159,8 @@ export function isRepeatOf(event: ClusterEvent, other: ClusterEvent): boolean {
   );
 }
 
-/** The number of events that a view keeps. */
+/** How many of a cluster's latest events are kept for display. */
 export const eventsKeptMax = 1000;
 
-/** A full event list first evicts events of a type that it holds more than this many times for one node. */
+/** If a node has more events of one type than this, they are evicted first when the event list is full. */
 export const repeatsKeptMax = 100;

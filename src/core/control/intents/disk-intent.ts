@@ -1,6 +1,6 @@
 /**
- * The intent that sets a disk fault, and its validation. The faults are defined in events/disk-fault.ts and injected by
- * node/storage/files/faulty-disk.ts.
+ * Defines and validates the user action that injects a disk fault. The faults are defined in events/disk-fault.ts and
+ * injected by node/storage/files/faulty-disk.ts.
  */
 
 import { isWithin, LetoError } from '../../base/index.js';
@@ -9,7 +9,7 @@ import { type DiskFault, diskFaultTypes } from '../events/disk-fault.js';
 /** Sets the disk fault of a node, whether the node runs or not. */
 export interface DiskIntent {
   readonly type: 'disk';
-  /** The id of a node. */
+  /** The id of the node whose disk gets the fault. */
   readonly target: string;
   readonly fault: DiskFault;
 }

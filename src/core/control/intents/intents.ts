@@ -1,6 +1,6 @@
 /**
- * Intents: everything that a user can do to a cluster, as data. verbs/verb-table.ts has the verb of
- * each, and planner/planner.ts turns them into orders for an engine. Disk intents are in disk-intent.ts.
+ * An intent is a user action on a cluster, as plain data. verbs/verb-table.ts maps subcommands to intents, and
+ * planner/planner.ts validates them and works out the steps to execute. Disk faults are in disk-intent.ts.
  */
 
 import { LetoError } from '../../base/index.js';
@@ -8,15 +8,15 @@ import type { DiskIntent } from './disk-intent.js';
 
 /** Starts, ends, pauses or resumes nodes. */
 export type NodeIntent =
-  /** `target` is a node, `leader` or `all`. */
+  /** Ends a node abruptly, as in a crash. `target` is a node id, `leader` or `all`. */
   | { readonly type: 'kill'; readonly target: string }
-  /** `target` is a node or `leader`. A leader transfers its leadership first. */
+  /** Stops `target` (a node id or `leader`) gracefully. A leader transfers its leadership first. */
   | { readonly type: 'stop'; readonly target: string }
-  /** `target` is a node or `all`; `all` skips the nodes that run. */
+  /** Starts a dead node again. `target` is a node id, or `all`, which skips running nodes. */
   | { readonly type: 'restart'; readonly target: string }
-  /** `target` is a node or `leader`. */
+  /** Freezes a node until it is resumed. `target` is a node id or `leader`. */
   | { readonly type: 'pause'; readonly target: string }
-  /** `target` is a node or `all`; `all` skips the nodes that are not paused. */
+  /** Lets a paused node continue. `target` is a node id, or `all` for every paused node. */
   | { readonly type: 'resume'; readonly target: string };
 
 /** Changes links, in both directions unless `oneWay`. */
@@ -27,7 +27,7 @@ export type LinkIntent =
    * one more group.
    */
   | { readonly type: 'partition'; readonly groups: readonly (readonly string[])[] }
-  /** `target` is a node or `leader`. Its links to and from all other nodes are cut. */
+  /** Cuts all links to and from `target`, which is a node id or `leader`. */
   | { readonly type: 'isolate'; readonly target: string }
   /** Removes the faults of all links, or of the one between two nodes. */
   | { readonly type: 'heal'; readonly between?: readonly [from: string, to: string] }
@@ -48,11 +48,11 @@ export type MemberIntent =
   | { readonly type: 'add'; readonly learner: boolean }
   /** Makes a learner a voter. */
   | { readonly type: 'promote'; readonly target: string }
-  /** `target` is a node or `leader`. Its data stays on disk, so that it can rejoin. */
+  /** Removes `target` (a node id or `leader`) from the cluster. Its data stays on disk, so it can rejoin. */
   | { readonly type: 'remove'; readonly target: string }
   /** Transfers leadership to `target`. */
   | { readonly type: 'transfer'; readonly target: string }
-  /** `target` is a node, `leader` or `all`. */
+  /** Takes a snapshot on `target`, which is a node id, `leader` or `all`. */
   | { readonly type: 'snapshot'; readonly target: string };
 
 /** Controls the cluster's virtual time. */
@@ -75,12 +75,12 @@ export type TimeIntent =
  * id for that node's timer. A timer cannot be lost or delayed.
  */
 export interface HeldIntent {
-  /** `run` releases the event now, `lose` drops the message, and `delay` moves it to the end of the queue. */
+  /** `run` delivers the message or fires the timer now. `lose` drops the message, and `delay` queues it last. */
   readonly type: 'run' | 'lose' | 'delay';
   readonly event: string;
 }
 
-/** Records from now on, or ends the recording when `isOn` is false. */
+/** Starts recording the cluster's activity to a file for later replay, or stops if `isOn` is false. */
 export interface RecordIntent {
   readonly type: 'record';
   readonly isOn: boolean;
@@ -93,7 +93,7 @@ interface UndoIntent {
   readonly type: 'undo';
 }
 
-/** Anything that a user can do. Keys of the TUI, verbs and library calls all produce this form. */
+/** A user action on a cluster, as plain data. Key presses, subcommands and library calls all produce one. */
 export type Intent =
   | NodeIntent
   | LinkIntent

@@ -5,7 +5,7 @@ import type { NodeId } from '../../raft/index.js';
 import type { NodeIntent } from '../intents/intents.js';
 import type { NodeState } from '../view/view.js';
 
-/** A node that is still starting counts as `running`. */
+/** A node's state, as far as kill, restart and pause are concerned. A starting node counts as `running`. */
 export type LifeState = 'running' | 'paused' | 'dead';
 
 type Complaints = { readonly [S in NodeState]?: string };
@@ -18,7 +18,7 @@ const complaints: { readonly [T in NodeIntent['type']]: Complaints } = {
   resume: { dead: 'is not paused', running: 'is not paused' },
 };
 
-/** Returns the error LETO_NODE_STATE of an intent that does not fit the state of a node, or null. */
+/** Returns an error if the node's state rules out the action, as in pausing a dead node. Otherwise null. */
 export function lifeError(
   type: NodeIntent['type'],
   id: NodeId,

@@ -6,14 +6,14 @@
 import type { SharedMemory } from '../../base/index.js';
 
 /**
- * Double-buffered: the writer fills the inactive copy and then increments the version, whose lowest bit selects the
- * active copy.
+ * An array of numbers that one thread writes and others read. It is stored twice: the writer fills the inactive copy
+ * and then increments a version counter, whose lowest bit selects the active copy.
  */
 export class SharedNumbers {
   readonly #version: Int32Array;
   readonly #copies: readonly [Float64Array, Float64Array];
 
-  /** The array occupies `bytesOf(count)` bytes of `memory` from `byteOffset`, which must be a multiple of 8. */
+  /** Places `count` numbers in `memory` at `byteOffset`, a multiple of 8. They take `bytesOf(count)` bytes. */
   constructor(memory: SharedMemory, byteOffset: number, count: number) {
     const first = byteOffset + Float64Array.BYTES_PER_ELEMENT;
     const second = first + count * Float64Array.BYTES_PER_ELEMENT;
@@ -42,7 +42,7 @@ export class SharedNumbers {
     Atomics.exchange(this.#version, 0, version);
   }
 
-  /** Copies the numbers and returns their version. Null when a write came in between. */
+  /** Copies the shared array to `into` and returns its version, or null if a concurrent write spoiled the copy. */
   read(into: Float64Array): number | null {
     const version = this.version;
     const copy = this.#copy(version);

@@ -46,7 +46,7 @@ function commonStart(one: string, other: string): string {
   return one.slice(0, length);
 }
 
-/** Returns the candidates for the last of `words`. Options may appear anywhere, but are not offered twice. */
+/** Returns completions for the last of a subcommand's `words`: argument values, and options not yet given. */
 function candidatesOf(verb: IntentVerb, words: readonly string[], view: ClusterView): string[] {
   const fields = Object.values(verb.fields);
   const before = words.slice(0, -1);

@@ -513,7 +513,7 @@ export function findVerb(name: string): Verb | undefined {
 }
 
 export function verbOfIntent(intent: Intent): IntentVerb {
-  // This line does not compile while a type of intent has no entry in the table.
+  // Compile-time check: this assignment fails if some `Intent` type has no subcommand in the table.
   const type: Extract<TableEntry, { readonly type: 'intent' }>['name'] = intent.type;
   return assertPresent(
     intentVerbs.find(({ name }) => name === type),

@@ -3,7 +3,7 @@
 import type { NodeId } from '../../raft/index.js';
 import { type ClusterView, leaderOf } from './view.js';
 
-/** The leader whose loss makes all election timers expire together. */
+/** The leader being watched. When it is lost, a split vote is forced among its followers. */
 interface ArmedFor {
   readonly leader: NodeId;
   readonly term: number;
@@ -12,7 +12,7 @@ interface ArmedFor {
 export class AlignmentTrigger {
   #armed: ArmedFor | null = null;
 
-  /** True while the trigger is waiting for the leader to be lost. */
+  /** True while a split vote is pending, to be forced as soon as the leader is lost. */
   get isArmed(): boolean {
     return this.#armed !== null;
   }
@@ -21,14 +21,14 @@ export class AlignmentTrigger {
     this.#armed = null;
   }
 
-  /** Starts watching for the loss of the current leader. Disarms instead if no leader can reach its peers. */
+  /** Schedules a split vote for when the leader is lost. Cancels it instead if no leader reaches a peer now. */
   arm(view: ClusterView): void {
     const leader = leaderOf(view);
     const term = leader?.report?.term ?? 0;
     this.#armed = leader && canReachPeers(view, leader.id) ? { leader: leader.id, term } : null;
   }
 
-  /** Returns true once, when the leader is dead, paused or cut off and has no successor yet. */
+  /** Returns true once when the split vote is due: the leader is dead, paused or cut off, with no successor. */
   takeLeaderLoss(view: ClusterView): boolean {
     if (!this.#armed) return false;
     const { leader, term } = this.#armed;

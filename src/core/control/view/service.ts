@@ -34,7 +34,7 @@ function describeAbsence(nodes: Seen['nodes'], term: number): string {
   return followed ? `leader ${followed.id} (unreachable)` : 'no leader seen';
 }
 
-/** Describes a rival of the current leader: a running second leader, or a candidate in another term. Else null. */
+/** Returns a phrase such as "still leads" for a rival leader, or a candidate in another term. Otherwise null. */
 function claimOf({ state, role, term }: NodeStatus, currentTerm: number): string | null {
   if (state !== 'running') return null;
   // Two leaders in the same term are possible only with a faulty implementation.
@@ -87,7 +87,7 @@ export function serviceOf(seen: Seen, view: Supporting = {}): Service {
   return { isServing: true, text: `${isSure ? 'serving,' : 'reaches'} ${share}` };
 }
 
-/** True for the leader, and for a running node with which it exchanges messages. */
+/** True if node `id` is the leader, or is running and its link to the leader is cut in neither direction. */
 function isReached({ nodes, links }: Seen, leader: string, id: string): boolean {
   if (id === leader) return true;
   const isCut = links.some(

@@ -46,9 +46,9 @@ export interface ClusterView {
   readonly notes: readonly MessageNote[];
   /** The message rates of the links that carried any. Filled only while an observer is attached. */
   readonly rates: readonly LinkRate[];
-  /** The events that wait while time is stopped, next first. Empty while time runs. */
+  /** The messages and timers that wait while the cluster's clock is stopped, next first. Otherwise empty. */
   readonly held: readonly HeldEvent[];
-  /** The histories of the latest entries that a node has dropped, oldest first. */
+  /** What happened at each log index where a node recently removed an entry from its log, oldest first. */
   readonly dropped: readonly Biography[];
 }
 
@@ -56,9 +56,9 @@ export interface ClusterView {
 const droppedKeptMax = 50;
 /** A completed user action on the cluster, such as killing a node. */
 export interface Act {
-  /** The verb with its arguments, as in `kill leader`. */
+  /** The action as a command line, such as `kill leader`. */
   readonly verb: string;
-  /** The affected nodes, if the command did not name them, as with `kill leader`. Otherwise empty. */
+  /** The nodes that a word such as `leader` in `kill leader` resolved to. Empty if the user gave node ids. */
   readonly nodes: readonly NodeId[];
   /** When the action completed, on the same clock as `NodeView.startedAtMs`. */
   readonly atMs: number;
@@ -80,7 +80,7 @@ export interface NodeView extends ClientSide {
   readonly dataDir: string;
   /** When the node last started, in milliseconds since the epoch. Null when the node is dead. */
   readonly startedAtMs: number | null;
-  /** The latest report. Null until the node has reported since its last start. */
+  /** The Raft status that the node last reported. Null until it has reported since its last start. */
   readonly report: NodeReport | null;
   /**
    * @internal The commands of the last log entries, oldest first. Set only for nodes that may violate Raft, where index
@@ -89,12 +89,12 @@ export interface NodeView extends ClientSide {
   readonly lastCommands?: readonly string[];
 }
 
-/** A change of the view. */
+/** One incremental update to a `ClusterView`, the cluster state that UIs display. */
 export type Telemetry =
   | { readonly type: 'node'; readonly id: NodeId; readonly change: Partial<Omit<NodeView, 'id'>> }
   | { readonly type: 'nodeAdded'; readonly node: NodeView }
   | { readonly type: 'nodeRemoved'; readonly id: NodeId }
-  /** The encoded Raft state of the nodes that changed, from one consistent snapshot. */
+  /** The Raft state of each node that changed, encoded as numbers. The states are consistent with each other. */
   | { readonly type: 'rows'; readonly rows: readonly NumberedRow[] }
   | { readonly type: 'links'; readonly links: readonly FaultyLink[] }
   | { readonly type: 'faults'; readonly change: Partial<ArmedFaults> }
@@ -261,7 +261,7 @@ function isReadyExcept(view: ClusterView, except: readonly NodeId[]): boolean {
   const leader = leaderOf(view)?.report;
   if (!leader) return false;
   const { term } = leader;
-  // A student's implementation in the lab need not begin its term with a no-op.
+  // Student-written Raft nodes need not begin a term with a no-op, so do not wait for one from them.
   const termStartIndex = leader.termStartIndex ?? (isSupported(view, 'guarantees') ? null : 0);
   const members = [...leader.voters, ...leader.learners].filter((id) => !except.includes(id));
   if (termStartIndex === null || leader.commitIndex < termStartIndex) return false;

@@ -22,14 +22,14 @@ export interface EntryBiography {
   /** A heading such as "entry 5 of term 2 was dropped". */
   readonly title: string;
   readonly term: number;
-  /** Null if the entry is no longer in any log. */
+  /** The entry's command as text. Null if the entry is no longer in any log. */
   readonly command: string | null;
   readonly fate: Fate;
   /** The address of the client that submitted the entry. Null if no client did. */
   readonly client: string | null;
   /** The nodes that have had the entry on disk. */
   readonly heldBy: readonly NodeId[];
-  /** The voters that stored the entry when it was committed. Empty if it is uncommitted, or if no node knows. */
+  /** The voters that had the entry when it was committed. Empty if it is uncommitted or no node recorded them. */
   readonly committedBy: readonly NodeId[];
   readonly replacedBy: Replacement | null;
   /** What happened to the entry, in chronological order. */
@@ -38,12 +38,12 @@ export interface EntryBiography {
   readonly because: string;
 }
 
-/** All nodes' traces of one entry. A node may contribute more than one. */
+/** What the nodes recorded about one log entry. There may be several records from the same node. */
 type TraceGroup = readonly EntryTrace[];
 
 type Facts = Omit<EntryBiography, 'title' | 'steps' | 'because'>;
 
-/** Merges the nodes' records of an index. `toDate` converts an event timestamp to an ISO time. */
+/** Builds the history of a log index from what each node recorded. `toDate` formats a timestamp as ISO 8601. */
 export function entryHistoryOf(
   index: number,
   accounts: readonly NodeAccount[],

@@ -121,7 +121,7 @@ function byName(specs: readonly CommandSpec[]): ReadonlyMap<string, CommandSpec>
   return new Map(specs.map((spec) => [spec.name, spec]));
 }
 
-/** Wraps a command so that it returns errors from `refuseCommand` as replies, and emits keyspace notifications. */
+/** Wraps a command so that Redis errors it throws become error replies, and it emits keyspace notifications. */
 function withRefusals(spec: CommandSpec): CommandSpec {
   const { check, checkSubcommand } = spec;
   const run = guarded(

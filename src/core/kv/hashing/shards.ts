@@ -18,7 +18,7 @@ export function shardOf(hash: number): number {
   return Math.floor(shardCount * Math.log2(1 + (hash >>> 0) / 2 ** 32));
 }
 
-/** Returns the hash that picks a key's shard and slot. It is signed, because V8 heap-allocates larger numbers. */
+/** Hashes a key to place it in the store. The result is signed, as V8 heap-allocates large unsigned integers. */
 export function placeHash(key: ByteString): number {
   return keyHash(key, key.length) | 0;
 }

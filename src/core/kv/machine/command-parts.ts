@@ -9,7 +9,7 @@ import { EntryReader } from '../encoding/entry-reader.js';
 
 /** One log entry's share of a large command that is split over several entries. */
 interface CommandPart {
-  /** The timestamp that the leader gave this entry, in whole ms on the replicated clock. */
+  /** The leader's timestamp for this entry, in whole ms on the cluster-wide clock by which keys expire. */
   readonly logTimeMs: number;
   /** The zero-based index of this part among the `count` parts of the split command. */
   readonly number: number;
@@ -20,7 +20,10 @@ interface CommandPart {
 /** The first byte of an entry that holds part of a split command. The fields of CommandPart follow, in order. */
 const partVersion = '\u0003';
 
-/** Encodes one entry of a split command. `join` copies, so that the log does not keep the whole command alive. */
+/**
+ * Encodes one piece of a split command as a log entry. It uses `join`, which copies the bytes, because a slice would
+ * keep the whole command in memory for as long as the entry.
+ */
 export function encodePart({ logTimeMs, number, count, bytes }: CommandPart): ByteString {
   return [partVersion, ...[logTimeMs, number, count].map(encodeNumber), bytes].join('');
 }
@@ -45,7 +48,7 @@ export class CommandSplitter {
   #at = 0;
   #number = 0;
 
-  /** `pieces` are the encoded command. Their bytes are not joined, only sliced. */
+  /** Prepares to split the encoded command that `pieces` form in order. They are not joined, to avoid a copy. */
   constructor(pieces: readonly ByteString[], partBytesMax: number) {
     this.#pieces = pieces;
     this.#partBytesMax = partBytesMax;
@@ -86,7 +89,7 @@ export class CommandSplitter {
 export class CommandParts {
   #parts: ByteString[];
 
-  /** `unfinished` holds the parts of an incomplete command, as restored from a snapshot. */
+  /** `unfinished` comes from a snapshot taken midway through a multi-entry command: the pieces applied by then. */
   constructor(unfinished: readonly ByteString[] = []) {
     this.#parts = [...unfinished];
   }
@@ -103,7 +106,7 @@ export class CommandParts {
   take({ number, count, bytes }: CommandPart): readonly ByteString[] | null {
     if (number === 0) this.clear();
     assert(number === this.#parts.length, 'a part of a command is missing', number, count);
-    // Copy the bytes: the stored value will reference them, and must not keep the network message alive.
+    // Copy the bytes. They end up in the store, where a slice would keep the whole network message in memory.
     this.#parts.push(copiedSlice(bytes, 0, bytes.length));
     if (number < count - 1) return null;
     const parts = this.#parts;
@@ -111,12 +114,11 @@ export class CommandParts {
     return parts;
   }
 
-  /** Undoes the `take` that completed a split command, so that its last log entry can be applied again. */
+  /** Restores all but the last piece of a postponed multi-entry command, so its last entry can be applied again. */
   putBack(parts: readonly ByteString[]): void {
     this.#parts = parts.slice(0, -1);
   }
 
-  /** Discards the parts collected so far of a split command. */
   clear(): void {
     if (this.#parts.length > 0) this.#parts = [];
   }

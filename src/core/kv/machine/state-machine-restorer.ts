@@ -55,13 +55,16 @@ export class StateMachineRestorer {
   readonly #restoration: Restoration<StateMachine>;
   #machine: StateMachine | null = null;
 
-  /** `sessionCountMax` and `keysInOneMapMax` must match the saved machine's. `ruleSets` are those to support. */
+  /**
+   * The limits on client sessions and on keys per Map must equal those of the state machine that wrote the snapshot.
+   * `ruleSets` are the versions of command limits and costs that this node supports.
+   */
   constructor(sessionCountMax = sessionsMax, ruleSets = allRuleSets, keysInOneMapMax?: number) {
     this.#restoration = restoreMachine(sessionCountMax, ruleSets, keysInOneMapMax);
     this.#restoration.next();
   }
 
-  /** Reads the next slice, which may have any length. */
+  /** Consumes the next bytes of the snapshot, which may have any length. */
   take(data: ByteString): void {
     for (const field of this.#fields.take(data)) {
       checkSnapshot(this.#machine === null, 'bytes follow its end');
@@ -70,7 +73,7 @@ export class StateMachineRestorer {
     }
   }
 
-  /** Returns the state machine, after the last slice. */
+  /** Returns the restored state machine. Call it after all of the snapshot has been passed to `take`. */
   finish(): StateMachine {
     checkSnapshot(this.#machine !== null, 'it ends too early');
     checkSnapshot(this.#fields.isBetweenFields, 'bytes follow its end');

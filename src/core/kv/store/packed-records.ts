@@ -13,8 +13,8 @@ import {
 import { digestOf, keyTerm } from '../hashing/digest.js';
 
 /**
- * The maximum length of a packed key or value, so that its LEB128 length is one byte. Reading a packed value copies it,
- * so client memory limits count that copy along with the key (node/server/client/pending-command.ts).
+ * The longest key or value that is packed into a shared byte array, so that its LEB128 length is one byte. Reading such
+ * a value copies it, which the client's memory limit allows for (node/server/client/pending-command.ts).
  */
 export const packedCharsMax = 127;
 
@@ -37,7 +37,7 @@ export function hasKeyAt(bytes: ByteArray, at: number, key: ByteString): boolean
   return true;
 }
 
-/** Returns the keys of many records as views of one string, which is several times faster than a string for each. */
+/** Returns the keys stored at `positions`. Slicing one string is several times faster than decoding each key. */
 export function keysAt(bytes: ByteArray, positions: readonly number[]): ByteString[] {
   const joined = newByteArray(positions.reduce((sum, at) => sum + (bytes[at] as number), 0));
   let end = 0;
@@ -105,7 +105,7 @@ export function keysOfRecords(records: ByteString): ByteString[] {
   return keys;
 }
 
-/** Returns the contribution of consecutive, well-formed records to the store's digest. */
+/** Returns what these packed key-value pairs add to the checksum of the whole store. They must be well-formed. */
 export function digestOfRecords(records: ByteString): number {
   let digest = 0;
   for (let at = 0; at < records.length; ) {

@@ -1,4 +1,4 @@
-/** Reads what a store holds for a key: a string, or an object with a value and a deadline. */
+/** Accessors for what the store holds under a key: a plain string, or an object with a value and an expiry time. */
 
 import { digestOf, digestOfNumber } from '../hashing/digest.js';
 import type { StoredValue, Value } from './store-snapshot.js';
@@ -14,7 +14,7 @@ export function bytesOf(value: Value): number {
   return typeof value === 'string' ? value.length : collectionBytes + value.usedBytes;
 }
 
-/** Returns the digest of a value and its deadline, or 0 for a missing key. */
+/** Returns a checksum of a key's value and expiry time, or 0 for a missing key. */
 export function digestOfStored(stored: StoredValue | undefined): number {
   if (typeof stored !== 'object') return stored === undefined ? 0 : digestOf(stored);
   const { value, deadline } = stored;

@@ -92,7 +92,7 @@ export function maybeSendHeartbeats(state: RaftState): void {
   startRound(state);
 }
 
-/** Starts a heartbeat round for all waiting reads. `replicate` then sends its number to every peer. */
+/** Starts a numbered round of heartbeats to confirm leadership for the waiting reads. `replicate` sends them. */
 export function startRound(state: RaftState): void {
   const leadership = assertPresent(state.leadership, 'only a leader starts rounds');
   const { rounds } = leadership;
@@ -104,7 +104,7 @@ export function startRound(state: RaftState): void {
   confirmRounds(state);
 }
 
-/** The maximum number of unconfirmed rounds. With CheckQuorum, a leader steps down long before reaching it. */
+/** How many heartbeat rounds may await a majority's replies. With CheckQuorum, a leader steps down much sooner. */
 const roundsMax = 64;
 
 /** Drops the oldest heartbeat round and moves its reads to the next, which is safe because it only delays them. */
@@ -119,7 +119,7 @@ export function hasCommittedInCurrentTerm(state: RaftState): boolean {
   return state.commitIndex >= noopIndex;
 }
 
-/** Confirms all rounds up to the latest one that a majority, the leader included, has answered. */
+/** Releases the reads of all heartbeat rounds up to the latest that a majority, counting the leader, answered. */
 export function confirmRounds(state: RaftState): void {
   const { leadership } = state;
   if (!leadership || leadership.rounds.unconfirmed.length === 0) return;

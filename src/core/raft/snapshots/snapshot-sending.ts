@@ -23,7 +23,7 @@ export function startSendingSnapshot(state: RaftState, peer: NodeId, progress: P
   maybeReadChunk(state, peer, assertPresent(progress.sending, 'no snapshot is being sent'));
 }
 
-/** Requests the next chunk from the disk, unless the window is full or a read is already in progress. */
+/** Asks the disk for a peer's next snapshot chunk, unless too many are unacknowledged or a read is in progress. */
 function maybeReadChunk(state: RaftState, peer: NodeId, sending: SnapshotProgress): void {
   const { snapshotIndex, nextChunk: number, chunkCount } = sending;
   if (sending.isReading || number === chunkCount || isChunkWindowFull(sending)) return;
@@ -83,7 +83,7 @@ export function sendChunk(
     return;
   }
   sending.isReading = false;
-  // Skip a stale chunk that was requested before the window was reset.
+  // Send the chunk only if it is still next: a retransmission may have begun while it was being read from disk.
   if (chunk.number === sending.nextChunk && !isChunkWindowFull(sending)) {
     sending.waitingSinceMs ??= state.nowMs;
     sending.nextChunk += 1;
@@ -113,7 +113,7 @@ export function handleInstallSnapshotReply(state: RaftState, message: InstallSna
   }
 }
 
-/** Grows the window by one per acknowledged chunk, so that it doubles each round trip, as in TCP slow start. */
+/** Records acknowledged snapshot chunks. Each allows one more chunk in flight, as in TCP slow start. */
 function recordAckedChunks(state: RaftState, sending: SnapshotProgress, nextChunk: number): void {
   const { snapshotChunksInflightMax } = state.options;
   const opened = sending.windowChunks + nextChunk - sending.ackedChunks;

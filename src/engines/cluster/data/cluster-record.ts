@@ -28,14 +28,15 @@ export interface ClusterRecord {
   readonly formatVersion: number;
   readonly clusterId: string;
   readonly nodes: readonly string[];
-  /** True once every node has created its data. From then on, an empty node folder is damage. */
+  /** True once every node has created its data. From then on, an empty node folder means that data was lost. */
   readonly isComplete: boolean;
   /**
-   * The process that is creating the data. Release 0.1.0 (commit eeee35a) ignores the lock on the cluster folder, and
-   * nodes have no locks until their data exists, so this field keeps that release out in the meantime.
+   * The process that is creating the nodes' data. Only release 0.1.0 (commit eeee35a) reads this, and refuses the
+   * folder while that process runs. Nothing else would stop it: it checks only the nodes' locks, which do not exist
+   * yet, and ignores the lock on the cluster folder.
    */
   readonly creator?: string | null;
-  /** Nodes that were added later and may not have created their data yet. */
+  /** Nodes that were added to the running cluster, and may not have created their data yet. */
   readonly joining: readonly string[];
   /**
    * Nodes that were removed. Their data is kept, because an id may only rejoin with its old data: a server that lost
@@ -93,7 +94,7 @@ export async function repairAdvice(path: string): Promise<string> {
     const text = await readFile(join(path, name, 'node.json'), 'utf8').catch((error) =>
       isMissing(error) ? '' : null,
     );
-    // Give no advice if a node is unreadable, because the suggested record would omit it.
+    // Give no advice if a node.json is unreadable, because the suggested cluster.json would omit that node.
     if (text === null) return '';
     const [, clusterId, nodeId] = /"clusterId":"([\w-]+)","nodeId":"([\w-]+)"/.exec(text) ?? [];
     if (nodeId !== name) continue;
@@ -125,7 +126,8 @@ export async function replaceRecord(
   const file = join(path, recordName);
   await writeFile(`${file}.new`, `${JSON.stringify(record)}\n`, { mode: 0o600, flush: isDurable });
   await renamePath(`${file}.new`, file);
-  // Sync the rename. If a power loss brought back the old record, a node that lost its data could count as new.
+  // Sync the rename. Otherwise a power loss could bring back an older cluster.json that lists a node as having no data
+  // yet, and a loss of that node's data would go unnoticed.
   if (isDurable) await syncFolder(path);
 }
 

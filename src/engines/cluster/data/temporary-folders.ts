@@ -14,7 +14,7 @@ import {
   stateOfProcess,
 } from '../../../node/platform/index.js';
 
-/** `leto-cluster-<process>-<random>` */
+/** Matches a temporary folder's name, `leto-cluster-<process>-<random>`, and captures the creating process. */
 const namePattern = /^leto-cluster-([0-9a-f]{8}-\d+-\d+)-\w{6}$/;
 
 /** Creates a folder that is deleted on exit or, if the process is killed, by the next cluster to start. */

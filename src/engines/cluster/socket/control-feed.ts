@@ -1,6 +1,6 @@
 /**
- * The notifications of one control connection: events, log lines and changes of the view. Requests
- * and their answers are in control-server.ts.
+ * Pushes events, log lines and state changes to one client of the control socket, through which other processes manage
+ * a running cluster. control-server.ts handles that client's requests.
  */
 
 import type { Socket } from 'node:net';
@@ -11,7 +11,7 @@ import { methods } from './control-protocol.js';
 /** The number of unread events, lines and changes at which a slow reader is disconnected. */
 export const unreadMax = 10_000;
 
-/** Changes are sent in batches, at this interval or when a batch is full. */
+/** Changes of the cluster's state are sent to a subscriber at this interval, or sooner if `batchMax` pile up. */
 const batchIntervalMs = 50;
 const batchMax = 256;
 
@@ -45,7 +45,7 @@ export class ControlFeed {
     );
   }
 
-  /** Streams view changes in batches. The batching delay lets the reply with the initial view go out first. */
+  /** Streams changes of the cluster's state in batches. The delay also lets the initial state be sent first. */
   streamChanges(cluster: HostedCluster): void {
     let batch: Telemetry[] = [];
     let timer: NodeJS.Timeout | null = null;
@@ -76,7 +76,7 @@ export class ControlFeed {
     this.#unread += count;
     if (this.#unread > unreadMax) this.#socket.destroy();
     if (this.#socket.destroyed) return;
-    // The library's send queue is unbounded, so count each message as unread until the socket accepts it.
+    // vscode-jsonrpc queues messages without limit, so count each as unread until the socket accepts it.
     this.#connection.sendNotification(method, params).then(
       () => {
         this.#unread -= count;

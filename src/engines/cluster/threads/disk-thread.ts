@@ -4,15 +4,15 @@ import { MessageChannel, type MessagePort, Worker } from 'node:worker_threads';
 import { fromErrorData, LetoError, toErrorData } from '../../../core/base/index.js';
 import { threadOptions } from './node-options.js';
 
-/** This thread's objects live for only one write, so a quarter of V8's default young generation is enough. */
+/** The disk thread's objects live for only one write, so a quarter of V8's default young generation is enough. */
 const youngGenerationMiBMax = 12;
 /** How long the disk thread stays alive after the last node's storage closes, so that a new cluster can reuse it. */
 const idleMsMax = 5000;
 
-/** The running disk threads that accept new disks, by script URL. */
+/** The running disk I/O threads that can take on another node's storage, by the URL of their script. */
 const threads = new Map<string, DiskThread>();
 
-/** What a disk thread opens; it must match `DataOptions` in node/storage/data-folder.ts. */
+/** The options for opening one node's storage. They must match `DataOptions` in node/storage/data-folder.ts. */
 export interface DiskOptions {
   readonly folder: string;
   readonly clusterId: string;
@@ -26,7 +26,7 @@ export interface DiskOptions {
 
 /** The connection to one node's storage in the disk thread. */
 interface OpenedDisk {
-  /** Carries commands to the disk and its reports. It closes when the disk is closed, or its thread ends. */
+  /** Carries requests to a node's storage, and results back. It closes with the storage or the disk thread. */
   readonly port: MessagePort;
   /** Resolves with an error that describes why the disk thread ended. */
   readonly threadEnd: Promise<LetoError>;
@@ -61,7 +61,7 @@ export class DiskThread {
     this.#endWhenIdle();
   }
 
-  /** Returns the disk thread, starting it if needed. It exits after `idleMsMax` without an open disk. */
+  /** Returns the disk I/O thread, starting it if needed. It exits once no node has used it for `idleMsMax`. */
   static start(url: URL): DiskThread {
     return threads.get(url.href) ?? new DiskThread(url);
   }

@@ -33,7 +33,7 @@ export class Mesh {
     }
   }
 
-  /** Exchanges the addresses of a node that has begun to serve with those of all others. */
+  /** Tells a newly started node the addresses of its peers, and tells each peer the node's addresses. */
   exchangeAddresses(node: NodeHandle): void {
     const { nodes } = this.#board.view;
     const own = nodes.find(({ id }) => id === node.id);
@@ -48,7 +48,6 @@ export class Mesh {
   }
 }
 
-/** Sends the addresses of `node` to `to`, if they are known. */
 function sendAddress(node: NodeView | undefined, to: NodeHandle): void {
   if (!node) return;
   const { id: peer, host, respPort, raftPort, httpPort } = node;

@@ -22,7 +22,7 @@ import {
 } from '../../../core/control/index.js';
 import { EventSequence } from './event-sequence.js';
 
-/** Jumps of the system clock smaller than this are ignored. */
+/** Event timestamps follow a change of the system clock only if it jumped by more than this. */
 const dateStepMsMin = 50;
 
 /** An event with its cluster-wide sequence number (`order`) and its time on the clock of `sharedNowMs`. */
@@ -54,7 +54,7 @@ export class Board implements EngineBoard {
     telemetry: [Telemetry];
   }>();
 
-  /** Node threads share `counters` (sequence numbers) and `rows` (node state). Omit both if there are none. */
+  /** Node threads write event numbers to `counters` and Raft state to `rows`. Omit both without such threads. */
   constructor(view: ClusterView, counters = new ClusterCounters(), rows = new ClusterRows()) {
     this.#view = view;
     this.#counters = counters;
@@ -78,7 +78,7 @@ export class Board implements EngineBoard {
     this.publish({ type: 'node', id, change });
   }
 
-  /** Publishes a node's status report, overlaid with the newer values in shared memory (`rows`). */
+  /** Publishes a node's status report, updated with the newer Raft state that the node wrote to shared memory. */
   report(id: NodeId, report: NodeReport): void {
     this.refreshRows();
     const row = this.#rows.latest(id);
@@ -124,12 +124,12 @@ export class Board implements EngineBoard {
     return this.#sequence.complete();
   }
 
-  /** Publishes all buffered events now, without waiting for missing ones. */
+  /** Publishes all buffered events now, without waiting for gaps in their sequence numbers to be filled. */
   flushEvents(): void {
     this.#sequence.flush();
   }
 
-  /** Clamps timestamps so that they never decrease, because threads' clock readings may be out of sequence order. */
+  /** Publishes an event, never dated before the previous one, even if its thread read the clock earlier. */
   #publishEvent({ id: node, event: rawEvent, order, atMs }: PlacedEvent): void {
     this.#latestMs = Math.max(this.#latestMs, Math.min(atMs, sharedNowMs()));
     const at = this.dateOf(this.#latestMs);
@@ -138,7 +138,7 @@ export class Board implements EngineBoard {
     this.#emitter.emit('event', event);
   }
 
-  /** Returns the ISO time of a moment on the clock of `sharedNowMs`. */
+  /** Converts a reading of the monotonic clock (`sharedNowMs`) to an ISO 8601 date and time. */
   dateOf(atMs: number): string {
     return new Date(this.#toCalendar(atMs)).toISOString();
   }

@@ -35,7 +35,7 @@ const refreshMs = 100;
 
 export class LiveLab implements HostedCluster {
   readonly isTemporary = true;
-  /** The data folder that the control socket records for this cluster. It stays empty: lab disks are in memory. */
+  /** Every running cluster registers a data folder. This one stays empty: students' nodes have in-memory disks. */
   readonly dataDir: string;
   readonly #plan: LivePlan;
   readonly #news = new EventEmitter<{ change: [Telemetry]; lines: [string, readonly string[]] }>();
@@ -66,7 +66,7 @@ export class LiveLab implements HostedCluster {
     }
   }
 
-  /** The first breach of each guarantee, in order, as whole sentences. */
+  /** A sentence for each guarantee that the student's nodes have broken, describing its first breach, in order. */
   get harms(): readonly string[] {
     return this.#run.harms;
   }
@@ -163,7 +163,10 @@ export class LiveLab implements HostedCluster {
     });
   }
 
-  /** Runs a user action, then resyncs the clock: speed or time may have changed, and process startup must not count. */
+  /**
+   * Runs a user action, then realigns simulated time with real time. The action may have changed the clock or its
+   * speed, and real time spent starting a node's process must not count as simulated time.
+   */
   async #act(intent: Intent): Promise<readonly string[]> {
     try {
       return await this.#carryOut(this.#engine.act(intent));

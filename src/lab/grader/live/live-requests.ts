@@ -21,7 +21,6 @@ import {
 } from '../../harness/index.js';
 import { liveLimits } from './live-limits.js';
 
-/** The cluster state that is needed to route a request. */
 export interface Routes {
   readonly moment: LabMoment;
   isPaused(node: string): boolean;
@@ -32,7 +31,7 @@ interface Waiting {
   /** The original request. `asked.node` is the node that the client is connected to. */
   readonly asked: RequestStep;
   readonly answer: (reply: Reply) => void;
-  /** When the request times out. Set by `settle`, not on arrival, when an idle cluster's virtual clock is stale. */
+  /** When the request times out. Null at first, because the simulated clock lags while the cluster is idle. */
   deadlineMs: number | null;
   notBeforeMs: number;
   sent: { readonly node: string; readonly term: number; readonly client: string } | null;
@@ -46,10 +45,10 @@ const busy = errorReply(
 export class LiveRequests {
   readonly #waiting = new Set<Waiting>();
   readonly #onLeft: (client: string) => void;
-  /** The total size of all keys and values sent to nodes, which is an upper bound for any one log. */
+  /** The total size of all keys and values sent to nodes so far. No node's Raft log can hold more than this. */
   #sentBytes = 0;
 
-  /** `onLeft` is called with the client id of each forwarded request that has been answered or abandoned. */
+  /** `onLeft` gets a request's client id once a leader's reply to it has arrived or is no longer awaited. */
   constructor(onLeft: (client: string) => void) {
     this.#onLeft = onLeft;
   }
@@ -89,7 +88,7 @@ export class LiveRequests {
     return null;
   }
 
-  /** Replies to each waiting client whose request has failed, timed out, or been answered by a node in `turns`. */
+  /** Replies to clients whose requests failed, timed out, or have a reply in `turns`, the nodes' latest output. */
   settle(turns: readonly LabTurn[], routes: Routes): void {
     for (const request of this.#waiting) {
       request.deadlineMs ??= routes.moment.nowMs + liveLimits.replyMsMax;
@@ -101,7 +100,7 @@ export class LiveRequests {
     }
   }
 
-  /** Reserves log space for a request, or returns an OOM error. SETs may fill only half, as GETs are logged too. */
+  /** Reserves Raft log space for a request, or returns OOM. GETs need entries too, so SETs stop at half full. */
   #takeRoom(asked: RequestStep, leader: LabNodeState): Reply | null {
     const share = asked.type === 'set' ? 0.5 : 1;
     const [entriesMax, bytesMax] = [liveLimits.logEntriesMax, liveLimits.logBytesMax];
@@ -131,7 +130,7 @@ function nodeIn({ moment }: Routes, id: string): LabNodeState | undefined {
   return moment.nodes.find((node) => node.id === id && node.isRunning);
 }
 
-/** Returns who serves a request at node `id`: itself if it thinks it leads, else its term's leader if reachable. */
+/** Returns the leader to use from node `id`: the node itself, or the reachable leader of its term, or null. */
 function leaderFor(id: string, routes: Routes): LabNodeState | null {
   const origin = nodeIn(routes, id);
   if (!origin || routes.isPaused(id)) return null;

@@ -1,4 +1,4 @@
-/** The capabilities of each mode of the lab. The UIs hide everything else. */
+/** The features available in each mode of the lab, where students build their own Raft. The UIs hide the rest. */
 
 import type { Capability } from '../../../core/control/index.js';
 
@@ -25,6 +25,6 @@ export const labSupport = {
     ...(['cut', 'partition', 'isolate', 'heal', 'link'] as const),
   ],
   challenge: [...watching, ...steps],
-  /** The read-only replay of a failure. */
+  /** The features available while replaying a failed test, which can be watched but not changed. */
   failure: watching,
 } as const satisfies Record<string, readonly Capability[]>;

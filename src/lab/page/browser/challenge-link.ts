@@ -1,4 +1,4 @@
-/** A link to a challenge holds its name and the player's steps, and nothing else: `#challenge=name&v=1&steps=t1-d12V`. */
+/** Encodes a Raft challenge and the player's moves so far as a URL fragment: `#challenge=name&v=1&steps=t1-d12V`. */
 
 import { badOption, checkFormatVersion, shortened } from '../../../core/base/index.js';
 import { damagedLinkError, fieldsOfLink } from '../../../screens/picture/index.js';

@@ -1,4 +1,4 @@
-/** Reports the requests of clients and a few keys while the cluster is observed; costs nothing otherwise. */
+/** Reports a node's client requests and a few of its keys for display. It does no work unless a UI is watching. */
 
 import type { FromNode } from '../../../core/control/index.js';
 import type { Answer, Replica, Request } from '../../../core/replica/index.js';
@@ -32,7 +32,7 @@ export class ClientWatch {
       this.#timer = setInterval(() => this.#report(), reportIntervalMs);
       this.#report();
     } else {
-      // Clear the samples, so that the next observer does not see stale ones.
+      // Clear the reported requests and keys, so that the next UI to attach does not show stale ones.
       this.#post({ type: 'clientSide', change: { requests: null, store: null } });
     }
   }
@@ -43,7 +43,7 @@ export class ClientWatch {
     this.#news = null;
   }
 
-  /** The first request after an idle period is reported immediately, in case the node is killed right after it. */
+  /** Records a request for display. After an idle period it is reported at once, in case the node is then killed. */
   requestSubmitted(request: Request): void {
     if (!this.#news) return;
     this.#news.requests.add(request);
@@ -55,7 +55,8 @@ export class ClientWatch {
     const requests = this.#news?.requests;
     if (!requests) return;
     for (const { request, outcome } of answers) {
-      // A request with no reply yet went to the leader, unless its outcome is null: then it is blocked, as in BLPOP.
+      // If the client has no reply yet, the request was forwarded to the leader. The exception is a nil outcome, which
+      // means that the command is blocked waiting for data, as in BLPOP.
       const isForwarded = 'reply' in request && request.reply === null && outcome.type !== 'null';
       requests.end(request, isForwarded ? { type: 'forwarded' } : outcome);
     }

@@ -1,4 +1,4 @@
-/** Sends a node's events and state to the supervisor. */
+/** Sends a node's events and state to the supervisor, the code that starts and monitors the node. */
 
 import type {
   ClusterCounters,
@@ -21,7 +21,7 @@ export class Reporter {
   #timer: NodeJS.Timeout | null = null;
   #lastReportText = '';
 
-  /** `nowMs` reads a clock that all threads share. */
+  /** `nowMs` timestamps events. It must read a clock that all threads share. */
   constructor(
     post: (message: FromNode) => void,
     takeReport: () => NodeReport,

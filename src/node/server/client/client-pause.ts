@@ -75,7 +75,7 @@ export class ClientPause {
     for (const connection of this.#node.connections) connection.proceed();
   }
 
-  /** Replies OK once the writes that began before the pause have finished, or the pause has ended. */
+  /** Answers CLIENT PAUSE with OK once the writes that began before it have finished, or the pause has ended. */
   settleAfterWrites(reply: PendingReply): void {
     this.#owed.add(reply);
     this.turnEnded();
@@ -84,7 +84,7 @@ export class ClientPause {
   /** Call after the replica has processed each batch of inputs. Sends the CLIENT PAUSE replies that are due. */
   turnEnded(): void {
     if (this.#owed.size === 0) return;
-    // CLIENT PAUSE's reply waits for writes only while paused. Afterwards, new writes could delay it forever.
+    // Once the pause is over, answer CLIENT PAUSE even with writes pending, or new ones could delay it forever.
     if (this.#scope !== null && this.#hasWritesPending()) return;
     for (const reply of this.#owed) reply.settle(okReply);
     this.#owed.clear();

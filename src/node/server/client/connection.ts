@@ -26,7 +26,7 @@ import { UndecodedBytes } from './undecoded-bytes.js';
 
 /** How many requests one connection may run in a row before the next connection is served. */
 export const requestsPerSlice = 64;
-/** A request with more arguments may be slow, so the connection then checks whether to yield to the event loop. */
+/** After a request with more words than this, which may be slow, check whether to yield to the event loop. */
 const quickWordsMax = 32;
 /** The memory overhead of each queued push message, such as a pub/sub message, in addition to its content. */
 const pushOverheadBytes = 200;
@@ -73,7 +73,7 @@ export class Connection implements CommandOrigin, TurnTaker, Subscriber {
   #protocolError: string | null = null;
   /** The remote address, cached on first use because a closed socket no longer reports it. */
   #address: string | null = null;
-  /** The latest reply slot that blocks later commands until it is filled. */
+  /** The placeholder for the latest reply that this client's later commands must wait for, such as BLPOP's. */
   #holding: HoldingSlot | null = null;
   /** True when the latest request was answered synchronously. */
   #hasAnswered = false;
@@ -81,7 +81,7 @@ export class Connection implements CommandOrigin, TurnTaker, Subscriber {
   #hasEnded = false;
   /** True when no more requests are read; the socket closes after the last pending reply. */
   #isClosing = false;
-  /** True while a flush of pushed messages is scheduled. */
+  /** True while a socket write is scheduled for push messages, such as those of pub/sub. */
   #hasPushed = false;
 
   constructor(
@@ -157,7 +157,7 @@ export class Connection implements CommandOrigin, TurnTaker, Subscriber {
     this.#answers.add(slot, this.client.wantsReply);
   }
 
-  /** Blocks later commands until `slot`, which must already be queued, has its reply. */
+  /** Holds back the client's later commands until `slot`, a placeholder already in the reply queue, is filled. */
   waitFor(slot: HoldingSlot): void {
     this.#holding = slot;
   }
@@ -221,7 +221,7 @@ export class Connection implements CommandOrigin, TurnTaker, Subscriber {
       this.#hasAnswered = false;
       this.client.requestBegins();
       this.#handlers.onRequest(this, request);
-      // Check the time budget after a synchronous command, which may be slow: CLIENT LIST with 10,000 clients.
+      // Yield if time is up after a command that may be slow: a long one, or a synchronous one such as CLIENT LIST.
       if ((this.#hasAnswered || request.length > quickWordsMax) && this.#turns.isOver) break;
     }
     if (!this.#hasUnserved) this.#maybeCloseSoon();
@@ -245,7 +245,7 @@ export class Connection implements CommandOrigin, TurnTaker, Subscriber {
     this.#memory.replace(before, bytes);
   }
 
-  /** True when the client is blocked, as in BLPOP, and has no attempt in flight at the local replica. */
+  /** True when the client waits in a command such as BLPOP, and this node is not currently trying to run it. */
   get #isParked(): boolean {
     return this.isWaiting && this.submittedCount === 0;
   }
@@ -298,7 +298,8 @@ export class Connection implements CommandOrigin, TurnTaker, Subscriber {
     const next = this.#requests.first;
     if (!next || this.#isClosing || this.#isHeld) return false;
     if (this.readsPending > 0 && mayWrite(next[0] ?? '')) return false;
-    // Preserve order: the local replica may still reject an earlier command, which must then be forwarded first.
+    // This request would be forwarded to the leader. Wait for earlier commands that are still running locally: they may
+    // need forwarding too, and must not be overtaken.
     if (this.submittedCount > 0 && this.routes.isBusy) return false;
     if (!this.#answers.isEmpty && this.#handlers.readsState(next)) return false;
     if (this.#handlers.clientPause.holds(this.client, next)) return false;

@@ -14,17 +14,16 @@ import {
 /** The limit on a transaction's total argument size, equal to the largest value size. */
 export const transactionBytesMax = 64 * 1024 * 1024;
 
-/** The limit per transaction on commands that bypass the state machine, such as PING. They run without yielding. */
+/** How many non-data commands, such as PING, a transaction may hold. EXEC runs them all without yielding. */
 const nodeStepsMax = 64;
 
 const tooLong = errorReply('ERR the transaction is too long; send EXEC sooner');
 
 export const queuedReply: Reply = { type: 'simple', text: 'QUEUED' };
 
-/** A command of the state machine, or one like PING, which this node runs itself. */
+/** A command queued by MULTI: a data command for the state machine, or a callback for one such as PING. */
 type Step = { readonly command: Command } | { readonly run: () => Reply };
 
-/** The keys that a client watches. */
 export class Watch {
   /** One internal read per WATCH, which returns a fingerprint of each watched key so that changes can be detected. */
   readonly fingerprintReads: Command[] = [];
@@ -118,7 +117,7 @@ export class TransactionQueue {
     return this.#steps.flatMap((step) => ('command' in step ? [step.command] : []));
   }
 
-  /** Builds the EXEC reply: runs the local commands, and merges their replies with the state machine's `replies`. */
+  /** Builds EXEC's reply: runs queued commands such as PING, and interleaves the data commands' `replies`. */
   answer(replies: readonly Reply[]): Reply {
     const rest = replies.values();
     return arrayReply(

@@ -67,7 +67,6 @@ function setInfo({ connection }: CommandContext, args: readonly ByteString[]): R
   return okReply;
 }
 
-/** Selects connections for CLIENT LIST and CLIENT KILL. */
 type Filter = (connection: Connection) => boolean;
 
 /** The filter factories of CLIENT KILL, by keyword. Each returns an error reply for an invalid value. */
@@ -108,7 +107,7 @@ function isId(text: ByteString): boolean {
   return /^[1-9][0-9]{0,14}$/.test(text);
 }
 
-/** The types `master` and `replica` match nothing, because replication does not use the RESP port. */
+/** Returns the TYPE filter of CLIENT LIST and KILL. `master` and `replica` match nothing: peers use another port. */
 function typeFilter(type: ByteString): Filter | null {
   switch (type.toLowerCase()) {
     case 'normal':

@@ -68,14 +68,14 @@ export class CommandRouter implements Router {
     return type === 'notLeader' || (isOvertaken && command.spec.kind === 'read');
   }
 
-  /** Submits a command locally, unless an earlier one is being forwarded: then it follows, to keep the order. */
+  /** Submits a command locally. If the client has commands being forwarded, forwards it too, to keep their order. */
   submit(command: PendingCommand): void {
     const { routes } = command.origin;
     if (routes.isBusy) {
       routes.forward(command);
       return;
     }
-    // Give the write a session, so that it can be retried safely on the next leader if this node steps down.
+    // Give the write a deduplication session, so that it can be retried on the next leader if this node steps down.
     const isForwardable = command.client.followerMode === 'proxy' && !command.isRepeatable;
     if (isForwardable && this.#isLeader) {
       command.session ??= this.#forwardingSessions.take(command.mayWait);
@@ -88,7 +88,7 @@ export class CommandRouter implements Router {
     this.#node.submit(command);
   }
 
-  /** Returns a write's deduplication session to the pool, unless it belongs to a node that forwarded the write. */
+  /** Frees a write's deduplication session for reuse, unless another node forwarded the write and so owns it. */
   #returnSession({ client, session, mayWait }: PendingCommand): void {
     if (client.followerMode === 'proxy') this.#forwardingSessions.release(session, mayWait);
   }

@@ -11,7 +11,10 @@ import { leaderWaitMsMax } from './leader-proxy.js';
 export class LeaderSearch {
   readonly #node: NodeContext;
   #missCount = 0;
-  /** When this node, once removed, stops looking for the leader, as its ACL and member list go stale. Else null. */
+  /**
+   * The time at which this node, having been removed from the cluster, gives up looking for the leader. Null while it
+   * is not looking. The search is limited because a removed node's ACL and member list go stale.
+   */
   #endMs: number | null = null;
 
   constructor(node: NodeContext) {
@@ -33,7 +36,7 @@ export class LeaderSearch {
     return candidates[this.#missCount % candidates.length] ?? null;
   }
 
-  /** Tries the next voter after this address failed to act as the leader. Duplicate reports advance only once. */
+  /** Reports that an address is not the leader's, so that the next voter is tried. Repeated reports are ignored. */
   missed({ host, port }: Address): void {
     const current = this.address();
     if (current?.host === host && current.port === port) this.#missCount += 1;

@@ -15,19 +15,19 @@ interface SentinelEvent {
   readonly text: (name: string) => string;
 }
 
-/** A topology that has a master, and the term in which it was seen. */
+/** The cluster as Sentinel clients see it, at a time when it had a master, with the Raft term of that time. */
 type Seen = Topology & { readonly master: RedisNode; readonly term: number };
 
 export class SentinelEvents {
-  /** The topology last announced. Null until the first leader is known, which produces no events. */
+  /** The master and replicas as of the last events. Null until the first leader is known, which is not announced. */
   #announced: Seen | null = null;
 
-  /** Returns the events since the last call. */
+  /** Returns the Sentinel events, such as `+switch-master`, for how the cluster has changed since the last call. */
   take(topology: Topology, term: number): readonly SentinelEvent[] {
     const { master, hasLeader } = topology;
     const before = this.#announced;
     const isSwitch = !master || !before || !isSame(master, before.master);
-    // Do not announce a new master until it is known to be the leader; before that it is only a guess.
+    // While this node knows no Raft leader, `master` is only a guess, so do not announce a switch to it.
     if (!master || (isSwitch && !hasLeader)) return [];
     const now = { ...topology, master, term };
     this.#announced = now;

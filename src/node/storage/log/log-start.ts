@@ -1,4 +1,4 @@
-/** Where the log begins on the disk, and its binary form. It is a part of the meta record. */
+/** Encodes and decodes where the Raft log begins on disk. That position is stored with the metadata in LevelDB. */
 
 import { type HardState, noTerm } from '../../../core/raft/index.js';
 import type { ByteReader, ByteWriter } from '../../codec/index.js';
@@ -9,7 +9,7 @@ import { firstSegment } from './segment-file.js';
 /** The start of the log on disk. It advances when a snapshot compacts the log. */
 export interface LogStart {
   readonly segment: number;
-  /** The number and checksum of the last record before `segment`. */
+  /** The number and checksum of the last log record before the first log file that is kept (`segment`). */
   readonly previous: ChainEnd;
   /** The term and vote at the last log compaction. Later log records may change them. */
   readonly hardState: HardState;

@@ -1,7 +1,7 @@
 /**
- * The two files (slots) that large snapshots use in turn. A snapshot's first few chunks are in LevelDB, and the rest in
- * its file, length-prefixed. Bytes beyond the chunk count in the store's metadata are left from an older snapshot.
- * snapshot-slots.ts decides which chunks go here, and file-version.ts detects newer formats.
+ * Large snapshots alternate between two files, called slots. A snapshot's first few chunks are in LevelDB, and the rest
+ * in its file, length-prefixed. The metadata in LevelDB has the chunk count; any bytes after that many chunks are left
+ * from an older snapshot. snapshot-slots.ts decides which chunks go here, and file-version.ts detects newer formats.
  * Reasons: docs/internals/design.md#snapshots-on-disk
  */
 
@@ -14,7 +14,7 @@ import { exists } from '../files/exists.js';
 import type { AppendChange } from '../files/faulty-disk.js';
 import type { Slot } from '../leveldb/database.js';
 
-/** The file name for each snapshot slot, in the database folder. */
+/** The two files in the database folder that large snapshots are written to alternately. */
 export const chunkFileNames = ['snapshot-0.chunks', 'snapshot-1.chunks'] as const;
 
 /** The size of a chunk's length prefix. */
@@ -58,8 +58,8 @@ export class ChunkFiles {
   }
 
   /**
-   * Shrinks snapshot files of more than twice `usedBytes`, the file space that the current snapshot needs. That
-   * snapshot must be durable, and no other may be partly written.
+   * Frees disk space by shrinking any snapshot file that is over twice `usedBytes`, the size that the current snapshot
+   * needs. Call it only when that snapshot is durable and no other is partly written.
    */
   async trim(usedBytes: number): Promise<void> {
     for (const file of this.#files) {

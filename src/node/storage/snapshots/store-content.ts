@@ -1,6 +1,6 @@
 /**
- * The in-memory state of an open database: the meta record and the locations of snapshot chunks. It turns each snapshot
- * write into at most one LevelDB batch. segment-log.ts handles the log.
+ * Keeps in memory a node's storage metadata and where its snapshot chunks are stored, and turns each snapshot write
+ * into at most one LevelDB batch. segment-log.ts handles the Raft log.
  */
 
 import { assert } from '../../../core/base/index.js';

@@ -17,7 +17,6 @@ export interface StateVisitor {
   takeEntry(entry: Entry): void;
 }
 
-/** The end of the log. */
 interface LogEnd {
   readonly index: LogIndex;
   readonly term: Term;
@@ -58,7 +57,7 @@ function checkBeforeIndex(folder: string, { meta, log }: StoredFolder, beforeInd
   );
 }
 
-/** Like `visitState`, for a folder that `readFolder` has already opened. */
+/** Passes an opened data folder's snapshot chunks, then its log entries before `beforeIndex`, to the visitor. */
 export async function visitStored(
   stored: StoredFolder,
   visitor: StateVisitor,

@@ -6,7 +6,6 @@ export interface Size {
   readonly rows: number;
 }
 
-/** The smallest terminal that the UI supports. */
 export const columnsMin = 60;
 export const rowsMin = 15;
 
@@ -14,7 +13,7 @@ export function isTooSmall({ columns, rows }: Size): boolean {
   return columns < columnsMin || rows < rowsMin;
 }
 
-/** Leaves the last row free, because a terminal scrolls when its last cell is written. */
+/** Returns how many rows the UI may use: all but the last, as writing a terminal's last cell makes it scroll. */
 export function rowsFor({ rows }: Size): number {
   return Math.max(1, rows - 1);
 }
@@ -22,7 +21,7 @@ export function rowsFor({ rows }: Size): number {
 /** The rows reserved below the panels for lesson text of typical length. */
 const guideRowsKept = 11;
 
-/** Returns the rows for the lesson text. Short text still gets the usual height, so the panels above do not move. */
+/** Returns the height of the lesson text area. It has a minimum, so that short texts do not move the panels. */
 export function rowsForGuide(lines: number, screenRows: number): number {
   return Math.max(lines, Math.min(guideRowsKept, Math.floor(screenRows / 2)));
 }

@@ -67,7 +67,6 @@ function replyLines(line: string, isMarked: boolean, columns: number): string[] 
 
 const failureMark = '✗ ';
 
-/** Returns the leading spaces of a reply line, for example of a nested array. */
 function indentOf(line: string): string {
   return /^ */.exec(line)?.[0] ?? '';
 }

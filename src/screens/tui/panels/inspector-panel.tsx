@@ -70,7 +70,7 @@ function stacked(inspected: InspectedNode, columns: number, rows: number): Line[
   const half = Math.floor(left / 2);
   const lineRows = 1 + (inspection?.lines.length ?? 0);
   const share = Math.max(half, left - lineRows);
-  // If there is no room for both keys and log output, show the keys only while a prefix filter is set.
+  // If only one of the key list and the log output fits, show the log, unless the user is filtering keys by prefix.
   const scarce = inspection?.prefix ? left : 0;
   const room = share < sectionRowsMin ? scarce : share;
   const keyRows = Math.min(keyRowsWanted(inspection), room);

@@ -5,7 +5,6 @@
 
 import { keyNames, keyOfSequence } from './keys.js';
 
-/** One parsed input: a user action, or the terminal's response to a query. */
 export type TerminalInput =
   /** Key presses by name, such as `a`, `Enter` or `Ctrl-C` (see keys.ts). */
   | { readonly type: 'keys'; readonly keys: readonly string[] }
@@ -38,7 +37,7 @@ const pasteEnd = '\x1b[201~';
 /** Pasted text is truncated to this length, which is longer than any command. */
 const pasteCharsMax = 4096;
 
-/** More characters than this in one read cannot have been typed, and count as a paste even if not bracketed. */
+/** More characters than this in one read count as a paste, even if the terminal did not mark them as one. */
 const typedCharsMax = 32;
 
 const [bell, esc] = ['\x07', '\x1b'];
@@ -63,7 +62,7 @@ export class InputParser {
   /** The text of the bracketed paste in progress. Null outside a paste. */
   #pasted: string | null = null;
 
-  /** True if the buffered input could be the Esc key or the start of an escape sequence. `finish` treats it as Esc. */
+  /** True if the buffered input is ambiguous: either the Esc key, or the start of an escape sequence. */
   get mayBeEsc(): boolean {
     return this.#pasted === null && this.#unfinished.length > 0 && this.#unfinished.length <= 2;
   }
@@ -82,7 +81,7 @@ export class InputParser {
     return joinKeys(inputs);
   }
 
-  /** Flushes an escape sequence that was never completed as plain keys: Esc, and possibly one more. */
+  /** Stops waiting for the rest of an escape sequence, and returns it as key presses: Esc and at most one more. */
   finish(): TerminalInput[] {
     if (!this.mayBeEsc) return [];
     const keys = keyNames(this.#unfinished);

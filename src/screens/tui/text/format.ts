@@ -10,14 +10,13 @@ import {
 import { cut, phaseGlyphs, phaseOf, phaseText, widthOf } from '../../picture/index.js';
 import type { Line, Span } from '../terminal/paint.js';
 
-/** The text shown in place of a missing value. */
 export const noValue = '-';
 
 export function stateWord(state: NodeState): string {
   return state === 'running' ? state : phaseText(state);
 }
 
-/** Returns one character for the role of a running node, or for the state of any other. */
+/** Returns a node's one-character symbol: its Raft role if it is running, or else its state, such as dead. */
 export function nodeGlyph(node: NodeView): string {
   return phaseGlyphs[phaseOf(node)];
 }

@@ -13,7 +13,7 @@ import { ScriptRunner } from './script-runner.js';
 
 interface Engines {
   readonly texts: CompiledTexts;
-  /** One runner per emulated Redis version. During an upgrade, reads and writes use different versions. */
+  /** One Lua runner per emulated Redis version, because two versions can be in use during a cluster upgrade. */
   readonly scripts: Partial<Record<RedisVersion, ScriptRunner>>;
   readonly functions: Partial<Record<RedisVersion, FunctionRunner>>;
 }

@@ -26,12 +26,10 @@ import { aclCheckSteps, commandSteps } from './command-steps.js';
 import { costOfUnknown, plainCommands, refuseWrite } from './plain-commands.js';
 import { field, type ScriptProtocol, showDouble, toLua } from './script-replies.js';
 
-/** The context of one script execution. */
 export interface ScriptScope {
   /** The selected database. */
   store: Store;
   readonly nowMs: number;
-  /** True when writes are refused. */
   readonly isReadOnly: boolean;
   /** The script is aborted when the store's memory use exceeds this. */
   readonly usedBytesMax: number;
@@ -54,10 +52,10 @@ const unknown = errorReply('ERR Unknown Redis command called from script');
 const refused = errorReply('ERR This Redis command is not allowed from script');
 const wrongArity = errorReply('ERR Wrong number of args calling Redis command from script');
 
-/** No command has a longer name. Looking up a longer one still takes time, so it is charged by length. */
+/** No command name is longer. A script that calls a longer name pays for the lookup in proportion to its length. */
 const nameBytesMax = 32;
 
-/** The fixed cost of redis.sha1hex in Lua steps, which covers the final SHA-1 block. */
+/** What redis.sha1hex adds to a script's step count besides the cost per byte. It covers the final SHA-1 block. */
 const hashSteps = 100;
 
 const constants = {
@@ -101,7 +99,7 @@ export function redisLibrary(
     if (owner.users.actor) interpreter.meter.spendSteps(aclCheckSteps(scope().store, spec, rest));
     const { spentSteps } = scripts;
     const reply = runCommand(words, scope(), spec);
-    // The command may have added to `spentSteps` as it ran. Charge that to the script's step limit instead.
+    // Move the work that the command just added to the node-wide counter over to this script's own step count.
     const meteredSteps = scripts.spentSteps - spentSteps;
     scripts.spentSteps = spentSteps;
     interpreter.meter.spendSteps(meteredSteps);
@@ -251,7 +249,7 @@ function writeRefusal(
   return isRefused ? outOfMemoryReply : null;
 }
 
-/** Looks for BLOCK only before STREAMS, because later arguments are key names and IDs. */
+/** True if a stream read has the BLOCK option. Arguments after STREAMS are keys and IDs, so they do not count. */
 function hasBlockOption(args: readonly ByteString[]): boolean {
   const words = args.map((arg) => (arg.length > 'streams'.length ? '' : arg.toLowerCase()));
   const at = words.indexOf('block');
@@ -266,7 +264,7 @@ function runPlainCommand(name: string, args: readonly ByteString[], scope: Scrip
   return denialFor(scope.store, command, args) ?? command.run(args, scope);
 }
 
-/** Returns the error reply when the user on whose behalf the script runs may not do this. */
+/** Returns an error reply if the ACL forbids `command` to the user who runs the script. Otherwise null. */
 function denialFor(
   store: Store,
   command: JudgedCommand,

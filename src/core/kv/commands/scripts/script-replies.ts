@@ -31,12 +31,12 @@ const replyDepthMax = 200;
 /** The estimated memory overhead per reply item. String contents are shared with Lua, and not counted. */
 const replyBytes = 64;
 
-/** The cost in Lua steps of building one reply item. */
+/** How much each item of a script's reply counts towards the script's limit on execution steps. */
 const itemSteps = 10;
 
 /**
- * The maximum total size of the strings in a script's reply, which is the most that can be sent to a client. The oldest
- * rules (rule-sets.ts) use `lenientTextBytesMax`, which only keeps the process from running out of memory.
+ * The maximum total size of the strings in a script's reply, which is the most that can be sent to a client. Log
+ * entries under the oldest limits (rule-sets.ts) get `lenientTextBytesMax`, which only prevents running out of memory.
  */
 const textBytesMax = 2 * valueBytesMax;
 const lenientTextBytesMax = 1024 * 1024 * 1024;
@@ -89,7 +89,7 @@ function arrayToLua(
   return field(engine, resp3, table);
 }
 
-/** The cost in Lua steps of converting one map entry, which allocates several objects. */
+/** The execution steps charged to a script per map entry converted to Lua, which allocates several objects. */
 const pairSteps = 8;
 
 function mapToLua(
@@ -174,7 +174,10 @@ export class ReplyMaker {
     return onOneLine(this.#counted(text));
   }
 
-  /** Counts a string against the reply size limit. Repeats count too: each is copied when sent or saved. */
+  /**
+   * Adds `text` to the reply's size, and aborts the script if that exceeds the limit. A string counts each time it
+   * occurs, because each occurrence is copied when the reply is sent or saved.
+   */
   #counted(text: ByteString): ByteString {
     const bytesMax = this.#engine.interpreter.meter.isStrict ? textBytesMax : lenientTextBytesMax;
     this.#textBytes += text.length;
@@ -210,7 +213,7 @@ export function onOneLine(text: ByteString): ByteString {
   });
 }
 
-/** The cost in Lua steps of formatting a number that is not a safe integer. */
+/** The execution steps charged to a script for formatting a number that is not a safe integer. */
 const doubleSteps = 100;
 
 /** Returns a number as Redis writes it in commands and replies. */

@@ -18,7 +18,7 @@ import { changeGroup, checkNewName } from './group-commands.js';
 type Args = readonly ByteString[];
 
 const autoClaimedMax = 100_000;
-/** Redis rejects a larger COUNT, because multiplying it would overflow. */
+/** The largest COUNT that XAUTOCLAIM accepts. Redis has this limit to avoid an integer overflow. */
 const acceptedMax = 2 ** 59;
 /** The cap on RETRYCOUNT, so that the delivery count stays a safe integer as it keeps increasing. */
 const deliveriesMax = 2 ** 52;
@@ -59,7 +59,7 @@ function claim(
   return returnsIds ? idReply(entry.id) : entryReply(entry);
 }
 
-/** Parses the arguments of XCLAIM. `aheadMs` is Unix time minus the log's clock, used to convert TIME. */
+/** Parses XCLAIM's arguments. Subtracting `aheadMs` converts the Unix time in TIME to the clock of `nowMs`. */
 function readClaim([, , consumer = '', idle, ...words]: Args, nowMs: number, aheadMs: number) {
   const idleMsMin = Math.max(0, numberOf(idle, 'ERR Invalid min-idle-time argument for XCLAIM'));
   const end = words.findIndex((word) => parseId(word) === null);
@@ -94,7 +94,7 @@ function readClaim([, , consumer = '', idle, ...words]: Args, nowMs: number, ahe
   return { ...given, ids, claim: { consumer, idleMsMin, deliveredMs, deliveries, returnsIds } };
 }
 
-/** Like `readOptions`, but reports an unknown option with XCLAIM's specific error message. */
+/** Passes each XCLAIM option to its function in `readers`, and rejects unknown ones with Redis's error message. */
 function readClaimOptions(words: Args, readers: Parameters<typeof readOptions>[1]): void {
   for (let at = 0; at < words.length; ) {
     const word = words[at] ?? '';

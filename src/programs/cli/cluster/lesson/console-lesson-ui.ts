@@ -16,7 +16,7 @@ import {
 } from '../../../../screens/lesson/index.js';
 import { readLessons } from './lesson-files.js';
 
-/** Maps each line that a student may type to its request. The empty line is Enter alone. */
+/** The lesson action for each line that a student may type. The empty line is Enter alone. */
 const requests: Readonly<Record<string, LessonRequest>> = {
   '': 'go',
   h: 'hint',

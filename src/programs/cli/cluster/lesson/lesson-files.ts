@@ -19,7 +19,7 @@ export function readLessonTexts(): Readonly<Record<string, string>> {
   return Object.fromEntries(files.map((file) => [nameOf(file), textOf(pathOf(file))]));
 }
 
-/** Like `readLessonTexts`, but only the lessons that run on a simulated cluster, without a real Redis. */
+/** Returns the source text, by name, of each built-in lesson that can be simulated, as it needs no real Redis. */
 export function readWorldLessonTexts(): Readonly<Record<string, string>> {
   const isSimulated = ([name, text]: [string, string]) =>
     !needsRedis(parseLesson(text, name, name));

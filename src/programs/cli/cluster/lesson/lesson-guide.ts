@@ -21,7 +21,7 @@ export class LessonGuide extends LessonDisplay implements Guide {
   #page = 0;
   /** Identifies the lesson step and phase on screen. When it changes, the text returns to its first page. */
   #place = '';
-  /** The current text, cached because every redraw must get the same object until the text changes. */
+  /** The lesson text on screen, cached because React must get the same object until the text changes. */
   #text: GuideText | null = null;
 
   /** `pace` is the timer that advances the lesson with `--auto`. It is null when the student advances it. */

@@ -51,7 +51,7 @@ export function toCheckReport(
   return { ...facts, verdict: 'unknown', reason };
 }
 
-/** Returns why `check` is inconclusive, or null. Passing needs an acknowledged write and a final read of all keys. */
+/** Returns why `check` is inconclusive, for example because no write was acknowledged. Null if it is conclusive. */
 function reasonForUnknown(
   { history, unreadKeys }: CheckRun,
   verdict: HistoryVerdict,

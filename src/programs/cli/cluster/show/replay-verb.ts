@@ -88,7 +88,6 @@ function noTerminalError(): LetoError {
   );
 }
 
-/** Plays the recording until the user leaves. */
 async function replayInTui(recording: Recording, t: number, screen: ScreenOptions): Promise<void> {
   // Loaded on demand: the terminal UI takes longer to load than most subcommands take to run.
   const { runTui } = await import('../../../../screens/tui/index.js');

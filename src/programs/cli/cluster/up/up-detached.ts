@@ -1,4 +1,4 @@
-/** The parent of `up -d`: starts the cluster in a background process. That process runs up.ts. */
+/** Implements `up -d`: starts the cluster in a detached background process, which runs up.ts. */
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';

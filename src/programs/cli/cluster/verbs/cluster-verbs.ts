@@ -153,7 +153,8 @@ async function destroy({ name, json }: GlobalOptions): Promise<void> {
   // If the cluster's home.json is unreadable because a newer version wrote it, fail instead of deleting it.
   if (!before) await checkHomeVersion(name);
   else await deleteUnlessUsed(before.dataDir);
-  // A temporary cluster may have reused a stopped cluster's name. Keep the record of where the stopped one's data is.
+  // If the destroyed cluster was temporary and had reused the name of a stopped one, keep the name registered, because
+  // it still points to the stopped cluster's data.
   const isStoppedKept = before?.isTemporary === true && stoppedDataDirOf(before) !== null;
   if (!isStoppedKept) await forgetCluster(name);
   if (json) printJson({ destroyed: before !== null || wasRunning });

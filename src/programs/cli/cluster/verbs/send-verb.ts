@@ -39,7 +39,7 @@ export function defineSend(verb: Command, argv: readonly string[]): void {
 /** Rejects unknown `--options`, so that a typo is not sent as data. @throws {LetoError} LETO_BAD_OPTION */
 function checkOptionWords(words: readonly string[], argv: readonly string[]): void {
   const beforeEnd = argv.includes('--') ? argv.slice(0, argv.indexOf('--')) : argv;
-  // Detect a misplaced `--`: after a dashed argument such as `-inf`, commander passes it on as data.
+  // Reject a `--` that follows an argument such as `-inf`: the option parser (commander) would treat it as data.
   const isLateEnd = words.includes('--') && argv.indexOf('--') === argv.lastIndexOf('--');
   const unknown = isLateEnd
     ? '--'
@@ -76,7 +76,7 @@ async function send(
   }
 }
 
-/** Reports a command and its reply to a running lesson, which may need to resume the clock or check the reply. */
+/** Tells a running lesson, if any, what the student sent, so that it can restart a stopped clock or check the reply. */
 async function reportToLesson(name: string, command: string, reply: string | null): Promise<void> {
   const cut = (text: string) => text.slice(0, reportedCharsMax);
   const line = { command: cut(command), reply: reply && cut(reply) };

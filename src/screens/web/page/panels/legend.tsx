@@ -6,7 +6,7 @@ import { termColour } from '../../../picture/index.js';
 import { scrolledByKeys } from '../input/scrolled-by-keys.js';
 import { StageLegend } from '../stage/stage-legend.js';
 
-/** `classes` must match the CSS classes that log-table-row.tsx gives its cells. */
+/** The legend's sample log cells. `classes` must match the CSS classes that log-table-row.tsx gives real cells. */
 const logMarks = [
   { classes: 'committed', meaning: 'committed' },
   { classes: 'uncommitted', meaning: 'not known to be committed' },

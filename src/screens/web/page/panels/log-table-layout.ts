@@ -11,7 +11,8 @@ import {
 } from '../../../picture/index.js';
 
 /**
- * Log table widths in em. A column includes the gap before its cell. `digit` and `char` match the fonts in logs.css.
+ * Widths in the log table, in em. `name` is for the node id, and `numbers` for matchIndex and nextIndex. An entry's
+ * column includes the gap before its cell. `digit` and `char` are one character of the fonts in logs.css.
  */
 export const logWidths = {
   name: 2.8,
@@ -21,12 +22,15 @@ export const logWidths = {
   digit: 0.65,
   char: 0.53,
 };
-/** The gap for markers before a log cell, in em. Spare width grows it by up to `wider` before command texts get any. */
+/**
+ * The gap before each log cell, in em, where symbols such as the nextIndex marker are drawn. If the table has width to
+ * spare, the gap grows by up to `wider` before the cells get room for their commands.
+ */
 const gaps = { least: 0.4, wider: 0.35 };
-/** The length of a typical command. */
+/** The characters reserved for an entry's command when counting how many log columns fit. */
 const commandChars = 12;
 const columnCounts = { min: 6, max: 48 };
-/** From this width in em, the log table always has matchIndex and nextIndex columns. Below it, only if they fit. */
+/** A log table this wide (in em) always has matchIndex and nextIndex columns; a narrower one only if they fit. */
 const numbersAlwaysWidthMin = 52;
 
 interface LogTableLayout {
@@ -85,7 +89,7 @@ export interface LogBlock {
   readonly isNamed: boolean;
 }
 
-/** Merges compacted entries into one cell, split wherever a marker such as nextIndex needs a cell boundary. */
+/** Returns the table cells of a node's log. Compacted entries share a cell, split at markers such as nextIndex. */
 export function blocksOf({ cells, marks }: Pick<LogRow, 'cells' | 'marks'>): LogBlock[] {
   const isCompacted = (at: number) => cells[at]?.type === 'compacted';
   const isJoined = (at: number) =>

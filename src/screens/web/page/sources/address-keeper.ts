@@ -48,7 +48,7 @@ export function keepAddress(
   const look = () => {
     if (isPausing || isStopped) return;
     const actionsKey = actionsKeyOf(cluster);
-    // Update the URL after a user action or, outside lessons, a cluster event. Heartbeats are not events.
+    // Update the URL after a user action and, outside lessons, after events such as an election, but not heartbeats.
     const news = cluster.bookmark ? actionsKey : `${actionsKey} ${lastEventOf(cluster)}`;
     if (written === null ? actionsKey === untouched : news === written) return;
     written = news;

@@ -1,4 +1,4 @@
-/** Opens a recording in place of the current cluster: either a dropped file, or the page's own for rewinding. */
+/** Shows a recording instead of the live cluster: a file dropped on the page, or the page's own run when rewinding. */
 
 import { useCallback, useEffect, useRef, useState } from 'react';
 import { decodeText, textFormOf } from '../../../../core/base/index.js';
@@ -6,7 +6,6 @@ import { recordingInMemoryBytesMax } from '../../../../engines/recording/index.j
 import { RecordedCluster } from './recorded-cluster.js';
 
 interface OpenRecording {
-  /** The open recording, or null. */
   readonly recorded: RecordedCluster | null;
   /** Why the last recording failed to open. Null after a success, or once dismissed. */
   readonly problem: string | null;
@@ -51,7 +50,6 @@ export function useRecording(firstProblem: string | null = null): OpenRecording 
   };
 }
 
-/** Calls `onFile` when a file is dropped onto the page. */
 function useDroppedFile(onFile: (file: File) => void): void {
   const latest = useRef(onFile);
   latest.current = onFile;
