@@ -54,7 +54,10 @@ function addByte(crc: number, byte: number): number {
   return (crc >>> 8) ^ (tables[(crc ^ byte) & 0xff] as number);
 }
 
-/** Adds eight bytes to a CRC. Only `first` includes the running CRC, so the CPU can look up `second` early. */
+/**
+ * Computes a CRC over eight more bytes, given as two 32-bit words. The CRC so far must be XORed into `first`. `second`
+ * does not depend on it, so the CPU can start those table lookups early.
+ */
 function addWords(first: number, second: number): number {
   return (
     (tables[0x300 + (second & 0xff)] as number) ^

@@ -13,7 +13,8 @@ export function expiriesOf(operations: readonly Operation[]): Operation[] {
     if (expiry === undefined || ok === false || (ok && isNoOp(write))) return [];
     const { fromNs, toNs } = expiry;
     const expire = { process, op: 'expire', key, value, expected: null, result: null } as const;
-    // Require the expiry only if the write finished first. Otherwise it could be ordered before the write, as a no-op.
+    // Mark the expiry as certain only if the write finished before it was due. If the two overlap, the checker could
+    // order the expiry before the write, where it would delete nothing.
     const isCertain = ok === true && toNs !== null && endNs < fromNs;
     return [{ ...expire, ok: isCertain || null, startNs: fromNs, endNs: toNs ?? fromNs }];
   });

@@ -1,7 +1,7 @@
 /**
- * Compiles Lua expressions. A small expression becomes one JS function of the registers. Calls and large expressions
- * store their value in a register first, so that every instruction is short and Lua calls do not use the JS stack.
- * Evaluation order matches Lua 5.1.
+ * Compiles Lua expressions. A small one becomes a JS closure that reads the call frame's value slots (registers). Calls
+ * and large expressions store their value in a register first, so that every instruction is short and Lua calls do not
+ * use the JS stack. Evaluation order matches Lua 5.1.
  */
 
 import { type ByteString, unreachable } from '../base/index.js';
@@ -98,7 +98,7 @@ export abstract class ExpressionCompiler {
     return register;
   }
 
-  /** Evaluates `read` into a temporary register, so that later side effects cannot change the value. */
+  /** Emits code that saves an expression's value in a temporary register, so later side effects cannot change it. */
   protected hold(read: Read, line: number): Read {
     const register = this.takeRegister();
     this.emit({ line, names: [] }, (next) => (registers) => {
@@ -381,7 +381,7 @@ export abstract class ExpressionCompiler {
 const closureBytes = 160;
 const cellBytes = 32;
 
-/** True when nothing that runs within the same statement can change the value. */
+/** True if no side effect within the same Lua statement can change this expression's value. */
 function isFixed(node: Expression): boolean {
   return node.type === 'constant' || (node.type === 'local' && !node.variable.isShared);
 }

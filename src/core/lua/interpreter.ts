@@ -29,10 +29,13 @@ import {
 /** The maximum depth of the Lua call stack, as in Lua 5.1. */
 const callDepthMax = 16_384;
 
-/** Limits nested parentheses at run time to protect the JS stack. Reachable only through nested metamethod calls. */
+/**
+ * Limits how many parenthesized Lua expressions are being evaluated at once, because each uses the JS stack. Only
+ * nested metamethod calls can reach this limit.
+ */
 const parenthesesMax = nativeDepthMax;
 
-/** Returned by an instruction instead of the next position when control passes to another frame. */
+/** An instruction returns the index of the next one to run, or this value if control passes to another call frame. */
 export const otherFrame = -1;
 
 /** The sentinel that `coroutine.yield` returns. Its real results arrive with the next resume. */
@@ -40,11 +43,10 @@ const yielded: LuaValue[] = [];
 
 export class Interpreter {
   readonly meter = new Meter();
-  /** The return values of the most recent call. */
+  /** The return values of the most recent Lua function call. */
   results: LuaValue[] = [];
   /** Extra roots for memory accounting: values reachable other than through registers, such as KEYS and ARGV. */
   roots: readonly LuaValue[] = [];
-  /** The metatable of all strings. */
   stringMetatable: LuaTable | null = null;
   /** Bytes buffered by native functions, such as `gsub`, while they call back into Lua. */
   heldBytes = 0;
@@ -62,7 +64,6 @@ export class Interpreter {
     return this.#thread;
   }
 
-  /** The current nesting depth of native calls. */
   get nativeDepth(): number {
     return this.#nativeDepth;
   }
@@ -101,7 +102,7 @@ export class Interpreter {
     return value;
   }
 
-  /** Calls a value from a native function, or from an operator of the script, and returns its results. */
+  /** Calls a Lua value on behalf of a library function or an operator's metamethod, and returns its results. */
   call(callee: LuaValue, args: LuaValue[], caller: 'operator' | 'native' = 'native'): LuaValue[] {
     this.#nativeDepth += 1;
     this.meter.stepsLeft -= callBackSteps;
@@ -157,7 +158,7 @@ export class Interpreter {
     return results === yielded ? null : results;
   }
 
-  /** Makes a tail call. Returns a native callee's results, or null if it yielded or a Lua callee took the frame. */
+  /** Makes a tail call. Returns the results of a native function, or null if it yielded or the callee is Lua code. */
   replace(callee: LuaValue, args: LuaValue[], site: Site): LuaValue[] | null {
     this.meter.surcharge(args.length >> 3);
     const called = this.#functionOf(callee, args, site);
@@ -171,7 +172,7 @@ export class Interpreter {
     return results === yielded ? null : results;
   }
 
-  /** Ends the current frame. */
+  /** Returns from the running Lua function: pops its call frame and leaves `results` for the caller. */
   leave(results: LuaValue[]): number {
     this.results = results;
     this.meter.stepsLeft -= results.length >> 1;
@@ -225,7 +226,7 @@ export class Interpreter {
     return this.#caller === 'call' ? frame?.prototype.sites[frame.at]?.names[0] : undefined;
   }
 
-  /** Returns the `chunk:line: ` error prefix for a stack level. Level 1 is the running native function's caller. */
+  /** Returns the `source:line: ` error prefix for a stack level. Level 1 is the running native function's caller. */
   where(level: number): ByteString {
     const levels: (Frame | null)[] = this.#caller === 'native' ? [null] : [];
     const { frames } = this.#thread;
@@ -312,7 +313,7 @@ export class Interpreter {
     if (this.meter.isStrict) this.#countFrame(registers.length + (isVararg ? args.length : 0));
   }
 
-  /** Charges memory for the frame just pushed. Small frames are charged only when the stack reaches a new depth. */
+  /** Counts a new call frame against the script's memory limit. A small one counts only at a new maximum depth. */
   #countFrame(slotCount: number): void {
     const thread = this.#thread;
     if (thread.frames.length > thread.reachedDepth) {
@@ -342,17 +343,17 @@ export class Interpreter {
   }
 }
 
-/** The overhead of each kind of call, in steps. */
+/** What each kind of function call takes from a script's CPU budget. */
 const nativeCallSteps = 4;
 const callBackSteps = 6;
 const frameSteps = 4;
 
-/** Memory estimates: `frameBytes` per frame, plus `slotBytes` per register if the frame is large. */
+/** The estimated memory of a Lua call frame. A large frame adds `slotBytes` per register. */
 const frameBytes = 384;
 const smallFrameSlotsMax = 128;
 const slotBytes = 8;
 
-/** The step cost of catching an error. */
+/** What catching an error takes from a script's CPU budget. */
 const caughtErrorSteps = 100;
 
 /** Register layout of a frame: the upvalue cells, the varargs, then the local variables. */

@@ -12,13 +12,13 @@ interface OpenTable {
   readonly table: LuaTable;
   /** The number of items of an array; -1 for an object. */
   readonly length: number;
-  /** The number of items written so far. */
+  /** How many of the table's items have been encoded so far. */
   count: number;
-  /** For an object, the key written last. */
+  /** For a table encoded as a JSON object, the last key written, from which iteration continues. */
   key: LuaValue;
 }
 
-/** The step cost of encoding one value. */
+/** What encoding one value as JSON takes from a script's CPU budget. */
 const valueSteps = 30;
 
 /** The characters that cjson escapes in strings: double quotes, slashes, backslashes and control characters. */
@@ -63,7 +63,7 @@ export class JsonEncoder {
     return this.#interpreter.errorInCall(`Cannot serialise ${luaTypeOf(value)}: ${reason}`);
   }
 
-  /** Writes a value, or the beginning of a table. */
+  /** Writes a scalar as JSON. For a table, only opens the array or object; its items are written later. */
   #begin(value: LuaValue): void {
     this.#interpreter.meter.spendSteps(valueSteps);
     if (value instanceof Table) this.#openTable(value as LuaTable);

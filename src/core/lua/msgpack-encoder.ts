@@ -7,13 +7,13 @@ import { Table } from './table.js';
 import { TextBuilder } from './texts.js';
 import type { LuaTable, LuaValue } from './values.js';
 
-/** The step cost of encoding one value. */
+/** What encoding one value as MessagePack takes from a script's CPU budget. */
 const valueSteps = 16;
 
 /** Tables nested deeper than this are encoded as nil, so that encoding a cyclic table terminates. */
 const depthMax = 16;
 
-/** How MessagePack encodes a length: added to the type byte `base` up to `baseMax`, or else in separate bytes. */
+/** A MessagePack length header: the single byte `base + length` up to `baseMax`, else a type byte and the length. */
 interface LengthForm {
   readonly base: number;
   readonly baseMax: number;
@@ -46,7 +46,6 @@ const mapForm: LengthForm = {
   ],
 };
 
-/** Encodes each value and concatenates the results. */
 export function encodeMsgpack(interpreter: Interpreter, values: readonly LuaValue[]): ByteString {
   const packed = new TextBuilder(interpreter.meter);
   for (const value of values) encodeValue(interpreter, packed, value, 0);

@@ -21,10 +21,10 @@ import {
 /** The maximum length of an `__index` or `__newindex` chain. */
 const handlersMax = 100;
 
-/** The step cost of each link of an `__index` or `__newindex` chain after the first. */
+/** What each link of an `__index` or `__newindex` chain after the first takes from a script's CPU budget. */
 const handlerSteps = 2;
 
-/** Comparing strings longer than this costs steps in proportion to their length. */
+/** Comparing strings longer than this is charged to the script's CPU budget, in proportion to their length. */
 const freelyComparedBytes = 256;
 
 export type ArithmeticOperator = '+' | '-' | '*' | '/' | '%' | '^' | 'negate';
@@ -39,7 +39,7 @@ const arithmeticEvents = {
   negate: '__unm',
 } as const;
 
-/** The step costs of converting between numbers and strings. */
+/** What conversions between numbers and strings take from a script's CPU budget. */
 const parsingSteps = 16;
 const showingSteps = 6;
 const showingFractionSteps = 60;
@@ -184,7 +184,7 @@ export function rawSet(
   table.set(key, value);
 }
 
-/** Returns the kind of caller of a metamethod, which determines the position shown in error messages. */
+/** Tells whether a script's operator or a native function invoked a metamethod, for the source position in errors. */
 function callerAt(site: Site | null): 'operator' | 'native' {
   return site === null ? 'native' : 'operator';
 }
@@ -240,7 +240,7 @@ export function isLessOrEqual(
   return isGreater === null ? failOrder(interpreter, left, right, site) : !isGreater;
 }
 
-/** Compares two values with their shared metamethod. Returns null if they do not share one. */
+/** Compares two values with the metamethod `event`, such as `__lt`. Returns null unless both have the same one. */
 function compareBy(
   interpreter: Interpreter,
   event: ByteString,

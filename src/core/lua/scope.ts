@@ -9,7 +9,7 @@ const upvaluesMax = 60;
 export interface Variable {
   readonly name: ByteString;
   readonly register: number;
-  /** True when a closure captures the variable, which is then stored in a SharedCell. */
+  /** True when a closure captures the variable. Its value is then boxed, so that both functions see changes. */
   isShared: boolean;
 }
 
@@ -27,11 +27,9 @@ type Resolution =
 
 /** The variables of one function while it is parsed. */
 export class FunctionScope {
-  /** The number of registers that the function's variables need. */
   registerCount: number;
   parameters: readonly Variable[] = [];
   isVararg = false;
-  /** How many loops are around the current statement. */
   loopDepth = 0;
   readonly cells: CellSource[] = [];
   readonly #firstRegister: number;

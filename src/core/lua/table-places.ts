@@ -1,11 +1,11 @@
-/** Key hashing and array-part sizing for table.ts, both identical to Lua 5.1. */
+/** Hashes the keys of Lua tables and sizes their array parts (the storage for keys 1..n), exactly as Lua 5.1 does. */
 
 import type { ByteString } from '../base/index.js';
 
-/** The largest array part, as a power of 2. */
+/** A Lua table stores integer keys in a plain array only up to 2 to the power of this. */
 const arrayBitsMax = 26;
 
-/** An empty histogram of integer keys, copied for each rehash. Bucket i counts the keys in (2^(i-1), 2^i]. */
+/** An empty histogram of a Lua table's integer keys, for resizing it. Bucket i counts the keys in (2^(i-1), 2^i]. */
 export const noCounts: readonly number[] = Array.from({ length: arrayBitsMax + 1 }, () => 0);
 
 export function ceilLog2(count: number): number {
@@ -42,7 +42,7 @@ export function borderIn(array: readonly unknown[]): number {
   return present;
 }
 
-/** Returns the largest power-of-2 array size that would be more than half full, and how many keys it would hold. */
+/** Sizes a Lua table's array: the largest power of 2 that its integer keys fill over half, and how many it holds. */
 export function arraySizeFor(counts: readonly number[]): { size: number; used: number } {
   let below = 0;
   let best = { size: 0, used: 0 };

@@ -10,7 +10,7 @@ import type { Entry, LogBase, LogIndex, NodeId, SnapshotChunk, Term } from './ty
 interface Envelope {
   readonly from: NodeId;
   readonly to: NodeId;
-  /** The sender's currentTerm, or in PreVote and a granted PreVoteReply the term asked about. */
+  /** The sender's currentTerm. In a PreVote or a granted PreVoteReply, the term of the proposed election instead. */
   readonly term: Term;
 }
 
@@ -58,22 +58,22 @@ export interface AppendEntries extends Envelope {
   /** The leader's cluster clock (log time, used for key expiry) when sending, in ms. Raft only passes it along. */
   readonly logTimeMs: number;
   /**
-   * The leader's latest heartbeat round. Replies from a majority prove that the leader still led
-   * when the round began (6.4).
+   * The sequence number of the leader's latest heartbeat broadcast. Replies from a majority that echo it prove that the
+   * sender was still the leader when that broadcast began (6.4).
    */
   readonly round: number;
 }
 
 /**
- * A cumulative acknowledgement: the sender's log up to `matchIndex` equals the leader's, and is
- * durable. A follower sends one when that index rises or a round is new, not one for each
- * AppendEntries. README.md explains why there is no `success`.
+ * A cumulative acknowledgement: the sender's log up to `matchIndex` equals the leader's, and is durable. A follower
+ * sends one when that index rises or it sees a new heartbeat number (`round`), not one for each AppendEntries.
+ * README.md explains why the dissertation's `success` field is absent.
  */
 export interface AppendEntriesReply extends Envelope {
   readonly type: 'AppendEntriesReply';
   /**
-   * The latest heartbeat round that the sender has seen. Zero when rejecting a stale leader, in which case only `term`
-   * matters.
+   * The highest heartbeat sequence number that the follower has seen. Zero when rejecting a stale leader, in which case
+   * only `term` matters.
    */
   readonly round: number;
   readonly matchIndex: LogIndex;
@@ -85,7 +85,7 @@ export interface Rejection {
   readonly prevLogIndex: LogIndex;
   /** The follower's own term at `prevLogIndex`. Null when its log is shorter. */
   readonly conflictTerm: Term | null;
-  /** The first index of `conflictTerm`, or the index after the end of the log. */
+  /** The follower's first index of `conflictTerm` or, if its log is too short, the index after its last entry. */
   readonly conflictIndex: LogIndex;
 }
 

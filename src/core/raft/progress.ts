@@ -22,16 +22,19 @@ export interface Progress {
   nextIndex: LogIndex;
   /** The last entry known to be durable at the peer. It only rises, unless the peer proves to have lost entries (see lost-entries.ts). */
   matchIndex: LogIndex;
-  /** The heartbeat round in which matchIndex last rose. Used to tell a delayed rejection from lost entries. */
+  /**
+   * The heartbeat number at which matchIndex last rose. Only a rejection of a later heartbeat can prove that the peer
+   * lost entries; an earlier rejection may just have been delayed.
+   */
   matchRound: number;
   /** True in probe mode, until the peer replies to the probe or the next heartbeat is due. */
   probeIsSent: boolean;
   /**
-   * The heartbeat round in which the peer joined or was found to have lost entries. Replies to earlier rounds are
-   * ignored, because they may not reflect its current disk.
+   * The heartbeat sequence number at which the peer joined or was found to have lost entries. Replies to earlier
+   * heartbeats are ignored, because they may not reflect its current disk.
    */
   firstRound: number;
-  /** The highest heartbeat round that the peer has answered. */
+  /** The highest heartbeat sequence number that the peer has answered. */
   ackedRound: number;
   /**
    * When the peer was last known to be reachable (see contact.ts). Initially the time when this node became leader or
@@ -40,38 +43,41 @@ export interface Progress {
   contactAtMs: number;
   /** CheckQuorum ignores the peer's silence until this time, because a slow command is running (long-turn.ts). */
   excusedUntilMs: number;
-  /** The peer's `ackedRound` when this leader last announced a pause, to tell whether it has answered since. */
+  /** The last heartbeat that the peer had answered when this leader last warned that a slow command would block it. */
   excusedRound: number;
-  /** Caps how long this leader's own pauses exempt the peer from CheckQuorum, unless it answers a new heartbeat. */
+  /**
+   * While slow commands block this leader, CheckQuorum ignores the peer's silence, but not beyond this time. The limit
+   * is renewed only after the peer has answered a new heartbeat.
+   */
   excusableUntilMs: number;
-  /** The highest heartbeat round sent to the peer. */
+  /** The highest heartbeat sequence number sent to the peer. */
   sentRound: number;
   readonly inflight: Inflight[];
   inflightBytes: number;
-  /** Null unless in snapshot mode. */
+  /** The state of the snapshot transfer to the peer. Null unless in snapshot mode. */
   sending: SnapshotProgress | null;
 }
 
 /** Which chunks of a snapshot a peer has, and which are in flight. Times are on the clock set by `Raft.setClock`. */
 export interface SnapshotProgress {
   readonly snapshotIndex: LogIndex;
-  /** The number of chunks that are durable at the peer. */
+  /** The number of snapshot chunks that are durable at the peer. */
   ackedChunks: number;
   /** When `ackedChunks` last rose; initially, when sending began. */
   ackedAtMs: number;
   /** The chunk to read and send next. Those from `ackedChunks` up to it are in flight. */
   nextChunk: number;
-  /** The chunk requested by the most recently received reply, which may be stale. */
+  /** The snapshot chunk that the peer asked for in the last reply to arrive, which may be an old, delayed reply. */
   requestedChunk: number;
-  /** The number of chunks that may be in flight. */
+  /** How many snapshot chunks may be sent but not yet acknowledged. */
   windowChunks: number;
-  /** The total number of chunks. Null until the last chunk has been read. */
+  /** The number of chunks in the snapshot. Null until the leader has read the last one from disk. */
   chunkCount: number | null;
   /** True while the leader reads a chunk from its own disk. */
   isReading: boolean;
-  /** When the wait for a reply began. Null while nothing is in flight. */
+  /** When the leader began waiting for a snapshot chunk to be acknowledged. Null while none is in flight. */
   waitingSinceMs: number | null;
-  /** The chunk at which the last gap-triggered retransmission started, or -1 if there was none. */
+  /** The last snapshot chunk resent because the peer reported it missing, or -1. Avoids a resend for each report. */
   repeatedFrom: number;
 }
 
@@ -110,7 +116,6 @@ export function becomeProbe(progress: Progress, nextIndex: LogIndex): void {
   clearInflight(progress);
 }
 
-/** Returns the progress of a snapshot that is sent from its first chunk. */
 export function newSnapshotProgress(snapshotIndex: LogIndex, nowMs: number): SnapshotProgress {
   return {
     snapshotIndex,

@@ -16,7 +16,7 @@ export function enterTerm(state: RaftState, term: Term): void {
   state.currentTerm = term;
   state.votedFor = null;
   state.outbox.length = 0;
-  // Stop treating the old leader as alive through any pause that it announced (long-turn.ts).
+  // This time is in the future if the old leader warned of a slow command (long-turn.ts). Cancel that grace period.
   state.leaderHeardAtMs = Math.min(state.leaderHeardAtMs, state.nowMs);
   if (state.staging?.leaderId) state.staging = null;
 }
@@ -59,7 +59,7 @@ function stepDown(state: RaftState, reason: FollowerReason): void {
   const reads = [...(rounds?.unconfirmed ?? []).flatMap((round) => round.reads)];
   reads.push(...(rounds?.waitingReads ?? []));
   for (const read of reads) {
-    // Fail only local reads. Followers retry theirs with the new leader.
+    // Fail only the reads of this node's own clients. Followers resend their ReadIndex requests to the new leader.
     if (read.from === state.id) state.readResults.push({ readId: read.readId, index: null });
   }
   state.leadership = null;
@@ -70,7 +70,7 @@ function stepDown(state: RaftState, reason: FollowerReason): void {
 /**
  * Picks a random election timeout, so that split votes are rare and quickly resolved (3.4). Term 0 uses a shorter
  * range, because there is no leader yet to disrupt.
- * @param silenceMs Extra time to wait, because the leader announced a pause.
+ * @param silenceMs Extra time to wait, because the leader warned that a slow command will delay its heartbeats.
  */
 export function resetElectionTimer(state: RaftState, silenceMs = 0): void {
   const { electionTimeoutMsMin, electionTimeoutMsMax } = state.options;

@@ -14,7 +14,7 @@ const partsInflightMax = 4;
 /** Further writes are refused once the queued large commands reach this total size. */
 const waitingBytesMax = 128 * 1024 * 1024;
 
-/** The access to the leader's log that is needed to append a large command as several entries. */
+/** The operations on the leader's log that are needed to append a large command as several entries. */
 export interface PartLog {
   readonly commitIndex: LogIndex;
   /** True when no entry may be appended now. */
@@ -68,7 +68,6 @@ export class LargeWrites {
     return this.#queue.length === 0;
   }
 
-  /** True when no more large writes may wait. */
   get isFull(): boolean {
     return this.#queuedBytes >= waitingBytesMax;
   }
@@ -80,7 +79,7 @@ export class LargeWrites {
     if (!this.#held.has(request.client)) this.#held.set(request.client, []);
   }
 
-  /** Holds a request if its connection has a large write queued, and returns whether it did. */
+  /** Defers a request behind its connection's queued large write, to keep their order. False if there is none. */
   maybeHold(request: Request): boolean {
     if (this.#held.size === 0) return false;
     const held = this.#held.get(request.client);
@@ -89,9 +88,9 @@ export class LargeWrites {
   }
 
   /**
-   * Appends further pieces of the first queued large write to the log, as far as the limits allow.
-   * @returns The write, once all of it is in the log: handle the requests that `release` returns for its connection,
-   * then call again. Null when nothing more can be appended now.
+   * Appends more pieces of the oldest queued large write, until the log is full or too many pieces are uncommitted.
+   * @returns The write once all of it is in the log, or else null. After a write is returned, get the requests that
+   * waited behind it from `release`, handle them, and call this again.
    */
   proceed(log: PartLog, nowMs: number): AppendedWrite | null {
     const [request] = this.#queue;

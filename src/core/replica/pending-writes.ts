@@ -50,8 +50,8 @@ export class PendingWrites {
   }
 
   /**
-   * Returns the request whose entry was committed. Null when no request waits for it, or when the entry at that index
-   * is from another term.
+   * Returns the client request that waits for this committed entry. Null if there is none, or if the request at that
+   * index was proposed in another term.
    */
   find({ index, term }: Entry): Request | null {
     if (this.size === 0 || this.#indexes[this.#finished] !== index) return null;
@@ -63,12 +63,10 @@ export class PendingWrites {
     return this.find(entry) && this.#takeFirst();
   }
 
-  /** Removes and returns all writes. */
   takeAll(): FinishedWrite[] {
     return this.takeExpired(Number.POSITIVE_INFINITY);
   }
 
-  /** Removes and returns the writes that have timed out. */
   takeExpired(nowMs: number): FinishedWrite[] {
     const expired: FinishedWrite[] = [];
     while (this.size > 0 && this.nextDeadlineMs <= nowMs) {

@@ -11,7 +11,7 @@ export class RowWriter {
   readonly #rows: ClusterRows;
   readonly #logTerms = new LogTerms();
   #row: NodeRow | null = null;
-  // The Raft role and configuration at the last write. Together they determine the published role.
+  // The Raft role and configuration when the node's status was last published. The role shown depends on both.
   #role: Raft['role'] | null = null;
   #configuration: Raft['configuration'] | null = null;
 

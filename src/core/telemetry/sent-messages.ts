@@ -25,7 +25,7 @@ export class SentMessages {
   #counts: Count[];
   #isIdle = true;
 
-  /** All times are real time in milliseconds, or its simulated equivalent. */
+  /** `nowMs` starts the first interval for counting messages. It is real time, or a simulation's stand-in for it. */
   constructor(nowMs: number) {
     this.#counts = [newCount(nowMs)];
   }
@@ -43,7 +43,7 @@ export class SentMessages {
     return this.#latest.length > 0;
   }
 
-  /** Returns the next traffic report. When traffic stops, returns one empty report and then null. */
+  /** Returns samples and counts of recently sent messages. Once they stop, returns one empty report and then null. */
   takeReport(nowMs: number): TrafficReport | null {
     const [first] = this.#counts;
     const overMs = nowMs - (first?.sinceMs ?? 0);

@@ -20,14 +20,14 @@ export interface ClusterEngine {
   readonly dataDir: string;
   /** True when closing the engine deletes its data. */
   readonly isTemporary: boolean;
-  /** Executes a validated action. Resolves with the affected nodes for a `MemberIntent`, otherwise with `[]`. */
+  /** Executes a validated action. Resolves with the nodes of a membership change, transfer or snapshot, else `[]`. */
   carryOut(order: Order): Promise<readonly NodeId[]>;
   answer(question: Question): Promise<Answers[Question['type']]>;
-  /** Stops the engine. Call it after `board.close`. A second call with `isForced` cuts a graceful stop short. */
+  /** Shuts down the backend; close its `board` first. A second call with `isForced` cuts a graceful stop short. */
   close(isForced: boolean): Promise<void>;
 
   readonly stateOf?: StateLookup;
-  /** Resolves when all earlier orders have taken effect and show in the view. Omitted if that is immediate. */
+  /** Resolves when all earlier `carryOut` calls show in the reported cluster state. Omitted if that is immediate. */
   settle?(): Promise<void>;
   /** Subscribes to view changes, and turns on data collected only for watchers. Returns the unsubscribe function. */
   watch?(listener: (telemetry: Telemetry) => void): () => void;

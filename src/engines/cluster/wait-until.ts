@@ -8,7 +8,7 @@ const refreshIntervalMs = 5;
 
 interface Watched {
   view(): ClusterView;
-  /** Updates the view from the state that the nodes publish in shared memory. */
+  /** Rereads the state that the nodes publish in shared memory, so that `view()` is up to date. */
   refresh(): void;
   /** Calls `listener` whenever the cluster's state changes. Returns a function that unsubscribes. */
   onChange(listener: () => void): () => void;

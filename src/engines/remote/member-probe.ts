@@ -25,7 +25,7 @@ interface ProbeOptions {
 
 export class MemberProbe {
   readonly address: Address;
-  /** The latest poll sets either `reading` or `failure`. Both are null until the first poll ends. */
+  /** The member's state from the latest poll. Null before the first one ends, or if it failed and set `failure`. */
   reading: MemberReading | null = null;
   failure: string | null = null;
   readonly #options: ProbeOptions;

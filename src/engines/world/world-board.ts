@@ -1,4 +1,4 @@
-/** Holds the view of a simulated cluster, and buffers its changes until `takeChanges` is called. */
+/** Holds a simulated cluster's state as the UIs see it, and buffers its changes until `takeChanges` is called. */
 
 import {
   type ClusterView,

@@ -33,7 +33,6 @@ import { WorldNode } from './world-node.js';
 import type { WorldTime } from './world-time.js';
 import { viewOfNode, type WorldWatch } from './world-watch.js';
 
-/** The components of a simulated cluster. */
 export interface WorldParts {
   readonly seed: number;
   readonly cluster: WorldCluster;
@@ -55,8 +54,9 @@ export class WorldEngine {
   }
 
   /**
-   * Executes an intent. Returns the affected nodes, and the normalized intent for replay. Yields only during a `step`.
-   * @throws {LetoError} when the intent is refused
+   * Executes a user action, and returns the affected nodes and the action normalized for replay. Only the action `step`
+   * (single-stepping) yields.
+   * @throws {LetoError} when the action is refused
    */
   *act(given: Intent): Work<Pick<IntentPlan, 'intent' | 'nodes'>, number> {
     const { watch, time } = this.#parts;
@@ -216,7 +216,7 @@ export class WorldEngine {
     return id;
   }
 
-  /** Does nothing if the node is already gone, because its removal may have been requested twice. */
+  /** Takes a removed member out of the simulation, keeping its disk. Idempotent, as removal may be requested twice. */
   #remove(id: NodeId): void {
     const { cluster, board, watch } = this.#parts;
     const node = cluster.nodes.get(id);

@@ -23,7 +23,7 @@ export interface WorldRequest {
   /** The name of the command and its arguments, one byte per character. */
   readonly words: readonly string[];
   readonly sentAtMs: number;
-  /** Null while the command is pending. */
+  /** When the client got its reply, in simulated milliseconds. Null while the command is pending. */
   readonly answeredAtMs: number | null;
   readonly state: RequestState;
   /** What a real node would reply. Null while the command is pending. */
@@ -67,7 +67,7 @@ export class WorldConnection {
   constructor(readonly port: number) {}
 }
 
-/** The client of one command, as the replica sees it: the shared connection, plus the command's read mode. */
+/** The sender of one simulated command: its own read mode, plus the connection that all the node's clients share. */
 export class WorldClient implements RequestClient {
   readonly #connection: WorldConnection;
 

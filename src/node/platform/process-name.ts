@@ -1,6 +1,6 @@
 /**
- * Gives a process a unique name to store in a file name or a record. A later process can use the name to check whether
- * the first is still running, so no signal handler is needed.
+ * Gives a process a unique name with which to mark the folders that it creates. A later process can then tell whether
+ * their creator is still running, so cleaning up abandoned folders does not depend on a signal handler.
  */
 
 import { createHash } from 'node:crypto';

@@ -43,8 +43,8 @@ export class ReplyScanner {
   readonly #itemsLeft: number[] = [];
 
   /**
-   * Returns the end of the reply at `start`, or `incomplete` or `invalid`. After `incomplete` the
-   * next scan must be given the same reply with more bytes.
+   * Returns the end offset of the RESP reply at `start`, or the negative code `incomplete` or `invalid`. After
+   * `incomplete`, the next call must be given the same reply with more bytes.
    */
   scan(bytes: Buffer, start: number): number {
     let at = start + this.#scanned;
@@ -90,7 +90,7 @@ export class ReplyScanner {
     return number > valueBytesMax ? invalid : lineBreakEnd(bytes, this.#header.end + number);
   }
 
-  /** Counts one complete item, and closes the arrays that it completes. */
+  /** Counts a finished RESP value toward its enclosing array, and closes each nested array that is now complete. */
   #closeItem(): void {
     for (let depth = this.#itemsLeft.length - 1; depth >= 0; depth -= 1) {
       const left = (this.#itemsLeft[depth] as number) - 1;

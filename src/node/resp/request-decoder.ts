@@ -19,7 +19,7 @@ export interface DecodedRequests {
   readonly requests: readonly RawRequest[];
   /** The text of the error reply after which the connection is closed. Null when there is none. */
   readonly error: string | null;
-  /** True when a browser seems to be the sender: the connection is closed without a reply. */
+  /** True if the input looks like HTTP, as when a web page attacks this port. The sender is dropped with no reply. */
   readonly isAttack: boolean;
 }
 
@@ -76,7 +76,7 @@ export class RequestDecoder {
     return at;
   }
 
-  /** Parses a run of whole array commands in one call, and returns its end. */
+  /** Parses consecutive complete commands in RESP array form as one batch, and returns the offset after the last. */
   #decodeArrays(bytes: Buffer, start: number): number {
     let end = start;
     let next = this.#scanner.scan(bytes, end);

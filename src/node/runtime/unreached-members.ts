@@ -8,7 +8,7 @@ import type { MemberLink } from './member-links.js';
 
 /** How long members must be unreachable before the first warning. Long enough for a full cluster restart. */
 export const unreachedMsMin = 5000;
-/** The interval between two warnings. */
+/** The interval at which the warning about unreachable members is repeated. */
 export const repeatMsMin = 60_000;
 
 export class UnreachedMembers {

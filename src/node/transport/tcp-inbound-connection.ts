@@ -18,7 +18,6 @@ import { readMessages } from './wire.js';
 /** The interval between keep-alive frames, which let the peer detect a dead connection. */
 const pulseIntervalMs = 1000;
 
-/** The node that accepts the connection. */
 interface LocalIdentity extends Pick<Protection, 'secret' | 'secretAlias'> {
   readonly id: NodeId;
   readonly clusterId: string;
@@ -100,7 +99,7 @@ export class TcpInboundConnection {
   #admit(hello: ReceivedHello, seal: FrameSeal | null): void {
     this.#decoder.payloadBytesMax = frameBytesMax;
     this.#handleFrame = (frame) => {
-      // Check on every frame: the cluster may have upgraded its rule set while this peer was not a member.
+      // Recheck the peer's version on every frame: the cluster may have upgraded while this peer was not a member.
       this.#checkRuleSet(hello);
       const reader = new ByteReader(seal?.open(frame) ?? frame);
       for (const message of readMessages(reader, hello.from, this.#local.id))

@@ -47,7 +47,7 @@ export class TcpOutboundConnection {
   readonly #protection: Protection;
   readonly #handlers: OutboundHandlers;
   readonly #decoder = new FrameDecoder(helloBytesMax);
-  /** The payloads to send when the connection is open. */
+  /** Encoded messages that wait for the handshake to complete. */
   readonly #unsent: ByteString[] = [];
   #unsentBytes = 0;
   #openedAtMs: number | null = null;
@@ -174,7 +174,10 @@ export class TcpOutboundConnection {
     }
   }
 
-  /** Drops a silent connection. Defers the check, so that a node that was suspended first reads queued keep-alives. */
+  /**
+   * Drops the connection if the peer has sent nothing since the last check. It decides only after pending I/O, because
+   * keep-alives may be waiting unread if this process was suspended.
+   */
   #giveUpIfSilent(): void {
     const hadPulse = this.#hasPulse;
     this.#hasPulse = false;
@@ -209,7 +212,7 @@ export class TcpOutboundConnection {
     this.#handlers.onClose(this.#reason ?? this.#hangUpReason());
   }
 
-  /** A peer that connects but closes without any answer has probably not understood the hello. */
+  /** Suggests a TLS mismatch if the peer accepted the connection but closed it without answering our handshake. */
   #hangUpReason(): string | null {
     return this.#hasConnected && !this.#hasAnswered && !this.#isGivenUp ? hungUpReason : null;
   }

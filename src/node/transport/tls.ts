@@ -21,13 +21,14 @@ import { handshakeMsMax, paceHandshakes } from './paced-handshakes.js';
 export interface Protection {
   /** The secret that each peer must prove it knows; null when there is none. */
   readonly secret: string | null;
-  /** A second decoding of a secret file with a BOM or in UTF-16. Accepted too, and tried if a peer rejects `secret`. */
+  /**
+   * The secret as an editor shows it, if its file has a BOM or is in UTF-16; `secret` is the file read as raw UTF-8.
+   * Peers may use either, and this one is tried when a peer rejects `secret`.
+   */
   readonly secretAlias?: string | null;
-  /** The TLS settings; null for plain TCP. */
   readonly tls: TlsSettings | null;
 }
 
-/** The options of `node:net` for the sockets of a server. */
 interface ServerSocketOptions {
   readonly noDelay: boolean;
   readonly allowHalfOpen?: boolean;

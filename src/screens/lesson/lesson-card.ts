@@ -20,7 +20,7 @@ export interface LessonCard {
   /** The number of the step. 0 before the first one. */
   readonly number: number;
   readonly phase: 'starting' | 'asking' | 'playing' | 'answered' | 'ended';
-  /** The panel that must stay visible on a small screen. Null when the step specifies none. */
+  /** The UI panel that this lesson step is about, which stays visible on a small screen. Null if it names none. */
   readonly look: Look | null;
   /** Client requests with a sequence number (`order`) up to this came from hidden setup steps, and are not drawn. */
   readonly hiddenOrder?: number;
@@ -100,7 +100,7 @@ const navigationActions: readonly CardAction[] = [
   leaveAction,
 ];
 
-/** Builds the card from the events so far, or returns null before the first step. `goKey` advances the lesson. */
+/** Builds the lesson panel's content, or returns null before the first step. `goKey` names the key to continue. */
 export function lessonCard(
   events: readonly LessonEvent[],
   view: ClusterView,
@@ -142,7 +142,7 @@ function startText({ number, isReplayed }: LessonEventOf<'newCluster'>): string 
   return `A new cluster starts for step ${number}${before} ...`;
 }
 
-/** Builds the card for an unfinished step: its instructions, current commands and feedback so far. */
+/** Builds the lesson panel's content for an unfinished step: instructions, current commands and feedback so far. */
 function stepBody(
   step: LessonEventOf<'step'>,
   since: readonly LessonEvent[],
@@ -215,7 +215,7 @@ function answerBody(
   const isMarked = chosen !== null && correct !== null;
   return {
     phase: 'answered',
-    // A step without an answer keeps showing its instructions, which describe what has just happened.
+    // If the lesson gives no explanation for a finished step, keep its instructions, which say what just happened.
     text: answer === '' ? (step?.words ?? '') : answer,
     question: step?.question ?? '',
     choices: step ? choicesOf(step, choosing, correct) : [],

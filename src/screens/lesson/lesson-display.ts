@@ -46,7 +46,7 @@ export class LessonDisplay implements LessonUi {
     return this.#card;
   }
 
-  /** Returns the card for a view-only participant. `voter` is null until the browser has sent its voter name. */
+  /** Returns the lesson panel's content for an audience member. `voter` is null until their browser sends its id. */
   viewerCard(voter: string | null): LessonCard | null {
     const { predictions, votes } = this.transcript;
     const card = lessonCard(this.events, this.#options.view(), '', {
@@ -62,7 +62,7 @@ export class LessonDisplay implements LessonUi {
   }
 
   emit(event: LessonEvent): void {
-    // Discard a request to continue (`go`) made before the step's answer appeared, or it would skip the answer.
+    // A step has just finished. Discard any earlier "continue" (`go`), or it would skip the step's explanation.
     if (event.type === 'evidence' && this.#request === 'go') this.#request = null;
     this.#hideRequests(event);
     for (const added of this.transcript.add(event)) this.#options.onEvent?.(added);
@@ -104,7 +104,7 @@ export class LessonDisplay implements LessonUi {
     return request;
   }
 
-  /** Calls the listener after each change to the card. Returns a function that unsubscribes it. */
+  /** Calls `listener` whenever the lesson panel's content changes. Returns a function that unsubscribes it. */
   subscribe(listener: () => void): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);

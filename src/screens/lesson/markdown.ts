@@ -53,7 +53,7 @@ function withoutBlockMark(line: string): string {
     .replace(/^(\d+)([.)])(?!\S)/, '$1\\$2');
 }
 
-/** Only this simplest form of a code span is kept, because all renderers agree on where it ends. */
+/** Matches a code span in single backticks. Other forms get escaped, as renderers disagree on where they end. */
 const codeSpan = /((?<![`\\])`[^`]+`(?!`))/;
 
 function inlineText(part: Inline): string {

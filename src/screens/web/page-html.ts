@@ -17,7 +17,6 @@ export interface PageDocument {
   readonly policy: string;
 }
 
-/** The bundled JavaScript and CSS to inline in a document. */
 interface PageParts {
   readonly script: string;
   readonly style: string;

@@ -19,11 +19,11 @@ export interface DiskOrder {
 export type Order =
   | NodeOrder
   | DiskOrder
-  /** Lists only the properties to set, so that concurrent orders do not overwrite each other. */
+  /** Sets network faults. Lists only the properties that change, so that concurrent changes to others survive. */
   | { readonly type: 'links'; readonly settings: readonly LinkSetting[] }
   /** Cancels a forced split vote (`align`) that is waiting for the leader to fail. */
   | { readonly type: 'disarm' }
-  /** A target such as `leader` stays unresolved here: an election or a change queued earlier may still alter it. */
+  /** A target such as `leader` is resolved only on execution, since an election or a queued change may replace it. */
   | MemberIntent
   | TimeIntent
   | RecordIntent;

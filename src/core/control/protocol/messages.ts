@@ -39,16 +39,16 @@ export type ToNode<Port> =
   | { readonly type: 'pause'; readonly number: number }
   /** Submits an admin command; `adminAnswered` with the same number is the answer. */
   | { readonly type: 'admin'; readonly number: number; readonly command: AdminCommand }
-  /** The speed of the cluster's clock changed: reschedule timers, and release held messages if time is running. */
+  /** The cluster clock's speed changed. Reschedule timers and, if it runs, deliver messages queued while it stood. */
   | { readonly type: 'clockChanged' }
   /**
-   * Forces an event while time is stopped, or only requests a report if `event` is null. The node replies with a
-   * `stepReport` of the same number once it has fully processed the event, including any disk write.
+   * Single-steps the node while the cluster's clock is stopped; a null `event` only asks for its state. The node
+   * replies with a `stepReport` of the same number once it has fully processed the event, including any disk write.
    */
   | { readonly type: 'forceEvent'; readonly number: number; readonly event: ForcedEvent | null }
   /** Queries the node's log or keys. The reply is `questionAnswered` with the same number. */
   | { readonly type: 'question'; readonly number: number; readonly question: NodeQuestion }
-  /** While watched, the node also reports its messages and its election timer. */
+  /** Says whether a UI or other watcher is attached. If so, the node also reports its messages and election timer. */
   | { readonly type: 'watch'; readonly isWatched: boolean }
   /**
    * Shuts the node down gracefully. With `handsOver`, a leader first transfers leadership, and in-flight requests are
@@ -70,9 +70,9 @@ export type FromNode =
   /** The node has loaded its log and serves clients. */
   | ({ readonly type: 'running' } & NodePorts)
   | { readonly type: 'report'; readonly report: NodeReport }
-  /** The node is about to block its thread. `order` is the sequence number of the `paused` event. */
+  /** The node is about to block its thread for a `pause` request. `order` places this in the sequence of events. */
   | { readonly type: 'paused'; readonly number: number; readonly order: number }
-  /** The node's thread has woken from the pause with this number. */
+  /** The node's thread runs again after the `pause` request with this `number`. */
   | { readonly type: 'resumed'; readonly number: number; readonly order: number }
   /**
    * New events of the node. `order` is the sequence number of the first; the rest follow consecutively. `atMs` is
@@ -88,14 +88,14 @@ export type FromNode =
   | { readonly type: 'linkFaultsObeyed'; readonly number: number }
   | { readonly type: 'adminAnswered'; readonly number: number; readonly outcome: AdminOutcome }
   | { readonly type: 'stepReport'; readonly number: number; readonly report: StepReport }
-  /** Sent only while time is stopped: a new message is waiting at the node, or its next timer has changed. */
+  /** Sent only while the cluster's clock is stopped: a new Raft message awaits delivery, or the next timer changed. */
   | { readonly type: 'heldChanged' }
   | { readonly type: 'questionAnswered'; readonly number: number; readonly answer: NodeAnswer }
   /** Samples and counts of the node's outgoing Raft messages. Sent only while someone watches the cluster. */
   | { readonly type: 'traffic'; readonly report: TrafficReport }
-  /** Client activity. Sent while the node is watched, and once more when watching stops. */
+  /** Samples of client requests and keys. Sent while someone watches the cluster, and once more when they stop. */
   | { readonly type: 'clientSide'; readonly change: ClientSide }
-  /** New lines of the node's text log, oldest first. */
+  /** New lines of the node's diagnostic output, oldest first. */
   | { readonly type: 'lines'; readonly lines: readonly string[] }
   /** The node's last message, unless it is killed. `error` is null after a requested `stop`. */
   | { readonly type: 'ended'; readonly error: ErrorData | null };

@@ -8,9 +8,9 @@ import type { MessageNote } from '../events/message-note.js';
 
 /** What single-stepping can make a node do while time is stopped, such as receive a message or fire a timer. */
 export type ForcedEvent =
-  /** Delivers the held message with this number. */
+  /** Delivers one of the Raft messages that queued up while the cluster's clock was stopped. */
   | { readonly type: 'message'; readonly number: number }
-  /** Drops the held message with this number, or moves it to the end of the queue. */
+  /** Drops a Raft message that awaits delivery (`lose`), or moves it to the end of the queue (`delay`). */
   | { readonly type: 'lose' | 'delay'; readonly number: number }
   /** Fires the node's next timer. The supervisor has already advanced the clock to the timer's deadline. */
   | { readonly type: 'timer' }
@@ -21,7 +21,7 @@ export type ForcedEvent =
 export interface StepReport {
   readonly role: Role;
   readonly term: Term;
-  /** The first `heldShownMax` of the messages that wait for delivery to the node, lowest number first. */
+  /** The oldest Raft messages that await delivery to the node, in order of arrival. At most `heldShownMax`. */
   readonly held: readonly HeldMessage[];
   /** When the node's next timer is due, on the cluster's clock. */
   readonly nextTimerAtMs: number;
@@ -31,11 +31,10 @@ export interface StepReport {
   readonly received: MessageCounts;
 }
 
-/** A message that waits while time is stopped. `number` rises in order of arrival, across all nodes. */
+/** A Raft message queued while the cluster's clock is stopped. `number` gives the order of arrival across all nodes. */
 export interface HeldMessage {
   readonly number: number;
   readonly message: MessageNote;
 }
 
-/** The number of messages, by peer. */
 export type MessageCounts = ReadonlyMap<NodeId, number>;

@@ -21,8 +21,8 @@ import { SharedNumbers } from './shared-numbers.js';
 export type RowsMemory = SharedMemory;
 
 /**
- * The maximum number of attempts to read all rows without a concurrent write. Writes are brief compared with the time
- * between them, so the first attempt nearly always succeeds.
+ * How often to try to read all nodes' states without a node writing at the same time. Writes are brief compared with
+ * the time between them, so the first attempt nearly always succeeds.
  */
 const triesMax = 100;
 
@@ -56,8 +56,8 @@ export class ClusterRows {
   }
 
   /**
-   * Takes a consistent snapshot and returns the rows that changed since the last call. Returns no rows if concurrent
-   * writes spoil every attempt; a later call then picks up the changes.
+   * Returns the Raft states of the nodes that changed since the last call, all as of one instant. Returns none if
+   * concurrent writes disturb every attempt to read them; a later call then picks up the changes.
    */
   takeChanges(): readonly NumberedRow[] {
     for (let tries = 0; tries < triesMax; tries += 1) {
@@ -78,7 +78,7 @@ export class ClusterRows {
     return row && row.version !== 0 ? decodeRow(row.numbers) : null;
   }
 
-  /** Reads a consistent snapshot of all rows. Returns null if any row changed during the read. */
+  /** Reads the Raft states of all nodes as of one instant. Returns null if any changed during the read. */
   #readAll(): readonly ReadRow[] | null {
     const rows: ReadRow[] = [];
     for (const [at, shared] of this.#rows.entries()) {

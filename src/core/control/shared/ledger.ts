@@ -26,11 +26,11 @@ export interface LedgerExcerpt {
   readonly firstIndex: number;
   /** Records of what happened at this log index, and of every start and stop of the node, oldest first. */
   readonly marks: readonly Mark[];
-  /** The client of the latest entry that this node appended at the index. */
+  /** The client that sent the latest entry that this node appended at this log index. */
   readonly client: EntryClient | null;
   /** The entries that were removed from the log at this index, as far as they are still on record. */
   readonly dropped: readonly DroppedEntry[];
-  /** The latest entry that this node appended at the index. Null if the ledger does not have it. */
+  /** The latest entry that this node appended at this log index. Null if it is not on record. */
   readonly latest: { readonly term: number; readonly command: string } | null;
 }
 
@@ -43,7 +43,7 @@ interface DroppedEntry {
 /** The shared memory that holds the history of a node's recent log entries. It can be posted to other threads. */
 export type LedgerMemory = SharedMemory;
 
-/** Clients are recorded for this many of the latest entries. */
+/** How many of the latest log entries have a record of the client that sent them. */
 const clientsMax = 2 ** 14;
 const droppedAt = markRingBytes;
 const latestAt = droppedAt + entryRingBytes;
@@ -51,7 +51,7 @@ const portsAt = latestAt + entryRingBytes;
 const repliesAt = portsAt + clientsMax * Uint16Array.BYTES_PER_ELEMENT;
 const ledgerBytes = repliesAt + clientsMax;
 
-/** The history of a node's recent log entries. Only its current thread writes; others may read concurrently. */
+/** The history of a node's recent log entries. Only the node's thread writes it; any thread may read it meanwhile. */
 export class Ledger {
   readonly memory: LedgerMemory;
   readonly #marks: MarkRing;
@@ -69,12 +69,12 @@ export class Ledger {
     this.#replies = new Uint8Array(memory, repliesAt, clientsMax);
   }
 
-  /** Records that the log entries `from` to `to` were synced, committed, etc. `nodes` is a bit set; see `Mark`. */
+  /** Records that log entries `from` to `to` were synced, committed, etc. `nodes` has a bit for each node involved. */
   mark(kind: MarkKind, from: number, to: number, atMs: number, term = 0, nodes = 0): void {
     this.#marks.add(kind, from, to, atMs, term, nodes);
   }
 
-  /** Clears the client slots of the entries `from` to `to`. They stay empty unless `setClient` is called. */
+  /** Records that the log entries `from` to `to` have no known client, until `setClient` names one. */
   clearClients(from: number, to: number): void {
     const count = Math.min(to - from + 1, clientsMax);
     const start = (to - count + 1) % clientsMax;
@@ -104,7 +104,7 @@ export class Ledger {
     this.#dropped.add({ index, term, command, port, reply });
   }
 
-  /** After a restart, records as dropped the entries beyond `lastIndex`, where the recovered log ends. */
+  /** After a restart, records which entries were lost: those beyond `lastIndex`, where the recovered log ends. */
   keepLost(lastIndex: number): void {
     for (const { index, term, command } of this.#latest.find((one) => one > lastIndex)) {
       const isKept = this.#dropped.find((one) => one === index).some((one) => one.term === term);
@@ -112,12 +112,12 @@ export class Ledger {
     }
   }
 
-  /** The total number of dropped entries recorded so far. */
+  /** How many entries have been recorded as truncated from the log or lost in a restart. */
   get droppedCount(): number {
     return this.#dropped.count;
   }
 
-  /** Returns the log index of the nth dropped entry recorded, counting from 0. */
+  /** Returns the log index of the nth entry that was recorded as truncated or lost, counting from 0. */
   droppedIndex(count: number): number {
     return this.#dropped.indexOf(count);
   }

@@ -1,6 +1,6 @@
 /**
- * Numbers, sizes, durations, shares and ranges, as people write them. docs/reference/values.md lists the
- * forms. Limits are checked on the option or the intent, because the library passes plain numbers.
+ * Parses numbers, sizes, durations, fractions and ranges as people write them (docs/reference/values.md). Limits are
+ * checked later, where a value is used, because library callers pass plain numbers and bypass these parsers.
  */
 
 import type { ValueKind } from './value-kind.js';
@@ -61,7 +61,7 @@ function exact(value: number): number {
   return Number(value.toPrecision(exactDigits));
 }
 
-/** Wraps a value parser so that it also explains a rejected comma, which may mark decimals or thousands. */
+/** Adds an error hint to a parser: for an ambiguous number such as `1,500`, it suggests `1500` or `1.500`. */
 function quantity<T>(kind: ValueKind<T>): ValueKind<T> {
   const explainComma = (word: string) => {
     if (!/\d,\d/.test(tidied(word))) return null;
@@ -78,7 +78,6 @@ function readNumber(word: string): number | null {
   return word.trim() !== '' && Number.isFinite(Number(word)) ? Number(word) + 0 : null;
 }
 
-/** Any finite number. */
 export const anyNumber = quantity({ read: readNumber, mustBe: 'a number' });
 
 /** A size in bytes. A fraction of a larger unit is rounded down to whole bytes. */
@@ -171,7 +170,7 @@ export const ratio = quantity({
   mustBe: 'a number or a percentage, as in 0.1 or 10%',
 });
 
-/** A part of a whole, from 0 to 1. */
+/** Parses a fraction from 0 to 1, written as `0.3` or `30%`. */
 export const share = quantity({
   read(word) {
     const value = ratio.read(word);
@@ -186,8 +185,8 @@ export const share = quantity({
 });
 
 /**
- * Joins each number with a unit in the word after it, because a shell splits `512 MB` in two. `mayJoin`
- * gets the index of the number.
+ * Rejoins arguments such as `512` and `MB`, which a shell splits in two. `mayJoin` is called with the number's index in
+ * `words`, and can return false to keep the two apart.
  */
 export function withUnitsJoined(
   words: readonly string[],

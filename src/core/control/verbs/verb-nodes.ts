@@ -1,4 +1,4 @@
-/** Finds and replaces node names in an intent. Lessons use this to resolve aliases such as `follower`. */
+/** Finds and replaces node names in a user action (`Intent`). Lessons resolve aliases such as `follower` this way. */
 
 import type { Intent } from '../intents/intents.js';
 import type { VerbField } from './fields.js';

@@ -1,4 +1,4 @@
-/** Converts a view (view.ts) to its public JSON form for scripts, which has a subset of the view's data. */
+/** Converts the observed cluster state to the public JSON of `status --json`, which holds a subset of it. */
 
 import { beforeLog, type LogIndex, noTerm } from '../../raft/index.js';
 import type { FaultyLink } from '../events/link-fault.js';
@@ -91,7 +91,7 @@ function toFaultsStatus(
   };
 }
 
-/** A node that does not run is shown as it last reported. */
+/** Builds one node's part of `status --json`. A node that is down shows the term and log that it last reported. */
 export function toNodeStatus(node: NodeView, nowMs: number, view: Supporting = {}): NodeStatus {
   const report = node.report ?? emptyReport;
   const isUp = node.state === 'running' || node.state === 'paused';
@@ -123,7 +123,10 @@ export function toNodeStatus(node: NodeView, nowMs: number, view: Supporting = {
   };
 }
 
-/** Clears the Raft-only fields of a real Redis node. `NodeStatus` types them non-null so that callers still compile. */
+/**
+ * Overrides that clear the Raft-only status fields for a real Redis server. The public `NodeStatus` type still declares
+ * the numeric ones non-null, because changing that would break the builds of its users.
+ */
 const withoutRaft: object = {
   votedFor: null,
   lastLogTerm: null,
@@ -133,7 +136,7 @@ const withoutRaft: object = {
   peers: [],
 };
 
-/** Infers an engine's capabilities from a status: a null `commitIndex` means that it does not run Raft. */
+/** Infers a cluster's features from its status: a null `commitIndex` means Redis with Sentinel instead of Raft. */
 export function supportOf({ nodes }: Status): Supporting {
   return nodes.some(({ commitIndex }) => commitIndex === null) ? { supports: [] } : {};
 }

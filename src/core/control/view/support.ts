@@ -7,16 +7,16 @@ import { badOption } from '../../base/index.js';
 import type { Intent } from '../intents/intents.js';
 import type { Question } from './questions.js';
 
-/** The capabilities other than intents and questions, each with its name in "does not support ..." errors. */
+/** Optional cluster features, besides user actions and queries. The values name them in "does not support" errors. */
 const features = {
   getAndSet: 'commands',
   allCommands: 'commands other than GET key and SET key value',
   backgroundWrites: 'background writes',
   /** The cluster's time runs continuously, rather than advancing only when a simulation takes a step. */
   clock: 'a clock',
-  /** Without this capability the nodes are Redis servers: term means Sentinel epoch, and index replication offset. */
+  /** The nodes run Raft. If not, they are Redis servers, with Sentinel epochs as terms and offsets as log indexes. */
   raft: 'terms, votes and a log',
-  /** The nodes push telemetry. Without this capability they can only be polled, as a client would. */
+  /** The nodes report their messages and timers as they occur. Otherwise they can only be polled, as by a client. */
   messages: 'watching messages and timers',
   preVote: 'PreVote',
   lessons: 'lessons',

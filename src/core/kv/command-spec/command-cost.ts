@@ -16,20 +16,20 @@ export type FieldCount = (store: Store, args: Args, countMax: number) => number;
 
 export interface CommandCost {
   /**
-   * The elements that the command reads, removes or returns (element-estimates.ts). Null declares that its work is
-   * bounded by its arguments, however large its keys are.
+   * Estimates how many collection elements the command reads, removes or returns (element-estimates.ts). Null declares
+   * that its work is bounded by its arguments, however large the stored values are.
    */
   readonly elements: Estimate | null;
-  /** Estimates of work that grows with bytes (size-estimates.ts). Counted only if `RuleSet.countsSizes` is set. */
+  /** Estimates of the extra running time for large values. Older versions of the cost rules ignore them. */
   readonly sizes?: readonly Estimate[];
   readonly fields?: FieldCount;
-  /** Counts the stream group and consumer names that a lookup of a very long argument may have to compare. */
+  /** Counts a stream's groups and consumers, as looking up a very long name may compare it with all their names. */
   readonly namesakes?: Estimate;
   /** True when a short command can store a lot of data, as COPY can. Memory is then rechecked on apply (growth.ts). */
   readonly multiplies?: boolean;
-  /** True if the command adds pending stream entries, like XREADGROUP. It may run slightly over the memory limit. */
+  /** True if the command adds pending stream entries, like XREADGROUP. It is refused only well above maxmemory. */
   readonly delivers?: boolean;
-  /** Adjusts the cost in scripts. The default is one Lua step per element of the keys, plus a fixed charge. */
+  /** Adjusts the charge to a calling script's CPU budget: by default a fixed sum plus one per element of the keys. */
   readonly inScripts?: readonly ScriptTrait[];
   /** Computes a custom cost in Lua steps for a call from a script. `usualSteps` is the default that it replaces. */
   readonly scriptSteps?: (store: Store, args: Args, usualSteps: number) => number;
@@ -39,21 +39,21 @@ export interface CommandCost {
 export type ScriptTrait =
   /** The command seeks directly into a collection, and touches only the elements that it returns. */
   | 'quick'
-  /** The command touches only the addressed chunks of a long bitmap, as in a Bloom filter lookup. */
+  /** The command touches only a few chunks of a long bitmap, so its cost does not depend on the bitmap's length. */
   | 'chunked'
   /** The command searches or builds a collection, so each element costs far more than just reading it. */
   | 'thorough'
-  /** The command only looks up or deletes keys, so scripts pay no surcharge for changing a value. */
+  /** The command only looks up or deletes keys, so a script is spared the extra CPU charge for modifying a value. */
   | 'lookUp'
-  /** The command walks a sorted set's member and score trees, or makes a copy-on-write copy of a collection. */
+  /** The command costs a script extra, because it walks a sorted set's two index trees or clones a collection. */
   | 'tree'
   /** The command searches a collection's tree once per argument, so each argument costs extra. */
   | 'searching'
-  /** Scripts pay for the command's `cost.elements` estimate, because key and reply sizes do not reflect its work. */
+  /** A script's CPU budget is charged by `cost.elements`, as key and reply sizes do not reflect the command's work. */
   | 'estimated'
-  /** The command picks random members, as SRANDMEMBER does. A large count is charged before the reply is built. */
+  /** The command picks random members, like SRANDMEMBER. A script's CPU budget pays for a large count up front. */
   | 'drawing'
-  /** Takes tens of microseconds even on small keys: GEO or float arithmetic, or building a collection. */
+  /** The command takes tens of microseconds even on small values: GEO or float math, or building a collection. */
   | 'slow'
   /** The command returns a whole collection, so each element of a large one costs extra. */
   | 'listing'

@@ -1,6 +1,6 @@
 /**
- * Estimates for `cost.elements` that several commands share. An estimate may be too high, but not far too low, because
- * a long command delays heartbeats (visits.ts). For streams see commands/streams/entry-estimates.ts.
+ * Estimates how many collection elements a command will touch. An estimate may be too high, but not far too low,
+ * because an unexpectedly slow command delays heartbeats. For streams see commands/streams/entry-estimates.ts.
  */
 
 import type { ByteString } from '../../base/index.js';
@@ -15,7 +15,7 @@ type Args = readonly ByteString[];
 
 /** Reading this many bytes of a string costs as much as visiting one element of a collection. */
 export const bytesPerVisit = 64;
-/** A collection up to this size is charged in full, because a finer estimate is not worth its time. */
+/** Commands on a collection up to this size are assumed to touch every element: a finer estimate is not worth it. */
 const wholeSizeMax = 1024;
 
 /** Treats every argument as a key, and returns the total number of elements in their values. */
@@ -31,7 +31,7 @@ export function sizeOf(value: Value | undefined): number {
   return value.type === 'string' ? value.size / bytesPerVisit : value.size;
 }
 
-/** Builds a cost estimate for a single-key command: the collection's size, refined by `estimate` if it is large. */
+/** Builds an estimator of the elements touched in one key: all of a small collection, or else what `estimate` says. */
 function ofOne(estimate: (value: Value, args: Args) => number): Estimate {
   return (store, args) => {
     const value = store.value(args[0] ?? '');
@@ -41,16 +41,16 @@ function ofOne(estimate: (value: Value, args: Args) => number): Estimate {
   };
 }
 
-/** Estimates commands such as LPOP and SPOP by the count that follows the key, which defaults to 1. */
+/** Estimates the elements that LPOP, SPOP and the like touch: the count after the key, which defaults to 1. */
 export const countAfterKey = ofOne((_, [, count = 1]) => Number(count));
 
-/** Estimates commands such as SRANDMEMBER. A negative count allows repeats, so the size does not bound it. */
+/** Estimates the elements that SRANDMEMBER and the like return. A negative count may exceed the collection's size. */
 export const drawnCount: Estimate = (store, args) => {
   const count = Number(args[1] ?? 1);
   return count < 0 && store.has(args[0] ?? '') ? -count : countAfterKey(store, args);
 };
 
-/** Estimates LMPOP, ZMPOP and their blocking forms by their trailing COUNT option, which defaults to 1. */
+/** Estimates the elements that (B)LMPOP and (B)ZMPOP remove: their trailing COUNT option, which defaults to 1. */
 export const poppedCount: Estimate = (store, args) =>
   args.at(-2)?.toLowerCase() === 'count'
     ? Math.min(wholeKeys(store, args), Number(args.at(-1)))
@@ -62,7 +62,7 @@ function afterWord(args: Args, word: string, distance = 1): ByteString | undefin
   return at < 0 ? undefined : args[at + distance];
 }
 
-/** Builds a cost estimate from the value of the option `name`, such as COUNT. `usual` is the option's default. */
+/** Builds an estimator that takes the number of elements from an option such as COUNT, whose default is `usual`. */
 export function upToOption(name: string, usual: number): Estimate {
   return ofOne((_, args) => Number(afterWord(args, name) ?? usual) || Number.POSITIVE_INFINITY);
 }
@@ -77,7 +77,7 @@ export const inRankRange = ofOne((value, [, first, last]) =>
   countRanked(sizeOf(value), first, last),
 );
 
-/** Estimates LTRIM, which removes the elements outside an index range. */
+/** Estimates how many elements LTRIM removes: those outside its index range. */
 export const outsideRankRange = ofOne((value, [, first, last]) => {
   const size = sizeOf(value);
   return size - countRanked(size, first, last);
@@ -103,14 +103,14 @@ export const inRangeOf: Readonly<Record<RangeKind, Estimate>> = {
   member: ranged('member'),
 };
 
-/** Estimates ZRANGE, whose range is by rank unless BYSCORE or BYLEX is given. */
+/** Estimates how many members ZRANGE returns. Its range is by rank unless BYSCORE or BYLEX is given. */
 export const inChosenRange: Estimate = (store, args) => {
   const words = args.slice(3).map((word) => word.toLowerCase());
   if (words.includes('byscore')) return inRangeOf.score(store, args);
   return words.includes('bylex') ? inRangeOf.member(store, args) : inRankRange(store, args);
 };
 
-/** Estimates SCAN, which reads whole shards of the store and so may exceed COUNT by one shard. */
+/** Estimates how many keys SCAN reads. Keys are spread over hash maps that it reads whole, so it may exceed COUNT. */
 export const scannedKeys: Estimate = (store, args) => {
   const count = Number(args[args.findIndex((arg) => arg.toLowerCase() === 'count') + 1]) || 0;
   return Math.min(store.size, count + store.size / shardCount);

@@ -1,4 +1,4 @@
-/** Totals the estimates in a command's `cost` before it runs. The unit is the visit, about a microsecond. */
+/** Estimates a command's running time before it runs, in "visits": units of about a microsecond. */
 
 import type { ByteString } from '../../base/index.js';
 import { findDatabase } from '../arguments/database-number.js';
@@ -13,7 +13,7 @@ type Args = readonly ByteString[];
 
 /** Comparing two strings for equality costs one visit (about a microsecond) per this many bytes. */
 const equalBytes = 8192;
-/** The most stream fields in a reply when replaying old logs, which had no such limit. More would exhaust the heap. */
+/** Caps the stream fields in one reply under older cost rules, which ignore them. More would exhaust the heap. */
 const repliedFieldsMax = 2 ** 27;
 
 /** Estimates a command's cost in visits (about a microsecond each), excluding the base cost of one per argument. */
@@ -56,8 +56,8 @@ export function sizeVisits(
 }
 
 /**
- * Estimates the cost of a transaction from the names and arguments of its commands, starting on the database of
- * `store`. Scripts are handled separately, in commands/scripts/trial.ts.
+ * Estimates the running time of a transaction's commands. `store` is the database that is selected at its start. The
+ * running time of scripts cannot be predicted, so commands/scripts/trial.ts measures it instead.
  */
 export function estimateTransaction(
   store: Store,

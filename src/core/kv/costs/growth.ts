@@ -18,7 +18,7 @@ export function mayMultiply(spec: CommandSpec): boolean {
 
 /**
  * Returns whether a write runs a script. As in Redis, scripts run even when memory is full, because they may release a
- * lock or delete jobs. Only a first write that needs memory is refused (commands/scripts/script-library.ts).
+ * lock or delete jobs. A script then gets an OOM error only if its first write is one that needs memory.
  */
 export function isScript({ spec, args }: Command): boolean {
   return spec.kind === 'write' && (spec.runsScript?.(args) ?? false);
@@ -27,7 +27,7 @@ export function isScript({ spec, args }: Command): boolean {
 /** Scripts, XREADGROUP and XCLAIM still run until memory use exceeds the limit by this much. */
 export const excessBytesMax = 256 * 1024 * 1024;
 
-/** Returns whether to refuse a command at `excessBytes` over the memory limit. `parts` unpacks a transaction. */
+/** Whether to refuse a command when memory is `excessBytes` over the limit. `parts` lists a transaction's commands. */
 export function isOutOfMemory(
   command: Command,
   rules: RuleSet,

@@ -17,13 +17,13 @@ type Args = readonly ByteString[];
 export const scannedBytes = 256;
 const copiedBytes = 1024;
 const joinedBytes = 4096;
-/** The bytes per visit (about a microsecond) for a tree search, which compares a member with many others. */
+/** How many bytes of a member add about a microsecond to a tree search, which compares it with many other members. */
 const comparedBytes = 32;
-/** Elements up to this size, including overhead, cost nothing beyond the per-element charge. */
+/** Collection elements up to this size, including overhead, add nothing for their length to a running time estimate. */
 const shortElementBytes = 256;
-/** A stream's first 16 groups and consumers are free, because copying or listing that few takes negligible time. */
+/** Running time estimates ignore this many of a stream's groups and consumers: so few are quick to copy or list. */
 const fewMembersMax = 16;
-/** The typical memory of a stream's group or consumer. Dividing by it estimates their number from their memory. */
+/** The typical size of a stream's group or consumer, used to estimate how many there are from their total memory. */
 const memberBytes = 320;
 /** The cost of decoding or encoding the registers of one HyperLogLog. */
 const registersVisits = 64;
@@ -71,20 +71,23 @@ function members(value: Value): number {
   return value instanceof Stream ? Math.max(0, value.memberBytes / memberBytes - fewMembersMax) : 0;
 }
 
-/** The cost of a copy-on-write copy of a collection. Only small hashes and a stream's groups and consumers count. */
+/** Estimates the time to clone a collection. Only small hashes and stream groups and consumers are copied eagerly. */
 function forked(value: Value): number {
   const isCompact = value instanceof Hash && value.encoding === 'listpack';
   return isCompact ? value.size / 32 : members(value);
 }
 
 /**
- * Charges COPY by size, because later commands and snapshots handle the shared bytes twice. The cap ensures that any
- * single key can still be copied.
+ * Estimates the cost of COPY from the value's size. The copy itself shares memory, but later commands and snapshots
+ * must process both keys. The estimate is capped below the per-command limit, so that any key can be copied.
  */
 export const copiedKey: Estimate = (store, args) =>
   Math.min(ofKey(0, bytesIn)(store, args) / copiedBytes, store.owner.rules.visitsMax / 2);
 
-/** The cost of SETBIT or BITFIELD: chunking a long string, padding to the offset, and rewriting a chunk per field. */
+/**
+ * Estimates the running time of SETBIT or BITFIELD. A long bitmap is stored in chunks, so this covers splitting a plain
+ * string into chunks, zero-padding it up to the highest offset, and rewriting one chunk per field.
+ */
 export const bitsWritten: Estimate = (store, args) => {
   const value = store.value(args[0] ?? '');
   const offsets = args.filter((_, at) => at === 1 || /^[iu]\d\d?$/.test(args[at - 1] ?? ''));
@@ -94,7 +97,7 @@ export const bitsWritten: Estimate = (store, args) => {
   return cut + (end - textLengthOf(value)) / copiedBytes + 4 * offsets.length;
 };
 
-/** Converts a bit offset to bytes, assuming 8-byte fields for `#n`. Returns 0 for an offset that will be refused. */
+/** Converts a SETBIT or BITFIELD offset to bytes, or to 0 if invalid. `#n` (the nth field) assumes 8-byte fields. */
 function byteOfOffset(text: ByteString): number {
   if (!/^#?\d{1,9}$/.test(text)) return 0;
   return Math.min(2 ** 26, text.startsWith('#') ? 8 * Number(text.slice(1)) : Number(text) / 8);
@@ -116,7 +119,10 @@ export function subtractedFrom(at: number): Estimate {
   return ofKey(at, (first, args) => (elementsIn(first) * Math.max(0, args.length - 8)) / 16);
 }
 
-/** Charges for the whole collection if an option such as COUNT is repeated: other estimates miss its final value. */
+/**
+ * Assumes that a command touches the whole collection if it repeats an option such as COUNT. The command obeys the last
+ * occurrence, which the usual estimate of its elements may miss.
+ */
 export function repeatedOptions(at: number): Estimate {
   return ofKey(at, (value, args) => {
     const options = args.filter((arg) => /^(count|limit|maxlen)$/i.test(arg));
@@ -126,7 +132,7 @@ export function repeatedOptions(at: number): Estimate {
   });
 }
 
-/** The cost of SCAN or RANDOMKEY, which read all of a small store, or whole shards until they find a key. */
+/** Estimates the time of SCAN or RANDOMKEY, which read the database's hash maps whole until they find a key. */
 export const searchedMaps: Estimate = ({ size, isSpread }) =>
   isSpread ? size / shardCount + shardCount / Math.max(1, size / 16) : size / 2;
 
@@ -144,7 +150,7 @@ export const longElementsOfKeys = ofKeys(longElements);
 export const comparedArguments = ofArguments(comparedBytes);
 export const hashedArguments = ofArguments(scannedBytes / 2);
 
-/** The surcharge for GEO coordinates, which take several times longer to process than other arguments. */
+/** Estimates the extra time for GEO coordinates, which take several times longer to process than other arguments. */
 export const encodedPlaces: Estimate = (_, { length }) => Math.max(0, length - 16);
 
 export const addedDigits: Estimate = (store, [key = '', delta]) =>

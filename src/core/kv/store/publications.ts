@@ -30,7 +30,7 @@ export class Publications {
     this.#messages.length = count;
   }
 
-  /** Returns the messages since the last call, in their order. */
+  /** Removes and returns the Pub/Sub messages that scripts have published, oldest first. */
   take(): readonly ScriptMessage[] {
     const messages = this.#messages;
     if (messages.length > 0) this.#messages = [];

@@ -26,10 +26,10 @@ import type { Users } from './users.js';
 const keyOverheadBytes = 120;
 const deadlineBytes = 80;
 
-/** How many expired keys are removed per applied entry, which typically adds at most one expiring key. */
+/** The most expired keys removed per applied log entry. This keeps up, as an entry rarely adds more than one TTL. */
 const removedPerEntryMax = 100;
 
-/** To stay fast, `Store.size` leaves out at most this many expired keys that still await removal. */
+/** `Store.size` subtracts expired keys that await removal. To stay fast, it stops counting them at this number. */
 const expiredCountMax = 1000;
 
 /** The state that all databases share, and access to the other databases. Keyspace implements it. */
@@ -49,9 +49,12 @@ export interface DatabaseOwner {
   readonly events: KeyEvents | null;
   /** @internal Records old values while the current writes may have to be rolled back. Null otherwise. */
   readonly undo: UndoLog | null;
-  /** @internal The `spentSteps` at which a slow script is stopped, to rerun later (trial.ts). Null for no cutoff. */
+  /**
+   * @internal The value of the work counter `scripts.spentSteps` at which a script counts as slow. It is then rolled
+   * back, and rerun after the node has warned its peers of the delay (trial.ts). Null for no cutoff.
+   */
   readonly trialEndSteps: number | null;
-  /** @internal True if memory was already full when the current entry began: see costs/growth.ts. */
+  /** @internal True if the memory limit was already reached when the node began to apply the current log entry. */
   readonly isFull: boolean;
   /** @internal */
   beginUndo(): void;
@@ -117,7 +120,7 @@ export class Store {
     return this.content.keyCount - this.#expiredCount;
   }
 
-  /** The number of unexpired keys that have a deadline. */
+  /** The number of unexpired keys that have a TTL. */
   get expiringSize(): number {
     return this.content.deadlines.size - this.#expiredCount;
   }
@@ -180,7 +183,8 @@ export class Store {
       this.content.usedBytes += collection.usedBytes - usedBytes;
       this.#addToDigest(key, collection.digest - digest);
     }
-    // Bump the replicated change counter exactly once, here or in `put`, even if this node copied the collection.
+    // Count the change exactly once, here or in `put`. WATCH needs the same count on all nodes, although only some of
+    // them may have had to copy the collection.
     if (collection === before || collection.isEmpty) this.ownership.changed(collection);
     if (collection !== before || collection.isEmpty)
       this.put(key, collection, this.deadlineMs(key));
@@ -194,7 +198,7 @@ export class Store {
     else this.set(key, collection, deadlineMs);
   }
 
-  /** Returns the estimated memory of a key with its value and deadline. Null when it is absent. */
+  /** Returns the estimated memory of a key with its value and expiry time. Null when the key is absent. */
   bytesOf(key: ByteString): number | null {
     const stored = this.#find(key);
     if (stored === undefined) return null;
@@ -211,7 +215,7 @@ export class Store {
     return deadlineIn(this.#find(key));
   }
 
-  /** Sets a key's value and replaces its deadline. */
+  /** Sets a key's value and replaces its expiry time. With a null `deadlineMs`, the key never expires. */
   set(key: ByteString, value: Value, deadlineMs: number | null = null): void {
     const saved = this.owner.undo?.save(this);
     const stored = this.#newStored(key, value, deadlineMs);
@@ -227,7 +231,7 @@ export class Store {
     }
   }
 
-  /** Changes a key's deadline; null removes it. Returns whether the key exists. */
+  /** Changes a key's expiry time; null removes it. Returns whether the key exists. */
   setDeadline(key: ByteString, deadlineMs: number | null): boolean {
     const stored = this.#find(key);
     if (stored !== undefined) this.set(key, valueIn(stored), deadlineMs);
@@ -241,7 +245,6 @@ export class Store {
     return exists;
   }
 
-  /** Removes all keys. */
   clear(): void {
     this.owner.undo?.save(this);
     this.content = emptyContent(this.#keysInOneMapMax);
@@ -261,7 +264,7 @@ export class Store {
 
   /**
    * Yields the keys in no particular order. Keys added or removed meanwhile may be missed. Iteration ends even under
-   * heavy writes, because each shard is read only once.
+   * heavy writes, because each of the hash maps that hold the keys is read only once.
    */
   *keys(): IterableIterator<ByteString> {
     const { count } = this.content.maps;
@@ -269,9 +272,9 @@ export class Store {
   }
 
   /**
-   * Returns the keys of whole shards, starting at shard `from`, until there are at least `keysMin`. `next` is the next
-   * shard, or null after the last. A full scan returns every key that exists throughout it, because a store is sharded
-   * only once, and an unsharded store is returned in a single call.
+   * Returns a page of keys for SCAN. It reads the store's hash maps whole, from number `from`, until it has `keysMin`
+   * keys. `next` is the next map, or null after the last. A full scan misses no key that exists throughout it: keys
+   * move only once, when a store outgrows its single map, and a single map is returned in one call.
    */
   scan(
     from: number,
@@ -298,17 +301,17 @@ export class Store {
     return inOrder(tied)[0] ?? null;
   }
 
-  /** True once the store is sharded into many maps. Replicated, because SCAN and RANDOMKEY depend on it. */
+  /** True once the keys have outgrown one hash map. Equal on all nodes, as SCAN and RANDOMKEY results depend on it. */
   get isSpread(): boolean {
     return this.content.maps.count > 1;
   }
 
-  /** Shards an empty store, before the snapshot of a sharded store is restored into it. */
+  /** Splits an empty store into many hash maps, before restoring the snapshot of a store that was split that way. */
   spread(): void {
     this.content.maps.spread();
   }
 
-  /** Bulk-loads a shard's short keys (packed-keys.ts) from a snapshot. The shard must still be empty. */
+  /** Bulk-loads a snapshot's packed short keys and values into the hash map number `shard`, which must be empty. */
   restorePacked(shard: number, records: ByteString): void {
     const count = this.content.maps.restorePacked(shard, records);
     this.content.keyCount += count;
@@ -361,7 +364,7 @@ export class Store {
     return typeof value === 'string' ? value : { value, deadline: null };
   }
 
-  /** Cleans up after a key's old value: updates memory use, drops its deadline, and wakes blocked stream readers. */
+  /** Cleans up after a key's old value: updates memory use, drops its TTL, and wakes blocked stream readers. */
   #release(key: ByteString, stored: StoredValue): void {
     this.awaited.released(key, valueIn(stored));
     this.content.usedBytes -= bytesOf(valueIn(stored));

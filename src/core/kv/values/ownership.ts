@@ -8,9 +8,9 @@ import type { Collection } from './collection.js';
 export class Ownership {
   /** Counts the changes to all collections. It is replicated state, because WATCH compares versions taken from it. */
   changeCount = 0;
-  /** `changeCount` at the start of the running snapshot, or 0. Collections unchanged since are copied on write. */
+  /** The snapshot in progress needs collections up to this version, so they are copied on write. 0 without one. */
   #snapshotCount = 0;
-  /** `changeCount` at the start of the active undo log, or 0. Collections unchanged since are copied on write. */
+  /** A possible rollback needs collections up to this version, so they are copied on write. 0 if none is possible. */
   undoCount = 0;
 
   beginSnapshot(): void {

@@ -7,7 +7,7 @@
  * Reasons: docs/internals/design.md#collections
  */
 
-/** The maximum number of items in a leaf, or of children in an inner node. */
+/** The maximum number of items in a leaf of the B+ tree, or of children in an inner node. */
 const nodeItemsMax = 64;
 /** A tree node with fewer items than this is merged with a neighbour, if both fit in one node. */
 const nodeItemsMin = 16;
@@ -105,7 +105,7 @@ export class Sequence<T> {
     return joinParts(this.parts(from, to));
   }
 
-  /** Like `slice`, but yields the items one leaf at a time, so that a caller can stop early. */
+  /** Yields the items at positions [from, to), one tree leaf at a time, so that a caller can stop early. */
   *parts(from = 0, to = this.size): Generator<readonly T[], undefined> {
     yield* partsOf(this.#root, from, to);
   }
@@ -132,7 +132,6 @@ export class Sequence<T> {
     for (const changed of path.reverse()) changed.last = lastOf(changed);
   }
 
-  /** Removes `count` items starting at `position`. */
   remove(position: number, count = 1): void {
     if (count <= 0) return;
     this.#root = this.#own(this.#root);
@@ -154,7 +153,7 @@ export class Sequence<T> {
     return child;
   }
 
-  /** Inserts into a node. Returns the node to its right when it had to be split. */
+  /** Inserts an item under a tree node. Returns the node's new right sibling if it had to be split. */
   #insertInto(node: Node<T>, position: number, item: T): Node<T> | null {
     if (node.children === null) {
       node.items.splice(position, 0, item);
@@ -247,7 +246,7 @@ function innerOf<T>(owner: Owner, children: Node<T>[]): Node<T> {
   return { owner, children, items: null, size, last: children[children.length - 1]?.last };
 }
 
-/** Returns a tree of full nodes, made from the leaves upwards. */
+/** Builds a B+ tree of `items` bottom-up, filling each node to capacity. */
 function treeOf<T>(owner: Owner, items: readonly T[]): Node<T> {
   let nodes = groupsOf(items).map((group) => leafOf(owner, group));
   while (nodes.length > 1) nodes = groupsOf(nodes).map((group) => innerOf(owner, group));

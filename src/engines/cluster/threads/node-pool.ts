@@ -14,13 +14,12 @@ import type { Threads } from './threads.js';
 
 type PoolThreads = Omit<Threads, 'keeper'>;
 
-/** The limit on idle pools kept for reuse. */
 const idlePoolsMax = 2;
 /** How long an idle pool is kept for reuse. */
 const idleMsMax = 5000;
 /**
- * V8's semi-space is a third of this size. More would only delay promoting the log and the keys, which are long-lived.
- * With less, requests in long pipelines survive collection too, which costs a third of the throughput.
+ * The size of V8's young generation in a node's thread (three semi-spaces). More would not help, as the log and keys
+ * are long-lived anyway. With less, pipelined requests outlive collections, which costs a third of the throughput.
  */
 const youngGenerationMiBMax = 48;
 

@@ -11,9 +11,12 @@ import { challengeTrace, isGoalOf } from './attempt.js';
 import type { Challenge } from './challenges.js';
 import { challengeStepsMax } from './step-text.js';
 
-/** How many node inputs to spend searching from the player's position, and from scratch. Tries vary in length. */
+/**
+ * The search budget, in inputs (messages, timeouts, requests) fed to nodes: `onward` from the player's position, and
+ * `anew` from the start of the challenge. Attempts vary in length, so counting them would not bound the time.
+ */
 const inputsMax = { onward: 300_000, anew: 1_000_000 } as const;
-/** Node inputs to spend seeking a shorter solution once one is found, as minimizing it leaves some detours. */
+/** After finding a solution, feed nodes this many more inputs to seek a shorter one: pruning steps leaves detours. */
 const inputsForShorter = 25_000;
 const inputsPerSlice = 200;
 
@@ -40,7 +43,7 @@ export class SolutionSearch {
     this.#next = this.#task.next();
   }
 
-  /** Runs one slice of the search. Returns the solution, `searching` if unfinished, or null if none was found. */
+  /** Searches briefly. Returns the solution, `searching` if it must be called again, or null if it gave up. */
   proceed(): FoundSolution | 'searching' | null {
     this.#run(this.#slice());
     return this.#next.done ? this.#next.value : 'searching';

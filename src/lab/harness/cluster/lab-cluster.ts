@@ -24,10 +24,9 @@ const replyTypes: Partial<Record<PeerBody['type'], PeerBody['type']>> = {
   AppendEntries: 'AppendEntriesReply',
 };
 
-/** The result of one step. */
 export interface StepEffect {
   readonly turns: readonly LabTurn[];
-  /** The message that the step delivered or dropped. */
+  /** The message between nodes that this simulation step delivered or dropped, if any. */
   readonly message: WaitingMessage | null;
 }
 
@@ -52,7 +51,7 @@ export class LabCluster {
     return { nowMs: this.#nowMs, nodes: this.#nodes, messages, calls: this.#calls };
   }
 
-  /** Only advances the clock. Timers and messages that become due still need an explicit step. */
+  /** Advances the simulated clock. Timers and messages that become due wait until the caller runs them with `take`. */
   passTimeTo(atMs: number): void {
     this.#nowMs = Math.max(this.#nowMs, atMs);
   }

@@ -118,7 +118,7 @@ export interface DoneBody {
   readonly lastApplied: number;
   /** Present only if the log changed: `entries` replaces everything from index `from` on. */
   readonly log?: { readonly from: number; readonly entries: readonly LabEntry[] };
-  /** The fields whose current values are written to disk before this answer's messages are sent. */
+  /** The state fields to save to the node's disk before the messages that it produced for this input are sent. */
   readonly persist?: readonly (keyof LabDisk)[];
   /** Restarts the election timer, which then fires at this interval unless the node leads. */
   readonly electionTimerMs?: number;

@@ -1,4 +1,7 @@
-/** The moves of the random search. Each is a few steps with one aim, and does nothing when the state does not allow it. */
+/**
+ * The random search for bugs in a student's Raft is made of moves: short scenarios, such as electing a new leader. A
+ * move does nothing when the cluster's state does not allow it.
+ */
 
 import type { Prng } from '../../../core/base/index.js';
 import type { LabEntry, LabTask } from '../cluster/protocol.js';
@@ -20,7 +23,7 @@ export type Move = (explorer: Explorer, prng: Prng) => LabTask<void>;
 
 /** The maximum number of delayed messages that one move delivers. */
 const echoesMax = 3;
-/** Limits the client requests per run, so that a leader that repairs one entry per heartbeat finishes quickly. */
+/** Limits client requests per test run. Short logs are repaired quickly, even at only one entry per heartbeat. */
 export const callsMax = 12;
 
 /** Picks a random item, usually from the first non-empty list and occasionally from a later one. */
@@ -58,7 +61,7 @@ function challengers(explorer: Explorer): LabNodeState[] {
   return explorer.running.filter((node) => node !== leader || hasLaterTerm);
 }
 
-/** Elects an eligible node by a bare majority. Often prefers former leaders, which make logs diverge most. */
+/** Elects a node that can win, by a bare majority. Often re-elects a former leader, as that makes logs diverge most. */
 export const changeLeader: Move = function* (explorer, prng) {
   const able = challengers(explorer).filter((node) => canWin(explorer, node));
   const led = able.filter(({ id }) => explorer.moment.calls.some(({ node }) => node === id));
@@ -114,7 +117,10 @@ const stand: Move = function* (explorer, prng) {
   yield* explorer.canvass(node.id, prng.shuffle(others).slice(0, explorer.majority - 2));
 };
 
-/** Runs an election in which a voter learns the new term from the candidate's reply, before its RequestVote arrives. */
+/**
+ * Runs an election in which a voter learns the new term before the RequestVote arrives: it learns it from the
+ * candidate's reply to an older request of its own.
+ */
 const crossRequests: Move = function* (explorer, prng) {
   const crossing = deliverable(explorer).filter(({ dest, body }) => {
     const node = explorer.node(dest);
@@ -249,7 +255,7 @@ export const kill: Move = function* (explorer, prng) {
   if (node && running.length > majority) yield* explorer.take({ type: 'kill', node: node.id });
 };
 
-/** All moves of the random search, with their base weights. */
+/** The scenarios that the random search for bugs picks from, each with its base weight in that choice. */
 export const weightedMoves: readonly (readonly [Move, number])[] = [
   [changeLeader, 5],
   [usurp, 1],

@@ -1,4 +1,4 @@
-/** The stages in which a node is written and graded. Each includes the earlier ones. */
+/** The stages in which a student's Raft implementation is written and graded. Each includes the earlier ones. */
 
 export const labStages = ['election', 'replication', 'persistence', 'kv'] as const;
 

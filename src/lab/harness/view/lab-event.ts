@@ -21,7 +21,7 @@ export interface SeenTurn extends LabTurn {
   readonly nodes: readonly LabNodeState[];
 }
 
-/** Returns the event with the same wording as in a real cluster. */
+/** Builds the UI event for something that a student's node did, worded as it would be for one of our own nodes. */
 export function standardEvent({ after }: LabTurn, event: RawEvent): LabEvent {
   return toClusterEvent({ at: '', node: nodeId(after.id), order: 0 }, event);
 }

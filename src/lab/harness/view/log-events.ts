@@ -46,7 +46,7 @@ function dropEvent(turn: SeenTurn): LabEvent | null {
   return standardEvent(turn, { type: 'truncated', from, to, reason });
 }
 
-/** Builds a leader's `entryCommitted` event, if any. As in a real cluster, `term` is the leader's, not the entry's. */
+/** Builds the `entryCommitted` event if a leader's commitIndex rose. Its `term` is the leader's, not the entry's. */
 function commitEvent(turn: SeenTurn): LabEvent | null {
   const { before, after, nodes, traffic } = turn;
   const { id, commitIndex: index, currentTerm: term } = after;

@@ -34,7 +34,7 @@ export class NodeTraffic {
     }
   }
 
-  /** Records any vote that the node cast. Call after building the UI events, which need its previous vote. */
+  /** Records a vote cast in response to an input. Build that input's UI events first: they need the previous vote. */
   recordOutput({ after, sent }: LabTurn): void {
     if (after.votedFor === after.id) this.#given = { term: after.currentTerm, candidate: after.id };
     for (const { dest, body } of sent) {

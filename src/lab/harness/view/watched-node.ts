@@ -69,7 +69,7 @@ export class WatchedNode {
     this.#lines = [...this.#lines, ...shown].slice(-linesKeptMax);
   }
 
-  /** Updates the state. A dead node shows its persisted log, and how much of that it had committed and applied. */
+  /** Sets the node's displayed state. A dead node keeps its last commitIndex and lastApplied, up to its saved log. */
   become(after: LabNodeState): void {
     const before = this.#state;
     this.#hasMoved = true;
@@ -93,7 +93,7 @@ export class WatchedNode {
     }
   }
 
-  /** Returns the changes since the last call. If only a timer is counting down, reports at most once per `quietMs`. */
+  /** Returns what changed in the node's display since the last call. An idle node updates only once per `quietMs`. */
   takeChange(nowMs: number, quietMs: number): Partial<NodeView> {
     if (!this.#hasMoved && nowMs < this.#reported.atMs + quietMs) return {};
     this.#hasMoved = false;
@@ -191,7 +191,7 @@ export class WatchedNode {
   }
 }
 
-/** Placeholders for the report fields that the lab does not support. The UIs hide them. */
+/** Placeholders for status fields that a student's node lacks, such as those for snapshots. The UIs hide them. */
 const beyondFigure2 = {
   snapshotIndex: 0 as LogIndex,
   firstLogIndex: 1 as LogIndex,

@@ -70,7 +70,7 @@ export class AccessControl {
   readonly #submit: (request: NodeRequest) => void;
   #seenVersion = 0;
   #login: Login = { secret: '', password: null, words: null };
-  /** True when the leader rejected our password, so the next login tries the password file's alternative decoding. */
+  /** True if the leader rejected our password file read as raw UTF-8, so the next AUTH honours its BOM or UTF-16. */
   #offersAlias = false;
 
   /** The password in `settings` may change at run time. `submit` sends a request to this node's Raft replica. */
@@ -93,7 +93,7 @@ export class AccessControl {
     return this.#readings.map((reading) => `#${sha256(reading)}`).join(' ') || 'nopass';
   }
 
-  /** The configured password, if any, in each decoding of its file. A file with a BOM or in UTF-16 has two. */
+  /** The accepted passwords. A password file with a BOM or in UTF-16 gives two: as raw UTF-8, and properly decoded. */
   get #readings(): ByteString[] {
     const { password, passwordAlias } = this.#settings;
     if (password === null) return [];
@@ -101,8 +101,8 @@ export class AccessControl {
   }
 
   /**
-   * A password file with a BOM or in UTF-16 decodes to two valid passwords. If the ACL `rules` remove one from the
-   * default user, this adds rules that remove the other too. Rules that name both are left unchanged.
+   * Extends ACL SETUSER `rules` that remove the default user's configured password. A password file with a BOM or in
+   * UTF-16 gives two passwords, raw and decoded, so removing one must remove both. Rules that name both are kept as is.
    */
   withBothReadings(name: ByteString, rules: readonly ByteString[]): readonly ByteString[] {
     const readings = this.#readings;

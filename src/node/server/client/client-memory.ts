@@ -27,7 +27,7 @@ export class ClientMemory {
     if (now > before && this.#bytes > this.#bytesMax) this.#onExceeded();
   }
 
-  /** Whether a connection that already uses `ownBytes` may send more. */
+  /** Whether the clients' memory budget allows more requests from a connection that already uses `ownBytes`. */
   mayGrow(ownBytes: number): boolean {
     return ownBytes <= smallBytesMax || this.#bytes < this.#bytesMax;
   }

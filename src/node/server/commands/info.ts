@@ -17,7 +17,6 @@ export const redisVersion = '7.2.0';
 type Fields = Record<string, string | number>;
 type Section = (context: NodeContext) => Fields;
 
-/** The sections of INFO, in order. */
 const sections: ReadonlyMap<string, Section> = new Map<string, Section>([
   ['Server', serverSection],
   ['Clients', clientsSection],
@@ -198,7 +197,7 @@ function cpuSection(): Fields {
   return { used_cpu_sys: inSeconds(system), used_cpu_user: inSeconds(user) };
 }
 
-/** Command time is the latency that the client saw, which for a write includes the commit. */
+/** INFO's Commandstats section. `usec` is the latency that clients saw, which for a write includes the commit. */
 function commandSection({ statistics }: NodeContext): Fields {
   return Object.fromEntries(
     [...statistics.commands.commands()].map(([name, { calls, tookMs, rejected, failed }]) => {
@@ -239,7 +238,8 @@ function raftSection(context: NodeContext): Record<string, string | number> {
     raft_synced_writes: syncedWrites,
     raft_messages_sent: messagesSent,
     raft_messages_received: messagesReceived,
-    // Unix time minus the clock that log entries carry, as of the latest command. Data exports convert times with it.
+    // The Unix time at which the replicated clock for key expiry read 0, as of the latest command. Data exports need it
+    // to convert that clock's times to dates.
     raft_log_start_ms: machine.keyspace.dateAheadMs ?? Date.now() - context.replica.logTimeMs,
     raft_rule_set: machine.keyspace.rules.number,
     raft_rule_set_max: machine.ruleSets.length,

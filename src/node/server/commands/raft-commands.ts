@@ -185,9 +185,9 @@ function showStatus({ node }: CommandContext): Reply {
 }
 
 /**
- * Returns the status fields `clusterId`, `raftAddress` (advertised by this node now) and `addresses` (from the Raft
- * configuration). Returns none if the configuration has no addresses, because the clusterId grants access to the Raft
- * port. Where it has addresses, nodes enter by JOIN, which reveals the clusterId anyway.
+ * Returns the RAFT STATUS fields `clusterId`, `raftAddress` (this node's) and `addresses` (all members'). The clusterId
+ * grants access to the Raft port, so they are returned only if the Raft configuration lists addresses. Such a cluster
+ * admits nodes by JOIN, which reveals the clusterId anyway.
  */
 function showClusterIdAndAddresses({
   replica,
@@ -252,8 +252,9 @@ function setReads({ connection }: CommandContext, [word = '']: readonly ByteStri
 }
 
 /**
- * RAFT FOLLOWER mode: sets how a follower answers this connection's writes. A forwarding node appends `forwarder`,
- * which older leaders ignore: once a write is rejected, later ones are too, until the node repeats this command.
+ * RAFT FOLLOWER mode [forwarder]: sets how a follower answers this connection's writes. A node that forwards writes
+ * adds `forwarder` to keep them in order: once one is rejected, so are all later ones, until it repeats this command.
+ * Older releases ignore that word.
  */
 function setFollower(
   { connection: { client } }: CommandContext,

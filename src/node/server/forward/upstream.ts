@@ -1,4 +1,4 @@
-/** The connection over which a LeaderProxy talks to the leader. It knows nothing of retries. */
+/** The connection over which a follower forwards a client's commands to the leader. Retries are up to LeaderProxy. */
 
 import type { Socket } from 'node:net';
 import { type ByteString, LetoError, type Reply } from '../../../core/base/index.js';
@@ -20,7 +20,7 @@ const descriptorsMax = readDescriptorsMax();
 /** How many bytes of a reply are decoded at a time. */
 const decodedBytesMax = 64 * 1024;
 
-/** Asks the leader to reject every write that follows a rejected one, until this command is sent again. */
+/** Keeps forwarded writes in order: once the leader rejects one, it rejects all later ones until this is sent again. */
 const forwarderGreeting = ['raft', 'follower', 'error', 'forwarder'];
 
 export type Login = readonly ByteString[] | null;
@@ -35,7 +35,6 @@ export interface UpstreamContext {
 
 export interface UpstreamCommand {
   readonly words: readonly ByteString[];
-  /** The number of the database on which the command runs. */
   readonly database: number;
   /** The client's RESP version. The leader must reply in the same one, because each has types that the other lacks. */
   readonly protocol: Protocol;
@@ -58,13 +57,12 @@ export class Upstream {
   readonly #socket: Socket;
   readonly #handlers: UpstreamHandlers;
   readonly #decoder = new ReplyDecoder();
-  /** For each outstanding reply, in order: true if it is for the client, false if it is for a setup command. */
+  /** For each outstanding reply, in order: true to relay it to the client, false if it is for our AUTH, SELECT, etc. */
   readonly #expected: boolean[];
   readonly #memory: ClientMemory;
   readonly #onLoginRefused: UpstreamContext['onLoginRefused'];
   #protocol: Protocol = 2;
   #incomingBytes = 0;
-  /** The database that this connection has selected. */
   #database = 0;
   #isClosed = false;
   isOpen = false;
@@ -121,7 +119,7 @@ export class Upstream {
     this.#write(words, true);
   }
 
-  /** Tells the leader to stop rejecting this connection's writes after one failed. No command may be in flight. */
+  /** After one rejected write, the leader rejects all later ones. This resets that. No command may be in flight. */
   resume(): void {
     this.#write(forwarderGreeting, false);
   }
@@ -154,7 +152,7 @@ export class Upstream {
     for (const reply of replies) {
       if (this.#isClosed) return;
       if (this.#expected.shift() || isFullReply(reply)) this.#handlers.onReply(reply);
-      // CLIENT ID is the only setup command with an integer reply.
+      // Of the commands that this class sends on its own behalf, only CLIENT ID has an integer reply.
       else if (reply.type === 'integer') this.clientId = `${reply.value}`;
       // Reconnect on WRONGPASS: the leader may not yet have applied the ACL change that created the nodes' password.
       else if (reply.type === 'error' && reply.text.startsWith('WRONGPASS')) {

@@ -49,7 +49,7 @@ export class KeyNotifications {
     this.#notifiesByEvent = chosen.includes('E');
   }
 
-  /** Listens for key events. Call after each batch of Raft inputs: installing a snapshot replaces the keyspace. */
+  /** Subscribes to the key events of `keyspace`. Call after each batch of Raft work, as a snapshot may replace it. */
   follow(keyspace: Keyspace): void {
     keyspace.events = this.#notifiesByKey || this.#notifiesByEvent ? this.#events : null;
   }

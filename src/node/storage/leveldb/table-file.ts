@@ -57,8 +57,8 @@ function handlesIn(index: Buffer): Handle[] {
 }
 
 /**
- * Yields the entries of a block. An entry is three varints (the lengths of the key part that is shared with
- * the entry before, of the rest of the key and of the value), then the rest of the key and the value.
+ * Yields the keys and values of a LevelDB block. Each entry starts with three varint lengths: the prefix shared with
+ * the previous key, the key's suffix, and the value. The suffix and the value follow.
  */
 function* entriesIn(block: Buffer): Generator<[key: ByteString, value: Buffer]> {
   const restarts = block.readUInt32LE(block.length - 4);

@@ -35,7 +35,7 @@ interface Version1Meta {
   readonly hardState: HardState;
   readonly snapshot: SnapshotMeta;
   readonly base: LogBase;
-  /** Each log record's checksum builds on the previous one. This is that of the last compacted record, or 0. */
+  /** The checksum of the last compacted log record, or 0. The next record's checksum is chained from it. */
   readonly baseChecksum: number;
   readonly lastIndex: LogIndex;
   /** The running checksum after the last log record. Equals `baseChecksum` if the log is empty. */
@@ -109,7 +109,7 @@ export class Version1Log {
     this.#checksum = meta.baseChecksum;
   }
 
-  /** Verifies the next record, and returns its entries still encoded. */
+  /** Verifies the next LevelDB record of the Raft log, and returns the log entries in it, still encoded. */
   take(key: Uint8Array, record: Uint8Array): EncodedRun {
     const { firstIndex, lastIndex } = parseRunKey(key);
     const { base } = this.#meta;

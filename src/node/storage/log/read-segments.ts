@@ -34,7 +34,6 @@ export interface LogSegment extends SegmentSize {
   readonly previous: ChainEnd;
 }
 
-/** The state of the log as read from its segment files. */
 export interface StoredLog {
   readonly hardState: HardState;
   readonly runs: RunList;
@@ -43,7 +42,7 @@ export interface StoredLog {
   /** The offset in the last segment file at which the next log record goes. */
   readonly position: number;
   readonly discardedUpTo: number;
-  /** `unused` segments lie after the end of the log, and `obsolete` ones before its start. */
+  /** Segment files that hold none of the log: `unused` ones come after its end, `obsolete` ones before its start. */
   readonly unused: readonly SegmentSize[];
   readonly obsolete: readonly SegmentSize[];
 }
@@ -150,7 +149,8 @@ class LogReader {
     for (let count = 0; ; count += 1) {
       const record = readRecord(segment, this.#position, this.#mark, this.#end);
       if (record === 'seal') return;
-      // Detect a truncated file. Each record but a segment's first is written only if it and the end marker fit.
+      // From a segment's second record on, the writer appends only if the record and an end-of-segment marker both fit.
+      // So if either would run past the end of the file, the file has been truncated.
       const lacksRoom = count > 1 && this.#position + sealBytes > bytes;
       if (lacksRoom || (record === 'cut' && count > 0)) throw cutShort({ number, bytes });
       if (record === null || record === 'cut') break;

@@ -19,7 +19,7 @@ import type { LogLoan } from './log-loan.js';
  * must not exit until all its disks are closed.
  */
 export type DiskThreadCommand =
-  /** Opens the disk of one more node, whose commands and reports go through `port`. */
+  /** Opens a node's storage. `port` carries the `DiskCommand` and `DiskReport` messages for it. */
   | { readonly type: 'open'; readonly port: MessagePort; readonly options: DataOptions }
   /** Ends the thread. All its disks must be closed. */
   | { readonly type: 'end' };
@@ -29,9 +29,9 @@ export type DiskThreadCommand =
  * send `attach` before the disk reports `opened`.
  */
 export type DiskCommand =
-  /** Serves a newly started node on `port`, and closes the port of its previous run. */
+  /** Serves a newly started node's storage requests on `port`, and closes the port that it used before restarting. */
   | { readonly type: 'attach'; readonly port: MessagePort }
-  /** Sets the fault that applies from the next write on. `faultObeyed` is the answer. */
+  /** Injects a disk fault from the next write on. Acknowledged by a `faultObeyed` message. */
   | { readonly type: 'fault'; readonly fault: DiskFault }
   | { readonly type: 'close' };
 
@@ -41,7 +41,7 @@ export type DiskReport =
   | { readonly type: 'faultObeyed' }
   /** The disk has failed and accepts no more writes. Close it and open a new one. */
   | { readonly type: 'failed'; readonly error: ErrorData }
-  /** The database is closed and its lock is free; the port closes. */
+  /** The node's storage is closed and unlocked. This is the last message on the port. */
   | { readonly type: 'closed' };
 
 /**
@@ -51,21 +51,22 @@ export type DiskReport =
 export type DiskRequest =
   | { readonly type: 'load'; readonly from: LogIndex }
   | ({ readonly type: 'persist' } & EncodedPersist)
-  /** Reports records that the node synced itself. Must precede the next `persist` or `load`, and has no reply. */
+  /**
+   * Reports log records that the node wrote and synced on its own thread, bypassing the disk thread. It must precede
+   * the next `persist` or `load`, and has no reply.
+   */
   | { readonly type: 'appended'; readonly records: readonly LogRecord[] }
   /** The last request on a graceful stop. If the port closes without it, the node was killed. */
   | { readonly type: 'detach' }
   | { readonly type: 'readChunk'; readonly chunkId: ChunkId };
 
-/** Names one chunk of a snapshot. */
 export interface ChunkId {
   readonly snapshotIndex: LogIndex;
   readonly number: number;
 }
 
-/** A reply of the disk thread to a `DiskRequest`. */
 export type DiskReply =
-  /** The reply comes later: the disk waits until the process has file descriptors again. */
+  /** The process is out of file descriptors. The disk thread keeps retrying, and sends the real reply later. */
   | { readonly type: 'delayed' }
   | { readonly type: 'loaded'; readonly part: LogPart; readonly loan: LogLoan | null }
   | { readonly type: 'persisted'; readonly loan: LogLoan | null }

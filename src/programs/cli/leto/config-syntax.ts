@@ -3,9 +3,8 @@
  * YAML and the command line. config-file.ts says what the names and values mean.
  */
 
-/** One line that is neither blank nor a comment. */
 export interface SettingLine {
-  /** The name as written, without leading dashes, quotes or the separator. */
+  /** The setting's name as written, without leading dashes, quotes or a trailing `=` or `:`. */
   readonly name: string;
   readonly value: string;
   /** The quotes around the value. As in a shell, single quotes take `$` literally. */
@@ -14,13 +13,13 @@ export interface SettingLine {
   readonly mistake: string | null;
 }
 
-/** Any of these may open or close a value: editors pick smart quotes by language, often in the wrong direction. */
+/** Quote characters. Each may open or close a value, as editors insert smart quotes that often face the wrong way. */
 const quoteMarks = { single: "'‘’‚‹›`", double: '"“”„«»' } as const;
 
 /** Zero-width and control characters, which creep in when text is pasted from a web page or a terminal. */
 const invisible = /[\u200b\u2060\ufeff]|[^\P{Cc}\s]/gu;
 const commentLine = /^(?:#|;|\/\/|-{3}$)/;
-/** Matches the name and its separator. The colon in `listen :5379` is part of the value, not a separator. */
+/** Matches a setting's name and any `=` or `:` after it. The colon in `listen :5379` belongs to the value. */
 const nameForm =
   /^[-–—]{0,2}(["']?)([a-z][\w-]*)\1(?:\s*(?::=|=[=>]?)|:(?!\d+(?:\s|$))|\s+:(?=\s|$)|(?=[\s:]|$))/i;
 const afterQuote = /^(?:[,;]?$|,?\s*(?:#|;|\/\/|\\$))/;

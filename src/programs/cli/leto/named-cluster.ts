@@ -126,7 +126,7 @@ export class NamedCluster {
     return { retryReason: `${id} has lost its data, so it was removed and joins as a new member` };
   }
 
-  /** Fetches the status, and asks for a retry if another cluster answers, as it may behind a load balancer. */
+  /** Fetches the -join member's status. A reply from another cluster, possible behind a load balancer, means retry. */
   async #askForStatus(): Promise<JoinAttempt<MemberStatus>> {
     const asked = await askForStatus(this.#member, this.#signal);
     if (!('result' in asked) || asked.result.clusterId === this.#plan.clusterId) return asked;

@@ -14,7 +14,7 @@ import { readPassword, readSecret } from '../shell/secret-files.js';
 import { readTls } from '../shell/tls-files.js';
 import type { FlagName, FlagValues } from './flags.js';
 
-/** The contents of the files that protect the ports; null when not given. */
+/** The contents of the password, peer secret and TLS files. Each is null if its flag was not given. */
 export interface LetoProtection {
   readonly password: string | null;
   readonly passwordAlias: string | null;

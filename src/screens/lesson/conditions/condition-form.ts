@@ -94,7 +94,7 @@ export function conditionOf(
   };
 }
 
-/** Holds when `read` holds for every node that `name` refers to, or for at least one if `name` is `any`. */
+/** Tests the condition `read` on the nodes that `name` refers to. All must pass, or just one if `name` is `any`. */
 export function readEachNode(
   scene: LessonScene,
   name: string,
@@ -123,8 +123,8 @@ export function isCount(words: string, actual: number, total: number): boolean {
 }
 
 /**
- * Checks the number of `ids` against the count phrase `words`, and describes them: `n1 and n2 are dead`. With too few,
- * the text is `only n1 is dead`, because `n1 is dead` would read as if that were the problem.
+ * Checks that the number of `ids` matches `words`, such as `at least 2`, and describes them: `n1 and n2 are dead`. With
+ * too few, the text is `only n1 is dead`, because `n1 is dead` would read as if that were the problem.
  */
 export function countNodes(
   words: string,

@@ -11,7 +11,6 @@ import { type PanelName, panelNames, type Scene } from '../scene.js';
 import type { MouseInput } from '../terminal/input-parser.js';
 import { type UiDecision, updateUi } from './ui-decision.js';
 
-/** The number of lines scrolled per mouse wheel event. */
 const wheelLines = 3;
 
 /** Decides what a mouse event does in the given layout. It is ignored while a prompt or the help is open. */

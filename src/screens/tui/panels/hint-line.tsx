@@ -27,7 +27,7 @@ function HintLine({ scene, columns, rows }: PanelProps): ReactNode {
   return <Lines lines={[hintsOf(scene, columns)]} columns={columns} rows={rows} />;
 }
 
-/** Returns the hints that fit, most important first. The last two, help and quit, always stay. */
+/** Returns the keyboard hints that fit in `columns`, most important first. Help and quit always stay, at the end. */
 export function hintsOf({ view, ui, playback, isGuided }: Scene, columns: number): Line {
   if (ui.prompt) return toLine(hintsOfPrompts[ui.prompt.type], columns);
   if (ui.isHelpOpen) return toLine(hintsInHelp, columns);

@@ -8,14 +8,14 @@ import { compileSteps, type Prototype } from '../../../lua/index.js';
 import type { RedisVersion } from '../../rule-sets.js';
 import type { Store } from '../../store/store.js';
 
-/** The maximum number of cache entries: the limit on scripts plus the limit on libraries. */
+/** The capacity of the compiled-code cache: enough for as many scripts and function libraries as can be stored. */
 export const compiledTextsMax = 2000;
 /** The maximum total size of cached source text. Compiled code takes up to 64 times as much memory. */
 export const compiledTextBytesMax = 2 * 1024 * 1024;
 
 /**
- * Compilation is not charged for the most recently used scripts up to this total size, nor for libraries if they all
- * fit in it. Charges must be equal on all nodes, so they cannot depend on what a node has actually cached.
+ * Cost accounting assumes that this many bytes of the most recently used scripts are already compiled, and all function
+ * libraries too if they fit in this size. It cannot consult the real cache, as costs must be equal on all nodes.
  */
 export const warmBytesMax = compiledTextBytesMax / 2;
 
@@ -39,7 +39,7 @@ interface Compiled {
 
 interface KnownText {
   readonly kind: keyof Compiled;
-  /** Compiled code is bound to the Lua engine that compiled it, and there is one engine per Redis version. */
+  /** The Redis version being emulated. Each has its own Lua interpreter, and compiled code runs only on that one. */
   readonly version: RedisVersion;
   readonly compiled: Compiled[keyof Compiled];
 }

@@ -152,7 +152,7 @@ export class FunctionRunner {
 const registerSteps = 10;
 const shortNameBytesMax = 1024;
 
-/** Returns an upper bound on the number of flags that `readFlags` will read. */
+/** Returns an upper bound on the length of the `flags` list in the named arguments of redis.register_function. */
 function flagCount(named: LuaValue): number {
   const flags = isTable(named) ? named.get('flags') : undefined;
   return isTable(flags) ? flags.bytes >> 3 : 0;

@@ -19,7 +19,7 @@ import { elementScanSteps, messageSteps } from './command-steps.js';
 
 const readOnlyReply = errorReply('ERR Write commands are not allowed from read-only scripts.');
 
-/** Returns the reply to a write in a read-only script. */
+/** Counts a write that a read-only script attempted, and returns the error reply for it. */
 export function refuseWrite({ scripts }: Store): Reply {
   scripts.refusedWriteCount += 1;
   return readOnlyReply;
@@ -85,8 +85,8 @@ export const plainCommands: ReadonlyMap<string, PlainCommand> = new Map(
 );
 
 /**
- * Returns the cost of a script's call to an unknown command. Released versions derive it from the lower-case name, and
- * log replay must match them. The patterns never apply to real commands, so new commands need no entry here.
+ * Returns the cost of a script's call to a command that does not exist. Earlier releases derived costs from patterns in
+ * the lower-case name, and replaying their logs must give the same results. Do not add real commands here.
  */
 export function costOfUnknown(name: string): CommandCost {
   const inScripts: ScriptTrait[] = [];
@@ -131,8 +131,8 @@ function select([text = '']: readonly ByteString[], scope: PlainScope): Reply {
 }
 
 /**
- * Formats the reply to TIME. As in Redis, time is frozen during a script. If the script's entry carries no wall-clock
- * time, `dateMs` is the log's own clock.
+ * Formats the reply to TIME, which is frozen during a script as in Redis. `dateMs` is Unix time or, if the script's log
+ * entry carries none, the replicated clock that is used for key expiry.
  */
 function timeReply(dateMs: number): Reply {
   const [seconds, milliseconds] = [Math.floor(dateMs / 1000), dateMs % 1000];

@@ -35,7 +35,6 @@ function valueReply(value: Value | undefined): Reply {
   return text === undefined ? nullReply : bulkReply(text);
 }
 
-/** Sets a key, and returns what it held. */
 function runGetSet(store: Store, [key = '', value = '']: readonly ByteString[]): Reply {
   const before = store.get(key);
   store.set(key, value);
@@ -48,7 +47,7 @@ function runGetDel(store: Store, [key = '']: readonly ByteString[]): Reply {
   return valueReply(value);
 }
 
-/** How GETEX changes the deadline: it removes it, sets it by an option, or keeps it. */
+/** What GETEX does to a key's TTL: removes it, keeps it, or sets it with an option such as `EX 10`. */
 type GetEx = 'persist' | 'keep' | { readonly digits: ByteString; readonly option: ExpiryOption };
 
 function readGetEx([, option, digits, ...rest]: readonly ByteString[]): GetEx {
@@ -98,7 +97,6 @@ function setExCommand(name: string, unitMs: number, since: string, summary: stri
   };
 }
 
-/** Sets all keys, or none when one of them exists. */
 function runMsetNx(store: Store, args: readonly ByteString[]): Reply {
   const keys = args.filter((_, at) => at % 2 === 0);
   if (keys.some((key) => store.has(key))) return integerReply(0);

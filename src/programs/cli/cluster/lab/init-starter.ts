@@ -9,7 +9,6 @@ export const starterLanguages = ['js', 'python'] as const;
 export type StarterLanguage = (typeof starterLanguages)[number];
 
 interface Starter {
-  /** The text of each file, by its name. */
   readonly files: ReadonlyMap<string, string>;
   /** The shell command that runs the student's node from the project folder, such as `node raft.mjs`. */
   readonly program: string;

@@ -13,7 +13,7 @@ import {
   usesXdgOpen,
 } from '../../../../node/platform/index.js';
 
-/** How long to wait for the browser launcher to fail. If it still runs by then, it is taken to be the browser. */
+/** How long to wait for the command that opens a browser to fail. If it is still running then, assume success. */
 const openingMsMax = 2000;
 /** How long the redirect file is kept, so that the browser has time to start and read it. */
 const readingMsMax = 60_000;

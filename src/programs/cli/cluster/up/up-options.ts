@@ -27,7 +27,6 @@ import { addDisplayOptions, type HostFlags } from './host-cluster.js';
 
 const waitSecondsMax = 86_400;
 
-/** The options of `up` as they come from the command line. */
 export interface UpFlags extends HostFlags {
   readonly engine?: EngineName;
   readonly nodes?: number;
@@ -58,8 +57,8 @@ export interface UpFlags extends HostFlags {
 }
 
 /**
- * The help states the defaults, but commander does not fill them in: planCluster does, and it needs to
- * know which options were given.
+ * Adds the options of `leto-cluster up`. Cluster defaults appear in the help but are not given to commander, because
+ * `planCluster`, which fills them in, needs to know which options the user set.
  */
 export function addUpOptions(command: Command): Command {
   addClusterOptions(command);

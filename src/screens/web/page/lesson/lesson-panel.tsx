@@ -22,7 +22,7 @@ function Panel({ lessons, cluster }: { lessons: DeskState; cluster: TeachingClus
   const { card, current, audience } = lessons;
   const mayAct = useSyncExternalStore(cluster.subscribe, () => cluster.state().mayAct);
   const [hasNotes, setNotes] = useState(false);
-  // The tally of each question stays hidden until it is asked for: this page is on the projector.
+  // Hide the audience's votes on each question until the presenter reveals them: this page is on the projector.
   const [tallied, setTallied] = useState('');
   const place = `${current} ${card?.number}`;
   const showsVotes = card?.phase === 'answered' || tallied === place;
@@ -98,7 +98,7 @@ function scaleOf(card: LessonCard | null): number {
   return isStatement ? 1.45 : 1.1;
 }
 
-/** Returns the presenter's notes, minus those already on screen. None remain once the answer is shown. */
+/** Returns the presenter's notes that the lesson panel does not already show, or none once the step is answered. */
 function unshownNotes({ card, notes }: DeskState): DeskState['notes'] {
   const shown = card ? [card.question, card.text, ...card.news.map(({ text }) => text)] : [];
   const isAnswered = card?.phase === 'answered';

@@ -67,7 +67,6 @@ export function Help({ view, isReplay, onClose }: HelpProps): ReactNode {
 }
 
 interface KeysProps {
-  /** The heading of this group of shortcuts. */
   readonly title: string;
   readonly bindings: readonly KeyBinding[];
 }

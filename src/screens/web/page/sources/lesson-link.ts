@@ -9,7 +9,7 @@ import { fieldsOfLink } from '../../../picture/index.js';
 
 const lessonLinkVersion = 1;
 const shownLengthMax = 60;
-/** Choices are letters, so that they stand out from the numbers of their steps. */
+/** A link encodes multiple-choice answers as letters, to set them apart from step numbers: `1b` is step 1, choice 2. */
 const firstLetter = 'a'.charCodeAt(0);
 
 export interface LessonBookmark {

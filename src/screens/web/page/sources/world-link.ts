@@ -36,7 +36,7 @@ export function toWorldLink(recipe: WorldRecipe): string {
  * @throws {LetoError} LETO_BAD_OPTION if the link could not be opened again
  */
 export async function linkToShare(recipe: WorldRecipe, atMs = recipe.nowMs): Promise<string> {
-  // Called only for validation: nothing is replayed unless the result is iterated.
+  // Throws if the link could not be replayed. This is cheap, as the simulation runs only if the result is iterated.
   replayOfLink(recipe);
   const start = 'CompressionStream' in globalThis ? await packedLink(recipe) : toWorldLink(recipe);
   const link = `${start}&at=${atMs}`;

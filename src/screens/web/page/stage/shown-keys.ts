@@ -4,7 +4,7 @@ import { type ClusterView, isSupported, type NodeView } from '../../../../core/c
 
 export interface ShownKey {
   readonly key: string;
-  /** Null when this node does not have the key. */
+  /** The key's value on this node, or null if the node does not have the key. */
   readonly value: string | null;
   /** True if a node that has applied more of the log has a different value. */
   readonly isStale: boolean;
