@@ -7,7 +7,6 @@ import type { ByteString } from './bytes.js';
 
 const loneSurrogate = /\p{Surrogate}/gu;
 
-/** Encodes text as UTF-8, returned as a byte string. */
 export function toUtf8(text: string): ByteString {
   return encodeURIComponent(text.replace(loneSurrogate, '\ufffd')).replace(
     /%([0-9A-F]{2})/g,

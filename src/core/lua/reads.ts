@@ -29,7 +29,7 @@ export function readRegister(register: number): Read {
   return (registers) => registers[register] as LuaValue;
 }
 
-/** Wraps a large parenthesized expression so that evaluating it charges the script and checks the nesting depth. */
+/** Wraps a large parenthesized expression so that it counts towards the script's work and nesting limits. */
 export function readEnclosed(interpreter: Interpreter, inner: Read): Read {
   return (registers) => interpreter.readEnclosed(inner, registers);
 }

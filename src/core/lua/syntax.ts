@@ -12,7 +12,10 @@ const operatorsMax = 4;
 
 interface Node {
   readonly line: number;
-  /** The number of operators and operands left to evaluate inline. A precomputed result, as of a call, counts as 1. */
+  /**
+   * How many operators and operands the expression adds to the instruction that uses it. An expression that is
+   * evaluated beforehand by its own instructions, such as a call, counts as 1.
+   */
   readonly size: number;
   /** True when the expression cannot be compiled into a single instruction, for example because it has a call. */
   readonly isLong: boolean;
@@ -98,7 +101,7 @@ export function isMultiple({ type }: Expression): boolean {
   return type === 'call' || type === 'vararg';
 }
 
-/** Strips enclosing parentheses. `isLarge` is true if any level exceeded the size limit of one instruction. */
+/** Strips enclosing parentheses. `isLarge` is true if any pair was too large to compile into one instruction. */
 export function withoutParentheses(node: Expression): { inner: Expression; isLarge: boolean } {
   let [inner, isLarge] = [node, false];
   for (; inner.type === 'single'; inner = inner.inner) isLarge ||= inner.size === 1;

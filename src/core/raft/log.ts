@@ -58,7 +58,7 @@ export class RaftLog {
     return this.#configurations.at(-1)?.configuration ?? this.#base.configuration;
   }
 
-  /** The index of the current configuration. */
+  /** The log index of the entry that holds the current membership configuration. */
   get configurationIndex(): LogIndex {
     return this.#configurations.at(-1)?.index ?? this.#base.index;
   }
@@ -74,7 +74,7 @@ export class RaftLog {
     return this.#endBytes(this.#entries.length) - this.#baseBytes;
   }
 
-  /** The size of the entries after `index`, which must not be below the base. */
+  /** The size of the entries after `index`, which must not be below the last compacted index. */
   bytesAfter(index: LogIndex): number {
     return this.#endBytes(this.#entries.length) - this.#endBytes(index - this.#base.index);
   }

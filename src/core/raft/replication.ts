@@ -55,7 +55,8 @@ export function appendToOwnLog(state: RaftState, kind: EntryKind, data: string):
 export function replicate(state: RaftState): void {
   const leadership = assertPresent(state.leadership, 'only a leader replicates');
   const { log, snapshot } = state;
-  // If entries past the snapshot were evicted, lagging peers must wait for a newer one (see log-eviction.ts).
+  // A snapshot helps a peer only if the in-memory log continues from it. If later entries were evicted from memory
+  // (log-eviction.ts), lagging peers must wait for a newer snapshot.
   const reachesLog = snapshot.index >= log.base.index;
   for (const [peer, progress] of leadership.progress) {
     if (reachesLog && progress.mode !== 'snapshot' && progress.nextIndex <= log.base.index) {
@@ -91,7 +92,7 @@ function mayBeSentEntries(progress: Progress, log: RaftLog, options: RaftOptions
 }
 
 /**
- * Sends a peer one AppendEntries if it lacks entries or the latest round.
+ * Sends a peer one AppendEntries if it lacks entries or has not been sent the latest heartbeat.
  * @returns The size of the entries. Null when nothing was sent.
  */
 function maybeSendNext(
@@ -123,7 +124,7 @@ function sendAppendEntries(
   progress: Progress,
   entries: readonly Entry[],
 ): number {
-  // If the peer's next entry is compacted, send prevLogIndex 0, which always passes the consistency check.
+  // A peer whose next entry is compacted still needs heartbeats. prevLogIndex 0 always passes its consistency check.
   const isBehind = progress.nextIndex <= state.log.base.index;
   const prevLogIndex = isBehind ? beforeLog : predecessor(progress.nextIndex);
   const prevLogTerm = isBehind ? noTerm : state.log.termAt(prevLogIndex);

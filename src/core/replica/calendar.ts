@@ -19,7 +19,7 @@ export class Calendar {
   #dateMs: number | null = null;
   /** Wall-clock time minus the cluster's clock, according to the latest applied entry that carried both. */
   #agreedMs = Number.POSITIVE_INFINITY;
-  /** Wall-clock time minus the cluster's clock as measured locally. Used while the offset in the log is too far off. */
+  /** This node's own measure of wall-clock time minus cluster time. Used if the replicated offset has drifted. */
   #ownMs = Number.POSITIVE_INFINITY;
 
   /** Records the wall-clock time, in whole ms since 1970. Must be called on every clock update. */
@@ -33,7 +33,7 @@ export class Calendar {
   }
 
   /**
-   * Returns the offset from log time to the date, in whole ms. Null when the date is unknown.
+   * Returns wall-clock time minus the cluster's clock (`logTimeMs`), in whole ms. Null if wall-clock time is unknown.
    * @param earlyMsMax How far the resulting date may be ahead of this machine's clock.
    */
   aheadOf(logTimeMs: number, earlyMsMax = driftMsMax): number | null {
@@ -44,7 +44,7 @@ export class Calendar {
     return this.#ownMs;
   }
 
-  /** Returns the metadata for a request's log entry, including the date if the command needs it. */
+  /** Returns the metadata for a request's log entry, with the wall-clock time for commands such as PEXPIREAT. */
   metadataOf({ command: { spec, args }, session }: Request, logTimeMs: number): CommandMetadata {
     // The entry's date may exceed the wall clock only by rounding error, or a key set with PXAT would expire early.
     const aheadMs = spec.needsDate?.(args) ? this.aheadOf(logTimeMs, roundingMs) : null;

@@ -142,7 +142,7 @@ export class Replica {
       case 'clock':
         this.#raft.setClock(input.nowMs);
         this.#calendar.setDate(input.dateMs ?? null);
-        // Applied entries may have advanced the cluster's clock. Tell Raft before the next input sends a message.
+        // Raft's messages carry the cluster's clock, which applied entries may have advanced. Update it first.
         this.#raft.setLogTime(this.logTimeMs);
         break;
       case 'tick':
@@ -192,7 +192,7 @@ export class Replica {
     if (this.raftState.leadership !== this.#leadership) this.#handleLeadershipChange();
   }
 
-  /** Returns the effects of all inputs since the last call. */
+  /** Returns the disk writes, messages and client answers that inputs have produced since the last call. */
   takeEffects(): Effects {
     this.#entryApplier.beginTurn();
     for (const request of this.#readBudget.beginTurn()) this.#read(request);
@@ -204,7 +204,7 @@ export class Replica {
     this.#raft.setLogTime(this.logTimeMs);
     const settledBefore = settledConfigurationIndex(this.raftState);
     const ready = this.#raft.drainReady();
-    // Apply entries before serving reads: reads rely on Raft's `lastApplied`, which already includes these entries.
+    // Raft's `lastApplied` already counts these entries, so apply them before serving reads, which trust it.
     this.#entryApplier.apply(ready.committed, this.machine, (entry, reply) =>
       this.#applied(entry, reply),
     );
@@ -280,7 +280,8 @@ export class Replica {
 
   #metadataOf(request: Request): CommandMetadata {
     let metadata = this.#calendar.metadataOf(request, this.logTimeMs);
-    // Some commands' memory growth is known only when applied, so log the limit with them (core/kv/costs/growth.ts).
+    // Some commands' memory growth is known only when they are applied (core/kv/costs/growth.ts). Their log entries
+    // carry the memory limit, so that all nodes check against the same value.
     const usedBytesMax = this.#options.maxMemoryBytes;
     const needsLimit = mayMultiply(request.command.spec) && this.machine.keyspace.rules.countsSizes;
     if (needsLimit && Number.isSafeInteger(usedBytesMax)) metadata = { ...metadata, usedBytesMax };
@@ -293,7 +294,7 @@ export class Replica {
     this.#writes.add(request, index, this.raftState.currentTerm, this.#deadlineMs());
   }
 
-  /** Continues appending writes that span several entries, except in a leadership transfer (dissertation 3.10). */
+  /** Appends more pieces of writes too large for one entry, unless transferring leadership (dissertation 3.10). */
   #proceedWithLargeWrites(): void {
     if (this.#largeWrites.isEmpty) return;
     if (!this.raftState.leadership || this.#raft.transferTarget !== null) return;
@@ -317,7 +318,7 @@ export class Replica {
     for (const request of held) this.#handleRequest(request);
   }
 
-  /** Fails the queued large writes and their connections' later writes, none of which can still take effect. */
+  /** Fails the writes that are still being split into log entries, and later writes on their connections. */
   #dropLargeWrites(outcome: Outcome): void {
     for (const request of this.#largeWrites.takeAll()) {
       if (request.command.spec.kind === 'write') this.#answers.add(request, outcome);

@@ -8,7 +8,7 @@ import { type Entry, entryBytes, type RaftState } from '../raft/index.js';
 import type { ReplicaOptions } from './replica-options.js';
 
 /**
- * For the number of log entries to trigger a snapshot, there must be this many per key, and per byte of state beyond
+ * A long log triggers a snapshot only if it has at least this many entries per stored key, and per byte of state beyond
  * `smallStateBytesMax`. Otherwise a large store would be rewritten after relatively few writes.
  */
 const logEntriesPerKeyMin = 1 / 2;
@@ -25,7 +25,6 @@ const idleGrowthShareMax = 1 / 1024;
 /** How long log growth must stay low for a node to count as idle, in maximum election timeouts. */
 const idleTimeouts = 5;
 
-/** Schedules snapshots by how much log a restart would have to replay. */
 export class SnapshotSchedule {
   readonly #options: ReplicaOptions;
   /** The size of the entries that were applied since the last snapshot began. */

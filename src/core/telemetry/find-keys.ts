@@ -27,7 +27,7 @@ export function* findKeys(
   return { pairs, count: lowest.count };
 }
 
-/** Returns the key with its present value; nothing when the key has been deleted meanwhile. */
+/** Formats a key and its value for display, as a list of one pair. The list is empty if the key is gone. */
 export function shownPairOf(
   store: Store,
   key: ByteString,

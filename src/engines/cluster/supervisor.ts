@@ -352,7 +352,7 @@ class Supervisor implements ClusterEngine {
     // Wait for a pending membership change: it writes to the cluster's folder, and may add a node to close.
     await this.#lastChange;
     await this.#closeNodes(isForced);
-    // Keep the threads for the next cluster, unless they were killed: their replacements have no code loaded yet.
+    // Keep the warm worker threads for the next cluster. A forced stop killed them, so none is worth keeping.
     await (isForced ? this.#pool.end() : this.#pool.release());
     this.board.record(null, { type: 'stopped' });
     this.board.flushEvents();

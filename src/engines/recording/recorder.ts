@@ -22,11 +22,11 @@ export interface RecordingSink {
 
 export type RecordingSource = Pick<ClusterHandle, 'view' | 'nowMs' | 'watch'>;
 
-/** How often buffered lines are written to the recording. A killed process loses at most this much of it. */
+/** How often the recording is flushed, and so the longest period that is lost if the process is killed. */
 const flushEveryMs = 100;
 /** With more characters than this in the write queue, reports of messages between nodes are dropped. */
 export const messagesQueuedCharsMax = 1024 ** 2;
-/** With more unwritten characters than this, no changes are recorded. The full state follows once the queue drains. */
+/** Above this write backlog, state changes are dropped. The full cluster state is recorded once it drains. */
 export const changesQueuedCharsMax = 8 * 1024 ** 2;
 
 export class Recorder {
@@ -56,12 +56,11 @@ export class Recorder {
     this.#now = now;
   }
 
-  /** True once a write error has stopped the recording. */
   get hasFailed(): boolean {
     return this.#hasFailed;
   }
 
-  /** Starts recording. `nowMs` is the current Unix time, and `startMs` the Unix time that becomes `t` = 0. */
+  /** Starts recording. Timestamps in the recording count from `startMs`. Both it and `nowMs` are Unix times. */
   begin(source: RecordingSource, nowMs: number, startMs: number): void {
     const view = source.view();
     const sinceMs = Math.max(0, nowMs - startMs);

@@ -16,7 +16,7 @@ type NodeChange = Extract<Telemetry, { readonly type: 'node' }>;
 
 /** While a node keeps sending the same messages, such as heartbeats, they are recorded only this often. */
 const sameMessagesEveryMs = 1000;
-/** Only this many of the latest messages in a traffic report are recorded. */
+/** Nodes report the Raft messages that they sent in batches. At most this many, the newest, are recorded. */
 export const notesRecordedMax = 8;
 /** Election timers with at least this fraction left count as equal, so that resets by heartbeats are not recorded. */
 const fullTimerShare = 3 / 4;
@@ -43,7 +43,7 @@ export class TelemetryFilter {
     return true;
   }
 
-  /** Throttles repetitive traffic reports. An empty report (the node fell silent) is kept, as it is sent only once. */
+  /** Throttles a node's repetitive reports of sent messages. Keeps an empty one, which is sent only once. */
   #filterTraffic(t: number, { type, from, report }: Traffic): Traffic | null {
     const notes = report.notes.slice(-notesRecordedMax);
     const texts = new Set(notes.map(textOf));

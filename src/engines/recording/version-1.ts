@@ -20,10 +20,10 @@ import {
 import type { RecordingLine } from './format.js';
 import { recordingLimits } from './recording-limits.js';
 
-/** A version 1 event has no `order` or `text`, and has a `reason` only for a crash or a warning. */
+/** An event in a version 1 recording. It has no `order` or `text`, and a `reason` only for a crash or a warning. */
 type OldEvent = Omit<ClusterEvent, 'order' | 'text' | 'reason'> & { readonly reason?: string };
 
-/** A change in a version 1 recording. `later` counts events written before this one that happened after it. */
+/** A state update in a version 1 recording. An event written out of order belongs `later` events further back. */
 type OldTelemetry =
   | Exclude<Telemetry, { readonly type: 'event' }>
   | { readonly type: 'event'; readonly event: OldEvent; readonly later?: number };
@@ -134,7 +134,10 @@ function disksAfter(disks: ArmedFaults['disks'], event: OldEvent | null): ArmedF
   return after.slice(-recordingLimits.nodeIdsMax);
 }
 
-/** Collects events in order, without duplicates. Full views repeat earlier events, but may also hold dropped ones. */
+/**
+ * Collects a recording's events in order, once each. Full-state lines repeat events, but may also hold some whose own
+ * lines the recorder dropped, so they are searched too.
+ */
 function eventsInOrder(lines: Iterable<OldLine | null>): OldEvent[] {
   const events: OldEvent[] = [];
   const seen = new Set<string>();
@@ -155,7 +158,7 @@ function eventsInOrder(lines: Iterable<OldLine | null>): OldEvent[] {
 
 type Sentence = (event: Omit<OldEvent, 'reason'>) => string;
 
-/** Display texts for events of version 1 recordings, which lack the reason that the current texts mention. */
+/** Describes events without saying why they happened, because version 1 recordings do not store the reasons. */
 const textsWithoutReason: Partial<Record<OldEvent['event'], Sentence>> = {
   becamePreCandidate: ({ node, term }) => `${node} asks for PreVotes for term ${term}`,
   becameCandidate: ({ node, term }) =>
@@ -175,7 +178,7 @@ function withVotes<Node extends Partial<NodeView>>(node: Node): Node {
   return node.report ? { ...node, report: { ...node.report, votes: null } } : node;
 }
 
-/** Numbers the pending messages, which version 1 did not. In a replay the numbers need only be unique per list. */
+/** Gives pending messages the ids that version 1 recordings lack. They need only be unique within `held`. */
 function numbered(held: readonly HeldEvent[]): HeldEvent[] {
   return held.map((event, at) => (event.type === 'message' ? { ...event, number: at + 1 } : event));
 }

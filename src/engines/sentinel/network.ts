@@ -77,7 +77,7 @@ export class RelayedNetwork {
       to.on('drain', () => from.resume());
       from.on('error', () => {});
       from.on('end', () => to.end());
-      // What a program wrote before it was killed is still delivered, as the kernel would.
+      // Flush before closing: as with real TCP, bytes that a process wrote before it was killed still arrive.
       from.on('close', () => {
         to.resume().end(() => to.destroy());
         this.#calls.delete(call);

@@ -31,7 +31,10 @@ export function readServer([reply]: readonly RespReply[]): ServerReading | null 
   };
 }
 
-/** Queries the address separately: during a failover, SENTINEL MASTER has the new epoch but the old address. */
+/**
+ * Returns the commands that ask a Sentinel for the master's address and epoch. SENTINEL MASTER alone is not enough:
+ * during a failover it gives the new epoch with the old address.
+ */
 export function sentinelQuestions(name: string): string[][] {
   return [
     ['SENTINEL', 'GET-MASTER-ADDR-BY-NAME', name],

@@ -26,7 +26,10 @@ export class RedisRoles {
     this.#masterEpochs.set(id, Math.max(epoch, this.#masterEpochs.get(id) ?? 0));
   }
 
-  /** A master counts as a candidate until a Sentinel announces it. A replica has a leader only while its link is up. */
+  /**
+   * Describes a Redis server as if it were a Raft node. A master counts as a candidate until a Sentinel announces it. A
+   * replica has a leader only while its replication link is up.
+   */
   reportOf(id: NodeId): NodeReport | null {
     const server = this.#servers.get(id);
     if (!server) return null;

@@ -1,4 +1,4 @@
-/** One process of a student's program. Each input yields an answer or a fault; the first fault kills the process. */
+/** Runs a student's Raft node as a child process and sends it inputs. Kills it on a timeout or invalid output. */
 
 import { shortened } from '../../core/base/index.js';
 import {
@@ -38,7 +38,6 @@ export interface NodeProcessOptions {
 type Fault = Omit<ProgramFault, 'stderr'>;
 
 export class NodeProcess {
-  /** Resolves when the process is gone. */
   readonly ended: Promise<void>;
   readonly #options: NodeProcessOptions;
   #sender: Pick<InitBody, 'nodeId' | 'nodeIds'>;

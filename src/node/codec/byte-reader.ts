@@ -18,7 +18,6 @@ export class ByteReader {
     this.#bytes = typeof bytes === 'string' ? bytes : toByteString(bytes);
   }
 
-  /** The offset of the next byte to read. */
   get at(): number {
     return this.#at;
   }
@@ -71,7 +70,6 @@ export class ByteReader {
   }
 }
 
-/** Copies the bytes of a buffer to a string. */
 export function toByteString(bytes: Uint8Array): ByteString {
   const buffer = Buffer.isBuffer(bytes)
     ? bytes

@@ -10,7 +10,7 @@ import { cachedDataVersionTag } from 'node:v8';
 import { Script } from 'node:vm';
 import { threadId } from 'node:worker_threads';
 
-/** Whether a V8 code cache was saved after the module was used, or only loaded. `used` holds more compiled code. */
+/** When a module's V8 code cache was saved: right after loading, or after use, when more of it is compiled. */
 type CachePhase = 'used' | 'loaded';
 
 interface CachedModule<Exports> {
@@ -40,7 +40,7 @@ export function loadCachedModule<Exports>(path: string): CachedModule<Exports> {
   return { exports: module.exports, saveCache };
 }
 
-/** Returns the path of a cache file. The tag identifies the V8 version and its current flags. */
+/** Returns the path of a module's code cache file, which is specific to the V8 version and its current flags. */
 function cacheOf(path: string, phase: CachePhase): string {
   return `${path}.${cachedDataVersionTag()}.${phase}.cache`;
 }

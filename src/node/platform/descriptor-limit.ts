@@ -29,7 +29,6 @@ function askSystem(): number {
   }
 }
 
-/** Returns the soft limit on open files in the text of /proc/self/limits. */
 export function parseDescriptorsMax(limits: string): number {
   return toLimit(/^Max open files\s+(\S+)/m.exec(limits)?.[1] ?? '');
 }

@@ -25,8 +25,8 @@ export async function createFolder(folder: string, { isDurable = false } = {}): 
   const path = resolve(folder);
   const parent = dirname(path);
   checkPathNames(path);
-  // Recurse by hand: Node's recursive mkdir never returns where folders cannot be created, as in /proc. The first
-  // condition stops at a missing drive, which is its own parent.
+  // Recurse by hand: Node's recursive mkdir never returns where folders cannot be created, as in /proc. `parent !==
+  // path` ends the recursion at a missing Windows drive, which is its own parent.
   if (parent !== path && !existsSync(parent)) await createFolder(parent, { isDurable });
   try {
     await mkdir(path, { mode: folderMode });

@@ -28,7 +28,10 @@ export function pathExists(path: string): boolean {
   }
 }
 
-/** Detects descriptor exhaustion by message: LevelDB has one code for all system errors, and threads drop the code. */
+/**
+ * Matches the message of an error for running out of file descriptors. `error.code` cannot be used: LevelDB has one
+ * code for all system errors, and an error loses its code when it is passed between threads.
+ */
 const shortage = /\b(EMFILE|ENFILE)\b|too many open files/i;
 
 /** True when `error`, or what caused it, is a lack of file descriptors. */

@@ -168,7 +168,6 @@ function toInt64(value: number | bigint): bigint {
  */
 function escapeLine(text: string): string {
   const line = text.length > lineLengthMax ? `${text.slice(0, lineLengthMax)}...` : text;
-  // Fast path: few lines have anything to replace.
   if (!unsafe.test(line)) return line;
   return line.replace(allUnsafe, (char) => (char === '\r' || char === '\n' ? ' ' : '.'));
 }

@@ -37,7 +37,7 @@ export class IdleCollector {
   }
 }
 
-/** Avoids `process.memoryUsage`, which opens a file and so throws when file descriptors are exhausted. */
+/** Returns heap plus external memory. `process.memoryUsage` would throw when no file descriptor is free. */
 function heapBytes(): number {
   const statistics = getHeapStatistics();
   return statistics.total_heap_size + statistics.external_memory;

@@ -75,9 +75,9 @@ interface NodeOptions {
   /** Called when the disk fails. The node acknowledges no writes after that. */
   readonly onDiskFailed: (error: LetoError) => void;
   readonly observer?: NodeObserver;
-  /** Shared by all nodes of a cluster in one process. */
+  /** The source of sequence numbers for events and messages, shared by all nodes of a cluster in one process. */
   readonly counters?: ClusterCounters;
-  /** Shared memory for the node's Raft state (`rows`) and entry history (`ledger`). A standalone node has neither. */
+  /** Shared memory that shows other threads the Raft state and recent entries' history. Absent if standalone. */
   readonly rows?: ClusterRows | null;
   readonly ledger?: Ledger;
   readonly clock: ClusterClock;
@@ -106,7 +106,7 @@ export async function startNode(
 }
 
 export class Node {
-  /** Shared by reference with all components, so that `protect` can update it in place. */
+  /** All components share this object, so that they see a new password or certificates set by `protect`. */
   readonly #settings: NodeSettings;
   readonly #post: (message: FromNode) => void;
   readonly #disk: DiskClient;
@@ -116,7 +116,6 @@ export class Node {
   readonly #clients: ClientService;
   readonly #server: RespServer;
   readonly #http: HttpServer | null;
-  /** Null on a node that serves no HTTP. */
   readonly #metrics: Metrics | null;
   readonly #telemetry: NodeTelemetry;
   readonly #ledgerWriter: LedgerWriter | null;
@@ -293,7 +292,7 @@ export class Node {
     for (const part of [this.#server, this.#http, this.#network]) part?.renewCertificates();
   }
 
-  /** Also tries to reach members at these Raft addresses, which another member reported. */
+  /** Adds Raft addresses at which to try to reach members, which may have moved while this node was down. */
   lookForMembers(addresses: ReadonlyMap<NodeId, Address>): void {
     this.#network?.lookForMembers(addresses);
   }
@@ -423,7 +422,10 @@ export class Node {
     }
   }
 
-  /** Tells peers in the handshake whether this node has a term or a log, for their first start (first-start.ts). */
+  /**
+   * Tells peers in the handshake whether this node has a term or a log. A member with an empty data folder starts only
+   * if no peer has either, because it may otherwise have lost its data (first-start.ts).
+   */
   get #historyClaim(): HistoryClaim {
     const { currentTerm, log } = this.#replica.raftState;
     return {
@@ -470,7 +472,7 @@ function toReplicaOptions(settings: NodeSettings): ReplicaOptions {
     ...(settings.logTail === false ? { trailingBytesMax: 0 } : {}),
     maxMemoryBytes,
     logBytesMax: memoryBudget(maxMemoryBytes).logBytes,
-    // A node that advertises no addresses shares one process, and thus one version, with all its peers.
+    // Only nodes in separate processes advertise addresses. Nodes in one process must run the same version.
     peersRunSameVersion: !settings.advertised,
   };
 }

@@ -20,7 +20,7 @@ const noDigests: Digests = new Map();
 export class StateComparison {
   readonly #replica: Replica;
   readonly #warn: (message: string) => void;
-  /** The latest digests of each member. */
+  /** The latest state digests (checksums of the store, by log index) that each member reported. */
   readonly #heard = new Map<NodeId, Digests>();
   /** Peers whose differing state was already warned about. A peer is removed when the digests match again. */
   readonly #differing = new Set<NodeId>();
@@ -32,7 +32,7 @@ export class StateComparison {
 
   /**
    * Returns a message with this node's state digests for each peer that supports it; an older peer would disconnect.
-   * While the log is applied under the oldest command limits (`firstRuleSet`), it is empty and only signals liveness.
+   * Until the cluster upgrades from its oldest command rules (`firstRuleSet`), they are empty and only show liveness.
    */
   reports(knowsDigests: (peer: NodeId) => boolean): DigestReport[] {
     const { raftState, machine } = this.#replica;
@@ -62,7 +62,10 @@ export class StateComparison {
     else if (!this.#differing.has(from)) this.#warnOf(from, index);
   }
 
-  /** Throws if our digest differs at the newest index where a majority agrees. Older differences may have healed. */
+  /**
+   * Throws if this node's state digest differs from the one that a majority of voters report. Checks only the newest
+   * log index with such a majority, because an older difference may have disappeared since.
+   */
   #checkMajority(newestFirst: readonly (readonly [LogIndex, number])[]): void {
     const { id, configuration } = this.#replica.raftState;
     const { voters } = configuration;

@@ -56,7 +56,6 @@ export function dataLocked(path: string): LetoError {
   );
 }
 
-/** Makes a LETO_DATA_UNWRITABLE from the error of the write. */
 export function dataUnwritable(path: string, error: unknown): LetoError {
   if (isDescriptorShortage(error)) return tooManyOpenFiles(path);
   return new LetoError(
@@ -79,7 +78,6 @@ function tooManyOpenFiles(path: string): LetoError {
   );
 }
 
-/** Makes a LETO_LEVELDB_MISSING from the error of loading the package. */
 export function levelDbMissing(error: unknown): LetoError {
   const [reason = ''] = thrownMessage(error).split('\n');
   const problem = reason.startsWith('No native build')
@@ -145,7 +143,7 @@ function causeOf(error: unknown): unknown {
 const unwritable =
   /permission denied|not permitted|read-only file system|no space left|quota exceeded|access is denied|not enough space/i;
 
-/** Escapes and shortens the message, in which LevelDB may quote bytes of a damaged file. */
+/** Returns an error's message, escaped and shortened, because LevelDB may quote bytes of a damaged file. */
 function textOf(error: unknown): string {
   return printable(thrownMessage(error), textLengthMax);
 }

@@ -16,7 +16,7 @@ import { encodeFrames, readMessages } from './wire.js';
 const queueBytesMax = 128 * 1024 * 1024;
 /** The memory overhead of each item queued on a MessagePort, in addition to its content. */
 const frameOverheadBytes = 256;
-/** The receiver sends an acknowledgement once this many bytes are unacknowledged. */
+/** A node acknowledges received bytes in batches of this size, so that the sender can bound its queue. */
 const ackBytesMin = 1024 * 1024;
 
 /**
@@ -26,7 +26,6 @@ const ackBytesMin = 1024 * 1024;
 interface Link {
   readonly peer: NodeId;
   readonly port: MessagePort;
-  /** The size of the frames sent and not yet acknowledged. */
   unackedBytes: number;
   /** The size of the frames received and not yet acknowledged. */
   bytesToAck: number;

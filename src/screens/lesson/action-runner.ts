@@ -80,7 +80,7 @@ export class ActionRunner {
     return this.#deferred;
   }
 
-  /** Resolves with null on success, and otherwise with the reason for the temporary failure. */
+  /** Performs one lesson action. Resolves with null on success, or with the reason for a temporary failure. */
   async #run(
     action: Action,
     replies: string[],
@@ -133,7 +133,7 @@ export class ActionRunner {
     return sent.replies;
   }
 
-  /** Leaves a command pending. Its reply is stored in `lateReply`, to be checked by the step that causes it. */
+  /** Moves on without a sent command's reply. It is stored in `lateReply`, for a later lesson step to check. */
   async #leaveWaiting({ arrived, replies }: SentCommands, command: string): Promise<void> {
     const report = (text: string) => {
       if (this.#signal.aborted) return;

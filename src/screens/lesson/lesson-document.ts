@@ -15,7 +15,6 @@ export interface Item {
   readonly line: number;
 }
 
-/** A heading, the text under it, and its items. */
 export interface Section {
   readonly title: string;
   readonly line: number;

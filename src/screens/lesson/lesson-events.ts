@@ -24,12 +24,12 @@ export type LessonEvent =
       readonly question: string;
       readonly choices: readonly string[];
       readonly look: Look | null;
-      /** True for a text-only step. It has no commands, and emits a result (`evidence`) only if it has an answer. */
+      /** True for a lesson step without commands. It emits an `evidence` event only to reveal an answer. */
       readonly isDiscussion: boolean;
       /** Present when hidden setup steps ran before this step. */
       readonly isPrepared?: true;
       readonly commands: readonly string[];
-      /** True if the step has no visible effect on the cluster, so it only counts when run from the lesson's UI. */
+      /** True if the step's command leaves no trace to detect, so it must be run from the lesson's UI. */
       readonly isDoneHere: boolean;
       /** True when the step's conditions already held when it was first shown. */
       readonly isComplete: boolean;
@@ -46,7 +46,7 @@ export type LessonEvent =
   /** The reason why the step is not complete yet. Emitted when the reason changes. */
   | { readonly type: 'notYet'; readonly why: string }
   | { readonly type: 'hint'; readonly text: string }
-  /** The student's scored prediction. Emitted just before the step's result (`evidence`) is first shown. */
+  /** The student's guess at a step's outcome, and whether it was right. Emitted just before the outcome is shown. */
   | {
       readonly type: 'predicted';
       readonly number: number;

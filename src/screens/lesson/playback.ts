@@ -9,25 +9,27 @@ import type { Play } from './lesson.js';
 import type { LessonCluster } from './lesson-environment.js';
 import { isRoutine } from './message-kinds.js';
 
-/** Slow-motion pauses after a notable change, a timer tick and routine traffic, in polls of about 50 ms each. */
+/** How long slow playback pauses after a state change, a timer tick and routine messages, in units of ~50 ms. */
 const pauses = { news: 18, timer: 3, routine: 2 } as const;
-/** A step's first few batches of messages always get a long pause, because they show the effect of its command. */
+/** This many batches of messages at the start of a lesson step get a long pause: they show its command's effect. */
 const openingWaves = 3;
 /** After this many consecutive message batches with only heartbeat traffic, playback stops pausing. */
 const routineWavesMax = 60;
 
-/** A timer due in more than `nearMs` of cluster time is approached in steps of `sliceMs`, to show it counting down. */
+/** While the next timer is over `nearMs` away, the clock advances by `sliceMs` at a time, to show the countdown. */
 const nearMs = 60;
 const sliceMs = 30;
 const diskMs = 4;
-/** The most cluster time that one step may use. Longer than any node timeout. */
+/** How far the cluster's clock may advance during one lesson step. Longer than any node timeout. */
 const playMsMax = 12_000;
-/** The shorter time limit for when the student has deviated from the instructions. Enough for two elections. */
+/** A lesson step's time limit once the student has deviated from its instructions. Enough for two elections. */
 const strayPlayMsMax = 1500;
-/** Each idle poll counts as this much of a step's cluster time limit, so a stuck step ends in about two minutes. */
+/**
+ * When no message or timer can be run, the cluster's clock stands still. Each such poll still counts this much towards
+ * the lesson step's time limit, so that a stuck step ends in about two minutes.
+ */
 const idleMs = 5;
 
-/** Stops the cluster's clock if it is running. */
 export async function stopTime(cluster: LessonCluster): Promise<void> {
   if (cluster.view().speed > 0) await cluster.dispatch({ type: 'speed', factor: 0 });
 }
@@ -45,7 +47,7 @@ export class StepPlayback {
   #playMsMax = playMsMax;
   #hasBegun = false;
   #playedMs = 0;
-  /** The numbers of the messages that are being delivered as one batch, with no pause. Null between batches. */
+  /** The ids of the pending messages that playback is delivering together, without a pause. Null between batches. */
   #wave: ReadonlySet<number> | null = null;
   #waves = 0;
   #routineWaves = 0;
@@ -60,7 +62,7 @@ export class StepPlayback {
     this.#onBegin = onBegin;
   }
 
-  /** True once the step has used up its limit of cluster time, after which more time would not help. */
+  /** True once the lesson step has advanced the cluster's clock as far as it may. */
   get isExhausted(): boolean {
     return this.#playedMs >= this.#playMsMax;
   }
@@ -76,7 +78,7 @@ export class StepPlayback {
     this.#pausesLeft = 0;
   }
 
-  /** Pauses briefly, or releases one message or timer. Returns false if it had to wait with nothing to release. */
+  /** Delivers one message, fires one timer, or pauses for the viewer. Returns false if nothing was ready to run. */
   async advance(): Promise<boolean> {
     this.#signal.throwIfAborted();
     if (!this.#hasBegun) await this.#begin();

@@ -163,7 +163,7 @@ async function playFirstElection(cluster: LessonCluster, signal: AbortSignal): P
   while (!isAtRest(cluster.view()) && !playback.isExhausted) await playback.advance();
 }
 
-/** True once the first election has settled. Allows for a user who has already resumed time or killed a node. */
+/** True once all live nodes have committed an entry and no message is pending, or the user has resumed time. */
 function isAtRest({ nodes, held, speed }: ClusterView): boolean {
   const isBehind = nodes.some(({ state, report }) => state !== 'dead' && !report?.commitIndex);
   return speed > 0 || (!isBehind && held.every(({ type }) => type === 'timer'));

@@ -10,7 +10,7 @@ import { isFold, type LogGrid, type LogRow } from './log-grid.js';
 import type { CommandOf } from './log-labels.js';
 
 const commandsKeptMax = 2000;
-/** The delay between rounds of fetches: after a success, and after a node failed to answer. */
+/** The delay before fetching more log entries' commands: after a success, and after a node failed to answer. */
 const pauseMs = { answered: 80, failed: 1000 };
 
 type Ask = <Q extends Question>(question: Q) => Promise<AnswerTo<Q>>;

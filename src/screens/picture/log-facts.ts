@@ -21,7 +21,7 @@ export function reportedTerm(report: NodeReport | null, index: number): number |
   return report.logTerms.findLast(({ from }) => from <= index)?.term ?? null;
 }
 
-/** Returns the command at a log index if the node reported it, as only nodes whose Raft may be buggy do. */
+/** Returns the command at a log index from a node's status, or null. Only nodes with untrusted Raft include it. */
 export function reportedCommand({ report, lastCommands }: NodeView, index: number): string | null {
   return lastCommands?.[lastCommands.length - 1 - ((report?.lastLogIndex ?? 0) - index)] ?? null;
 }
@@ -34,7 +34,7 @@ export function termDigitsOf(view: ClusterView): number {
 
 /** Returns the first index at which two logs hold different entries. Null when there is none. */
 export function divergenceOf({ nodes }: ClusterView): number | null {
-  // Correct logs can first differ only at the start of a term, or at the first index that a node reports.
+  // Check only where logs can first differ: their first indexes, term starts, and entries with reported commands.
   const starts = nodes.flatMap(({ report, lastCommands = [] }) => {
     if (!report) return [];
     const known = lastCommands.map((_, back) => report.lastLogIndex - back);

@@ -14,13 +14,13 @@ import { divergenceOf, dropsOf, type LogDrop, reportedTerm } from './log-facts.j
 
 /** A cell of the grid of logs: what one node's log holds at one index, or in a collapsed range of indexes. */
 export type LogCell =
-  /** One entry or, in a column that collapses a range, the entries up to `lastIndex`. */
+  /** The node has the column's entry or, if the column stands for a range of indexes, those up to `lastIndex`. */
   | {
       readonly type: 'held';
       readonly lastIndex: number;
       /** The term of the cell's entries. Null if they span several terms, or the node did not report the term. */
       readonly term: number | null;
-      /** According to this node's commitIndex. Null for a collapsed range that is only partly committed or present. */
+      /** Whether this node has committed the cell's entries. Null if it has, or has committed, only some. */
       readonly isCommitted: boolean | null;
       /** True when the node's snapshot also covers these entries. */
       readonly isInSnapshot: boolean;
@@ -51,20 +51,20 @@ export interface LogGrid {
 
 /** How many columns of log entries fit on the screen. */
 interface LogRoom {
-  /** How many columns fit if each cell shows only a term. */
+  /** How many log entries fit across the screen if each shows only its term. */
   readonly narrow: number;
   /** How many columns fit if each cell also shows a command. */
   readonly wide: number;
 }
 
-/** Logs up to this long, as in the Raft paper's figures, are shown whole even if their commands then do not fit. */
+/** Logs up to this long, like those in the Raft paper, get a column per entry even if no room is left for commands. */
 const wholeColumnsMax = 16;
 /** A log too long to show whole gets at least this many columns before any width is spent on showing commands. */
 const foldedColumnsMin = 10;
-/** The limit on extra columns past the end of the longest log that show where entries were dropped. */
+/** The most columns that the grid adds after the end of the longest log to show truncated entries. */
 const dropsBeyondEndMax = 4;
 
-/** `focus` is an index that the user has scrolled to. With null the grid follows the ends of the logs. */
+/** Lays out all nodes' logs as a grid. It keeps the index `focus` visible or, if null, the newest entries. */
 export function logGrid(view: ClusterView, room: LogRoom, focus: number | null): LogGrid {
   const divergence = divergenceOf(view);
   const drops = dropsOf(view);
@@ -128,7 +128,7 @@ function cellOf(report: NodeReport | null, { from, to }: IndexRange): LogCell {
   if (!report || from > report.lastLogIndex) return { type: 'missing' };
   const lastIndex = Math.min(to, report.lastLogIndex);
   const isInSnapshot = lastIndex <= report.snapshotIndex;
-  // An entry below `firstLogIndex` may only be evicted from memory. It is compacted once a snapshot covers it too.
+  // Entries below `firstLogIndex` have left memory, but are still on disk unless a snapshot covers them.
   if (isInSnapshot && lastIndex < report.firstLogIndex) return { type: 'compacted' };
   const isMixed = report.logTerms.some((run) => from < run.from && run.from <= lastIndex);
   const isAlike = lastIndex === to && (to <= report.commitIndex || from > report.commitIndex);

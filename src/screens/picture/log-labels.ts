@@ -67,13 +67,14 @@ export function logLabels(grid: LogGrid, commandOf: CommandOf, charsSpare: numbe
   );
   const others = newestFirst.filter((at) => !changes.includes(at));
   for (const form of [shortForm, longForm]) for (const at of changes) give(form, [at]);
-  // When short logs diverge, label at least the newer half or nothing: a few wide columns would hinder comparison.
+  // When short logs diverge, show commands in at least the newer half of the columns, or in none. A few wide columns
+  // among narrow ones would make the logs hard to compare.
   const newerHalf = others.slice(0, Math.ceil(others.length / 2) + 1);
   const isFigure =
     !grid.columns.some(isFold) && (grid.divergence !== null || grid.drops.length > 0);
   if (!isFigure || give(shortForm, newerHalf)) {
     const doomed = others.filter((at) => grid.columns[at]?.from === grid.divergence);
-    // Label the newest fetched command early, so that scarce width does not go to one that is still being fetched.
+    // Give width to the newest known command before newer columns, whose commands are still being fetched.
     const known = others.filter((at) => commands[at]?.some(Boolean)).slice(0, 1);
     if ([...doomed, ...known, ...others].every((at) => give(shortForm, [at])))
       [numberedForm, longForm].some((form) => give(form, others));
@@ -84,7 +85,7 @@ export function logLabels(grid: LogGrid, commandOf: CommandOf, charsSpare: numbe
   return { chars, texts };
 }
 
-/** Returns a column's label width. Until its command is known, it takes the previous column's, to avoid jitter. */
+/** Returns the width of a column's command label. While it loads, uses the previous column's, to avoid jitter. */
 function charsFor(
   commands: readonly (readonly (string | null)[])[],
   at: number,

@@ -41,7 +41,6 @@ export interface PageBackend {
 interface PageConnectionOptions {
   readonly backend: PageBackend;
   readonly tokens: WebTokens;
-  /** Null if the server offers no lessons. */
   readonly classroom: Classroom | null;
   /** Called once when the page has given a valid token. */
   readonly onWelcome: (socket: WebSocket) => void;

@@ -127,7 +127,7 @@ function describeRaftEvent(node: string, event: RaftEvent): string {
   }
 }
 
-/** Omits the reason when a leader has stepped down, because its `steppedDown` event already gave it. */
+/** Describes a `becameFollower` event. Omits the reason if the preceding `steppedDown` event gave it. */
 function followerEventText(
   node: string,
   { leader, term, reason }: RaftEventOf<'becameFollower'>,

@@ -1,4 +1,4 @@
-/** Errors for time intents that the cluster's current state rules out. time-intent.ts checks their arguments. */
+/** Errors for actions on the cluster's clock that are impossible right now, such as stepping while time runs. */
 
 import { LetoError } from '../../base/index.js';
 import type { NodeId } from '../../raft/index.js';

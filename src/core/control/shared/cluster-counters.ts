@@ -5,7 +5,7 @@
 
 import { newSharedMemory, type SharedMemory } from '../../base/index.js';
 
-/** The memory of the counters. It can be posted to other threads. */
+/** The shared memory behind `ClusterCounters`. Post it to another thread to use the same counters there. */
 export type CountersMemory = SharedMemory;
 
 const arrivalsAt = 0;
@@ -34,7 +34,7 @@ export class ClusterCounters {
     return Atomics.add(this.#words, eventsAt, count) + 1;
   }
 
-  /** The highest event number that was taken. */
+  /** The highest event sequence number that any thread has reserved. */
   get latestEvent(): number {
     return Atomics.load(this.#words, eventsAt);
   }

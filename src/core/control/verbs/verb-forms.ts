@@ -3,7 +3,7 @@
 import type { Intent } from '../intents/intents.js';
 import type { VerbField } from './fields.js';
 
-/** The groups of `--help` and of the reference page, in their order. */
+/** The headings under which `--help` and the reference page list the subcommands, in display order. */
 export const verbGroups = {
   run: 'start, change and stop a cluster',
   break: 'inject faults and repair them',
@@ -19,7 +19,7 @@ interface VerbHelp {
   readonly summary: string;
   /** A longer description, for the subcommand's own `--help` and for docs/reference/verbs.md. */
   readonly details?: string;
-  /** Command lines without `leto-cluster`. */
+  /** Example command lines for `--help`, without the leading `leto-cluster`. */
   readonly examples: readonly string[];
 }
 
@@ -29,7 +29,7 @@ export interface ShellVerb<Name extends string = string> extends VerbHelp {
   readonly name: Name;
 }
 
-/** The values of a verb's fields, by their keys. */
+/** The parsed arguments and options of a subcommand, by name. */
 export type VerbValues = Readonly<Record<string, unknown>>;
 
 /** A subcommand that parses to a cluster action (`Intent`), so it also works at the UI's prompt and in lessons. */

@@ -1,6 +1,6 @@
 /**
- * Builds an entry's history from the view alone, for recordings. The view has full histories only of dropped entries.
- * For any other entry it shows just which nodes currently have it.
+ * Builds a log entry's history when the nodes cannot be asked, as in a recording. A `ClusterView` holds full histories
+ * only of truncated entries. For any other entry it shows just which nodes currently have it.
  */
 
 import { isWithin } from '../../base/index.js';
@@ -28,7 +28,7 @@ export function entryHistoryInView(view: ClusterView, index: number): Biography 
   return isAhead ? history : { ...history, note: noteOn(view, index) };
 }
 
-/** Says why a recording lacks an entry's history: only recently dropped entries have one, and none in format 1. */
+/** Returns the note that tells the user why a recording has no history for the log entry at `index`. */
 function noteOn({ events }: ClusterView, index: number): string {
   const drop = events.findLast(
     ({ event, from, to }) => event === 'truncated' && isWithin(index, Number(from), Number(to)),

@@ -40,7 +40,7 @@ interface SingleStep {
   readonly text: string;
 }
 
-/** A snapshot of a node that covers an entry. */
+/** A node's snapshot that includes the log entry whose history is being built. */
 export interface CoveringSnapshot {
   readonly node: NodeId;
   readonly index: number;
@@ -49,14 +49,14 @@ export interface CoveringSnapshot {
   readonly isInstalled: boolean;
 }
 
-/** The entry that replaced another one. */
+/** The leader's log entry that overwrote a conflicting entry at the same index. */
 export interface Replacement {
   readonly term: number;
-  /** Null if the replacing entry is no longer in any log. */
+  /** The command of the overwriting entry. Null if that entry is no longer in any log. */
   readonly command: string | null;
 }
 
-/** Returns the steps of one entry's history. `toDate` converts an event timestamp to an ISO time. */
+/** Merges the nodes' records of one log entry into a timeline. `toDate` converts a timestamp to an ISO time. */
 export function stepsOf(
   traces: readonly EntryTrace[],
   snapshots: readonly CoveringSnapshot[],
@@ -83,7 +83,7 @@ export function stepsOf(
   }));
 }
 
-/** Identical steps of different nodes are merged if they are less than this far apart. */
+/** Nodes that did the same thing to a log entry within this time share one line of the entry's history. */
 const momentMsMax = 100;
 
 function isSameMoment(a: SingleStep, b: SingleStep): boolean {
@@ -142,7 +142,7 @@ function lostText({ syncedMs }: EntryTrace): string {
     : 'lost it by dying, although the disk had confirmed it';
 }
 
-/** Prefers the leader's record of the commit, which lists who stored the entry, and falls back to a follower's. */
+/** Describes a log entry's commit, preferably from the leader's record, which lists the nodes that stored it. */
 function commitStep(traces: readonly EntryTrace[]): SingleStep | null {
   const first = leaderCommitOf(traces) ?? traces.find(({ committed }) => committed);
   if (!first?.committed) return null;
@@ -155,7 +155,7 @@ function commitStep(traces: readonly EntryTrace[]): SingleStep | null {
   return { type: 'committed', atMs, node, text };
 }
 
-/** For an entry of an older term, mentions the leader's own entry that let it commit (dissertation 3.6.2). */
+/** Returns a clause saying that an entry committed with one of a later term (dissertation 3.6.2), or ''. */
 function withText({ term, committed }: Pick<EntryTrace, 'term' | 'committed'>): string {
   return committed && committed.term > term
     ? `, and also an entry of term ${committed.term} after it (3.6.2)`

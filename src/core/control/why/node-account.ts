@@ -14,15 +14,15 @@ interface KnownNode {
 
 export interface NodeAccount {
   readonly traces: readonly EntryTrace[];
-  /** The node's first snapshot that covers the index. Null without one. */
+  /** The node's earliest snapshot that includes the queried log index, or null if none does. */
   readonly snapshot: CoveringSnapshot | null;
   /** The lowest log index whose history the node still has. Infinity if it has recorded none. */
   readonly firstIndex: number;
-  /** The index of the latest entry, by the node's latest report. */
+  /** The node's last log index, according to its latest status report. */
   readonly lastIndex: number;
 }
 
-/** `entry` is the node's current log entry at `index`, or null if there is none or the node is not running. */
+/** Collects what a node knows about a log index. `entry` is its entry there: null if absent or the node is down. */
 export function nodeAccountOf(
   node: KnownNode,
   index: number,

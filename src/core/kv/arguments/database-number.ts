@@ -4,7 +4,6 @@ import type { ByteString, Reply } from '../../base/index.js';
 import { refuseCommand, replyOfRefusal } from '../replies/refusal.js';
 import { numberOf } from './arguments.js';
 
-/** How many databases there are, as in Redis by default. */
 export const databaseCount = 16;
 
 const int32Max = 2 ** 31 - 1;
@@ -28,7 +27,7 @@ export function existing(database: number): number {
   return exists ? database : refuseCommand('ERR DB index is out of range');
 }
 
-/** Like `databaseOf`, but returns the error reply instead of throwing it. */
+/** Parses a database number. Returns an error reply, instead of throwing, if it is invalid. */
 export function findDatabase(text: ByteString): number | Reply {
   try {
     return databaseOf(text);

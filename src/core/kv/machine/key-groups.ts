@@ -11,7 +11,7 @@ import { recordBytesAt } from '../store/packed-records.js';
 /** Keys and values are written to a snapshot in batches of about this size. A batch's last key may exceed it. */
 const groupBytesTarget = 32 * 1024;
 
-/** An encoded group as a list of strings. The first is the length prefix. */
+/** A batch of keys and values encoded for a snapshot, as strings to concatenate. The first encodes the length. */
 type GroupItem = readonly ByteString[];
 
 export function* groupsOfKeys(
@@ -29,7 +29,7 @@ export function* groupsOfKeys(
   }
 }
 
-/** Encodes a shard's byte array of keys (store/packed-keys.ts) as one field, copying adjacent records in bulk. */
+/** Encodes keys that are stored in a byte array (store/packed-keys.ts) as one snapshot batch, copying in bulk. */
 export function groupOfPacked(frozen: FrozenKeys): GroupItem {
   const { bytes } = frozen;
   const positions = frozen.positions();
@@ -47,8 +47,8 @@ export function groupOfPacked(frozen: FrozenKeys): GroupItem {
 }
 
 /**
- * Calls `visit` with a copy of each key and value of a group, and returns their number. In snapshots before
- * version 9 a group begins with two counts.
+ * Decodes a snapshot's batch of keys, calls `visit` with a copy of each key and value, and returns the key count.
+ * `hasCounts` skips the two numbers that start each batch in snapshots before version 9.
  * @throws {LetoError} LETO_ASSERTION when the group is malformed
  */
 export function readGroup(

@@ -15,7 +15,7 @@ export class ScriptCache {
   /** Script sources by their SHA-1, least recently used first. */
   readonly #bodies = new Map<string, ByteString>();
   #bytes = 0;
-  /** The work of scripts and slow commands since the last `StateMachine.takeSteps`, in Lua steps. Not replicated. */
+  /** Time spent on scripts and slow commands, in steps of about 10 ns, since `takeSteps`. Not replicated. */
   spentSteps = 0;
   /**
    * How often a read-only script has tried to write, including inside `pcall`. Not replicated.

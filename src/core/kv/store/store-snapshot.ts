@@ -30,7 +30,7 @@ export interface KeyValue {
 /** The keys of one shard as they were when the snapshot began. */
 export interface ShardContent {
   readonly keys: readonly KeyValue[];
-  /** The shard's byte array of short keys. Read it before the store changes again. Null for an unsharded store. */
+  /** The shard's short keys, packed in a byte array. Valid until the next write. Null if the store is one Map. */
   readonly packed: FrozenKeys | null;
 }
 

@@ -80,7 +80,7 @@ export class Users {
     return this.#users.delete(name);
   }
 
-  /** Returns the users as snapshots before version 10 hold them: see user-lines.ts. */
+  /** Encodes the ACL users as lines of text, the format of snapshots before version 10 (see user-lines.ts). */
   toTexts(): ByteString[] {
     const lines = this.all().map((user) => `${user.birth} ${describeUser(user)}`);
     return [`${this.#births}`, this.secret, ...lines];

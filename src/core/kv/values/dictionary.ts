@@ -8,13 +8,13 @@ import { keyHash } from '../hashing/shards.js';
 import { Sequence } from './sequence.js';
 import { sortByNumber } from './sorting.js';
 
-/** `deleteAll` rebuilds the tree, which is faster, when it deletes more than this count and this share of the keys. */
+/** Above both this count and this share of the keys, `deleteAll` rebuilds the dictionary, which is then faster. */
 const searchedKeysMax = 64;
 const searchedShareMax = 1 / 16;
 
 /** Entries are immutable, because copies of the dictionary share them. */
 export interface DictionaryEntry<V> {
-  /** An integer below 2^31, which V8 stores without a heap allocation. */
+  /** The hash of `key`. It is below 2^31, so that V8 stores it without a heap allocation. */
   readonly hash: number;
   readonly key: ByteString;
   readonly value: V;
@@ -64,7 +64,6 @@ export class Dictionary<V> {
     };
   }
 
-  /** Sets the value of a key. Returns the new entry. */
   set(key: ByteString, value: V): DictionaryEntry<V> {
     const entry = { hash: hashOf(key), key, value };
     const position = this.#entries.countBefore(isBefore(entry.hash, key));

@@ -15,7 +15,7 @@ function bytesOf({ fields }: StreamEntry): number {
   return fields.reduce((sum, field) => sum + bytesOfPart(field), entryBytes);
 }
 
-/** The per-entry cost covers this many field names and values. Wider entries are charged extra for the rest. */
+/** In running time estimates, a stream entry costs extra for each field name or value beyond this many. */
 const narrowFieldsMax = 16;
 
 export function wideFieldsOf({ fields }: StreamEntry): number {
@@ -31,7 +31,7 @@ export class Stream extends Collection {
   readonly encoding = 'stream';
   #entries = new Sequence<StreamEntry>();
   #groups = new Named<ConsumerGroup>();
-  /** The groups that may be modified in place. Null while a copy of the stream may share `#groups` itself. */
+  /** The consumer groups not shared with a copy of this stream. Null while even `#groups` may be shared. */
   #ownedGroups: Set<ConsumerGroup> | null = null;
   #lastId = 0n;
   #deletedIdMax = 0n;
@@ -62,12 +62,11 @@ export class Stream extends Collection {
     return this.#deletedIdMax;
   }
 
-  /** The number of entries that were ever added. */
   get addedCount(): bigint {
     return this.#addedCount;
   }
 
-  /** The total of field names and values beyond the first `narrowFieldsMax` of each entry, for cost estimates. */
+  /** The field names and values beyond `narrowFieldsMax` per entry, summed. Used to estimate running time. */
   get wideFields(): number {
     return this.#wideFields;
   }
@@ -116,7 +115,7 @@ export class Stream extends Collection {
     return found?.id === id ? found : undefined;
   }
 
-  /** Returns whether the entry existed. */
+  /** Deletes the entry with this ID, and returns whether it existed. */
   delete(id: bigint): boolean {
     if (!this.find(id)) return false;
     this.#remove(this.#countBefore(id), 1);
@@ -124,7 +123,6 @@ export class Stream extends Collection {
     return true;
   }
 
-  /** Removes the oldest entries. */
   removeFirst(count: number): void {
     if (count > 0) this.#remove(0, count);
   }
@@ -161,7 +159,7 @@ export class Stream extends Collection {
     return true;
   }
 
-  /** Changes a group, which must exist. */
+  /** Runs `change` on an existing consumer group, and updates the stream's memory usage and digest. */
   changeGroup<T>(name: ByteString, change: (group: ConsumerGroup) => T): T {
     const group = this.#ownGroup(name);
     const { usedBytes, digest, memberBytes } = group;
@@ -192,7 +190,7 @@ export class Stream extends Collection {
     return copy as this;
   }
 
-  /** Copies `#groups` if it may be shared, and returns `#ownedGroups`. Must be called before `#groups` changes. */
+  /** Copy-on-write: call before changing `#groups`. Returns the consumer groups that are safe to modify. */
   #ownGroups(): Set<ConsumerGroup> {
     if (this.#ownedGroups === null) this.#groups = this.#groups.fork();
     this.#ownedGroups ??= new Set();

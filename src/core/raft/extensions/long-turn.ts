@@ -39,8 +39,8 @@ function sendLongTurn(state: RaftState, to: NodeId, forMs: number): void {
 }
 
 /**
- * Exempts a peer from CheckQuorum while this leader is blocked. Exemptions total at most `longTurnMsMax` until the peer
- * answers a new heartbeat; otherwise a stream of slow reads could keep a leader without a majority in office.
+ * Makes CheckQuorum count a peer as alive while this leader is blocked, for at most `longTurnMsMax` in total until the
+ * peer answers a new heartbeat. Without that cap, slow reads could keep a leader without a majority in office.
  */
 function excuse({ nowMs, options }: RaftState, progress: Progress, forMs: number): void {
   if (progress.ackedRound > progress.excusedRound) {
@@ -50,7 +50,7 @@ function excuse({ nowMs, options }: RaftState, progress: Progress, forMs: number
   excuseUntil(progress, Math.min(nowMs + forMs, progress.excusableUntilMs));
 }
 
-/** Extends a peer's CheckQuorum exemption but never shortens it: both leader and peer may have announced a pause. */
+/** Makes CheckQuorum count a peer as alive until `untilMs`, or longer if another announced pause requires it. */
 function excuseUntil(progress: Progress, untilMs: number): void {
   progress.excusedUntilMs = Math.max(progress.excusedUntilMs, untilMs);
 }

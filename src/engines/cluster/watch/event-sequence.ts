@@ -8,10 +8,10 @@
  * reserving a sequence number and reporting the event leaves a permanent gap.
  */
 const lostMsMax = 250;
-/** How long to wait for a missing event when no thread has died. It is long, because the event cannot be lost. */
+/** How long to wait for a gap in event numbers to fill when no thread has died, so the event is merely late. */
 const lateMsMax = 10_000;
 
-/** The limit on events buffered behind missing earlier ones. Beyond it, we stop waiting for the oldest of those. */
+/** The most out-of-order events to buffer. Beyond this, the earliest gap in the sequence is skipped. */
 export const heldMax = 10_000;
 
 interface Ordered {
@@ -29,7 +29,7 @@ export class EventSequence<Event extends Ordered> {
   #timer: NodeJS.Timeout | null = null;
   #onComplete: (() => void)[] = [];
 
-  /** `release` gets each event in sequence order, or on arrival if we had already given up waiting for it. */
+  /** `release` receives the events in order. One that arrives after its number was skipped is passed on at once. */
   constructor(release: (event: Event) => void) {
     this.#release = release;
   }
@@ -93,7 +93,10 @@ export class EventSequence<Event extends Ordered> {
     this.#timer = setTimeout(() => this.#passGapSoon(), isLost ? lostMsMax : lateMsMax);
   }
 
-  /** Gives up on a missing event, after one more I/O poll: after a stall, timers fire before messages are read. */
+  /**
+   * Stops waiting for the next event in the sequence, unless it arrives in one more I/O poll. After the event loop
+   * stalls, timers fire before messages are read, so the event may already be waiting on its port.
+   */
   #passGapSoon(): void {
     const missing = this.#next;
     setImmediate(() => {

@@ -1,6 +1,6 @@
 /**
- * Advances the lab's cluster with faulty links, paused nodes and Redis clients, and checks safety after each step. Has
- * no I/O and no clock: live-lab.ts supplies the time and the answers of the nodes' programs.
+ * Runs a cluster of a student's Raft nodes with faulty links, pauses and Redis clients, checking safety at each step.
+ * Has no I/O and no clock: live-lab.ts supplies the time and the answers of the nodes' programs.
  */
 
 import { type Reply, withVisibleControls } from '../../../core/base/index.js';
@@ -28,9 +28,9 @@ import { LiveLinks } from './live-links.js';
 import { LiveRequests, type Routes } from './live-requests.js';
 
 interface StepOptions {
-  /** Called once a node has handled a client request, in time to note the client id before replies are matched. */
+  /** Called when a node has handled a client request, to record the client id that its reply will carry. */
   readonly onSent?: (turn: LabTurn) => void;
-  /** The event that the UIs show for a kill step. The lab implements the user's `stop` as a kill too. */
+  /** Whether the UIs show a killed node as killed or stopped. The lab implements `stop` as a kill too. */
   readonly end?: 'killed' | 'stopped';
 }
 
@@ -58,7 +58,7 @@ export class LiveRun implements Routes {
     return { ...moment, nodes: moment.nodes.filter(({ id }) => !this.isPaused(id)) };
   }
 
-  /** The first breach of each guarantee, in order, as whole sentences. */
+  /** Describes the first violation of each Raft safety guarantee, in the order in which they occurred. */
   get harms(): readonly string[] {
     return [...this.#harms.values()];
   }
@@ -87,7 +87,7 @@ export class LiveRun implements Routes {
     this.#requests.add(asked, answer);
   }
 
-  /** Advances time up to `untilMs`. Handles at most one request and one event, so neither starves the other. */
+  /** Advances time up to `untilMs`. For fairness, runs at most one client request and one message or timer. */
   *advance(untilMs: number): LabTask<void> {
     const stepAtMs = this.#dueStep()?.atMs ?? untilMs;
     this.#cluster.passTimeTo(Math.min(untilMs, stepAtMs));
@@ -98,7 +98,7 @@ export class LiveRun implements Routes {
     this.#requests.settle([], this);
   }
 
-  /** Skips ahead to the next delivered message or timer, and runs it. Returns false if there is none. */
+  /** Advances time until one message is delivered or one timer fires. Returns false if none is pending. */
   *step(): LabTask<boolean> {
     for (let due = this.#dueStep(); due; due = this.#dueStep()) {
       this.#cluster.passTimeTo(due.atMs);
@@ -108,7 +108,7 @@ export class LiveRun implements Routes {
     return false;
   }
 
-  /** Runs a step now, and then drops any messages that are lost on faulty links. */
+  /** Performs one action, such as a delivery or a kill, and then drops the messages lost on faulty links. */
   *take(step: PlainStep, { onSent, end }: StepOptions = {}): LabTask<readonly LabTurn[]> {
     const effect = yield* withBoundedLogs(this.#cluster.take(step));
     if (!effect) return [];
@@ -167,7 +167,10 @@ export class LiveRun implements Routes {
   }
 }
 
-/** A node fails if its log outgrows this. Twice the length at which clients are refused, to leave room for no-ops. */
+/**
+ * A node whose log outgrows this is reported as faulty. Client requests are refused at half this length, which leaves a
+ * correct node room for the no-op entries of later elections.
+ */
 const entriesMax = 2 * liveLimits.logEntriesMax;
 
 /** Fails a node whose log grows without bound. Client requests are refused long before they could cause that. */

@@ -13,15 +13,18 @@ export interface Challenge {
   readonly goal: 'lost-write' | 'no-progress';
   /** Each hint gives away more than the one before. */
   readonly hints: readonly string[];
-  /** Explains how the rule prevents the failure. */
+  /** Tells the player how the removed Raft rule would have prevented the failure. */
   readonly whySafe: string;
-  /** Scripted steps before the player's first (format: step-text.ts). Shared URLs depend on them: never edit. */
+  /**
+   * The steps that set up the challenge before the player takes over, in the notation of step-text.ts. Never edit them:
+   * URLs that players have shared depend on them.
+   */
   readonly opening: string;
   /** The shortest known solution. */
   readonly solution: string;
 }
 
-/** An opening after which n1 leads term 1, the other two follow it, and no message is in flight. */
+/** Setup steps (see step-text.ts) after which n1 leads term 1, n2 and n3 follow, and no message is in flight. */
 const n1Leads = 't1-d12V-d13V-d12A-d13A';
 
 /** Ordered from easy to hard, except for the last, which is about liveness instead of a lost write. */

@@ -54,7 +54,7 @@ export interface Harm {
   readonly losesWrite: boolean;
 }
 
-/** One step as it happened. The first record of a run is the start of the nodes, so the steps count from 1. */
+/** The outcome of one step of a test run, such as a delivery. Record 0 is the nodes' startup. */
 export interface StepRecord {
   /** The step that ran. Null in a run's first record, which describes the nodes' startup. */
   readonly step: LabStep | null;
@@ -66,7 +66,7 @@ export interface StepRecord {
   readonly after: LabMoment;
 }
 
-/** The first step that broke a rule of Figure 2. */
+/** The first step of a failing run in which a node broke a rule of the Raft paper's Figure 2. */
 export interface LikelyCause {
   /** The step's index in the run's `records`. */
   readonly step: number;

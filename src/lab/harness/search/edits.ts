@@ -1,4 +1,4 @@
-/** The edits that the shrinker tries. Each shortens or simplifies a trace, which may then no longer fail. */
+/** Edits that minimize a failing test's list of steps (its trace). An edited trace may no longer fail. */
 
 import { unreachable } from '../../../core/base/index.js';
 import type { LabTurn } from '../cluster/state.js';
@@ -29,14 +29,17 @@ export const withoutEffects: Edit = (draft, at) => {
   return [{ ...draft, steps: draft.steps.filter(({ id }) => !gone.has(id)) }];
 };
 
-/** Removes two steps. Some can only be removed together, such as timeouts that keep two nodes' terms equal. */
+/** Removes step `at` with each later step in turn. Some only go in pairs, like timeouts that keep terms equal. */
 export const withoutPair: Edit = (draft, at) => {
   if (draft.steps.length > pairedStepsMax) return [];
   const rest = replaced(draft, at, 1);
   return rest.steps.slice(at).map((_, after) => replaced(rest, at + after, 1));
 };
 
-/** Returns two traces that deliver a request and its reply in one step: at the request's position, or the reply's. */
+/**
+ * Merges the deliveries of a request and its reply into one step. Returns two candidate traces: one has the merged step
+ * where the request was delivered, and the other where the reply was.
+ */
 export const withReplyMerged: Edit = (draft, at) => {
   const request = draft.steps[at];
   if (request?.step.type !== 'deliver' || request.step.withReply) return [];
@@ -82,7 +85,10 @@ function takeSameMessage(a: DraftStep, b: DraftStep): boolean {
   return a.sentBy === b.sentBy && a.step.to === b.step.to && a.step.message === b.step.message;
 }
 
-/** Removes a step in case it only told a node a new term, and reroutes an earlier RequestVote to do that instead. */
+/**
+ * Removes step `at` from a failing trace, and redirects an earlier RequestVote to that step's node. If the step served
+ * only to tell the node of a new term, the RequestVote now does so, and the shorter trace still fails.
+ */
 export const withOtherVoter: Edit = (draft, at) => {
   const rest = replaced(draft, at, 1);
   const gone = draft.steps[at];
@@ -187,7 +193,7 @@ function nodesByAppearance({ nodes, steps }: Draft): string[] {
   return [...new Set([...steps.flatMap(({ step }) => nodesOfStep(step)), ...all])];
 }
 
-/** Returns a candidate for each way of removing two nodes, provided that at least three remain. */
+/** Returns a copy of a failing trace for each way of removing two nodes, provided that at least three remain. */
 export function withFewerNodes(draft: Draft): Draft[] {
   const ids = nodesByAppearance(draft);
   if (ids.length < 5) return [];

@@ -1,4 +1,4 @@
-/** The trials of each grading stage. Budgets count node inputs, not time, so results are the same on every machine. */
+/** The tests that grade a student's Raft. They are limited by input count, not time, so all machines agree. */
 
 import { Prng } from '../../../core/base/index.js';
 import type { LabTask } from '../cluster/protocol.js';
@@ -22,9 +22,9 @@ interface RandomTrials {
 
 /**
  * How many random tests each grading stage runs. Three-node clusters come first, as their failures are shorter.
- * Liveness checks (`calmChance`) come last: a bug that both loses data and stalls is clearer as a loss, and far cheaper
- * to shrink. The counts reflect how rarely a test finds the stage's hardest planted bug, and their sum determines how
- * long a correct node takes to grade.
+ * Liveness checks (`calmChance`) come last: if a bug both loses data and stalls the cluster, the data loss is easier to
+ * understand and far cheaper to minimize. A stage gets more tests if the bugs that we planted to calibrate it are
+ * rarely found. The total determines how long a correct node takes to grade.
  */
 const randomTrials: readonly RandomTrials[] = [
   { nodes: 3, calmChance: 0, counts: { election: 2, replication: 18, persistence: 6, kv: 4 } },

@@ -63,7 +63,10 @@ function followerEvent(turn: SeenTurn): LabEvent {
   return { event: 'becameFollower', term, leader: null, text };
 }
 
-/** Builds the `becameCandidate` event. It never blames a silent leader: a buggy node may not have reset its timer. */
+/**
+ * Builds the `becameCandidate` event. Its text says that the election timer expired, not that the leader was silent,
+ * because a buggy node may have heard the leader and failed to reset its timer.
+ */
 function candidateEvent(turn: SeenTurn): LabEvent {
   const { before, after, input, atMs } = turn;
   const seen = { event: 'becameCandidate', term: after.currentTerm } as const;
@@ -132,7 +135,7 @@ function logEndsOf({ log }: LabNodeState, request: RequestVoteBody): LogEnds {
   } as LogEnds;
 }
 
-/** Returns why Figure 2 requires the node to refuse this vote, given its current state, or null. */
+/** Returns why the Raft paper's Figure 2 requires the node to refuse this vote, or null if it does not. */
 function refusalDue(
   { before, input }: SeenTurn,
   { term }: RequestVoteBody,

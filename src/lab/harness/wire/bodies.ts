@@ -181,7 +181,10 @@ function checkDest(type: string, dest: string, { nodeId: self, nodeIds }: WireSe
   throw new WireMistake(`The dest of ${type} is ${shownValue(dest)}. It must be ${wanted}.`);
 }
 
-/** Accepts null or missing fields: some languages serialize an empty list as null, and omit null fields. */
+/**
+ * Parses a list of log entries. `entries` and `command` may be null or missing, because some languages serialize an
+ * empty list as null, and omit null fields.
+ */
 function readEntries(holder: Fields, owner: string, nodeIds: readonly string[]): LabEntry[] {
   if (holder.entries === undefined) checkSpelling(owner, holder, 'entries');
   const entries = (holder.entries ?? []) as unknown[];
@@ -200,7 +203,7 @@ function readEntries(holder: Fields, owner: string, nodeIds: readonly string[]):
   return entries as LabEntry[];
 }
 
-/** Parses the `Done` message that ends a node's response. Drops custom fields, because no peer ever receives it. */
+/** Parses the `Done` message that ends a node's response. Only the harness reads it, so extra fields are dropped. */
 function readDone(body: Fields, nodeIds: readonly string[]): DoneBody {
   // Report misspelled optional fields, which would otherwise be silently ignored.
   if (Object.keys(body).some((name) => !doneNames.has(name)))

@@ -7,7 +7,7 @@ export type Fields = Record<string, unknown>;
 /** A protocol violation, with a message for the student. Always caught by `AnswerReader`. */
 export class WireMistake extends Error {}
 
-/** What a field may hold. */
+/** A validator for one field of a JSON message from a student's node. */
 export interface FieldKind {
   fits(value: unknown, nodeIds: readonly string[]): boolean;
   /** Describes the valid values, to complete the error message "It must be ...". */

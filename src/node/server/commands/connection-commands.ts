@@ -169,7 +169,7 @@ function runSelect({ connection: { client } }: CommandContext, args: readonly By
   return transaction ? transaction.select(found, select) : select();
 }
 
-/** Parses SELECT's argument. Redis Cluster emulation allows only database 0, where a redirected client starts. */
+/** Parses SELECT's argument. When emulating Redis Cluster only 0 is valid: a redirect would lose the selection. */
 function databaseFor({ followerMode }: ClientState, text = ''): number | Reply {
   const found = findDatabase(text);
   const isLeft = followerMode === 'moved' && typeof found === 'number' && found !== 0;
@@ -186,7 +186,6 @@ function runPing({ connection }: CommandContext, args: readonly ByteString[]): R
   return message === undefined ? pong : bulkReply(message);
 }
 
-/** Gives the connection the state that it had when it was opened. */
 function runReset({ connection, node }: CommandContext): Reply {
   node.subscriptions.forget(connection);
   node.monitors.delete(connection);

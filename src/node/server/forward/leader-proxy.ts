@@ -24,7 +24,6 @@ export const leaderWaitMsMax = 5000;
 const pollIntervalMs = 20;
 /** How often to check for a leader change while replies are outstanding. */
 const leaderCheckIntervalMs = 100;
-/** The most commands in flight to the leader. */
 const sentMax = 256;
 
 const uncertain = errorReply(
@@ -43,7 +42,7 @@ export interface ProxyContext extends UpstreamContext {
   leaderAddress(): Address | null;
   /** Called when the proxy abandons its connection to `address`, which failed or is not the leader. */
   onLeaderMissed?(address: Address): void;
-  /** Returns the AUTH command for the leader, or null. The array's identity changes only with the credentials. */
+  /** Returns the AUTH command for the leader, or null. Returns the same array until the credentials change. */
   login(): Login;
   readonly sessions: ForwardingSessions;
 }
@@ -80,8 +79,8 @@ export class LeaderProxy {
   /** How many commands at the front of the queue have been sent and not yet answered. */
   #sentCount = 0;
   /**
-   * How many more commands to send one at a time after the leader was out of resources. It may reject another write,
-   * and a command pipelined behind a rejected write would force a reconnect.
+   * How many more commands to send without pipelining, after the leader rejected a write for lack of resources. It may
+   * do so again, and would then also reject the commands pipelined behind that write, forcing a reconnect.
    */
   #singleCount = 0;
   #upstream: Upstream | null = null;

@@ -34,7 +34,6 @@ export interface Topology {
   readonly replicas: readonly RedisNode[];
   /** The master, then the replicas. */
   readonly members: readonly RedisNode[];
-  /** How many voters make a majority. */
   readonly quorum: number;
   /** How many voters are up, this node included. */
   readonly votersUp: number;
@@ -92,7 +91,7 @@ function toRedisNode(node: NodeContext, id: NodeId, address: Address): RedisNode
   };
 }
 
-/** Returns a Redis-style node id. It is a hash because the clusterId grants access to the Raft port. */
+/** Returns a Redis-style node id. Hashing hides the clusterId from clients: it grants access to the Raft port. */
 export function hexIdOf({ settings: { clusterId } }: NodeContext, id: NodeId): string {
   return createHash('sha1').update(`${clusterId} ${id}`).digest('hex');
 }

@@ -11,7 +11,7 @@ const tooMany = textAnswer(503, 'too many large values at once; this one was not
 /** Body chunks are concatenated in groups of this many, because each Buffer has a memory overhead. */
 const piecesJoinedMax = 1024;
 
-/** A body that is arriving. A client may send it byte by byte. */
+/** Collects the chunks of an HTTP request body, compactly even if the client sends it byte by byte. */
 class PartialBody {
   readonly #joined: Buffer[] = [];
   #pieces: Buffer[] = [];
@@ -21,7 +21,6 @@ class PartialBody {
     if (this.#pieces.length === piecesJoinedMax) this.#join();
   }
 
-  /** Returns the complete body and releases the buffers. */
   takeBytes(): ByteString {
     this.#join();
     return Buffer.concat(this.#joined.splice(0)).toString('latin1');

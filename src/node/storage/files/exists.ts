@@ -1,4 +1,7 @@
-/** A file existence check that throws if it cannot tell, because a missing data file implies damage or a new node. */
+/**
+ * Checks whether a file exists, and throws if it cannot tell. Reporting an inaccessible data file as missing would make
+ * the node look damaged or brand new.
+ */
 
 import { pathExists } from '../../platform/index.js';
 import { toDataError } from '../data-errors.js';

@@ -21,7 +21,7 @@ import { type Synced, SyncedMark } from './synced-mark.js';
 
 type Changing<T> = { -readonly [K in keyof T]: T[K] };
 
-/** Where the next log record goes, and the store's state so far. A `LogAppender` updates its copy as it writes. */
+/** Where on disk the next log record goes, and what is stored so far. A `LogAppender` updates its own copy. */
 export interface LogEnd {
   /** The node's database folder, which holds its log and snapshots. */
   readonly location: string;
@@ -102,7 +102,6 @@ export class LogAppender {
     this.#mark.write(synced);
   }
 
-  /** Waits for the write in flight, and closes the files. */
   async close(): Promise<void> {
     await this.#syncing;
     this.#file.close();

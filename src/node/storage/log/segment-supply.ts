@@ -45,7 +45,7 @@ export class SegmentSupply {
     });
   }
 
-  /** Returns the next segment, and waits for it if it is not ready. */
+  /** Returns the next spare log segment file, waiting for it to be created if necessary. */
   async take(): Promise<SegmentSize> {
     if (this.#ready.length === 0) await this.#tasks;
     if (this.#ready.length === 0) await this.#preallocate();

@@ -21,10 +21,13 @@ import { decodeSnapshotChunk, type EncodedSnapshotChunk } from '../snapshots/sna
 import type { ChunkId, DiskReply, DiskRequest } from './disk-messages.js';
 import { isLoanValid, type LogLoan } from './log-loan.js';
 
-/** The maximum number of chunk reads in flight, enough for a few per peer. */
+/** The maximum number of snapshot chunk reads in flight, enough to send a few to each peer at once. */
 const readsMax = 32;
 
-/** The node reports its own log appends to the disk thread after this many, so the next segment is ready in time. */
+/**
+ * The node's thread appends to the log itself, and tells the disk thread after this many records or this share of a
+ * segment file. The disk thread needs to know, to prepare the next segment file in time.
+ */
 const unreportedRecordsMax = 64;
 const unreportedShareMax = 1 / 8;
 
@@ -57,7 +60,7 @@ export class DiskClient {
   /** Called when the disk thread has to wait for a free file descriptor. */
   onShortage: () => void = () => {};
 
-  /** `onFailed` is called at most once. No write is acknowledged after that. */
+  /** `onFailed` is called at most once, when the disk or its thread fails. No write is acknowledged after that. */
   constructor(port: MessagePort, onFailed: (error: LetoError) => void) {
     this.#port = port;
     this.#onFailed = onFailed;
@@ -110,7 +113,8 @@ export class DiskClient {
       this.#appender ??= new LogAppender(loan.end);
       this.#appender.moveTo(loan.end);
     } catch {
-      // We cannot open the log, so the disk thread does the next write. It waits out EMFILE and reports other errors.
+      // This thread cannot open the log file, so leave the next write to the disk thread. That thread waits if no file
+      // descriptor is free, and reports any other error.
       this.#loan = null;
     }
   }
@@ -134,7 +138,7 @@ export class DiskClient {
     return read;
   }
 
-  /** Detaches on a graceful stop. Without this call, the disk thread assumes that the node was killed. */
+  /** Disconnects from the disk thread gracefully. Without this call, it assumes that the node was killed. */
   async close(): Promise<void> {
     this.#failure ??= threadGoneError();
     this.#port.removeAllListeners();

@@ -22,7 +22,6 @@ type Parser<T> = (text: string) => T;
 
 const parsersWithUnits = new WeakSet<object>();
 
-/** True when the value of an option may have a unit. */
 export function takesUnit({ parseArg }: Option): boolean {
   return parseArg !== undefined && parsersWithUnits.has(parseArg);
 }

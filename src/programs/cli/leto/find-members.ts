@@ -12,7 +12,6 @@ const askIntervalMs = 1000;
 
 interface FindOptions {
   readonly clusterId: string;
-  /** Aborting it stops the polling for member addresses. */
   readonly signal: AbortSignal;
   hasLeader(): boolean;
   /** Returns the members to ask for addresses. Called before every poll, because the list may change. */

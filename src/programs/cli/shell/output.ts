@@ -21,7 +21,7 @@ type OutputLoss = 'readerGone' | 'diskFull';
 
 const diskFullCodes = ['ENOSPC', 'EDQUOT', 'EFBIG'];
 
-/** Calls `react` when output is lost, once for each reason. A full disk is also reported on stderr. */
+/** Calls `react` when stdout fails: once for a closed pipe, once for a full disk (also reported on stderr). */
 export function onOutputLost(
   react: (loss: OutputLoss) => void,
   program: Program = 'leto-cluster',

@@ -22,7 +22,6 @@ function moveCursor(ui: UiState, view: ClusterView, by: number): UiState {
   return { ...ui, entry, entryHistory: ui.entryHistory && { result: null, top: 0 } };
 }
 
-/** Returns the index of the newest entry of any log. */
 function lastEntry({ nodes }: ClusterView): number {
   return Math.max(0, ...nodes.map(({ report }) => report?.lastLogIndex ?? 0));
 }

@@ -17,7 +17,6 @@ import { Lines } from '../text/lines.js';
 import type { Panel, PanelProps } from './panel.js';
 import { panelHead } from './panel-head.js';
 
-/** The maximum number of lines per event. A longer one is cut. */
 const linesPerEventMax = 3;
 
 const tones: Partial<Record<ClusterEvent['event'], Tone>> = {

@@ -1,4 +1,4 @@
-/** The title, client request and status lines during a lesson. They do not resize or show that the clock stopped. */
+/** The terminal UI's title, request and status lines in a lesson. They never resize or say that time is stopped. */
 
 import {
   armedFaultTexts,

@@ -46,7 +46,7 @@ export function messageLines(scene: Scene, columns: number, rows: number): Line[
   const { view, ui } = scene;
   const back = ui.scroll.messages ?? 0;
   const perSecond = view.rates.reduce((sum, rate) => sum + rate.perSecond, 0);
-  // Lessons stop and advance the clock themselves, so hide the message rate and pending list unless focused.
+  // A lesson controls the clock itself, so show the message rate and pending messages only if this panel has focus.
   const isPlain = scene.isGuided === true && ui.focus !== 'messages';
   const isCounted = isPlain || perSecond > perSecondReadableMax;
   const heading = headText(perSecond, view.notes.length, isCounted) + scrollLabel(back, 'messages');
@@ -77,7 +77,6 @@ function runLines({ note, count }: NoteRun, columns: number, linesMax: number): 
 
 const countColumns = '×200 '.length;
 
-/** The maximum number of lines per message. A longer one is cut. */
 const linesPerMessageMax = 2;
 /** The minimum panel width at which message types are padded so that the fields after them line up. */
 const columnsAligned = 100;
@@ -124,7 +123,7 @@ function heldLines({ view, ui }: Scene, columns: number, rows: number): Line[] {
   return [title, ...lines, ...more].slice(0, rows);
 }
 
-/** Returns which of the `held` pending messages and timers fit in `rows`, scrolled to keep the cursor visible. */
+/** Returns the visible range of a list of `held` pending messages and timers, scrolled to include the cursor. */
 function heldRange(held: number, cursor: number, rows: number): { from: number; count: number } {
   const room = rows - 1;
   const count = held > room ? Math.max(1, room - 1) : room;

@@ -19,7 +19,7 @@ export class TerminalReader {
     stdin.on('data', this.#onData);
   }
 
-  /** Returns a function that unsubscribes. Input that arrives while there is no listener is discarded. */
+  /** Passes terminal input to `listener` until the returned function is called. With no listener, input is lost. */
   subscribe(listener: (input: TerminalInput) => void): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);

@@ -4,7 +4,7 @@ import type { Line, Span } from '../terminal/paint.js';
 
 export interface Column<Row> {
   readonly title: string;
-  /** The minimum width. It keeps columns in place while their values change. */
+  /** The column's minimum width in characters, which keeps the table from shifting as values change. */
   readonly columnsMin: number;
   readonly align: 'left' | 'right';
   readonly cell: (row: Row) => Span;
@@ -12,11 +12,10 @@ export interface Column<Row> {
 
 interface Table {
   readonly head: string;
-  /** One line per row, with one span per column. */
   readonly body: readonly Line[];
 }
 
-/** Returns the table in the first layout that fits into `columns`, or in the last one. */
+/** Renders `rows` with the first of `layouts` that fits in `columns` characters, or with the last if none does. */
 export function tableThatFits<Row>(
   layouts: readonly (readonly Column<Row>[])[],
   rows: readonly Row[],

@@ -29,7 +29,7 @@ export const keysComparedMax = 100_000;
 
 const tooManyKeys = `ERR KEYS compares at most ${keysComparedMax} keys; use SCAN, which takes them in parts`;
 
-/** Sorting keys is charged one visit (the unit of command cost) per this many bytes. */
+/** Sorting this many bytes of keys counts as one "visit" (about a microsecond) towards a command's work limit. */
 const sortedBytesPerVisit = 128;
 
 function inOrder(store: Store, keys: ByteString[]): ByteString[] {

@@ -113,7 +113,7 @@ function checkHash(args: readonly ByteString[]): Reply | null {
   return args[0]?.length === shaDigits ? checkKeyCount(args) : noScript;
 }
 
-/** Runs a script and only then caches it, so that an attempt that is rolled back (trial.ts) caches nothing. */
+/** Runs a script, then caches it. A slow run may be aborted and redone (trial.ts), and must leave no trace. */
 function runAndCache(
   runner: ScriptRunner,
   script: Script,

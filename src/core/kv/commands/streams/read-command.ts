@@ -101,7 +101,7 @@ function checkGroupSource(store: Store, key: ByteString, name: ByteString, from:
   if (from !== '>') readId(from);
 }
 
-/** Delivers entries that the group has not read. */
+/** Serves XREADGROUP with the ID `>`: delivers the entries that the consumer group has not read yet. */
 function deliverNew(
   stream: Stream,
   name: ByteString,
@@ -141,7 +141,7 @@ function deliverAgain(
   });
 }
 
-/** The number of values after each option. They must be skipped, because a group could be named `block`. */
+/** How many values follow each option. The search for BLOCK skips them, because a group may be named `block`. */
 const valueCounts: ReadonlyMap<string, number> = new Map([
   ['group', 2],
   ['count', 1],

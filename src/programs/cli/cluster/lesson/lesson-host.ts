@@ -30,7 +30,7 @@ interface LessonHostOptions {
   readonly name: string;
   /** The port of n1 that the user has chosen. */
   readonly port?: number | undefined;
-  /** Without `port`: true tries the default ports of `leto-cluster up` first, and false takes any free ports. */
+  /** If `port` is unset, whether to try the default ports of `leto-cluster up` before taking any free ones. */
   readonly usesFixedPorts: boolean;
   /** True if the UI shows the messages between nodes, so the nodes must report them. */
   readonly isWatched: boolean;

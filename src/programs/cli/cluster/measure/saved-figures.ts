@@ -26,7 +26,7 @@ export class SavedFigures {
   /** Appended lines must use the file's encoding, which may be UTF-16 if PowerShell wrote it. */
   readonly #encoding: TextEncoding;
   #lacksLineEnd: boolean;
-  /** The latest report that the file held when it was opened. Null when it was new. */
+  /** The last benchmark report in the file when it was opened. Null if the file was new. */
   readonly latest: BenchReport | null;
 
   private constructor(file: string, handle: FileHandle) {

@@ -1,4 +1,4 @@
-/** Implements the `stress` subcommand on a new cluster. The load and the comparison are in src/programs/check. */
+/** Implements `stress`, which fills a new cluster and checks that its nodes agree, using src/programs/check. */
 
 import { LetoError } from '../../../../core/base/index.js';
 import { listContent } from '../../../../node/platform/index.js';
@@ -11,7 +11,6 @@ import type { GlobalOptions } from '../verbs/verb.js';
 import { ProgressBar } from './progress-bar.js';
 import { stressText, toStressReport } from './stress-report.js';
 
-/** The options of `stress` as they come from the command line. */
 export interface StressFlags extends StressOptions {
   readonly nodes: number;
   readonly transport: 'message-port' | 'tcp';

@@ -7,9 +7,8 @@ import { print, printJson } from '../../shell/output.js';
 import type { GlobalOptions } from '../verbs/verb.js';
 
 export interface PageFlags {
-  /** A file, or `-` for standard output. */
+  /** The path to write the HTML page to, or `-` for standard output. */
   readonly out: string;
-  /** If true, an existing output file is overwritten. */
   readonly force?: boolean;
 }
 

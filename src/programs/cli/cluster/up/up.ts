@@ -63,7 +63,7 @@ function startingText(options: ClusterOptions): string {
   return `starting ${dataDir === null ? pluralize(ids.length, 'node') : `with ${dataDir}`} ...`;
 }
 
-/** The flags that matter once the cluster runs. */
+/** The options of `up`, plus what is needed to announce that the cluster is ready. */
 interface RunningFlags extends Omit<UpFlags, 'readyFile'> {
   readonly readyFile: ReadyFile | null;
   /** The lines that announce the web UI's URLs. Empty without a web UI. */

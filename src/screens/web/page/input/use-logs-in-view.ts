@@ -5,7 +5,7 @@ import type { LessonCard } from '../../../lesson/index.js';
 import { prefersReducedMotion } from '../stage/use-flights.js';
 import { hiddenShareMax } from './use-stage-in-view.js';
 
-/** On phones, scrolls the logs out from behind a lesson's answer about them, and back at the next step. */
+/** On phones, scrolls the log table into view while a lesson's explanation would cover it, and back afterwards. */
 export function useLogsInView(card: LessonCard | null | undefined): void {
   const answered = card?.phase === 'answered' && (card.look ?? 'logs') === 'logs' && card.step;
   useEffect(() => {

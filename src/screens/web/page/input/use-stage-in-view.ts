@@ -2,7 +2,7 @@
 
 import { useEffect } from 'react';
 
-/** The fraction of the node drawing that may be scrolled off the top, such as while the user reads the logs. */
+/** How much of the cluster diagram may be scrolled off the top of the screen while it still counts as visible. */
 export const hiddenShareMax = 0.5;
 
 /** Scrolls back to the node drawing when a lesson button is clicked. */

@@ -25,7 +25,6 @@ interface LessonPlace {
   readonly replaceWorld: (world: World) => void;
   /** Resolves when it is time to poll the simulation again, sooner if a change is expected. */
   readonly untilChange: (isExpected: boolean) => Promise<void>;
-  /** Returns what the student has done since the last call. */
   readonly takeStudentActions: () => readonly StudentAction[];
 }
 
@@ -79,7 +78,10 @@ export class SimulatedLessonCluster implements LessonCluster {
     return { arrived: Promise.resolve(), replies };
   }
 
-  /** Resolves commands whose replies have arrived. Call whenever time advances, so playback speed cannot delay them. */
+  /**
+   * Resolves the promises of commands whose replies have arrived. Call it whenever simulated time advances, so that the
+   * point at which a lesson sees a reply does not depend on the playback speed.
+   */
   #deliverReplies(): void {
     for (const [arrived, resolve] of this.#waiting) {
       const replies = arrived();
@@ -95,8 +97,8 @@ export class SimulatedLessonCluster implements LessonCluster {
   }
 
   /**
-   * Starts a new simulation. Ignores `trustClocks`, because simulated leases survive stepping and forced timeouts
-   * anyway, and `engine`, because lessons that need a real Redis are never simulated.
+   * Starts a new simulation. Two settings do not apply: `trustClocks` (keep read leases across clock steps and forced
+   * timeouts), because a simulation always does that, and `engine`, because a real Redis is never simulated.
    */
   async renew({
     trustClocks: _trustClocks,

@@ -13,7 +13,8 @@ export function useVoter(
   cluster: TeachingCluster,
   { audience, card }: DeskState,
 ): ((choice: number) => void) | null {
-  // Register as a voter. Each server update is a new `audience`, so this retries until confirmed, also on reconnect.
+  // Join the lesson's poll. Every server update changes `audience` and reruns this effect, so the request is repeated
+  // until the server confirms it, and again after a reconnect.
   useEffect(() => {
     if (audience?.role === 'viewer' && !audience.hasJoined)
       cluster.teach({ type: 'join', voter: voterName() });

@@ -20,7 +20,6 @@ interface MadeLink {
   readonly isLong: boolean;
 }
 
-/** How long the button reads "Copied". */
 const copiedMs = 2000;
 
 export function CopyLink({ title, fragment, onProblem }: CopyLinkProps): ReactNode {
@@ -57,7 +56,10 @@ async function copyLink(fragment: Promise<string>): Promise<MadeLink> {
   return { link, isCopied, isLocal, isLong: link.length > linkLimits.mailedLengthMax };
 }
 
-/** Copies text, or returns false (as on plain HTTP). Takes a promise: Safari requires the call during the click. */
+/**
+ * Copies text to the clipboard. Returns false if the browser refuses, as on plain HTTP. The text is a promise because
+ * Safari allows clipboard writes only during the click, before the text may be ready.
+ */
 async function toClipboard(text: Promise<string>): Promise<boolean> {
   const type = 'text/plain';
   const blob = text.then((link) => new Blob([link], { type }));

@@ -39,7 +39,7 @@ function storedTheme(): Theme {
   return names.find((theme) => theme === stored) ?? 'system';
 }
 
-/** Returns null if the browser blocks localStorage, as in some private windows. */
+/** Returns localStorage, or null if the browser blocks it, as in some private windows. */
 function storage(): Storage | null {
   try {
     return localStorage;

@@ -26,7 +26,6 @@ import type { ShownCluster, ShownState, TeachingCluster } from './shown-cluster.
 import { hideToken } from './tab-token.js';
 import { Tape } from './tape.js';
 
-/** How long to wait before the page connects again. */
 const reconnectMs = 1000;
 
 /** The error messages for the close codes with which the server rejects this page. */
@@ -43,7 +42,6 @@ interface Pending {
   readonly reject: (error: LetoError) => void;
 }
 
-/** A request before its sequence number is assigned. */
 type Numberless<T> = T extends unknown ? Omit<T, 'number'> : never;
 
 export class LiveCluster implements ShownCluster, TeachingCluster {
@@ -216,7 +214,7 @@ export class LiveCluster implements ShownCluster, TeachingCluster {
     if (!this.#state.lessons && this.#hasEnded()) this.#lose(endedText);
   }
 
-  /** Starts a new part of the recording, because a full view means that changes may have been missed. */
+  /** Records the full cluster state for rewinding. Called when the server sends it, as updates may have been lost. */
   #record(first: ClusterView): void {
     this.#tape ??= new Tape({
       view: () => this.#state.view ?? first,

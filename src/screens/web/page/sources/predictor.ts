@@ -13,7 +13,7 @@ const horizon = { timeouts: 4, msMin: 3000 };
 const lookStepMs = 50;
 /** The simulation speeds up if necessary, to reach the predicted event within this much real time. */
 const approachMsMax = 1200;
-/** The simulation stops this long before the predicted event's timestamp, which is in whole milliseconds. */
+/** The simulation stops this long before a predicted event, so that the event is the next thing to happen. */
 const marginMs = 0.001;
 
 /** A prediction: the next notable events, which all happen in the simulated millisecond `atMs`. */
@@ -30,7 +30,7 @@ interface WorldVersion {
 }
 
 interface Approach extends WorldVersion {
-  /** Events before this time are ignored, because they were already predicted. */
+  /** The search for the next notable event starts at this simulated time, past those already predicted. */
   readonly fromMs: number;
   readonly copying: SlicedReplay;
   /** The predicted event, and the speed to run to it (simulated ms per real ms). Null until the look-ahead is done. */
@@ -56,7 +56,7 @@ export class Predictor {
     this.#forecast = null;
   }
 
-  /** Whether `world` is running towards a predicted event. Cancels that if the user has stopped time. */
+  /** True while the simulation is advancing to a predicted event. Gives that up if the user has stopped time. */
   isRunningIn(world: World): boolean {
     if (this.#approach?.world === world && world.view.speed === 0) this.#approach = null;
     return this.#approach?.world === world;
@@ -99,7 +99,7 @@ function approachFrom(world: World, fromMs: number): Approach {
   return { world, acts: world.recipe.acts.length, fromMs, copying, goal: null };
 }
 
-/** Continues copying the simulation, and predicts the next event from the copy. Null until the copy is complete. */
+/** Predicts the next event on a copy of the simulation. Copying takes several calls, which return null until done. */
 function goalOf({ world, fromMs, copying }: Approach): Approach['goal'] {
   const copy = copying.proceed();
   if (!copy) return null;

@@ -10,13 +10,12 @@ interface TimelineProps {
   /** The position and the duration are in milliseconds from the start of the run. */
   readonly positionMs: number;
   readonly durationMs: number;
-  /** The date at which the run began. */
+  /** The Unix time at which the timeline starts. */
   readonly startDateMs: number;
   readonly events: readonly ClusterEvent[];
   readonly onSeek: (t: number) => void;
   /** Formats a position. The default is minutes and seconds. */
   readonly format?: (ms: number) => string;
-  /** The controls beside the slider. */
   readonly children: ReactNode;
 }
 
@@ -51,7 +50,6 @@ export function Timeline(props: TimelineProps): ReactNode {
   );
 }
 
-/** The events that get a tick mark on the timeline. */
 const markedEvents: ReadonlySet<string> = new Set([
   'becameLeader',
   'killed',
