@@ -25,7 +25,7 @@ interface SearchOutcome {
 /** A candidate for the next operation in the linearization. */
 type Move = PendingOperation | MaybeApplied;
 
-/** A node on the path of the search: how it was reached, and the moves to try from it. */
+/** A stack frame of the depth-first search: the operation just linearized, and the candidates to try after it. */
 interface SearchFrame {
   readonly moves: readonly Move[];
   tried: number;
@@ -49,8 +49,8 @@ export function search(operations: readonly Operation[], bounds: SearchBounds): 
 }
 
 /**
- * Searches for a linearization in which the `optional` operations may be left out, and their replies are ignored. Their
- * mutual order is not enforced, so "linearizable" may be wrong, but "NOT linearizable" is certain.
+ * Searches for a linearization in which the `optional` operations may be left out, or reordered among themselves, and
+ * their replies are ignored. This relaxed check may miss a violation, but any violation that it finds is real.
  */
 export function searchWithOptional(
   operations: readonly Operation[],
@@ -69,7 +69,7 @@ class Search {
   readonly #stateNumbers = new Map<KeyState, number>();
   readonly #frames: SearchFrame[] = [];
   #state: KeyState = null;
-  /** The highest start-time rank among the linearized operations, or -1 if there are none. */
+  /** The position, in start-time order, of the latest-starting operation linearized so far. -1 if there is none. */
   #highestRank = -1;
   #configurations = 0;
 
@@ -148,9 +148,9 @@ class Search {
   }
 
   /**
-   * Returns the candidates to linearize next: operations that started before any pending operation ended, with
-   * maybe-applied operations last. If the previous move was a maybe-applied operation, `stateWithoutLast` is the state
-   * before it. Candidates with the same effect on that state are skipped, because another branch covers them.
+   * Returns the candidates to linearize next: operations that started before any remaining operation ended. Those with
+   * an unknown outcome come last. If one of those was just linearized, `stateWithoutLast` is the key's state before it.
+   * A candidate that has the same effect on that state is skipped, because another branch of the search covers it.
    */
   #moves(stateWithoutLast: KeyState | undefined): readonly Move[] {
     const moves: Move[] = [];
@@ -185,7 +185,7 @@ class Search {
     return isNoOp(operation) || (operation.op === 'expire' && state === this.#state);
   }
 
-  /** True when linearizing this operation next would rule out a maybe-applied operation that is still eligible. */
+  /** True if linearizing this operation next would rule out an earlier write whose outcome is unknown. */
   #excludesMaybeApplied({ startNs }: Operation): boolean {
     const frontierNs = this.#frontierNs();
     return this.#maybeApplied.some(
@@ -194,8 +194,9 @@ class Search {
   }
 
   /**
-   * Returns the memoization key for the current state and set of linearized operations. The set is encoded as the
-   * highest rank plus the lower ranks still pending, which are few because they all overlap the highest in time.
+   * Returns the memoization key for the key's value and the set of linearized operations. Operations are ranked by
+   * start time. The set is encoded as its highest rank, plus the lower ranks that it lacks. Those are few, because they
+   * all overlap the highest-ranked operation in time.
    */
   #configuration(): string {
     let text = `${this.#stateNumber()} ${this.#highestRank}`;
@@ -250,8 +251,9 @@ class Visited {
   readonly #used = new Map<string, (readonly MaybeApplied[])[]>();
 
   /**
-   * Records a search state; returns false if it was already explored. Operations in `maybeApplied` that ended before
-   * `frontierNs` are not recorded as used, because they can no longer be linearized anyway.
+   * Records a search state, and which operations of unknown outcome (`maybeApplied`) were linearized to reach it.
+   * Returns false if it was already explored. Operations that ended before `frontierNs` are left out of the record,
+   * because they can no longer be linearized anyway.
    */
   add(configuration: string, maybeApplied: readonly MaybeApplied[], frontierNs: number): boolean {
     const known = this.#used.get(configuration) ?? [];

@@ -215,7 +215,7 @@ class FunctionCompiler extends ExpressionCompiler {
 
   /**
    * Compiles an assignment to `target`. For `object[key] = value`, `held` says which of `object` and `key` are
-   * evaluated before `value`. With `computed`, as in Lua, each is unless it is a local variable or a constant.
+   * evaluated before `value`. `computed` means those that are neither a local variable nor a constant, as in Lua.
    */
   #writeTo(target: Target, held: 'all' | 'computed' | 'none', line: number): Write {
     const { interpreter } = this;
@@ -367,7 +367,6 @@ class FunctionCompiler extends ExpressionCompiler {
   }
 }
 
-/** The jump targets of a loop. */
 interface LoopLabels {
   readonly body: Label;
   readonly exit: Label;

@@ -74,7 +74,7 @@ function fixedLog(value: number): bigint {
   return logarithm(mantissa, precision) + BigInt(exponent) * logarithmOf2(precision);
 }
 
-/** Returns e^x as a fraction and a power of 2. */
+/** Returns [m, n] such that e^x = m * 2^n. Both x and m are fixed-point numbers. */
 function fixedExp(x: bigint): readonly [bigint, number] {
   const ln2 = logarithmOf2(precision);
   const power = (x + (ln2 >> 1n)) / ln2;
@@ -113,7 +113,7 @@ export function pow(meter: Meter, base: number, exponent: number): number {
   if (exponent === 0.5 && base >= 0) return Math.sqrt(base);
   const isSpecial = base === 0 || !Number.isFinite(base) || !Number.isFinite(exponent);
   if (isSpecial || exponent === 0 || (base < 0 && !Number.isInteger(exponent))) {
-    // JavaScript specifies these cases exactly. C differs only for a base of 1, and for -1 to an infinite power.
+    // `**` is exact for these special cases. It matches Lua's pow, except for base 1 (above) and -1 ** Infinity.
     return base === -1 && Math.abs(exponent) === Number.POSITIVE_INFINITY ? 1 : base ** exponent;
   }
   meter.spendSteps(2 * callSteps);

@@ -17,7 +17,8 @@ import {
 /** Estimates the bytes reachable from `roots`. The traversal is charged to the script, a step per value. */
 export function countLiveBytes(meter: Meter, roots: readonly LuaValue[]): number {
   const seen = new Set<object>();
-  // Without `isStrict`, a nil in `roots` ends the count early. Keep this quirk: old Raft logs need it to replay.
+  // Under the older script limits (`isStrict` off), a nil in `roots` ends the count early. Keep this quirk, so that
+  // scripts in old Raft logs replay with the same result.
   const waiting: unknown[] = meter.isStrict ? [roots] : [...roots];
   let bytes = 0;
   const visit = (value: unknown) => {

@@ -108,7 +108,7 @@ export type LuaFunction = Closure | NativeFunction;
 export interface Frame {
   readonly prototype: Prototype;
   readonly registers: Registers;
-  /** The position of the current instruction; -1 before the first. */
+  /** The index in `prototype.code` of the instruction being executed; -1 before the first. */
   at: number;
   /** How the function was called. `tail` means that a tail call replaced the caller's frame. */
   readonly caller: 'lua' | 'native' | 'tail';
@@ -118,7 +118,7 @@ export interface Frame {
 export class Coroutine {
   readonly frames: Frame[] = [];
   status: 'suspended' | 'running' | 'normal' | 'dead' = 'suspended';
-  /** The native call depth at the last resume. The coroutine can yield only at this depth. */
+  /** How many calls to JS library functions were active at the last resume. Yielding inside a deeper one fails. */
   nativeDepth = 0;
   /** The coroutine that most recently resumed this one. */
   resumer: Coroutine | null = null;

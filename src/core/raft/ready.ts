@@ -30,7 +30,6 @@ export interface Ready {
    * The write to do as one atomic, synced batch. `Raft.persisted` must confirm it before the next.
    */
   readonly persist: Persist | null;
-  /** The messages to send now. */
   readonly messages: readonly Message[];
   /**
    * The newly committed entries, in the order of the log, each once per incarnation of the node unless

@@ -48,13 +48,13 @@ export interface RaftState {
   /** The randomized timeout from which `electionDeadlineMs` was computed. */
   electionTimeoutMs: number;
   /**
-   * When this node last heard from a leader; it refuses votes for a while afterwards (4.2.3). In the future while the
-   * leader is in an announced pause (long-turn.ts).
+   * When this node last heard from a leader; it refuses votes for a while afterwards (4.2.3). Set to a future time when
+   * the leader announces that a slow command will block it (long-turn.ts).
    */
   leaderHeardAtMs: number;
-  /** The length of the pause that the next `drainReady` will announce to peers (long-turn.ts), or 0 for none. */
+  /** How long a slow command will block this node, or 0. The next `drainReady` warns the peers (long-turn.ts). */
   announcedMs: number;
-  /** How many times this node has announced a pause with LongTurn messages. */
+  /** How many times this node has warned its peers that a slow command is about to block it (long-turn.ts). */
   announcementCount: number;
   /** The votes of this node's campaign, or the answers to its PreVote. */
   readonly votes: Map<NodeId, boolean>;
@@ -63,7 +63,7 @@ export interface RaftState {
   /** Null unless this node follows a leader that it has heard from in the current term. */
   following: FollowerState | null;
 
-  /** The state of the disk, and of the write in flight. */
+  /** The term, vote and last log index that are synced to disk, and the disk write in flight. */
   readonly durable: DiskProgress;
   /** When a backup last read a chunk of the current snapshot. */
   snapshotReadAtMs: number;
@@ -89,13 +89,13 @@ export interface Leadership {
   /** The index of the term's no-op. Reads wait until it is committed (6.4). */
   readonly noopIndex: LogIndex;
   readonly rounds: Rounds;
-  /** The size of the entries past commitIndex, as `entryBytes` counts it. */
+  /** The size of the entries past commitIndex: their data plus a fixed overhead per entry. */
   uncommittedBytes: number;
-  /** The cluster clock (log time, in ms) that AppendEntries carry to the followers. */
+  /** The cluster-wide time by which keys expire, in ms. The leader sends it to followers in AppendEntries. */
   logTimeMs: number;
-  /** The transfer in progress, during which no command is accepted (3.10). Null without one. */
+  /** The leadership transfer in progress, during which no command is accepted (3.10). Null without one. */
   transfer: Transfer | null;
-  /** True once TimeoutNow was sent. The target may then campaign at any time, so leases are disabled. */
+  /** True once this leader has sent TimeoutNow. The recipient may campaign at any time, so lease reads are off. */
   mayBeDeposed: boolean;
   /** The index of the latest committed configuration whose removed peers have been notified. */
   settledConfigurationIndex: LogIndex;
@@ -114,7 +114,7 @@ export interface Transfer {
 export interface Rounds {
   /** The number of the latest heartbeat round. It starts at 1 in each term. */
   latest: number;
-  /** The rounds that no majority has answered yet, oldest first. */
+  /** The heartbeat rounds that no majority has answered yet, oldest first. */
   readonly unconfirmed: Round[];
   /** When the latest heartbeat round answered by a majority began. Initially, when this node became leader. */
   confirmedStartMs: number;
@@ -151,18 +151,18 @@ export interface FollowerState {
   matchIndex: LogIndex;
   /** The last entry that all members hold, as reported by the leader. */
   matchIndexMin: LogIndex;
-  /** The latest heartbeat round of the leader. */
+  /** The sequence number of the latest heartbeat received from the leader. */
   round: number;
   /** The last `matchIndex` that was sent to the leader. */
   ackedIndex: LogIndex;
-  /** True when a reply is due even if `matchIndex` has not risen. */
+  /** True when this follower owes the leader an AppendEntriesReply even if `matchIndex` has not risen. */
   replyIsDue: boolean;
 }
 
 export interface DiskProgress {
   hardState: HardState;
   lastIndex: LogIndex;
-  /** The write in flight. Its lastIndex falls when entries in it are truncated meanwhile. */
+  /** The disk write in flight. Its `lastIndex` is lowered if its entries are truncated before it completes. */
   writing: InflightWrite | null;
 }
 
@@ -179,11 +179,11 @@ export interface Staging {
   readonly snapshot: LogBase;
   /** The leader that is sending the snapshot. Null for a local snapshot. */
   readonly leaderId: NodeId | null;
-  /** The chunks to write next, in order: at most `snapshotChunksInflightMax`. */
+  /** The snapshot chunks waiting to be written to disk, in order: at most `snapshotChunksInflightMax`. */
   readonly waiting: SnapshotChunk[];
-  /** The number of chunks that are durable. */
+  /** How many chunks of this snapshot are synced to disk. */
   writtenChunks: number;
-  /** The CRC-32C of the data of all chunks so far. */
+  /** The running CRC-32C over the data of this snapshot's chunks so far. */
   checksum: number;
   /** When an entry was last appended to the log while this snapshot was being written. */
   logGrewAtMs: number;

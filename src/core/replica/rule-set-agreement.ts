@@ -15,7 +15,10 @@ export class RuleSetAgreement {
     this.#peersRunSameVersion = peersRunSameVersion;
   }
 
-  /** Records the newest version of command limits that a peer supports. Pass null on disconnect: it may downgrade. */
+  /**
+   * Records the newest rule set (version of the command limits and costs) that a peer supports. Pass null when the peer
+   * disconnects, because it may come back running an older release.
+   */
   announce(peer: NodeId, ruleSetMax: number | null): void {
     if (ruleSetMax === null) this.#announced.delete(peer);
     else this.#announced.set(peer, ruleSetMax);

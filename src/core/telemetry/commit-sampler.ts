@@ -4,14 +4,14 @@ import type { NodeEvent } from '../control/index.js';
 import type { RaftState } from '../raft/index.js';
 import { holdersOf } from './holders.js';
 
-/** The rate limiter's burst size: this many commits in quick succession are all reported. */
+/** Commit events are rate-limited, but this many commits in quick succession are all reported. */
 const burstMax = 5;
-/** After a burst, one commit is reported per interval of real time. */
+/** Under sustained load, one commit event is emitted per this much real time. */
 const intervalMs = 1000;
 
 export class CommitSampler {
   #commitIndex = 0;
-  /** When the rate limiter's full burst allowance is available again, in real milliseconds. */
+  /** The real time at which the rate limit on commit events allows a full burst of `burstMax` again. */
   #settledAtMs = 0;
 
   /** Returns an event for a leader's new commit, unless rate-limited. Call it after each batch of Raft inputs. */

@@ -2,7 +2,7 @@
 
 import { percentile } from '../base/index.js';
 
-/** The number of latest writes that the percentile covers. */
+/** The p99 sync latency is computed over this many of the most recent disk writes. */
 const writesMax = 128;
 
 export class SyncTimes {
@@ -16,12 +16,12 @@ export class SyncTimes {
     this.#next = (this.#next + 1) % writesMax;
   }
 
-  /** The number of all writes so far. */
+  /** The total number of disk writes measured, including those too old to count toward `p99Ms`. */
   get count(): number {
     return this.#count;
   }
 
-  /** The 99th percentile, rounded to a tenth of a millisecond; null before the first write. */
+  /** The p99 sync latency of recent disk writes, rounded to 0.1 ms. Null before the first write. */
   get p99Ms(): number | null {
     const ms = percentile(this.#latest, 0.99);
     return ms && Math.round(ms * 10) / 10;

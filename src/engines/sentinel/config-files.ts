@@ -24,9 +24,9 @@ export function sentinelIdOf(id: NodeId): string {
 const failoverTimeoutMs = 2000;
 
 /**
- * Arguments for SENTINEL DEBUG, in ms, to be sent after every start. Do not shorten the ping or publish period: a
- * replica whose INFO is older than five ping periods is not promoted, and other Sentinels revert a promotion that is
- * not announced within four publish periods.
+ * Returns the SENTINEL DEBUG arguments that speed up Sentinel's timers, in ms. Send them after every start. Do not
+ * shorten the ping or publish period further: a replica whose INFO is older than five ping periods is not promoted, and
+ * other Sentinels revert a promotion that is not announced within four publish periods.
  */
 export function sentinelPeriods({ askPeriodMs }: RedisMember): string[] {
   return [

@@ -57,7 +57,7 @@ export class WorldTime {
     this.#showTrigger();
   }
 
-  /** Forces the scheduled split vote if the leader is lost. Must be called when a node or a link may have failed. */
+  /** Forces a split vote if the user requested one and the leader is now lost. Call after any node or link fault. */
   maybeExpireTimers(): void {
     if (!this.#trigger.isArmed) return;
     const isLost = this.#trigger.takeLeaderLoss(this.#board.view);
@@ -103,7 +103,7 @@ export class WorldTime {
   #expireTimers(): void {
     const isLeader = ({ replica }: WorldNode) => Boolean(replica?.raftState.leadership);
     const followers = this.#cluster.running.filter((node) => !isLeader(node));
-    // Deliver the old leader's messages first. Later they would turn a candidate back into a follower.
+    // Deliver the old leader's messages before the timeouts fire, or they would turn candidates back into followers.
     for (const flight of [...this.#cluster.links.flights]) {
       if (!followers.some(({ id }) => id === flight.message.from)) this.#cluster.run(flight);
     }

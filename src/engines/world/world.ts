@@ -226,7 +226,7 @@ export class World {
     return node;
   }
 
-  /** The recipe of this world, from which `replayWorld` rebuilds it. */
+  /** This simulation's options and timed actions so far, from which `replayWorld` rebuilds it. */
   get recipe(): WorldRecipe {
     const acts = [...this.#acts];
     return { version: this.#version, options: this.#options, acts, nowMs: this.nowMs };
@@ -241,7 +241,7 @@ export class World {
     return finished(forkInSteps(this, atMs));
   }
 
-  /** Replays a saved simulation up to `untilMs`, which a `step` action may overshoot. Throws beyond `msMax`. */
+  /** Replays a saved simulation up to `untilMs`, which a recorded time step may overshoot. Throws past `msMax`. */
   static *again(recipe: WorldRecipe, untilMs: number, msMax: number): WorldReplay {
     const world = new World(recipe.options, recipe.version ?? 1);
     for (const [at, act] of recipe.acts.entries()) {
@@ -262,7 +262,10 @@ export class World {
     return world;
   }
 
-  /** Runs all due events and returns the time. Call it before each action, so a replay orders the two alike. */
+  /**
+   * Runs all due messages and timers, and returns the simulated time. Call it before each user action, so that due
+   * events precede the action both in the original run and in a replay.
+   */
   #settle(): number {
     if (this.#acts.length >= actsMax) {
       const message = `this world has taken ${actsMax} acts; begin a new one`;
@@ -306,14 +309,14 @@ export function replayWorld(recipe: WorldRecipe, atMs?: number): World {
 }
 
 interface ReplayBounds {
-  /** The simulated time to replay to. Defaults to the end of the recipe. */
+  /** The simulated time to replay to. Defaults to the time at which the simulation was saved. */
   readonly atMs?: number | undefined;
-  /** The most simulated time to replay, at the default heartbeat interval. It scales with the actual interval. */
+  /** The limit on simulated time to replay. It is scaled by the heartbeat interval's ratio to the default interval. */
   readonly msMax: number;
 }
 
 /**
- * Validates a recipe immediately, and returns a generator that replays it incrementally.
+ * Validates a saved simulation immediately, and returns a generator that replays it incrementally.
  * @throws {LetoError} as `replayWorld` does
  */
 export function replayInSteps(recipe: WorldRecipe, bounds: ReplayBounds): WorldReplay {
@@ -325,7 +328,7 @@ export function replayInSteps(recipe: WorldRecipe, bounds: ReplayBounds): WorldR
   return World.again(recipe, atMs, msMax);
 }
 
-/** Like `world.fork`, but returns a generator that does the work incrementally. */
+/** Returns a generator that incrementally builds a copy of the simulation as it was at `atMs`. */
 export function forkInSteps(world: World, atMs: number): WorldReplay {
   checkMoment(atMs, world.nowMs);
   return World.again(world.recipe, atMs, Number.POSITIVE_INFINITY);

@@ -21,7 +21,7 @@ const chanceAdvice =
 const leakAdvice =
   'New processes agree with each other, so the likely cause is state that survives Init, in a global, a class variable or a file. Init must start from nothing.';
 
-/** Returns a trace that exercises every handler of a grading stage. Used to check determinism once the trials pass. */
+/** Returns a scenario that runs every handler graded in `stage`, to check that a passing node is deterministic. */
 export function sampleTraceOf(stage: LabStage, seed: number): LabTrace {
   const everywhere = (stepAt: (node: string) => LabStep) => ['n1', 'n2', 'n3'].map(stepAt);
   const goal = goalOfStage[stage];
@@ -53,7 +53,8 @@ export async function divergentExchanges(
   if (stray) return stray;
   const { input, answer } = assertPresent(second.at(-1), 'a difference has an exchange');
   const before = assertPresent(first[second.length - 1], 'it repeats an exchange').answer;
-  // A crash on `Init` that fresh processes do not repeat means that the process died between runs. Report the crash.
+  // Processes are reused between test runs, each of which begins with `Init`. A crash there that a fresh process does
+  // not repeat means that the old one died between runs, so report a crash and not non-determinism.
   if (input.body.type === 'Init' && 'fault' in before && before.fault === 'crash') {
     return first.slice(0, second.length);
   }

@@ -6,7 +6,7 @@ import type { RespReply } from './client-connection.js';
 
 export type Passwords = Pick<NodeSettings, 'password' | 'passwordAlias'>;
 
-/** Sends AUTH, retrying with `passwordAlias` on WRONGPASS. Returns the last reply, or null without a password. */
+/** Sends AUTH, and on WRONGPASS tries the password file's other decoding. Returns the last reply, or null if none. */
 export async function logIn(
   { password, passwordAlias }: Passwords,
   ask: (words: readonly ByteString[]) => Promise<RespReply>,

@@ -5,7 +5,7 @@ import type { Replica } from '../../core/replica/index.js';
 
 export class ClockReader {
   readonly #clock: ClusterClock;
-  /** The clock's `changeCount` when the replica was last updated. */
+  /** How many timing disturbances, such as speed changes or pauses, the clock had counted at the last `update`. */
   #knownChanges: number;
   readonly #dateMs: () => number;
   readonly #isTrusted: boolean;
@@ -21,14 +21,14 @@ export class ClockReader {
     this.#knownChanges = clock.changeCount;
   }
 
-  /** True if the clock's `changeCount` has advanced since the replica was last updated. */
+  /** True if timing was disturbed, such as by a speed change or a node's pause, since the last `update`. */
   get hasNews(): boolean {
     return this.#clock.changeCount !== this.#knownChanges;
   }
 
   /**
-   * Passes the current time to the replica. Must be called before each batch of inputs. `changeCount` is read before
-   * the time, so a clock change between the two reads is reported by the next call.
+   * Tells the replica the time, and whether timing was disturbed, such as by a pause. Call before each batch of inputs.
+   * The disturbance count is read before the time, so one between the two reads is reported by the next call.
    */
   update(replica: Replica): void {
     const { changeCount } = this.#clock;

@@ -44,7 +44,7 @@ interface ClientServiceOptions {
   readonly replica: Replica;
   readonly clock: ClusterClock;
   readonly submit: NodeContext['submit'];
-  /** Runs `submitAll`, and may process the client requests that it submits at once, without waiting for a batch. */
+  /** Calls `submitAll` and, unless the node is busy, processes the client requests that it submits synchronously. */
   promptly(submitAll: () => void): void;
   admin(request: NodeAdminRequest): void;
   readonly readSnapshotChunk: ReadSnapshotChunk;
@@ -161,12 +161,12 @@ export class ClientService implements NodeContext, ConnectionHandlers {
     const { published } = machine.keyspace.scripts;
     this.keyNotifications.follow(machine.keyspace);
     for (const message of published.take()) this.subscriptions.deliver(message);
-    // Do not deliver messages from entries replayed after a restart: they predate the current subscribers.
+    // Drop pub/sub messages from log entries replayed after a restart: they predate the current subscribers.
     this.#hasCaughtUp ||= isCaughtUp(raftState);
     published.isHeard = this.#hasCaughtUp;
   }
 
-  /** Call periodically. Runs `MemberHealth.check` and publishes the resulting Sentinel events. */
+  /** Updates which members count as down, and publishes the changes as Sentinel events. Call it periodically. */
   checkHealth(isLinkedToOlder: (peer: NodeId) => boolean): void {
     this.health.check(isLinkedToOlder);
     this.#publishSentinelEvents();
@@ -180,7 +180,7 @@ export class ClientService implements NodeContext, ConnectionHandlers {
     }
   }
 
-  /** If the same client sends twice in a row, it is probably alone, so its requests skip the wait for a batch. */
+  /** Handles a client's input. One that sends twice in a row is probably the only client, so batching is skipped. */
   onBytes(connection: Connection): void {
     const isAlone = connection.client.id === this.#latestSenderId;
     this.#latestSenderId = connection.client.id;

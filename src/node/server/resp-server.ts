@@ -72,7 +72,8 @@ export class RespServer {
   finishRequests(): Promise<void> {
     const connections = [...this.#service.connections];
     for (const connection of connections) connection.finish();
-    // Pending local writes count too, because they are forwarded if this node loses its leadership.
+    // Wait longer if a command may be forwarded to the leader. That includes this node's own pending writes, which are
+    // forwarded if it loses its leadership.
     const mayForward = connections.some(
       ({ client, routes, writesPending }) =>
         routes.isBusy || (client.followerMode === 'proxy' && writesPending > 0),

@@ -203,14 +203,14 @@ export class DiskStore implements LogStore {
     await this.#chunkFiles.trim(filedBytesOf(this.#content.slots.installedChunks)).catch(() => {});
   }
 
-  /** The position at which a `LogAppender` may append. Null while writes must go through a simulated disk fault. */
+  /** The log's end, where the Raft thread may append directly. Null while a simulated disk fault must apply. */
   get logEnd(): LogEnd | null {
     if (this.#state !== 'ready' || !this.#disk.isHealthy) return null;
     const store = { location: this.#location, storeMark: storeMarkOf(this.storeId) };
     return { ...store, ...this.#log.end, stored: this.#stored, synced: this.#synced };
   }
 
-  /** Registers log records that the node's own thread wrote. All must be registered before the next write here. */
+  /** Registers log records that the Raft thread wrote directly. All are needed before this store writes again. */
   takeAppended(records: readonly LogRecord[]): void {
     for (const record of records) this.#log.take(record);
   }
@@ -273,8 +273,8 @@ export class DiskStore implements LogStore {
   }
 
   /**
-   * Orders the log changes before the snapshot changes. A crash between the two then leaves term, vote and entries
-   * without the chunk, which is a valid Raft state.
+   * Turns a write into disk operations, the log's before the snapshot's. A crash between the two then leaves the term,
+   * vote and entries on disk without the new snapshot chunk, which is a valid Raft state.
    */
   async #prepareChanges(
     { hardState, runs }: EncodedPersist,

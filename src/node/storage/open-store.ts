@@ -23,7 +23,7 @@ import {
   verifyContent,
 } from './verify/verify-content.js';
 
-/** The in-memory state of a store that is needed for further writes. */
+/** What an open store keeps in memory about its LevelDB database (`content`) and its log files (`log`). */
 interface OpenContent {
   readonly content: StoreContent;
   readonly log: SegmentLog;
@@ -81,7 +81,10 @@ async function recordsOf(database: Database) {
   return { records, logNames: 'its .log file' };
 }
 
-/** False if a process that ignores the folder lock wrote to the store between our checks and taking LevelDB's lock. */
+/**
+ * True if the store is unchanged since it was verified. Verification runs before LevelDB's lock is taken, so a process
+ * that ignores our own lock on the folder could have written in between.
+ */
 async function isUnchanged(
   location: string,
   database: Database,

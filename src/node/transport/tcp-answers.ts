@@ -7,7 +7,7 @@ import { LetoError } from '../../core/base/index.js';
 import { damaged } from '../codec/index.js';
 import { nonceBytes, proofBytes } from './tcp-proof.js';
 
-/** The reasons for a refusal. On the wire, a reason is its index, so the order must not change. */
+/** Why a node may refuse a peer's connection. On the wire, a reason is its index, so the order must not change. */
 const refusalReasons = [
   'version',
   'cluster',

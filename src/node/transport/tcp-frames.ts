@@ -9,8 +9,8 @@ import { type ByteString, commandBytesMax, crc32c, LetoError } from '../../core/
 const headerBytes = 8;
 
 /**
- * The largest payload: room for two messages, one of which carries the largest possible entry. That entry has up to 2
- * MiB of argument length prefixes on top of `commandBytesMax`.
+ * The largest payload of a frame. It fits two Raft messages, one of which carries the largest possible entry: a command
+ * of `commandBytesMax`, plus up to 2 MiB for the length prefixes of its arguments.
  */
 export const frameBytesMax = commandBytesMax + 4 * 1024 * 1024;
 
@@ -24,7 +24,6 @@ export function encodeFrame(payload: ByteString | Uint8Array): Buffer {
   return frame;
 }
 
-/** Assembles frames from the chunks that a socket receives. */
 export class FrameDecoder {
   #chunks: Buffer[] = [];
   #bytes = 0;

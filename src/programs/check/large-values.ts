@@ -5,7 +5,7 @@
 
 import { type ByteString, crc32cOfString } from '../../core/base/index.js';
 
-/** Values below this size are recorded in the history verbatim. */
+/** The operation history for the linearizability check stores values below this size in full, and others by name. */
 const largeBytesMin = 64 * 1024;
 const shownBytesMax = 40;
 const shortNamePattern = /^v\d+\*(\d+)$/;

@@ -54,7 +54,6 @@ export class NodeReader {
     return value.type === 'bulk' ? value.bytes : null;
   }
 
-  /** Resolves with the number of keys. */
   async size(): Promise<number> {
     return numberOf(await this.#ask(['DBSIZE']));
   }

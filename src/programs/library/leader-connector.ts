@@ -14,7 +14,7 @@ import {
 } from '../../core/control/index.js';
 import type { LocalCluster } from '../../engines/cluster/index.js';
 
-/** The longest pause of a client between two attempts to connect. */
+/** The maximum delay between an ioredis client's attempts to connect to the leader. */
 export const retryMs = 50;
 
 /** The error message by which ioredis, and libraries built on it, recognize a closed client. */

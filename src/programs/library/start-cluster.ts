@@ -9,7 +9,7 @@ import { checkOptions, type StartOptions } from './options.js';
 
 /** The minimum time that `startCluster` waits for the cluster to be ready. Slow elections extend it. */
 const readyMsMax = 30_000;
-/** `startCluster` waits at least this many election timeouts, which matters if they are long or `speed` is low. */
+/** The startup timeout is at least this many election timeouts, so that a slowed cluster has time to elect a leader. */
 const electionsMax = 5;
 
 /**

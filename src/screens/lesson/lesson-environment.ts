@@ -5,11 +5,10 @@ import type { LessonSettings } from './lesson.js';
 import type { LessonEvent } from './lesson-events.js';
 import type { NodeContents } from './lesson-scene.js';
 
-/** The cluster that a lesson runs on. */
 export interface LessonCluster extends Pick<ClusterHandle, 'view' | 'dispatch'> {
   /** Reads a node's log entries and key values. Resolves with null when the node does not answer. */
   readContents(node: NodeId): Promise<NodeContents | null>;
-  /** Sends commands on one connection. `isDeferred` extends the reply timeout to cover a student's whole step. */
+  /** Sends commands on one connection. `isDeferred` extends the timeout, for replies due in a later lesson step. */
   sendCommands(
     node: NodeId,
     commands: readonly (readonly string[])[],
@@ -21,8 +20,8 @@ export interface LessonCluster extends Pick<ClusterHandle, 'view' | 'dispatch'> 
    */
   passTime(ms: number): Promise<void>;
   /**
-   * Resolves when the cluster view or a node's contents may have changed. The wait is short if `isExpected`, and longer
-   * otherwise, such as while the student reads.
+   * Resolves when the cluster's state, or a node's log or keys, may have changed. Pass `isExpected` if a change is
+   * imminent, to be woken sooner than when the cluster is idle, such as while the student reads.
    */
   untilChange(isExpected: boolean): Promise<void>;
   /** Replaces the cluster with a fresh one, and resolves when the new cluster is ready. */

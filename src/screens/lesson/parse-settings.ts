@@ -4,7 +4,7 @@ import { badOption } from '../../core/base/index.js';
 import { checkDashes, nodesMax } from '../../core/control/index.js';
 import type { LessonSettings } from './lesson.js';
 
-/** The flags allowed in a `cluster` item, and their settings. `default` resets all the other flags. */
+/** The flags allowed in the `cluster` line of a lesson file, and what each sets. `default` resets all of them. */
 const clusterFlags: Readonly<Record<string, LessonSettings>> = {
   default: {
     engine: 'raft',

@@ -1,6 +1,5 @@
 /** Represents a value that changes over time as a list of intervals. */
 
-/** A value and how long it lasted, in milliseconds. */
 export interface Interval<T> {
   readonly fromMs: number;
   readonly toMs: number;

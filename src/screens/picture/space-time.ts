@@ -22,7 +22,7 @@ import {
   textWidth,
 } from './svg-part.js';
 
-/** The least distance between two events, and between two labels. */
+/** The minimum horizontal distance in the diagram between two events, and between two labels, in pixels. */
 const columnWidth = 40;
 const labelGap = 10;
 /** The distance between two nodes' lines. It fits a row of message names above a row of event labels. */
@@ -38,7 +38,7 @@ interface Point {
 
 interface Lane {
   readonly y: number;
-  /** Where the current segment of the node's line starts. `standing` is its role and term from there on. */
+  /** The x up to which this node's timeline is drawn. `standing` is the node's role and term from there on. */
   x: number;
   standing: Standing | null;
 }
@@ -82,7 +82,7 @@ class Diagram {
   readonly #places = new Map<ClusterEvent, Point>();
   /** The x at which the last label in each row ends, keyed by the row's y. */
   readonly #rowEnds = new Map<number, number>();
-  /** The arrow origins that already have a message label, so that a broadcast is labelled once. */
+  /** The points from which a labelled message arrow already starts, so that a broadcast is labelled only once. */
   readonly #named = new Set<Point>();
   #x = 0;
   #time = '';
@@ -94,7 +94,7 @@ class Diagram {
     this.#bottom = yOf(ids.length - 1) + 10;
   }
 
-  /** Processes the next event. `run` is the group of events to draw at its position, if any. */
+  /** Tracks the role change that an event causes. Also draws `run`, if given: related events that share one marker. */
   take(event: ClusterEvent, run: EventRun | undefined): void {
     const lane = this.#lanes.get(event.node ?? '');
     this.#standings.take(event);
@@ -147,7 +147,7 @@ class Diagram {
     this.#lines.push({ ...line, title: titleOf(run) });
   }
 
-  /** Starts a column far enough right for its label to fit, and adds a timestamp if there is room. */
+  /** Advances x to the next event's position and draws its label there, with a timestamp if there is room. */
   #addColumn(event: ClusterEvent, y: number, text: string, look: Pick<SvgPart, 'kind' | 'term'>) {
     // Put the label to the right of the event's position, because message arrows arrive from the left.
     this.#x = Math.ceil(Math.max(this.#x + columnWidth, this.#rowEnds.get(y) ?? 0));
@@ -182,7 +182,7 @@ class Diagram {
     const start = (sentAt && this.#places.get(sentAt)) ?? { x: to.x - 0.7 * columnWidth, y };
     this.#arrows.push({ ...arrowPart(isRefused ? 'refusal' : 'message', start, to), term });
     if (this.#named.has(start)) return;
-    // Prefer a label left of the arrow, away from the sender's other arrows.
+    // Try the message's name left of its arrow first, where it is clear of the sender's other arrows.
     const rowY = (to.y > y ? y : y - laneHeight) + 15;
     const crossX = start.x + ((to.x - start.x) * (rowY - 4 - y)) / (to.y - y);
     const look = { kind: 'message-name', term };

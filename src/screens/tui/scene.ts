@@ -22,7 +22,7 @@ export interface Scene {
   readonly isGuided?: boolean;
   /** The panel that the current lesson step is about. Null or absent means the log panel. */
   readonly look?: GuideLook | null;
-  /** Hides the lesson's own setup commands: answered client requests with a sequence number up to this one. */
+  /** Answered client requests up to this sequence number are not shown, because they only set up the lesson. */
   readonly hiddenOrder?: number | undefined;
 }
 
@@ -57,7 +57,7 @@ export interface UiState {
   readonly quitMode: QuitMode;
   /** The node that the user selected. While it is null, the first node counts as selected. */
   readonly selected: NodeId | null;
-  /** The panel that keys such as `j` act on. */
+  /** The panel that has the keyboard focus, and so receives scrolling and selection keys. */
   readonly focus: PanelName;
   /** The bottom panel on a small terminal: the most recently focused one, other than the nodes and log panels. */
   readonly lower: PanelName;
@@ -70,13 +70,13 @@ export interface UiState {
   readonly helpTop: number;
   /** The message in the status line, which reports the result of the user's last action. */
   readonly note: StatusNote | null;
-  /** The open question or text input. Null when there is none. */
+  /** The open menu, confirmation dialog or text input. Null when there is none. */
   readonly prompt: Prompt | null;
-  /** The selected pending message (by number) or timer (by node id) while time is stopped. Null means the first. */
+  /** While time is stopped, the message number or timer's node id that the user selected. Null selects the first. */
   readonly heldEvent: string | null;
   /** The event filter: words that an event must contain, in any order. Empty shows all events. */
   readonly filter: string;
-  /** The prefix of the keys that the inspector shows. */
+  /** The inspector panel lists only those keys of the selected node that begin with this prefix. */
   readonly prefix: string;
   /** How many lines each panel is scrolled back. Absent or 0 keeps the newest line in view. */
   readonly scroll: Readonly<Partial<Record<PanelName, number>>>;
@@ -84,7 +84,7 @@ export interface UiState {
   readonly entry: number | null;
   /** A cache of the commands of entries shown in the log panel, keyed by `<index> <term>`. */
   readonly commands: ReadonlyMap<string, string>;
-  /** The history panel for the entry under the log cursor. Null while that panel is closed. */
+  /** The state of the panel that shows what happened to the selected log entry. Null while it is closed. */
   readonly entryHistory: EntryHistoryState | null;
   /** The most recent Redis commands that the user sent, with their replies, oldest first. */
   readonly transcript: readonly ClientExchange[];
@@ -93,7 +93,7 @@ export interface UiState {
   /** The selected node's keys and log output, for the inspector panel. Null until the node has answered. */
   readonly inspection: Inspection | null;
   readonly backgroundWrites: BackgroundWrites;
-  /** The speed to resume with after time was stopped. */
+  /** The speed of the cluster's clock before the user stopped it, which is restored on resume. */
   readonly speedBefore: number;
 }
 
@@ -165,7 +165,7 @@ export interface Inspection {
   readonly prefix: string;
 }
 
-/** The state and results of the background writes. */
+/** Whether the UI is sending a steady stream of demo writes, and how many have succeeded and failed. */
 export interface BackgroundWrites {
   readonly isOn: boolean;
   readonly acknowledged: number;

@@ -85,7 +85,6 @@ export class WebServer {
     return new WebServer(http, sockets, { presenter, viewer: invitation.addresses[0] ?? '' });
   }
 
-  /** Closes the port and all connections. */
   async close(): Promise<void> {
     const closed = once(this.#http, 'close');
     this.#http.close();

@@ -5,7 +5,7 @@ import { createHash, randomBytes, timingSafeEqual } from 'node:crypto';
 const tokenBytes = 16;
 
 export class WebTokens {
-  /** Grants everything that the terminal UI can do. */
+  /** The access token that grants full control of the cluster, as in the terminal UI. */
   readonly presenter = newToken();
   readonly viewer = newToken();
 

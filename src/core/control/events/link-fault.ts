@@ -23,7 +23,7 @@ export interface FaultyLink extends LinkFault {
   readonly to: NodeId;
 }
 
-/** A link with its new fault. Unless `oneWay`, the reverse link has the same fault. */
+/** A change to the fault injected on a link between two nodes. Unless `oneWay`, it applies in both directions. */
 export interface LinkChange extends FaultyLink {
   readonly oneWay: boolean;
 }

@@ -31,7 +31,7 @@ export interface KeyBinding<Action extends string = string> {
   readonly action: Action;
   /** The capability that the cluster must have. Without it, the key is hidden and refused. */
   readonly needs?: Capability;
-  /** The key's section in the help. Only the main (`cluster`) key map is large enough to need sections. */
+  /** The help section that lists this shortcut. Absent in modes with few shortcuts, such as a lesson or a replay. */
   readonly topic?: KeyTopic;
   /** Restricts the key to the terminal or the web page. Absent if it works in both. */
   readonly only?: KeyScreen;
@@ -95,7 +95,7 @@ const keyTable = {
     { keys: ['Ctrl-Z'], action: 'suspend', topic: 'screen', only: 'terminal', help: 'back to the shell; fg', detail: 'suspend the program and return to the shell; fg resumes it (not on Windows)' },
     { keys: ['q', 'Ctrl-C'], action: 'quit', topic: 'screen', only: 'terminal', help: 'quit', hint: 'q quit' },
   ],
-  /** While a recording is played. */
+  /** The shortcuts that are active while a recording is played back. */
   replay: [
     { keys: ['space'], action: 'playOrPause', help: 'pause or resume', hint: 'space pause' },
     { keys: ['n'], action: 'nextEvent', help: 'go to the next event', hint: 'n next event' },
@@ -108,13 +108,13 @@ const keyTable = {
     { keys: ['g', 'Home'], action: 'toStart', help: 'go to the start' },
     { keys: ['G', 'End'], action: 'toEnd', help: 'go to the end' },
   ],
-  /** Keys for a selected held event while time is stopped. Each action is the type of the intent it sends. */
+  /** Shortcuts for the selected pending message or timer while time is stopped. Each action is an `Intent` type. */
   held: [
     { keys: ['Enter'], action: 'run', needs: 'run', help: 'run the chosen event', hint: 'Enter run this', detail: 'deliver the chosen message, or let the chosen timer expire' },
     { keys: ['Backspace'], action: 'lose', needs: 'lose', help: 'lose the chosen message', hint: 'Backspace lose' },
     { keys: ['b'], action: 'delay', needs: 'delay', help: 'put it behind the others', hint: 'b behind', detail: 'put the chosen message behind the others' },
   ],
-  /** During a lesson. */
+  /** The shortcuts that are active during a lesson. */
   lesson: [
     { keys: ['Enter'], action: 'go', help: 'do the step, or continue', detail: 'have the step done for you, or continue with the next one' },
     { keys: ['N'], action: 'go', only: 'terminal', help: 'the same, in any panel', detail: 'the same as Enter, also while the log has the focus' },
@@ -135,7 +135,7 @@ export type KeyMode = keyof typeof keyTable;
 
 export type KeyAction<Mode extends KeyMode = 'cluster'> = (typeof keyTable)[Mode][number]['action'];
 
-/** Returns the bindings of a mode, optionally only those for one screen and those that the cluster supports. */
+/** Returns a UI mode's shortcuts, optionally filtered by `screen` (terminal or web) and by the cluster's features. */
 export function keyBindings<Mode extends KeyMode>(
   mode: Mode,
   screen?: KeyScreen,
@@ -173,7 +173,7 @@ const tableNames: ReadonlyMap<string, string> = new Map([
   ['ArrowRight', '→'],
 ]);
 
-/** Returns the action of a key, or null when it has none in that mode on that screen. */
+/** Returns the action bound to a key press in a UI mode, on `screen` (terminal or web). Null if there is none. */
 export function actionOf<Mode extends KeyMode>(
   key: string,
   mode: Mode,
@@ -206,7 +206,7 @@ export function keyTip<Mode extends KeyMode>(action: KeyAction<Mode>, mode: Mode
   return `${detail} (${keys[0]})`;
 }
 
-/** The headings of the topics, in the order of the page's help and of the manual. */
+/** The section headings of the shortcut list, in the order in which the web UI and the manual show them. */
 export const keyTopicTitles: Readonly<Record<KeyTopic, string>> = {
   selection: 'Selection',
   nodes: 'Nodes',

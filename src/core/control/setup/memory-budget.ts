@@ -5,9 +5,9 @@
 
 const mebibyte = 1024 * 1024;
 
-/** The minimum share for client buffers, so that a few maximum-size values can arrive concurrently. */
+/** The minimum memory budget for client buffers, so that a few maximum-size values can arrive concurrently. */
 const clientBytesMin = 256 * mebibyte;
-/** The minimum share for the log. It leaves room for maximum-size values still in flight when the limit is hit. */
+/** The log's minimum memory budget. It has room for maximum-size values that are in flight when memory fills up. */
 const logBytesMin = 512 * mebibyte;
 
 interface MemoryBudget {
@@ -20,10 +20,11 @@ interface MemoryBudget {
   readonly totalBytes: number;
 }
 
-/** Computes the shares from `maxMemoryBytes`, the limit on keys and values. */
+/** Computes a node's memory limits for its log and client buffers from `maxMemoryBytes`, the limit on stored data. */
 export function memoryBudget(maxMemoryBytes: number): MemoryBudget {
   const valueBytes = maxMemoryBytes;
-  // Doubled because a snapshot starts when the log is as large as the values, and writes continue meanwhile.
+  // The log gets twice the data limit: a snapshot starts only when the log is as large as the data, and the log keeps
+  // growing while the snapshot is written.
   const logBytes = Math.max(logBytesMin, 2 * maxMemoryBytes);
   const clientBytes = Math.max(clientBytesMin, maxMemoryBytes);
   return { valueBytes, logBytes, clientBytes, totalBytes: valueBytes + logBytes + clientBytes };

@@ -255,7 +255,6 @@ function toRaftPort(
   );
 }
 
-/** Returns true when `text` may be the name of a cluster. */
 export function isValidName(text: string): boolean {
   return /^[A-Za-z0-9_-]{1,64}$/.test(text);
 }
@@ -270,7 +269,7 @@ export function checkName(name: string): void {
 export const usualMasterName = 'mymaster';
 
 /**
- * Accepts the same characters as Sentinel. A space would break Sentinel's space-separated events.
+ * Validates a master name by Sentinel's rules. A space would break Sentinel's events, which are space-separated.
  * @throws {LetoError} LETO_BAD_OPTION
  */
 export function checkMasterName(name: string): string {

@@ -8,7 +8,7 @@
 import { newSharedMemory, type SharedMemory } from '../../base/index.js';
 import { SharedNumbers } from './shared-numbers.js';
 
-/** The memory of a clock. It can be posted to other threads. */
+/** The shared memory that holds a ClusterClock's state. Post it to another thread to read the same clock there. */
 export type ClockMemory = SharedMemory;
 
 /** The number of fields in `ClockState`. */
@@ -24,7 +24,7 @@ interface ClockState {
   readonly changes: number;
 }
 
-/** Counts virtual milliseconds from 0; `speed` is the number of them in a real millisecond. */
+/** A virtual clock that starts at 0 ms and runs at `speed` times real time, so that a cluster can be slowed down. */
 export class ClusterClock {
   readonly memory: ClockMemory;
   readonly #shared: SharedNumbers;
@@ -88,7 +88,7 @@ export class ClusterClock {
     this.#change((state) => ({ ...state, virtualMs: Math.max(ms, state.virtualMs) }));
   }
 
-  /** Increments `changeCount` without changing the clock, for a pause or a forced timer. */
+  /** Records a node pause or a forced election timeout, so that nodes drop their read leases. Time is unaffected. */
   countChange(): void {
     Atomics.add(this.#disturbances, 0, 1);
   }

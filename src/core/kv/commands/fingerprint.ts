@@ -27,7 +27,7 @@ export interface WatchedKey {
   readonly fingerprint: ByteString;
 }
 
-/** Precedes the database number at the end of a fingerprint. Both are omitted for database 0. */
+/** Separates a watched key's fingerprint from its database number, as in `...@3`. Database 0 has no such suffix. */
 const databaseMark = '@';
 
 /** Returns whether the value or the expiry time of any watched key has changed since WATCH. */

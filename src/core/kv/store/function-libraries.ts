@@ -2,7 +2,6 @@
 
 import type { ByteString } from '../../base/index.js';
 
-/** How many libraries there may be. */
 export const librariesMax = 1000;
 /** The maximum number of functions across all libraries. */
 export const functionsMax = 10_000;
@@ -78,7 +77,6 @@ export class FunctionLibraries {
       : null;
   }
 
-  /** Adds a library, or replaces the one of its name. */
   set(library: FunctionLibrary): void {
     this.delete(library.name);
     this.#libraries.set(library.name, library);

@@ -1,6 +1,6 @@
 /** The sizing and probing rules shared by the hash tables in key-table.ts and packed-keys.ts. */
 
-/** A table is rebuilt when this fraction of its slots is filled or marked as deleted. */
+/** A hash table is rebuilt when this fraction of its slots is filled or marked as deleted. */
 export const usedShareMax = 3 / 4;
 /** The maximum number of probes per lookup, because clients can craft keys that all have the same hash. */
 export const probesMax = 32;
@@ -15,7 +15,7 @@ export function slotCountFor(keyCount: number): number {
   return count;
 }
 
-/** Returns the first slot to probe. The hash is remixed, because keys in one shard share their high bits. */
+/** Returns the first slot to probe. The hash is remixed, as its high bits chose the table and are equal within it. */
 export function firstSlotOf(hash: number, mask: number): number {
   return Math.imul(hash, 0x9e3779b1) >>> Math.clz32(mask);
 }

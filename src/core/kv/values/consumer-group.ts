@@ -13,14 +13,14 @@ import { Sequence } from './sequence.js';
 export interface Pending {
   readonly id: bigint;
   readonly consumer: ByteString;
-  /** When the entry was last delivered, in ms on the replicated clock, and how often it has been delivered. */
+  /** When the entry was last delivered, in ms on the clock that Raft log entries carry, and its delivery count. */
   readonly deliveredMs: number;
   readonly deliveries: number;
 }
 
 interface Consumer {
   readonly name: ByteString;
-  /** When the consumer was last seen, in ms on the replicated clock. */
+  /** When the consumer was last seen, in ms on the clock that Raft log entries carry. */
   readonly seenMs: number;
   /** The IDs of the consumer's pending entries, in ascending order. */
   readonly ids: Sequence<bigint>;
@@ -126,7 +126,7 @@ export class ConsumerGroup {
 
   /** Marks an entry as pending for an existing consumer, taking it away from any previous owner. */
   deliver(given: Pending): void {
-    // Reuse the consumer's stored name, because memory accounting assumes no copy of it per pending entry.
+    // Share one name string among all of a consumer's pending entries, because the memory estimate counts it only once.
     const consumer = this.#consumers.get(given.consumer)?.name ?? given.consumer;
     const pending = { ...given, consumer };
     const position = this.#pending.countBefore((other) => other.id < pending.id);

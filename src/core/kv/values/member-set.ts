@@ -22,7 +22,7 @@ export class MemberSet extends Collection {
     this.#members = members;
   }
 
-  /** Bulk-builds a set from entries in hash order, as `entries()` yields them. */
+  /** Bulk-builds a set. `entries` must be sorted by the members' hashes, as `entries()` yields them. */
   static of(entries: readonly DictionaryEntry<null>[]): MemberSet {
     const areIntegers =
       entries.length <= orderedIntegersMax && entries.every(({ key }) => parseInt64(key) !== null);
@@ -88,12 +88,12 @@ export class MemberSet extends Collection {
     else for (const part of this.#members.parts()) yield part.map(({ key }) => key);
   }
 
-  /** Yields the entries in batches, in hash order, which is the same in all sets and is what `of` expects. */
+  /** Yields the members in batches, sorted by their hashes, so that all sets list common members in the same order. */
   entries(): Generator<readonly DictionaryEntry<null>[], undefined> {
     return this.#members.parts();
   }
 
-  /** Returns a fast lookup function for the entries of another set: see `Dictionary.finder`. */
+  /** Returns a function that quickly finds another set's members in this set. Pass them in `entries()` order. */
   finder() {
     return this.#members.finder();
   }

@@ -65,7 +65,6 @@ export class SortedSet extends Collection {
     return this.#byMember.get(member)?.value;
   }
 
-  /** Adds a member, or changes its score. */
   set(member: ByteString, score: number): void {
     const before = this.#byMember.get(member);
     if (before) this.#byScore.remove(this.#positionOf(before));
@@ -132,12 +131,12 @@ export class SortedSet extends Collection {
     return this.#byScore.parts();
   }
 
-  /** Yields the members in batches, in hash order, which is the same in all sets regardless of scores. */
+  /** Yields the members in batches, sorted by their hashes, so that all sets list common members in the same order. */
   entries(): Generator<readonly Scored[], undefined> {
     return this.#byMember.parts();
   }
 
-  /** Returns a fast lookup function for the entries of another set: see `Dictionary.finder`. */
+  /** Returns a function that quickly finds another set's members in this set. Pass them in `entries()` order. */
   finder() {
     return this.#byMember.finder();
   }

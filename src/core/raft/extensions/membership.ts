@@ -66,8 +66,8 @@ export function proposeChange(state: RaftState, change: MembershipChange): Propo
 }
 
 /**
- * Resets the progress of joining servers, even former members, whose disks may have been wiped. A new heartbeat round
- * separates their replies from delayed replies of an earlier incarnation.
+ * Resets the leader's replication progress for joining servers, even former members, whose disks may have been wiped.
+ * Also starts a new heartbeat round, whose number tells their new replies from delayed ones sent before they rejoined.
  */
 function beginProgress(
   state: RaftState,
@@ -105,8 +105,8 @@ export function proposeAddresses(state: RaftState, moved: AddressesById): Propos
 function refusalOfAll(state: RaftState, leadership: Leadership): MembershipRefusal | null {
   const { log, commitIndex } = state;
   if (leadership.transfer) return 'notReady';
-  // Require a committed no-op. Otherwise two leaders could each use a different new configuration, with disjoint
-  // majorities (the erratum to 4.1, raft-dev 2015).
+  // Wait until this term's no-op is committed. Otherwise two leaders could each use a different new configuration, with
+  // disjoint majorities (the erratum to 4.1, raft-dev 2015).
   const isReady = commitIndex >= leadership.noopIndex && commitIndex >= log.configurationIndex;
   // A leader that was just removed from the cluster may not change the membership: it is about to step down.
   return isReady && isVoter(state.configuration, state.id) ? null : 'notReady';

@@ -9,7 +9,7 @@ import type { RaftState } from '../state.js';
 import { beforeLog, type LogIndex, minIndex } from '../types.js';
 import { isInstalling } from './snapshot.js';
 
-/** Eviction copies the remaining entries, so it waits until it can remove about this fraction of their size. */
+/** Evicting log entries copies those that stay, so it is put off until it frees about this fraction of their size. */
 const evictedShareMin = 1 / 4;
 
 /**

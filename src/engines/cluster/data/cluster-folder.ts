@@ -155,7 +155,7 @@ export class ClusterFolder {
 
 interface OpenOptions {
   /**
-   * Delays writing a new cluster's record until `markComplete`. Without a record the folder does not count as a
+   * Delays writing a new cluster's cluster.json until `markComplete`. Without that file the folder does not count as a
    * cluster, so it cannot be started while only some nodes have data.
    */
   readonly isRecordedLast?: boolean;
@@ -198,7 +198,8 @@ export async function openClusterFolder(
 
 /** @throws {LetoError} LETO_DATA_LOCKED */
 async function claimCluster(path: string): Promise<Lock> {
-  // Read cluster.json before trying the lock, because the lock's holder may finish starting in the meantime.
+  // If the lock is taken, the error says whether its holder was still starting. Read that from cluster.json first,
+  // because the holder may finish starting while we try the lock.
   const isComplete = (await readFields(path))?.isComplete;
   const claim = await claimFolder(path);
   if (claim) return claim;
@@ -259,7 +260,7 @@ function unwritableError(path: string, error: unknown): LetoError {
   return new LetoError('LETO_DATA_UNWRITABLE', message);
 }
 
-/** Runs `task` while no node can start in `folders`, as `whileUnused` in src/node/storage does. */
+/** Runs `task` while the given node data folders are locked, so that no node can start in them. */
 type NodeGuard = (folders: readonly string[], task: () => Promise<void>) => Promise<void>;
 
 /**

@@ -220,7 +220,7 @@ class SentinelEngine implements ClusterEngine {
 }
 
 const programs = ['redis-server', 'valkey-server'];
-/** Before Redis 7, Sentinel's internal periods cannot be shortened, and a failover takes half a minute. */
+/** The oldest supported Redis. Before 7, Sentinel's timers cannot be shortened, and a failover takes half a minute. */
 const majorVersionMin = 7;
 const versionMsMax = 10_000;
 

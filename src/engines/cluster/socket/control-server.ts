@@ -30,7 +30,6 @@ import {
   writeHomeRecord,
 } from './home.js';
 
-/** The limit on concurrent control connections to one cluster. */
 const connectionsMax = 64;
 
 /**
@@ -43,7 +42,7 @@ export class ControlServer {
   readonly #sockets = new Set<Socket>();
   readonly #cluster: Promise<HostedCluster>;
   readonly #onDown: () => void;
-  /** Where the stopped cluster of this name keeps its data. Null when there is none. */
+  /** The data folder of an earlier, now stopped cluster that had the same name. Null if there is none. */
   #stoppedDataDir: string | null = null;
   #resolveCluster: (cluster: HostedCluster) => void = () => {};
   #stopListening: () => void = () => {};
@@ -80,7 +79,7 @@ export class ControlServer {
     return server;
   }
 
-  /** Sets the listener for the commands and replies that `leto-cluster send` reports. */
+  /** Sets a listener for the commands and replies of `leto-cluster send`, so a lesson sees what the student ran. */
   onSent(listener: (line: SentLine) => void): void {
     this.#onSent = listener;
   }
@@ -113,7 +112,7 @@ export class ControlServer {
     else await writeHomeRecord(this.#name, { pid: process.pid, dataDir, isTemporary: false });
   }
 
-  /** Resolves to false when the path exists: its cluster is running, or was killed. */
+  /** Binds the control socket. Returns false if the path is taken by a running cluster, or left by a killed one. */
   async #listen(path: string): Promise<boolean> {
     try {
       const stop = await listenLocally(this.#server, path, (socket) => this.#accept(socket));

@@ -91,7 +91,7 @@ interface HomeRecord {
   readonly pid: number;
   readonly dataDir: string;
   readonly isTemporary: boolean;
-  /** Set while a temporary cluster reuses the name of a stopped one: the stopped cluster's data folder. */
+  /** If this temporary cluster took the name of a stopped cluster, the folder where that one's data remains. */
   readonly stoppedDataDir?: string | null;
 }
 
@@ -190,7 +190,8 @@ export async function forgetCluster(name: string): Promise<void> {
   try {
     await deleteFolder(clusterHome(name));
   } catch (error) {
-    // Succeed if home.json is gone: Windows cannot delete a background cluster's log file while its process runs.
+    // It is enough that home.json, which registers the cluster, is gone. The rest may remain, because Windows cannot
+    // delete a background cluster's log file while its process runs.
     if (isNoFolder(error) || (await readHomeRecord(name)) === null) return;
     throw unusableError(clusterHome(name), 'delete', error);
   }

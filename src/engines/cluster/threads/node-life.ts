@@ -51,7 +51,7 @@ const questionsMax = 64;
 
 /** How a node's incarnation ended: on purpose, or with an error. */
 export type Death =
-  /** `order` is the cluster-wide sequence number of the kill event, reserved just before the thread ended. */
+  /** `order` sorts the kill among all the cluster's events. It is assigned just before the thread ends. */
   | { readonly type: 'killed'; readonly order: number }
   | { readonly type: 'stopped' }
   | { readonly type: 'crashed'; readonly error: ErrorData };
@@ -109,7 +109,7 @@ export class NodeLife {
     if (letProcessEnd) port1.unref();
     let isTaken = false;
     const task = {
-      // Handing the task to a thread clones it, which calls this getter and so tells us that it was taken.
+      // Detects that a worker took the task: Piscina clones the task at that moment, which calls this getter.
       get settings() {
         isTaken = true;
         return settings;
@@ -133,7 +133,8 @@ export class NodeLife {
       this.#abort.abort();
     };
     pool.on('error', failToBegin);
-    // Start in a microtask, after the channels to other starting nodes are sent, so the first election reaches them.
+    // Defer the start to a microtask. By then the MessagePorts to other starting nodes have been posted to this node,
+    // so its first vote requests can reach them.
     const run = () => pool.run(task, { ...options, transferList: [control, disk] });
     this.death = this.#untilDead(Promise.resolve().then(run));
     void this.death.then(() => pool.off('error', failToBegin));
@@ -283,7 +284,7 @@ export class NodeLife {
     this.#resolveThread(thread);
   }
 
-  /** Drains the control port. The pool reports a task's end on another channel, which can overtake these messages. */
+  /** Handles the thread's unread messages. Piscina may report that the node ended before they are delivered. */
   #handleUnread(): void {
     const next = () => receiveMessageOnPort(this.#control);
     for (let unread = next(); unread; unread = next()) this.#handle(unread.message);

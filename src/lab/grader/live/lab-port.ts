@@ -11,12 +11,15 @@ import { liveLimits } from './live-limits.js';
 
 export const labHost = '127.0.0.1';
 
-/** The RESP decoder's limits. Well above the lab's own, so most oversized commands parse and get a specific error. */
+/** RESP parsing limits. They exceed what a lab node accepts, so most oversized commands get a specific error. */
 const decodedLimits = { argumentCountMax: 32, argumentBytesMax: 64 * 1024 };
 
 const tooLarge = `ERR Protocol error: the command is too large; a node of the lab has only GET and SET, of at most ${liveLimits.textBytesMax} bytes`;
 
-/** Builds the reply to a RESP error. The decoder blames our low size limits on missing AUTH, so that is reworded. */
+/**
+ * Builds the reply to a RESP parse error. The decoder assumes that low size limits mean a client has not sent AUTH, and
+ * says "unauthenticated". Here they apply to every client, so that error is reworded as "too large".
+ */
 function protocolError(error: string): Reply {
   return errorReply(error.includes('unauthenticated') ? tooLarge : error);
 }
@@ -41,7 +44,7 @@ export class LabPort {
     const server = createServer({ allowHalfOpen: true, noDelay: true }, (socket) =>
       this.#accept(socket),
     );
-    // Accept twice the limit, so that excess clients get an error reply instead of being dropped.
+    // Accept twice as many sockets as we serve, so that excess clients get an error reply instead of being dropped.
     server.maxConnections = 2 * liveLimits.connectionsMax;
     this.#port = await listen(server, { host: labHost, port: this.#port, flag: '--port' });
     this.#server = server;

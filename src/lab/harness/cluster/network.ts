@@ -23,7 +23,10 @@ export function messageNamed(
   return fitting(messages, name).at(name.position) ?? null;
 }
 
-/** Identifies a message in a trace. The newest gets position -1, which stays valid if earlier steps are removed. */
+/**
+ * Identifies a pending message for replay: by sender, receiver, type, and position among the messages that match these.
+ * The newest gets position -1, which stays valid if earlier steps are removed from the scenario.
+ */
 export function nameOfMessage(
   messages: readonly WaitingMessage[],
   waiting: WaitingMessage,

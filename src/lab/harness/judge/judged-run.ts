@@ -15,7 +15,7 @@ import { type HarmSeen, SafetyJudge } from './safety-judge.js';
  */
 const calmMs = 5000;
 const calmTimeoutsMax = 16;
-/** Ends a fault-free period in which the nodes exchange messages forever. */
+/** The step limit of a liveness check, so that it ends even if the nodes exchange messages forever. */
 const calmStepsMax = 5000;
 
 export class JudgedRun {
@@ -38,7 +38,10 @@ export class JudgedRun {
     return this.#records;
   }
 
-  /** The violations so far, in order. Per guarantee: the first, and the first that loses an acknowledged write. */
+  /**
+   * The violations of Raft's guarantees so far, in order. For each guarantee, only its first violation is kept, and the
+   * first one that loses an acknowledged write.
+   */
   get harms(): readonly Harm[] {
     return this.#harms;
   }

@@ -79,7 +79,7 @@ const leaderIsCutOff: PlainRun = function* (explorer) {
   yield* explorer.calm();
 };
 
-/** Elects the node and commits a write, neither of which n1 hears of. */
+/** Elects node `id` and commits a write to `key`, without delivering any message to n1. */
 function* leadWithoutN1(explorer: Explorer, id: string, key: string): LabTask<void> {
   const others = explorer.peersOf(id).filter((peer) => peer !== 'n1');
   yield* explorer.elect(id, others);
@@ -97,7 +97,7 @@ const requestIsOvertaken: PlainRun = function* (explorer) {
   yield* attackOnWeakSpot(explorer) ?? [];
 };
 
-/** Tests log truncation: old leader n1's stale log is longer than new leader n2's, whose last entry n3 never gets. */
+/** Tests that old leader n1 truncates a stale log longer than new leader n2's. n3 never gets n2's last entry. */
 const lostEntriesOutlast: PlainRun = function* (explorer) {
   yield* explorer.elect('n1', explorer.peersOf('n1'));
   for (const key of ['x', 'x', 'x', 'x']) yield* explorer.write('n1', key);
@@ -108,7 +108,7 @@ const lostEntriesOutlast: PlainRun = function* (explorer) {
   yield* attackOnWeakSpot(explorer) ?? [];
 };
 
-/** Tests the repair of old leader n1's stale log. Two more leaders are elected, so that n1 rejects an AppendEntries. */
+/** Tests that a leader backs up nextIndex to repair the stale log of n1, which was the leader two elections ago. */
 function repairOfOldLeader(entriesMax: number): PlainRun {
   return function* (explorer) {
     yield* writeWithoutN3(explorer);
@@ -129,7 +129,7 @@ const writesInABatch: PlainRun = function* (explorer) {
   yield* readAtEach(explorer, ['n1', 'n2', 'n3']);
 };
 
-/** Tests that no GET sees a write that never commits: neither while n1 holds it, nor once n1 is leader again. */
+/** Tests that GET never sees a write that leader n1 logs but never commits, even after n1 is elected again. */
 function writeIsLost(restarts: boolean): PlainRun {
   return function* (explorer) {
     yield* writeWithoutN3(explorer);

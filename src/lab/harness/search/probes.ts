@@ -1,6 +1,6 @@
 /**
- * Step sequences that expose hidden bugs. Some only show when entries arrive in pieces, and a node's state machine is
- * only visible through reads at that node.
+ * Test steps that expose hidden bugs in a student's node. They split up AppendEntries, because some bugs show only
+ * then, and read at every node, because a node's state machine cannot be inspected in any other way.
  */
 
 import type { LabTask } from '../cluster/protocol.js';
@@ -8,14 +8,14 @@ import type { WaitingMessage } from '../cluster/state.js';
 import { labLeaderOf } from '../judge/calm-goal.js';
 import type { Explorer } from './explorer.js';
 
-/** While repairing a follower's log: the most AppendEntries to deliver, and the most redeliveries of one rejection. */
+/** Bounds the loops that repair a follower's log: AppendEntries delivered, and redeliveries of one rejection. */
 const repairRoundsMax = 12;
 
 function prevLogIndexOf(request: WaitingMessage | undefined): number {
   return request?.body.type === 'AppendEntries' ? request.body.prevLogIndex : 0;
 }
 
-/** Returns the AppendEntries that follows the given one, forcing a heartbeat if there is none yet. */
+/** Returns a newer AppendEntries between the same two nodes, forcing a heartbeat if there is none yet. */
 function* nextRequest(
   explorer: Explorer,
   { src, dest, number }: WaitingMessage,

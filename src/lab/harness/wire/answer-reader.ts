@@ -1,4 +1,4 @@
-/** Turns what a node writes to stdout, in pieces of any size, into its answer to one input. */
+/** Parses the stdout of a student's node, which responds to each input with JSON messages and then a Done line. */
 
 import { excessIn, shortened } from '../../../core/base/index.js';
 import type { LabAnswer, ProgramFault } from '../cluster/protocol.js';
@@ -10,7 +10,7 @@ const answerLinesMax = 2000;
 const lineShape = { depthMax: 16, itemsMax: 100_000, textLengthMax: answerLengthMax };
 const quoteLengthMax = 160;
 
-/** An answer or a fault, without what the node wrote to stderr. */
+/** A student's node's response to one input, or how it failed to give one. Excludes its stderr output. */
 export type WireResult = Omit<LabAnswer, 'stderr'> | Omit<ProgramFault, 'stderr'>;
 
 export class AnswerReader {
@@ -72,7 +72,7 @@ export class AnswerReader {
       const read = readEnvelope(value, this.#sender);
       if ('type' in read) return { messages: this.#messages, done: read };
       this.#messages.push(read);
-      // Client replies do not count as output lines: a node that reapplies a long log may send one per entry.
+      // Exempt client replies from the output line limit: a node that reapplies a long log may send one per entry.
       if (read.body.type === 'ClientReply') this.#lines -= 1;
       return null;
     } catch (error) {
@@ -89,7 +89,7 @@ export class AnswerReader {
   }
 }
 
-/** Returns the fault for output that follows the Done line, or null if the output is only white space. */
+/** Returns an error for output after the Done line, which must end a node's response. Null if it is white space. */
 export function lateOutput(nodeId: string, output: string): Omit<ProgramFault, 'stderr'> | null {
   const [line = ''] = output.trim().split('\n', 1);
   if (line === '') return null;

@@ -5,7 +5,7 @@
 
 import type { FromNode } from '../../../core/control/index.js';
 
-/** All changes within this interval are coalesced into one notification. */
+/** New pending messages and timer changes within this interval are reported to the cluster in one notification. */
 const intervalMs = 100;
 
 export class HeldNotice {
@@ -21,7 +21,7 @@ export class HeldNotice {
     this.#timer ??= setTimeout(() => this.#send(), intervalMs);
   }
 
-  /** Reports a change of the next timer's deadline. While time is stopped, call it after each batch of inputs. */
+  /** Notifies the cluster if this node's next timeout moved. While time is stopped, call after each batch of inputs. */
   nextTimerIsAt(ms: number): void {
     if (ms === this.#nextTimerAtMs) return;
     this.#nextTimerAtMs = ms;

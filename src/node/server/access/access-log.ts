@@ -29,7 +29,7 @@ interface LoggedRefusal extends Refused {
   count: number;
   latestMs: number;
   readonly id: number;
-  /** Wall-clock timestamps, unlike `latestMs`, which is monotonic. */
+  /** When this denial first and last occurred, in Unix time. `latestMs` is on the monotonic clock instead. */
   readonly createdAtMs: number;
   readonly updatedAtMs: number;
 }

@@ -15,7 +15,7 @@ interface StoredGoal {
   /** The log index of the client's last write. */
   readonly index: LogIndex;
   readonly followersMin: number;
-  /** WAITAOF's `numlocal`: 1 requires the leader's own disk, which a commit does not imply. Null for WAIT. */
+  /** WAITAOF's `numlocal`; null for WAIT. 1 also waits for the leader's own fsync, which may lag the commit. */
   readonly localMin: number | null;
 }
 
@@ -46,7 +46,7 @@ export class ReplicaWaits {
     return this.#waits.size;
   }
 
-  /** Returns the reply if enough nodes have stored the entry already, and otherwise null. */
+  /** Returns the WAIT or WAITAOF reply if enough nodes have already stored the client's last write, or else null. */
   replyIfReached(goal: StoredGoal): Reply | null {
     const matched = this.#matchedByNow();
     return isReached(goal, matched) ? replyOf(goal, matched) : null;

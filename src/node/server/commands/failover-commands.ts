@@ -33,7 +33,7 @@ function transferTo({ connection, node }: CommandContext, target: NodeId): null 
   return null;
 }
 
-/** SENTINEL queries accept any master name, but FAILOVER checks it, to avoid acting on the wrong cluster. */
+/** Runs SENTINEL FAILOVER. Unlike SENTINEL queries it checks the master name, to avoid acting on the wrong cluster. */
 export function sentinelFailover(
   context: CommandContext,
   [name = '']: readonly ByteString[],
@@ -49,7 +49,7 @@ export function sentinelFailover(
   return transferTo(context, best.id);
 }
 
-/** CLUSTER FAILOVER. With FORCE or TAKEOVER and no leader, it waits for an election and takes over from the winner. */
+/** Runs CLUSTER FAILOVER, which makes this node leader. If none leads, FORCE and TAKEOVER await an election first. */
 export function clusterFailover(
   context: CommandContext,
   [option]: readonly ByteString[],

@@ -94,7 +94,7 @@ export const nodeCommands: readonly ServerCommand[] = [
         run: sleep,
       },
     }),
-    // As in Redis, ACL rules treat DEBUG as one command.
+    // As in Redis, ACL rules treat DEBUG as a single command, not as a set of subcommands.
     isContainer: false,
   },
 ];

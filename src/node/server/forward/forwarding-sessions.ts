@@ -7,11 +7,14 @@ import { randomUUID } from 'node:crypto';
 import { forwardedSessionPrefix } from '../../../core/control/index.js';
 import type { SessionSerial } from '../../../core/kv/index.js';
 
-/** The most forwarded writes in flight per node. Nine nodes then use 9,000 of the cluster's 10,000 client sessions. */
+/**
+ * The most forwarded writes in flight per node. Each needs a client session, and a cluster keeps at most 10,000, which
+ * leaves 1,000 for clients in a cluster of nine nodes.
+ */
 const sessionsMax = 1000;
 
 export class ForwardingSessions {
-  /** Unique to each start of the node, because serials begin at 1 again after a restart. */
+  /** The prefix of session ids. It is new at each start, because the sessions' serial numbers restart at 1. */
   readonly #prefix = `${forwardedSessionPrefix}${randomUUID()}:`;
   /** The idle sessions, each with the serial of its last write. */
   readonly #free: SessionSerial[] = [];
@@ -33,7 +36,8 @@ export class ForwardingSessions {
   }
 
   /**
-   * Frees a pooled session once its write will not be resent; ignores any other. Pass the `mayWait` used to take it.
+   * Returns a session to the pool once its write will not be resent. Ignores a session that is not from this pool.
+   * `mayWait` marks a blocking command, and must be the value that was passed to `take`.
    */
   release(session: SessionSerial | null, mayWait = false): void {
     if (!session?.id.startsWith(this.#prefix)) return;

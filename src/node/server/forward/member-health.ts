@@ -13,7 +13,7 @@ import type { PeerMessage } from '../../transport/index.js';
 
 /** How often `check` must be called, in real time. */
 export const healthCheckIntervalMs = 100;
-/** How long past the election timeout a member may be silent and still count as up. Peers report every 500 ms. */
+/** How long past the election timeout a member may be silent and count as up. A healthy one sends every 500 ms. */
 const silenceGraceMs = 1500;
 
 /** The messages that show a leader that a peer is healthy. PreVote does not: its sender may not hear the leader. */
@@ -104,9 +104,10 @@ export class MemberHealth {
   }
 
   /**
-   * Adds the time since the last check to each peer's silence, capped at one interval, so that a local stall or a clock
-   * jump does not make peers look down. No silence accrues while virtual time is stopped.
-   * @param isLinkedToOlder True for a connected peer whose version sends no digests. Followers count it as up.
+   * Updates how long each peer has been silent. Each call adds at most `healthCheckIntervalMs`, so that a local stall
+   * or a clock jump does not make peers look down. Nothing is added while virtual time is stopped.
+   * @param isLinkedToOlder True for a connected peer on an older release, which sends nothing to other followers.
+   * Followers count it as up.
    */
   check(isLinkedToOlder: (peer: NodeId) => boolean): void {
     const { nowMs } = this.#clock;

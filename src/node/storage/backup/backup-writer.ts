@@ -52,7 +52,6 @@ export class BackupWriter {
     return new BackupWriter(path, temporaryPath, file, replaces);
   }
 
-  /** The size of the file so far, in bytes. */
   get bytes(): number {
     return this.#position;
   }
@@ -99,7 +98,7 @@ export class BackupWriter {
         (error: NodeJS.ErrnoException) => error,
       );
       if (refusal === null) return deleteFile(this.#temporaryPath);
-      // Otherwise fall back to a rename, because some file systems do not support hard links.
+      // Unless the link failed because the target exists, fall back to a rename: some file systems have no hard links.
       if (refusal.code === 'EEXIST' || existsSync(this.#path)) throw fileExists(this.#path);
     }
     await explain(this.#path, renamePath(this.#temporaryPath, this.#path));

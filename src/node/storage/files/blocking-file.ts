@@ -11,7 +11,6 @@ export class BlockingFile {
   readonly #flags: string;
   #descriptor: number | null = null;
 
-  /** `flags` are passed to `fs.openSync`. */
   constructor(path: string, flags: 'r' | 'r+') {
     this.path = path;
     this.#flags = flags;

@@ -38,7 +38,7 @@ export class FaultyDisk {
   /** Writes that were acknowledged but only buffered, in order, while faking fsync. Reads see them. */
   #unsynced: DiskChange[] = [];
   #unsyncedBytes = 0;
-  /** Called when a write waits for file descriptors. */
+  /** Called when a write has to wait because the process has run out of file descriptors. */
   onShortage: () => void = () => {};
 
   constructor(database: Database) {
@@ -126,7 +126,7 @@ export class FaultyDisk {
         continue;
       }
       const { file, position, bytes } = change;
-      // The first write to a segment opens the file, so it needs a descriptor. Retrying the write is idempotent.
+      // The first write opens the file, which fails if file descriptors have run out. Retrying the write is safe.
       await waitOutShortage(async () => file.write(bytes, position), this.onShortage);
       const next = changes[at + 1];
       if (next?.type === 'append' && next.file === file) continue;

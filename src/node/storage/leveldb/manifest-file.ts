@@ -12,7 +12,7 @@ export interface Manifest {
   readonly logNumber: number;
   /** The size in bytes of each LevelDB table file, by file number. */
   readonly tables: ReadonlyMap<number, number>;
-  /** The offset at which the last complete write ends. Anything after it was torn by a crash. */
+  /** The offset at which the MANIFEST's last complete record ends. Anything after it was torn by a crash. */
   readonly wholeBytes: number;
 }
 
@@ -50,7 +50,7 @@ function takeWrite(files: Files, write: ByteString): void {
       reader.bytes();
       continue;
     }
-    // Every other field starts with a varint. For table fields it is the level.
+    // All fields but the comparator start with a varint. For an added or deleted table, it is the LevelDB level.
     const number = reader.varint();
     switch (tag) {
       case tags.logNumber:

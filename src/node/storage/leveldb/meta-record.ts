@@ -109,7 +109,8 @@ export function openMeta(bytes: Uint8Array): ByteReader {
 }
 
 /**
- * Checks the format version in a store's metadata. Corruption is left to `decodeMeta`, as this copy may be obsolete.
+ * Checks the format version in a store's metadata. A bad checksum is ignored, because `bytes` may be an overwritten
+ * value that is still in LevelDB's files. `decodeMeta` verifies the current value.
  * @throws {LetoError} LETO_DATA_FOREIGN for a newer version
  */
 export function checkMetaVersion(location: string, bytes: Uint8Array): void {
@@ -118,7 +119,7 @@ export function checkMetaVersion(location: string, bytes: Uint8Array): void {
     throw dataOfNewerVersion(location, found, formatVersion);
 }
 
-/** True if the trailing checksum matches. All versions end with it, so damage is never taken for another version. */
+/** Verifies the metadata's checksum. It comes last in all format versions, so damage never passes for a new format. */
 function isWhole(bytes: Uint8Array): boolean {
   const end = bytes.length - checksumBytes;
   return end > 0 && new ByteReader(bytes.subarray(end)).uint32() === crc32c(bytes, 0, end);

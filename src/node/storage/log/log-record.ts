@@ -28,7 +28,7 @@ export const sealBytes: number = headerBytes;
 const alignment = 8;
 const uint32Range = 2 ** 32;
 
-/** The last log record's number and checksum. The next record increments the one and seeds its CRC with the other. */
+/** Identifies the last log record. The next record gets `number` + 1, and seeds its CRC with `checksum`. */
 export interface ChainEnd {
   /** The last record's number. Numbers are consecutive across segments and are never reused. */
   readonly number: number;
@@ -81,10 +81,9 @@ export function fitsSegment(position: number, length: number, segmentBytes: numb
   return alignRecord(position + length) + sealBytes <= segmentBytes;
 }
 
-/** Records up to this size are encoded into a reused buffer. The OS commits its pages only as they are used. */
+/** Log records up to this size are encoded into one reused buffer, whose untouched pages cost no physical memory. */
 const keptBytesMax = 4 * 1024 * 1024;
 
-/** Encodes the records of one store. */
 export class RecordEncoder {
   readonly #mark: number;
   readonly #writer = new ByteWriter();

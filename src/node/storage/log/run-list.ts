@@ -1,11 +1,9 @@
-/**
- * An in-memory index of where each run of log entries is on disk. It tracks truncation and compaction, and does no I/O.
- */
+/** An in-memory index of where each batch of log entries is on disk. Tracks truncation and compaction; does no I/O. */
 
 import { assert } from '../../../core/base/index.js';
 import { beforeLog, type LogIndex } from '../../../core/raft/index.js';
 
-/** A run of entries on disk. Its bytes may still contain entries after `lastIndex`, which have been superseded. */
+/** Where a batch of log entries is on disk. After a truncation, its bytes still hold entries past `lastIndex`. */
 export interface Run {
   readonly firstIndex: LogIndex;
   readonly lastIndex: LogIndex;

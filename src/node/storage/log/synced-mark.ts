@@ -19,7 +19,7 @@ import { exists } from '../files/exists.js';
 
 export const markName = 'synced.mark';
 
-/** Lower bounds on what has been synced to disk. */
+/** Lower bounds on how many log records and LevelDB batches have been synced to disk. */
 export interface Synced {
   readonly records: number;
   readonly batches: number;
@@ -30,7 +30,7 @@ export interface Synced {
 
 export const nothingSynced: Synced = { records: 0, batches: 0, firstFullSize: 1, lastSegment: 0 };
 
-/** File layout, little-endian: the store's magic number, the four `Synced` fields as doubles, and a CRC-32C. */
+/** The layout of synced.mark, little-endian: the store's magic number, the `Synced` fields as doubles, a CRC-32C. */
 const recordsAt = 4;
 const batchesAt = 12;
 const firstFullSizeAt = 20;
@@ -65,7 +65,6 @@ export class SyncedMark {
   #timer: NodeJS.Timeout | null = null;
   #syncing: Promise<void> | null = null;
 
-  /** Opens the file, or creates it. */
   constructor(location: string, storeMark: number) {
     this.#path = join(location, markName);
     this.#fd = openSync(this.#path, constants.O_RDWR | constants.O_CREAT, fileMode);

@@ -24,7 +24,6 @@ import { SegmentFile, segmentsName } from '../log/segment-file.js';
 import { inspectStore } from './inspect-store.js';
 import { verifyContent } from './verify-content.js';
 
-/** The contents of a verified data folder. */
 export interface StoredFolder {
   readonly identity: Identity;
   readonly meta: MetaRecord;

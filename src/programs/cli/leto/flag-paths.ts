@@ -27,8 +27,8 @@ export function withUserPaths(given: FlagValues, care: PathCare): FlagValues {
 }
 
 /**
- * Resolves the path in a line of a settings file. Earlier releases may have parsed the same line as another path,
- * `literal`; existing data there is never abandoned. A syntax mistake never creates a folder.
+ * Resolves the path in a line of a settings file. `literal` is the path as earlier releases parsed that line; if data
+ * exists there, it stays in use. Otherwise a malformed line is rejected, so that a typo never creates a folder.
  * @throws {LetoError} LETO_BAD_OPTION
  */
 export function pathOfSetting(
@@ -67,7 +67,7 @@ function likelyMistakeIn({ name, value, quotes }: SettingLine): string | null {
   return /^[=:[{<]|["'”’]$/.test(value) ? `"${value}" does not look like a path; ${advice}` : null;
 }
 
-/** Returns the path-checking callbacks for a flag. `isInUse` looks for node data, so only folder flags get it. */
+/** Returns the path callbacks for flag `name`. A file flag gets no `isInUse`, which checks a folder for node data. */
 function careFor(name: string, care: PathCare): PathCare {
   const { isInUse: _, ...forFiles } = care;
   return argumentOf(name) === 'folder' ? care : forFiles;

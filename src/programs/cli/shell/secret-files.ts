@@ -19,11 +19,10 @@ import {
 /** The minimum length of the nodes' shared secret. A shorter one could be guessed from a recorded handshake. */
 const secretCharsMin = 16;
 
-/** A password or a secret. */
 interface Credential {
-  /** The value when the file's bytes are decoded as raw UTF-8. */
+  /** The password or secret, with the file's bytes decoded as raw UTF-8. */
   readonly value: string;
-  /** The value as a text editor shows it (honouring a BOM or UTF-16), if that differs. It is accepted too. */
+  /** A second accepted form of the password: the file decoded by its BOM or as UTF-16. Null if that is the same. */
   readonly alias: string | null;
   readonly warnings: readonly string[];
 }
@@ -75,13 +74,13 @@ export function readPassword(file: string, flag: string): Credential {
   };
 }
 
-/** Decodes a password file as an editor would. Null if binary, where a CR byte must not be read as a line end. */
+/** Decodes a password file as an editor would. Null for a binary file, lest a CR byte in it cut the password short. */
 function shownText(bytes: Buffer): string | null {
   const text = decodeText(bytes);
   return /[^\P{Cc}\t\n]/u.test(text) ? null : text;
 }
 
-/** Returns a warning for non-ASCII text that is not UTF-8: decoding it as UTF-8 is lossy, and so easier to guess. */
+/** Warns of a non-ASCII password that is not UTF-8. Its lossy UTF-8 decoding also logs in, and is easier to guess. */
 function encodingWarning(bytes: Buffer, value: string, shown: string): string | null {
   const { encoding } = textFormOf(bytes);
   const isUnicode = encoding !== 'utf-8';
@@ -96,7 +95,7 @@ const spellings: readonly (readonly [form: RegExp, what: string])[] = [
   [/(?:^|\s)#\s/, 'a comment'],
 ];
 
-/** Warns of quotes, spaces or a comment that may be unintended, as cmd.exe writes for `echo "horse" > file`. */
+/** Warns if a password seems to include stray quotes, spaces or a comment, as after `echo "pw" > file` in cmd.exe. */
 function spellingWarning(password: string): string | null {
   const [, what] = spellings.find(([form]) => form.test(password)) ?? [];
   if (what === undefined) return null;

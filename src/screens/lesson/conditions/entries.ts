@@ -128,7 +128,7 @@ function readRepeats(scene: LessonScene, command = '', count = '', name = ''): F
   return { holds: isCount(count, same.length, entries.length), text };
 }
 
-/** Holds when the leader has committed a different entry at the index where another node has `command`. */
+/** Checks that a non-leader's log has `command` at an index where the leader has committed a different entry. */
 function readRival(scene: LessonScene, command = ''): Finding {
   const leader = leaderIn(scene);
   if (!leader) return missing(whyNoLeader(scene));

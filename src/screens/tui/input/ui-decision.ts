@@ -1,4 +1,4 @@
-/** The result type of the input handlers (decide*.ts), and its constructors. Controls executes the results. */
+/** What the terminal UI's input handlers (decide*.ts) return: an action for the `Controls` class to execute. */
 
 import type { ClientLine, Intent } from '../../../core/control/index.js';
 import type { UiState } from '../scene.js';

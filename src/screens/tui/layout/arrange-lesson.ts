@@ -46,7 +46,7 @@ export function lessonPanels({ view, ui, look }: Scene, rows: number): PlacedPan
   return all.filter((one) => one.rows > 0);
 }
 
-/** The heights for a lesson's layout: of a table with a row per node, of the log panel at most, and in total. */
+/** Heights in terminal rows: of a panel with one row per node, the log panel's maximum, and the total available. */
 type Room = Readonly<Record<'tableRows' | 'logRowsMax' | 'free', number>>;
 
 function withTable(

@@ -13,7 +13,7 @@ import { headLine, tintTerms } from '../text/format.js';
 export interface GuideText {
   readonly heading: string;
   readonly paragraphs: readonly GuideParagraph[];
-  /** Paragraphs that stay visible at the bottom of every page of `paragraphs`. */
+  /** Paragraphs that are repeated at the bottom of each page when the main text needs several pages. */
   readonly pinned: readonly GuideParagraph[];
   /** What the lesson observed in the cluster. Shown on separate pages after the main text. */
   readonly evidence: readonly GuideParagraph[];
@@ -21,7 +21,7 @@ export interface GuideText {
   readonly page: number;
   /** Key hints, each a key followed by what it does: `H hint`. */
   readonly keys: readonly string[];
-  /** Hides the lesson's own setup commands: answered client requests with a sequence number up to this one. */
+  /** Answered client requests up to this sequence number are not shown, because they only set up the lesson. */
   readonly hiddenOrder?: number | undefined;
 }
 
@@ -33,7 +33,7 @@ export interface GuideParagraph {
 
 /** The content and key handler of the text pane below the panels. The text is null while there is none to show. */
 export interface Guide extends ExternalStore<GuideText | null> {
-  /** Handles a key. Returns false if the guide has no binding for it. */
+  /** Handles a key press. Returns false if this text pane has no binding for it. */
   press(key: string): boolean;
 }
 
@@ -46,7 +46,7 @@ export const noGuide: Guide = {
 
 /** The minimum number of rows left for the panels, however long the lesson text is. */
 const panelRowsMin = 7;
-/** The rows left for panels above the lesson text, enough for five nodes' logs. Always-visible text may take some. */
+/** The rows for the panels above a lesson, enough for five nodes' logs. Text that cannot be paged may reduce them. */
 const panelRowsUsual = 12;
 /** The usual height of the lesson pane. Shorter text is padded, so that the panels above do not move. */
 const usualRows = 11;

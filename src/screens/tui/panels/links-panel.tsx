@@ -63,7 +63,7 @@ export function linkLines(scene: Scene, columns: number, rows: number): Line[] {
   return [head, ...matrix, ...text].slice(0, rows);
 }
 
-/** Returns the faults that need a description below the matrix. A cut link is already clear from its cell. */
+/** Returns the link faults to spell out below the table of links. Cuts are omitted: the table shows them in full. */
 function faultsToDescribe({ links }: ClusterView): readonly LinkFault[] {
   return diffLinks([], links).filter(({ cut }) => !cut);
 }
@@ -133,7 +133,7 @@ function cellOf(link: LinkCell, width: number): Span {
   return link.fault ? { text, tone: 'alert' } : { text };
 }
 
-/** Describes a link's message rate and fault within `columns`. At the least, shows if it is cut, lossy or slow. */
+/** Returns the most detailed label for a link's message rate and fault that fits `columns`, or else the shortest. */
 function textThatFits({ from, to, fault, perSecond }: LinkCell, columns: number): string {
   if (from === to) return '╲';
   const rate = perSecond === null ? noValue : shortNumber(perSecond);

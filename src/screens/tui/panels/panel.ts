@@ -20,14 +20,13 @@ export interface PanelCell extends Omit<PanelProps, 'scene'> {
 export interface Panel {
   /** Identifies the panel. Only the panels listed in `PanelName` can be focused. */
   readonly name: PanelName | 'history' | 'keys' | 'request' | 'title' | 'help' | 'status' | 'hint';
-  /** The name that users see. */
   readonly title: string;
   /** When the screen is too short for all panels, those with a higher priority get their rows first. */
   readonly priority: number;
   /** The heights that the panel can use, smallest first. Empty when there is nothing to show. */
   readonly heights: (scene: Scene, columns: number) => readonly number[];
   readonly Show: (props: PanelProps) => ReactNode;
-  /** Returns the panel's content as lines. Needed only if `withRoles` adds role and term columns to the panel. */
+  /** Returns the panel's content as lines. Needed only by panels to which lessons add role and term columns. */
   readonly lines?: (scene: Scene, columns: number, rows: number) => Line[];
   /** Returns the change to the UI state, such as a new selection, for a click at the given position. */
   readonly pick?: (scene: Scene, cell: PanelCell) => Partial<UiState>;

@@ -27,7 +27,7 @@ interface ClusterProps {
   readonly onGoBack: (dateMs: number) => void;
   /** The lesson panel, rendered beside the node drawing. */
   readonly lesson?: ReactNode;
-  /** The simulated cluster, passed only until the user first acts on it. While set, the welcome panel is shown. */
+  /** A simulated cluster that the user has not acted on yet. While it is set, the page shows the welcome panel. */
   readonly newCluster?: TeachingCluster | undefined;
 }
 

@@ -55,7 +55,7 @@ function boundsOf({ center: { longitude, latitude }, shape }: Area) {
       ? [shape.radiusM, shape.radiusM]
       : [shape.widthM / 2, shape.heightM / 2];
   const height = degreesOf(halfHeightM / earthRadiusM);
-  // Meridians are closer to each other towards the poles.
+  // Compute the box's width at the edge nearest the pole, where a distance spans the most degrees of longitude.
   const widest = latitude < 0 ? latitude - height : latitude + height;
   const width = degreesOf(halfWidthM / earthRadiusM / cosine(radiansOf(widest)));
   return {
@@ -66,7 +66,7 @@ function boundsOf({ center: { longitude, latitude }, shape }: Area) {
   };
 }
 
-/** Estimates the finest grid step at which 3 x 3 cells cover the area. */
+/** Estimates the highest geohash precision (Redis's "step") at which 3 x 3 cells still cover the search area. */
 function stepFor({ center: { latitude }, shape }: Area): number {
   let radiusM =
     shape.type === 'circle'
@@ -81,7 +81,7 @@ function stepFor({ center: { latitude }, shape }: Area): number {
   return Math.min(stepMax, Math.max(1, step - 2 - nearPole));
 }
 
-/** The [row, column] offsets of the middle cell and its eight neighbours, in search order. */
+/** The [row, column] offsets of the geohash cell at a search's center and of its eight neighbours, in search order. */
 const directions = [
   [0, 0],
   [1, 0],
@@ -101,7 +101,7 @@ function neighbour(cell: Cell, up: number, right: number): Cell {
   return { step, row: move(row, up), column: move(column, right) };
 }
 
-/** Returns the cells that cover the area: the middle cell, and each neighbour that the area may overlap. */
+/** Returns the geohash cells to search: the one at the area's center, and each neighbour that the area may overlap. */
 function cellsOf(area: Area): Cell[] {
   const bounds = boundsOf(area);
   const step = stepFor(area);
@@ -123,7 +123,7 @@ function cellsOf(area: Area): Cell[] {
     .map(([up, right]) => neighbour(middle, up, right));
 }
 
-/** Yields the ranks of the members in the cells that cover the area, cell by cell. */
+/** For each geohash cell that covers the area, yields the range of sorted set ranks of the members in that cell. */
 function* ranksNear(set: SortedSet, area: Area): Generator<readonly [from: number, to: number]> {
   let before: Cell | null = null;
   for (const [number, cell] of cellsOf(area).entries()) {
@@ -143,7 +143,7 @@ export function countNear(set: SortedSet, area: Area): number {
   return count;
 }
 
-/** Returns the members in the area, cell by cell. Stops after `countMax` matches, which need not be the closest. */
+/** Returns the members located in the area. Stops after `countMax` matches, which need not be the closest. */
 export function findIn(set: SortedSet, area: Area, countMax = Number.POSITIVE_INFINITY): Found[] {
   const found: Found[] = [];
   for (const [from, to] of ranksNear(set, area)) {

@@ -23,7 +23,7 @@ import {
 
 type Args = readonly ByteString[];
 
-/** Returns the registers of a key. Null when it is absent. */
+/** Decodes the registers of the HyperLogLog stored at `key`. Returns null if the key does not exist. */
 function registersOf(store: Store, key: ByteString): Uint8Array | null {
   const text = store.get(key);
   if (text === undefined) return null;

@@ -91,8 +91,8 @@ function runPersist(store: Store, key: ByteString): Reply {
 }
 
 /**
- * Returns the TTL, rounded to the unit as in Redis. A key that is past its deadline has a TTL of 0 until a log entry
- * expires it, so that it disappears at the same index on all nodes.
+ * Returns a key's TTL, rounded to `unitMs` as in Redis. Only a log entry may expire a key, so that it disappears at the
+ * same index on all nodes. Until then, a key that is past its deadline has a TTL of 0.
  */
 function timeToLive(store: Store, key: ByteString, unitMs: number, nowMs: number): Reply {
   if (!store.has(key)) return integerReply(missingKey);

@@ -18,7 +18,10 @@ import { trialEnded } from './trial.js';
 
 export type RunScope = Pick<ScriptScope, 'store' | 'nowMs' | 'isReadOnly'>;
 
-/** The flat cost of a rollback in Lua steps. Even one write may have sharded the store, which is slow to undo. */
+/**
+ * The flat charge to a script's CPU budget for rolling back its writes. It is high because even one write may have made
+ * the store split its keys over many hash tables, which is slow to undo.
+ */
 const undoSteps = 200_000;
 
 export class RedisEngine {
@@ -31,7 +34,7 @@ export class RedisEngine {
     readonly version: RedisVersion,
     extend: (engine: Engine, redis: LuaTable) => void = () => {},
   ) {
-    // There is no scope while a library's top-level code runs: it may register functions, but not call commands.
+    // `#scope` is null while FUNCTION LOAD runs a library's top-level code, which must not call Redis commands.
     const scope = () => this.#scope ?? this.#refuseCalls();
     this.engine = new Engine((engine) => {
       const redis = redisLibrary(engine, scope, find, version);
@@ -46,7 +49,7 @@ export class RedisEngine {
     );
   }
 
-  /** Calls `load` with the current scope cleared, so that the Lua code it runs cannot access the store. */
+  /** Calls `load` with `redis.call` disabled, so that the Lua code that it runs cannot access the store. */
   withoutScope<T>(load: () => T): T {
     const scope = this.#scope;
     this.#scope = null;
@@ -58,15 +61,16 @@ export class RedisEngine {
   }
 
   /**
-   * Calls `start`, which runs a program, and returns its result as a reply. `name` identifies the program in errors.
-   * After a Lua error, earlier writes remain, as in Redis. When a limit aborts the program, they are rolled back (from
-   * rule set 2 on), because Redis never kills a program that has written.
-   * @throws trialEnded when a limit is reached during a trial run (trial.ts)
+   * Calls `start`, which runs a Lua script, and returns its result as a reply. `name` identifies the script in errors.
+   * After a Lua error, earlier writes remain, as in Redis. If a resource limit aborts the script, they are rolled back
+   * (from version 2 of the rules in rule-sets.ts on), because Redis never kills a script that has written.
+   * @throws trialEnded when a limit is reached during a trial, a first attempt with a small CPU budget (trial.ts)
    */
   run(name: string, scope: RunScope, start: (limits: ScriptLimits) => LuaValue[]): Reply {
     const { owner } = scope.store;
     const isTrial = owner.trialEndSteps !== null;
-    // A script on a small trial budget (trial.ts) is rolled back by the state machine, so needs no undo log here.
+    // A trial is a first attempt at a script with a small CPU budget (trial.ts). It needs no undo log here, because the
+    // state machine rolls it back.
     const mayUndo = owner.rules.undoesEndedScripts && !isTrial;
     if (mayUndo) owner.beginUndo();
     let isEnded = false;
@@ -128,7 +132,7 @@ function errorText(error: LuaError, name: string, engine: Engine): ByteString {
   return onOneLine(messageOf(error, engine) + (where ?? ''));
 }
 
-/** Lua error messages are cut to this size if `scriptLimits.isStrict`, because formatting them is not metered. */
+/** Lua errors are cut to this size if `isStrict` is on, as formatting them is not charged to a script's CPU budget. */
 const messageBytesMax = 64 * 1024;
 
 /** Returns the message of a Lua error, including its Redis error prefix, such as ERR. */

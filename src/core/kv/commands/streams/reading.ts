@@ -1,4 +1,4 @@
-/** Parses the arguments of XREAD and XREADGROUP, for the commands and for their cost. */
+/** Parses the arguments of XREAD and XREADGROUP, both to execute them and to estimate their running time. */
 
 import type { ByteString } from '../../../base/index.js';
 import { countOf, numberOf, readOptions } from '../../arguments/arguments.js';

@@ -6,7 +6,6 @@ import type { AccessFacts, KeyFlags, KeyPositions } from '../../command-spec/com
 type Args = readonly ByteString[];
 type FindKeys = (args: Args) => readonly ByteString[];
 
-/** A key among the arguments of a command. */
 export interface KeyAccess {
   readonly key: ByteString;
   readonly flags: KeyFlags;
@@ -43,7 +42,10 @@ export function keysOf(command: KeyedCommand, args: Args): readonly KeyAccess[] 
 
 export const keyAfterSubcommand: FindKeys = (args) => args.slice(1, 2);
 
-/** Builds a key finder for the first argument, plus the value of each of `options` found at index `from` or later. */
+/**
+ * Builds a function that lists the keys of a command such as `SORT key STORE destination`: the first argument, and the
+ * argument after each keyword in `options`. Keywords are recognized only from index `from` on.
+ */
 export function keyAndDestinations(from: number, ...options: string[]): FindKeys {
   return (args) =>
     args.filter(
@@ -51,7 +53,10 @@ export function keyAndDestinations(from: number, ...options: string[]): FindKeys
     );
 }
 
-/** Builds a key finder for XREAD(GROUP). It seeks STREAMS from index `from`, as a group may be named `streams`. */
+/**
+ * Builds a function that lists the keys of XREAD or XREADGROUP, which follow the keyword STREAMS. The search for the
+ * keyword starts at index `from`, to skip a group that is itself named `streams`.
+ */
 export function keysAfterStreams(from: number): FindKeys {
   return (args) => {
     const first = args.findIndex((arg, at) => at >= from && arg.toLowerCase() === 'streams') + 1;

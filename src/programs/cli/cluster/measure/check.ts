@@ -23,7 +23,6 @@ import { startLocalCluster } from '../start-local-cluster.js';
 import { type GlobalOptions, withCluster } from '../verbs/verb.js';
 import { type CheckReport, checkText, progressText, toCheckReport } from './check-report.js';
 
-/** The options of `check` as they come from the command line. */
 export interface CheckFlags {
   readonly seconds: number;
   readonly clients: number;
@@ -103,7 +102,8 @@ async function runOnExistingCluster(
   options: CheckOptions,
   signal: AbortSignal,
 ): Promise<CheckRun> {
-  // Fetch the cluster's capabilities on a short-lived connection: `watch` makes the nodes report every message.
+  // Only `watch` returns the cluster's capabilities, but it also makes the nodes report every message until the
+  // connection closes. So use a separate, short-lived connection.
   const { supports } = await withCluster(name, async (client) => (await client.watch()).view());
   return withCluster(name, async (client) => {
     const listeners = new Set<(event: ClusterEvent) => void>();

@@ -37,7 +37,7 @@ export function wantsPage({ web, webHost, open }: WebFlags): boolean {
   return web !== undefined || webHost !== undefined || open === true;
 }
 
-/** Parses the optional port of `--web`. In `lesson --web election` it receives `election`, hence the error's hint. */
+/** Parses the optional port of `--web`. The error's hint is for `lesson --web election`, where a name lands here. */
 function readWebPort(text: string): number {
   try {
     return readPort(text);

@@ -28,7 +28,7 @@ export interface PageControls extends Pick<Actions, 'act' | 'actOn' | 'refuse'> 
     readonly isHelpOpen: (isOpen: boolean) => void;
     readonly isWriting: (isOn: boolean) => void;
   };
-  /** Runs a cluster action and keeps the current node selected. By default, the selection follows the leader. */
+  /** Runs an action such as a kill, and keeps the selection on the current node instead of following the leader. */
   readonly actOnNode: Actions['act'];
   /** Runs an action as if its shortcut key had been pressed. */
   readonly press: (action: DirectAction) => void;

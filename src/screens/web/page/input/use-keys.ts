@@ -27,15 +27,15 @@ function isBehindDialog({ key }: KeyboardEvent): boolean {
   return key !== 'Escape' && key !== '?' && document.querySelector('dialog[open]') !== null;
 }
 
-/** The keys that move a slider. */
 const sliderKeys = /^(?:Arrow|Page|Home|End)/;
 
 /** The keys that scroll a focused list. Up and Down are excluded, because they still select a node. */
 const scrollKeys = /^(?:ArrowLeft|ArrowRight|Page|Home|End)/;
 
 /**
- * Whether the key belongs to the focused element instead of being a shortcut. Buttons take Space and Enter. Text fields
- * take all but Escape, PageUp and PageDown (sent by presentation remotes), and a key that just blurred them.
+ * Whether a key press belongs to the focused element instead of being a shortcut. Buttons take Space and Enter. Text
+ * fields take all but Escape, and PageUp and PageDown, which presentation remotes send. An element that lost the focus
+ * during this key press takes nothing.
  */
 function isTyping({ target, key }: KeyboardEvent): boolean {
   const hasFocus = target instanceof Element && target === document.activeElement;

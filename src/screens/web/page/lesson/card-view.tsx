@@ -5,9 +5,8 @@ import type { LessonCard } from '../../../lesson/index.js';
 import { ProseLine, ProseView } from './prose-view.js';
 
 interface CardViewProps {
-  /** Null while the cluster starts. */
+  /** The content of the current lesson step. Null while the cluster starts. */
   readonly card: LessonCard | null;
-  /** The rendered list of choices. */
   readonly children: ReactNode;
 }
 

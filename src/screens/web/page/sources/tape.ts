@@ -6,7 +6,7 @@
 import type { ClusterView, Telemetry } from '../../../../core/control/index.js';
 import { Recorder } from '../../../../engines/recording/index.js';
 
-/** The size at which a new part of the recording starts, and how many parts are kept. */
+/** The recording is held in chunks of about `partCharsMax`, of which only the newest `partsMax` are kept. */
 const partCharsMax = 4 * 1024 ** 2;
 const partsMax = 4;
 
@@ -19,7 +19,7 @@ interface TapeSource {
 /** Added to the start time of each chunk of the recording, so that rounding cannot make timestamps go backwards. */
 const partGapMs = 1;
 
-/** One part of the recording. It starts with a header line and a full view. */
+/** A chunk of the recording. It starts with a header line and the full cluster state, so it needs no earlier chunk. */
 interface Part {
   text: string;
 }
@@ -71,7 +71,7 @@ export class Tape {
     this.#recorder = null;
   }
 
-  /** Joins the parts into one recording, keeping only the first part's header line. */
+  /** Returns the recording as one text. Each stored chunk begins with a header line, and only the first is kept. */
   text(): string {
     return this.#parts
       .filter(({ text }) => text !== '')

@@ -50,7 +50,7 @@ const stageEms = { width: 40, height: 25 } as const;
 const radiusEms = { min: 1.15, max: 2.5 } as const;
 /** The preferred distance between neighbouring nodes, in node radii. */
 const spacing = 5;
-/** The ring's maximum aspect ratio. With many nodes, a flatter ring would make links run through nodes. */
+/** The maximum aspect ratio of the ellipse of nodes. With many nodes, a flatter one would make links cross nodes. */
 const stretchMax = { few: 3, crowd: 2.2 } as const;
 const edge = 6;
 /** With more nodes than this, everything is drawn smaller. */
@@ -69,14 +69,14 @@ const labelSizes = [
   { lines: 1, width: 5, apart: 3.8 },
   { lines: 0, width: 1.5, apart: 0 },
 ] as const;
-/** In a drawing up to `stageMax` em wide (a phone), node labels are at most `label` em, to leave room for messages. */
+/** On phones (drawings up to `stageMax` em wide), node labels are limited to `label` em to leave room for messages. */
 const narrow = { stageMax: 33, label: 7 } as const;
 /** Line heights in em. Must match stage.css. */
 const lineEms = { role: 1.4, key: 1.2, client: 1.65 } as const;
-/** The margins to try around the ring to make room for labels, as fractions of a label's size. */
+/** The margins to try around the ring of nodes to make room for their labels, as fractions of a label's size. */
 const insets = [0, 0.25, 0.5, 0.75, 1] as const;
 const sideInsets = Array.from({ length: 9 }, (_, at) => at / 8);
-/** The directions in which a label is tried, in degrees from straight outwards. */
+/** The directions to try when placing a label beside its node, in degrees. 0 points away from the ring's center. */
 const turns = [0, 15, 30, 45, 60, 75, 90, 105].flatMap((turn) => (turn ? [turn, -turn] : [0]));
 
 interface Ring {
@@ -88,7 +88,7 @@ interface Ring {
   readonly apart: number;
 }
 
-/** `seats` lists the node ids clockwise from the top. Null keeps a removed node's position vacant. */
+/** Lays out the cluster drawing. `seats` lists node ids clockwise from the top; null is a removed node's gap. */
 export function layoutStage(seats: readonly (string | null)[], size: PixelSize): StageLayout {
   const fitting = Math.min(size.width / stageEms.width, size.height / stageEms.height);
   const isCrowded = seats.length > crowdMin;
@@ -143,7 +143,7 @@ function arrange(count: number, room: Box, em: number) {
   return { ring: ringIn(count, room, em), boxes: [], label: { lines: 0, width: 0 } };
 }
 
-/** Returns candidate boxes for the ring, each leaving different margins for labels of this size. */
+/** Returns candidate bounding boxes for the ring of nodes, each leaving different margins for the nodes' labels. */
 function roomsWithin(room: Box, label: PixelSize): Box[] {
   const heights = insets.flatMap((top) =>
     [0, 0.5, 1].map((bottom) => ({
@@ -199,7 +199,7 @@ function spread(values: readonly number[], middle: number, length: number): numb
   return values.map((value) => middle + (value - (low + high) / 2) * scale);
 }
 
-/** Returns the distance of the two neighbours that are nearest to each other. */
+/** Returns the smallest distance between two adjacent points of a ring. */
 function nearestNeighbours(points: readonly Point[]): number {
   if (points.length < 2) return Number.POSITIVE_INFINITY;
   return Math.min(...points.map((point, at) => distance(point, points.at(at - 1) ?? point)));

@@ -1,4 +1,4 @@
-/** Computes the wall that represents a partition, halfway between the nodes that cannot reach each other. */
+/** Computes the line (wall) drawn for a network partition, halfway between the nodes that cannot reach each other. */
 
 import {
   type ClusterView,
@@ -79,7 +79,7 @@ export function wallPieces(layout: StageLayout, pairs: readonly NodePair[]): Seg
   });
 }
 
-/** Returns the widest-margin line between two groups of nodes. Null for more groups, or if it would touch a node. */
+/** Returns the line that best separates a partition's two sides. Null for more sides, or if it would touch a node. */
 function straightWall(
   { places, reach, size }: StageLayout,
   pairs: readonly NodePair[],
