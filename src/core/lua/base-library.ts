@@ -16,7 +16,7 @@ export type Library = Readonly<Record<string, (args: LuaValue[]) => LuaValue[]>>
 /** The maximum number of values that `unpack` may return. */
 const resultsMax = 8000;
 
-/** The step cost per digit of `tonumber` with a base other than 10. */
+/** What `tonumber` charges against the script's step limit per digit, in a base other than 10. */
 const digitSteps = 10;
 
 export function baseLibrary(interpreter: Interpreter, check: ArgumentReader): Library {

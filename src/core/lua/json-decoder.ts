@@ -20,7 +20,7 @@ interface OpenTable {
   key: LuaValue;
 }
 
-/** The step cost of reading a token, and of each piece of a string between escapes. */
+/** Charges against the script's step limit: per JSON token, and per piece of a string between escapes. */
 const tokenSteps = 16;
 const pieceSteps = 6;
 
@@ -122,8 +122,8 @@ export class JsonDecoder {
   }
 
   /**
-   * Stores a value in the innermost open table, and closes any tables that end after it. Returns the first token of the
-   * next value, or null at the end of the input.
+   * Adds a decoded value to the innermost unfinished array or object, and consumes any closing brackets after it.
+   * Returns the first token of the next value, or null at the end of the input.
    */
   #store(first: LuaValue): Token | null {
     let value = first;

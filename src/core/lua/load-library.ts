@@ -10,19 +10,19 @@ import { toText } from './operators.js';
 import { TextBuilder } from './texts.js';
 import { Chunk, Closure, Coroutine, type LuaTable, type LuaValue } from './values.js';
 
-/** The cost of compiling one byte of source, in steps and in memory. */
+/** What compiling one byte of Lua source charges against the script's step limit and its memory limit. */
 export const compileStepsPerByte = 20;
 export const compiledBytesPerByte = 64;
 
-/** The fixed step cost of any compilation. */
+/** The fixed charge against the script's step limit for compiling Lua source of any length. */
 const loadSteps = 400;
 
-/** Returns the extra compile cost under `ScriptLimits.isStrict`: it doubles the per-byte cost, for dense code. */
+/** Returns what the newer, strict cost model adds for compiling. It doubles the per-byte cost, to cover dense code. */
 function compileSurcharge({ length }: ByteString): number {
   return loadSteps + length * compileStepsPerByte;
 }
 
-/** Returns the total steps charged to a script for compiling `text` when `ScriptLimits.isStrict` is set. */
+/** Returns the total charge against a script's step limit for compiling `text`, in the newer, strict cost model. */
 export function compileSteps(text: ByteString): number {
   return text.length * compileStepsPerByte + compileSurcharge(text);
 }
@@ -107,7 +107,7 @@ export function coroutineLibrary(interpreter: Interpreter, check: ArgumentReader
   };
 }
 
-/** The step cost of creating a coroutine. */
+/** What creating a coroutine charges against the script's step limit. */
 const coroutineSteps = 40;
 
 /** The estimated memory of a coroutine with its first frame. */

@@ -8,7 +8,7 @@ import type { Meter } from './meter.js';
 import type { Random } from './random.js';
 import type { LuaValue } from './values.js';
 
-/** The step cost of `fmod`, which is slow when its operands differ greatly in magnitude. */
+/** What `fmod` charges against the script's step limit. It is slow when its operands differ greatly in magnitude. */
 const remainderSteps = 30;
 
 type OneArgument = (meter: Meter, x: number) => number;

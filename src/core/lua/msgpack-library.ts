@@ -16,7 +16,7 @@ const depthMax = 256;
 const tooDeep = 'too many nested tables in input';
 const resultsMax = 8000;
 
-/** The deepest nesting that `cmsgpack.pack` produces. Decoding deeper levels costs extra steps. */
+/** The deepest nesting that `cmsgpack.pack` produces. A script is charged extra for decoding deeper levels. */
 const shallowDepthMax = 16;
 
 export function msgpackLibrary(interpreter: Interpreter, check: ArgumentReader): Library {
@@ -80,7 +80,7 @@ class MsgpackDecoder {
   }
 
   #value(depth: number): LuaValue {
-    // Charge in advance for unwinding this level of recursion, in case an error is thrown.
+    // Throwing from deep recursion is slow, so charge the script in advance for unwinding this level.
     if (depth > shallowDepthMax) this.#interpreter.meter.surcharge(unwindingSteps);
     if (depth > depthMax) {
       this.#interpreter.meter.endIfStrict(tooDeep);

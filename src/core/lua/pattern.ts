@@ -16,10 +16,10 @@ const capturesMax = 32;
 const matchDepthMax = 200;
 const tooComplex = 'pattern too complex';
 
-/** The step cost of starting a match attempt. */
+/** What each attempt to match a pattern charges against the script's step limit. */
 const attemptSteps = 3;
 
-/** The extra step cost of a capture, a back-reference or a frontier (`%f`). */
+/** The extra charge against the script's step limit for a capture, a back-reference or a frontier (`%f`). */
 const specialSteps = 4;
 
 /** Sentinel values of `Capture.length`: a capture that is not closed yet, and a position capture `()`. */

@@ -8,7 +8,7 @@ import type { Interpreter } from './interpreter.js';
 import { copyPart, ownCopy, reversed, TextBuilder } from './texts.js';
 import type { LuaValue } from './values.js';
 
-/** The step cost of each option in a format string. */
+/** What each option in a format string charges against the script's step limit. */
 const optionSteps = 32;
 
 const integerSizeMax = 32;
@@ -207,7 +207,7 @@ function sizeIn(
   if (typeof previous !== 'number') {
     throw interpreter.errorInCall("format 'c0' needs a previous size");
   }
-  // Reject a NaN size in strict mode: it would turn the memory counter into NaN and disable the limit.
+  // A NaN size would make the script's memory count NaN and disable its limit. The strict cost model rejects it.
   const isInvalid = previous < 0 || (Number.isNaN(previous) && interpreter.meter.isStrict);
   return isInvalid ? Number.POSITIVE_INFINITY : Math.trunc(previous);
 }

@@ -5,14 +5,20 @@ import type { ReplicaOptions } from './replica-options.js';
 
 type Options = Pick<ReplicaOptions, 'foreseenUsMax' | 'slownessMax'>;
 
-/** The Lua steps that a script may run before peers must be warned of a pause. They take about `foreseenUsMax`. */
+/**
+ * A script may run this many interpreter steps before the node must warn its peers that it will be unresponsive. They
+ * take about as long as the slowest command that needs no warning (`foreseenUsMax`).
+ */
 export const trialSteps = 500_000;
 
-/** Delays slow commands until they have been announced to the peers. Each announcement admits one command. */
+/** Delays a slow command until the peers are warned that this node will be unresponsive. Each needs its own warning. */
 export class LongTurns {
   readonly #options: Options;
   readonly #raft: Raft;
-  /** Raft's count of pause warnings when one was requested; a higher count means it was sent. Null if none is due. */
+  /**
+   * How many slow-command warnings Raft had sent to peers when another was requested. Once Raft's count is higher, that
+   * one has been sent too. Null if no warning is pending.
+   */
   #countBefore: number | null = null;
   /** True when the peers have just been warned of a pause, so one slow command may run now. */
   #isAnnounced = false;
@@ -26,15 +32,18 @@ export class LongTurns {
     this.#raft = raft;
   }
 
-  /** Checks whether a pause warning was sent. Call first in each event loop turn, before Raft produces messages. */
+  /** Checks whether peers were warned of a slow command. Call first in each event loop turn, before Raft sends. */
   beginTurn(): void {
     const { announcementCount } = this.#raft.state;
     this.#isAnnounced = this.#countBefore !== null && announcementCount > this.#countBefore;
-    // A pause warning is valid for this event loop turn only, because the next messages reset the peers' timeouts.
+    // The warning extends the peers' timeouts only until our next message, so it lasts for one event loop turn.
     if (this.#isAnnounced) this.#countBefore = null;
   }
 
-  /** True when a command this slow may run now. Otherwise warns the peers; retry in the next event loop turn. */
+  /**
+   * True if a command estimated to take `foreseenUs` microseconds may run now. Otherwise warns the peers that this node
+   * will be unresponsive, and the caller must retry in the next event loop turn.
+   */
   mayRun(foreseenUs: number): boolean {
     const { foreseenUsMax, slownessMax } = this.#options;
     if (foreseenUs <= foreseenUsMax) return true;
@@ -55,7 +64,7 @@ export class LongTurns {
     return false;
   }
 
-  /** Returns the state that decides which peers are warned of a slow command. If it changes, they are warned again. */
+  /** Returns the term, leader and members. If any changes, the peers must be warned of a slow command again. */
   #audience(): readonly unknown[] {
     const { currentTerm, leadership, leaderId, log } = this.#raft.state;
     return [currentTerm, leadership, leaderId, log.configuration];

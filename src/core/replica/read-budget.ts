@@ -13,13 +13,13 @@ import type { Request } from './request.js';
 /** How many keys reads may look up per event loop turn. The read that exceeds it completes; later ones wait. */
 export const readKeysPerTurnMax = 8192;
 
-/** How many steps (units of work in scripts and long commands, about 10 ns each) cost as much as one key lookup. */
+/** In the budget for reads, one key lookup equals this many steps (about 10 ns each) of a script or long command. */
 const stepsPerKey = 16;
 
 export class ReadBudget {
   #keysLeft = readKeysPerTurnMax;
   #postponed: Request[] = [];
-  /** Read-only scripts that proved slow on a first try. The peers must be warned of a pause before they run again. */
+  /** Read-only scripts aborted as too slow. They run again once peers are warned that this node will stall. */
   readonly #long = new WeakSet<Request>();
   readonly #longTurns: LongTurns;
 
@@ -31,7 +31,7 @@ export class ReadBudget {
     return this.#postponed.length > 0;
   }
 
-  /** Runs a read at cluster time `nowMs`, or postpones it and returns null. The date is `nowMs + dateAheadMs`. */
+  /** Runs a read, or returns null if it must wait. `nowMs` is the cluster's clock; add `dateAheadMs` for Unix time. */
   maybeRead(
     request: Request,
     machine: StateMachine,

@@ -23,7 +23,7 @@ export class TurnAnswers {
     this.#answers.push({ request, outcome, index });
   }
 
-  /** Answers writes whose entries the next leader may or may not commit. */
+  /** Tells the clients of these writes that the outcome is unknown: the next leader may or may not commit them. */
   addUncertain(writes: readonly FinishedWrite[], cause: Cause): void {
     const [first, last] = [writes[0], writes.at(-1)];
     if (!first || !last) return;

@@ -7,11 +7,11 @@ import { isDescriptorShortage, readDescriptorsMax } from '../../node/platform/in
 const processDescriptors = 25;
 /** Estimated descriptors per node: its thread's event loop, its data files and its listening sockets. */
 const nodeDescriptors = 15;
-/** Above this fraction of a low descriptor limit, nodes refuse new clients (node/server/descriptors.ts). */
+/** Nodes must need less than this share of the open-file limit, or they refuse clients (node/server/descriptors.ts). */
 const shareMax = 3 / 4;
 const descriptorsAdvised = 4096;
 
-/** @throws {LetoError} LETO_DATA_UNWRITABLE */
+/** @throws {LetoError} LETO_DATA_UNWRITABLE if the limit on open files is too low for this many nodes */
 export function checkDescriptors(nodes: number, transport: ClusterPlan['transport']): void {
   // Each node dials every other one, and both ends are in this process.
   const links = transport === 'tcp' ? 2 * nodes * (nodes - 1) : 0;

@@ -39,7 +39,6 @@ export class Player implements ClusterHandle {
     this.#view = recording.viewAt(t);
   }
 
-  /** Starts the timer that advances the playback. */
   start(): void {
     let lastMs = performance.now();
     this.#timer ??= setInterval(() => {
@@ -49,7 +48,6 @@ export class Player implements ClusterHandle {
     }, tickMs);
   }
 
-  /** Stops the playback timer. */
   stop(): void {
     if (this.#timer) clearInterval(this.#timer);
     this.#timer = null;
@@ -72,7 +70,7 @@ export class Player implements ClusterHandle {
     return !this.#isPaused && !this.#isOver;
   }
 
-  /** Calls `onReplaced` at each playback step. `_listener` is unused: playback emits no incremental changes. */
+  /** Calls `onReplaced` when playback moves. It always replaces the whole state, so `_listener` gets no changes. */
   watch(_listener: unknown, onReplaced = () => {}): () => void {
     return this.subscribe(onReplaced);
   }
@@ -163,7 +161,7 @@ export class Player implements ClusterHandle {
     return this.#t >= this.#recording.durationMs;
   }
 
-  /** Always creates a new view object, so that subscribers redraw even when only the time changed. */
+  /** Seeks to `t`. Always creates a new state object, so that subscribers redraw even if only the time changed. */
   #goTo(t: number): void {
     this.#t = Math.max(0, Math.min(t, this.#recording.durationMs));
     this.#view = { ...this.#recording.viewAt(this.#t) };

@@ -9,7 +9,10 @@ export interface Scheduled<Node, Kind extends string> {
   readonly sequence: number;
   readonly kind: Kind;
   readonly node: Node | null;
-  /** Depending on `kind`: how often `node` had died when this was scheduled, or a write, client or peer number. */
+  /**
+   * A number whose meaning depends on `kind`. It identifies a message, a disk write, a client or a peer. Or it is how
+   * often `node` had died at scheduling, so that the event can be dropped if the node has died since.
+   */
   readonly detail: number;
   readonly message: Message | null;
   readonly chunkRequest: ChunkRequest | null;

@@ -31,7 +31,7 @@ export class LifeTelemetry {
   readonly #syncTimes = new SyncTimes();
   #lastReport = '';
 
-  /** `nowMs` reads simulated time, `watchedMs` is elapsed real time, and `takeOrder` issues sequence numbers. */
+  /** `nowMs` reads simulated time, `watchedMs` is elapsed real time, and `takeOrder` numbers events in sequence. */
   constructor(
     ledger: Ledger,
     replica: Replica,
@@ -50,7 +50,7 @@ export class LifeTelemetry {
     this.#sent = new SentMessages(watchedMs);
   }
 
-  /** Records a batch of the replica's effects, and returns its events. Must be called before they are carried out. */
+  /** Records the I/O that the replica requested, and returns the events to report. Call before performing that I/O. */
   turnTaken(effects: Effects): readonly NodeEvent[] {
     this.#ledgerWriter.turnTaken(this.#replica, effects);
     for (const { request, outcome } of effects.answers)

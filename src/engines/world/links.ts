@@ -6,7 +6,6 @@ import type { Message, NodeId } from '../../core/raft/index.js';
 import { linkPrng } from './seeds.js';
 import type { VirtualNode } from './virtual-node.js';
 
-/** A message in flight. */
 export interface LinkMessage {
   readonly number: number;
   readonly message: Message;

@@ -23,7 +23,7 @@ export type WorldAct =
 export const recipeVersion = 2;
 
 /**
- * The format version of a saved simulation whose clock was advanced at speed 0 (`passStoppedTime`). All other
+ * The format version of a saved simulation in which a lesson moved the clock forward while time was stopped. All other
  * simulations are saved as version 2, which older releases can open.
  */
 export const passedTimeVersion = 3;
@@ -38,6 +38,6 @@ export interface WorldRecipe {
   readonly options: WorldOptions;
   /** The actions and client commands, in order. */
   readonly acts: readonly WorldAct[];
-  /** The simulated time that the world has reached. */
+  /** The simulated time at which the simulation was saved. */
   readonly nowMs: number;
 }

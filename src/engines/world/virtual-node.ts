@@ -73,7 +73,6 @@ export class VirtualNode {
   }
 }
 
-/** The configuration of a node that belongs to no cluster. */
 export const noMembers: Configuration = { voters: [], learners: [] };
 
 export function nodeIdOf(index: number): NodeId {

@@ -22,13 +22,13 @@ import { type Exchange, exchangesOfRun, transcribed } from './transcript.js';
 export const defaultLabSeed = 1;
 export const labSeedMax = 2 ** 32 - 1;
 
-/** How many clusters run trials concurrently. Fixed, so that the grade is the same on every machine. */
+/** How many clusters of the student's program run at once. Fixed, so that the grade is the same on every machine. */
 const setsSideBySide = 2;
 
 /** The progress of the stage that is being graded. */
 export interface LabProgress {
   readonly stage: LabStage;
-  /** The number of trials that have passed. */
+  /** How many of the grading stage's test runs (trials) have passed. */
   readonly done: number;
   readonly total: number;
 }
@@ -66,7 +66,7 @@ class Grading {
   readonly #notify: (news: GradingNews) => void;
   readonly #warnings: string[] = [];
   readonly #saved: SavedFailures | null;
-  /** The result of replaying each stage's saved failure: the failing run, or null if it now passes. */
+  /** For each grading stage with a failure saved earlier: the replay if it still fails, or null if it now passes. */
   readonly #replays = new Map<LabStage, HarmfulRun | null>();
 
   constructor(sets: ProgramSets, options: LabCheckOptions, notify: (news: GradingNews) => void) {

@@ -1,4 +1,4 @@
-/** Runs harness tasks against a student's program, with one child process for each node. */
+/** Runs the grader's test scenarios against a student's Raft program, with one child process for each node. */
 
 import { setTimeout as pause } from 'node:timers/promises';
 import { assert, LetoError } from '../../core/base/index.js';
@@ -13,7 +13,7 @@ export interface NodeProgramOptions {
   readonly cwd?: string | undefined;
   /** A node that takes longer than this to answer is reported as hung. */
   readonly answerMsMax?: number;
-  /** A delay before each input, so that late output is detected instead of being read as the next answer. */
+  /** A delay before each input to a node, so that stray output after an answer is not taken for the next answer. */
   readonly pauseMs?: number;
 }
 

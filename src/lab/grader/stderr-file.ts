@@ -1,6 +1,6 @@
 /**
- * Captures a node's stderr in a file, because a pipe would race with stdout. With a file, everything that the node
- * wrote before its Done line is readable when that line arrives.
+ * Captures the stderr of a student's node in a file, because a pipe would race with stdout. The node ends each answer
+ * with a Done line on stdout. With a file, all earlier stderr output is readable when that line arrives.
  */
 
 import { randomUUID } from 'node:crypto';
@@ -10,9 +10,9 @@ import { join } from 'node:path';
 import { LetoError } from '../../core/base/index.js';
 import { codeOrMessageOf } from '../../node/platform/index.js';
 
-/** Longer output is cut in the middle, because a traceback may have its message at the start or at the end. */
+/** The most stderr output kept per read. The middle is cut, as a traceback's message may be at either end. */
 const keptBytesMax = 4096;
-/** The file is emptied once this much of it has been read. */
+/** The file that captures a node's stderr is emptied once this much of it has been read. */
 const readBytesMax = 2 ** 20;
 
 const buffer = Buffer.alloc(keptBytesMax + 1);

@@ -33,7 +33,7 @@ export function* transcribed<Result>(task: LabTask<Result>): LabTask<Transcribed
   return { result: next.value, exchanges };
 }
 
-/** Given the node inputs and answers of many consecutive runs, returns those from the start of `trace`'s run on. */
+/** `all` logs the node inputs and answers of many test runs. Returns its tail, from where the run of `trace` began. */
 export function exchangesOfRun(trace: LabTrace, all: readonly Exchange[]): readonly Exchange[] {
   const first = replayTrace(trace).next().value;
   return all.slice(all.findLastIndex(({ input }) => isDeepStrictEqual(input, first)));

@@ -45,8 +45,8 @@ const requestsPerClockCheck = 32;
 /** A request with more arguments than this may take long, so the clock is checked after it. */
 const quickArgumentsMax = 32;
 /**
- * After a batch scheduled by `setImmediate`, new inputs may be processed synchronously for only this long. This keeps
- * the event loop from starving, and puts the inputs that pile up during a stall into one batch.
+ * How long inputs may be processed synchronously, as they arrive, before the driver must use `setImmediate` again. This
+ * keeps the event loop from starving, and puts the inputs that pile up during a stall into one batch.
  */
 const promptMsMax = 5;
 /** With more uncommitted entries than this, the node is busy and batches inputs instead of handling each inline. */
@@ -64,7 +64,7 @@ export class Driver {
   /** Inputs from the disk, peers and timers. They are all processed before any client request. */
   readonly #inbox = new Fifo<Input>();
   readonly #requests = new GatheredRequests(
-    // Only a leader delays writes behind uncommitted entries. A follower rejects them immediately.
+    // A leader delays writes to batch them while entries are uncommitted. A follower rejects them without delay.
     () => (this.#replica.raftState.leadership ? this.#uncommittedCount : 0),
     () => this.#takeTurnSoon(),
   );
@@ -277,8 +277,8 @@ export class Driver {
       const { lastIndex } = this.#replica.raftState.log;
       this.#replica.handle({ type: 'request', request });
       count += 1;
-      // End the batch when a write forwarded by a peer is rejected. That peer's later writes must be rejected too, but
-      // are blocked only once the rejection is emitted, at the end of the batch.
+      // End the batch when a write forwarded by a peer is rejected. To keep their order, that peer's later writes must
+      // be rejected too, and that takes effect only when the batch's replies go out.
       if (isOrderedWrite(request) && this.#replica.raftState.log.lastIndex === lastIndex) break;
       const isCheckDue =
         count % requestsPerClockCheck === 0 || request.command.args.length > quickArgumentsMax;
@@ -290,7 +290,7 @@ export class Driver {
   #carryOut(effects: Effects): void {
     const { persist, messages, answers, adminAnswers, chunkRequests } = effects;
     this.#effectHandlers.turnTaken(effects);
-    // Send before persisting: the followers' path is longer, so starting it first commits sooner.
+    // Send before persisting. Followers need a round trip as well as a disk write, so they should start first.
     if (messages.length > 0) this.#effectHandlers.send(messages);
     if (persist) {
       this.#diskTasks += 1;

@@ -1,6 +1,6 @@
 /**
- * Single steps for a node whose clock is stopped: forces one event, then reports the resulting
- * state. The choice of the next event is the supervisor's.
+ * Single-steps a node whose clock is stopped: forces one event, such as a message delivery, then reports the resulting
+ * state. The main thread, which manages the cluster, chooses the event.
  */
 
 import { unreachable } from '../../core/base/index.js';
@@ -18,8 +18,8 @@ interface TimedParts {
 }
 
 /**
- * Single-steps a node: makes `event` happen, if given, and calls `onReport` once it is processed and messages posted
- * before this call have arrived. An election timeout fires synchronously, because the thread may be paused next.
+ * Makes a node handle `event`, if given. Calls `onReport` once that is done and the messages already sent to the node
+ * have arrived. An election timeout fires synchronously, because the thread may be paused right afterwards.
  */
 export function forceEvent(
   timed: TimedParts,

@@ -58,7 +58,10 @@ export class FrozenState {
       keyspace.removeExpired();
   }
 
-  /** Maps log time to wall-clock time. Without `logStartMs`, the last entry is assumed to date from `takenMs`. */
+  /**
+   * Relates the log's timestamps to Unix time. `logStartMs` is the Unix time of timestamp 0. If it is unknown, the last
+   * entry is assumed to date from `takenMs`, when the backup was taken.
+   */
   setDate(logStartMs: number | null, takenMs: number): void {
     this.#dateAheadMs = logStartMs ?? takenMs - this.#restored.logTimeMs;
   }

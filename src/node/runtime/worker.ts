@@ -28,7 +28,7 @@ export interface NodeTask {
   readonly settings: NodeSettings;
   readonly control: MessagePort;
   readonly disk: MessagePort;
-  /** One shared integer: the number of the latest pause that the supervisor has ended. */
+  /** Shared memory that wakes a paused node. Pauses are numbered; the main thread stores the latest one it ended. */
   readonly pauseCell: Int32Array;
   readonly countersMemory: CountersMemory;
   /** Shared memory in which every node publishes its Raft state (`ClusterRows`). */
@@ -91,8 +91,8 @@ export async function runNode(task: NodeTask): Promise<void> {
 }
 
 /**
- * Blocks this thread, like a long garbage collection, until `pauseCell` reaches `number`. Returns immediately if the
- * pause has already ended.
+ * Pauses the node by blocking its thread, like a long garbage collection. The main thread ends the pause by storing its
+ * sequence `number` in `pauseCell`. Returns immediately if it has already done so.
  */
 function freeze(
   number: number,

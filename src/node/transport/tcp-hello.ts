@@ -90,7 +90,7 @@ export function decodeHello(frame: Uint8Array, clusterId: string, self: NodeId):
     throw new LetoError('LETO_DATA_FOREIGN', 'a client of the Raft port is not a Raft node');
   }
   const peerVersion = reader.varint();
-  // A peer older than protocol version 6 announces no version range, so it speaks only `peerVersion`.
+  // Peers before protocol 6 speak only the version that they send here, so there is no newer one to agree on.
   if (peerVersion < versionMin || peerVersion > versionMax) {
     const spoken = `${versionMin} to ${versionMax}`;
     throw new Refusal('version', `a node with protocol version ${peerVersion}, not ${spoken}`);
@@ -110,10 +110,11 @@ export function decodeHello(frame: Uint8Array, clusterId: string, self: NodeId):
   return hello;
 }
 
-/** Reads the newest version of state machine rules that a peer supports. Protocol 6 omits it, which means 1. */
+/** Reads the newest version of the command limits that a peer supports. A protocol 6 peer omits it, and supports 1. */
 function readRuleSetMax(reader: ByteReader): number {
   if (reader.isAtEnd) return 1;
-  // Skip the sender's newest protocol version. The next field implies it: state machine rules 2 came with protocol 7.
+  // Skip the peer's newest protocol version. It follows from the next field, the version of the command limits: version
+  // 2 of those came with protocol 7.
   reader.varint();
   return reader.varint();
 }

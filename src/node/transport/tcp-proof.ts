@@ -25,7 +25,6 @@ export interface Transcript {
  */
 type Purpose = 'caller' | 'called' | 'messages';
 
-/** Returns a fresh random nonce. */
 export function makeNonce(): Buffer {
   return randomBytes(nonceBytes);
 }

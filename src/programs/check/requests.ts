@@ -38,7 +38,6 @@ const notExecutedErrors = /^(not leader|READONLY|MOVED|CLUSTERDOWN|BUSY|OOM)\b/;
 /** These INCR errors mean that the command was executed, with the error as its result. */
 const executedErrors = /^ERR (value is not an integer|increment or decrement would overflow)/;
 
-/** Returns the outcome of an operation from its reply. */
 export function outcomeOf(reply: RespReply): OperationOutcome {
   switch (reply.type) {
     case 'simple':

@@ -87,7 +87,7 @@ async function compareServers(
   return results.map(medianOf);
 }
 
-/** Returns the measurement with the median throughput, with the failed pipelines (`refused`) summed over all. */
+/** Returns the round with the median throughput. Its count of failed pipelines (`refused`) covers all rounds. */
 function medianOf(rounds: readonly CellResult[]): CellResult {
   const sorted = rounds.toSorted((a, b) => a.opsPerSecond - b.opsPerSecond);
   const median = assertPresent(sorted[Math.floor(rounds.length / 2)], 'a cell has no round');

@@ -18,14 +18,14 @@ const pollIntervalMs = 20;
 const entriesPerSlice = 1000;
 const keysPerRead = 500;
 
-/** What was compared, and what differed. */
+/** The result of comparing the logs and keys of all nodes. */
 export interface Verification {
   readonly nodes: readonly string[];
   readonly commitIndex: number;
   readonly term: number;
   /** The range of log entries that was compared: those that every node still has in memory. Null if none. */
   readonly log: { readonly from: number; readonly to: number } | null;
-  /** The number of keys that every node must hold. */
+  /** The number of keys that were inserted, all of which every node must hold. */
   readonly keys: number;
   /** What differed and where; a long list is cut short. */
   readonly differences: readonly string[];

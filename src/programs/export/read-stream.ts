@@ -36,7 +36,7 @@ class Pages {
   readonly #count: number;
   readonly #lastId: bigint;
   readonly #read: (range: CommandWords) => Promise<Restoring[]>;
-  /** The rest of the current page, reversed so that `pop` returns the next item. */
+  /** Restore commands for the stream entries fetched but not yet used, reversed so that `pop` returns the next. */
   #page: Restoring[] = [];
   #from = 0n;
 
@@ -46,7 +46,7 @@ class Pages {
     this.#read = read;
   }
 
-  /** The next stream ID, or a value above all valid IDs at the end. Call `fill` first if `needsFill` is true. */
+  /** The next entry's ID, or a value above all IDs if none is left. Valid only while `needsFill` is false. */
   get nextId(): bigint {
     return this.#page.at(-1)?.id ?? highestId + 1n;
   }

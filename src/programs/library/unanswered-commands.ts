@@ -22,13 +22,13 @@ export class UnansweredCommands {
       this.#isInHandshake = false;
     });
     client.on('close', () => {
-      // Stop tracking ioredis's own handshake commands if the connection broke: the next one sends new ones.
+      // If the connection broke in its handshake, stop tracking the handshake commands: ioredis never settles them.
       if (this.#isInHandshake)
         for (const { command } of client.commandQueue.toArray()) this.#release(command);
       this.#isInHandshake = false;
     });
     client.on('end', () => {
-      // The event comes a tick late, and the client may have begun to connect again.
+      // ioredis emits `end` a tick late, so the client may already be reconnecting.
       if (client.status !== 'end') return;
       // The client has ended. Reject the commands that ioredis had set aside to resend, or they would hang.
       for (const command of this.#releases.keys()) command.reject(new Error(closedMessage));
@@ -40,7 +40,7 @@ export class UnansweredCommands {
    * because a derived promise would cause an unhandled rejection.
    */
   add(command: Command): void {
-    // ioredis calls `sendCommand` again for a command that was queued while it was offline.
+    // Track each command once: ioredis calls `sendCommand` again for one that it queued while offline.
     if (this.#releases.has(command)) return;
     void keepAliveDuring(
       () => new Promise<void>((release) => this.#releases.set(command, release)),

@@ -18,9 +18,7 @@ import { runLesson } from './run-lesson.js';
 
 /** The lesson state that the web page renders. */
 export interface DeskState {
-  /** The lessons that can be chosen. */
   readonly lessons: Course;
-  /** The name of the current lesson, or null if there is none. */
   readonly current: string | null;
   /** The number of the step that is shown, or that the lesson will begin with. 0 when there is no lesson. */
   readonly step: number;
@@ -40,7 +38,7 @@ export interface DeskState {
 
 /** A request from the web page to begin, control, vote in or leave a lesson. */
 export type DeskRequest =
-  /** `step` and `predictions` resume a lesson from where the student left it. */
+  /** Starts a lesson. To resume one, pass the `step` reached and the student's answers so far (`predictions`). */
   | {
       readonly type: 'begin';
       readonly name: string;

@@ -12,10 +12,10 @@ import type { Action, CommandAction } from './lesson.js';
 import { type LessonScene, leaderIn } from './lesson-scene.js';
 import { idsCalled } from './nouns.js';
 
-/** Resolves one parsed line to actions for the current cluster state. Returns null if a named node is missing. */
+/** Turns a lesson's line such as `kill leader` into actions on actual nodes. Null if no node fits the name now. */
 export type ActionLine = (scene: LessonScene) => readonly Action[] | null;
 
-/** What is expected of the replies to the commands of a step. */
+/** The replies that a lesson step expects to its Redis commands, and whether it waits for them. */
 export type Expectation = Pick<CommandAction, 'expects' | 'isDeferred' | 'needsReply'>;
 
 const clientLine = /^(?:(\d+) x )?(\w+)> (.+)$/;

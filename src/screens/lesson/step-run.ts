@@ -26,7 +26,7 @@ export interface LessonOptions {
   readonly firstStep?: number;
 }
 
-/** How long to wait for a step's preconditions, or for its completion, before showing what is missing. */
+/** How long a lesson step waits to become possible or complete before it tells the student what is missing. */
 const patienceMs = 3000;
 
 export class StepRun {
@@ -41,7 +41,7 @@ export class StepRun {
   #replies: string[] = [];
   /** Advances the cluster's clock. Null unless the step is playing. */
   #playback: StepPlayback | null = null;
-  /** The step's actions as resolved when the step was first shown. */
+  /** The lesson step's actions, with names such as `leader` resolved to nodes when the step was first shown. */
   #firstActions: readonly Action[] = [];
   /** True once the step's actions have been run on the student's behalf. */
   #isPerformed = false;
@@ -51,7 +51,7 @@ export class StepRun {
   #deadlineMs: number | null = null;
   #requested: LessonRequest | null = null;
   #shownCommands = '';
-  /** The first unmet condition at the most recent check, or null. */
+  /** The first of the lesson step's conditions on the cluster that was unmet when last checked, or null. */
   #obstacle: Finding | null = null;
   #reportedObstacle: string | null = null;
 
@@ -72,7 +72,7 @@ export class StepRun {
     this.#student = new StudentProgress(reader.cluster.view());
   }
 
-  /** Resolves with the request that leaves the step: `go`, `repeat` or `back`. */
+  /** Runs the lesson step, and resolves with how the student leaves it: `go` (continue), `repeat` or `back`. */
   async untilLeft(): Promise<LessonRequest> {
     const { isDiscussion, isFrame, play, answer, choices } = this.#step;
     await this.#announce();
@@ -83,7 +83,8 @@ export class StepRun {
     const scene = isDiscussion ? await this.#read() : await this.#untilComplete();
     if (scene === null) return this.#requested ?? 'repeat';
     if (play !== null) await stopTime(this.#reader.cluster);
-    // Await earlier steps' pending writes only if the clock runs. If not, they cannot time out, and finish later.
+    // Wait for the replies to earlier steps' writes, but only while the cluster's clock runs. With the clock stopped,
+    // those writes cannot time out, so they are left to finish later.
     else if (scene.view.speed > 0) await this.#awaitDeferred(deferred);
     const isSilent = isFrame || (isDiscussion && answer === '' && choices.length === 0);
     if (!isSilent) this.#showEvidence(scene);
@@ -115,7 +116,7 @@ export class StepRun {
     this.#student.follow([], scene.view, false);
     const commands = this.#commandsIn(scene);
     this.#shownCommands = String(commands);
-    // Discard any request made before the step was shown.
+    // Discard any input from the student, such as "Continue", made before this step was shown.
     this.#ui.takeRequest();
     this.#ui.emit({
       ...{ type: 'step', number: this.#place.number, title, words, question, choices, look },
@@ -175,7 +176,10 @@ export class StepRun {
     }
   }
 
-  /** Whether a step whose goal is met may end. With time stopped someone must act first, or its question is skipped. */
+  /**
+   * Whether a lesson step whose goal is met may end. In a lesson that controls time, the student or the program must
+   * act first. Otherwise a step whose goal holds from the start would end before its question is answered.
+   */
   #mayEnd(): boolean {
     if (this.#isPerformed || this.#options.isAuto) return this.#isPerformed;
     return this.#step.play === null || this.#student.hasActed;
@@ -204,18 +208,18 @@ export class StepRun {
   }
 
   /**
-   * Reports the unmet condition after the student acts or after a long wait, and updates the suggested commands when
-   * the cluster's state has changed them.
+   * Tells the student what the lesson step still needs, after the student acts or after a long wait. Also updates the
+   * suggested commands when the cluster's state has changed them.
    */
   #showProgress(scene: LessonScene, hasActed: boolean): void {
     const { when, until } = this.#step;
-    // Until the program has performed the step, an unmet precondition is the more useful one to report.
+    // Until the step has been run for the student, report unmet preconditions (`when`) before goals (`until`).
     const conditions = this.#isPerformed ? until : [...when, ...until];
     const missing = conditions.map((condition) => condition(scene)).find((one) => !one.holds);
     const before = this.#obstacle;
     this.#obstacle = missing ?? null;
     const isNews = hasActed || (before !== null && before.text !== missing?.text);
-    // Report no unmet condition while the student is partway through the suggested commands.
+    // Do not tell the student what is still missing while they are partway through the suggested commands.
     const isHalfway =
       this.#step.play !== null && this.#student.isOnPath(this.#firstActions, scene.view);
     if (missing && this.#playback === null && !isHalfway) {
@@ -251,13 +255,17 @@ export class StepRun {
     this.#requested = request;
     if (request === 'hint') this.#ui.emit({ type: 'hint', text: this.#hintText() });
     if (request !== 'go') return;
-    // "Continue" (`go`) tries to perform the step, unless it is already playing. `--auto` gets only one attempt.
+    // The student pressed "Continue": speed up a step that is only an animation, or run the step's actions unless it is
+    // already under way. With `--auto`, the actions are tried only once.
     if (this.#playback && this.#step.isFrame) this.#playback.hurry();
     else if (!this.#playback && !(this.#options.isAuto && this.#deadlineMs !== null))
       this.#begin(true);
   }
 
-  /** Starts the step's timeout and its control of the clock. `isDue` first runs its actions for the student. */
+  /**
+   * Starts the lesson step's timeout and, if the lesson controls time, starts advancing the cluster's clock. With
+   * `isDue`, the step's actions are first run on the student's behalf.
+   */
   #begin(isDue: boolean): void {
     const { play, isFrame } = this.#step;
     const { stepTimeoutMs, signal } = this.#options;
@@ -296,10 +304,10 @@ export class StepRun {
     }
   }
 
-  /** Runs the step's remaining or repeating actions for the student. With none to run, waits for the cluster. */
+  /** Runs the lesson step's actions that are left to do or to repeat. If there are none, waits for the cluster. */
   async #performIfDue(scene: LessonScene): Promise<void> {
     this.#checkDeadline(this.#deadlineMs ?? 0);
-    // Stop time in case the user resumed it, or the state that completes the step could be missed.
+    // The user may have restarted the clock. Stop it, or the cluster could pass the step's goal state unnoticed.
     if (this.#playback && this.#isDue && this.#step.play !== 'real time')
       await stopTime(this.#reader.cluster);
     const all = this.#actionsIn(scene);
@@ -325,13 +333,14 @@ export class StepRun {
 
   async #wait(): Promise<void> {
     if (!this.#playback) return this.#reader.cluster.untilChange(true);
-    // Renew the wall-clock deadline on progress, so a slow or sleeping machine is limited only by cluster time.
+    // Renew the real-time deadline whenever the cluster advances, so that a slow or sleeping machine does not time out.
+    // The step is still limited in time on the cluster's clock.
     if (await this.#playback.advance()) {
       this.#deadlineMs = performance.now() + this.#options.stepTimeoutMs;
     }
   }
 
-  /** @throws {LetoError} LETO_TIMED_OUT */
+  /** @throws {LetoError} LETO_TIMED_OUT when the lesson step has run out of real time or cluster time */
   #checkDeadline(deadlineMs: number): void {
     const isExhausted = this.#playback?.isExhausted === true;
     if (performance.now() < deadlineMs && !isExhausted) return;
@@ -367,7 +376,7 @@ export class StepRun {
     this.#ui.emit({ type: 'evidence', by, text, answer, correct, ...this.#place });
   }
 
-  /** Saves the step's node aliases and its final cluster view for later steps. */
+  /** Saves, for later lesson steps, the cluster's state and the names that this step gives to nodes. */
   #remember(scene: LessonScene): void {
     const names = Object.entries(this.#step.remember).flatMap(([name, noun]) => {
       const [id] = idsCalled(scene, noun);

@@ -27,9 +27,9 @@ const barHeight = 16;
 const chartHeight = 34;
 const axisHeight = 16;
 const margin = 8;
-/** Narrower bars are merged into the bar before them. */
+/** A timeline bar narrower than this many pixels is merged into the bar before it. */
 const barWidthMin = 0.3;
-/** The minimum width of a candidate's bar and of a lane's latest bar, which could otherwise be invisible. */
+/** The minimum pixel width of the timeline bar for a candidacy or a node's current role, so brief ones are visible. */
 const briefWidthMin = 4;
 /** Minimum spacing in pixels between event glyphs, between steps of the commit chart, and between axis ticks. */
 const distanceMin = { marks: 7, commits: 2, ticks: 80 };
@@ -98,7 +98,7 @@ function ticks({ fromMs, toMs, width, x, timeText }: Scale, bottom: number): Svg
 }
 
 function termStarts({ terms }: RoleHistory, scale: Scale, bottom: number): SvgPart[] {
-  // Place labels from right to left, so that the latest term always gets one.
+  // Overlapping term labels are omitted. Place them from right to left, so that the latest term always gets one.
   let freeUntil = scale.width;
   return visibleOf(terms, scale)
     .filter(({ value }) => value > 0)
@@ -228,7 +228,7 @@ function legendOf({ lanes, events }: RoleHistory): LegendItem[] {
   ];
 }
 
-/** Merges intervals that are too short to be seen into the one before them. The latest always stays. */
+/** Merges each timeline interval that is too narrow to see into the one before it. The last is never merged. */
 function visibleOf<T>(intervals: readonly Interval<T>[], { x }: Scale): Interval<T>[] {
   const latest = intervals.at(-1);
   const visible: Interval<T>[] = [];

@@ -29,12 +29,12 @@ export interface Figure {
 }
 
 export interface LegendItem {
-  /** The swatch beside the text. Null for a text-only item. */
+  /** The swatch drawn beside a legend item's text. Null for a text-only item. */
   readonly sample: Drawing | null;
   readonly text: string;
 }
 
-/** The size of a legend's samples. */
+/** The size in pixels of the swatch beside each legend item. */
 export const sampleSize = { width: 24, height: 14 } as const;
 
 export function legendItem(text: string, ...parts: readonly SvgPart[]): LegendItem {
@@ -52,7 +52,6 @@ export function textPart(kind: string, x: number, y: number, text: string): SvgP
   return { tag: 'text', kind, attributes: { x: roundToTenth(x), y: roundToTenth(y) }, text };
 }
 
-/** Returns a straight line. */
 export function linePart(
   kind: string,
   ...ends: readonly [number, number, number, number]

@@ -10,7 +10,7 @@ interface DocumentServerOptions {
   readonly document: PageDocument;
   /** Further documents that `document` links to, keyed by query string, such as `?name`. */
   readonly linked?: Readonly<Record<string, PageDocument>>;
-  /** The URL fragment that selects what the page shows. */
+  /** The fragment (`#...`) to append to the document's URL. The page reads it to decide what to show. */
   readonly fragment: string;
   /** Port 0 picks a free port. */
   readonly port: number;

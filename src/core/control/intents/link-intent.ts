@@ -1,14 +1,14 @@
-/** Checks of the intents that change links. core/control/planner/link-changes.ts applies them. */
+/** Validates requests to cut, degrade or heal network links. core/control/planner/link-changes.ts applies them. */
 
 import { badOption, isWithin, unreachable } from '../../base/index.js';
 import type { LinkFault } from '../events/link-fault.js';
 import type { LinkIntent } from './intents.js';
 
-/** The longest link delay that can be injected. It equals the longest election timeout allowed. */
+/** The longest message delay that a user can inject between two nodes. It equals the maximum election timeout. */
 const delayMsMax = 60_000;
 
 /**
- * Validates the parts of a link intent that do not depend on the cluster's state.
+ * Validates a request to change network links, as far as that is possible without the cluster's state.
  * @throws {LetoError} LETO_BAD_OPTION
  */
 export function checkLinkIntent(intent: LinkIntent): void {

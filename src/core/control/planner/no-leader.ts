@@ -5,7 +5,7 @@ import { commandLineFor } from '../verbs/write-verb.js';
 import { inEngineWords } from '../view/support.js';
 import type { ClusterView, NodeState } from '../view/view.js';
 
-/** Returns the error LETO_NODE_STATE for a verb that needs a leader. */
+/** Returns the error for a subcommand that needs a leader when there is none. It says why, and how to get one. */
 export function noLeaderError(view: ClusterView): LetoError {
   const idsIn = (wanted: NodeState) =>
     view.nodes.filter(({ state }) => state === wanted).map(({ id }) => id);

@@ -83,12 +83,12 @@ export function encodeRow(row: NodeRow): number[] {
   return numbers;
 }
 
-/** Returns the length of the encoded row at the start of `numbers`. */
+/** Returns how many of the leading `numbers` make up one node's encoded Raft state. */
 export function rowLengthOf(numbers: ArrayLike<number>): number {
   return fixedCount + 2 * (numbers[runCountAt] ?? 0);
 }
 
-/** The inverse of `encodeRow`. Ignores any numbers after the row. */
+/** Decodes one node's Raft state from the start of `numbers`, and ignores any numbers after it. */
 export function decodeRow(numbers: ArrayLike<number>): NodeRow {
   const at = (position: number) => numbers[position] ?? 0;
   const runs = Array.from({ length: Math.min(at(runCountAt), termRunsMax) }, (_, run) => ({

@@ -1,4 +1,4 @@
-/** The arguments and options from which verb-table.ts builds its verbs. Quantities are in ../values. */
+/** Builders for the arguments and options of subcommands (verb-table.ts). Parsers for quantities are in ../values. */
 
 import { matchName } from '../values/names.js';
 import type { ValueKind } from '../values/value-kind.js';
@@ -34,7 +34,7 @@ export function optional<T, F = undefined>(
   return fallback === undefined ? field : { ...field, fallback };
 }
 
-/** The last argument, given once or more. */
+/** Declares a subcommand's last argument, which takes one or more values. */
 export function repeated<T>(
   name: string,
   help: string,

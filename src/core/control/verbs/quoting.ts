@@ -1,6 +1,6 @@
 /**
- * Splits a verb line into words and quotes them again, as a shell does. Unlike in a shell, and in
- * the Redis commands of core/base/split-words.ts, a backslash is an ordinary character: Windows paths have them.
+ * Splits a line such as `kill n1` into words, and quotes words, as a shell does. Because of Windows paths, a backslash
+ * is an ordinary character here, unlike in a shell or a Redis command (core/base/split-words.ts).
  */
 
 import { LetoError } from '../../base/index.js';

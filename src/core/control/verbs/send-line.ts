@@ -16,7 +16,7 @@ const filler = /<(\d+) bytes>/;
 export const sendLimits = {
   /** The largest size of a placeholder such as `<1000 bytes>`. */
   fillerBytesMax: 10_000_000,
-  /** Limits on the total that one line sends, including repetitions. */
+  /** The most Redis commands and bytes that one typed line may send, including repetitions such as `5 x`. */
   commandsMax: 100_000,
   sentBytesMax: 256 * 1024 ** 2,
 } as const;
@@ -67,7 +67,7 @@ export function expandWord(word: string): string {
   return filler.test(word) ? '0'.repeat(bytesOf(word)) : word;
 }
 
-/** @throws {LetoError} LETO_BAD_OPTION when the value would be too large */
+/** @throws {LetoError} LETO_BAD_OPTION when a placeholder such as `<1000 bytes>` exceeds the size limit */
 function bytesOf(word: string): number {
   const { fillerBytesMax } = sendLimits;
   if (!filler.test(word)) return word.length;

@@ -25,7 +25,7 @@ const colon = /^\s*:?\s*/;
 const program = /^leto-cluster\s+/;
 const address = /^(?:(\d+)\s*x\s+)?([\w-]*)>\s*/;
 
-/** Returns the verb with its arguments, or null if the line holds Redis commands instead. */
+/** Returns the typed subcommand, such as `kill n1`, or null if the line holds Redis commands instead. */
 export function typedVerb(text: string): string | null {
   const line = text.replace(colon, '');
   return program.test(line) || isVerbLine(line) ? line.replace(program, '') : null;
@@ -38,7 +38,7 @@ export function namesNode(text: string): boolean {
 
 /**
  * Parses a line of Redis commands. They go to the node `selected` unless the line names another. A bare leading `>`
- * sends the line to the node even if its first word is also a verb.
+ * sends the line to the node even if its first word is also a leto-cluster subcommand.
  * @throws {LetoError} LETO_BAD_OPTION, LETO_NO_SUCH_NODE
  */
 export function readClientLine(text: string, selected: string, view: ClusterView): ClientLine {

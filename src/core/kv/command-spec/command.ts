@@ -126,7 +126,7 @@ export interface CommandSpec extends AccessFacts {
   /** The number of arguments as Redis counts it: including the name; negative means "at least". */
   readonly arity: number;
   /**
-   * The arity in Redis 7.0, if different. Scripts and transactions use it under rule sets that emulate 7.0.
+   * The arity in Redis 7.0, if different. Scripts and transactions use it while the state machine emulates 7.0.
    * @internal
    */
   readonly arityBefore72?: number;
@@ -134,7 +134,7 @@ export interface CommandSpec extends AccessFacts {
   readonly keys: KeyPositions | null;
   /**
    * Whether the command may use more memory, and so is refused once memory is full. Use a function if this depends on
-   * the arguments. The function receives `rules` only when a log entry is being applied.
+   * the arguments. It gets the state machine's limits (`rules`) only when a log entry is being applied.
    */
   readonly growsMemory: boolean | ((args: readonly ByteString[], rules?: RuleSet) => boolean);
   /** The command's group in the Redis documentation, or the closest group if Redis lacks the command. */
@@ -247,7 +247,7 @@ export function keysAfterCount(countAt: number): KeyPositions {
 export interface Command {
   readonly spec: CommandSpec;
   readonly args: readonly ByteString[];
-  /** The number of the database on which it runs; 0 when it is absent. */
+  /** The number of the Redis database (SELECT) on which the command runs. The default is 0. */
   readonly database?: number;
 }
 

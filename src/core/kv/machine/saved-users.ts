@@ -15,9 +15,9 @@ import { Users } from '../store/users.js';
 import { encodeDigits, listItems, type SnapshotItem, textItem } from './store-snapshot-items.js';
 
 /**
- * Writes the number of users ever created, the secret and the user count. Then, per user: name, creation number, the
- * flags `on` and `nopass` (1 or 0), passwords, the number of extra selectors, the root selector, and the extra ones. A
- * selector is three lists: commands, keys and channels. A list is a count followed by its strings.
+ * Encodes the ACL users: how many were ever created, the nodes' secret for forwarding commands, and the count. Per
+ * user: name, creation number, `on` and `nopass` (1 or 0), passwords, the number of extra selectors, the root selector,
+ * and the extra ones. A selector is three count-prefixed lists: commands, keys and channels.
  */
 export function userItems(users: Users): Iterable<SnapshotItem> {
   // User objects are immutable, so they can be serialized lazily while later entries are applied.

@@ -40,8 +40,8 @@ export interface Session extends SessionSerial {
  * first reply and changes nothing.
  *
  * This holds while the session is known: for sessionTtlMs after its last use, and while fewer
- * than `countMax` other sessions have been used since. A session begins with its first use, so a
- * later retry would run again. A client must therefore stop retrying before that.
+ * than `countMax` other sessions have been used since. After that, a retry would start a new session
+ * and run the command again. A client must therefore stop retrying before its session is forgotten.
  */
 export class Sessions {
   /** Sessions by ID, least recently used first. The clock never goes back, so this is also `lastUsedMs` order. */

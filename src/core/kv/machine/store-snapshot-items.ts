@@ -12,22 +12,22 @@ import { groupOfPacked, groupsOfKeys } from './key-groups.js';
  */
 export type SnapshotItem = readonly ByteString[];
 
-/** The value encoding features that a snapshot format version supports. */
+/** How a snapshot encodes values, which depends on its format version. `hasTypes` adds each value's type name. */
 export interface ValueForm {
   readonly hasTypes: boolean;
   /** Whether the all-zero chunks of a bitmap may be written as empty strings. */
   readonly mayAbbreviate: boolean;
 }
 
-/** The largest key plus value that a snapshot batches with others (key-groups.ts), so that batches stay small. */
+/** A key and value larger than this are written to a snapshot alone, so that batches (key-groups.ts) stay small. */
 const groupedBytesMax = 4096;
 
-/** Collection elements up to this size are concatenated. Longer ones stay separate, to avoid a copy. */
+/** Collection elements up to this size are joined into one string for a snapshot. Copying longer ones is avoided. */
 const joinedBytesMax = 1024;
-/** Concatenation stops at this size, because one batch of stream entries could exceed V8's string limit. */
+/** The size at which a string of joined collection elements is ended. Stream entries could exceed V8's limit. */
 const pieceBytesMax = 1024 * 1024;
 
-/** Encodes an unsharded store: the key count, then each key as in `keyItem`, in no particular order. */
+/** Encodes a database small enough for one Map: the key count, then each key, expiry and value, in any order. */
 export function* keyItems(
   snapshot: StoreSnapshot,
   form: ValueForm,
@@ -38,9 +38,9 @@ export function* keyItems(
 }
 
 /**
- * Encodes a sharded store. For each shard: its packed keys as one group (key-groups.ts); the number of keys that have a
- * deadline, a collection or a long value, and each of them as in `keyItem`; then its remaining keys in groups,
- * terminated by an empty group.
+ * Encodes a database that is split into many hash tables. For each table: the keys kept in a byte array, as one batch
+ * (key-groups.ts); the number of keys with an expiry, a collection or a long value, then each of them singly; then the
+ * remaining keys in batches, terminated by an empty batch.
  */
 export function* shardItems(
   snapshot: StoreSnapshot,

@@ -9,7 +9,7 @@ import { Dictionary } from '../values/dictionary.js';
 import { joinParts } from '../values/sequence.js';
 import { firstSlotOf, noSlot, probesMax, slotCountFor, usedShareMax } from './slots.js';
 
-/** The interface shared by `Map` and KeyTable. `hash` is `placeHash(key)`, which a plain `Map` ignores. */
+/** The interface shared by `Map` and KeyTable. `hash` is the key's precomputed `placeHash`; a `Map` ignores it. */
 export interface KeyMap<V> extends Iterable<[ByteString, V]> {
   readonly size: number;
   get(key: ByteString, hash: number): V | undefined;
@@ -77,7 +77,7 @@ export class KeyTable<V> implements KeyMap<V> {
     return pairs.values();
   }
 
-  /** Returns the cell index of the key's slot, or of a free slot for it, or `noSlot` at the probe limit. */
+  /** Returns the array index of the key's slot, or of a free slot for it; `noSlot` after too many collisions. */
   #find(key: ByteString, hash: number): number {
     const cells = this.#cells;
     const mask = this.#slotCount - 1;

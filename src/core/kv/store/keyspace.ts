@@ -34,9 +34,9 @@ export class Keyspace implements DatabaseOwner {
   readonly users: Users;
   /** The replicated clock: the highest timestamp of any applied log entry, in whole ms. */
   logTimeMs = 0;
-  /** The current rule set: the newest one that an applied entry has switched to. */
+  /** The limits and costs under which commands run. A log entry can switch them to a newer version. */
   rules = firstRuleSet;
-  /** Unix time minus `logTimeMs`, valid only for the running command. Null if unknown. Not replicated. */
+  /** Add this to the replicated clock to get Unix time. Set per command, and not replicated. Null if unknown. */
   dateAheadMs: number | null = null;
   /** Generates keyspace notifications. Null while they are off. Not replicated. */
   events: KeyEvents | null = null;
@@ -46,7 +46,7 @@ export class Keyspace implements DatabaseOwner {
   trialEndSteps: number | null = null;
   /** @internal */
   isFull = false;
-  /** The key count above which a database is sharded. Tests lower it. It must be the same on all nodes. */
+  /** The key count above which a database uses many hash tables. Tests lower it. Must be equal on all nodes. */
   readonly keysInOneMapMax: number;
   /** The databases, indexed by number. Those not used yet are undefined. */
   readonly #stores: (Store | undefined)[] = [];
@@ -79,7 +79,6 @@ export class Keyspace implements DatabaseOwner {
     return this.#used.filter(({ size }) => size > 0).sort((a, b) => a.number - b.number);
   }
 
-  /** The number of keys in all databases. */
   get size(): number {
     return this.#used.reduce((sum, { size }) => sum + size, 0);
   }
@@ -119,14 +118,14 @@ export class Keyspace implements DatabaseOwner {
     for (const { awaited } of [a, b]) awaited.allChanged();
   }
 
-  /** Removes the keys of all databases. */
   clear(): void {
     for (const store of this.#used) store.clear();
   }
 
   /**
-   * Starts recording writes, so that `endUndo` can roll them back with their messages, events and wake-ups. This covers
-   * the keys of all databases, but not `swap`, users, functions or cached scripts, which no script can change.
+   * Starts recording writes, so that `endUndo` can roll them back along with their Pub/Sub messages, keyspace
+   * notifications and wake-ups of blocked clients. This covers the keys of all databases, but not SWAPDB, users,
+   * functions or cached scripts, which no script can change.
    * @internal
    */
   beginUndo(): void {
@@ -148,7 +147,7 @@ export class Keyspace implements DatabaseOwner {
     this.scripts.published.dropAfter(undo.messageCount);
   }
 
-  /** Starts a point-in-time snapshot of database 0, and of every other database that has keys or is sharded. */
+  /** Starts a point-in-time snapshot of database 0, and of any other that has keys or is split into many tables. */
   beginSnapshot(): readonly DatabaseSnapshot[] {
     assert(this.#snapshotted === null, 'another snapshot is in progress');
     this.ownership.beginSnapshot();

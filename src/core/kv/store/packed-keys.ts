@@ -25,14 +25,14 @@ import {
 } from './packed-records.js';
 import { firstSlotOf, noSlot, probesMax, slotCountFor, usedShareMax } from './slots.js';
 
-/** A slot is two consecutive cells: the byte position of a record, and the hash of its key. */
+/** A hash table slot takes two array elements: the byte position of a key-value record, and the key's hash. */
 const cellsPerSlot = 2;
-/** Sentinel positions for empty slots. No record starts at 0, so a zero-filled table has only free slots. */
+/** Special record positions that mark empty hash table slots. No record starts at 0, so a zeroed table is all free. */
 const free = 0;
 const deleted = -1;
 const firstPosition = 1;
 
-/** A rebuild allocates this multiple of the bytes that the records need. */
+/** When the byte array of keys and values is reallocated, it gets this multiple of the space that they need. */
 const growth = 1.5;
 const bytesMin = 512;
 /** The table is compacted when live records fill less than this fraction of its byte array. */
@@ -47,7 +47,7 @@ export interface FrozenKeys {
   positions(): number[];
 }
 
-/** A hash table with quadratic probing over records appended to a byte array. `hash` is `placeHash(key)`. */
+/** A hash table (quadratic probing) of key-value records in one byte array. Callers pass each key's `placeHash`. */
 export class PackedKeys {
   #bytes = newByteArray(0);
   #cells = new Int32Array(0);
@@ -55,11 +55,11 @@ export class PackedKeys {
   #size = 0;
   #deletedCount = 0;
   #recordBytes = 0;
-  /** The probe limit for lookups. It can exceed `probesMax`, because a rebuild must place every key. */
+  /** The most slots that a lookup tries. It can exceed the default, because rehashing must place every key. */
   #probesMax = probesMax;
   /** Records before this position belong to a snapshot in progress, and must not be overwritten. */
   #frozenEnd = 0;
-  /** The positions of records that were removed since `freeze`, and that the snapshot still needs. */
+  /** The byte positions of key-value records that were removed during a snapshot, which must still include them. */
   #removed: number[] = [];
 
   get(key: ByteString, hash: number): ByteString | undefined {
@@ -152,7 +152,7 @@ export class PackedKeys {
     this.#recordBytes += length;
   }
 
-  /** Returns the first cell of the slot that holds a key, or else `noSlot`. */
+  /** Returns the array index of the hash table slot that holds `key`, or `noSlot` if the key is absent. */
   #find(key: ByteString, hash: number): number {
     if (this.#size === 0) return noSlot;
     const cells = this.#cells;

@@ -19,7 +19,7 @@ interface Database {
 /** What is needed to roll one database back to its state when the undo log began. */
 class SavedDatabase {
   readonly #database: Database;
-  /** The database's original key storage, to roll back to. FLUSHDB swaps in a new object, and leaves this intact. */
+  /** The database's keys, into which a rollback restores values. FLUSHDB swaps in a new object, so this survives. */
   readonly #content: StoreData;
   readonly #totals: StoreData;
   readonly #wasSpread: boolean;
@@ -44,8 +44,8 @@ class SavedDatabase {
   }
 
   /**
-   * Saves a key's value for rollback. Must be called whenever a key is removed. A key that was created after the undo
-   * log began is forgotten instead, because no limit bounds the undo log's memory.
+   * Saves a key's value for rollback. Must be called whenever a key is removed. A key created after the undo log began
+   * is forgotten instead, or a script that creates and deletes keys could grow the log without limit.
    */
   removed(key: ByteString, before: StoredValue): void {
     if (this.#database.content !== this.#content) return;
@@ -71,7 +71,7 @@ class SavedDatabase {
 export class UndoLog {
   readonly #databases = new Map<Database, SavedDatabase>();
 
-  /** A rollback resets `Ownership.changeCount` and the number of queued Pub/Sub messages to these values. */
+  /** Takes the counts that a rollback restores: of changes to collections, and of queued Pub/Sub messages. */
   constructor(
     readonly changeCount: number,
     readonly messageCount: number,

@@ -6,7 +6,7 @@
 import { refuseAtLimit } from '../replies/refusal.js';
 import type { Store } from './store.js';
 
-/** The cost in Lua steps of one visit (processing one element), when the element is only read. */
+/** What a script is charged against its step limit for each element that a command reads (one "visit"). */
 export const stepsPerVisit = 16;
 
 export function tooManyVisits(visitsMax: number): string {
@@ -14,7 +14,7 @@ export function tooManyVisits(visitsMax: number): string {
 }
 
 export class WorkMeter {
-  /** The command's work limit, in visits of about a microsecond. Infinity under the oldest rules (rule-sets.ts). */
+  /** How many elements (about 1 us each) the command may process. Infinity under the first version of the limits. */
   readonly visitsMax: number;
   readonly #store: Store;
   #steps = 0;
@@ -26,8 +26,9 @@ export class WorkMeter {
   }
 
   /**
-   * Charges the running command, and aborts it above the limit. The total must not depend on key order, which differs
-   * between nodes, so each charge is rounded to whole steps, and an aborted command is charged exactly the limit.
+   * Charges the command for processing `visits` elements, and aborts it above the limit. Nodes iterate keys in
+   * different orders but must reach the same total, so each charge is rounded to an integer, and an aborted command is
+   * charged exactly the limit.
    */
   spend(visits: number, error?: string): void {
     if (this.visitsMax === Number.POSITIVE_INFINITY) return;

@@ -19,7 +19,6 @@ export class ChunkedString extends Collection {
   readonly type = 'string';
   readonly encoding = 'raw';
   #chunks = new Sequence<ByteString>();
-  /** The number of bytes. */
   #size = 0;
   /** Caches the concatenation of all chunks but the first, until the next write. */
   #rest: ByteString | null = null;
@@ -57,7 +56,7 @@ export class ChunkedString extends Collection {
     for (let written = 0; written < bytes.length; ) {
       const number = Math.floor((position + written) / chunkBytes);
       const at = position + written - number * chunkBytes;
-      // Copy, because a slice would keep all of `bytes` alive, even all-zero chunks that memory accounting ignores.
+      // Copy, because a V8 slice keeps all of `bytes` in memory, even runs of zeros that are not counted as used.
       const part = copiedSlice(bytes, written, Math.min(bytes.length, written + chunkBytes - at));
       const before = this.#chunks.at(number) ?? '';
       this.#replace(number, before, before.slice(0, at) + part + before.slice(at + part.length));
@@ -65,7 +64,10 @@ export class ChunkedString extends Collection {
     }
   }
 
-  /** With `mayAbbreviate`, saves all-zero chunks as empty strings, so a short command cannot fill the disk. */
+  /**
+   * Yields the chunks for a snapshot. `mayAbbreviate` writes all-zero chunks as empty strings. Otherwise a SETBIT at a
+   * high offset could fill the disk.
+   */
   *save(mayAbbreviate = false): Generator<readonly ByteString[], undefined> {
     for (const part of this.#chunks.parts())
       yield mayAbbreviate ? part.map((chunk) => (chunk === zeros ? '' : chunk)) : part;

@@ -8,7 +8,7 @@ interface Entry<T> {
   readonly value: T;
 }
 
-/** A sorted map that copies in constant time, because scripts copy every stream they modify, to allow rollback. */
+/** A map sorted by name. Copying takes constant time, as a script copies each stream it changes, for rollback. */
 export class Named<T> {
   readonly #entries: Sequence<Entry<T>>;
 

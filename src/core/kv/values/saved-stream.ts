@@ -26,7 +26,7 @@ interface SavedStream {
 
 type Parts = Generator<readonly ByteString[], undefined>;
 
-/** How many pending entries are saved per batch. */
+/** How many of a consumer group's pending entries go into one snapshot record. */
 const pendingPerPart = 64;
 
 /**

@@ -5,7 +5,6 @@ import { LetoError } from '../../../core/base/index.js';
 import { planCluster } from '../../../core/control/index.js';
 import { openClusterFolder } from './cluster-folder.js';
 
-/** A node of the new cluster, and the folder for its data. */
 interface NewNode {
   readonly nodeId: string;
   readonly folder: string;

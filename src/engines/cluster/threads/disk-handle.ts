@@ -10,7 +10,7 @@ import {
 import type { DiskFault } from '../../../core/control/index.js';
 import { type DiskOptions, DiskThread } from './disk-thread.js';
 
-/** A message of the disk; it must match `DiskReport` in node/storage/thread/disk-messages.ts. */
+/** A message from the disk thread. It must match `DiskReport` in node/storage/thread/disk-messages.ts. */
 type FromDisk =
   | { readonly type: 'opened' }
   | { readonly type: 'faultObeyed' }

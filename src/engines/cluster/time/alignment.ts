@@ -80,7 +80,7 @@ export class Alignment {
     let reports = await this.#stepRequests.reportAll();
     if (this.#hasWorkingLeader(reports)) return reports;
     const followers = this.#followersIn(reports);
-    // Deliver the old leader's messages first. Later they would turn a candidate back into a follower.
+    // Deliver the old leader's messages before the election starts, or they would make a candidate step down.
     const isFromOther = (step: HeldStep) =>
       step.type === 'message' && !followers.includes(step.from);
     reports = await this.#deliverUntil(endMs, reports, (steps) => steps.find(isFromOther));
@@ -91,7 +91,7 @@ export class Alignment {
     );
   }
 
-  /** Checks the nodes' fresh reports for a connected leader, because the view may not show a new leader yet. */
+  /** True if a node says that it leads, and can reach its peers. The cached cluster state may not show it yet. */
   #hasWorkingLeader(reports: StepReportById): boolean {
     const { view } = this.#board;
     return [...reports].some(([id, { role }]) => role === 'leader' && canReachPeers(view, id));

@@ -9,8 +9,8 @@ import type { HeldStep, StepReportById, StepRequests } from './step-requests.js'
 /** How long (real time) a single step waits for the messages that it caused. After that they count as lost. */
 const arrivalMsMax = 1000;
 /**
- * The minimum number of polls before a message counts as lost. On a busy machine the first poll alone may exceed
- * `arrivalMsMax`, with the message arriving right after it.
+ * How many times the receiving node is polled, at least, before a message to it counts as lost. On a busy machine the
+ * first poll alone may use up the timeout, with the message arriving right after it.
  */
 const pollsMin = 20;
 
@@ -23,7 +23,7 @@ export class Stepper {
     this.#clock = clock;
   }
 
-  /** Delivers one pending message or fires one timer. Takes the nodes' current states; resolves with the new. */
+  /** Delivers one pending message or fires one timer, and resolves with the state of every node afterwards. */
   async execute(step: HeldStep, before: StepReportById): Promise<StepReportById> {
     if (step.type === 'message') {
       return this.force([step.node], { type: 'message', number: step.number }, before);
@@ -32,7 +32,7 @@ export class Stepper {
     return this.force([step.node], { type: 'timer' }, before);
   }
 
-  /** Makes the nodes `ids` handle `event` together. Resolves with all nodes' states once their messages arrive. */
+  /** Makes the nodes `ids` handle `event`. Resolves with all nodes' states once the messages it causes have arrived. */
   async force(
     ids: readonly NodeId[],
     event: ForcedEvent,

@@ -5,7 +5,6 @@ import { LetoError } from '../../../core/base/index.js';
 import { checkPathNames, codeOrMessageOf, deleteFile } from '../../../node/platform/index.js';
 import type { RecordingSink } from '../../recording/index.js';
 
-/** A newly created file to record into. */
 export interface RecordingFile extends RecordingSink {
   /** Closes and deletes the file. Used when the cluster failed to start. */
   discard(): Promise<void>;

@@ -13,7 +13,10 @@ interface RestoredAttempt extends ChallengeAttempt {
   readonly difference: { readonly step: number; readonly text: string } | null;
 }
 
-/** What to compare with and without the Raft rule, most telling first. Omits timers, as random ones always differ. */
+/**
+ * The node properties compared between a run that omits a Raft rule and one that obeys it, most informative first.
+ * Timers are left out, because randomized ones always differ.
+ */
 const aspects: readonly ((node: LabNodeState) => string)[] = [
   ({ role }) => (role === 'leader' ? 'is leader' : 'is not leader'),
   ({ isRunning, role }) => (isRunning ? `is ${role}` : 'is dead'),

@@ -1,4 +1,4 @@
-/** The harness's state of a run. All of it is immutable plain data, so it can be retained and serialized. */
+/** The state of a student's cluster during a test. It is immutable plain data, so it can be retained and serialized. */
 
 import type {
   ClientReplyBody,

@@ -45,7 +45,8 @@ export class SafetyJudge {
 
   /** Returns the violations after one step. A violation is reported again for as long as it persists. */
   judge(turns: readonly LabTurn[], moment: LabMoment): HarmSeen[] {
-    // Skip the checks if the inputs changed nothing. A kill has no inputs but may lose unpersisted state, so check it.
+    // Skip the checks if nodes handled inputs but nothing changed. A kill involves no input but may lose unpersisted
+    // state, so it is always checked.
     if (turns.length > 0 && !turns.some(hasChanged)) return [];
     const findings = turns.flatMap((turn) => [
       ...this.#secondLeader(turn.after),

@@ -1,6 +1,6 @@
 /**
- * A draft is a trace that is being shrunk. Each delivery remembers the step that sent its message, so it still finds
- * that message after other steps have been removed.
+ * A draft is the list of steps of a failing test while it is being minimized. A step that delivers a message remembers
+ * the step that sent it, so it still finds that message after other steps have been removed.
  */
 
 import { messageNamed, nameOfMessage } from '../cluster/network.js';
@@ -14,7 +14,7 @@ import type { HarmTest } from './explorer.js';
 export interface DraftStep {
   readonly step: LabStep;
   readonly id?: number;
-  /** The `id` of the step that sent the message. */
+  /** For a step that delivers or drops a message: the `id` of the step that sent that message. */
   readonly sentBy?: number | undefined;
 }
 
@@ -33,7 +33,10 @@ export function draftOfTrace(trace: LabTrace): Draft {
   return { ...trace, steps: trace.steps.map((step) => ({ step })) };
 }
 
-/** Makes a run's steps editable, with their `records` index as `id`. Drops skipped ones after the first `keptSteps`. */
+/**
+ * Converts a finished test run to a list of steps that can be minimized. A step's `id` is its index in `records`. Steps
+ * that the run skipped are dropped, except among the first `keptSteps`.
+ */
 export function draftOfRun({ trace, records }: JudgedRun, keptSteps: number): Draft {
   const senders: Senders = new Map();
   const steps = records.flatMap((record, id) => {
@@ -59,7 +62,7 @@ function resolved(
   return message ? { ...step, ...nameOfMessage(messages, message) } : step;
 }
 
-/** Runs the steps on fresh nodes, stopping at the first violation that `isWanted` accepts. */
+/** Runs a test's steps on fresh nodes, and stops at the first broken Raft guarantee that matches `isWanted`. */
 export function* runDraft({ nodes, seed, steps }: Draft, isWanted: HarmTest): LabTask<JudgedRun> {
   const run = new JudgedRun(nodes, seed);
   const senders: Senders = new Map();

@@ -1,4 +1,4 @@
-/** One run of the random search for bugs. Each run weights the actions differently, as any action may mask a bug. */
+/** One random test of a student's Raft. Each test uses a different mix of actions, as any action may mask a bug. */
 
 import { Prng } from '../../../core/base/index.js';
 import type { LabTask } from '../cluster/protocol.js';
@@ -11,15 +11,15 @@ import { readAtEach } from './probes.js';
 import { powersOfStage } from './stages.js';
 import { attackOnWeakSpot, nodesUnsaved } from './weak-spots.js';
 
-/** Limits the moves per run, so that a run ends even if its moves have no effect. */
+/** The most random actions, such as a write, per test. It ends a test even if its actions have no effect. */
 const movesMax = 200;
-/** The input budget per node. Runs without writes have far fewer states, so they can be shorter. */
+/** A random test stops after this many inputs per node. Without writes there are far fewer states to explore. */
 const inputsPerNodeMax = { withWrites: 30, withoutWrites: 10 };
 const searchOnCalmChance = 0.1;
 const comebackChance = 0.5;
-/** The probability of continuing with random moves after a leader has been deposed and re-elected (comeback.ts). */
+/** The probability that random actions follow the scenario that deposes and re-elects a leader (comeback.ts). */
 const wanderChance = 0.2;
-/** The probability that a run ends by reading at several nodes, and the number of those nodes. */
+/** The probability that a random test ends with a client read at several nodes, and the number of those nodes. */
 const tour = { chance: 0.5, nodes: 3 };
 
 function mixOfMoves(prng: Prng): Move[] {

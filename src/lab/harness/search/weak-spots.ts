@@ -1,6 +1,6 @@
 /**
- * Detects states that a correct Raft never reaches, and drives each to a visible violation. Detection costs no node
- * inputs, so the random search only has to trigger a bug, and not its consequences as well.
+ * Detects states that a correct Raft never reaches, and steers the cluster from each to a broken guarantee. Detection
+ * runs no student code, and random testing then only has to trigger a bug, not its consequences too.
  */
 
 import type { LabDisk, LabTask } from '../cluster/protocol.js';
@@ -23,7 +23,7 @@ export function canWin(explorer: Explorer, candidate: LabNodeState): boolean {
   return voters.length >= explorer.majority;
 }
 
-/** The running nodes that lack an entry which another has committed or acknowledged. */
+/** Returns the running nodes that lack an entry which another node has committed or acknowledged to a client. */
 export function nodesBehind(explorer: Explorer): LabNodeState[] {
   const { nodes, calls } = explorer.moment;
   const served = calls.filter(({ reply }) => reply?.ok).map(({ command }) => command.client);
@@ -65,7 +65,7 @@ export function* standIn(
   yield* explorer.canvass(id, voters);
 }
 
-/** Elects a node that lacks a committed entry, if one can win. Prefers the latest term, which needs fewest steps. */
+/** Elects a node that lacks a committed entry, if one can win. Prefers the highest term, as that node wins soonest. */
 function unsafeCommit(explorer: Explorer): LabTask<void> | null {
   const able = nodesBehind(explorer).filter((behind) => canWin(explorer, behind));
   const [node] = able.sort((a, b) => b.currentTerm - a.currentTerm);
@@ -74,7 +74,7 @@ function unsafeCommit(explorer: Explorer): LabTask<void> | null {
   return explorer.elect(node.id, voters);
 }
 
-/** Elects a second leader if a majority is still free to vote in a term that already has one. */
+/** Exposes a voting bug: elects a second leader in a term that has one, if a majority can still vote in that term. */
 function unsafeElection(explorer: Explorer): LabTask<void> | null {
   const { running, majority } = explorer;
   for (const { currentTerm: term } of running.filter(({ role }) => role === 'leader')) {
@@ -90,7 +90,7 @@ function unsafeElection(explorer: Explorer): LabTask<void> | null {
   return null;
 }
 
-/** Finds a follower whose log breaks Log Matching, and commits so that the follower applies its wrong entry. */
+/** If a follower's log breaks Log Matching, makes the leader commit so that the follower applies its wrong entry. */
 function unmatchedLog(explorer: Explorer): LabTask<void> | null {
   const { running } = explorer;
   for (const leader of running.filter(({ role }) => role === 'leader')) {
@@ -111,7 +111,7 @@ function* commitAt(explorer: Explorer, leader: string, follower: string): LabTas
   yield* explorer.replicate(leader, follower);
 }
 
-/** Returns a task that turns an unsafe state into a violation, or null if the state looks safe. */
+/** Returns steps that drive the cluster from an unsafe state to a broken Raft guarantee; null if it looks safe. */
 export function attackOnWeakSpot(explorer: Explorer): LabTask<void> | null {
   return unsafeCommit(explorer) ?? unsafeElection(explorer) ?? unmatchedLog(explorer);
 }

@@ -48,7 +48,7 @@ interface WatcherOptions {
   readonly startDateMs: number;
   /** Maps virtual time to a date. Overrides `startDateMs` for live runs, whose time can slow down or stop. */
   readonly dateOf?: (atMs: number) => number;
-  /** The features that the UIs should offer: one of the lists in `labSupport`, by default `labSupport.live`. */
+  /** The features that the UIs should offer. The default, `labSupport.live`, is for a student's running cluster. */
   readonly supports?: readonly Capability[];
 }
 
@@ -60,7 +60,7 @@ export class LabWatcher {
   #changes: Telemetry[] = [];
   #order = 0;
 
-  /** The cluster view starts at normal speed, and has no nodes until the first step is passed to `see`. */
+  /** The displayed cluster starts at normal speed. Its nodes appear with the first step of the lab run. */
   constructor({ cluster, startDateMs, dateOf, supports = labSupport.live }: WatcherOptions) {
     this.#dateOf = dateOf ?? ((atMs) => startDateMs + atMs);
     this.#view = { ...newClusterView(cluster, 1, []), supports };
@@ -70,7 +70,7 @@ export class LabWatcher {
     return this.#view;
   }
 
-  /** Applies a run's next step to the cluster view, and returns the changes. `end` is the event to show for a kill. */
+  /** Shows a lab run's next step, and returns the changes for the UIs. `end` is the event to show for a kill. */
   see(record: StepRecord, end: 'killed' | 'stopped' = 'killed'): Telemetry[] {
     const { step, turns, message, after, isSkipped } = record;
     this.#changes = [];
@@ -84,18 +84,18 @@ export class LabWatcher {
     return this.#changes;
   }
 
-  /** Updates the cluster view with a change from outside the harness: speed, links, ports, pauses or pending events. */
+  /** Shows a change that no step of the lab run made: to the speed, links, ports, pauses or pending events. */
   apply(change: Telemetry): void {
     if (change.type === 'event') this.#order = Math.max(this.#order, change.event.order);
     this.#view = foldTelemetry(this.#view, change);
   }
 
-  /** Marks a client's request as abandoned. The view is updated by the next call of `see`. */
+  /** Marks a client's request as abandoned. The UIs show this after the next step of the lab run. */
   clientGaveUp(client: string): void {
     this.#clients.gaveUp(client);
   }
 
-  /** Adds an event from outside the harness, such as `paused`, at virtual time `atMs`. Returns the view's change. */
+  /** Shows an event that no lab step made, such as `paused`, at virtual time `atMs`. Returns the change for the UIs. */
   record(node: NodeId | null, event: RawEvent, atMs: number): Telemetry {
     const change = {
       type: 'event',

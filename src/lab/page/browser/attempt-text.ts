@@ -2,7 +2,7 @@
 
 import { type ChallengeAttempt, labLeaderOf, stepSentences } from '../../harness/index.js';
 
-/** Returns one sentence for the starting position, followed by one for each of the player's steps. */
+/** Narrates a challenge attempt: one sentence for the cluster's initial state, then one for each player step. */
 export function attemptSentences({ records, start }: ChallengeAttempt): string[] {
   const own = records.slice(start);
   const leader = own[0] && labLeaderOf(own[0].after);

@@ -40,7 +40,7 @@ export function HarmBanner({ harm, children }: { harm: Harm; children?: ReactNod
   );
 }
 
-/** Shows the winning violation if it has happened by step `at`, and otherwise the latest violation so far. */
+/** Shows the Raft guarantee broken by step `at`: the one that wins the challenge, or else the latest, if any. */
 export function AttemptVerdict(props: { attempt: ChallengeAttempt; at: number }): ReactNode {
   const { win, harms } = props.attempt;
   if (win && win.step <= props.at) return <HarmBanner harm={win} />;

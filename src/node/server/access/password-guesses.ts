@@ -49,7 +49,7 @@ export class PasswordGuesses {
     return waitingCount < waitingMax ? 'later' : 'never';
   }
 
-  /** Queues a password check. Call only after `turnOf` has returned `later`. */
+  /** Queues a password check until the rate limit allows it. Call only after `turnOf` has returned `later`. */
   wait(address: string, guess: Guess): void {
     const guesser = this.#guesserAt(networkOf(address));
     guesser.waiting.push(guess);

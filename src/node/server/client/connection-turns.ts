@@ -6,7 +6,7 @@
 
 /** How long all connections together are served before they yield to the event loop. */
 export const turnMsMax = 5;
-/** Until serving clients has taken this long, the time carries over: a `setImmediate` to reset it is not worth it. */
+/** Resetting the clients' time budget costs a `setImmediate`, so it is skipped until this much has been used. */
 const turnMsMin = 1;
 /** How many new clients are accepted in a row, which takes about 5 ms, before existing ones are served again. */
 export const newClientsPerTurnMax = 64;
@@ -62,7 +62,7 @@ export class ConnectionTurns {
     this.#maybeEndTurnSoon();
   }
 
-  /** Runs one slice of a connection's work. Reentrant, because that work may serve another connection. */
+  /** Lets a connection do a little of its pending work. Reentrant, because that work may serve another connection. */
   #giveSlice(connection: TurnTaker): void {
     const wasServing = this.#isServing;
     this.#isServing = true;

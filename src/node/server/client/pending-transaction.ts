@@ -57,7 +57,7 @@ export class PendingExec extends PendingCommand {
   }
 }
 
-/** A read between WATCH and EXEC also rechecks all watched keys. Beyond this many WATCH calls, it skips that cost. */
+/** A read between WATCH and EXEC checks that no watched key changed, unless there were more WATCH calls than this. */
 const fingerprintReadsMax = 16;
 
 /**
@@ -92,7 +92,7 @@ class PendingWatchedRead extends PendingCommand {
   }
 }
 
-/** Creates the pending command for a command outside MULTI. */
+/** Wraps a command outside MULTI to await its reply. A read after WATCH may also check the watched keys. */
 export function pendingAlone(
   command: Command,
   origin: CommandOrigin,
@@ -112,12 +112,13 @@ function canCheckWatchedKeys(
 ): boolean {
   if (fingerprintReads.length === 0 || fingerprintReads.length > fingerprintReadsMax) return false;
   if (spec.kind !== 'read' || mayWait({ spec, args })) return false;
-  // The reads run as one transaction, so allow 5 extra words each to encode name, argument count and database.
+  // The read and the key checks must fit in one transaction. Allow 5 extra words per command, to encode its name,
+  // argument count and database.
   const words = fingerprintReads.reduce((sum, read) => sum + read.args.length + 5, args.length + 5);
   return words <= transactionWordsMax;
 }
 
-/** Extracts the key fingerprints from a reply. Returns null for an error, as when the keys have grown too large. */
+/** Returns the fingerprints by which WATCH detects changes, or null for an error reply, as for oversized keys. */
 function fingerprintsIn(answer: Reply): ByteString[] | null {
   if (answer.type !== 'array') return null;
   return answer.items.map((item) => (item.type === 'bulk' ? item.bytes : ''));

@@ -78,7 +78,7 @@ function runWait(
   return null;
 }
 
-/** Rejects WAIT on a non-leader. In `error` mode the reply names the leader; otherwise it is `text`. */
+/** Rejects WAIT on a non-leader with `text`, or names the leader if the client's `followerMode` is `error`. */
 function refuseWait({ client }: Connection, node: NodeContext, text: Reply): Reply {
   const { followerMode: follower } = client;
   return follower === 'error'

@@ -48,7 +48,7 @@ interface IndexRange {
   readonly lastIndex: LogIndex;
 }
 
-/** @throws {LetoError} LETO_DATA_DAMAGED if `bytes` is not the key of a run of log entries */
+/** @throws {LetoError} LETO_DATA_DAMAGED if `bytes` is not the LevelDB key of a batch of log entries */
 export function parseRunKey(bytes: Uint8Array): IndexRange {
   if (bytes.length !== 17 || bytes[0] !== runKind) throw damaged('it holds an unknown record');
   const key = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
@@ -80,8 +80,8 @@ export function parseChunkKey(bytes: Uint8Array): ChunkLocation {
 }
 
 /**
- * Loads LevelDB on first use, because the threads of nodes import this folder too and never open a database.
- * @throws {LetoError} LETO_LEVELDB_MISSING, or LETO_DATA_UNWRITABLE for `folder` when no descriptor is free
+ * Loads LevelDB on first use, because the nodes' threads import this module too but never open a database.
+ * @throws {LetoError} LETO_LEVELDB_MISSING, or LETO_DATA_UNWRITABLE for `folder` when too many files are open
  */
 export async function loadLevelDb(folder: string): Promise<typeof Level> {
   try {

@@ -10,7 +10,7 @@ import { lockDatabase } from '../leveldb/database-lock.js';
 import { type Version1Content, verifyVersion1 } from '../leveldb/version-1.js';
 import { type Expected, type VerifiedContent, verifyContent } from './verify-content.js';
 
-/** A verified store. `old` is set for format version 1, and `content` otherwise. */
+/** A node's verified on-disk data. `old` holds it for storage format version 1, and `content` for later versions. */
 type InspectedStore = { readonly database: StoredDatabase } & (
   | { readonly old: Version1Content; readonly content: null }
   | { readonly old: null; readonly content: VerifiedContent }

@@ -13,7 +13,6 @@ import type { SnapshotMeta } from '../leveldb/meta-record.js';
 import { entriesOfRuns, readFolder, type StoredFolder } from './read-folder.js';
 import { type StateVisitor, visitStored } from './visit-state.js';
 
-/** A summary of a verified data folder. */
 interface DataFolderReport {
   readonly identity: Identity;
   readonly hardState: HardState;

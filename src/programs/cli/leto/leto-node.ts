@@ -163,7 +163,7 @@ export class LetoNode implements Closable {
       if (join) await this.#checkCluster(own, join);
       return own;
     }
-    // Load LevelDB first, so that a failure to load it is reported before the wait for other members.
+    // Load LevelDB now, so that a broken installation is reported without first waiting for other members.
     if (join || cluster) await loadLevelDb(folder);
     if (!join) return cluster ? this.#waitForMembers(cluster) : randomUUID();
     this.#log.notice(`${id} has no data in ${folder} yet, and contacts ${formatAddress(join)}`);
@@ -184,7 +184,7 @@ export class LetoNode implements Closable {
     return clusterId;
   }
 
-  /** A helper for joining the cluster that -cluster-id names. Null unless both -cluster-id and -join are set. */
+  /** Joins the cluster whose id was given as -cluster-id. Null unless -join also gives a member's address. */
   get #namedCluster(): NamedCluster | null {
     const join = this.#joinMember;
     if (!join || !this.#plan.clusterId) return null;
@@ -298,7 +298,7 @@ export class LetoNode implements Closable {
     }
   }
 
-  /** The member to join through. All members of a cluster share the password and TLS files. */
+  /** The member given as -join, with this node's password and TLS files, which all members of a cluster share. */
   get #joinMember(): MemberEndpoint | null {
     const { join, protection } = this.#plan;
     return join && { ...join, ...protection };
@@ -329,7 +329,7 @@ export class LetoNode implements Closable {
     for (const event of message.events) this.#log.event(event);
   }
 
-  /** Logs that the node has left the cluster. It keeps running, so that it can be inspected. */
+  /** Logs a notice if the node was just removed from the cluster. It keeps running, so that it can be inspected. */
   #noticeRemoval(report: NodeReport): void {
     const { id } = this.#plan;
     const isIn = ({ voters, learners }: NodeReport) => [...voters, ...learners].includes(id);

@@ -46,7 +46,7 @@ export interface LetoPlan {
   readonly usesPortFlag?: true;
   /** The addresses at which peers and clients reach the node. */
   readonly advertised: NonNullable<NodeSettings['advertised']>;
-  /** Null unless the node is a member of a static cluster. */
+  /** The fixed member list from --cluster. Null without that flag. */
   readonly cluster: StaticCluster | null;
   /** From -cluster-id: the only cluster in which the node may run. Absent without that flag. */
   readonly clusterId?: string;
@@ -57,14 +57,14 @@ export interface LetoPlan {
   /** From -master-name: an additional name under which Sentinel clients can look up the leader. */
   readonly masterName?: string;
   readonly level: LogLevel;
-  /** Warnings to log before the node starts. */
   readonly warnings: readonly string[];
 }
 
 const seedMax = 2 ** 48 - 1;
 
 /**
- * With raftd-style flags that give no id, returns the node id stored in the data folder. Otherwise returns null.
+ * Returns the node id stored in the data folder, if the flags give no id and follow the style of raftd (another Raft
+ * server, whose flags `leto` accepts). Otherwise returns null.
  * @throws {LetoError} LETO_BAD_OPTION, or whatever `nodeIdIn` throws
  */
 export async function readStoredId(flags: FlagValues): Promise<string | null> {
@@ -219,7 +219,7 @@ function joinAddressOf(flags: FlagValues, { tls }: LetoProtection): Address {
 /** The default Redis address with --cluster: any free port, because such a cluster's clients normally use HTTP. */
 const anyPort: Address = { host: '127.0.0.1', port: 0 };
 
-/** Parses the fixed member list of --cluster, if given. Errors copy goraft's wording, including its `--` flags. */
+/** Parses the fixed member list of --cluster, if given. The flag and its error texts come from the goraft project. */
 function staticClusterOf(flags: FlagValues): StaticCluster | null {
   if (!flags.has('cluster') && !flags.has('node')) return null;
   if (!flags.has('node')) throw missing('--node $index');
@@ -342,7 +342,7 @@ export function toLetoNodeSettings(plan: LetoPlan, clusterId: string): NodeSetti
       http: plan.usesPortFlag ? '-p' : '-http',
     },
     advertised,
-    // With --cluster, no node skips its first election timeout: members start in any order, and none is first.
+    // A cluster's founding node campaigns at once. With a fixed member list (--cluster), there is no such node.
     campaignsFirst: cluster === null,
     ...protection,
     dataDir: folder,

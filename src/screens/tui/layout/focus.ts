@@ -2,8 +2,8 @@ import type { Supporting } from '../../../core/control/index.js';
 import { hasPanel, type PanelName, panelNames, type UiState } from '../scene.js';
 
 /**
- * Focuses a panel. On a small terminal, any panel other than nodes and log also becomes the bottom panel. The history
- * of a log entry, if open, closes when the log panel loses the focus.
+ * Focuses a panel. A small terminal shows the nodes panel, the log panel and one more below them, so focusing any other
+ * panel puts it there. An open history of a log entry closes when the log panel loses the focus.
  */
 export function focusOn(ui: UiState, focus: PanelName): UiState {
   const lower = focus === 'nodes' || focus === 'log' ? ui.lower : focus;
@@ -11,7 +11,7 @@ export function focusOn(ui: UiState, focus: PanelName): UiState {
   return { ...ui, focus, lower, entryHistory, picked: focus === 'nodes' ? ui.picked : focus };
 }
 
-/** Resets the user's panel choice, zoom and scrolling, so that the lesson step determines what is shown. */
+/** Resets the user's choice of panel, zoom and scrolling, so that a running lesson controls what the screen shows. */
 export function followGuide(ui: UiState): UiState {
   return { ...focusOn(ui, 'nodes'), picked: null, isZoomed: false, entry: null, scroll: {} };
 }

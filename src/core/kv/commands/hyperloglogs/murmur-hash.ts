@@ -21,7 +21,7 @@ class Word {
 
   multiply(): this {
     const { high, low } = this;
-    // Both products are below 2^48, so they are exact.
+    // Multiply the low halves 16 bits at a time, so that each product is below 2^48 and exact in a double.
     const lower = (low & 0xffff) * multiplierLow;
     const upper = (low >>> 16) * multiplierLow + Math.floor(lower / 2 ** 16);
     const carry = Math.floor(upper / 2 ** 16);

@@ -15,7 +15,7 @@ import { keysOf } from '../users/key-access.js';
 
 type Args = readonly ByteString[];
 
-/** Costs in Lua steps: per call, per argument, per key scanned, and per key ranked by RANDOMKEY. */
+/** Charges against a script's step limit: per command, argument, key scanned, and key considered by RANDOMKEY. */
 const callSteps = 40;
 const argumentSteps = 6;
 const visitSteps = 2;
@@ -24,7 +24,7 @@ const rankingSteps = 20;
 /** The default COUNT of SCAN. */
 const scannedDefault = 10;
 
-/** Above this many keys, a store is sharded into `mapCount` maps. A scan always reads whole maps. */
+/** Above this many keys, a database is split into `mapCount` hash tables. SCAN always reads a table in full. */
 const keysInOneMapMax = 4096;
 const mapCount = 1024;
 
@@ -43,7 +43,7 @@ function has({ inScripts }: CommandCost, trait: ScriptTrait): boolean {
   return inScripts?.includes(trait) ?? false;
 }
 
-/** Returns the Lua steps charged before a command runs. store/work-meter.ts charges for work found later. */
+/** Returns what a script is charged up front for a command. store/work-meter.ts charges for unforeseeable work. */
 export function commandSteps(store: Store, cost: CommandCost, args: Args): number {
   const usualSteps = keySteps(store, cost, args);
   const elementSteps = cost.scriptSteps?.(store, args, usualSteps) ?? usualSteps;
@@ -61,8 +61,8 @@ export function commandSteps(store: Store, cost: CommandCost, args: Args): numbe
 }
 
 /**
- * Returns the surcharge for a command that changes a value or walks a tree, which is several times slower than a key
- * lookup or delete. Without it, a script of such commands could run until the other nodes time out.
+ * Returns a script's extra charge for a command that changes a value or walks a tree, as in a sorted set. These are
+ * several times slower than a key lookup or delete, so a script could otherwise run until peers time out.
  */
 function treeSteps(cost: CommandCost, args: Args): number {
   if (has(cost, 'lookUp')) return 0;
@@ -70,7 +70,7 @@ function treeSteps(cost: CommandCost, args: Args): number {
   return has(cost, 'searching') ? steps + searchSteps * (args.length - 1) : steps;
 }
 
-/** Returns the surcharge for listing a whole collection, which the per-item charge for replies does not cover. */
+/** Returns a script's extra charge for listing a whole collection, on top of the charge for each reply item. */
 function listingSteps(store: Store, cost: CommandCost, [key = '']: Args): number {
   const value = has(cost, 'listing') || has(cost, 'scanning') ? store.value(key) : undefined;
   if (typeof value !== 'object') return 0;
@@ -89,13 +89,13 @@ export function aclCheckSteps(
   args: Args,
 ): number {
   if (!users.actor || !rules.countsSizes) return 0;
-  // `spec` is undefined for non-data commands such as PING. Of their arguments, ACL checks only PUBLISH's channel.
+  // Non-data commands have no `spec` and no keys. Count their first argument, which for PUBLISH is the channel.
   const names = spec ? keysOf(spec, args).map(({ key }) => key) : args.slice(0, 1);
   const { commands, patterns } = ruleCountsOf(users.actor);
   return commands + patterns * (names.length + Math.floor(bytesIn(names) / aclBytesPerStep));
 }
 
-/** Returns the base cost in Lua steps: the call, its arguments, and the values of arguments that name keys. */
+/** Returns a script's base charge for a command: for the call, its arguments, and the size of its keys' values. */
 function keySteps(store: Store, cost: CommandCost, args: Args): number {
   const isQuick = has(cost, 'quick');
   const partSteps = has(cost, 'thorough') ? stepsPerVisit : 1;
@@ -117,7 +117,7 @@ function keysInMap({ size }: Store): number {
   return size <= keysInOneMapMax ? size : Math.ceil(size / mapCount);
 }
 
-/** Returns the worst-case cost of glob matching, which assumes that key names make up all stored bytes. */
+/** Returns the worst-case cost of matching a glob against all keys, as if every stored byte were in a key name. */
 function patternSteps(store: Store, pattern = ''): number {
   return Math.ceil((pattern.length * store.usedBytes) / 256);
 }

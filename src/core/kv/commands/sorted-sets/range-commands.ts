@@ -105,7 +105,8 @@ function rangeCommand(name: string, since: string, summary: string, form: Form =
   const cost: CommandCost = {
     elements: form.kind ? inRangeOf[form.kind] : inChosenRange,
     sizes: form.kind === 'rank' ? [] : [repeatedOptions(0)],
-    // Scripts pay for the whole set in ZREVRANGEBYLEX (no `quick`), because logs must replay as in older releases.
+    // ZREVRANGEBYLEX omits `quick`, so a script that calls it is charged for the whole set. Older releases did that,
+    // and their logs must replay with the same results.
     inScripts: form.kind === 'member' && form.isReverse ? ['tree'] : ['quick', 'tree'],
   };
   return {

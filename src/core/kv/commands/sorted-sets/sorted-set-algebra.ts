@@ -97,7 +97,7 @@ function sourcesOf(store: Store, { keys, weights }: Combination): (Source | null
   });
 }
 
-/** Yields a source's members in batches, with weighted scores. All sources yield in the same hash order. */
+/** Yields an input set's members in batches, with weighted scores. Every set yields in the order of member hashes. */
 function* partsOf(source: Source | null | undefined): Generator<readonly Scored[], undefined> {
   if (!source) return;
   const { set, weight } = source;

@@ -32,7 +32,7 @@ export function defineLabBreak(verb: Command): void {
     });
 }
 
-/** @throws {LetoError} LETO_BAD_OPTION */
+/** @throws {LetoError} LETO_BAD_OPTION unless `wanted` is the name or the number of a challenge */
 async function challengeName(wanted: string): Promise<string> {
   const { challenges } = await import('../../../../lab/harness/index.js');
   const names = challenges.map(({ name }) => name);

@@ -30,7 +30,6 @@ import { LessonHost } from './lesson-host.js';
 import { teachOnPage } from './lesson-page.js';
 import { lessonNarrator, lessonTable } from './lesson-text.js';
 
-/** The options of `lesson` as they come from the command line. */
 export interface LessonFlags extends WebFlags {
   /** The name of the cluster that the lesson starts. */
   readonly name: string;

@@ -5,7 +5,7 @@ import type { ClientAccess, ClientLine, ClusterView } from '../../../../core/con
 import { ClientConnection, type RespReply } from '../../../../node/client/index.js';
 import { type LineReply, lineReplyOf } from '../../../../screens/picture/index.js';
 
-/** The reply timeout on the cluster's clock, which can be slowed. It lets a write wait for a new leader. */
+/** How long to wait for a reply, on the cluster's clock, which users can slow. Long enough to elect a new leader. */
 const replyTimeoutMs = 15_000;
 const tickMs = 500;
 /** The connection's timeout in real time. It is very long because the cluster's clock may be stopped. */

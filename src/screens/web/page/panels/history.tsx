@@ -40,7 +40,7 @@ export function History(props: HistoryProps): ReactNode {
   const offered = tabs.filter((tab) => needs[tab].every((need) => isSupported(view, need)));
   const chosen = offered.includes(wanted) ? wanted : offered[0];
   const lookingStep = lessons?.card?.look ? `${lessons.current} ${lessons.step}` : null;
-  // Switch to the Logs tab when a lesson step points at a panel, because lessons assume that this tab is open.
+  // When a lesson step tells the student where to look, open the Logs tab, which lessons assume is visible.
   useEffect(() => {
     if (lookingStep !== null) setChosen('Logs');
   }, [lookingStep]);

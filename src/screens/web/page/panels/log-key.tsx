@@ -1,4 +1,4 @@
-/** The key below the log table. It lists only the symbols that are currently in use. */
+/** The legend below the table of the nodes' logs. It lists only the symbols that are currently in use. */
 
 import type { ReactNode } from 'react';
 import { joinNames } from '../../../../core/base/index.js';

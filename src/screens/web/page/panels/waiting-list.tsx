@@ -23,7 +23,7 @@ interface WaitingListProps {
 
 export function WaitingList({ view, mayAct, act }: WaitingListProps): ReactNode {
   const { held, speed } = view;
-  // Stay mounted while time runs, so that <details> keeps its open state.
+  // Render the list even while the cluster's clock runs, because unmounting <details> would lose its open state.
   return (
     <details className="waiting-list" data-idle={speed > 0 || held.length === 0}>
       <summary title="the messages and timers that wait, the next one first">

@@ -19,7 +19,7 @@ export interface ShownState {
   readonly playback: PlaybackState | null;
   /** The available lessons, and the state of the one that is open. Null if this cluster offers none. */
   readonly lessons: DeskState | null;
-  /** The upcoming events once `predict` has stopped time, or empty if there are none. Null at any other time. */
+  /** Describes the events about to happen, once the user has asked for a prediction. May be empty. Otherwise null. */
   readonly prediction: readonly string[] | null;
 }
 
@@ -31,7 +31,6 @@ export interface PlaybackState {
   readonly speed: number;
 }
 
-/** A cluster that can run lessons. */
 export interface TeachingCluster extends Pick<ShownCluster, 'state' | 'subscribe'> {
   teach(request: DeskRequest): void;
 }
@@ -48,7 +47,7 @@ export interface ShownCluster extends Pick<ClusterHandle, 'nowMs' | 'dispatch' |
   readonly timeText: (at: string) => string;
   /** Returns the time being shown, in milliseconds, on the same clock as the events' timestamps. */
   readonly dateMs: () => number;
-  /** Runs until just before the next notable event, and predicts it. Only simulations support this. */
+  /** Runs a simulation until just before its next notable event, then stops time and says what will happen. */
   readonly predict?: () => void;
   /** Sends Redis commands as they were typed: to `node`, unless the line names another. */
   send(node: string, line: string): Promise<LineReply>;

@@ -25,7 +25,7 @@ export function pointOn({ from, to }: Segment, share: number): Point {
   return { x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share };
 }
 
-/** Returns the point that lies `length` from `from` in the direction of `to`. */
+/** Returns the point reached by moving a distance of `length` along the line that starts at `from` towards `to`. */
 export function towards(from: Point, to: Point, length: number): Point {
   return pointOn({ from, to }, length / (distance(from, to) || 1));
 }
@@ -61,7 +61,10 @@ export function distanceToBox(point: Point, box: Box): number {
   return Math.hypot(x, y);
 }
 
-/** Clips a segment to where every linear function in `excesses` is <= 0. Returns its ends as fractions, or null. */
+/**
+ * Clips a segment to a convex region. Each linear function in `excesses` says how far a point lies outside one edge.
+ * Returns where the part inside starts and ends, as fractions of the segment, or null if there is none.
+ */
 export function sharesWhere(
   { from, to }: Segment,
   excesses: readonly ((point: Point) => number)[],
@@ -95,7 +98,6 @@ export function crossingShare(line: Segment, other: Segment): number | null {
   return isCrossing ? start / (start - end) : null;
 }
 
-/** Returns the attributes of an SVG line. */
 export function endsOf({ from, to }: Segment): Record<'x1' | 'y1' | 'x2' | 'y2', number> {
   return { x1: from.x, y1: from.y, x2: to.x, y2: to.y };
 }
