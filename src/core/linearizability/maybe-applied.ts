@@ -11,7 +11,7 @@ export class MaybeApplied {
   isUsed = false;
 
   constructor(
-    /** The operation to apply. Operations with the same observable effect share one representative here. */
+    /** The first of the operations with the same observable effect as this one. The checker applies it for them all. */
     readonly operation: Operation,
     readonly startNs: number,
     /** The latest time at which the operation may take effect. Infinity when its outcome is unknown. */
@@ -20,8 +20,8 @@ export class MaybeApplied {
 }
 
 /**
- * Operations with indistinguishable effects, sorted by end time. The search only needs to try the first eligible
- * operation, because the others remain eligible for longer.
+ * Operations that may or may not have happened and have the same effect, sorted by end time. The linearizability search
+ * tries only the first one that can take effect now, because the others end later and stay available longer.
  */
 export type MaybeAppliedGroup = readonly MaybeApplied[];
 
@@ -54,7 +54,8 @@ function byEnd(a: MaybeApplied, b: MaybeApplied): number {
 }
 
 /**
- * Returns an operation's group key. For a value that is never observed, only the length matters (APPEND returns it).
+ * Returns a string that is equal for operations whose effects no client could tell apart. Of a written value that no
+ * client ever saw, only the length counts, because APPEND's reply reveals it.
  */
 function groupKeyOf(
   { op, value, expected }: Operation,
@@ -65,8 +66,8 @@ function groupKeyOf(
 }
 
 /**
- * Returns a predicate for whether a value may be observable. In a history with INCR every value is, because replies
- * derive from it. Otherwise it must be a substring of a value that was read, was expected by a CAS, or expires.
+ * Returns a test for whether clients could have noticed a written value: it is a substring of a value that was read,
+ * was expected by a compare-and-set, or expires. If INCR occurs at all, every value passes, as its reply may reveal it.
  */
 function seenValues(operations: readonly Operation[]): (value: ByteString) => boolean {
   if (operations.some(({ op }) => op === 'incr')) return () => true;

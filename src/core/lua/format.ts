@@ -14,11 +14,11 @@ const specification = /^([-+ #0]*)(\d?\d?)(?:\.(\d?\d?))?/;
 /** `%s` copies strings of this length or more unformatted unless a precision is given, as in Lua 5.1. */
 const paddedBytesMax = 100;
 
-/** The step cost of any format specifier, and the extra cost of a floating-point one. */
+/** The CPU budget that a script is charged per `string.format` specifier, and in addition for a floating-point one. */
 const itemSteps = 20;
 const decimalSteps = 100;
 
-/** Digits of precision beyond this limit need long division, so each costs `digitSteps` extra. */
+/** Formatting a float to more digits than this is slow, so a script is charged `digitSteps` for each further one. */
 const quickDigitsMax = 14;
 const digitSteps = 8;
 

@@ -12,8 +12,8 @@ export interface ScriptLimits {
   /** The limit on reachable memory. */
   readonly bytes: number;
   /**
-   * Turns on strict mode, which also charges for work and memory that the first version of the cost model (rule set 1)
-   * missed. Ordinary scripts pay almost nothing more. When off, such usage is capped only short of V8's limits.
+   * Also charges scripts for work and memory that the first version of the limits overlooked (rule set 1 in
+   * rule-sets.ts). Ordinary scripts pay almost nothing more. When off, such usage may grow almost to V8's own limits.
    */
   readonly isStrict?: boolean;
 }
@@ -24,7 +24,7 @@ export const defaultLimits: ScriptLimits = { steps: 10_000_000, bytes: 64 * 1024
 /** The maximum nesting depth of native calls and metamethods, as in Lua 5.1. */
 export const nativeDepthMax = 200;
 
-/** The step cost of unwinding one level of JS recursion when an error is thrown. */
+/** The CPU budget that a script is charged for each level of JS recursion that a thrown error unwinds. */
 export const unwindingSteps = 30;
 
 /** Copying this many bytes costs one step of a script's CPU budget. */
@@ -55,7 +55,7 @@ export class Meter {
   #usedBytes = 0;
   /** The total bytes allocated by the running script, including garbage. */
   #allocatedBytes = 0;
-  /** Bytes allocated since `#allocatedBytes` had this value never count as garbage. Null outside `keeping()`. */
+  /** `#allocatedBytes` when the current `keeping()` call began, or null. Later allocations count as live memory. */
   #keptSince: number | null = null;
   #limits = defaultLimits;
   #nextId = 1;
@@ -76,7 +76,7 @@ export class Meter {
     return this.#limits.steps - Math.max(0, this.stepsLeft);
   }
 
-  /** Call once the Lua libraries are built, so that every script starts numbering its objects from the same id. */
+  /** Makes every script number its objects from the current id on. Call once the Lua libraries have their ids. */
   fixIds(): void {
     this.#firstId = this.#nextId;
   }
@@ -103,19 +103,19 @@ export class Meter {
     if (bytes >= largeBytesMin) this.surcharge(Math.floor(bytes / bytesPerStep));
   }
 
-  /** Charges the script's CPU budget, but only under the stricter cost model (`ScriptLimits.isStrict`). */
+  /** Charges the script for work that the first version of the limits left free. Does nothing unless `isStrict`. */
   surcharge(steps: number): void {
     if (this.isStrict) this.spendSteps(steps);
   }
 
-  /** Charges for an allocation, but only under the stricter cost model (`ScriptLimits.isStrict`). */
+  /** Charges the script for memory that the first version of the limits left free. Does nothing unless `isStrict`. */
   surchargeBytes(bytes: number): void {
     if (this.isStrict) this.spendBytes(bytes);
   }
 
   /**
-   * Calls `build`, which must not run Lua code. With `ScriptLimits.isStrict`, its allocations count toward the memory
-   * limit until it returns, although the script cannot reach them yet.
+   * Calls `build`, which creates a value for the script and must not run Lua code. With `ScriptLimits.isStrict`, what
+   * it allocates counts toward the memory limit until it returns, instead of passing for unreachable garbage.
    */
   keeping<T>(build: () => T): T {
     if (this.isStrict) this.#keptSince = this.#allocatedBytes;
@@ -131,7 +131,10 @@ export class Meter {
     if (bytes > (this.isStrict ? valueBytesMax : hostStringBytesMax)) this.#failBytes();
   }
 
-  /** Call at a limit that real Lua lacks. If `isStrict` is set, aborts the script so that `pcall` cannot hide it. */
+  /**
+   * Call when a script hits a limit of this interpreter that real Lua lacks, such as on the complexity of a pattern. If
+   * `isStrict` is set, aborts the script with an error that `pcall` cannot catch and hide.
+   */
   endIfStrict(reason: string): void {
     if (this.isStrict) throw new ScriptLimitError(`the script was ended at a limit: ${reason}`);
   }
@@ -144,8 +147,9 @@ export class Meter {
   }
 
   /**
-   * Stops counting garbage, then checks that `bytes` more will fit. The running total includes garbage, and the
-   * reachability scan counts a string once per reference. Both overestimate, so the smaller is used.
+   * Recounts the script's memory without garbage, and aborts the script unless `bytes` more will fit. It uses the
+   * smaller of two overestimates: the running total, which includes garbage, and a scan of reachable values, which
+   * counts a string once per reference.
    */
   #makeRoom(bytes: number): void {
     const keptBytes = this.#allocatedBytes - (this.#keptSince ?? this.#allocatedBytes);

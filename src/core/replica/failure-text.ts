@@ -6,7 +6,7 @@ import type { Outcome } from './request.js';
 
 type Failure = Extract<Outcome, { readonly type: 'uncertain' | 'overloaded' | 'outOfMemory' }>;
 
-/** Returns the error text of a failure, whatever the protocol. */
+/** Returns the error text, for both RESP and HTTP, of a write that was rejected or whose outcome is unknown. */
 export function failureText(failure: Failure): string {
   switch (failure.type) {
     case 'uncertain':

@@ -16,14 +16,14 @@ interface Reading {
   readonly atMs: number;
 }
 
-/** Estimates the cluster's clock. Its lower bound is `appliedMs`, the time that applied entries have reached. */
+/** Estimates the cluster-wide clock that keys expire by. It never shows less than the applied entries' timestamps. */
 export class LogClock {
   readonly #raft: Readonly<RaftState>;
   #reading: Reading;
   /** The latest reading of the cluster's clock received from a leader, and that leader's term. */
   #received: Reading;
   #receivedTerm = noTerm;
-  /** Caches the highest timestamp up to `index`, so that a new leader need not rescan a long unapplied log. */
+  /** The highest timestamp found in the log entries up to `index`, cached so that a new leader need not rescan. */
   #searched = { index: beforeLog, term: noTerm, latestMs: 0 };
 
   constructor(raft: Readonly<RaftState>, appliedMs: number) {
@@ -38,15 +38,15 @@ export class LogClock {
     return this.#extrapolate(this.#reading);
   }
 
-  /** Raises the clock to the time of an entry in the log. It never lowers the clock. */
+  /** Moves the clock forward to `logTimeMs`, which must be a log entry's timestamp. Never moves it back. */
   raise(logTimeMs: number): void {
     if (logTimeMs > this.nowMs) this.#reading = { logTimeMs, atMs: this.#raft.nowMs };
   }
 
   /**
-   * Advances the clock to the highest timestamp among unapplied entries. A new leader must call this before proposing;
-   * otherwise its entry would run later than its timestamp says, and dates would be converted wrongly. All entries are
-   * scanned, because timestamps can decrease in logs written by version 0.1.0.
+   * Advances the clock to the highest timestamp among unapplied entries. A new leader must call this before proposing.
+   * Otherwise its entry would be applied at a later time than it carries, which would skew the conversion of Unix
+   * times, as in EXPIREAT. All entries are scanned, because timestamps can decrease in logs written by version 0.1.0.
    */
   raiseToLog(): void {
     const { log, lastApplied } = this.#raft;
@@ -81,7 +81,8 @@ export class LogClock {
       this.#receivedTerm = currentTerm;
       this.#received = { logTimeMs, atMs: nowMs };
     }
-    // Do not advance the clock while holding entries the leader lacks: if they commit, keys could expire early.
+    // Jump forward to the leader's time only if the leader has all of this node's entries. The timestamps of other
+    // entries may lag behind its clock, so if they committed after all, their keys could expire early.
     const hasOnlyLeadersEntries =
       log.lastTerm === currentTerm || log.lastIndex <= (following?.matchIndex ?? 0);
     if (hasOnlyLeadersEntries || this.#extrapolate(this.#received) < this.nowMs)

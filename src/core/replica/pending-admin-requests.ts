@@ -28,7 +28,6 @@ interface PendingAdminRequest {
   proceed(): AdminOutcome | null;
 }
 
-/** Admin commands that are not done yet. */
 export class PendingAdminRequests {
   readonly #raft: Raft;
   #pending: PendingAdminRequest[] = [];
@@ -38,7 +37,6 @@ export class PendingAdminRequests {
     this.#raft = raft;
   }
 
-  /** True while a snapshot command waits. */
   get wantsSnapshot(): boolean {
     return this.#pending.some(({ request }) => request.command.type === 'snapshot');
   }
@@ -115,7 +113,7 @@ export class PendingAdminRequests {
     return () => {
       const { state } = this.#raft;
       if (state.leadership === leadership) return leadership.transfer ? null : { type: 'failed' };
-      // While no new leader is known, keep waiting. If this node is campaigning, though, the transfer has failed.
+      // This node has stepped down. Wait to learn who leads, unless it is campaigning: then the transfer has failed.
       if (state.leaderId === null) return state.role === 'follower' ? null : { type: 'failed' };
       return state.leaderId === target ? done : { type: 'failed' };
     };
@@ -131,8 +129,8 @@ export class PendingAdminRequests {
       const { state } = this.#raft;
       const isStillLeader = state.leadership === leadership;
       const isCommitted = index !== null && state.commitIndex >= index;
-      // After stepping down, check that the committed entry is ours. It is if this leader removed itself, but a deposed
-      // leader's entry may have been overwritten.
+      // If this node no longer leads, check that the entry at `index` is still the change that it proposed. It is if
+      // the node stepped down by removing itself, but if it was deposed, the new leader may have overwritten the entry.
       const isOwn = index !== null && (isStillLeader || state.log.matches(index, currentTerm));
       if (isCommitted && isOwn && rest.length === 0) return done;
       if (!isStillLeader) return this.#notLeader();
@@ -158,7 +156,7 @@ export class PendingAdminRequests {
   }
 }
 
-/** Returns the index of the last completed membership change, which admin commands wait for. Null on a non-leader. */
+/** Returns the log index of the latest membership change that this leader has completed. Null on a non-leader. */
 export function settledConfigurationIndex({ leadership }: Readonly<RaftState>): LogIndex | null {
   return leadership?.settledConfigurationIndex ?? null;
 }

@@ -19,7 +19,7 @@ export class Snapshots {
     null;
   #restorer: StateMachineRestorer | null = null;
 
-  /** State machines restored from a snapshot inherit the limits and supported rule sets of `machine`. */
+  /** `machine` only supplies the settings, such as the session limit, for state machines restored from snapshots. */
   constructor(raft: Raft, chunkBytesMax: number, machine: StateMachine) {
     this.#raft = raft;
     this.#chunkBytesMax = chunkBytesMax;

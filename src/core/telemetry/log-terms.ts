@@ -6,7 +6,7 @@ import type { LogIndex, RaftState } from '../raft/index.js';
 
 type Log = RaftState['log'];
 
-/** Returns the log's latest same-term runs, oldest first. They are enough to show where two logs diverge. */
+/** Returns where each of the log's latest terms starts, oldest first: enough to show where two logs diverge. */
 export function logTermsOf(log: Log): readonly TermRun[] {
   const runs: TermRun[] = [];
   let last: number = log.lastIndex;
@@ -42,8 +42,8 @@ export class LogTerms {
   }
 
   /**
-   * True when the cached term boundaries are still valid. An unchanged last term means that no term was added, and an
-   * unchanged term at the previous last index means that the log is the same up to there (dissertation 3.5).
+   * True when the cached list of where each term starts is still valid. That is so if both the log's last entry and the
+   * entry at the previous last index still have the cached last term (Log Matching, dissertation 3.5).
    */
   #isSameUpToLast(log: Log): boolean {
     const term = this.#runs.at(-1)?.term;

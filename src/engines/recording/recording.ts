@@ -1,6 +1,6 @@
 /**
- * Reads a file written by `up --record`, and reconstructs the cluster's view at any time. However long the file is,
- * memory holds only keyframes and the lines between two of them. Used by `Player` and screens/report/summary.ts.
+ * Reads a file written by `up --record`, and reconstructs the cluster's state at any time, for playback and reports.
+ * However long the file is, memory holds only some saved states (keyframes) and the lines between two of them.
  */
 
 import { assertPresent } from '../../core/base/index.js';
@@ -21,20 +21,20 @@ export interface TimedEvent {
   readonly event: ClusterEvent;
 }
 
-/** The state after one line of a recording. */
+/** The cluster's state after one line of a recording file has been replayed. */
 interface Moment {
   readonly t: number;
   readonly view: ClusterView;
-  /** The events that this line adds. */
+  /** The cluster events that first appear in this line of the recording. */
   readonly events: readonly TimedEvent[];
   readonly missed: Missed | null;
 }
 
-/** The maximum number of keyframes. Views between two keyframes are recomputed on demand. */
+/** The most cluster states kept in memory for seeking in a recording. States in between are replayed on demand. */
 const keyframesMax = 256;
 const keyframeEveryBytesMin = 64 * 1024;
 
-/** A file position and the view just before it. Later views are computed by replaying lines from here. */
+/** A position in the recording file and the cluster's state just before it. A seek replays lines from here. */
 interface Keyframe {
   readonly offset: number;
   readonly lineNumber: number;
@@ -55,7 +55,10 @@ interface FoldedLine extends NumberedLine {
   readonly view: ClusterView;
 }
 
-/** Caches the last seek: the lines that follow a saved state (`keyframe`), of which `view` includes the first `at`. */
+/**
+ * Where the last seek in a recording ended, so that the next can continue from there. `lines` are the lines after the
+ * saved state number `keyframe`, and `view` is the cluster's state once the first `at` of them are replayed.
+ */
 interface Cursor {
   readonly keyframe: number;
   readonly lines: readonly RecordingLine[];
@@ -184,7 +187,7 @@ export class Recording {
     if (this.#keyframes.length === 0) throw emptyRecordingError(this.path);
   }
 
-  /** Rejects too many nodes, which would make replay slow and reports huge. `ids` collects the ids seen so far. */
+  /** Rejects a recording with so many nodes that replay would be slow and reports huge. Adds their ids to `ids`. */
   #checkNodes({ nodes, rates }: ClusterView, ids: Set<string>, number: number): void {
     const { nodeIdsMax } = recordingLimits;
     for (const { id } of nodes) ids.add(id);

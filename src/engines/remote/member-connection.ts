@@ -17,7 +17,7 @@ export interface MemberAccess extends Passwords {
 /** The server answered, but rejected us or is not a member of this cluster. A retry is unlikely to help. */
 export class MemberRefusal extends Error {}
 
-/** Connects and logs in. Also returns which password the member accepted: `password` or `passwordAlias`. */
+/** Connects and logs in. Also returns the password that worked, since a password file may decode in two ways. */
 export async function connectToMember(
   address: Address,
   access: MemberAccess,

@@ -28,7 +28,7 @@ export interface MemberReading {
   /** Differs for each start of the node. */
   readonly runId: string;
   readonly uptimeMs: number;
-  /** The member's Raft status, without `logTerms` (where each term starts), which term-runs.ts queries. */
+  /** The member's Raft status. It omits where each term starts in the log, which term-runs.ts asks separately. */
   readonly report: NodeReport;
   /** The client addresses of the member's peers, as the member reports them. */
   readonly advertised: ReadonlyMap<NodeId, Address>;

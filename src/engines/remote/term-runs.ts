@@ -2,12 +2,12 @@
 
 import type { NodeReport, TermRun } from '../../core/control/index.js';
 
-/** For how many recent terms to find the first index, at a few round trips each. Older entries show term `?`. */
+/** How many of a remote log's latest terms are located, at a few round trips each. Older entries show term `?`. */
 const runsSoughtMax = 8;
-/** Entries sampled per round trip. Four round trips can search a million entries. */
+/** Entries fetched per round trip in the search for a term's first index. Four trips cover a million entries. */
 const samplesMax = 32;
 
-/** Resolves with the term of each entry, and with 0 for one that the log no longer has. */
+/** Fetches the terms at these indexes of a remote node's log, with 0 for an entry that the log no longer has. */
 type TermsAt = (indexes: readonly number[]) => Promise<readonly number[]>;
 
 export async function findTermRuns(

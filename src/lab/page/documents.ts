@@ -23,7 +23,7 @@ const traceId = 'trace';
 const traceVersion = 1;
 const savedTrace = v.object({ version: v.literal(traceVersion), trace: labTraceSchema });
 
-/** Returns the challenges page. When it is opened locally, copied links point to `baseUrl` instead. */
+/** Returns the lab's "Break a rule" page. If it is opened locally, the links that it shares point to `baseUrl`. */
 export function challengesDocument(baseUrl: string | null = null): PageDocument {
   const meta = { [baseUrlName]: baseUrl };
   return documentOf(pageParts('lab'), { title: challengesTitle, meta, data: {} });
@@ -36,7 +36,8 @@ export function isChallengesDocument(html: string): boolean {
 
 /** Returns one HTML file that plays a failure. It needs neither a network nor the program that failed. */
 export function failureDocument(failure: LabFailure, title: string): string {
-  // Save space: each input's `random` is never shown and does not compress, and the stderr to show is stored apart.
+  // Keep the file small. Zero the random numbers given to the nodes, which are never shown and do not compress, and
+  // clear their stderr, because the lines to show are stored separately below.
   const records = failure.records.map((record) => ({
     ...record,
     turns: record.turns.map((turn) => ({

@@ -10,7 +10,7 @@ export const playbackId = 'playback';
 
 export interface FailurePlayback {
   readonly title: string;
-  /** The failure, with all stderr text removed. */
+  /** The failed lab run. Its stderr fields are emptied to save space. */
   readonly failure: LabFailure;
   /** The stderr lines to show for each step. */
   readonly stderr: readonly (readonly string[])[];

@@ -37,7 +37,6 @@ function readTexts(reader: ByteReader, countMax: number): string[] {
   return Array.from({ length: count }, () => readText(reader));
 }
 
-/** Writes any text as UTF-8. */
 export function writeText(writer: ByteWriter, text: string): void {
   writer.bytes(Buffer.from(text).toString('latin1'));
 }

@@ -11,7 +11,7 @@ export function isOpenToOthers(
   file: Pick<Stats, 'mode' | 'uid' | 'nlink'>,
   ownUid = process.geteuid?.() ?? 0,
 ): boolean {
-  // Nobody can open a file without a name. The pipes of macOS are such files, with mode 660.
+  // A file with no directory entry cannot be opened by others. This covers pipes on macOS, which have mode 660.
   if (isWindows || file.nlink === 0) return false;
   // Allow group read access to a file owned by root, which is how Kubernetes mounts secrets for a service.
   const isLent = file.uid === 0 && ownUid !== 0;

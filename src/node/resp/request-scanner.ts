@@ -1,6 +1,6 @@
 /**
- * Frames array commands and enforces the limits, so that redis-parser sees only whole, valid ones.
- * Inline commands do not pass here.
+ * Finds where each RESP command ends and enforces the size limits, so that the redis-parser package sees only complete,
+ * valid commands. Inline (plain text) commands are handled elsewhere.
  */
 
 import { commandBytesMax } from '../../core/base/index.js';
@@ -30,8 +30,8 @@ export class RequestScanner {
   }
 
   /**
-   * Returns the end of the command whose `*` is at `start`, or `incomplete` or `invalid`. In both
-   * cases the next scan must be given the same command, with more bytes or under other limits.
+   * Returns the end offset of the RESP command that begins at `start`, or the code `incomplete` or `invalid`. After
+   * either code, the next call resumes this scan, so it must get the same command, with more bytes or other limits.
    */
   scan(bytes: Buffer, start: number): number {
     let at = start + this.#scanned;

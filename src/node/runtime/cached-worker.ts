@@ -13,11 +13,11 @@ const bundle = loadCachedModule<typeof NodeWorker>(
 
 const runAndSave: typeof NodeWorker.runNode = async (task) => {
   await bundle.exports.runNode(task);
-  // Save the cache after the node has stopped: the code it used is compiled by now, and the delay blocks no peer.
+  // Save V8's code cache only now: all code that the node used is compiled, and no peer waits for a stopped node.
   bundle.saveCache('used');
 };
 
-/** Saves V8's code cache before V8's flags change, because a new process cannot use a cache saved afterwards. */
+/** Saves V8's code cache if V8's flags are about to change. A cache saved later would not match a new process. */
 function load(flagsWillChange: boolean): void {
   if (flagsWillChange) bundle.saveCache('loaded');
 }

@@ -4,17 +4,16 @@ import type { Answer, Outcome, Request, RequestClient } from '../../core/replica
 
 /** The source of requests: a RESP connection, or a single HTTP request. */
 export interface RequestOrigin {
-  /** Lets a connection send its replies and run more requests. Called once per batch that completes any of them. */
+  /** Tells the connection to send its ready replies and run more requests. Called once per batch of results. */
   proceed(): void;
 }
 
-/** The client that sent a request. Its port identifies it in the node's diagnostic record of recent log entries. */
+/** The client that sent a request. Its port is recorded so that `leto-cluster why` can show who wrote an entry. */
 export interface NodeClient extends RequestClient {
   /** The port from which the client is connected. */
   readonly port: number;
 }
 
-/** A client's request to this node, over either protocol. */
 export interface NodeRequest extends Request {
   readonly client: NodeClient;
   readonly origin: RequestOrigin;

@@ -210,7 +210,7 @@ export function locationOf(folder: string, { storeId }: Identity): string {
   return !exists(location) && exists(staging) ? staging : location;
 }
 
-/** Finishes the creation of the data, which an earlier start may have begun. */
+/** Writes the first cluster configuration to a new database. Also completes an interrupted first start. */
 async function initializeStore(options: DataOptions, store: DiskStore): Promise<void> {
   const { folder } = options;
   if (store.records + store.batches > 0) throw identityMissing(folder);
@@ -233,7 +233,8 @@ async function updateIdentity(
   { storeId, records, batches }: DiskStore,
 ): Promise<void> {
   const { folder, clusterId, nodeId } = options;
-  // A killed node may have appended log records without telling this thread. The file synced.mark counts those too.
+  // A node can append to its log without this disk thread, and be killed before it reports that. So also consult the
+  // file synced.mark, which counts those log records too.
   const marked = await readSynced(join(folder, databaseName), storeMarkOf(storeId));
   const writes = Math.max(records, marked.records);
   await writeIdentity(folder, { clusterId, nodeId, storeId, writes, batches });

@@ -61,7 +61,6 @@ export class TcpLink {
     this.#dial();
   }
 
-  /** True while there is a connection on which messages can be sent. */
   get isOpen(): boolean {
     return this.#connection?.isOpen ?? false;
   }
@@ -120,14 +119,15 @@ export class TcpLink {
     this.#connection = null;
     if (reason === refusals.secretMismatch && this.#protection.secretAlias) {
       this.#offersAlias = !this.#offersAlias;
-      // Retry the same address with the secret file's alternative decoding, instead of moving to the next address.
+      // The peer rejected the secret, but may decode the secret file differently (by its BOM, or as UTF-16). Offer that
+      // decoding to the same address before moving on to the next address.
       if (this.#offersAlias) this.#attempts = Math.max(0, this.#attempts - 1);
     }
     this.#maybeReportUnreachable(reason);
     if (!this.#isRedialStopped) this.#dialLater();
   }
 
-  /** Reports a dial failure only if it occurs twice in a row, as a peer that is shutting down may seem to refuse. */
+  /** Reports a connection failure only on its second time in a row: once may just be the peer shutting down. */
   #maybeReportUnreachable(reason: string | null): void {
     const isRepeated = reason === this.#lastReason;
     this.#lastReason = reason;
@@ -136,7 +136,7 @@ export class TcpLink {
     this.#handlers.onUnreachable(reason);
   }
 
-  /** The delay has jitter, so that nodes that start together do not keep dialling in step. */
+  /** Schedules a reconnect with exponential backoff. Jitter keeps nodes that start together from dialling in step. */
   #dialLater(): void {
     const delayMs = this.#backoffMs * (0.5 + Math.random() / 2);
     this.#backoffMs = Math.min(this.#backoffMs * 2, backoffMsMax);

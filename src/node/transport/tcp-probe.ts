@@ -20,7 +20,7 @@ const strangerHello = {
   ruleSetMax: 1,
 };
 
-/** Resolves to true if the address answers the probe with a Raft refusal; false for any other answer or none. */
+/** Sends a peer handshake without a cluster id. True if it is refused as a Raft port would; false otherwise. */
 export async function isRaftPort(address: Address, tls: TlsSettings | null): Promise<boolean> {
   const socket = dial(address, tls);
   const timer = setTimeout(() => socket.destroy(), answerMsMax);

@@ -93,7 +93,7 @@ export class RedisServer implements Responder {
     return infoFields(replies[1]);
   }
 
-  /** The mode and the role, from HELLO, which every user may send, or else from INFO. */
+  /** Returns the server's mode (such as `cluster`) and role. Tries HELLO before INFO, which ACLs may forbid. */
   async describe(): Promise<{ readonly mode: string; readonly isReplica: boolean }> {
     const [hello] = await this.askAll([['HELLO', '2']]);
     if (hello?.type !== 'array') {

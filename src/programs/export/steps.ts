@@ -1,5 +1,5 @@
 /**
- * The interfaces of a copy's source and target, and the stream between them: commands that recreate the data.
+ * The source and target of an export or import, and the stream between them: commands that recreate the data.
  *
  * Function libraries come first, then each database after its SELECT. Each key begins with DEL, so that it may be
  * written twice, and ends with PEXPIREAT if it expires, so that it cannot expire while it is half written.
@@ -26,7 +26,7 @@ export function isCommandStep(step: CopyStep): step is CommandWords {
 export interface CopySource {
   /** The source's name in messages. It never contains a password. */
   readonly label: string;
-  /** True if clients may write to the source during the copy, in which case SCAN may return a key twice. */
+  /** True if clients may write to the server while its data is being copied. SCAN may then return a key twice. */
   readonly isLive: boolean;
   /** How far the source's clock is ahead of this machine's. Null for a file, whose times are used unchanged. */
   readonly clockAheadMs: number | null;
@@ -40,9 +40,7 @@ export interface CopySource {
 
 export interface CopyTarget {
   readonly label: string;
-  /**
-   * The dry run: called with every command before any is written, and may throw. Null if the target accepts anything.
-   */
+  /** Called with each command before any is written, and throws to cancel the copy. Null if no check is needed. */
   readonly dryRun: ((command: CommandWords) => void) | null;
   /** Rewrites a command for this target. Returns an `Omission` if it is unsupported, or null to skip it. */
   adapt(command: CommandWords): CopyStep | null;

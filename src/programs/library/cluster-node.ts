@@ -12,7 +12,6 @@ import {
 } from '../../core/control/index.js';
 import type { ClusterVerbs, MetNodes } from '../../engines/cluster/index.js';
 
-/** The part of the cluster's API that a ClusterNode delegates to. */
 export interface NodeOwner {
   readonly verbs: ClusterVerbs;
   view(): ClusterView;

@@ -23,7 +23,7 @@ export interface LessonScene {
   readonly contents: ReadonlyMap<string, NodeContents>;
   /** The replies to the commands of this step, oldest first, as redis-cli shows them. */
   readonly replies: readonly string[];
-  /** Node aliases defined by the `remember` items of earlier steps. */
+  /** Names that earlier steps of the lesson gave to nodes with `remember`, mapped to the nodes' ids. */
   readonly memory: Readonly<Record<string, NodeId>>;
 }
 
@@ -32,7 +32,6 @@ export interface NodeContents {
   readonly values: Readonly<Record<string, string>>;
 }
 
-/** A running node with its latest report. */
 interface ReportingNode extends NodeView {
   readonly report: NodeReport;
 }
@@ -74,7 +73,6 @@ export function isCommand(entry: LogEntryView, command: string): boolean {
   return withCapitals(entry.command) === withCapitals(command);
 }
 
-/** Returns the running nodes whose logs hold the command. */
 export function nodesHolding(scene: LessonScene, command: string): readonly NodeId[] {
   return runningIn(scene).flatMap(({ id }) => (entryOf(scene, id, command) ? [id] : []));
 }

@@ -38,7 +38,7 @@ export class Predictions {
     return true;
   }
 
-  /** Locks in the choice when the step starts to run. Returns false if choosing was already closed. */
+  /** Locks in the student's prediction when the lesson step starts to run. Returns false if none was open. */
   commit(): boolean {
     if (!this.#isOpen || !this.#step) return false;
     this.#isOpen = false;
@@ -48,7 +48,10 @@ export class Predictions {
     return true;
   }
 
-  /** Tracks a lesson event. If it reveals an answer, returns the student's `predicted` event, if any, to emit first. */
+  /**
+   * Updates the predictions from a lesson event. If the event reveals the answer to a question on which the student
+   * made a prediction, returns a `predicted` event, which the caller emits first.
+   */
   follow(event: LessonEvent): readonly LessonEvent[] {
     if (event.type === 'step') {
       this.#step = event;

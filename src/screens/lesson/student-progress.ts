@@ -9,7 +9,6 @@ import { typedHere } from './typed-command.js';
 const timeVerb = /^leto-cluster (?:--name \S+ )?(?:speed|step|run|delay)\b/;
 
 export class StudentProgress {
-  /** The replies to the student's commands. */
   readonly replies: string[] = [];
   /** The commands that the student has run, excluding time controls such as `speed` and `step`. */
   readonly #commands = new Set<string>();
@@ -44,15 +43,15 @@ export class StudentProgress {
   }
 
   /**
-   * True once the student has run as many commands, of any kind, as the step has `actions`. Actions after the first
-   * Redis command that waits for its reply are not required, because the clock must advance before they can run.
+   * True once the student has run as many commands, of any kind, as the lesson step suggests in `actions`. Suggestions
+   * after a Redis command that waits for its reply do not count: time is stopped, so the student cannot get to them.
    */
   isEnoughFor(actions: readonly Action[]): boolean {
     const waiting = actions.findIndex((action) => action.type === 'command' && !action.isDeferred);
     return this.#count > 0 && this.#count >= (waiting < 0 ? actions.length : waiting + 1);
   }
 
-  /** Whether the student is following the instructions: has run the step's first suggested command, if it has any. */
+  /** True if the student has run the first command that the lesson step suggests, or if it suggests none. */
   isOnPath([first]: readonly Action[], view: ClusterView): boolean {
     return !first || this.hasDone(first, view);
   }
@@ -61,7 +60,7 @@ export class StudentProgress {
     return this.#commands.has(typedHere(shellCommandOf(action, view), view));
   }
 
-  /** Returns the step's actions that the student has not run. Consumes each matching command, so it counts once. */
+  /** Returns the lesson step's commands that the student has not run. Each one they ran excuses only one of them. */
   takeRest(actions: readonly Action[], view: ClusterView): readonly Action[] {
     return actions.filter(
       (action) => !this.#commands.delete(typedHere(shellCommandOf(action, view), view)),

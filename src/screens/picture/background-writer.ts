@@ -10,7 +10,7 @@ const key = 'trickle';
 interface WrittenCluster {
   /** Returns the cluster's current state, or null until it is first known. */
   readonly view: () => ClusterView | null;
-  /** Sends a command to a node. The words that this writer passes never need quoting. */
+  /** Sends a Redis command to a node. `words` never need quoting, so they may simply be joined with spaces. */
   readonly send: (
     node: NodeView['id'],
     words: readonly string[],

@@ -19,7 +19,7 @@ const routineOfStart: ReadonlySet<EventType> = new Set([
   'entryCommitted',
 ]);
 
-/** Events that are always shown, and whose presence does not stop routine startup events from being hidden. */
+/** Events that are always shown, but do not make a startup count as unusual, which would show all its events. */
 const asides: ReadonlySet<EventType> = new Set(['recordingStarted', 'warned']);
 
 /**

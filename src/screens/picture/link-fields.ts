@@ -3,13 +3,13 @@
 import { badOption } from '../../core/base/index.js';
 
 export const linkLimits = {
-  /** The most simulated time that a URL may replay. Generous: a tab can run for days, and a replay can be cancelled. */
+  /** The most simulated time that a shared link may replay. High, as a tab can run for days and users can cancel. */
   replayMsMax: 7 * 24 * 3_600_000,
-  /** Some mail programs cut longer links. */
+  /** A link to share is flagged as long above this length, because some mail programs would truncate it. */
   mailedLengthMax: 2000,
   /** The longest link that we create. Chromium does not open URLs over 2 MiB. */
   madeLengthMax: 2_000_000,
-  /** The longest URL that we open, also once decompressed. Old releases made longer URLs than we do now. */
+  /** The longest link that we open, before and after decompression. Old releases made longer links than we do. */
   openedLengthMax: 32_000_000,
 } as const;
 
@@ -53,7 +53,7 @@ function percentDecoded(text: string): string {
   });
 }
 
-/** Strips punctuation picked up from the sentence around a link. Our own links must therefore not end in any. */
+/** Strips trailing punctuation copied along with a URL, such as `).`. So our own URLs must not end in punctuation. */
 function firstWord(text: string): string {
   const end = text.search(/[^\p{L}\p{M}\p{N}._-]/u);
   return (end < 0 ? text : text.slice(0, end)).replace(/\.{1,9}$/, '');

@@ -41,7 +41,6 @@ export function isFailure({ type }: ShownReply): boolean {
 export interface LineReply {
   /** The replies as redis-cli shows them. Consecutive equal replies are shown once, with a count. */
   readonly lines: readonly string[];
-  /** True when any reply is an error. */
   readonly isFailure: boolean;
 }
 

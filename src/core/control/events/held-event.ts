@@ -1,7 +1,7 @@
 import type { NodeId } from '../../raft/index.js';
 import type { MessageNote } from './message-note.js';
 
-/** A message or timer that waits while time is stopped. `step` releases the first of them. */
+/** A message or timer that waits while the cluster's time is stopped. `leto-cluster step` releases the next one. */
 export type HeldEvent =
   | {
       readonly type: 'message';
@@ -13,7 +13,7 @@ export type HeldEvent =
   /** The node's next timer, which is due in `inMs` virtual milliseconds. */
   | { readonly type: 'timer'; readonly node: NodeId; readonly inMs: number };
 
-/** Returns the name by which the verbs `run`, `lose` and `delay` refer to a held event. */
+/** Returns how the subcommands `run`, `lose` and `delay` name a waiting message (its id) or timer (its node). */
 export function heldName(event: HeldEvent): string {
   return event.type === 'message' ? String(event.number) : event.node;
 }

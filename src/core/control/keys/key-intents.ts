@@ -1,4 +1,4 @@
-/** Maps the keyboard shortcuts of key-table.ts to intents, for both the terminal UI and the web page. */
+/** Maps keyboard shortcuts (key-table.ts) to actions on the cluster, for both the terminal UI and the web page. */
 
 import type { Intent } from '../intents/intents.js';
 import { fasterThan, slowerThan, speedText } from '../values/speeds.js';
@@ -11,12 +11,12 @@ export interface KeyContext {
   readonly view: ClusterView;
   /** The selected node. Null in a cluster without nodes. */
   readonly node: NodeView | null;
-  /** The last non-zero speed that this UI has seen. */
+  /** The last non-zero speed of the cluster's clock that this UI saw, for resuming after time was stopped. */
   readonly speedBefore: number;
 }
 
 export type KeyOutcome =
-  /** `selects` is a node for the UI to select, so that the next key targets it even if the leader changes. */
+  /** Acts on the cluster. The UI then selects the node `selects`, so the next key hits it even after an election. */
   | { readonly type: 'act'; readonly intent: Intent; readonly selects?: NodeView['id'] }
   | { readonly type: 'refuse'; readonly why: string };
 
@@ -46,7 +46,7 @@ const outcomes = {
   record: ({ view }) => act({ type: 'record', isOn: view.faults.recording === null }),
 } satisfies Partial<Record<KeyAction, Outcome>>;
 
-/** Actions that map directly to an intent. The others prompt for more input or only affect the UI. */
+/** Keyboard actions that act on the cluster at once, unlike those that open a prompt or only affect the UI. */
 export type DirectAction = keyof typeof outcomes;
 
 export function isDirectAction(action: KeyAction): action is DirectAction {

@@ -10,7 +10,7 @@ import type { DiskOrder, Order } from './order.js';
 type Setting = LinkSetting | DiskOrder;
 
 export interface Fault {
-  /** The command line that made the fault. */
+  /** The command line that injected the fault, such as `cut n1 n2`. */
   readonly verb: string;
   readonly orders: readonly Order[];
   /** The link and disk settings from before the fault, which an undo restores. Keyed by `nameOf(setting)`. */
@@ -75,8 +75,8 @@ function nameOf(setting: Setting): string {
 }
 
 /**
- * Returns the values that undoing a fault restores now. If a later fault has overwritten the same setting, that fault
- * stays in effect and inherits the old value, to restore when it is undone itself.
+ * Returns the old link and disk settings to restore when `fault` is undone. A setting that a later fault has also
+ * changed is left out: the later fault stays in effect, and takes over the old value for its own undo.
  */
 function settingsLeft(fault: Fault, later: readonly Fault[]): Setting[] {
   return [...fault.overwritten].flatMap(([name, setting]) => {
@@ -96,7 +96,7 @@ function restoring(all: readonly Setting[], view: ClusterView): Order[] {
   return changesLinks ? [{ type: 'links', settings }, ...disks] : disks;
 }
 
-/** Returns what undoes an operation: restarting or resuming nodes still down, or cancelling a pending split vote. */
+/** Returns the operations that undo a kill, stop or pause (for nodes still down), or a pending forced split vote. */
 function opposite(order: Order, view: ClusterView): Order[] {
   if (order.type === 'align') return view.faults.alignArmed ? [{ type: 'disarm' }] : [];
   if (!('nodes' in order)) return [];

@@ -5,7 +5,6 @@
 
 import type { SharedMemory } from '../../base/index.js';
 
-/** The number of entries that a ring holds. */
 export const ringEntriesMax = 1000;
 /** The entry counter wraps around at this value, well before it would overflow an Int32. */
 const countMax = ringEntriesMax * 1_000_000;
@@ -14,7 +13,7 @@ const commandCharsMax = 240;
 /** The numbers stored per entry: index, term, client port, reply kind and command length. */
 const columns = 5;
 
-/** An entry in the ring. `port` and `reply` describe its client, encoded as in ledger.ts (0 for none). */
+/** A log entry, with its client's TCP port and the kind of reply sent, as numbered in ledger.ts. 0 means none. */
 interface RingEntry {
   readonly index: number;
   readonly term: number;
@@ -26,16 +25,14 @@ interface RingEntry {
 const countBytes = 8;
 const numbersBytes = ringEntriesMax * columns * Float64Array.BYTES_PER_ELEMENT;
 
-/** The size of the memory that a ring needs. */
 export const entryRingBytes = countBytes + numbersBytes + ringEntriesMax * commandCharsMax;
 
-/** Safe for one writer thread and any number of concurrent readers. */
+/** A ring buffer of log entries in shared memory. Safe for one writer thread and any number of readers. */
 export class EntryRing {
   readonly #count: Int32Array;
   readonly #numbers: Float64Array;
   readonly #commands: Uint8Array;
 
-  /** `offset` is the byte at which the ring starts in `memory`. */
   constructor(memory: SharedMemory, offset: number) {
     this.#count = new Int32Array(memory, offset, 1);
     this.#numbers = new Float64Array(memory, offset + countBytes, ringEntriesMax * columns);
@@ -43,7 +40,7 @@ export class EntryRing {
     this.#commands = new Uint8Array(memory, commandsAt, ringEntriesMax * commandCharsMax);
   }
 
-  /** How many entries were ever added. */
+  /** How many log entries were added to the ring buffer, including those since overwritten. */
   get count(): number {
     return Atomics.load(this.#count, 0);
   }
@@ -59,7 +56,7 @@ export class EntryRing {
     Atomics.store(this.#count, 0, (count + 1) % countMax);
   }
 
-  /** Returns the entries for whose index `isWanted` is true, the oldest first. */
+  /** Returns the buffered log entries whose index satisfies `isWanted`, oldest first. */
   find(isWanted: (index: number) => boolean): RingEntry[] {
     const { count } = this;
     const found: RingEntry[] = [];

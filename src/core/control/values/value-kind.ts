@@ -1,20 +1,20 @@
-/** The interface of the value parsers that command-line flags, verbs and lessons share. */
+/** The interface of the parsers for values, such as durations or node names, in command lines and lessons. */
 
-/** Reads the value of an argument or option from one word. */
+/** A parser for one kind of command-line value, such as a duration or a node name. */
 export interface ValueKind<T> {
-  /** Returns null when the word is not such a value. */
+  /** Parses one command-line word. Returns null if it is invalid. */
   readonly read: (word: string) => T | null;
-  /** Completes the sentence "It must be ...". */
+  /** Describes the valid values in an error message, by completing the sentence "It must be ...". */
   readonly mustBe: string;
-  /** For a word that `read` refuses as ambiguous: returns sentences with the cause and the fix. */
+  /** Returns a specific error message, with cause and fix, for a word that `read` rejects as ambiguous. */
   readonly explain?: (word: string) => string | null;
   /** Keywords that are accepted as the value, such as `leader` or `all`. Shown in usage text and completion. */
   readonly choices?: readonly string[];
-  /** Whether the word is the name of a node, a list of names with commas, or may be a name. */
+  /** Set if the value names nodes: `one` node, a comma-separated `list`, or `maybe` a node or something else. */
   readonly nodes?: 'one' | 'list' | 'maybe';
 }
 
-/** Returns the sentences that say why `kind` refuses a word, and what to write instead. */
+/** Returns the error message for a command-line word that a parser rejected, which says what to write instead. */
 export function refusalOf({ explain, mustBe }: ValueKind<unknown>, word: string): string {
   return explain?.(word) ?? `It must be ${mustBe}.`;
 }

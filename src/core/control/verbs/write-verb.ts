@@ -1,4 +1,4 @@
-/** Writes intents and verbs as the command lines that read-verb.ts reads. */
+/** Formats cluster actions as command lines, the reverse of read-verb.ts, and builds subcommands' usage text. */
 
 import { defaultClusterName, type Intent } from '../intents/intents.js';
 import { isOption, type VerbField } from './fields.js';
@@ -11,7 +11,7 @@ export function isOptionWord(word: string): boolean {
   return /^-(?!\.?\d|$)/.test(word);
 }
 
-/** Returns the verb of an intent with its arguments, as in `cut n1 n2 --one-way`. */
+/** Formats a cluster action as a subcommand with its arguments, as in `cut n1 n2 --one-way`. */
 export function verbLineOf(intent: Intent): string {
   const verb = verbOfIntent(intent);
   const values = verb.toValues(intent);
@@ -32,7 +32,7 @@ function wordsOf({ form, name, fallback }: VerbField, value: unknown): string[] 
   return form === 'option' ? [name, String(value)] : [String(value)];
 }
 
-/** Returns the shell command equivalent to an intent. The UIs show it after an action, to teach the CLI. */
+/** Returns the shell command that performs a cluster action. The UIs show it afterwards, to teach the CLI. */
 export function commandLineOf(intent: Intent, cluster: string): string {
   return commandLineFor(cluster, verbLineOf(intent));
 }
@@ -46,7 +46,7 @@ export function commandLineFor(cluster: string, verbLine: string): string {
   return `leto-cluster${name} ${verbLine}`;
 }
 
-/** Returns how a verb is written, as in `kill <node|leader|all>` or `cut <a> <b> [--one-way]`. */
+/** Returns a subcommand's usage text, as in `kill <node|leader|all>` or `cut <a> <b> [--one-way]`. */
 export function usageOfVerb({ name, fields }: IntentVerb): string {
   return [name, ...Object.values(fields).map(usageOfField)].join(' ');
 }

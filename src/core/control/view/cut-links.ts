@@ -16,7 +16,6 @@ export function isLinkCut(
   );
 }
 
-/** True when messages from one node to the other are lost. */
 export function isCutFrom({ links }: ClusterView, one: NodeId, other: NodeId): boolean {
   return links.some(({ from, to, cut }) => cut && from === one && to === other);
 }

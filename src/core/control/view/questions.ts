@@ -1,6 +1,6 @@
 /**
- * Queries for per-node data that is not in the view, and their results. Queries bypass Raft, so a node answers from its
- * local state, which may be stale.
+ * Queries for per-node data that the UIs fetch on demand, such as log entries and keys, and their results. Queries
+ * bypass Raft, so a node answers from its local state, which may be stale.
  */
 
 import { badOption } from '../../base/index.js';
@@ -19,12 +19,12 @@ export type Question =
     }
   /** The node's text log, oldest line first. Also available for a dead node. */
   | { readonly type: 'lines'; readonly node: string }
-  /** The history of an entry. `node` is a node or `leader`, to use only what that node knows, or null for all nodes. */
+  /** What happened to the log entry at `index`, as known to `node` (an id or `leader`), or to all nodes if null. */
   | { readonly type: 'why'; readonly node: string | null; readonly index: number }
   /** The first `max` keys with this prefix, in order, with their values on this node. */
   | { readonly type: 'keys'; readonly node: string; readonly prefix: string; readonly max: number };
 
-/** A query that the node's thread answers. The supervisor answers `lines` and `why`, even for dead nodes. */
+/** A query that needs a running node. Text logs (`lines`) and entry histories (`why`) outlive the node's thread. */
 export type NodeQuestion = Exclude<Question, { readonly type: 'lines' | 'why' }>;
 export type NodeAnswer = Answers[NodeQuestion['type']];
 
@@ -40,13 +40,12 @@ export interface LinesAnswer {
 }
 
 export interface KeysAnswer {
-  /** Printable text; a long value is shortened. */
+  /** The keys found and their values, as printable text. Long values are shortened. */
   readonly pairs: readonly { readonly key: string; readonly value: string }[];
   /** The number of all keys with the prefix. */
   readonly count: number;
 }
 
-/** The type of the answer, by the type of the question. */
 export interface Answers {
   readonly log: LogAnswer;
   readonly lines: LinesAnswer;
@@ -58,7 +57,7 @@ export type AnswerTo<Q extends Question> = Answers[Q['type']];
 
 export const entriesAskedMax = 1000;
 export const keysAskedMax = 1000;
-/** How many bytes of a key and of its value are shown. */
+/** A listing of a node's keys truncates each key and each value to this many bytes. */
 export const foundCharsMax = { key: 256, value: 64 } as const;
 /** The number of latest log lines that the supervisor keeps of each node. */
 export const linesKeptMax = 1000;

@@ -11,7 +11,7 @@ import type { EntryClient, LedgerExcerpt, ReplyKind } from '../shared/ledger.js'
 import { isArrival, type Mark } from '../shared/mark-ring.js';
 import { nodesOfBits } from '../shared/node-bits.js';
 
-/** The answer that a client got: a reply, UNCERTAIN (`timedOut`, `deposed`), or `nothing` if the node died first. */
+/** What a write's client got: a reply, an UNCERTAIN error (`timedOut`, `deposed`), or `nothing` if the node died. */
 export type ClientAnswer = ReplyKind | 'timedOut' | 'deposed' | 'nothing';
 
 /** A timestamp in milliseconds, on the same clock as events. Null if unknown. */
@@ -20,24 +20,22 @@ export type Moment = number | null;
 /** How a node learned that an entry is committed. */
 interface Commit {
   readonly atMs: Moment;
-  /** The node's term when it learned of the commit, or 0 if unknown. */
+  /** The node's current term when it learned that the entry was committed, or 0 if unknown. */
   readonly term: number;
   /** The voters that stored the entry when it was committed. Known only on the leader. */
   readonly by: readonly NodeId[];
 }
 
-/** One entry in the log of one node. */
+/** What happened to one log entry on one node: how it arrived, and when it was synced, committed and applied. */
 export interface EntryTrace {
   readonly node: NodeId;
   readonly term: number;
-  /** The command as text. Null where it is not known. */
   readonly command: string | null;
   /** How the entry got into the log. `recovered`: read from disk at startup. `unknown`: too old to be on record. */
   readonly origin: 'proposed' | 'received' | 'recovered' | 'unknown';
   readonly sinceMs: Moment;
   /** The voters when the entry was appended. Empty if unknown. */
   readonly voters: readonly NodeId[];
-  /** When the entry was synced to disk. */
   readonly syncedMs: Moment;
   readonly committed: Commit | null;
   readonly applied: { readonly atMs: Moment } | null;
@@ -49,7 +47,7 @@ export interface EntryTrace {
   readonly answer: { readonly atMs: Moment; readonly what: ClientAnswer } | null;
 }
 
-/** An entry's current state in a node's log. `command` is null if the state comes from a status report. */
+/** An entry's current state on a node. `command` is null if only the node's status was read, and not its log. */
 export interface LogEntry extends Pick<LogEntryView, 'term' | 'committed' | 'applied'> {
   readonly command: string | null;
 }
@@ -99,7 +97,7 @@ function newTrace(node: NodeId, origin: EntryTrace['origin'], mark: Partial<Mark
   };
 }
 
-/** Updates an entry's history on one node with the next thing recorded there, such as a sync or a commit. */
+/** Updates the history of the log entry at `index` with one event that its node recorded, such as a commit. */
 function follow(trace: Draft, { kind, to, atMs, term, nodes }: Mark, index: number): void {
   switch (kind) {
     case 'began':
@@ -135,7 +133,10 @@ function follow(trace: Draft, { kind, to, atMs, term, nodes }: Mark, index: numb
   }
 }
 
-/** Adds the client and its reply to an entry's history. Assumes the node's host, and a reply at apply time. */
+/**
+ * Adds the client and its reply to a log entry's history. The client's host and the time of the reply are not recorded,
+ * so the node's own host and the time at which the entry was applied stand in for them.
+ */
 function addClient(trace: Draft, client: EntryClient | null, host: string): void {
   if (!client) {
     trace.answer = null;
@@ -147,8 +148,8 @@ function addClient(trace: Draft, client: EntryClient | null, host: string): void
 }
 
 /**
- * Merges an entry from a running node's log into that node's recorded history of the index (`traces`). The log was read
- * first, so the history may already show the entry as dropped.
+ * Merges an entry read from a running node's log into `traces`, the node's record of the entries it has had at that
+ * index. The log was read before that record, so the record may already show the entry as dropped.
  */
 export function withLogEntry(
   traces: readonly EntryTrace[],

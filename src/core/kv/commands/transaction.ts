@@ -44,9 +44,9 @@ const tooLong = errorReply(
 );
 
 /**
- * The maximum total size of a transaction's replies, which is the most that can be sent to a client. Later replies are
- * dropped, because each may pin another version of a large value. Clients cannot observe this, so the limit applies
- * under all rule sets.
+ * The maximum total size of a transaction's replies. Further replies are dropped, because each may keep another version
+ * of a large value in memory. A larger result could not be sent to a client anyway, so this limit changes nothing
+ * observable and, unlike those in rule-sets.ts, needs no versioning.
  */
 const replyBytesMax = 2 * valueBytesMax;
 const replyDropped = errorReply(
@@ -116,7 +116,7 @@ export function transactionSpecs(find: FindCommand): readonly CommandSpec[] {
         const decoded = decodeAny(args, rules);
         return 'commands' in decoded && decoded.commands.some((each) => mayGrowMemory(each));
       },
-      // Always log the wall-clock time, which is cheaper than checking whether any queued command needs it.
+      // Always store the wall-clock time in the log entry. That is cheaper than checking if a queued command needs it.
       needsDate: () => true,
       summary: 'Runs commands as one, as EXEC does for the commands since MULTI.',
       internalTo: 'EXEC',

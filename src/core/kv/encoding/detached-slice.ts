@@ -4,12 +4,12 @@ import type { ByteString } from '../../base/index.js';
 
 /** V8 copies slices shorter than this. A longer slice is a view, which keeps the whole string alive. */
 const viewCharsMin = 13;
-/** A view is preferred to a copy if the extra bytes that it keeps alive are at most this fraction of its length. */
+/** A substring is copied if a plain `slice` would keep alive extra bytes of more than this share of its length. */
 const wasteShareMax = 1 / 8;
 
 /**
- * Returns a slice of `whole`: a view if it covers nearly the whole string, and otherwise a copy. A copy is flat, so V8
- * also compares it faster, which matters for keys.
+ * Returns a substring that keeps little extra memory alive. V8's `slice` retains all of `whole`, so the substring is
+ * copied unless it covers nearly all of it. V8 also compares a copy faster, which matters for keys.
  */
 export function detachedSlice(whole: ByteString, from: number, to: number): ByteString {
   const length = to - from;

@@ -6,8 +6,8 @@ import { detachedSlice } from './detached-slice.js';
 import { readNumber } from './entry-fields.js';
 
 /**
- * Concatenates pieces with `+`, which V8 flattens only when the result is first read. So applying a command does not
- * copy even a 64 MiB value.
+ * Reads an encoded command that is split over several strings. It joins them with `+`, for which V8 defers copying
+ * until the result is read, so applying a command does not copy even a 64 MiB value.
  * @throws {LetoError} LETO_ASSERTION from any call, when the command is malformed
  */
 export class PiecesReader implements CommandReader {

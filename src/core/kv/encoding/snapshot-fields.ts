@@ -9,7 +9,10 @@ import {
 } from '../../base/index.js';
 import { detachedSlice } from './detached-slice.js';
 
-/** A field can exceed the value limit, because older versions saved error replies that quote two whole arguments. */
+/**
+ * The longest string in a snapshot. It exceeds the size limit of a value, because a snapshot stores each client
+ * session's last reply, and in older versions an error reply could quote two whole arguments.
+ */
 const fieldBytesMax = 4 * valueBytesMax;
 
 /**
@@ -65,7 +68,7 @@ export class SnapshotFields {
     return true;
   }
 
-  /** Returns the buffered field and clears the buffer. With `+`, V8 defers copying until the string is read. */
+  /** Joins and clears the buffered pieces of a snapshot field. Uses `+`, for which V8 copies only on first read. */
   #takePieces(): ByteString {
     const pieces = this.#pieces;
     this.#pieces = [];

@@ -16,15 +16,15 @@ import { type SessionSerial, sessionIdBytesMax } from './sessions.js';
 
 /** The metadata that a leader adds to a command when it appends the command's entry. */
 export interface CommandMetadata {
-  /** The entry's timestamp in whole ms, on a clock that each leader continues from the last entry in its log. */
+  /** The entry's timestamp in whole ms, on the cluster-wide clock. A new leader resumes that clock from its log. */
   readonly logTimeMs: number;
   /** Null when the command has no session. It is then not deduplicated, and runs once per copy in the log. */
   readonly session: SessionSerial | null;
-  /** The leader's Unix time in ms at `logTimeMs`. Present only for commands that need the wall clock. */
+  /** The leader's Unix time in ms when it appended the entry. Only for commands that need the wall clock. */
   readonly dateMs?: number;
-  /** The rule set (rule-sets.ts) to switch to before this command. Ignored unless newer than the current one. */
+  /** If newer than the current one, the version of limits and costs (rule-sets.ts) to use from this command on. */
   readonly ruleSet?: number;
-  /** The leader's memory limit, rechecked on apply for commands such as COPY that can store a lot (growth.ts). */
+  /** The leader's maxmemory. Commands that can store a lot, such as COPY, check it when applied (growth.ts). */
   readonly usedBytesMax?: number;
 }
 
@@ -48,8 +48,8 @@ const dateVersion = '\u0005';
 const ruleSetVersion = '\u0006';
 
 /**
- * The version byte of a command that carries a memory limit, written from rule set 2 on (rule-sets.ts). It is followed
- * by the limit, and then by the encoded command with its own version byte.
+ * The version byte of a command that carries the leader's maxmemory. It is followed by that limit, and then by the
+ * encoded command with its own version byte. Written from version 2 of the limits and costs on (rule-sets.ts).
  */
 const memoryVersion = '\u0007';
 
@@ -72,7 +72,7 @@ export function encodeCommand(command: Command, metadata: CommandMetadata): Byte
   return pieces.join('');
 }
 
-/** Arguments up to this size are concatenated, which is faster than emitting a separate piece for each. */
+/** When a command is encoded as a list of strings, arguments up to this size share a string, which is faster. */
 const joinedBytesMax = 1024;
 
 /**
@@ -144,7 +144,7 @@ export function decodeTime(data: ByteString): number | null {
   return logTimeMs;
 }
 
-/** Returns any entry's timestamp in ms. Null for an unknown newer format, which fails later, when it is applied. */
+/** Returns a log entry's timestamp in ms, or null if its format is too new. Applying it reports that error. */
 export function decodeLogTime(data: ByteString): number | null {
   const version = data.charCodeAt(0);
   if (version > latestVersion) return null;
@@ -267,7 +267,7 @@ function withCommand(
   return { spec, args, database, logTimeMs, session, argCount, dateMs };
 }
 
-/** Uses array literals for the usual one or two arguments: they take 20 % of the memory of an array built by `push`. */
+/** Reads a command's arguments. One or two go in an array literal, which takes 80 % less memory than with `push`. */
 function takeArgs(reader: CommandReader, count: number): ByteString[] {
   if (count === 1) return [reader.takeBytes()];
   if (count === 2) return [reader.takeBytes(), reader.takeBytes()];

@@ -30,52 +30,52 @@ import {
 export const snapshotFormatVersion = 1;
 
 /**
- * Adds an incomplete multi-entry command (command-parts.ts): the log time is followed by the number of parts and the
- * parts. A snapshot without any is still written as version 1.
+ * The snapshot format that can hold a partly applied command that spans several log entries (command-parts.ts). The
+ * number of parts so far, and the parts, follow the log time. Without such a command, version 1 is still written.
  */
 const snapshotFormatVersionWithParts = 2;
 
 /**
- * The first snapshot format for a sharded store, still read but no longer written. It extends version 2: keys are
- * written shard by shard, each shard as a count followed by that many batches of keys (key-groups.ts).
+ * The first snapshot format for a large database split into several maps (shards). Still read, but no longer written.
+ * It extends version 2: each shard is a count followed by that many batches of keys (key-groups.ts).
  */
 export const snapshotFormatVersionWithShards = 3;
 
 /**
- * Adds value types, for a store that has held collections. The log time is followed by the collection change counter
- * and a sharded flag: 1 if the keys are written shard by shard, otherwise 0.
+ * The snapshot format that adds collections, such as lists and hashes. The log time is followed by the number of
+ * changes ever made to collections, and a flag: 1 if the database is split into several maps (shards), otherwise 0.
  */
 export const snapshotFormatVersionWithTypes = 4;
 
 /**
- * Adds scripts to version 4. The sharded flag is followed by the number of script runs, the number of cached scripts,
- * and their sources, least recently used first.
+ * The snapshot format that adds Lua scripts. After the header fields added by version 4 come the number of script runs,
+ * the number of cached scripts, and their sources, least recently used first.
  */
 export const snapshotFormatVersionWithScripts = 5;
 
 /**
- * Adds databases other than 0 to version 5. The snapshot ends with their count, and for each database its number, its
- * sharded flag (1 or 0) and its keys.
+ * The snapshot format that adds databases other than 0. The snapshot ends with their count, and for each database its
+ * number, whether it is split into several maps (1 or 0), and its keys.
  */
 export const snapshotFormatVersionWithDatabases = 6;
 
 /**
- * Adds function libraries to version 6. The scripts are followed by the library count, and each library's name, code,
- * function count and functions. A function is its name, a list of zero or one descriptions, and a list of flags. Each
- * list is preceded by its length.
+ * The snapshot format that adds Redis function libraries. The cached scripts are followed by the library count, and
+ * each library's name, code, function count and functions. A function is its name, a list of zero or one descriptions,
+ * and a list of flags. Each list is preceded by its length.
  */
 export const snapshotFormatVersionWithFunctions = 7;
 
-/** The snapshot format that adds ACL users: a count and the `Users.toTexts` strings follow the function libraries. */
+/** The snapshot format that adds ACL users after the function libraries, as a list of strings (user-lines.ts). */
 export const snapshotFormatVersionWithUsers = 8;
 
-/** The snapshot format that adds the shard layout of `shardItems`. Sharded stores are written in this or later. */
+/** The oldest snapshot format still written for a database that is split into several maps. Layout: `shardItems`. */
 export const snapshotFormatVersionWithGroups = 9;
 
 /**
- * The snapshot format that stores the rule set number (rule-sets.ts) after the version. It also writes ACL users as in
- * `userItems`, and may omit the all-zero chunks of bitmaps. Used from rule set 2 on, or when a user cannot be stored as
- * an ACL LIST line.
+ * The snapshot format that records, after its own version, which version of limits and costs is in force (the rule set,
+ * see rule-sets.ts). It also writes ACL users field by field (`userItems`), and may omit the all-zero chunks of
+ * bitmaps. Used from rule set 2 on, or when a user cannot be stored as an ACL LIST line.
  */
 export const snapshotFormatVersionWithRuleSet = 10;
 
@@ -91,7 +91,7 @@ interface SnapshotSlice {
 /** Yields the state as it was when the snapshot began, whatever is applied meanwhile. */
 export class StateMachineSnapshot {
   readonly #keyspace: Keyspace;
-  /** The items that are left. Null when the snapshot is complete or was cancelled. */
+  /** The encoded data that has yet to be output. Null when the snapshot is complete or was cancelled. */
   #items: Iterator<SnapshotItem, undefined> | null;
   /** The item being written. The next byte is at offset `#at` of `#item[#piece]`. */
   #item: SnapshotItem = [];

@@ -7,14 +7,14 @@ import type { ByteString } from '../../base/index.js';
 import { refuseAtLimit } from '../replies/refusal.js';
 import type { WorkMeter } from './work-meter.js';
 
-/** Matching a glob against a string may take `comparisonsMin` comparisons, plus this many per byte. */
+/** One glob match gives up after `comparisonsMin` comparisons plus this many per byte of the string. */
 const comparisonsPerByteMax = 16;
 const comparisonsMin = 100_000;
 /** Scanning this many bytes of a `[...]` character class counts as one comparison. */
 const setBytesPerComparison = 8;
-/** The extra comparisons, beyond the per-byte budget, that one command such as KEYS may spend on glob matching. */
+/** A command such as KEYS fails once its glob matches, in total, exceed their per-byte allowance by this much. */
 const excessMax = 2 ** 24;
-/** The comparisons per byte that a pattern needs when it rarely backtracks. */
+/** The comparisons per byte of text that an ordinary glob pattern, which rarely backtracks, needs. */
 const usualPerByte = 4;
 
 const comparisonsPerVisit = 64;

@@ -35,7 +35,6 @@ interface KeyFacts {
  */
 export type EventName = string | readonly [taken: string, given: string] | null;
 
-/** The subset of CommandSpec that this file needs. */
 interface RanCommand {
   readonly name: string;
   readonly group: string;

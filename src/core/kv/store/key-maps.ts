@@ -13,8 +13,8 @@ import { type StoredValue, StoreSnapshot } from './store-snapshot.js';
 type Shard = KeyMap<StoredValue>;
 
 /**
- * New keys are packed into byte arrays only once a database has about `unpackedFactor * keysInOneMapMax` keys. Plain
- * strings are faster to read, and below that count they cost the garbage collector little.
+ * A database stores new keys in byte arrays outside V8's heap only once it has about this many times `keysInOneMapMax`
+ * keys. Plain strings are faster to read, and below that count they cost the garbage collector little.
  */
 const unpackedFactor = 16;
 
@@ -25,10 +25,10 @@ export class KeyMaps {
   /** The number of keys that are longer than `hashedCharsMax`. */
   longKeyCount = 0;
   readonly #keysInOneMapMax: number;
-  /** How many keys a shard holds as plain strings before it packs further ones into a byte array. */
+  /** How many keys each of a large database's maps holds as JS strings, before further ones are stored off-heap. */
   readonly #unpackedKeysMax: number;
   #shards: readonly Shard[] = [new Map()];
-  /** Each shard's short keys that are packed into a byte array. A key is here or in `#shards`, never in both. */
+  /** For each map in `#shards`, the short keys and values that are stored off-heap instead. No key is in both. */
   #packed: readonly PackedKeys[] = [];
   /** The snapshot in progress, which must be given a key's old value before the key changes. */
   #snapshot: StoreSnapshot | null = null;
@@ -58,7 +58,10 @@ export class KeyMaps {
     return before;
   }
 
-  /** Lists a shard's keys, if it still exists. Those in `#packed` never expire, and skip the `isWanted` filter. */
+  /**
+   * Lists the keys in one shard (one of the maps that a large database is split into), or none if it no longer exists.
+   * `isWanted` is not asked about the keys stored off-heap in `#packed`, which never expire.
+   */
   keysOf(number: number, isWanted: (stored: StoredValue) => boolean): ByteString[] {
     const keys = this.#packed[number]?.keys() ?? [];
     for (const [key, stored] of this.#shards[number] ?? []) if (isWanted(stored)) keys.push(key);
@@ -76,7 +79,7 @@ export class KeyMaps {
     for (const [key, stored] of all) this.replace(key, stored);
   }
 
-  /** Merges all shards back into a single Map, on rollback. There must be at most `keysInOneMapMax` keys. */
+  /** Undoes the split into several maps, when writes are rolled back. Requires at most `keysInOneMapMax` keys. */
   gather(): void {
     const all = new Map<ByteString, StoredValue>();
     for (let number = 0; number < this.count; number += 1)
@@ -84,7 +87,7 @@ export class KeyMaps {
     this.#replaceShards([all], []);
   }
 
-  /** Loads snapshot records into a shard's byte array of short keys (packed-keys.ts), and returns their count. */
+  /** Loads short keys and values from a snapshot into the off-heap storage of map `number`. Returns their count. */
   restorePacked(number: number, records: ByteString): number {
     return (this.#packed[number] as PackedKeys).restore(number, records);
   }

@@ -1,7 +1,7 @@
 /**
- * Reads the ACL users in snapshot versions 8 and 9: the number of users ever created, the secret, and each user's
- * creation number and ACL LIST line. Lines are not escaped, so this format is written only if every release can read it
- * back; otherwise machine/saved-users.ts is used.
+ * Reads the ACL users in snapshot versions 8 and 9: the number of users ever created, the secret by which nodes log in
+ * to each other, and each user's creation number and ACL LIST line. Lines are not escaped, so this format is written
+ * only if every release can read it back; otherwise machine/saved-users.ts is used.
  *
  * Older releases wrote such lines for any user, so the parser relies on the fixed order of the words. Only a user name
  * or a first-argument rule, such as `+get|a b`, can contain a space and so be ambiguous.
@@ -14,7 +14,7 @@ import { Users } from './users.js';
 
 type Words = readonly ByteString[];
 
-/** Returns whether older releases, which split with this regex, would parse a user's ACL LIST line correctly. */
+/** True if older releases, which split ACL LIST lines with the regex below, could read this user from a snapshot. */
 export function fitsLine(user: User): boolean {
   const words = wordsOfUser(user);
   const read = words.join(' ').match(/\([^)]*\)|\S+/g) ?? [];
@@ -48,7 +48,7 @@ function endOf(words: Words, from: number, pattern: RegExp): number {
   return at;
 }
 
-/** Parses an ACL LIST line after the user name. On null, the caller retries with a name that spans more words. */
+/** Parses an ACL LIST line after the user name. Null if invalid, as when a name with spaces was cut too short. */
 function readUser(words: Words): Omit<User, 'name' | 'birth'> | null {
   const isOpen = words[1] === 'nopass';
   const passwordsAt = isOpen ? 2 : 1;
@@ -73,7 +73,7 @@ function readUser(words: Words): Omit<User, 'name' | 'birth'> | null {
     isOn: words[0] === 'on',
     isOpen,
     passwords: words.slice(passwordsAt, ownAt).map((hash) => hash.slice(1)),
-    // Drop selectors after a rule that contains spaces, because they may really be part of that rule.
+    // After an ACL rule that contains spaces, what looks like a `(selector)` may be part of that rule, so drop it.
     selectors: strayAt < 0 ? selectors.reverse() : [],
   };
 }
@@ -98,8 +98,9 @@ function looksLikeRule(word: ByteString): boolean {
 }
 
 /**
- * Finds where an ACL command rule contained a space: returns the index of the first word that is not a rule of its own,
- * or -1. A word that repeats an earlier rule's command counts, because a real rule would have replaced that one.
+ * Given ACL command rules split at spaces, returns the index of the first word that only continues a rule, such as `b`
+ * in `+get|a b`, or -1. A word that repeats an earlier rule's command is such a continuation too: had it been a rule,
+ * ACL SETUSER would have removed the earlier one.
  */
 function firstStray(commands: Words): number {
   const named = new Set<ByteString>();
@@ -112,8 +113,8 @@ function firstStray(commands: Words): number {
 }
 
 /**
- * Rejoins an ACL rule that was split at its spaces. Its end is ambiguous, so only deny rules are kept after it: the
- * user may lose a permission, but never gains one.
+ * Rejoins an ACL rule that was split at its spaces, such as `+get|a b`. Later words may be rules or more of its text,
+ * so of those rules only denials are kept: the user may lose a permission, but never gains one.
  */
 function certainRules(words: Words, strayAt: number): ByteString[] {
   const withArgument = words.findLastIndex((word, at) => at < strayAt && word.includes('|'));

@@ -13,7 +13,7 @@ const tiedShareMax = 1 / 16;
 
 const digitValues = 2 ** 16;
 const digitsPerNumber = 4;
-/** How many bytes of a key fit exactly in a double. */
+/** To radix sort keys, this many of their bytes are packed into a number: the most that a double holds exactly. */
 const bytesPerNumber = 6;
 
 /**
@@ -47,7 +47,7 @@ function preorder<T extends Keyed>(items: readonly T[], numberOf: (item: T) => n
   return ordered;
 }
 
-/** Estimates from a sample whether many items have the same sort number, so that keys need radix sorting too. */
+/** Estimates from a sample whether `numberOf` gives many ties, in which case the radix sort must order by key too. */
 function hasManyTies<T>(items: readonly T[], numberOf: (item: T) => number): boolean {
   const samples: number[] = [];
   const step = Math.ceil(items.length / samplesMax);

@@ -9,7 +9,7 @@ import type { MembershipChange, MembershipRefusal } from './membership.js';
 
 /** A command about the cluster itself, not about its data. */
 export type AdminCommand =
-  /** Takes a snapshot on the node that receives the command (chapter 5). */
+  /** Takes a snapshot on the node that receives the command (dissertation chapter 5). */
   | { readonly type: 'snapshot' }
   /** Transfers leadership to `target` (3.10). Like membership changes, it must be sent to the leader. */
   | { readonly type: 'transfer'; readonly target: NodeId }
@@ -27,7 +27,7 @@ export type AdminOutcome =
   | { readonly type: 'notLeader'; readonly leader: NodeId | null }
   | { readonly type: 'refused'; readonly reason: AdminRefusal };
 
-/** Why a command was not carried out and will not be; `busy`: too many are in progress. */
+/** Why an admin command was rejected for good. `busy` means that too many admin commands are in progress. */
 export type AdminRefusal =
   | Exclude<MembershipRefusal, 'notLeader' | 'notReady' | 'notCaughtUp'>
   | 'busy';

@@ -32,14 +32,17 @@ export function recordChunkContact({ nowMs }: RaftState, progress: Progress): vo
   progress.contactAtMs = nowMs;
 }
 
-/** Returns when a heartbeat round began. Rounds that a majority has answered share the latest one's start time. */
+/**
+ * Returns when a heartbeat round (one numbered heartbeat to all peers) began. Of the rounds that a majority has
+ * answered, only the latest one's start time is kept, and it is returned for the earlier ones too.
+ */
 function startOf({ unconfirmed, confirmedStartMs }: Rounds, round: number): number {
   return unconfirmed.find(({ number }) => number === round)?.startMs ?? confirmedStartMs;
 }
 
 /**
- * Returns when this leader last had contact with a majority, counting itself. A peer counts as in contact until its
- * `excusedUntilMs`, so the result may be in the future. Infinity when the leader alone is a majority.
+ * Returns when this leader last heard from a majority, counting itself, or Infinity if it alone is a majority. The
+ * result may be in the future: while a slow command runs, a peer counts as heard from until its `excusedUntilMs`.
  */
 export function majorityContactMs(state: Readonly<RaftState>, leadership: Leadership): number {
   return reachedByMajority(

@@ -18,7 +18,7 @@ export class LiveNode {
     this.port = port;
   }
 
-  /** Reports any error as a crash of the node, including a port that was taken while the node was down. */
+  /** Returns the node program's answer to an input. Any error, even a port already in use, is reported as a crash. */
   async answer(input: LabInput): Promise<LabAnswer | ProgramFault> {
     try {
       if (!this.#programs) {
@@ -46,7 +46,7 @@ function* answerTo(input: LabInput): LabTask<LabAnswer | ProgramFault> {
   return yield input;
 }
 
-/** Adds the stderr line that names the error to the fault's text. Its place in a traceback varies by language. */
+/** Appends the error message in a failed program's stderr to `fault.text`. Not all languages print it last. */
 function withExcerpt(fault: ProgramFault): ProgramFault {
   const lines = fault.stderr.split('\n').filter((line) => line.trim() !== '');
   const line = lines.findLast((one) => /^\S*(error|exception|panic)\b/i.test(one)) ?? lines.at(-1);

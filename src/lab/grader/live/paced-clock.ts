@@ -1,4 +1,4 @@
-/** Turns real time into the virtual time that a run should have reached. Real time is passed in. */
+/** Paces the lab's simulated time against real time, at a chosen speed. The caller supplies the real time. */
 
 import { liveLimits } from './live-limits.js';
 
@@ -13,7 +13,10 @@ export class PacedClock {
     this.#realMs = realMs;
   }
 
-  /** Returns the virtual time, at most `lagMsMax` past the next due event. Time lost to slow nodes is not made up. */
+  /**
+   * Returns the time that the simulation should have reached, but at most `lagMsMax` past its next event (`dueAtMs`).
+   * So if the nodes are too slow to keep up, the clock slips instead of racing to catch up later.
+   */
   read(realMs: number, dueAtMs: number): number {
     const virtualMs = Math.min(this.#at(realMs), dueAtMs + liveLimits.lagMsMax);
     this.set(virtualMs, this.#speed, realMs);

@@ -5,7 +5,6 @@
 
 import type { PeerBody } from './protocol.js';
 
-/** Names a message in the network. */
 export interface MessageName {
   readonly from: string;
   readonly to: string;
@@ -16,7 +15,7 @@ export interface MessageName {
 
 export interface DeliverStep extends MessageName {
   readonly type: 'deliver';
-  /** The receiver's reply is delivered immediately afterwards. */
+  /** Also delivers the receiver's reply to this message, in the same step. */
   readonly withReply?: boolean;
   /** Truncates an AppendEntries to at most this many entries. */
   readonly entriesMax?: number;
@@ -33,7 +32,7 @@ export type RequestStep =
     }
   | { readonly type: 'get'; readonly node: string; readonly key: string };
 
-/** A step that takes no virtual time. */
+/** A step of a lab run that takes no simulated time, such as delivering a message or killing a node. */
 export type PlainStep =
   | DeliverStep
   | ({ readonly type: 'drop' } & MessageName)
@@ -58,11 +57,11 @@ export interface CalmStep {
 
 export type LabStep = PlainStep | CalmStep;
 
-/** Everything that determines a run, apart from the nodes' program. */
+/** All that is needed to replay a lab run, apart from the Raft program under test. */
 export interface LabTrace {
   /** The number of nodes. They are named n1, n2 and so on. */
   readonly nodes: number;
-  /** Seeds the `random` field of each input. */
+  /** Seeds the random numbers that the lab passes to the nodes' program with each message or timer. */
   readonly seed: number;
   readonly steps: readonly LabStep[];
 }

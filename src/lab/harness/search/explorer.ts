@@ -17,7 +17,7 @@ const replicationRoundsMax = 8;
 
 export class Explorer {
   readonly powers: SearchPowers;
-  /** The number of inputs sent to the nodes so far. */
+  /** How many inputs, such as messages and timeouts, the nodes have been given so far. */
   inputs = 0;
   /** While true, every delivered message is duplicated, so that the copy can arrive much later. */
   keepsCopies = false;
@@ -47,7 +47,7 @@ export class Explorer {
     return this.run.harms.some(this.#isWanted) ? this.run.trace : null;
   }
 
-  /** True once a node's program has failed or the wanted violation has occurred. Further steps are ignored. */
+  /** True once a node's program has failed or the search has found its violation. Further steps are ignored. */
   get isOver(): boolean {
     return this.run.isBroken || this.run.harms.some(this.#isWanted);
   }
@@ -57,7 +57,6 @@ export class Explorer {
     return assertPresent(node, 'the search names only nodes of the cluster');
   }
 
-  /** Returns the ids of the running nodes other than `id`. */
   peersOf(id: string): string[] {
     return this.running.map((node) => node.id).filter((other) => other !== id);
   }

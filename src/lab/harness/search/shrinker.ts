@@ -25,9 +25,12 @@ const shrinkInputsMax = 30_000;
 const roundsMax = 10;
 /** Only traces longer than this are shrunk by removing large blocks of steps, which rarely works on short ones. */
 const unchunkedStepsMax = 25;
-/** How often the shrinker passes over a trace to drop step options such as `withReply`, one per step and pass. */
+/** The most options, such as `withReply`, that are removed from each step of a failing run to simplify it. */
 const optionsMax = 2;
-/** A fault-free period stays one step if listing its messages would grow the minimized trace beyond this length. */
+/**
+ * The shrinker tries to replace a step that lets the cluster run without faults by the individual deliveries and
+ * timeouts within it. It reverts that if the minimized run grows, and ends up with more than this many steps.
+ */
 const spelledOutStepsMax = 30;
 
 const cheapEdits = [withoutEffects, withReplyMerged, withoutSteps(1)];
@@ -55,7 +58,7 @@ class Shrinker {
     yield* this.#spellOutCalms(lastResorts);
   }
 
-  /** Makes the minimized trace easier to read. An edit that needs only one replay is tried even when over budget. */
+  /** Makes the minimized run easier to read. Edits that cost one replay are tried even after the budget is spent. */
   *polish(): LabTask<void> {
     yield* this.#try(tidied(this.#draft, this.#keptSteps), true);
     for (let round = 0; round < optionsMax; round += 1) yield* this.#sweep(withPlainerStep);
@@ -77,7 +80,7 @@ class Shrinker {
     }
   }
 
-  /** Runs one round of edits. Returns whether any step or node was removed. */
+  /** Tries each way of shortening the failing run once. Returns whether any step or node was removed. */
   *#shortenOnce(lastResorts: readonly Edit[]): LabTask<boolean> {
     const { nodes, steps } = this.#draft;
     const hasGained = () => this.#draft.nodes < nodes || this.#draft.steps.length < steps.length;
@@ -87,7 +90,10 @@ class Shrinker {
     return hasGained();
   }
 
-  /** Splits fault-free periods into single steps and shrinks again, except in liveness failures, which need them. */
+  /**
+   * Replaces each `calm` step, in which the cluster runs without faults, by the individual steps within it, and shrinks
+   * the run again. Skipped for liveness failures, which only a `calm` step can detect.
+   */
   *#spellOutCalms(lastResorts: readonly Edit[]): LabTask<void> {
     const { run } = this;
     const draft = this.#draft;
@@ -100,7 +106,7 @@ class Shrinker {
     this.#draft = draft;
   }
 
-  /** Tries `edit` on each step from last to first, because only later steps can depend on a step. */
+  /** Tries `edit` on each step of the failing run, last first, so a step's dependents are removed before it is. */
   *#sweep(edit: Edit, stride = 1): LabTask<void> {
     for (let at = this.#draft.steps.length - 1; at >= this.#keptSteps; at -= stride) {
       if (this.#budget.isSpent) return;
@@ -141,7 +147,7 @@ export function* shrinkRun(
   return shrinker.run;
 }
 
-/** Shrinks a run just enough to compare it with others, at about a third of the cost of `shrinkRun`. */
+/** Shortens a failing run just enough to compare it with other failing runs. About 3x faster than `shrinkRun`. */
 export function* shrinkRoughly(
   run: JudgedRun,
   isWanted: HarmTest,
@@ -152,7 +158,7 @@ export function* shrinkRoughly(
   return shrinker.run;
 }
 
-/** Minimizes a trace after its first `keptSteps` steps. Returns it as is if no violation matches `isWanted`. */
+/** Shortens a failing run, leaving its first `keptSteps` steps alone. A no-op if no violation matches `isWanted`. */
 export function* shrinkTrace(
   trace: LabTrace,
   isWanted: HarmTest,

@@ -61,12 +61,12 @@ export class SendingRate {
     for (const { to } of notes) this.#sent.push({ to, atMs });
   }
 
-  /** True when all counted messages have left the window, so that a rate of zero is due to be reported. */
+  /** True when the last counted message is over `rateMs` old, so that a sending rate of zero must be reported. */
   hasDriedUp(nowMs: number): boolean {
     return (this.#sent.at(-1)?.atMs ?? nowMs) <= nowMs - rateMs;
   }
 
-  /** Reports rates per second of real time, so they drop when the simulation is slowed down. */
+  /** Returns the rate of messages to each peer. It is in real time, so it drops when the simulation is slowed. */
   report(notes: readonly MessageNote[], nowMs: number, speed: number): TrafficReport {
     this.#sent = this.#sent.filter(({ atMs }) => atMs > nowMs - rateMs).slice(-countedMax);
     const counts = new Map<MessageNote['to'], number>();

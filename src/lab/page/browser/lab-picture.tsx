@@ -97,7 +97,7 @@ function clusterAfter(
   return { view, cluster };
 }
 
-/** Keeps only the messages that later steps deliver or drop, in that order. In a shrunk run, most never arrive. */
+/** Returns the in-flight messages that `later` steps deliver or drop, in that order. A minimized run ignores most. */
 function takenBy(later: readonly StepRecord[], held: readonly HeldEvent[]): HeldEvent[] {
   const numbers = [...new Set(later.map(({ message }) => message?.number))];
   return numbers.flatMap((number) =>

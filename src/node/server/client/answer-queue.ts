@@ -54,7 +54,7 @@ export class AnswerQueue {
     return this.#requestBytes;
   }
 
-  /** The size of the replies that were made for this client and are not sent yet. */
+  /** The memory allocated for this client's unsent replies. Replies that only reference stored values count as 0. */
   get replyBytes(): number {
     return this.#replyBytes;
   }

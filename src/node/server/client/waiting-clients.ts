@@ -21,9 +21,12 @@ interface WaitingClient {
   readonly command: PendingCommand;
   wait: Wait;
   readonly timer: NodeJS.Timeout | null;
-  /** True while a retry of the command is in flight. */
+  /** True while the blocked command, such as BLPOP, has been resubmitted and its result is not yet known. */
   isTrying: boolean;
-  /** Set if a timeout or CLIENT UNBLOCK occurs while the blocked command is retried. Sent if that finds no data. */
+  /**
+   * The reply of a timeout or CLIENT UNBLOCK that came during a retry of the blocked command. The retry may still find
+   * data, so this reply is held back, and sent only if it finds none.
+   */
   lastReply: Reply | null;
 }
 
@@ -69,7 +72,7 @@ export class WaitingClients {
       this.#try(client);
   }
 
-  /** Must be called when a client's command has its reply, or its connection has closed. */
+  /** Stops tracking a blocked client. Must be called when its command has a reply or its connection has closed. */
   remove(origin: CommandOrigin): void {
     const client = this.#clients.get(origin);
     if (!client) return;
@@ -136,7 +139,7 @@ export class WaitingClients {
     return this.#keyspace.database(command.database);
   }
 
-  /** Retries one blocked client per element in `key`. For a stream, retries all, because readers share entries. */
+  /** Retries as many clients blocked on `key` as it has elements, or all for a stream, as reads remove nothing. */
   #wake(store: Store, key: ByteString): void {
     const value = store.value(key);
     const isCollection = typeof value === 'object';

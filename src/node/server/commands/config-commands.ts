@@ -20,7 +20,7 @@ interface Parameter {
   readonly read: (node: NodeContext) => string | number;
   /** Validates a new value. Returns a function that applies it, or an error message. */
   readonly parse?: (text: string) => string | ((node: NodeContext) => void);
-  /** Converts a value to the form that `read` returns, for comparison. */
+  /** Converts a CONFIG SET value, such as `1kb`, to CONFIG GET's form, to compare it with the current value. */
   readonly normalize?: (text: string) => string;
 }
 

@@ -1,4 +1,4 @@
-/** Finds and runs the subcommands of a command, with Redis's errors for unknown ones. */
+/** Dispatches Redis subcommands, such as the GET of CONFIG GET, with Redis's errors for unknown ones. */
 
 import { arrayReply, type ByteString, type Reply } from '../../../core/base/index.js';
 import { type SubcommandShape, subcommandCheck } from '../../../core/kv/index.js';

@@ -1,6 +1,6 @@
 /**
- * Redis replicas serve EVAL and SCRIPT, but our state machine counts them as writes. So a follower that rejects writes
- * runs scripts locally as reads, and forwards commands such as SCRIPT, because the script cache is replicated.
+ * Lets followers serve EVAL and SCRIPT as Redis replicas do, although our state machine counts them as writes. A
+ * follower runs scripts locally as reads, and forwards commands such as SCRIPT, because the script cache is replicated.
  */
 
 import { assertPresent } from '../../../core/base/index.js';
@@ -16,7 +16,7 @@ import { readonlyReply } from './redirection.js';
 
 type FollowerService = 'asRead' | 'asReadUnlessItWrites' | 'atLeader';
 
-/** Returns how a follower serves this command, or null for the normal path, where a follower rejects writes. */
+/** Returns how a follower serves a write that Redis replicas accept, such as EVAL. Null means no special handling. */
 export function followerServiceOf(
   node: NodeContext,
   { followerMode, isForwarder }: ClientState,
@@ -32,8 +32,8 @@ export function followerServiceOf(
     return mayChange && !isHelp ? null : 'atLeader';
   }
   if (!mayChange) return 'asRead';
-  // A follower in `readonly` mode acts like Redis: it runs a script until it writes, but rejects FCALL without
-  // `no-writes` up front. In other modes it redirects the client, which is best done before running anything.
+  // The script may write. In `readonly` mode, do as a Redis replica does: run an EVAL until it writes, but reject an
+  // FCALL up front. In the other modes the client is redirected to the leader, which is best done before anything runs.
   return followerMode === 'readonly' && spec.name !== 'fcall' ? 'asReadUnlessItWrites' : null;
 }
 

@@ -13,7 +13,7 @@ export class LeaderRoutes {
   readonly #context: ProxyContext;
   #commands: LeaderProxy | null = null;
   #adminCommands: LeaderProxy | null = null;
-  /** Locally rejected commands, held for forwarding until the local replica has answered this client's writes. */
+  /** Commands to forward because this node is not the leader. They wait until the client has no write pending here. */
   readonly #refused: ProxiedCommand[] = [];
   #forwardedCount = 0;
 
@@ -38,8 +38,8 @@ export class LeaderRoutes {
   }
 
   /**
-   * Forwards the locally rejected commands. Call once this connection has no write pending at the local replica: such a
-   * write could still end up with an unknown outcome, and would then have to be resent ahead of later commands.
+   * Forwards the commands that this node rejected as a non-leader. Call once the client has no write pending on this
+   * node: such a write could still end with an unknown outcome, and would have to be resent ahead of later commands.
    */
   sendRefused(): void {
     if (this.#refused.length === 0) return;

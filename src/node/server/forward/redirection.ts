@@ -11,7 +11,6 @@ import type { NodeId } from '../../../core/raft/index.js';
 export interface Redirection {
   readonly follower: FollowerMode;
   readonly leader: { readonly id: NodeId; readonly address: Address } | null;
-  /** The first key of the command; null when it has none. */
   readonly key: ByteString | null;
 }
 

@@ -34,7 +34,10 @@ interface HostRules {
   readonly scheme: HttpScheme;
   /** The hosts that the node listens on or advertises. */
   readonly ownHosts: readonly string[];
-  /** True if the reply is useless to a DNS rebinding attack, as for /healthz. Allows any Host, except on loopback. */
+  /**
+   * True if a DNS rebinding attack would gain nothing from the response, as with /healthz. Any Host header is then
+   * accepted, unless the request arrived on a loopback address.
+   */
   readonly isHarmless: boolean;
 }
 

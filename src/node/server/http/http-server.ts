@@ -37,21 +37,20 @@ import { type HttpScheme, refuseDenied, refuseForeign, userOf } from './http-gua
 import { findRoute, type HttpRoute } from './http-routes.js';
 import type { HttpModules } from './load-http.js';
 
-/** How many bytes are parsed at a time; the smallest request has about 30 bytes. */
+/** The HTTP parser is fed this many bytes at a time (about 30 tiny requests), so that it cannot delay heartbeats. */
 const parsedBytesMax = 1024;
 
 interface HttpServerOptions {
   readonly modules: HttpModules;
   /** The port to listen on; 0 takes any free port. */
   readonly port: number;
-  /** Returns the present status of this node. */
   status(): NodeStatus;
   /** Returns the metrics of this node in the text format of Prometheus. */
   metrics(): Promise<string>;
 }
 
 interface HttpLimits {
-  /** The most connections. At the limit, those that have sent no request are evicted for new ones. */
+  /** The connection limit. When it is reached, connections that have sent no request are closed to admit new ones. */
   readonly connectionsMax: number;
   /** The most unanswered requests on one connection; a connection with more is closed. */
   readonly pipelineMax: number;
@@ -96,7 +95,7 @@ export class HttpServer {
   readonly #shutdown: ServerShutdown;
   readonly #bodies: HttpBodies;
   readonly #pipelines = new WeakMap<Socket, Pipeline>();
-  /** True if, at the latest request, this node was the leader, or a former leader that knew no successor yet. */
+  /** True if this node led recently and has seen no successor. It then delays redirects until the handover ends. */
   #hasLed = false;
 
   constructor(node: NodeContext, options: HttpServerOptions, limits = httpLimits) {
@@ -114,7 +113,8 @@ export class HttpServer {
     const limiter = new ConnectionLimiter(limits.connectionsMax);
     // `connectionsMax` counts established connections. Allow as many again for TLS handshakes in progress.
     this.#server.maxConnections = 2 * limits.connectionsMax;
-    // HTTP may use some reserved descriptors: health probes matter most when RESP clients have taken the rest.
+    // Keep file descriptors free for storage and peers. HTTP may use a few more than the Redis port may, so that health
+    // probes still get through when Redis clients have taken all they can.
     keepReserve(this.#server, readDescriptorsMax());
     const turns = new ConnectionTurns(() => performance.now());
     const ready = node.settings.tls ? 'secureConnection' : 'connection';
@@ -147,7 +147,7 @@ export class HttpServer {
     return port;
   }
 
-  /** Must be called when the certificates in the settings have changed. */
+  /** Makes new connections use the TLS certificates in the node's settings. Must be called when those change. */
   renewCertificates(): void {
     renewCertificates(this.#server, this.#node.settings.tls);
   }
@@ -322,7 +322,7 @@ function isProbe({ type }: HttpRoute): boolean {
   return type === 'healthz' || type === 'readyz';
 }
 
-/** /readyz. Also checks membership, because a removed node holds no elections and would look caught up forever. */
+/** Answers /readyz. Also checks membership: a removed node starts no elections, so it looks caught up forever. */
 function readinessOf(raft: RaftState): HttpAnswer {
   if (!isCaughtUp(raft)) return notReady;
   const { voters, learners } = raft.configuration;

@@ -3,7 +3,6 @@
 import type { ByteString } from '../../../core/base/index.js';
 import { shownWords } from './shown-words.js';
 
-/** A command and the client that sent it. */
 interface AnsweredCommand {
   /** The command's name, followed by its arguments. */
   readonly words: readonly ByteString[];
@@ -16,7 +15,6 @@ export interface SlowCommand {
   readonly atMs: number;
   readonly tookMs: number;
   readonly words: readonly ByteString[];
-  /** The host and port of the client. */
   readonly address: string;
   readonly clientName: string;
 }
@@ -32,7 +30,7 @@ export class SlowLog {
   #nextId = 0;
   /** The slow log's entries, newest first. */
   #commands: SlowCommand[] = [];
-  /** A ring buffer, of size `#lengthMax`, of the commands added since the last `settle`. */
+  /** A ring buffer, of size `#lengthMax`, of slow commands that have not been turned into SLOWLOG entries yet. */
   #noted: AnsweredCommand[] = [];
   #notedTookMs: number[] = [];
   #notedCount = 0;
@@ -64,7 +62,7 @@ export class SlowLog {
     this.#notedCount += 1;
   }
 
-  /** Converts the buffered commands to slow log entries, and releases the commands. */
+  /** Turns the slow commands that `add` has buffered into SLOWLOG entries, so that their arguments can be freed. */
   settle(): void {
     if (this.#notedCount === 0) return;
     const keptCount = Math.min(this.#notedCount, this.#lengthMax);

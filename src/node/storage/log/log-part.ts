@@ -30,8 +30,8 @@ export interface LogPart {
 }
 
 /**
- * Loads Raft's persistent state, by calling `read` with the start index of each piece of the log. The first piece may
- * include entries that are already compacted, which are skipped.
+ * Loads Raft's persistent state, fetching the log piece by piece: `read(from)` returns the piece at index `from`. The
+ * first piece may include entries that are already compacted, which are skipped.
  */
 export async function gatherParts(
   read: (from: LogIndex) => Promise<LogPart>,

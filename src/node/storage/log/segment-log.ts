@@ -31,7 +31,7 @@ interface OpenSegment extends LogSegment {
 /** The in-memory state of the segmented log. After a failed write it must be rebuilt from disk. */
 export class SegmentLog {
   readonly runs: RunList;
-  /** The segment number from which on all segment files have their full preallocated size. */
+  /** The log's segment files with this number or higher all have their full preallocated size. */
   readonly firstFullSize: number;
   readonly #folder: string;
   readonly #encoder: RecordEncoder;
@@ -66,7 +66,6 @@ export class SegmentLog {
     return this.#end.number;
   }
 
-  /** The number of the segment file that is being appended to. */
   get lastSegment(): number {
     return this.#current.number;
   }
@@ -83,7 +82,7 @@ export class SegmentLog {
     return [...seals, change];
   }
 
-  /** Where the next record goes. */
+  /** The segment file and the offset at which the next log record will be written. */
   get end(): Pick<LogEnd, 'segmentPath' | 'segmentBytes' | 'position' | 'chainEnd'> {
     const { file, bytes: segmentBytes } = this.#current;
     return { segmentPath: file.path, segmentBytes, position: this.#position, chainEnd: this.#end };

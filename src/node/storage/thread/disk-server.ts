@@ -96,7 +96,10 @@ export class DiskServer {
     });
   }
 
-  /** Handles the node's queued requests now, because a main-thread command on another port may overtake them. */
+  /**
+   * Handles the disk requests that the node has sent but this thread has not yet received. The main thread uses a
+   * different MessagePort, so its command to restart or close could otherwise overtake them.
+   */
   #handleUnread(): void {
     for (let port = this.#port; port; port = this.#port) {
       const unread = receiveMessageOnPort(port);
@@ -111,7 +114,7 @@ export class DiskServer {
     this.#lender.endLoan();
   }
 
-  /** Handles a killed node: writes that were only buffered while the disk faked fsync are lost. */
+  /** Disconnects a killed node. If an injected fault made the disk fake its fsyncs, the unsynced writes are lost. */
   #handleKill(): void {
     this.#detach();
     this.#enqueue(async () => this.#data?.store.discardUnsynced());
@@ -156,7 +159,7 @@ export class DiskServer {
     }
   }
 
-  /** Grants the node on `port` the right to append to the log directly, unless it has since detached. */
+  /** Lets the node on `port` append to its log without this disk thread. Returns null if it has disconnected. */
   #lend(port: MessagePort, store: DiskStore): LogLoan | null {
     return port === this.#port ? this.#lender.lend(store.logEnd) : null;
   }

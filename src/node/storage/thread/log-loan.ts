@@ -1,14 +1,14 @@
 /**
- * A loan is the node's permission to append to its log directly (log-appender.ts). The disk thread revokes it through
- * shared memory, because a disk fault must apply to the very next write, even if the node is paused or has not read its
- * messages yet.
+ * A loan is a node's permission to append to its log from its own thread, bypassing the disk thread (log-appender.ts).
+ * The disk thread revokes it through shared memory, because an injected disk fault must apply to the very next write,
+ * even if the node is paused or has not read its messages yet.
  */
 
 import type { LogEnd } from '../log/log-appender.js';
 
 export interface LogLoan {
   readonly end: LogEnd;
-  /** A shared counter. The node may append while it equals `number`; the disk thread increments it to forbid that. */
+  /** A shared counter. The node may write its log itself until the disk thread increments this past `number`. */
   readonly cell: Int32Array;
   readonly number: number;
 }

@@ -21,13 +21,12 @@ import { verifySnapshot } from './verify-snapshot.js';
 export interface VerifiedContent {
   readonly meta: MetaRecord;
   readonly log: StoredLog;
-  /** The chunks of the current snapshot. */
   readonly chunks: readonly StoredChunk[];
   /** The keys of chunks left by an unfinished snapshot. */
   readonly leftovers: readonly Uint8Array[];
 }
 
-/** The store id and minimum write counts that node.json expects. */
+/** What node.json records about a node's database: its id, and the fewest log writes and LevelDB batches it holds. */
 export interface Expected {
   readonly storeId: string | null;
   readonly writes: number;
@@ -39,8 +38,8 @@ export const nothingExpected: Expected = { storeId: null, writes: 0, batches: 0 
 export type DatabaseContent = Pick<StoredDatabase, 'records' | 'logNames'>;
 
 /**
- * Checks the records of the database, and reads the other files of `location`.
- * @throws {LetoError} LETO_DATA_DAMAGED; LETO_DATA_FOREIGN for an unknown format version, or another store
+ * Verifies a node's stored metadata, snapshot and log, given its LevelDB records and its folder, `location`.
+ * @throws {LetoError} LETO_DATA_DAMAGED; LETO_DATA_FOREIGN for an unknown format version or an unexpected store id
  */
 export async function verifyContent(
   location: string,

@@ -76,7 +76,7 @@ async function explainHangUp(
 }
 
 /**
- * If `member` is an HTTP port, returns it with its Redis port. Connection errors are left for the caller to hit.
+ * Replaces a member's HTTP port with its Redis port. Returns `member` unchanged if it is not HTTP or is unreachable.
  * @throws {LetoError} whatever `askForRespPort` throws
  */
 export async function withRespPort(member: MemberEndpoint): Promise<MemberEndpoint> {
@@ -190,7 +190,7 @@ export function askToJoin(
 }
 
 /**
- * Repeats `attempt` until it has a result. A failed connection is a reason to ask again.
+ * Retries a request to a cluster member, with backoff, until it has a result. Connection errors are retried too.
  * @throws {LetoError} LETO_TIMED_OUT, or what `attempt` throws
  */
 export async function retryUntilDeadline<T>(
@@ -207,7 +207,7 @@ export async function retryUntilDeadline<T>(
     const hasTime = performance.now() + backoffMs < deadlineMs;
     if (hasTime) onRetry?.(outcome.retryReason);
     if (hasTime) await setTimeout(backoffMs, null, { signal });
-    // Give up if the backoff overran too: a rushed last attempt would time out and hide the real failure.
+    // Also give up if the sleep left almost no time: a last attempt would time out and hide the real failure.
     if (!hasTime || performance.now() + backoffMsMin >= deadlineMs)
       throw joinTimeoutError(member, outcome.retryReason);
   }

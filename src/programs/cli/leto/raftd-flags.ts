@@ -10,7 +10,7 @@ import { type FlagValues, folderArgument, raftdPorts } from './flags.js';
 const portMax = 65_535;
 const idLengthMax = 64;
 
-/** With any of these flags, a positional data directory does not imply the default id and ports of goraft's raftd. */
+/** `leto <folder>` is read as a command line of goraft's raftd, with its defaults, unless it has one of these flags. */
 const otherStyleFlags = ['id', 'node', 'listen', 'http'];
 
 /** True for a raftd-style command line, where the node id is read from the data or generated unless -id is given. */
@@ -20,7 +20,8 @@ export function isRaftdStyle(flags: FlagValues): boolean {
 }
 
 /**
- * Adds the flags that a raftd-style command line implies; explicit flags win. `storedId` is the id in the data.
+ * Adds the id, folder and addresses implied by a command line in the style of goraft's raftd. Explicit flags win.
+ * `storedId` is the node id found in an existing data folder.
  * @throws {LetoError} LETO_BAD_OPTION
  */
 export function withRaftdFlags(flags: FlagValues, storedId: string | null): FlagValues {
@@ -34,7 +35,8 @@ export function withRaftdFlags(flags: FlagValues, storedId: string | null): Flag
   const invented = `${name}-${port}`.slice(-idLengthMax);
   return new Map([
     ['id', storedId ?? invented],
-    // Name the data folder after the port (-p) only without -id: a node with -id must keep its folder if -p is added.
+    // Without -id, the data folder is named after the host and port. With -id it keeps its usual default. Otherwise,
+    // adding the port flag -p to an existing node's command line would point it at a new, empty folder.
     ...(flags.has('id') ? [] : [['raftdir', invented] as const]),
     ['http', at(0)],
     ['listen', at(raftdPorts.listenOffset)],

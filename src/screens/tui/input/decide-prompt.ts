@@ -17,7 +17,6 @@ import { complete } from './complete.js';
 import { decideCommand } from './decide-command.js';
 import { dispatchIntent, refuse, type UiDecision, updateUi } from './ui-decision.js';
 
-/** Returns the decision for a key while `ui.prompt` is open. */
 export function decidePrompt(key: string, ui: UiState, view: ClusterView): UiDecision {
   const { prompt } = ui;
   if (key === 'Ctrl-C') return { type: 'quit' };

@@ -8,7 +8,10 @@ import type { Scene } from '../scene.js';
 import { decide } from './decide.js';
 import type { UiDecision } from './ui-decision.js';
 
-/** The most cluster-changing keys in one stdin read that count as typed, not pasted: `c2` cuts the link to n2. */
+/**
+ * A key that changes the cluster counts as typed, not pasted, if it is among this many last keys of one stdin read. Two
+ * allows for a key and its argument, such as `c2`, which cuts the link to n2.
+ */
 const actingKeysMax = 2;
 /**
  * Enter submits a destructive command only if at most this many keys arrived together, as when the user types while the
@@ -39,7 +42,10 @@ export function typedKeysOf(keys: readonly string[], seen: Seen): readonly strin
   return keys;
 }
 
-/** True if `keys[at]` looks typed, not pasted. False for keys that drive a lesson, whose steps may kill a node. */
+/**
+ * Guesses whether `keys[at]`, one of several keys that arrived together, was typed and not pasted. Keys that control a
+ * lesson always count as pasted, because advancing a lesson by accident may kill a node.
+ */
 function looksTyped(
   keys: readonly string[],
   at: number,

@@ -5,7 +5,7 @@ import type { UiState } from '../scene.js';
 import { decide } from './decide.js';
 import { refuse, type UiDecision } from './ui-decision.js';
 
-/** Returns the decision for a key, or a refusal when it would change the cluster. */
+/** Returns the UI's response to a key press in read-only mode, which refuses keys that would change the cluster. */
 export function decideAsWatcher(key: string, ui: UiState, view: ClusterView): UiDecision {
   return asWatcher(decide(key, ui, view), ui);
 }

@@ -21,10 +21,10 @@ import { type Area, countNear, type Found, findIn } from './search-area.js';
 
 type Args = readonly ByteString[];
 
-/** The syntax of one of the search commands. */
+/** The syntax of one geo search command, such as GEOSEARCH or GEORADIUS. */
 interface Form {
   readonly name: string;
-  /** How the center is given: by an option, or before the options as coordinates or a member, plus a radius. */
+  /** How the center is given: by FROMLONLAT or FROMMEMBER (`option`), or as positional coordinates or member. */
   readonly center: 'option' | 'place' | 'member';
   /** Whether the result is stored in a key: never, only with a STORE option, or always. */
   readonly stores: 'never' | 'option' | 'always';
@@ -213,7 +213,7 @@ function prepare(store: Store, args: Args, form: Form) {
   return { set, search: readSearch(words, form, set) };
 }
 
-/** The cost of testing a member against the area and formatting its position, relative to just reading it. */
+/** Checking that a member is in the search area and formatting it takes about as long as this many element reads. */
 const visitsPerMember = 4;
 
 /** Estimates the cost of a search (see command-spec/command-cost.ts). Throws the same parse errors as the search itself. */
@@ -235,7 +235,7 @@ function runSearch(store: Store, args: Args, form: Form): Reply {
     key,
     value: search.storesDistances ? distanceM / search.unitM : value,
   });
-  // In a large area a member may be found twice.
+  // Deduplicate: a search of a large area may find a member twice.
   const different = new Map(found.map((each) => [each.key, entryOf(each)]));
   const result = SortedSet.of([...different.values()]);
   store.put(search.storedIn, result);
@@ -300,10 +300,10 @@ const forms: readonly SearchForm[] = [
   },
 ];
 
-/** The fixed cost of finding the cells around a place, in visits (about a microsecond each). */
+/** The estimated time, in microseconds, that every search needs to find the geohash cells around its center. */
 const cellsVisits = 12;
 
-/** Returns the CommandSpec fields that describe the destination key of a search that can store its result. */
+/** Returns the command metadata, such as key positions and access flags, for a geo search that stores its result. */
 function storingFacts({ stores, center }: Form): Partial<CommandSpec> {
   if (stores === 'never') return {};
   if (stores === 'always') return { access: ['OW update', 'RO access'] };

@@ -46,7 +46,7 @@ function checkPairs(name: string) {
   );
 }
 
-/** Sets fields. Returns how many are new. */
+/** Sets field-value pairs in the hash at `key`, and returns how many of the fields are new. */
 function setFields(store: Store, [key = '', ...pairs]: Args): number {
   return store.update(key, Hash, (hash) => {
     let created = 0;

@@ -37,13 +37,15 @@ interface SortOptions {
   storedIn: ByteString | null;
 }
 
-/** The context of one execution of SORT. */
 interface Sorting {
   readonly store: Store;
   readonly work: WorkMeter;
 }
 
-/** Bytes per visit (the unit of command cost) for BY and GET key lookups, and for the values being sorted. */
+/**
+ * SORT is charged one visit (about a microsecond of work) per this many bytes of BY or GET key names that it looks up,
+ * and per `weighedBytesPerVisit` bytes of the values that it sorts.
+ */
 const lookedUpBytesPerVisit = 256;
 const weighedBytesPerVisit = 64;
 
@@ -169,7 +171,7 @@ function sorted(sorting: Sorting, key: ByteString, given: SortOptions): ByteStri
   const isConstant = given.by !== null && !given.by.includes('*');
   const isSet = store.value(key) instanceof MemberSet;
   if (isConstant && !isSet) return given.isDescending ? parts.reverse() : parts;
-  // A BY without `*` disables sorting, but a set is still sorted alphabetically, as Redis does for STORE.
+  // A BY pattern without `*` disables sorting. A set has no order, so sort it anyway, as Redis does for STORE.
   const options = isConstant ? { ...given, by: null, isAlphabetic: true } : given;
   const sign = given.isDescending ? -1 : 1;
   return parts
@@ -178,7 +180,7 @@ function sorted(sorting: Sorting, key: ByteString, given: SortOptions): ByteStri
     .map(({ part }) => part);
 }
 
-/** Limits the size of a STORE result. GET can repeat a large value, and a snapshot would write every repeat. */
+/** Rejects an oversized SORT STORE result: GET can repeat one large value, and snapshots would write every copy. */
 function checkStored({ owner }: Store, values: readonly (ByteString | undefined)[]): void {
   const { countsSizes, grownBytesMax } = owner.rules;
   const bytes = values.reduce((sum, value) => sum + (value?.length ?? 0), 0);

@@ -16,11 +16,11 @@ import { attemptsPerEntry, autoClaimedDefault } from './entry-estimates.js';
 import { type Reading, readReading } from './reading.js';
 
 type Args = readonly ByteString[];
-/** The entries that a command may return, or an estimated field count if the entries cannot be predicted. */
+/** The stream entries that a command may return or, if they cannot be predicted, an estimate of their field count. */
 type Returned = readonly (StreamEntry | undefined)[] | number;
 type Find = (store: Store, args: Args) => Iterable<Returned>;
 
-/** Returns the stream only if it has an entry with many fields. Most have none, and need no search. */
+/** Returns the stream at `key` only if an entry has over 8 fields. Only such entries add to a command's cost. */
 function wideStream(store: Store, key: ByteString): Stream | undefined {
   const stream = store.read(key, Stream);
   return stream && stream.wideFields > 0 ? stream : undefined;

@@ -6,10 +6,9 @@
 import type { StressProgress } from '../../../check/index.js';
 
 const barCells = 24;
-/** Without a terminal, a line is printed each time a step has advanced by this much. */
+/** When the output is not a terminal, a line is printed each time progress advances by this many percent. */
 const linePercent = 25;
 
-/** The part of `process.stderr` that is used. */
 interface ProgressOutput {
   readonly isTTY?: boolean;
   write(text: string): unknown;

@@ -10,7 +10,6 @@ type DocumentServerOptions = Parameters<
 >[0];
 
 interface ServingFlags extends Pick<GlobalOptions, 'json'> {
-  /** Whether the page is also opened in a browser. */
   readonly open?: boolean;
 }
 

@@ -15,9 +15,9 @@ export type SideContent =
 
 export interface Side {
   readonly ref: RefObject<HTMLElement | null>;
-  /** Null if the user has opened nothing. Outside lessons, the sidebar then shows the details. */
+  /** What the user has opened in the sidebar. If null, and outside lessons, it shows the selected node's details. */
   readonly content: SideContent | null;
-  /** True once the user has opened the details or an entry history. */
+  /** True once the user has opened any sidebar panel but the legend. That dismisses the welcome screen. */
   readonly wasWanted: boolean;
   /** Shows `content` in the sidebar, and scrolls the sidebar into view: on a phone it is further down the page. */
   readonly open: (content: SideContent) => void;

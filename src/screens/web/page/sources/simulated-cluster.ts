@@ -1,4 +1,4 @@
-/** A simulated cluster that runs in the browser. It can rewind to any time, and acting in the past starts a branch. */
+/** A simulated cluster that runs in the browser. The user can rewind it, and acting in the past forks a timeline. */
 
 import {
   type AnswerTo,
@@ -23,7 +23,7 @@ import type { ShownCluster, ShownState, TeachingCluster } from './shown-cluster.
 import { SlicedReplay } from './sliced-replay.js';
 import { requestAll } from './world-client.js';
 
-/** The simulation ticks every `frameMs`, by at most `stepMsMax`, so it does not jump after the tab was hidden. */
+/** The simulation advances every `frameMs`. `stepMsMax` caps each advance, or a long-hidden tab would jump ahead. */
 const frameMs = 40;
 const stepMsMax = 200;
 
@@ -52,12 +52,12 @@ export class SimulatedCluster implements ShownCluster, TeachingCluster {
   /** The replay that is rebuilding an earlier state for `seek`, if one is in progress. */
   #sought: SlicedReplay | null = null;
   #timer: ReturnType<typeof setInterval> | null = null;
-  /** Counts rewinds and branch switches. */
+  /** Counts rewinds and switches between timelines. Part of a React key, so that each resets stale component state. */
   #jumps = 0;
   readonly #predictor = new Predictor();
   readonly #desk: LessonDesk | null;
   #studentActions: StudentAction[] = [];
-  /** The last action of the initial setup. Any later action is the user's. Null if opened from a shared link. */
+  /** The last action of the automatic setup, to detect whether the user has acted since. Null for a shared link. */
   readonly #firstAct: ClusterView['lastAct'];
   #state: ShownState;
 
@@ -111,7 +111,7 @@ export class SimulatedCluster implements ShownCluster, TeachingCluster {
     return this.#past !== null;
   }
 
-  /** The progress of a `seek` that is still replaying, or null. */
+  /** The progress of a rewind, which replays the simulation up to the chosen time. Null if none is under way. */
   get sought(): Pick<SlicedReplay, 'reachedMs' | 'untilMs'> | null {
     return this.#sought;
   }
@@ -156,14 +156,14 @@ export class SimulatedCluster implements ShownCluster, TeachingCluster {
     this.#sought = null;
   }
 
-  /** Continues from the time being shown, starting a new branch if that time is in the past. */
+  /** Continues the simulation from the time being shown. If the user has rewound, this forks a new timeline. */
   goOn(): void {
     this.#sought = null;
     if (!this.#past) return;
     this.#branch = { world: this.#past, fromMs: this.#past.nowMs };
     this.#branches = [...this.#branches, this.#branch];
     this.#past = null;
-    // Another branch may have another entry with the same index and term.
+    // Commands are cached by index and term, which may identify a different log entry on the new timeline.
     this.commands.clear();
     this.#changed();
   }

@@ -12,7 +12,7 @@ export interface Flight {
   readonly note: MessageNote;
   readonly startMs: number;
   readonly endMs: number;
-  /** Where the message was drawn while time was stopped, and its number. Absent if it was never shown as pending. */
+  /** If the message waited while time was stopped: where it was drawn then, and the id that it had. */
   readonly waited?: { readonly spot: Spot; readonly number: number };
 }
 
@@ -26,7 +26,7 @@ const roundMs = 120;
 /** Above this simulation speed, replies to heartbeats are not animated. */
 const detailedSpeedMax = 0.25;
 
-/** Returns the messages in `after` that follow the last one of `before`. Null if `after` lacks that message. */
+/** Returns the messages that are new in `after`, a later version of the list `before`. Null if they do not overlap. */
 export function newNotes(
   before: readonly MessageNote[],
   after: readonly MessageNote[],
@@ -59,7 +59,7 @@ export function flightsFor(
   return begun;
 }
 
-/** Returns when to animate a request, or null to skip it while the sender's previous one is still being shown. */
+/** Returns when a Raft request's animation starts, or null to skip it while a like one from its sender is shown. */
 function requestStartMs(
   flights: readonly Flight[],
   note: MessageNote,
@@ -77,7 +77,7 @@ function requestStartMs(
   return isBusy ? null : nowMs;
 }
 
-/** Returns the start time of a reply's animation: when that of its request ends. Null means do not animate it. */
+/** Returns when a Raft reply's animation starts, which is when its request's animation ends. Null to skip it. */
 function replyStartMs(
   flights: readonly Flight[],
   note: MessageNote,

@@ -9,7 +9,7 @@ interface MessageCardProps {
   readonly note: MessageNote;
   /** The side of the cluster drawing on which the popup appears. */
   readonly side: 'left' | 'right';
-  /** Delivers or drops the message. Null if it is not pending, or the page is read-only. */
+  /** Delivers or drops a message that waits while time is stopped. Null for other messages or on a read-only page. */
   readonly onChange: ((type: HeldIntent['type']) => void) | null;
   readonly onClose: () => void;
 }

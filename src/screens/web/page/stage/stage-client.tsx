@@ -1,4 +1,4 @@
-/** The client below the ring: its latest requests with their replies, and an arrow to each node that it asked. */
+/** Draws the client below the circle of nodes: its latest requests and replies, and an arrow to each node it asked. */
 
 import { type ReactNode, useEffect, useState } from 'react';
 import { type ClusterView, isSupported, type RequestNote } from '../../../../core/control/index.js';
@@ -7,7 +7,7 @@ import { type Box, grown, sharesIn, towards } from './geometry.js';
 import type { StageLayout } from './stage-layout.js';
 import { ArrowHead } from './stage-links.js';
 
-/** While time runs, a repeated request is shown as waiting only after this long, so that a stream does not flicker. */
+/** While time runs, a repeated client request is drawn as pending only after this long, to avoid constant flicker. */
 const patienceMs = 900;
 
 interface StageClientProps {
@@ -86,7 +86,7 @@ interface ClientArrowProps extends Pick<ShownRequest, 'node' | 'state'> {
   readonly layout: StageLayout;
 }
 
-/** Points at the node while a request is pending, and back once answered. Curves via the centre to avoid obstacles. */
+/** Draws an arrow from the client to a node, reversed once the node replies. It curves around nodes and labels. */
 function ClientArrow({ layout, node, state }: ClientArrowProps): ReactNode {
   const { client, places, labels, middle, reach, em } = layout;
   const place = places.get(node);

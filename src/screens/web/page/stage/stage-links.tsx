@@ -90,7 +90,6 @@ export function BrokenLink({ line, kind, isOneWay, words }: Omit<ShownLink, 'end
   );
 }
 
-/** The head of an arrow at the end of a line. */
 export function ArrowHead({
   line,
   size = 9,
