@@ -154,6 +154,7 @@ export {
 export { fasterThan, slowerThan, speedText } from './values/speeds.js';
 export { refusalOf, type ValueKind } from './values/value-kind.js';
 export { completeWith, verbCompletions } from './verbs/complete-verb.js';
+export { nearestWord } from './verbs/did-you-mean.js';
 export { isOption, type VerbField } from './verbs/fields.js';
 export { quoteWord } from './verbs/quoting.js';
 export { parseVerbLine, parseVerbWords, unknownVerbError } from './verbs/read-verb.js';

@@ -1,7 +1,7 @@
 /** Shared helpers for validating the options of the library's functions. */
 
-import { closest } from 'fastest-levenshtein';
 import * as v from 'valibot';
+import { nearestWord } from '../../core/control/index.js';
 
 export const abortSignalOption = v.custom<AbortSignal>(
   (value) => value !== null && typeof value === 'object' && 'aborted' in value,
@@ -13,5 +13,5 @@ export function optionComplaint(issue: v.BaseIssue<unknown>, names: readonly str
   const { expected, message, path, received } = issue;
   const name = String(path?.[0]?.key ?? 'options');
   if (expected !== 'never') return `${name} is ${received}; it must be ${message}`;
-  return `there is no option ${name}; the nearest is ${closest(name, names)}`;
+  return `there is no option ${name}; the nearest is ${nearestWord(name, names)}`;
 }

@@ -22,7 +22,7 @@ test('--help loads no package for threads, sockets or screens, and React would b
     process.argv = ['node', 'leto-cluster', '--help'];
     import('./bin/leto-cluster.js');
     process.once('beforeExit', () => require('react'))`);
-  assert.deepEqual(packagesOf(files), ['commander', 'fastest-levenshtein', 'react']);
+  assert.deepEqual(packagesOf(files), ['commander', 'react']);
   assert.ok(files.includes('react/cjs/react.production.js'));
 });
 
@@ -30,5 +30,5 @@ test('importing the library loads only what checks its options, and leaves the e
   const files = await filesLoadedBy(`
     require('leto-cluster');
     require('node:assert').equal(process.env.NODE_ENV, 'development')`);
-  assert.deepEqual(packagesOf(files), ['fastest-levenshtein', 'valibot']);
+  assert.deepEqual(packagesOf(files), ['valibot']);
 });

@@ -160,7 +160,7 @@ function inOrder(parent, parts) {
 const pure = [...Object.keys(groups.core), 'world', 'harness'];
 
 /** Packages without I/O, clock or randomness. A pure folder may use them, if `homes` lists it. */
-const purePackages = ['fastest-levenshtein', 'valibot'];
+const purePackages = ['valibot'];
 
 export const homes = {
   'redis-parser': ['resp'],
@@ -169,7 +169,6 @@ export const homes = {
   piscina: ['cluster'],
   'vscode-jsonrpc': ['cluster'],
   valibot: ['check', 'library', 'recording', 'web', 'page'],
-  'fastest-levenshtein': ['control', 'library', 'cli'],
   ioredis: ['library'],
   ink: ['tui'],
   react: ['tui', 'web', 'page'],

@@ -1,8 +1,7 @@
 /** Finds the word that a user has probably misspelt. */
 
-import { distance } from 'fastest-levenshtein';
-
 const editsMax = 3;
+const comparedLettersMax = 100;
 /** A correction is suggested only if at most this fraction of the word's letters is wrong. */
 const wrongShareMax = 0.5;
 
@@ -22,13 +21,25 @@ export function didYouMean(word: string, candidates: readonly string[]): string 
   return ` (Did you mean ${best.length > 1 ? 'one of ' : ''}${best.sort().join(', ')}?)`;
 }
 
-/** Returns the edit distance. One swap of neighbouring letters, a common typo, counts as a single edit. */
-function editsBetween(typed: string, candidate: string): number {
-  const swapped = [...typed.slice(1)].map(
-    (letter, at) => typed.slice(0, at) + letter + typed[at] + typed.slice(at + 2),
-  );
-  return Math.min(
-    distance(typed, candidate),
-    ...swapped.map((word) => 1 + distance(word, candidate)),
-  );
+/** Returns the candidate with the smallest edit distance from a word, however large that distance is. */
+export function nearestWord(word: string, candidates: readonly string[]): string | undefined {
+  const edits = candidates.map((other) => editsBetween(word.slice(0, comparedLettersMax), other));
+  return candidates[edits.indexOf(Math.min(...edits))];
+}
+
+/** Returns the edit distance. Unlike in plain Levenshtein, swapping two neighbouring letters is one edit. */
+function editsBetween(one: string, other: string): number {
+  const rows: number[][] = [];
+  const at = (i: number, j: number) => (i === 0 || j === 0 ? i + j : (rows[i - 1]?.[j - 1] ?? 0));
+  for (let i = 1; i <= one.length; i += 1) {
+    const row: number[] = [];
+    rows.push(row);
+    for (let j = 1; j <= other.length; j += 1) {
+      const replaced = at(i - 1, j - 1) + (one[i - 1] === other[j - 1] ? 0 : 1);
+      const isSwap = i > 1 && j > 1 && one[i - 1] === other[j - 2] && one[i - 2] === other[j - 1];
+      const swapped = isSwap ? at(i - 2, j - 2) + 1 : replaced;
+      row.push(Math.min(at(i - 1, j) + 1, at(i, j - 1) + 1, replaced, swapped));
+    }
+  }
+  return at(one.length, other.length);
 }

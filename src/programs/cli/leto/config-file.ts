@@ -9,8 +9,8 @@
  * v
  */
 
-import { closest } from 'fastest-levenshtein';
 import { badOption, checkFormatVersion, LetoError } from '../../../core/base/index.js';
+import { nearestWord } from '../../../core/control/index.js';
 import {
   type PathCare,
   readUserFile,
@@ -100,6 +100,6 @@ function settingOf({ name, value, mistake }: SettingLine): string {
   const isSwitch = flags.some((flag: Flag) => flag.name === name && !flag.argument);
   const parsed = parseSetting(name, (isSwitch && switchWords.get(value.toLowerCase())) || value);
   if (parsed !== null) return parsed;
-  const nearest = closest(name.toLowerCase(), flagNames);
+  const nearest = nearestWord(name.toLowerCase(), flagNames);
   throw badOption(`there is no setting ${name}; the nearest is ${nearest}`);
 }
