@@ -1,6 +1,6 @@
 /**
- * The sequential model of Redis commands that histories are checked against. It is written independently of
- * src/core/kv, so that the two do not share bugs.
+ * A sequential model of Redis commands, against which client histories are checked for linearizability. It is written
+ * independently of the real store (src/core/kv), so that the two do not share bugs.
  */
 
 import { assertPresent, type ByteString, unreachable } from '../base/index.js';
@@ -47,7 +47,7 @@ export function apply(state: KeyState, operation: Operation): Effect {
   }
 }
 
-/** True when the answer shows that the operation changed nothing, whatever the key held. */
+/** True if a client operation's type and result prove that it left its key unchanged, as when DEL returns 0. */
 export function isNoOp({ op, result }: Operation): boolean {
   return op === 'get' || (op === 'del' && result === '0') || (op === 'cas' && result === null);
 }

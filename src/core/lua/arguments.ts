@@ -45,7 +45,7 @@ export class ArgumentReader {
     return args[at - 1] === undefined ? otherwise : this.integer(args, at);
   }
 
-  /** Returns the lower 32 bits of an integer, as a C int. */
+  /** Returns the Lua argument at position `at`, cut to its lower 32 bits like a C int. */
   int(args: Values, at: number): number {
     return toInt(this.number(args, at));
   }
@@ -64,7 +64,7 @@ export class ArgumentReader {
     return isFunction(value) ? value : this.#failType(args, at, 'function');
   }
 
-  /** Returns an argument that may be nil, but not missing. */
+  /** Returns the Lua argument at position `at`, of any type. An explicit nil is accepted, but omitting it throws. */
   any(args: Values, at: number): LuaValue {
     if (args.length < at) throw this.error(at, 'value expected');
     return args[at - 1];

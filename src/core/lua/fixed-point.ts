@@ -62,7 +62,7 @@ export function sineAndCosine(x: bigint, precision: bigint): readonly [bigint, b
   return [sums[1] as bigint, sums[0] as bigint];
 }
 
-/** Returns the square root, by Newton's method from above. */
+/** Returns the square root by Newton's method, starting from an overestimate. */
 export function squareRoot(x: bigint, precision: bigint): bigint {
   const square = x << precision;
   if (square === 0n) return 0n;
@@ -85,7 +85,6 @@ export function pi(precision: bigint): bigint {
   });
 }
 
-/** Returns the natural logarithm of 2. */
 export function logarithmOf2(precision: bigint): bigint {
   return remembered(
     doublings,
@@ -94,7 +93,7 @@ export function logarithmOf2(precision: bigint): bigint {
   );
 }
 
-/** Caches a constant per precision. The cache stays small because only a few precisions are used. */
+/** Computes a constant such as pi once per precision. The cache stays small, as only a few precisions are used. */
 function remembered(known: Map<bigint, bigint>, precision: bigint, compute: () => bigint): bigint {
   const value = known.get(precision) ?? compute();
   known.set(precision, value);

@@ -25,7 +25,7 @@ export type Input =
   /** Reports that a backup is reading the current snapshot, which delays its replacement. */
   | { readonly type: 'snapshotRead' }
   | { readonly type: 'peerLost'; readonly peer: NodeId }
-  /** The newest rule set (version of the command limits and costs) that a peer supports; null on disconnect. */
+  /** Reports the newest version of the limits on Redis commands that a peer supports; null on disconnect. */
   | { readonly type: 'peerRuleSet'; readonly peer: NodeId; readonly ruleSetMax: number | null }
   /** Reports the `host:port` at which a node (possibly this one) listens for peers; null when it no longer does. */
   | { readonly type: 'nodeAddress'; readonly node: NodeId; readonly address: string | null };

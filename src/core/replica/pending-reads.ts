@@ -55,7 +55,7 @@ export class PendingReads {
     return this.#gathered.round.length > 0 || this.#gathered.lease.length > 0;
   }
 
-  /** Batches the collected reads, and returns one ReadIndex request per batch. */
+  /** Batches the reads that arrived since the last call, and returns one ReadIndex request per batch. */
   takeGathered(state: Readonly<RaftState>, deadlineMs: number): ReadIndexRequest[] {
     const indexRequests: ReadIndexRequest[] = [];
     if (!this.#hasGathered()) return indexRequests;
@@ -93,7 +93,7 @@ export class PendingReads {
     return batch?.requests ?? [];
   }
 
-  /** Makes a request wait until `index` is applied. */
+  /** Holds a client's read until the log entry at `index` is applied. */
   waitFor(index: LogIndex, request: Request, deadlineMs: number): void {
     const waiting = this.#waiting.get(index);
     if (waiting) waiting.push({ request, deadlineMs });
@@ -101,7 +101,7 @@ export class PendingReads {
     this.#waitingDeadlineMs = Math.min(this.#waitingDeadlineMs, deadlineMs);
   }
 
-  /** Removes and returns the reads that wait for exactly `index`. */
+  /** Removes and returns the reads that wait for exactly the log entry at `index` to be applied. */
   takeWaitingFor(index: LogIndex): readonly WaitingRead[] {
     const waiting = this.#waiting.get(index);
     if (!waiting) return [];
@@ -117,7 +117,7 @@ export class PendingReads {
     );
   }
 
-  /** Removes and returns the reads that have timed out. Avoids `push(...reads)`, which could overflow the stack. */
+  /** Removes and returns the timed-out reads. There may be too many to spread into `push` without a stack overflow. */
   takeExpired(nowMs: number): Request[] {
     const expired: Request[] = [];
     for (const [readId, batch] of this.#asked) {

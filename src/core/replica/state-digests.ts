@@ -1,14 +1,14 @@
 /**
- * Records digests of the state to detect divergence. All nodes use the same indexes: the first entry in each second of
- * log time, and the last applied entry of an idle log. node/runtime/state-comparison.ts exchanges them.
- * Reasons: docs/internals/design.md#state-digests
+ * Records hashes (digests) of the state machine, to detect nodes that diverge. All nodes hash at the same log indexes:
+ * the first entry of each second, by the entries' timestamps, and the last applied entry of an idle log.
+ * node/runtime/state-comparison.ts exchanges the hashes. Reasons: docs/internals/design.md#state-digests
  */
 
 import type { StateMachine } from '../kv/index.js';
 import type { LogIndex } from '../raft/index.js';
 
 const intervalMs = 1000;
-/** How many state hashes (one per second) are kept to compare with peers. A peer further behind must catch up. */
+/** How many state machine hashes, one per second, are kept. A peer that lags by more cannot be compared. */
 const keptMax = 32;
 
 export class StateDigests {
@@ -26,7 +26,7 @@ export class StateDigests {
     if (this.#kept.size > keptMax && oldest !== undefined) this.#kept.delete(oldest);
   }
 
-  /** Returns the recent digests by index, oldest first, ending with the digest of the current state. */
+  /** Returns recent hashes of the state machine by log index, oldest first, ending with its current hash. */
   upTo(lastApplied: LogIndex, machine: StateMachine): ReadonlyMap<LogIndex, number> {
     return new Map(this.#kept).set(lastApplied, machine.digest());
   }

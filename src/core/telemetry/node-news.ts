@@ -1,4 +1,4 @@
-/** Selects the events that a node reports, sampling commits and dropping repeated vote refusals. */
+/** Selects the Raft events that a node reports to users: only a sample of commits, and no repeated vote refusals. */
 
 import type { NodeEvent } from '../control/index.js';
 import type { RaftState } from '../raft/index.js';

@@ -31,7 +31,7 @@ export function toNodeReport(
   };
 }
 
-/** Summarizes the Raft state: role, term, vote and log indexes. `logTerms` comes from `logTermsOf`. */
+/** Summarizes the Raft state for display: role, term, vote, log indexes and the terms of the log entries. */
 export function toNodeRow(raft: Readonly<RaftState>, logTerms: readonly TermRun[]): NodeRow {
   const isVoter = raft.configuration.voters.includes(raft.id);
   return {

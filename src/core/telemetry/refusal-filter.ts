@@ -5,20 +5,20 @@
 
 import type { NodeEvent } from '../control/index.js';
 
-/** An identical refusal is reported again after a gap longer than this, in real time. */
+/** A repeated vote refusal is reported again only if this much real time has passed since it last occurred. */
 const pauseMsMax = 5000;
 
 interface Refusal {
-  /** The requested term and the reason for the refusal. */
+  /** The candidate's term and why it was denied the vote. Refusals with equal values count as repeats. */
   readonly facts: string;
   readonly atMs: number;
 }
 
 export class RefusalFilter {
-  /** The latest refusal for each event type and candidate. */
+  /** The latest refused vote and refused PreVote for each candidate. */
   readonly #latest = new Map<string, Refusal>();
 
-  /** Returns the events without repeated refusals. `nowMs` is real time in milliseconds. */
+  /** Drops the events that repeat a recent vote refusal. `nowMs` is real time in milliseconds. */
   filter(events: readonly NodeEvent[], nowMs: number): readonly NodeEvent[] {
     return events.filter((event) => this.#isNews(event, nowMs));
   }

@@ -31,19 +31,19 @@ const voterWaitMsMax = 4000;
  */
 const leaderWaitMsMax = 4000;
 
-/** The part of the supervisor that a membership change needs. */
+/** What a membership change needs from the supervisor, which starts and stops the cluster's node threads. */
 export interface Members {
   readonly board: Board;
   readonly folder: ClusterFolder;
   readonly nodes: ReadonlyMap<NodeId, NodeHandle>;
   /** Creates a node, opens its disk and adds it to the view, without starting it. */
   createNode(id: NodeId): NodeHandle;
-  /** Removes all traces of a node that was removed and whose disk is closed. */
+  /** Drops the bookkeeping for a node that has left the cluster. Its disk must already be closed. */
   forget(id: NodeId): void;
 }
 
 /**
- * Executes add, promote, remove, transfer or snapshot. Resolves with the affected nodes.
+ * Adds, promotes or removes a member, transfers leadership, or takes a snapshot. Resolves with the affected nodes.
  * @throws {LetoError} LETO_NO_SUCH_NODE, LETO_NODE_STATE, LETO_TIMED_OUT, LETO_BAD_OPTION
  */
 export async function changeMembers(members: Members, intent: MemberIntent): Promise<NodeId[]> {
@@ -112,7 +112,10 @@ async function untilVoter(board: Board, id: NodeId): Promise<void> {
   if (!knowsItIsVoter()) await board.untilChange(knowsItIsVoter, voterWaitMsMax);
 }
 
-/** Undoes an `add` that failed before it reached the leader. A former member keeps its data (dissertation 3.8). */
+/**
+ * Removes a new node whose `add` failed before the request reached the leader. If the node was a member before, its
+ * data stays on disk, because a node must not forget its term, vote and log (dissertation 3.8).
+ */
 async function rollBackAdd(members: Members, id: NodeId, isFormer: boolean): Promise<void> {
   await members.nodes.get(id)?.close(true);
   if (isFormer) await members.folder.removeNode(id);

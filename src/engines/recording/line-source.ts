@@ -11,7 +11,7 @@ export interface TextLine {
 export interface LineSource {
   /** The path or name, for errors. */
   readonly name: string;
-  /** The offset at which reading ends. */
+  /** The offset of the end of the recording. */
   readonly end: number;
   /**
    * Yields the lines between two offsets, of which `from` must be the start of a line. A last line without
@@ -36,7 +36,6 @@ export function isCompleteLine(text: string): boolean {
   }
 }
 
-/** Returns the lines of a text that is in memory. */
 export function linesOfText(name: string, text: string): LineSource {
   return {
     name,

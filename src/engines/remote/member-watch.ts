@@ -19,13 +19,13 @@ export class MemberWatch {
   readonly #access: MemberAccess;
   readonly #clusterId: string | null;
   readonly #given: MemberProbe;
-  /** One probe per member, at its advertised address. */
+  /** For each member, the object that polls its status at its advertised address. */
   readonly #probes = new Map<NodeId, MemberProbe>();
   readonly #runIds = new Map<NodeId, string>();
-  /** The report with the most up-to-date log. It defines the membership, as a lagging node may list former members. */
+  /** The status of the node with the newest log. Its member list is used, as a lagging node's may be outdated. */
   #newest: NodeReport;
   #hasExplainedAddresses = false;
-  /** When a member was last added. Starts a grace period in which its peers can learn its client address. */
+  /** When a member was last added. For a while after, a member with no known address is not shown as unreachable. */
   #lastAddedAtMs = 0;
 
   constructor(board: Board, given: Address, access: MemberAccess, first: MemberReading) {
@@ -108,7 +108,7 @@ export class MemberWatch {
       this.#observe(id, text);
   }
 
-  /** Warns once if only the address that the user gave answers, and no advertised address has ever worked. */
+  /** Warns once if the cluster answers at the address that the user gave, but at none that its members advertise. */
   #explainAddresses(): void {
     const probes = [...this.#probes.values()];
     this.#hasExplainedAddresses ||= probes.some(({ reading }) => reading);
@@ -137,7 +137,10 @@ function isNewer(one: NodeReport, other: NodeReport): boolean {
   return (one.lastLogTerm - other.lastLogTerm || one.lastLogIndex - other.lastLogIndex) > 0;
 }
 
-/** Returns a reachable node's state. Its start time is recomputed only on restart, as uptime is in whole seconds. */
+/**
+ * Returns the displayed state of a node that answered a poll. Its start time is derived from its uptime, which is in
+ * whole seconds. To keep the start time from jittering, it is recomputed only after a restart.
+ */
 function answering(
   before: NodeView,
   { host, port }: Address,
@@ -148,7 +151,7 @@ function answering(
   return { state: 'running', error: null, host, respPort: port, startedAtMs, report };
 }
 
-/** The view update for a node that has not answered. Empty while the first poll is still in flight. */
+/** Returns the fields that show a node as unreachable, and why. Empty while its first poll is still in flight. */
 function silent(id: NodeId, probe: MemberProbe | undefined): Partial<NodeView> {
   const unreachable = { state: 'unreachable', startedAtMs: null } as const;
   if (!probe)

@@ -112,7 +112,7 @@ export class Keeper {
     return transfer;
   }
 
-  /** Posts each running node's status if it changed. Dead and paused nodes keep their last status. */
+  /** Sends each running node's status to the parent process, if changed. Dead and paused nodes keep their last one. */
   #report(): void {
     for (const { id } of this.#hosts.filter(({ state }) => state === 'running')) {
       const report = this.#roles.reportOf(id);

@@ -56,7 +56,7 @@ export class RedisProcess {
     this.#child.kill(signal);
   }
 
-  /** @throws {LetoError} LETO_NODE_STATE when the program ends instead; LETO_TIMED_OUT */
+  /** Waits for Redis to answer PING. @throws {LetoError} LETO_NODE_STATE if it exits first; LETO_TIMED_OUT */
   async untilServing(): Promise<void> {
     const deadlineMs = performance.now() + startMsMax;
     while (performance.now() < deadlineMs) {
@@ -68,7 +68,7 @@ export class RedisProcess {
     throw new LetoError('LETO_TIMED_OUT', `Redis did not start within ${startMsMax / 1000} s`);
   }
 
-  /** Resolves with null if the connection fails, as it does whenever Sentinel changes the server's role. */
+  /** Sends commands to Redis. Resolves with null if the connection fails, as when Sentinel changes its role. */
   ask(commands: readonly (readonly string[])[]): Promise<readonly RespReply[] | null> {
     const asked = this.#lastAsk
       .then(async () => {

@@ -13,7 +13,7 @@ import { OpenRequest } from './world-request.js';
 import { WorldTime } from './world-time.js';
 import { viewOfNode, WorldWatch } from './world-watch.js';
 
-/** `version` is the `WorldRecipe` format version. Version 1 selects the replica behaviour of release 0.1.0. */
+/** Builds a simulated cluster. `version` is the format of a saved simulation: 1 makes nodes act as in release 0.1.0. */
 export function buildWorld(
   plan: WorldPlan,
   version: number,

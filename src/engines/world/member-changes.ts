@@ -19,7 +19,7 @@ interface MemberChange {
   readonly onEnd: (error: LetoError | null) => void;
 }
 
-/** An admin request in flight to a leader. It is void once the node has died, that is, when `node.life !== life`. */
+/** An admin request in flight to a leader. It is void once `node` has died, which changes its `life` counter. */
 interface Asked {
   readonly request: AdminRequest;
   readonly node: WorldNode;

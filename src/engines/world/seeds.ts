@@ -9,7 +9,10 @@ import type { VirtualNode } from './virtual-node.js';
 /** The exclusive upper bound of seeds. */
 export const seedsMax = 2 ** 32;
 
-/** Where the PRNG stream numbers of links, disks and nodes start. They stay distinct for node indexes below 10. */
+/**
+ * Each simulated link, disk and node incarnation has its own numbered random stream. These are the first numbers of the
+ * three ranges. No two streams share a number as long as node indexes are below 10.
+ */
 const linksAt = 100;
 const disksAt = 200;
 const livesAt = 1000;

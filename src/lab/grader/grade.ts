@@ -9,35 +9,35 @@ import {
   type LikelyCause,
 } from '../harness/index.js';
 
-/** A run that broke a guarantee. */
+/** A test run in which the student's implementation broke one of Raft's guarantees. */
 export interface LabFailureReport {
-  /** What was broken. `program` is a crash, a hang, a line that breaks the protocol, or non-determinism. */
+  /** The broken guarantee. `program` means that the program crashed, hung, broke protocol or was non-deterministic. */
   readonly guarantee: Guarantee;
   /** Describes how the guarantee was broken, in full sentences. It may quote the output of the graded program. */
   readonly text: string;
-  /** The first step that broke a rule of Figure 2, if one was recognized. */
+  /** The first step of the run that broke a rule in Figure 2 of the Raft paper, if one was recognized. */
   readonly cause: LikelyCause | null;
-  /** The numbered steps with stderr, the guarantee and the cause, as `lab check` prints them. */
+  /** The report that `lab check` prints: numbered steps, the nodes' stderr, the broken guarantee and its cause. */
   readonly lines: readonly string[];
   /** The steps of the run. Pass them to `replayLab` to reproduce the failure. */
   readonly trace: LabTrace;
 }
 
-/** The result of one stage. */
+/** The result of one stage of grading, such as leader election. */
 export interface LabStageGrade {
   readonly stage: LabStage;
   /** A stage is skipped when an earlier one has failed. */
   readonly status: 'passed' | 'failed' | 'skipped';
-  /** The result of replaying the failure that an earlier check saved for this stage. Null if none was replayed. */
+  /** Whether the failing run that an earlier grading saved for this stage passes now. Null if none was replayed. */
   readonly saved: 'fixed' | 'failing' | null;
 }
 
 /** The result of grading a student's Raft node with `checkLab`. */
 export interface LabGrade {
-  /** True when every stage has passed. */
+  /** True if the student's program passed every requested grading stage. */
   readonly passed: boolean;
   readonly seed: number;
-  /** The stages that were asked for, in the order of the lab. */
+  /** The result of each requested grading stage, in the order in which the lab runs them. */
   readonly stages: readonly LabStageGrade[];
   /** What went wrong in the first grading stage that failed. Null if all stages passed. */
   readonly failure: LabFailureReport | null;

@@ -1,4 +1,4 @@
-/** Tracks every cluster of child processes that one check starts, so that all can be killed together. */
+/** Tracks all processes of a student's program that one grading run starts, so that they can be killed together. */
 
 import { type NodeProgramOptions, NodePrograms } from './node-programs.js';
 

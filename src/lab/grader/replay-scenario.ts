@@ -13,7 +13,7 @@ export interface LabReplayOptions extends LabProgram {
   readonly trace: LabTrace;
 }
 
-/** The result of replaying a trace against a program. */
+/** The result of replaying a list of steps against a student's Raft implementation. */
 export interface LabReplay {
   /** True if no guarantee was broken. */
   readonly passed: boolean;

@@ -18,18 +18,18 @@ export interface Lock {
 const triesMax = 5;
 const retryIntervalMs = 20;
 
-/** Makes `open` take a `flock` on macOS and the BSDs. Node has no name for it. */
+/** O_EXLOCK, which makes `open` take a `flock` on macOS and the BSDs. Node has no constant for it. */
 const exclusiveLockFlag = 0x20;
 const flockPlatforms = ['darwin', 'freebsd', 'netbsd', 'openbsd'];
 
 const takenCodes = ['EADDRINUSE', 'EAGAIN', 'EBUSY'];
 /**
- * The errors to rethrow. One that is neither here nor in `takenCodes` means that locking is unsupported, which leaves
- * only LevelDB's lock: a sandbox may forbid local sockets, and a network file system may refuse `flock` with any code.
+ * Errors from locking a folder that are rethrown. Any other error, except "already locked", is taken to mean that
+ * locking is unsupported, as in a sandbox or on a network file system. Only LevelDB's lock then protects the folder.
  */
 const reportedCodes = ['ENOENT', 'ENOTDIR', 'EMFILE', 'ENFILE'];
 
-/** The size of a socket's address on Linux. Node 20 pads a shorter name with zeros, and later versions do not. */
+/** The size of a Linux socket address. Lock names fill it, as Node 20 pads shorter names and later versions do not. */
 const socketPathBytes = 108;
 
 /**

@@ -44,13 +44,13 @@ function startInGroup(program: string, words: string[], options: TreeOptions): P
   if (pid === undefined) return { child, kill: () => {}, unref: () => {} };
   let isKilled = false;
   const kill = () => {
-    // Kill only once, because the group id may be reused afterwards.
+    // Kill only once, because the OS may then reuse the process group id for unrelated processes.
     if (isKilled) return;
     isKilled = true;
     try {
       process.kill(-pid, 'SIGKILL');
     } catch {
-      // The whole group has exited.
+      // Every process in the group has already exited.
     }
     guard.kill('SIGKILL');
   };

@@ -28,7 +28,7 @@ export const typedFileBytesMax = 1024 ** 2;
 const chunkBytes = 64 * 1024;
 
 /**
- * Returns the text of a file, with `\n` at the end of lines.
+ * Returns the text of a file, with line endings normalized to `\n`.
  * @throws {LetoError} when the file cannot be read, is too large, or is not plain text
  */
 export function readTextFile(path: string, kind: FileKind): string {
@@ -109,7 +109,7 @@ export function unreadableError(path: string, kind: FileKind, error: unknown): L
 function adviceFor(path: string, code: string): string {
   if (code === 'EISDIR') return ': it is a folder; give a file';
   if (code !== 'ENOENT') return '';
-  // Notepad and TextEdit add these extensions, and Explorer and Finder hide them.
+  // Notepad and TextEdit may have added .txt or .rtf unnoticed, because Explorer and Finder hide extensions.
   const saved = [`${path}.txt`, `${path}.rtf`].find((name) => existsSync(name));
   return `: no such file${saved === undefined ? '' : `, but there is ${saved}`}`;
 }

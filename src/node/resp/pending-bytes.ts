@@ -1,4 +1,4 @@
-/** Buffers an incomplete value between chunks. Independent of the protocol. */
+/** Buffers the bytes of a partly received message until the rest arrives. It knows nothing about the protocol. */
 
 const emptyBuffer: Buffer = Buffer.alloc(0);
 
@@ -10,7 +10,6 @@ export class PendingBytes {
   #buffer = emptyBuffer;
   #length = 0;
 
-  /** The allocated size in bytes. */
   get capacity(): number {
     return this.#buffer.length;
   }

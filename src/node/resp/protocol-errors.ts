@@ -4,7 +4,7 @@ import { printable } from '../../core/base/index.js';
 
 const prefix = 'ERR Protocol error: ';
 
-/** These messages match Redis 7.0. */
+/** Errors for malformed requests, worded exactly as in Redis 7.0. */
 export const badCount = `${prefix}invalid multibulk length`;
 export const badLength = `${prefix}invalid bulk length`;
 export const countLineTooLong = `${prefix}too big mbulk count string`;

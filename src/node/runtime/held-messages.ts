@@ -5,9 +5,9 @@ import type { Message } from '../../core/raft/index.js';
 import { toMessageNote } from '../../core/telemetry/index.js';
 import { payloadBytesOf } from '../transport/index.js';
 
-/** How many messages a node holds; further ones are lost, as on any network. */
+/** How many incoming messages a node queues while its clock is stopped. Further ones are lost, as on any network. */
 export const heldMessagesMax = 10_000;
-/** How many bytes of entries and snapshot chunks a node holds; a message beyond that is lost. */
+/** How many bytes of incoming entries and snapshot chunks a node queues while its clock is stopped. More are lost. */
 export const heldBytesMax = 128 * 1024 * 1024;
 
 export class HeldMessages {
@@ -37,7 +37,7 @@ export class HeldMessages {
     this.#onHeld();
   }
 
-  /** Removes and returns the message; null when it has been taken already. */
+  /** Removes and returns the queued message with this sequence number, or null if it is no longer queued. */
   take(number: number): Message | null {
     const message = this.#byNumber.get(number);
     if (!message) return null;
@@ -53,7 +53,7 @@ export class HeldMessages {
     return messages;
   }
 
-  /** Returns up to `countMax` messages, lowest number first. */
+  /** Describes the oldest `countMax` queued messages, without removing them. */
   first(countMax: number): HeldMessage[] {
     return [...this.#byNumber.entries()]
       .slice(0, countMax)

@@ -37,7 +37,6 @@ import { UnreachedMembers } from './unreached-members.js';
 
 type LinkMessage = Extract<ToNode<MessagePort>, { type: 'link' | 'peerAddress' }>;
 
-/** How often to check for unreachable members. */
 const reachCheckIntervalMs = 1000;
 
 interface PeerNetworkOptions {
@@ -51,11 +50,14 @@ interface PeerNetworkOptions {
   readonly clientAddresses: ClientAddresses;
   /** Notified of peer messages and lost peers, so that it can report the members' health to clients. */
   readonly clients: Pick<ClientService, 'health' | 'checkHealth'>;
-  /** Returns whether this node has a term or a log. Called for every handshake with a peer. */
+  /** Tells whether this node has any Raft state (a term or a log), which it reports in every peer handshake. */
   historyClaim(): HistoryClaim;
   onMessage(message: Exclude<PeerMessage, DigestReport>): void;
   onPeerLost(peer: NodeId): void;
-  /** Called with a peer's Raft address and the newest version of the command limits it supports; null on disconnect. */
+  /**
+   * Called when a peer connects, with its Raft address and the newest version of the limits on Redis commands that it
+   * supports. Called with nulls when the peer disconnects.
+   */
   onPeerHello(peer: NodeId, address: string | null, ruleSetMax: number | null): void;
 }
 
@@ -63,9 +65,9 @@ export interface PeerNetwork {
   readonly transport: FaultyTransport;
   /** Null when peers are connected by MessagePorts. */
   readonly raftPort: number | null;
-  /** False if the peer may run an older release that does not support state digests. */
+  /** False if the peer may run a release too old to exchange state machine hashes, which detect divergence. */
   knowsDigests(peer: NodeId): boolean;
-  /** True if the peer is connected and may run a release without state digests. */
+  /** True if the peer is connected and may run a release too old to exchange state machine hashes. */
   isLinkedToOlder(peer: NodeId): boolean;
   /** Connects to a peer by the port or address that the supervisor sent. */
   link(message: LinkMessage): void;
@@ -136,7 +138,7 @@ async function openTcp(options: PeerNetworkOptions, onMessage: OnMessage): Promi
   let links: MemberLinks | null = null;
   let transport: FaultyTransport | null = null;
   const newerPeers = new Set<NodeId>();
-  // Nodes that advertise no addresses share one process and one version, so all support state digests.
+  // Nodes that advertise no addresses all run in this process, so none is too old to exchange state machine hashes.
   const knowsDigests = (peer: NodeId) => !settings.advertised || newerPeers.has(peer);
   const handlers: TcpHandlers = {
     onMessage,
@@ -192,7 +194,10 @@ function checkReach({ telemetry, replica }: PeerNetworkOptions, links: MemberLin
   return () => clearInterval(timer);
 }
 
-/** Handles a peer's closed connection. Raft is not told if the link is cut, as a real partition would hide it. */
+/**
+ * Handles a peer's closed connection. If an injected fault has cut the link to that peer, Raft is not told, because in
+ * a real network partition the node would not see the connection close.
+ */
 function handlePeerLost(
   { telemetry, clients, onPeerLost }: PeerNetworkOptions,
   transport: FaultyTransport | null,

@@ -19,7 +19,7 @@ const refusals = {
   busy: errorReply('BUSY too many admin commands are in progress; try again'),
 } as const satisfies Readonly<Record<AdminRefusal, Reply>>;
 
-/** Submits the command and reserves a slot for its reply. Returns null, a handler's result for "reply later". */
+/** Submits an admin command and reserves its place in the client's reply queue. Returns null, meaning "reply later". */
 export function submitAdminCommand(
   connection: Connection,
   node: NodeContext,
@@ -30,7 +30,6 @@ export function submitAdminCommand(
   return null;
 }
 
-/** Returns the reply to an admin command's outcome. */
 export function replyToAdmin(outcome: AdminOutcome, { addresses }: NodeContext): Reply {
   switch (outcome.type) {
     case 'done':

@@ -1,4 +1,4 @@
-/** The most open client connections, which is Redis's default `maxclients`. */
+/** The maximum number of open client connections, equal to Redis's default `maxclients`. */
 export const clientsMax = 10_000;
 
 /** Redis's error for a client beyond the connection limit. */

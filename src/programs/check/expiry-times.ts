@@ -57,9 +57,9 @@ function earliestNs(startNs: number, dueNs: number, speeds: readonly SpeedChange
   return Math.min(dueNs, Math.max(startNs, stop?.fromNs ?? dueNs));
 }
 
-/** A clock that advances only while the cluster acknowledges writes without a gap, at normal speed. */
+/** Measures healthy time: periods in which the cluster steadily acknowledged writes, with its clock at normal speed. */
 class SteadyTime {
-  /** The sorted times of write acknowledgements. `#steadyNs` holds this clock's reading at each of them. */
+  /** When each write was acknowledged, sorted. `#steadyNs` holds how long the cluster had worked normally by then. */
   readonly #acknowledgedNs: readonly number[];
   readonly #steadyNs: number[] = [];
 

@@ -6,7 +6,6 @@ import { packageFile } from '../../node/platform/index.js';
 /** The entry script of the worker thread that does a node's disk I/O. */
 export const diskWorker = packageFile('dist/app/storage/disk-worker.js');
 
-/** The lessons that come with the program. */
 export const lessonsFolder = packageFile('lessons/');
 
 /** The templates of the starter projects that `lab init` writes. */
@@ -14,5 +13,4 @@ export const startersFolder = packageFile('starters/');
 
 const manifest: { version: string } = JSON.parse(readFileSync(packageFile('package.json'), 'utf8'));
 
-/** The version of this package. */
 export const { version } = manifest;

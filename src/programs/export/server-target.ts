@@ -1,4 +1,4 @@
-/** Writes commands to a server or a cluster, checks every reply, and counts its keys at the end. */
+/** Copies data into a server or cluster as Redis commands, checks every reply, and counts the keys at the end. */
 
 import { badOption } from '../../core/base/index.js';
 import type { RespReply } from '../../node/client/index.js';
@@ -41,10 +41,7 @@ export class ServerTarget implements CopyTarget {
     this.#mayHoldData = mayHoldData;
   }
 
-  /**
-   * @throws {LetoError} LETO_BAD_OPTION for a replica; LETO_TRANSFER_FAILED, as for a target that must be empty but is
-   * not
-   */
+  /** @throws {LetoError} LETO_BAD_OPTION for a Redis replica; LETO_TRANSFER_FAILED, e.g. if it holds unexpected data */
   static async open(server: RedisServer, mayHoldData: boolean): Promise<ServerTarget> {
     if (!server.isNode && (await server.describe()).isReplica)
       throw badOption(`${server.label} is a replica; name its master`);
@@ -141,7 +138,8 @@ export class ServerTarget implements CopyTarget {
       this.#tallies.set(Number(first), this.#tally);
     } else if (name === 'DEL') {
       this.#confirmedKeys += 1;
-      // Each key starts with a DEL. If that deleted something, SCAN may have repeated the key, so do not count it.
+      // Count the copied keys by the DEL that precedes each. SCAN on a live source may return a key twice, so a DEL
+      // that deleted something is not counted.
       if (!this.#source.isLive || replyNumber(reply) === 0) this.#tally.addKey();
     } else if (name === 'PEXPIREAT') this.#tally.addExpiry(Number(second));
     else if (name === 'XCLAIM') this.#takeClaim(command, reply);
@@ -150,7 +148,7 @@ export class ServerTarget implements CopyTarget {
   #takeClaim(command: CommandWords, reply: RespReply | undefined): void {
     if (replyItems(reply).length !== 1)
       throw copyError(`${this.label} ignored ${commandText(command)}`);
-    // leto cannot store an XCLAIM delivery time older than its Raft log. Count such commands for a warning.
+    // A leto target cannot store an XCLAIM delivery time from before its cluster began. Count these for a warning.
     const startMs = Number(this.#infoBefore.get('raft_log_start_ms') ?? 0);
     if (Number(command[claimDateAt]) < startMs) this.#youngerClaims += 1;
   }

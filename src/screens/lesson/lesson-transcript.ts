@@ -27,7 +27,7 @@ export class LessonTranscript {
     this.#restored = this.predictions.restore(lesson, predictions, firstStep);
   }
 
-  /** Appends a runner event and any prediction, vote or summary events it triggers. Returns all appended events. */
+  /** Records a lesson event, plus the student predictions, poll votes or summary it triggers. Returns them all. */
   add(event: LessonEvent): readonly TimedLessonEvent[] {
     const at = new Date().toISOString();
     const added = [

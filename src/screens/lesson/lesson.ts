@@ -22,11 +22,11 @@ export type LessonSettings = Pick<
 export const tracks = ['core', 'advanced'] as const;
 type Track = (typeof tracks)[number];
 
-/** The panels that a step can direct attention to with its `look` item. */
+/** The UI panels that a lesson step can point the student to, with `look` in the lesson file. */
 export const looks = ['logs', 'messages', 'events', 'keys', 'nodes'] as const;
 export type Look = (typeof looks)[number];
 
-/** The modes in which a step can advance the cluster's clock. See playback.ts. */
+/** The ways in which a lesson step can run the cluster's clock, such as in slow motion. See playback.ts. */
 export const plays = ['slow', 'fast', 'real time', 'hidden'] as const;
 export type Play = (typeof plays)[number];
 
@@ -61,9 +61,9 @@ export interface Step {
   readonly choices: readonly string[];
   /** The zero-based index of the correct choice. Null if there are no choices, or the question is a poll. */
   readonly correct: number | null;
-  /** The panel that must stay visible on a small screen. Null when the step specifies none. */
+  /** The UI panel that this lesson step is about, which stays visible on a small screen. Null for none. */
   readonly look: Look | null;
-  /** True when the step does nothing and waits for nothing: it is read or discussed. */
+  /** True for a lesson step that is only read or discussed: it has no actions and no conditions to wait for. */
   readonly isDiscussion: boolean;
   /** True for a step without a question or answer, which runs as soon as it is shown, like an animation frame. */
   readonly isFrame: boolean;
@@ -81,13 +81,13 @@ export interface Step {
   readonly when: readonly Condition[];
   /** Returns the step's actions for the current cluster state, or null if they cannot run yet. */
   readonly actions: (scene: LessonScene) => readonly Action[] | null;
-  /** True if the step's effect cannot be seen in the cluster, so it must be run from the lesson's own UI. */
+  /** True if the step is checked by a command's reply, not by cluster state, so it must run in the lesson's UI. */
   readonly leavesNoTrace: boolean;
   /** Returns the actions that run after `actions`, repeatedly, until the step is complete. */
   readonly repeated: (scene: LessonScene) => readonly Action[] | null;
-  /** The step is complete once all these conditions hold. Their result texts are shown as evidence. */
+  /** The lesson step is complete once all these conditions hold. What each one found is shown to the student. */
   readonly until: readonly Condition[];
-  /** Extra conditions whose result texts are shown when the step completes, whether they hold or not. */
+  /** Extra checks of the cluster, whose findings the student sees when the step completes. They need not hold. */
   readonly show: readonly Condition[];
   /** Node aliases for later steps: maps each alias to a node name such as `leader`, resolved when the step ends. */
   readonly remember: Readonly<Record<string, string>>;
@@ -100,7 +100,7 @@ export interface Finding {
   readonly holds: boolean;
   /** Describes the actual state, whether the condition holds or not. Has no trailing full stop. */
   readonly text: string;
-  /** The condition as its author wrote it. */
+  /** The source text of the condition, from the lesson file. */
   readonly wanted?: string;
 }
 
@@ -123,6 +123,6 @@ export interface CommandAction {
   readonly expects: RegExp;
   /** True if the lesson moves on without the reply, because the command blocks until a later step unblocks it. */
   readonly isDeferred: boolean;
-  /** True if the lesson checks the reply, so a student in another terminal needs `leto-cluster send`, not redis-cli. */
+  /** True if the lesson checks the reply. It can see replies to `leto-cluster send`, but not those to redis-cli. */
   readonly needsReply?: boolean;
 }

@@ -9,9 +9,9 @@ import { type LessonScene, type NodeContents, runningIn } from './lesson-scene.j
 export class SceneReader {
   readonly cluster: LessonCluster;
   readonly checker = new GuaranteeChecker();
-  /** Node aliases defined by the `remember` items of earlier steps. */
+  /** The names that earlier steps gave to nodes, with `remember` in the lesson file. */
   memory: LessonScene['memory'] = {};
-  /** The cluster view at the start of the current step. */
+  /** The cluster's state at the start of the current lesson step. */
   before: ClusterView;
   readonly #signal: AbortSignal;
 

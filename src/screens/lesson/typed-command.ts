@@ -3,8 +3,8 @@
 import { type ClusterView, clientLineText, namesNode } from '../../core/control/index.js';
 
 /**
- * Converts a shell command from actions.ts to what the user types in the UI. The leading colon is the key that opens
- * the UI's command line, which also accepts it as part of the text.
+ * Converts a lesson's shell command to what the user types in the UI: `leto-cluster kill n1` becomes `:kill n1`. The
+ * colon is the key that opens the UI's command line, which also accepts it as part of the text.
  */
 export function typedHere(command: string, { nodes }: ClusterView): string {
   const verb = /^leto-cluster (?:--name \S+ )?(.+)$/s.exec(command)?.[1];

@@ -10,11 +10,11 @@ export interface RunStatistics {
   readonly leaders: readonly { readonly node: string; readonly ms: number }[];
   readonly campaigns: number;
   readonly electionsWon: number;
-  /** Time from the beginning to the first leader. Null when no node ever led. */
+  /** The time from the start of the recording until there was a leader. Null if there never was one. */
   readonly firstLeaderMs: number | null;
-  /** The longest time without a leader, after the first leader and while any node was alive. */
+  /** The longest period without a leader, between the first election won and the death of the last node. */
   readonly leaderlessMsMax: number;
-  /** The total time without a leader, after the first leader and while any node was alive. */
+  /** The total time without a leader, between the first election won and the death of the last node. */
   readonly leaderlessMs: number;
   /** The number of entries committed during the recording. */
   readonly commits: number;
@@ -38,7 +38,7 @@ export function runStatisticsOf(summary: RunSummary): RunStatistics {
   };
 }
 
-/** Times after the last node has died do not count: no node is left that could lead. */
+/** Returns the periods without a leader from `sinceMs` on, ignoring the time after the last node died. */
 function leaderlessIntervals(summary: RunSummary, sinceMs: number): readonly Interval<null>[] {
   const lastLives = summary.lanes.map(
     ({ intervals }) => intervals.findLast(({ value }) => value.phase !== 'dead')?.toMs ?? 0,

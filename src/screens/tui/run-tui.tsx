@@ -126,7 +126,8 @@ function askBackground(
     const timer = setTimeout(finish, answerMsMax);
     const stop = reader.subscribe((input) => {
       if (input.type === 'background') background = input.rgb;
-      // Terminals respond in order, and all support the attributes query, so no more responses will follow.
+      // Every terminal answers the device attributes query, which we send last. Answers come in order, so if the
+      // background colour has not arrived by now, it never will.
       if (input.type === 'attributes') finish();
     });
     stdout.write(backgroundQuery + attributesQuery);

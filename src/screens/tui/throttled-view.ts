@@ -18,7 +18,6 @@ export class ThrottledView implements ExternalStore<ClusterView> {
   #view: ClusterView;
   #livelyUntilMs = 0;
 
-  /** `restMs` is the interval between redraws while the cluster is idle. */
   constructor(cluster: ClusterHandle, restMs = restFrameMs) {
     this.#cluster = cluster;
     this.#restFrameMs = restMs;
@@ -65,7 +64,7 @@ export class ThrottledView implements ExternalStore<ClusterView> {
     return nowMs < this.#livelyUntilMs;
   }
 
-  /** True while the title changes even in an idle cluster: it shows the recording time, or the user's last action. */
+  /** True while the title bar needs timed redraws: it shows the recording time, or briefly the user's last action. */
   #hasClock(): boolean {
     const { lastAct, faults } = this.#view;
     return faults.recording !== null || isActShown(lastAct, this.#cluster.nowMs());

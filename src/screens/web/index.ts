@@ -1,4 +1,4 @@
-/** The public interface of the web page: the servers that show a cluster in browsers, and the documents. */
+/** The public interface of the web UI: the servers that show a cluster in browsers, and the HTML that they serve. */
 export { DocumentServer } from './document-server.js';
 export { baseUrlName } from './lessons-id.js';
 export { liveReport, recordingBytesMax } from './live-report.js';

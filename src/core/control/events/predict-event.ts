@@ -1,8 +1,8 @@
-/** Rewrites an event's sentence in the future tense, for screens that look ahead in simulated time. */
+/** Rewrites the description of a cluster event in the future tense, for UIs that look ahead in simulated time. */
 
 import type { ClusterEvent } from './events.js';
 
-/** The events worth predicting, each with the verb of its sentence and that verb's future tense. */
+/** The events that can be predicted, each with the verb in its description and that verb's future tense. */
 const eventVerbs: Readonly<
   Partial<Record<ClusterEvent['event'], readonly [verb: string, futureVerb: string]>>
 > = {
@@ -20,7 +20,7 @@ const eventVerbs: Readonly<
   entryCommitted: ['committed', 'will commit'],
 };
 
-/** Returns the event's sentence in the future tense, or null if the event is not worth predicting. */
+/** Describes an event in the future tense ("n1 will win ..."), or returns null if it is not worth predicting. */
 export function predictEvent({ event, node, text }: ClusterEvent): string | null {
   const [verb, futureVerb] = eventVerbs[event] ?? [];
   const start = `${node} ${verb} `;

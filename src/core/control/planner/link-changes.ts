@@ -1,4 +1,4 @@
-/** Works out which properties of which links an intent sets, and the table of faulty links that results. */
+/** Translates user actions such as `cut` and `partition` into faults on the network links between nodes. */
 
 import { LetoError, unreachable } from '../../base/index.js';
 import type { NodeId } from '../../raft/index.js';
@@ -15,7 +15,7 @@ import { resolveNode } from '../view/node-names.js';
 import type { ClusterView } from '../view/view.js';
 import { resolveTarget } from './targets.js';
 
-/** One property of a link, such as `cut`, with its value. */
+/** One fault property, such as `cut`, with its value on the network link from one node to another. */
 export interface LinkSetting {
   readonly type: 'link';
   readonly from: NodeId;
@@ -25,7 +25,7 @@ export interface LinkSetting {
 }
 
 /**
- * Returns every property that an intent sets, including those that already have that value.
+ * Returns the link fault properties that a user action such as `partition` sets, even those whose value stays the same.
  * @throws {LetoError} LETO_NO_SUCH_NODE, LETO_BAD_OPTION
  */
 export function linkSettingsOf(view: ClusterView, intent: LinkIntent): LinkSetting[] {
@@ -46,7 +46,7 @@ export function currentSetting({ links }: ClusterView, setting: LinkSetting): Li
   return { ...setting, value: { [property]: (findLink(links, from, to) ?? noFault)[property] } };
 }
 
-/** Returns all faulty links after applying some settings. Settings of nodes that have left are ignored. */
+/** Returns the network links that have a fault once `settings` are applied. Ignores links of removed nodes. */
 export function faultyLinksWith(view: ClusterView, settings: readonly LinkSetting[]): FaultyLink[] {
   const links = allLinks(view).map((link): FaultyLink => {
     const own = settings.filter(({ from, to }) => from === link.from && to === link.to);
@@ -112,7 +112,7 @@ function changeBetween(
 }
 
 /**
- * Returns a function that gives the number of a node's group; -1 for all unlisted nodes.
+ * Returns a function that maps a node to its side of a network partition: its index in `groups`, or -1 if unlisted.
  * @throws {LetoError} LETO_BAD_OPTION when all nodes are in one group
  */
 function groupLookup(

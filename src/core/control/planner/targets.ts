@@ -1,4 +1,4 @@
-/** Finds the nodes that an intent names in the view of a cluster. */
+/** Resolves the target of a user action, such as `leader` in `kill leader`, to node ids. */
 
 import type { NodeId } from '../../raft/index.js';
 import type { Intent, NodeIntent, TargetIntent } from '../intents/intents.js';
@@ -7,19 +7,19 @@ import { exactName, idsIn, resolveLeader, resolveNode } from '../view/node-names
 import type { ClusterView } from '../view/view.js';
 import { type LifeState, lifeError } from './life-error.js';
 
-/** Returns the targets that an intent accepts besides a node's id: `leader`, `all`, or both. */
+/** Returns the targets that a user action accepts besides a node id: `leader`, `all`, or both. */
 function groupTargetsOf(intent: Intent): readonly string[] {
   return verbOfIntent(intent).fields.target?.kind.choices ?? [];
 }
 
-/** True if an intent can affect nodes that it does not name: `add`, `undo`, or a target of `leader` or `all`. */
+/** True if a user action can affect nodes that it does not name: `add`, `undo`, or a target of `leader` or `all`. */
 export function mayLeaveNodesOpen(intent: Intent): boolean {
   return intent.type === 'add' || intent.type === 'undo' || groupTargetsOf(intent).length > 0;
 }
 
 /**
- * Returns the intent with node names normalized: `n1` for `N1`, `leader` for `Leader`. Validation, the fault history
- * and recordings can then compare names exactly.
+ * Normalizes the node names in a user action: `N1` becomes `n1`, and `Leader` becomes `leader`. Validation, the fault
+ * history and recordings can then compare names exactly.
  */
 export function withExactNames(view: ClusterView, intent: Intent): Intent {
   const exact = (value: unknown): unknown =>
@@ -31,11 +31,11 @@ export function withExactNames(view: ClusterView, intent: Intent): Intent {
   return Object.fromEntries(fields);
 }
 
-/** The properties of intents that hold a node, or lists of nodes. */
+/** The fields of a user action (an `Intent`) that hold node names. */
 const nodeFields = ['target', 'from', 'to', 'between', 'groups', 'event'];
 
 /**
- * Returns the nodes that an intent applies to.
+ * Returns the ids of the nodes that a user action applies to, resolving the targets `leader` and `all`.
  * @throws {LetoError} LETO_NO_SUCH_NODE, also for `leader` while there is none
  */
 export function resolveTarget(view: ClusterView, intent: TargetIntent): NodeId[] {
@@ -47,8 +47,8 @@ export function resolveTarget(view: ClusterView, intent: TargetIntent): NodeId[]
 }
 
 /**
- * Returns whether a node is running, paused or dead, asking the cluster backend because the published state may lag.
- * Null if the node has state changes queued; the backend then validates a new change when it runs.
+ * Returns whether a node is running, paused or dead right now; the state shown to users may lag behind. Returns null
+ * while an action such as a kill is queued for the node. A further action is then validated only when it runs.
  */
 export type StateLookup = (id: NodeId) => LifeState | null;
 

@@ -34,10 +34,10 @@ export interface NodeSettings {
   readonly httpPort: number | null;
   /** The names of the port options, for error messages that suggest another port. */
   readonly portFlags: { readonly resp: string; readonly raft: string; readonly http: string };
-  /** The addresses that the node advertises to its peers. Null if a supervisor distributes the addresses. */
+  /** The addresses that the node advertises. Null in a single-process cluster, which connects its nodes itself. */
   readonly advertised: {
     readonly raft: Address;
-    /** The hosts by which clients reach the node. The ports are those on which it listens. */
+    /** The host names advertised to Redis and HTTP clients. The advertised ports are the listening ports. */
     readonly respHost: string;
     readonly httpHost: string;
   } | null;
@@ -58,22 +58,24 @@ export interface NodeSettings {
   readonly campaignsFirst: boolean;
   readonly maxMemoryBytes: number;
   readonly password: string | null;
-  /** The password decoded by its file's BOM or as UTF-16, if that differs. Also accepted, and sent as a fallback. */
+  /**
+   * The password as a text editor shows it, if a BOM or UTF-16 in the password file makes that differ from `password`.
+   * The node accepts both forms, and tries this one when a peer rejects `password`.
+   */
   readonly passwordAlias?: string | null;
-  /** Hides values wherever the log or the keys are displayed. */
+  /** Hides the values of Redis keys wherever log entries or keys are displayed. */
   readonly hideValues: boolean;
   /** The secret that each peer must prove it knows, with the transport `tcp`. Null for none. */
   readonly secret: string | null;
-  /** The secret decoded by its file's BOM or as UTF-16, if that differs. Also accepted, and offered as a fallback. */
+  /** A fallback for `secret`, also accepted from peers: its file decoded with BOM and UTF-16 support. */
   readonly secretAlias?: string | null;
-  /** Null when no port uses TLS. */
   readonly tls: TlsSettings | null;
   readonly prngSeed: number;
   /** The node's data folder. The node only reports it; its disk thread uses it. */
   readonly dataDir: string;
 }
 
-/** PEM texts. The CA has signed the certificates of all nodes and clients. */
+/** A certificate, its private key, and the CA that signed the certificates of all nodes and clients, all as PEM. */
 export interface TlsSettings {
   readonly cert: string;
   readonly key: string;

@@ -2,7 +2,7 @@
 
 import { badOption } from '../../base/index.js';
 
-/** From the hyphen U+2010 to the horizontal bar, with the en and em dash among them, and the minus sign. */
+/** Matches Unicode look-alikes of the ASCII hyphen, such as the en dash, the em dash and the minus sign. */
 const dashes = /[\u2010-\u2015\u2212]/g;
 const dashNames: Readonly<Record<string, string>> = { '–': 'an en dash', '—': 'an em dash' };
 

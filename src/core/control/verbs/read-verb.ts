@@ -1,6 +1,6 @@
 /**
- * Parses verbs such as `kill leader` into intents. The CLI passes its arguments; the terminal UI's `:` prompt, the web
- * page and lessons pass a whole line. Syntax and error messages follow commander, which parses the CLI's other verbs.
+ * Parses the subcommands ("verbs") that act on a cluster, such as `kill leader`. The CLI passes its arguments; the UIs
+ * and lessons pass a whole line. Syntax and errors follow the commander package, which parses the other subcommands.
  */
 
 import { badOption, type LetoError } from '../../base/index.js';
@@ -15,15 +15,15 @@ import type { IntentVerb } from './verb-forms.js';
 import { findVerb, sharedOptions, verbs } from './verb-table.js';
 import { isOptionWord, usageOfVerb } from './write-verb.js';
 
-/** True when the first word of a line is a verb. Other lines are Redis commands, such as `SNAPSHOT`. */
+/** True if a line starts with a subcommand such as `kill`. Other lines are Redis commands, such as `SNAPSHOT`. */
 export function isVerbLine(line: string): boolean {
   const [first = ''] = line.trimStart().split(/\s/, 1);
   return findVerb(first) !== undefined;
 }
 
 /**
- * Parses a line such as `kill leader` from a UI that is already attached to a cluster, so `--name` is rejected. Node
- * names are checked later, when the intent runs.
+ * Parses a line such as `kill leader` that was typed in a UI. Rejects `--name`, which selects a cluster, because the UI
+ * is already attached to one. Node names are checked later, when the action runs.
  * @throws {LetoError} LETO_BAD_OPTION
  */
 export function parseVerbLine(line: string): Intent {
@@ -42,7 +42,10 @@ export function parseVerbWords(words: readonly string[]): Intent {
   return readVerb(words).intent;
 }
 
-/** Joins a number and a unit (`100 ms`) only if parsing fails otherwise, because a lesson may name a node `s`. */
+/**
+ * Parses a subcommand and its arguments. If that fails, retries with numbers joined to their units (`100 ms` as
+ * `100ms`). Joining is not tried first, because a word such as `s` may also be a lesson's name for a node.
+ */
 function readVerb(words: readonly string[]): ReadVerb {
   try {
     return new VerbReader(words).read();
@@ -53,7 +56,6 @@ function readVerb(words: readonly string[]): ReadVerb {
 
 interface ReadVerb {
   readonly intent: Intent;
-  /** True if `--name` was given. */
   readonly hasName: boolean;
 }
 
@@ -68,7 +70,7 @@ class VerbReader {
   readonly #words: string[];
   readonly #arguments: string[] = [];
   readonly #values = new Map<VerbField, unknown>();
-  /** Null until the verb has been read. Global options such as `--name` may precede it. */
+  /** The subcommand, such as `kill`. Null until it is read: global options such as `--name` may precede it. */
   #verb: IntentVerb | null = null;
 
   constructor(words: readonly string[]) {

@@ -1,14 +1,13 @@
-/** State that stays active until turned off, other than link faults: disk faults, a pending split vote, a recording. */
+/** The part of a cluster's displayed state that covers disk faults, a scheduled split vote and an active recording. */
 
 import type { NodeId } from '../../raft/index.js';
 import type { DiskFault } from '../events/disk-fault.js';
 
 export interface ArmedFaults {
-  /** The disks that have a fault. */
+  /** The injected disk faults, at most one per node. */
   readonly disks: readonly ArmedDisk[];
-  /** True if `align` is pending: the vote will be split as soon as the leader is lost. */
+  /** True if the user has scheduled a split vote (with `align`) for the next time the leader is lost. */
   readonly alignArmed: boolean;
-  /** Null while nothing is recorded. */
   readonly recording: OpenRecording | null;
   /** @internal Describes the first Raft guarantee that a student's implementation has violated in the lab. */
   readonly harm?: string;

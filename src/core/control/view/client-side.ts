@@ -20,11 +20,11 @@ export interface RequestSample {
 
 /** A summary of a command that reads or writes keys, for display. */
 export interface RequestNote {
-  /** A cluster-wide sequence number, in order of arrival. */
+  /** The request's position in the order of arrival, counted across all nodes. */
   readonly number: number;
   /** A cluster-wide sequence number of the request's last change: its arrival, and later its reply. */
   readonly order: number;
-  /** Printable and shortened, as in `SET lamp on`. */
+  /** The Redis command as shortened, printable text, such as `SET lamp on`. */
   readonly command: string;
   /** The command's name and first key. Of the answered requests that share both, only the latest is kept. */
   readonly subject: string;
@@ -42,7 +42,7 @@ export interface RequestNote {
 export interface StoreSample {
   /** Keys and values as shortened, printable text. The most recently written keys come first. */
   readonly pairs: readonly { readonly key: string; readonly value: string }[];
-  /** The total number of keys. */
+  /** The number of keys in the database, including those left out of the sample. */
   readonly count: number;
 }
 

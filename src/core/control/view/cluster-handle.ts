@@ -1,6 +1,6 @@
 /**
- * The interface through which the terminal UI, the page, lessons, recordings and checks watch a cluster and act on it,
- * whatever its engine. Code that needs only a part of it picks that part.
+ * The interface through which the UIs, lessons, recordings and the `check` subcommand watch and control a cluster,
+ * whether it is local, remote or simulated. Code that needs only some of the methods selects them with `Pick`.
  */
 
 import type { ClusterEvent } from '../events/events.js';
@@ -10,7 +10,7 @@ import type { Status } from './status.js';
 import type { ClusterView, Telemetry } from './view.js';
 
 export interface ClusterHandle {
-  /** Returns the same object until something has changed. */
+  /** Returns the cluster's current state for display. It is the same object until something changes. */
   view(): ClusterView;
   /** The current time, on the same clock as `NodeView.startedAtMs`. */
   nowMs(): number;
@@ -19,12 +19,12 @@ export interface ClusterHandle {
    * view is replaced, as when a lesson starts a new cluster. Returns a function that unsubscribes both.
    */
   watch(listener: (change: Telemetry) => void, onReplaced?: () => void): () => void;
-  /** Carries out an intent, and resolves with the affected nodes. Rejects with an error fit to show the user. */
+  /** Runs a user action such as `kill`, and resolves with the affected nodes. Errors are fit to show the user. */
   dispatch(intent: Intent): Promise<readonly string[]>;
   ask<Q extends Question>(question: Q): Promise<AnswerTo<Q>>;
 }
 
-/** The extra operations offered by the process that hosts a cluster, in-process or over its control socket. */
+/** A cluster that also offers its status, events and node logs, either directly or over its control socket. */
 export interface HostedCluster extends ClusterHandle {
   readonly dataDir: string;
   /** True when closing the cluster deletes its data. */

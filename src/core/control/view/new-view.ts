@@ -1,4 +1,4 @@
-/** The initial views of a cluster and of a node. */
+/** Builds the state that the UIs display for a cluster or a node that is just starting. */
 
 import type { NodeId } from '../../raft/index.js';
 import { noArmedFaults } from './armed-faults.js';

@@ -11,12 +11,12 @@ import { stepsPerVisit, tooManyVisits } from '../store/work-meter.js';
 import { estimatedVisits } from './estimated-visits.js';
 import { mayMultiply } from './growth.js';
 
-/** The cost of each item in a reply, which is charged because replies take memory too. */
+/** Each reply item counts as this many elements toward a transaction's work limit, because replies take memory. */
 const visitsPerItem = 4;
-/** The cost in Lua steps of one visit (processing one element), when the element is more than just read. */
+/** Processing one element of a value, beyond just reading it, counts as this many Lua interpreter steps. */
 export const stepsPerSlowVisit = 64;
 
-/** Runs a command and adds its estimated cost to `spentSteps`, or refuses it if the estimate exceeds the limit. */
+/** Runs a command and adds its estimated work to `store.scripts.spentSteps`. Refuses it if it would take too long. */
 export function runCounted(
   spec: CommandSpec,
   store: Store,
@@ -38,7 +38,7 @@ function itemsIn(reply: Reply): number {
   return reply.items.reduce((sum, item) => sum + itemsIn(item), 1);
 }
 
-/** A non-script write up to this cost still runs after its transaction has exceeded the cost limit. */
+/** A non-script write of at most this many elements still runs after its transaction has exceeded the work limit. */
 const fewVisitsMax = 1024;
 
 function isQuick({ kind, group }: CommandSpec, visits: number): boolean {
@@ -52,7 +52,7 @@ function tooLong(visitsMax: number): string {
 /** Tracks the cumulative cost of a transaction's commands, and enforces the limit on it. */
 export class TransactionVisits {
   #visits = 0;
-  /** The total cost of the cheap writes that came after the transaction exceeded its limit. */
+  /** The elements touched by small writes, which may still run after the transaction has exceeded its work limit. */
   #lateVisits = 0;
   readonly #usedBytesMax: number;
 
@@ -74,8 +74,8 @@ export class TransactionVisits {
   }
 
   /**
-   * Runs one command of a transaction. If earlier commands cost far more than estimated and used up the budget, only
-   * cheap writes still run.
+   * Runs one command of a transaction. If earlier commands did far more work than estimated and exceeded the
+   * transaction's work limit, only small writes still run, and other commands get an error reply.
    */
   run(command: Command, store: Store, run: () => Reply): Reply {
     const { spec, args } = command;
@@ -83,7 +83,7 @@ export class TransactionVisits {
     this.#visits += args.length + visits;
     const { visitsMax, countsSizes, grownBytesMax } = store.owner.rules;
     if (this.#visits > visitsMax) {
-      // Cheap writes get a separate budget, because thousands of them add up too.
+      // Small writes may run past the transaction's work limit, but have their own limit, as thousands add up.
       this.#lateVisits += isQuick(spec, visits) ? visits : 0;
       const isLate = countsSizes && visits > 0 && this.#lateVisits > visitsMax;
       if (isLate || !isQuick(spec, visits)) return errorReply(tooLong(visitsMax));

@@ -21,7 +21,10 @@ export const redisValueBytesMax = 512 * 1024 * 1024;
 /** Marks the error replies caused by limits that real Redis does not have. */
 const limitReplies = new WeakSet<Reply>();
 
-/** Builds the error for a limit that Redis lacks. It aborts a calling script, which would not expect the error. */
+/**
+ * Builds the error reply for exceeding a limit that real Redis does not have. A Lua script that gets this reply is
+ * aborted, because scripts written for Redis are not prepared to handle it.
+ */
 export function limitReply(text: string): Reply {
   const reply = errorReply(text);
   limitReplies.add(reply);
@@ -40,7 +43,7 @@ export function refuseSyntax(): never {
   return refuseCommand('ERR syntax error');
 }
 
-/** Calls `run`. Returns the error reply if it throws a Refusal, and null if it succeeds. */
+/** Calls `run`. Returns the error reply if it aborts the Redis command (throws a Refusal), and otherwise null. */
 export function refusalIn(run: () => unknown): Reply | null {
   try {
     run();
@@ -50,7 +53,7 @@ export function refusalIn(run: () => unknown): Reply | null {
   }
 }
 
-/** Returns the reply of a refusal that was caught, and throws any other error again. */
+/** Returns the error reply carried by an exception that aborted a Redis command. Rethrows any other exception. */
 export function replyOfRefusal(error: unknown): Reply {
   if (error instanceof Refusal) return error.reply;
   throw error;

@@ -14,7 +14,6 @@ import {
 } from '../../base/index.js';
 import { parseInt64 } from '../numbers/integers.js';
 
-/** The size of the type tag that starts an encoded reply. */
 export const replyTypeBytes = 1;
 
 /** The type tag for each RESP3 variant of an array reply. */
@@ -120,7 +119,7 @@ export function contentBytes(reply: Reply, bytesMax: number): number {
     reply.type === 'array' ? reply.items : reply.type === 'map' ? reply.pairs.flat() : [];
   let bytes = 0;
   for (const item of items) {
-    // Each item takes at least its type and its length.
+    // Add 2 bytes per item, the minimum for its encoded type tag and length.
     bytes += 2 + contentBytes(item, bytesMax - bytes);
     if (bytes > bytesMax) return bytes;
   }

@@ -36,7 +36,6 @@ export class List extends Collection {
     return this.#elements.at(position);
   }
 
-  /** Returns the elements from position `from` up to but not including `to`. */
   slice(from?: number, to?: number): ByteString[] {
     return this.#elements.slice(from, to);
   }

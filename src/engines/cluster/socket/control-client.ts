@@ -52,8 +52,8 @@ export class ControlClient {
   }
 
   /**
-   * @throws {LetoError} LETO_NO_SUCH_CLUSTER when no cluster of this name is running, LETO_CLUSTER_UNREACHABLE when
-   * that is unknown
+   * Connects to the control socket of the cluster `name`.
+   * @throws {LetoError} LETO_NO_SUCH_CLUSTER if it is not running, LETO_CLUSTER_UNREACHABLE if that cannot be told
    */
   static async connect(name: string): Promise<ControlClient> {
     const socket = await connectToCluster(name);
@@ -76,12 +76,12 @@ export class ControlClient {
     );
   }
 
-  /** @throws {LetoError} as `Cluster.dispatch` does */
+  /** Runs a user action such as `kill`. @throws {LetoError} as `Cluster.dispatch` does */
   dispatch(intent: Intent): Promise<readonly string[]> {
     return this.#request(() => this.#connection.sendRequest(methods().dispatch, intent));
   }
 
-  /** @throws {LetoError} LETO_TIMED_OUT */
+  /** @throws {LetoError} LETO_TIMED_OUT if the cluster is not ready within `timeoutMs` */
   waitForReady(timeoutMs: number): Promise<Status> {
     return this.#request(() => this.#connection.sendRequest(methods().waitForReady, timeoutMs));
   }
@@ -128,12 +128,14 @@ export class ControlClient {
     return view;
   }
 
-  /** Reports a command of `leto-cluster send`. Ignores errors: the cluster may lack this method, or have exited. */
+  /**
+   * Tells the cluster about a Redis command that `leto-cluster send` sent, so that a guided lesson can check it. Errors
+   * are ignored, because the cluster may be too old to support this request, or may have exited.
+   */
   async reportSent(line: SentLine): Promise<void> {
     await this.#request(() => this.#connection.sendRequest(methods().sent, line)).catch(() => {});
   }
 
-  /** Resolves when the connection has closed. */
   async untilClosed(): Promise<void> {
     if (!this.#socket.closed) await once(this.#socket, 'close');
   }

@@ -48,7 +48,7 @@ function defineMethods() {
     events: new RequestType0<readonly ClusterEvent[], ErrorData>('events'),
     /** Queries one node, for example for its keys or log entries. */
     ask: new RequestType<Question, Answers[Question['type']], ErrorData>('ask'),
-    /** Returns the current view. Later changes are sent as notifications `changed`. */
+    /** Returns the cluster's current state for display. Later changes are sent as `changed` notifications. */
     watch: new RequestType0<DatedView, ErrorData>('watch'),
     /** Returns a node's recent log lines. Later ones are sent as `lines` notifications. */
     lines: new RequestType<string, LinesAnswer, ErrorData>('lines'),

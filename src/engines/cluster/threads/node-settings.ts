@@ -1,5 +1,5 @@
 /**
- * Derives the settings of each node from the plan of the cluster. core/control/setup/node-settings.ts declares
+ * Derives each node's settings from the options of the whole cluster. core/control/setup/node-settings.ts declares
  * their type.
  */
 

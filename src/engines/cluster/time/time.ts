@@ -1,6 +1,6 @@
 /**
- * The virtual time of a cluster: how fast it runs, and the steps while it is stopped. Clients'
- * and sockets' time-outs stay in real time. The clock itself is core/control/shared/cluster-clock.ts.
+ * Controls a cluster's virtual clock: sets its speed and, while it is stopped, delivers messages and fires timers one
+ * by one. Client and socket timeouts stay in real time. The clock itself is core/control/shared/cluster-clock.ts.
  */
 
 import { isDeepStrictEqual } from 'node:util';
@@ -83,7 +83,7 @@ export class ClusterTime {
     }
   }
 
-  /** While time is stopped, advances it by at most `ms`, staying short of the next message or timer. */
+  /** Moves the stopped virtual clock forward by up to `ms`, without delivering a message or firing a timer. */
   pass(ms: number): Promise<void> {
     return this.#enqueue(async () => {
       if (this.#board.view.speed !== 0) return;
@@ -95,14 +95,14 @@ export class ClusterTime {
     });
   }
 
-  /** Cancels the split vote that `align` scheduled for the loss of the leader. */
+  /** Cancels the split vote that the user scheduled (with `align`) for the next time the leader is lost. */
   disarm(): void {
     this.#alignment.disarm();
   }
 
   /**
-   * Updates the view's list of pending messages and timers, if time is stopped. If the update is queued behind a time
-   * action, which may be slow, this returns without waiting for it.
+   * Updates the displayed list of pending messages and timers, if the cluster's clock is stopped. Does not wait for the
+   * update if it is queued behind a user action such as `step`, which may be slow.
    */
   async refresh(): Promise<void> {
     if (this.#board.view.speed !== 0) return;

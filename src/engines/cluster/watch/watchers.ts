@@ -1,6 +1,6 @@
 /**
- * Counts the watchers of a cluster. Nodes report their messages only while there is at least one,
- * so that an unwatched cluster does not pay for it.
+ * Counts the subscribers, such as UIs, that are watching a cluster. Nodes report the Raft messages they send only while
+ * there is at least one, so that an unwatched cluster has no reporting overhead.
  */
 
 import type { NodeId, Telemetry, TrafficReport } from '../../../core/control/index.js';
@@ -30,7 +30,7 @@ export class Watchers {
     };
   }
 
-  /** Turns on message reporting in a node that has just started, if the cluster is being watched. */
+  /** Tells a newly started node to report the Raft messages it sends, if anyone is watching the cluster. */
   sendTo(node: NodeHandle): void {
     if (this.#count > 0) node.post({ type: 'watch', isWatched: true });
   }

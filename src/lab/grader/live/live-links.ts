@@ -6,7 +6,7 @@ import { labLatencyMs, type WaitingMessage } from '../../harness/index.js';
 
 export class LiveLinks {
   readonly #prng: Prng;
-  /** The latency drawn for each message, or null if the message is lost. */
+  /** The randomly chosen latency of each message, or null if the message is lost. */
   readonly #latencies = new WeakMap<WaitingMessage, number | null>();
   #faults: readonly FaultyLink[] = [];
 

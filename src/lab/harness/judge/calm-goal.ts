@@ -1,10 +1,10 @@
-/** Checks liveness during a calm (a fault-free period): acts as the client, and reports whether the goal is reached. */
+/** Checks liveness in a fault-free period (a "calm"): a leader must emerge and, if required, serve client requests. */
 
 import { joinNames } from '../../../core/base/index.js';
 import type { LabCall, LabMoment, LabNodeState } from '../cluster/state.js';
 import type { CalmStep, RequestStep } from '../cluster/steps.js';
 
-/** The key that the liveness check writes. No other step uses it, so this write cannot mask a lost one. */
+/** The key that the liveness check writes. Nothing else uses it, so overwriting it cannot hide a lost write. */
 const calmKey = 'calm';
 /** The liveness check resends a client request that has not succeeded after this long. */
 const retryMs = 500;
@@ -21,7 +21,7 @@ export function longestTimeoutMs({ nodes }: LabMoment): number {
 
 export class CalmGoal {
   readonly #goal: CalmStep['goal'];
-  /** The requests that have yet to succeed, next first. */
+  /** The client requests that must still succeed for the liveness check to pass, in sending order. */
   readonly #requests: { readonly key: string; readonly isWrite: boolean }[] = [];
   #asked: { readonly client: string | null; readonly term: number; readonly atMs: number } | null =
     null;
@@ -60,7 +60,7 @@ export class CalmGoal {
       : { type: 'get', ...request };
   }
 
-  /** Describes the part of the goal that was not reached, as a clause for the failure message. */
+  /** Says why the liveness check has not passed, such as "no leader was elected", for the failure message. */
   missing(moment: LabMoment): string {
     const { nodes } = moment;
     const term = Math.max(...nodes.map(({ currentTerm }) => currentTerm));

@@ -1,4 +1,4 @@
-/** Finds the first step of a failed run that broke a rule of Figure 2. This is only a hint, and never fails a node. */
+/** Finds the first step of a failed run that broke a rule in the Raft paper's Figure 2. It never affects the grade. */
 
 import type { Harm, LikelyCause, StepRecord } from '../judge/harm.js';
 import { electionRules } from './rules/election-rules.js';
@@ -22,7 +22,7 @@ export function likelyCause(records: readonly StepRecord[], harm: Harm): LikelyC
     turns.map(({ turn }) => turn),
   );
   for (const { turn, step } of turns) {
-    // Stop at a crash, which has its own message. Only an earlier mistake can be its cause.
+    // Stop where the student's program crashed: that is reported separately, and no later step can have caused it.
     if (turn.fault) return null;
     memory.recordInput(turn);
     for (const { check, rule, section } of rules) {

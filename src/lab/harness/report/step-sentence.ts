@@ -1,4 +1,4 @@
-/** Describes each step in English: what the harness did, and how the nodes reacted. */
+/** Describes each step of a lab run in English: what the test harness did, and how the nodes reacted. */
 
 import { joinNames, shortened, unreachable } from '../../../core/base/index.js';
 import type { LabEntry, PeerBody } from '../cluster/protocol.js';
@@ -82,7 +82,7 @@ function progressChanges({ input, before, after }: LabTurn): string[] {
   return index === before[name][input.src] ? [] : [`sets ${name}[${input.src}] to ${index}`];
 }
 
-/** Describes only the first reply to each client. A node may reply again when it reapplies its log. */
+/** Describes a node's replies to clients. Skips repeated replies, which a node may send when it reapplies its log. */
 function clientReplies({ number }: LabTurn, { calls }: LabMoment): string[] {
   return calls.flatMap(({ command, reply, answeredInTurn }) => {
     if (!reply || answeredInTurn !== number) return [];
@@ -201,7 +201,7 @@ function stepSentence(record: StepRecord, before: LabMoment, sentIn: number | nu
   return `${step.node} ${wasRunning ? 'crashes and restarts' : 'restarts'}. Its disk holds ${diskText(turn.before)}.`;
 }
 
-/** Returns a sentence per record. For a delayed message it names the sending step, as the delay often matters. */
+/** Describes each step of a run. For a delayed message it names the step that sent it, as the delay often matters. */
 export function stepSentences(records: readonly StepRecord[]): string[] {
   return records.map((record, at) => {
     const sentIn = records.findIndex(({ after }) =>

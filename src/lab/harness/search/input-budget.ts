@@ -1,8 +1,8 @@
-/** Limits work by the number of inputs to nodes, which is the same on every machine. */
+/** Limits a search by counting the inputs fed to nodes. Unlike a time limit, this is the same on every machine. */
 
 import type { LabTask, ProgramFault } from '../cluster/protocol.js';
 
-/** What each program failure costs the budget: as many inputs as would fit in the process restart or the timeout. */
+/** When a student's program fails, the time lost to a restart or timeout is counted as this many node inputs. */
 const inputsOfFault: Readonly<Record<ProgramFault['fault'], number>> = {
   crash: 400,
   garbage: 400,
@@ -23,7 +23,7 @@ export class InputBudget {
     return this.#inputsLeft <= 0;
   }
 
-  /** Runs the task and charges its inputs. The task always completes, even if it exceeds the budget. */
+  /** Runs the task, deducting each input it feeds to a node from the budget. It completes even if that runs out. */
   *spendOn<Result>(task: LabTask<Result>): LabTask<Result> {
     let next = task.next();
     while (!next.done) {

@@ -18,10 +18,10 @@ import type { LabMoment, WaitingMessage } from '../cluster/state.js';
 import type { PlainStep } from '../cluster/steps.js';
 import { noteOfMessage } from './message-notes.js';
 
-/** How many pending events are listed. More than for a real cluster, because a student picks freely among them. */
+/** How many pending messages and timers the lab lists. More than for a real cluster, as a student picks among them. */
 const heldMax = 60;
 
-/** Returns the pending messages and timers of running nodes, earliest first. A null latency means a lost message. */
+/** Lists the running nodes' pending messages and timers, earliest first. `latencyOf` is null for a lost message. */
 export function heldEventsOf(
   { nowMs, nodes, messages }: LabMoment,
   latencyOf: (message: WaitingMessage) => number | null = () => labLatencyMs,
@@ -45,7 +45,7 @@ export function heldEventsOf(
   return sorted.slice(0, heldMax).map(({ event }) => event);
 }
 
-/** The user actions that map directly to harness steps. */
+/** The user actions that the lab's test harness can run directly, as steps of a run. */
 export type StepIntent =
   | Extract<Intent, { readonly type: 'kill' | 'restart' | 'timeout' }>
   | { readonly type: 'run' | 'lose'; readonly event: string };

@@ -1,4 +1,7 @@
-/** Replays a challenge: the solution that the search found, the shortest known one, or steps with the rule restored. */
+/**
+ * Replays a solution to a challenge, a puzzle in which one rule of Raft is removed and the player must break a
+ * guarantee. Shows a solution found by search, the shortest known one, or the same steps with the rule put back.
+ */
 
 import { type ReactNode, useEffect, useMemo, useRef } from 'react';
 import {
@@ -20,7 +23,7 @@ export interface ChallengeReplay extends FoundSolution {
 interface ReplayViewProps {
   readonly challenge: Challenge;
   readonly replay: ChallengeReplay;
-  /** The number of steps in the player's attempt. */
+  /** How many steps the player took in their own attempt at the challenge, as opposed to the replayed solution. */
   readonly ownSteps: number;
   readonly onRestore: () => void;
   readonly onLeave: () => void;

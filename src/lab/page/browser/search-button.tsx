@@ -14,7 +14,7 @@ interface SearchButtonProps extends ChallengePosition {
 
 export function SearchButton(props: SearchButtonProps): ReactNode {
   const { challenge, steps, onFound, onProblem } = props;
-  // The wrapper object is replaced after each slice, which re-renders the progress and schedules the next slice.
+  // The search runs in short time slices. After each, a new state object triggers a render and the next slice.
   const [running, setRunning] = useState<{ readonly search: SolutionSearch } | null>(null);
   const isWon = useMemo(() => playChallenge(challenge, steps).win !== null, [challenge, steps]);
   useEffect(() => {

@@ -19,13 +19,15 @@ export const noDatabaseReply = errorReply(
 /** The name by which the other nodes log in when they forward commands; no user can have it. */
 export const nodeUserName = ' node';
 
-/** The version of RESP that a connection speaks. */
 export type Protocol = 2 | 3;
 
 /** The settings that determine a new connection's initial state. */
 type ClientSettings = Pick<NodeSettings, 'reads' | 'follower'>;
 
-/** Returns `kept` if a client's write order needs tracking: only in `proxy` mode, which resends rejected writes. */
+/**
+ * Returns a connection's initial `writeOrder`, the state that stops later writes from overtaking one that is being
+ * retried. It is null (not tracked) except in `proxy` mode, in which a node forwards and retries its clients' writes.
+ */
 export function writeOrderIn(mode: FollowerMode): 'kept' | null {
   return mode === 'proxy' ? 'kept' : null;
 }
@@ -37,7 +39,7 @@ export class ClientState implements NodeClient {
   writeOrder: 'kept' | 'broken' | null;
   isAuthenticated: boolean;
   userName: ByteString = defaultUserName;
-  /** Distinguishes this user from one recreated later under the same name; 0 for the default user. */
+  /** Tells the client's ACL user apart from one later recreated under the same name; 0 for the default user. */
   userBirth = 0;
   protocol: Protocol = 2;
   name = '';
@@ -123,7 +125,7 @@ export class ClientState implements NodeClient {
     this.watch = new Watch();
   }
 
-  /** Returns the session for the command that has just arrived, and clears it. */
+  /** Returns and clears the id and serial number that RAFT SESSION set to deduplicate the client's next command. */
   takeSession(): SessionSerial | 'refused' | null {
     const { session } = this;
     this.session = null;

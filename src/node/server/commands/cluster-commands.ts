@@ -1,6 +1,6 @@
 /**
- * CLUSTER, READONLY, READWRITE and ASKING, for clients of Redis Cluster. They find the leader as the
- * master of all slots, and look again when it answers with MOVED; see redirection.ts.
+ * CLUSTER, READONLY, READWRITE and ASKING, for Redis Cluster clients. The Raft leader is presented as the master of all
+ * hash slots. After a leader change, a MOVED reply makes clients look it up again; see redirection.ts.
  */
 
 import {
@@ -183,7 +183,7 @@ const clusterSubcommands = withSubcommands('cluster', {
   slaves: replicasCommand,
 });
 
-/** Restricts a command to connections in `moved` follower mode, which emulates Redis Cluster. */
+/** Wraps a command so that it fails unless the connection emulates Redis Cluster (`followerMode` is `moved`). */
 function whenEnabled(run: Subcommand['run']): Subcommand['run'] {
   return (context, args) =>
     context.connection.client.followerMode === 'moved' ? run(context, args) : disabled;

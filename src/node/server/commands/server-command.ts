@@ -33,11 +33,10 @@ export interface ServerCommand extends AccessFacts {
   readonly usage?: Usage;
   /** The lines of the HELP text, for a command with subcommands. */
   readonly help?: readonly string[];
-  /** True when the command can be used before AUTH. */
   readonly isAllowedBeforeAuth?: boolean;
   /** True when a RESP2 client may send the command while subscribed, where replies can be mistaken for messages. */
   readonly isAllowedWhileSubscribed?: boolean;
-  /** True when the command may follow a rejected MULTI, because it ends the transaction or authenticates. */
+  /** After a rejected MULTI, only commands with this flag run: those that end the transaction or authenticate. */
   readonly isAllowedAfterRefusedMulti?: boolean;
   /** Whether this call reports or saves the node's state, and so must wait for the client's earlier commands. */
   readonly readsState?: (args: readonly ByteString[]) => boolean;
@@ -51,7 +50,7 @@ export interface ServerCommand extends AccessFacts {
   readonly checkSubcommand?: (args: readonly ByteString[]) => Reply | null;
   /** Validates the arguments when the command is queued in MULTI. An error reply aborts the transaction. */
   readonly check?: (args: readonly ByteString[]) => Reply | null;
-  /** Returns the reply, or null when the command has reserved a slot to reply later. */
+  /** Runs the command. Returns its reply, or null if it has reserved a place in the reply queue to fill later. */
   readonly run: (context: CommandContext, args: readonly ByteString[]) => Reply | null;
 }
 
@@ -66,7 +65,7 @@ export interface CommandContext {
   readonly isInExec?: boolean;
 }
 
-/** A server command, with the `kind` and `keys` fields that ACL checks need. */
+/** A command that the node handles outside the Raft log, such as INFO, with the fields that ACL checks need. */
 export type NodeCommand = Omit<ServerCommand, 'keys'> & {
   readonly kind: null;
   readonly keys: KeyPositions | null;

@@ -45,7 +45,7 @@ export function metricsAnswer(text: string): HttpAnswer {
 
 const failureStatuses = { uncertain: 504, overloaded: 503, outOfMemory: 507 } as const;
 
-/** Converts an outcome to an HTTP response. For `notLeader`, see `notLeaderAnswer`. */
+/** Converts the result of a client's command to an HTTP response. `notLeaderAnswer` handles redirects. */
 export function toHttpAnswer(
   outcome: Exclude<Outcome, { readonly type: 'notLeader' }>,
 ): HttpAnswer {

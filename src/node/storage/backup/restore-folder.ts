@@ -60,7 +60,8 @@ async function restoreClaimed(
     await createDatabase(folder, async (staging) => {
       const counts = await fillStore(staging, options, backup);
       await syncFolder(folder);
-      // Write node.json before the database is moved into place: a used database without it counts as damaged.
+      // Write the node's identity file before moving the database into place. Otherwise a crash in between would leave
+      // data without that file, which startup treats as damaged.
       await writeIdentity(folder, { clusterId, nodeId: id, ...counts });
     });
   } catch (error) {

@@ -95,8 +95,8 @@ function logsFrom(first: number, names: readonly string[]): string[] {
 }
 
 /**
- * Throws if the file `name`, which the LevelDB file `list` refers to, is missing. The error blames both, because a
- * truncated `list` may refer to files that were rightly deleted later.
+ * Throws if the file `name` is missing although LevelDB's CURRENT or MANIFEST file (`list`) refers to it. The error
+ * names both files, because a truncated manifest may still refer to a file that was rightly deleted.
  */
 function checkPresent(location: string, names: readonly string[], name: string, list: string) {
   if (!names.includes(name))

@@ -20,7 +20,7 @@ export interface EncodedPersist {
   readonly snapshot: SnapshotPersist | null;
 }
 
-/** A `SnapshotPersist` with each chunk in a separate buffer. */
+/** A write of snapshot chunks to disk, with each chunk encoded into its own buffer. */
 export interface EncodedSnapshotPersist {
   readonly chunks: readonly EncodedSnapshotChunk[];
   readonly install: SnapshotInstall | null;

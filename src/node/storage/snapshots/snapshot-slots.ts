@@ -13,18 +13,18 @@ import type { EncodedSnapshotChunk } from './snapshot-chunk.js';
  */
 export const databaseBytesMax = 256 * 1024;
 
-/** Writes of snapshot chunks. Do the file writes first: the LevelDB `operations` may make the snapshot current. */
+/** Snapshot writes to a file and to LevelDB. Write the file first, as the LevelDB batch may install the snapshot. */
 export interface SlotChanges {
   readonly filed: FiledChunk[];
   readonly operations: BatchOperation[];
 }
 
-/** A chunk that is on the disk. */
+/** The size, checksum and location of a snapshot chunk on disk. */
 export interface StoredChunk {
   readonly bytes: number;
   /** The CRC-32C of all chunks up to and including this one. */
   readonly checksum: number;
-  /** The chunk's offset in its slot's file, or null if it is stored in LevelDB. */
+  /** The chunk's offset in the snapshot's file, or null if the chunk is stored in LevelDB. */
   readonly position: number | null;
 }
 

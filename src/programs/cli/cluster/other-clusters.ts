@@ -1,4 +1,4 @@
-/** Suggests running clusters, such as a lesson's, when the user gave no `--name` and the default is not running. */
+/** Suggests other running clusters when the user chose none with `--name` and the default cluster is not running. */
 
 import { commandLineFor, quoteWord } from '../../../core/control/index.js';
 import { isClusterRunning, knownClusterNames } from '../../../engines/cluster/index.js';

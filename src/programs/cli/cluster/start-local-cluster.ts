@@ -1,4 +1,4 @@
-/** Starts a cluster in a process that belongs to `leto-cluster`, where V8 may be tuned for it. */
+/** Starts a cluster for the `leto-cluster` CLI, which owns its process and so may change V8's global flags. */
 
 import type { ClusterOptions } from '../../../core/control/index.js';
 import { LocalCluster } from '../../../engines/cluster/index.js';

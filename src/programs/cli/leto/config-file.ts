@@ -1,6 +1,6 @@
 /**
- * The file of -config: a flag and its value on each line. The flags are in flags.ts, and the forms of a line in
- * config-syntax.ts. The line `version 1` may name the version of the format, which is 1 without it.
+ * Parses the file given with -config, which has one flag and its value per line (see flags.ts and config-syntax.ts).
+ * An optional line such as `version 1` gives the version of the file format. The default is 1.
  *
  * @example
  * # the first node
@@ -38,10 +38,9 @@ const switchWords = new Map([
 ]);
 
 /**
- * Adds the settings of the file that -config names, and expands `~` in all paths. Command-line flags override the file.
- * `care.isInUse` says whether a data directory is in use.
- * @throws {LetoError} LETO_BAD_OPTION, with the line of the file; LETO_DATA_FOREIGN when the file is for a
- * newer build
+ * Adds the settings from the -config file to the command-line flags, which take precedence. Expands `~` in all paths,
+ * unless `care.isInUse` says that the unexpanded path already holds data.
+ * @throws {LetoError} LETO_BAD_OPTION, with the line of the file; LETO_DATA_FOREIGN when the file is for a newer build
  */
 export function withConfigFile(typed: FlagValues, care: PathCare = {}): FlagValues {
   const given = withUserPaths(typed, care);

@@ -17,11 +17,11 @@ import {
   type NodeObserver,
 } from '../../../node/runtime/index.js';
 
-/** Each level logs all that the levels before it log. */
+/** The log verbosity levels, least verbose first. Each includes the output of those before it. */
 export const logLevels = ['quiet', 'v', 'debug', 'trace'] as const;
 export type LogLevel = (typeof logLevels)[number];
 
-/** The severity of lines that are logged at every level; pino has info at 30 and warn at 40. */
+/** A custom pino level between info (30) and warn (40), for lines that are logged at any verbosity. */
 const noticeLevel = 35;
 type Severity = 'warn' | 'notice' | 'info' | 'debug' | 'trace';
 

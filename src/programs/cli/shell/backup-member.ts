@@ -69,14 +69,14 @@ class Member {
     this.#connection = connection;
   }
 
-  /** @throws {LetoError} LETO_NODE_STATE, also for an error reply */
+  /** @throws {LetoError} LETO_NODE_STATE if the member does not answer, or replies with an error */
   async ask(...words: ByteString[]): Promise<RespReply> {
     const reply = await this.#askOnce(words);
     if (reply.type === 'error') throw backupRefused(this.#place, reply.text);
     return reply;
   }
 
-  /** @throws {LetoError} LETO_NODE_STATE */
+  /** @throws {LetoError} LETO_NODE_STATE if the member does not answer, or rejects the password */
   async logIn(passwords: Passwords): Promise<void> {
     const reply = await logIn(passwords, (words) => this.#askOnce(words));
     if (reply?.type === 'error') throw backupRefused(this.#place, reply.text);

@@ -30,7 +30,7 @@ export class OutputFile {
    * @throws {LetoError} LETO_DATA_UNWRITABLE
    */
   static async open(path: string, flag: string): Promise<OutputFile> {
-    // Do not probe a pipe or device: opening and closing a pipe would send EOF to its reader.
+    // Skip the writability test for a pipe or device: opening and closing a pipe would send EOF to its reader.
     if (isDevice(path)) return new OutputFile(path, flag, false);
     const file = new OutputFile(path, flag, !existsSync(path));
     await file.#orExplain(touch(path));

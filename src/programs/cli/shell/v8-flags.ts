@@ -25,8 +25,8 @@ const busyCoresMax = 4;
 const shapesMax = 16;
 
 /**
- * Must be called before a node starts, but as late as that allows: once a flag has changed, V8 rejects Node's
- * precompiled code, and every new thread compiles Node's own modules again.
+ * Tunes V8. Call it just before the first node starts, and no earlier: once a flag has changed, V8 rejects Node's
+ * precompiled code, so every thread created afterwards has to compile Node's built-in modules again.
  */
 export function setV8Flags(): void {
   setFlagsFromString(`--heap-growing-percent=${heapGrowthPercent}`);

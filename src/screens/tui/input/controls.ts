@@ -103,8 +103,8 @@ export class Controls implements ExternalStore<UiState> {
   }
 
   /**
-   * Offers a key to the lesson pane, and returns true if it was handled. An open prompt or help screen keeps all keys,
-   * and the focused log panel keeps Enter, which explains the selected entry.
+   * Offers a key press to the lesson pane, and returns true if the pane handled it. The pane gets no keys while a
+   * prompt or the help is open. Nor does it get Enter while the log panel has the focus, where it explains an entry.
    */
   #isForGuide(key: string): boolean {
     const { prompt, isHelpOpen, focus } = this.#ui;
@@ -123,7 +123,7 @@ export class Controls implements ExternalStore<UiState> {
     this.#perform(isWatcher || playback ? asWatcher(decision, this.#ui) : decision);
   }
 
-  /** Handles keys that arrived together, and may have been pasted. */
+  /** Handles key presses from a single read of stdin, dropping those that may be pasted text rather than typing. */
   pressTogether(keys: readonly string[]): void {
     const isGuided = this.#options.guide !== undefined;
     const typed = typedKeysOf(keys, { view: this.#view(), ui: this.#ui, isGuided });
@@ -131,7 +131,7 @@ export class Controls implements ExternalStore<UiState> {
     else this.press(typed);
   }
 
-  /** Sets whether any visible panel shows which node is selected. If not, key presses that act on it are refused. */
+  /** Records whether the selected node is visible. While it is not, shortcuts that act on that node are refused. */
   showMark(isShown: boolean): void {
     this.#isMarkShown = isShown;
   }
@@ -151,7 +151,6 @@ export class Controls implements ExternalStore<UiState> {
     this.#perform({ type: 'update', ui: { ...followGuide(this.#ui), note: null } });
   }
 
-  /** Stops the polling and the background writes. */
   stop(): void {
     this.#backgroundWriter.setRunning(false);
     this.#inspector.watch(null);
@@ -201,7 +200,8 @@ export class Controls implements ExternalStore<UiState> {
       one === exchange ? { ...one, reply, isFailure } : one,
     );
     this.#show({ ...this.#ui, transcript: answered });
-    // Lessons hide the client panel and list only reads and writes, so show the reply in the status line.
+    // Show the reply in the status line: during a lesson the client panel is hidden, and only the replies to reads and
+    // writes appear elsewhere.
     if (this.#options.guide)
       this.#setNote({ text: `${line.text} → ${reply.join('; ')}`, isFailure });
   }

@@ -22,7 +22,7 @@ export class Inspector {
     this.#onInspected = onInspected;
   }
 
-  /** Polls now and then every second, calling `findTarget` each time to pick the node. Null stops the polling. */
+  /** Polls a node at once and every second after, calling `findTarget` to pick the node. Null stops the polling. */
   watch(findTarget: (() => InspectionTarget | null) | null): void {
     this.#findTarget = findTarget;
     if (this.#timer) clearInterval(this.#timer);

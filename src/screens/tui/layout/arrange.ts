@@ -65,7 +65,7 @@ function demandOf(panel: Panel, scene: Scene, columns: number): PanelDemand {
   return { panel, priority: panel.priority, heights: panel.heights(scene, columns) };
 }
 
-/** Requests all remaining rows for one panel. */
+/** Returns a layout request that gives one panel all the free rows of the terminal. */
 function wholeScreen(panel: Panel): PanelDemand {
   return { panel, priority: 4, heights: [1, all] };
 }
@@ -95,8 +95,8 @@ const lowerRowsPreferred = 6;
 const eventRowsMin = 3;
 
 /**
- * Returns the bottom panel for a small terminal, normally `ui.lower`. While the cluster's clock is stopped, the
- * messages panel replaces it, unless it has the focus or is the client panel.
+ * Returns the bottom panel for a small terminal, normally the user's choice (`ui.lower`). While the cluster's clock is
+ * stopped, the messages panel is shown instead, unless the chosen panel has the focus or is the client panel.
  */
 function lowerPanel({ view, ui }: Scene): PanelName {
   const { focus, lower } = ui;
@@ -131,10 +131,13 @@ function clientAndEvents(scene: Scene, { columns }: Size): PanelDemand[] {
   ];
 }
 
-/** The heights through which the log entry history panel grows. It reaches 18 before the nodes panel gets a row. */
+/**
+ * The heights that the panel showing a log entry's history takes, one per layout round, while rows remain. 18 is
+ * repeated so that the panel stops growing for one round, in which the nodes panel gets its rows.
+ */
 const historyHeights = [6, 9, 12, 15, 18, 18, all];
 
-/** Lays out the entry history below the log panel. The nodes panel is shown only if all three fit. */
+/** Stacks the nodes panel (only if there is room), the Raft log panel, and the history of the selected log entry. */
 function historyPanels(scene: Scene, { columns }: Size): PanelDemand[] {
   const nodes = demandOf(panels.nodes, scene, columns);
   const late = historyHeights.slice(2).map(() => 0);
@@ -175,7 +178,6 @@ function wideScreen(scene: Scene, { columns, rows }: Size): Band[] {
   ];
 }
 
-/** The horizontal gap between side-by-side panels, in character cells. */
 export const gapColumns = 1;
 
 function twoColumns(scene: Scene, columns: number, rows: number): Band {
@@ -184,7 +186,7 @@ function twoColumns(scene: Scene, columns: number, rows: number): Band {
   return [column(scene, left, leftColumns, rows), column(scene, right, rightColumns, rows)];
 }
 
-/** Height limits for side-by-side panels that do not fill spare rows. The second applies while time is stopped. */
+/** Height limits for a wide screen's non-growing panels: normally, and while the cluster's clock is stopped. */
 const columnRowsMax = 8;
 const stoppedTimeRowsMax = 3;
 

@@ -17,7 +17,6 @@ export type Line = readonly Span[];
 
 export type Paint = (line: Line) => string;
 
-/** Returns the text without any escape sequence. */
 export const paintPlain: Paint = (line) => line.map(({ text }) => text).join('');
 
 /** Returns the painter for a terminal. `depth` is `stdout.getColorDepth()`, in bits per pixel. */
@@ -27,7 +26,7 @@ export function paintFor(depth: number, theme: Theme): Paint {
   return (line) => paintLine(line, palette);
 }
 
-/** The SGR parameters that set weight, colour and highlight. */
+/** The ANSI escape (SGR) parameters that set font weight, colour and highlight. */
 type Style = readonly [weight: string, colour: string, highlight: string];
 
 const plainStyle: Style = ['22', '39', '27'];

@@ -1,4 +1,4 @@
-/** The root component for a live cluster. Shows the cluster, its recorded past, or a dropped recording. */
+/** The web UI's root component. Shows a live cluster, its recorded past, or a recording file dropped on the page. */
 
 import { type ReactNode, useCallback, useSyncExternalStore } from 'react';
 import { ClusterPage } from './cluster-page.js';

@@ -62,7 +62,7 @@ export function timeAfter(option: ExpiryOption, digits: ByteString, command: str
   return timeMs > 0 ? timeMs : refuseLifetime(command);
 }
 
-/** Converts an expiry option to a deadline on the log's clock. The deadline may be in the past. */
+/** Converts EX, PX, EXAT or PXAT to a deadline, possibly past, on the clock that timestamps Raft log entries. */
 export function deadlineAfter(
   option: ExpiryOption,
   digits: ByteString,
@@ -73,7 +73,7 @@ export function deadlineAfter(
   return timeMs + (expiryOptions[option].isDate ? -dateAheadOf(store) : store.logTimeMs);
 }
 
-/** Returns the offset in ms to add to the log's clock to get Unix time. */
+/** Returns the ms to add to the timestamp of a Raft log entry to get Unix time. */
 export function dateAheadOf({ owner: { dateAheadMs } }: Store): number {
   return dateAheadMs ?? refuseCommand('ERR the time of this cluster has no date; use a lifetime');
 }

@@ -11,13 +11,13 @@ import { stepsPerSlowVisit } from '../../costs/visits.js';
 import type { RuleSet } from '../../rule-sets.js';
 import { transactionWords } from '../transaction.js';
 
-/** Thrown when a script hits any limit in its first, small-budget attempt. The state machine then rolls back. */
+/** Thrown when a Lua script hits a limit during its short trial run. It is rolled back and rerun with full limits. */
 export const trialEnded = Symbol('a script reached a limit on trial');
 
-/** A transaction with more scripts is assumed to be slow: trying it on a small step budget would often fail. */
+/** A transaction with more Lua scripts than this is assumed to be slow, without a short trial run to find out. */
 const triedScriptsMax = 10;
 
-/** Whether a command runs no Lua, Lua that is first tried on a small step budget, or Lua assumed to be slow. */
+/** Whether a command runs no Lua, Lua whose length is probed by a short trial run, or Lua assumed to be slow. */
 type ScriptUse = 'none' | 'tried' | 'unlimited';
 
 /** Classifies a command's use of Lua. Pass `commands` if you have already split the transaction into commands. */
@@ -45,7 +45,7 @@ function classify(commands: readonly (readonly ByteString[])[], find: FindComman
   return isLasting || scriptCount > triedScriptsMax ? 'unlimited' : 'tried';
 }
 
-/** Estimates the microseconds that a script takes to exhaust its step limit. */
+/** Estimates the longest time that a Lua script can run before its limit on work stops it, in microseconds. */
 export function longestScriptUs({ scriptLimits }: RuleSet): number {
   return scriptLimits.steps / stepsPerSlowVisit;
 }

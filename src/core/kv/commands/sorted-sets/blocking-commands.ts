@@ -1,4 +1,4 @@
-/** BZPOPMIN, BZPOPMAX and BZMPOP, which wait for a member. */
+/** BZPOPMIN, BZPOPMAX and BZMPOP, which block until a sorted set has a member to pop. */
 
 import { arrayReply, type ByteString, bulkReply, type Reply } from '../../../base/index.js';
 import { checkBy } from '../../arguments/arguments.js';

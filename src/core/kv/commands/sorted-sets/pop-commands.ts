@@ -1,4 +1,4 @@
-/** ZPOPMIN, ZPOPMAX and ZMPOP, which remove members and return them. */
+/** ZPOPMIN, ZPOPMAX and ZMPOP, which remove and return the lowest- or highest-scored members of a sorted set. */
 
 import {
   arrayReply,

@@ -176,7 +176,8 @@ function runXinfo(store: Store, [word = '', ...args]: Args, nowMs: number): Repl
   if (subcommand === 'help') return helpReply(helpLines);
   const [key = '', name = '', ...rest] = args;
   const stream = store.read(key, Stream) ?? refuseCommand('ERR no such key');
-  // Redis 7.2 has both seen-time and active-time. We report one timestamp for both, as Redis does after an upgrade.
+  // Redis 7.2 reports a consumer's last successful read (active-time) besides its last attempt (seen-time). We report
+  // one timestamp for both, as Redis does for data from an older version.
   const hasActivity = store.owner.rules.redisVersion !== '7.0.0';
   if (subcommand === 'stream')
     return runStream(stream, args.length > 1 ? [name, ...rest] : [], hasActivity);

@@ -6,7 +6,7 @@ import { refuseCommand } from '../../replies/refusal.js';
 import type { Stream } from '../../values/stream.js';
 import { readId } from '../../values/stream-id.js';
 
-/** As in Redis, `~` trims in multiples of `groupSize` entries, and by default at most `groupsMax` of these. */
+/** As in Redis, approximate (`~`) stream trimming removes whole groups of entries, by default at most `groupsMax`. */
 const groupSize = 100;
 const groupsMax = 100;
 
@@ -24,7 +24,7 @@ export class TrimmingReader {
   #trimming: Omit<Trimming, 'limit'> | null = null;
   #limit: number | null = null;
 
-  /** Parses one trimming option at `at`. Returns the number of arguments consumed, or 0 if there is none. */
+  /** Parses MAXLEN, MINID or LIMIT at `words[at]`. Returns the number of words consumed, or 0 for any other word. */
   take(words: readonly ByteString[], at: number): number {
     const word = words[at]?.toLowerCase();
     const next = words[at + 1];

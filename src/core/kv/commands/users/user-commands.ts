@@ -39,10 +39,10 @@ function runSet(
   return okReply;
 }
 
-/** ACL SETUSER is charged one visit (the unit of command cost) per this many rule comparisons. */
+/** For estimating the running time of ACL SETUSER: this many rule comparisons count as about a microsecond. */
 const rulesPerVisit = 64;
 
-/** Estimates the cost of `runSet`, which compares each new ACL rule with all earlier ones. */
+/** Estimates the running time of ACL SETUSER, which compares each new ACL rule with all earlier ones. */
 function userVisits(
   { owner: { users } }: Store,
   [, , name = '', ...rules]: readonly ByteString[],
@@ -81,7 +81,7 @@ export const userCommands: readonly CommandSpec[] = [
   },
 ];
 
-/** Strips the leading secret and password from the arguments of `user_set`. Other commands are unchanged. */
+/** Strips the inter-node secret and the password from the arguments of `user_set`, the logged form of ACL SETUSER. */
 export function withoutSecret(name: string, args: readonly ByteString[]): readonly ByteString[] {
   return name === 'user_set' ? args.slice(2) : args;
 }
@@ -89,7 +89,7 @@ export function withoutSecret(name: string, args: readonly ByteString[]): readon
 /** The internal wrapper commands that run a script with an ACL user's permissions. */
 const behalfNames = { write: 'for_user', read: 'for_user_ro' } as const;
 
-/** Returns the command that runs `command` on behalf of a user. */
+/** Wraps `command` in an internal command that runs it with the ACL permissions of `user`. */
 export function onBehalfOf(user: User, { spec, args, ...where }: Command, find: FindCommand) {
   const outer = find(behalfNames[spec.kind]) as CommandSpec;
   return { ...where, spec: outer, args: [user.name, spec.name, ...args] };

@@ -1,4 +1,4 @@
-/** A rule of Figure 2, checked on a node's handling of one input. A check must hold for every correct node. */
+/** Checks a node's handling of one input against a rule in the Raft paper's Figure 2. A correct node always passes. */
 
 import type { InputBody } from '../../cluster/protocol.js';
 import type { LabNodeState, LabTurn } from '../../cluster/state.js';
@@ -9,7 +9,7 @@ export interface PaperRule {
   readonly section: string;
   /** Marks a liveness rule, which is never offered as the cause of a safety violation. */
   readonly isForProgress?: true;
-  /** Returns how the node broke the rule, as a sentence without its subject. Falsy if the rule was kept. */
+  /** Returns how a node broke the Raft rule, as a phrase to follow the node's name. Falsy if it kept the rule. */
   readonly check: (turn: LabTurn, memory: RunMemory) => string | null | false;
 }
 

@@ -5,14 +5,15 @@ import type { LabTurn } from '../../cluster/state.js';
 
 export class RunMemory {
   readonly majority: number;
-  /** For each node, the sequence number of its last `Init` input. */
+  /** For each node, the sequence number of the `Init` input with which it last started or restarted. */
   readonly #lastStarts = new Map<string, number>();
   readonly #timeouts = new Set<number>();
   readonly #commands = new Map<string, LabCommand>();
-  /** The votes cast. All four maps are keyed by `node term`, to which `#refusals` adds the rejected prevLogIndex. */
+  /** The candidate that each node voted for in each term, keyed by `<node> <term>`. */
   readonly #votesGiven = new Map<string, string>();
   readonly #votesGot = new Map<string, Set<string>>();
   readonly #copies = new Map<string, Map<string, number>>();
+  /** How often each node rejected AppendEntries, keyed by `<node> <term> <prevLogIndex>`. */
   readonly #refusals = new Map<string, number>();
   /** For each successful AppendEntries reply, the true matchIndex as computed from its request. */
   readonly #matches = new Map<object, number>();
@@ -44,7 +45,7 @@ export class RunMemory {
     }
   }
 
-  /** Records the messages that the node sent. Call after checking the rules. */
+  /** Records the votes and replies that a node sent for one input. Call after checking them against Raft's rules. */
   recordOutput({ input: { body: request }, sent }: LabTurn): void {
     for (const { src, dest, body } of sent) {
       if (body.type === 'RequestVote') this.#votesGiven.set(`${src} ${body.term}`, src);

@@ -55,7 +55,7 @@ export function RolesView({ view, cluster }: FigureViewProps): ReactNode {
   return <div ref={ref}>{figure}</div>;
 }
 
-/** Keeps a wide drawing scrolled to its right end, unless the user has scrolled back. */
+/** Renders a diagram. A wide one stays scrolled to its right end, unless the user has scrolled back. */
 function FigureView({ label, names, drawing, legend }: Figure): ReactNode {
   const ref = useRef<HTMLDivElement>(null);
   const isAtEnd = useRef(true);

@@ -10,7 +10,7 @@ const runsShownMax = 120;
 
 interface NarrationProps extends Pick<ClusterView, 'events'> {
   readonly timeText: ShownCluster['timeText'];
-  /** The predicted next events. Null unless "What next?" has stopped time just before them. */
+  /** The events about to happen. Null unless the "What next?" button has paused the simulation just before them. */
   readonly prediction: readonly string[] | null;
   readonly onPredict: ShownCluster['predict'];
   /** Rewinds to the given timestamp, in milliseconds. */
@@ -96,11 +96,11 @@ function EventLine({ run, isLatest, timeText, onGoBack }: EventLineProps): React
       <button
         type="button"
         className="moment"
-        // Keyboard users can rewind with the timeline instead.
+        // Keep this rewind button out of the tab order: keyboard users can rewind with the timeline.
         tabIndex={-1}
         title="Show the moment before this"
         onClick={({ currentTarget }) => {
-          // After rewinding, the relevant events are at the end of the list, which is top 0 with column-reverse.
+          // Scroll to the newest events, the relevant ones after a rewind. With column-reverse, `top: 0` is the end.
           currentTarget.closest('.panel-body')?.scrollTo({ top: 0 });
           onGoBack(Date.parse(last.at) - dateStepMs);
         }}

@@ -6,7 +6,10 @@ import { type Flight, flightsFor, flightsMax, newNotes } from './flights.js';
 import { type MessageOnHold, type Spot, spotsOf } from './message-spots.js';
 import type { StageLayout } from './stage-layout.js';
 
-/** How long a message slides to or from where it waits while time is stopped. Short, as lessons step quickly. */
+/**
+ * While the cluster's clock is stopped, pending messages are drawn parked between the nodes. This is how long a message
+ * takes to slide to or from that spot. It is short, because lessons step through messages quickly.
+ */
 export const hopMs = 380;
 
 export interface NumberedFlight extends Flight {
@@ -20,7 +23,7 @@ interface Traffic {
   readonly land: (key: number) => void;
 }
 
-/** Returns the pending and moving messages. `isPresent` is false in rewinds and recordings, where time may jump. */
+/** Returns the Raft messages to draw, waiting or moving. `isPresent` is false in replays, where time may jump. */
 export function useFlights(view: ClusterView, layout: StageLayout, isPresent: boolean): Traffic {
   const [flights, setFlights] = useState<readonly NumberedFlight[]>([]);
   const last = useRef({ view, layout, spots: new Map<number, Spot>() });
@@ -92,13 +95,13 @@ function lostCount({ notes }: ClusterView): number {
   return notes.filter(({ isLost }) => isLost).length;
 }
 
-/** Whether `lost` is the message `note`, marked as lost. The lab reports a message a second time when it drops it. */
+/** True if `lost` reports the loss of the message `note`. The lab reports a message again when it drops it. */
 function isSameNote(lost: MessageNote | undefined, note: MessageNote): boolean {
   const fields = ['from', 'to', 'type', 'term', 'details'] as const;
   return lost?.isLost === true && fields.every((field) => lost[field] === note[field]);
 }
 
-/** Returns one animation per link for undeliverable messages, which never show as pending while time is stopped. */
+/** Animates one undeliverable message per link. With the clock stopped, these would otherwise never be drawn. */
 function lostFlights(view: ClusterView, notes: readonly MessageNote[], startMs: number): Flight[] {
   const lost = notes.filter(({ isLost, to }) => isLost || isDead(view, to));
   const byLink = new Map(lost.map((note) => [`${note.from} ${note.to}`, note]));

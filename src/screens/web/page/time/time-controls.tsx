@@ -14,7 +14,7 @@ interface TimeControlsProps {
   /** Runs an action as if its shortcut key had been pressed. */
   readonly press: (action: DirectAction) => void;
   readonly mayAct: boolean;
-  /** True while a lesson advances time step by step, during which the speed stays 0. */
+  /** True while a lesson is single-stepping the cluster's clock, so that time advances although the speed is 0. */
   readonly isPlayed: boolean;
 }
 
