@@ -247,7 +247,7 @@ function hasSameEffectFrom(
  * only a subset of those used up now, because that visit had at least the same choices left.
  */
 class Visited {
-  /** For each search state, the operations of uncertain outcome that were linearized on each path to it. */
+  /** Maps each search state to one list per visit: the operations of unknown outcome linearized on the way there. */
   readonly #used = new Map<string, (readonly MaybeApplied[])[]>();
 
   /**

@@ -55,7 +55,7 @@ export class Meter {
   #usedBytes = 0;
   /** The total bytes allocated by the running script, including garbage. */
   #allocatedBytes = 0;
-  /** `#allocatedBytes` when the current `keeping()` call began, or null. Later allocations count as live memory. */
+  /** Inside `keeping()`, the value of `#allocatedBytes` on entry. Anything allocated since counts as live memory. */
   #keptSince: number | null = null;
   #limits = defaultLimits;
   #nextId = 1;
@@ -76,7 +76,7 @@ export class Meter {
     return this.#limits.steps - Math.max(0, this.stepsLeft);
   }
 
-  /** Makes every script number its objects from the current id on. Call once the Lua libraries have their ids. */
+  /** Reserves the object ids issued so far, so that scripts never reuse them. Call after creating the libraries. */
   fixIds(): void {
     this.#firstId = this.#nextId;
   }
@@ -103,12 +103,12 @@ export class Meter {
     if (bytes >= largeBytesMin) this.surcharge(Math.floor(bytes / bytesPerStep));
   }
 
-  /** Charges the script for work that the first version of the limits left free. Does nothing unless `isStrict`. */
+  /** Charges the script for CPU work that is metered only under `ScriptLimits.isStrict`. */
   surcharge(steps: number): void {
     if (this.isStrict) this.spendSteps(steps);
   }
 
-  /** Charges the script for memory that the first version of the limits left free. Does nothing unless `isStrict`. */
+  /** Charges the script for memory that is metered only under `ScriptLimits.isStrict`. */
   surchargeBytes(bytes: number): void {
     if (this.isStrict) this.spendBytes(bytes);
   }

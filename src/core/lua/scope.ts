@@ -16,7 +16,7 @@ export interface Variable {
 /** Where a new closure gets an upvalue from: a register of the enclosing function, or one of its upvalues. */
 export interface CellSource {
   readonly variable: Variable;
-  /** The index among the enclosing function's upvalues, or -1 if the variable is one of its locals. */
+  /** The variable's index among the enclosing function's upvalues, or -1 if it is a local of that function. */
   readonly position: number;
 }
 

@@ -14,7 +14,7 @@ export class TokenReader {
   lastLine = 1;
   current: Token;
 
-  /** `depth` is the current native call depth, which counts toward the same limit as syntactic nesting. */
+  /** `depth` is how deeply native calls are already nested. Those calls and nested syntax share one depth limit. */
   constructor(source: ByteString, chunk: Chunk, depth: number) {
     this.#lexer = new Lexer(source, chunk);
     this.#depth = depth;

@@ -10,16 +10,19 @@ import { LongTurns, trialSteps } from './long-turns.js';
 import type { ReplicaOptions } from './replica-options.js';
 import type { Request } from './request.js';
 
-/** How many keys reads may look up per event loop turn. The read that exceeds it completes; later ones wait. */
+/** The limit on key lookups by read commands in one event loop turn. Once it is reached, further reads wait. */
 export const readKeysPerTurnMax = 8192;
 
-/** In the budget for reads, one key lookup equals this many steps (about 10 ns each) of a script or long command. */
+/** Converts the running time of scripts and slow commands, in steps of about 10 ns, to equivalent key lookups. */
 const stepsPerKey = 16;
 
 export class ReadBudget {
   #keysLeft = readKeysPerTurnMax;
   #postponed: Request[] = [];
-  /** Read-only scripts aborted as too slow. They run again once peers are warned that this node will stall. */
+  /**
+   * Read-only scripts that were aborted for running too long. Each is retried once this node has warned its peers that
+   * it will be unresponsive for a while.
+   */
   readonly #long = new WeakSet<Request>();
   readonly #longTurns: LongTurns;
 
@@ -31,7 +34,7 @@ export class ReadBudget {
     return this.#postponed.length > 0;
   }
 
-  /** Runs a read, or returns null if it must wait. `nowMs` is the cluster's clock; add `dateAheadMs` for Unix time. */
+  /** Runs a read, or returns null if it is postponed. `dateAheadMs` is how far Unix time is ahead of `nowMs`. */
   maybeRead(
     request: Request,
     machine: StateMachine,

@@ -19,7 +19,7 @@ export class Snapshots {
     null;
   #restorer: StateMachineRestorer | null = null;
 
-  /** `machine` only supplies the settings, such as the session limit, for state machines restored from snapshots. */
+  /** State machines restored from snapshots copy their settings, such as the session limit, from `machine`. */
   constructor(raft: Raft, chunkBytesMax: number, machine: StateMachine) {
     this.#raft = raft;
     this.#chunkBytesMax = chunkBytesMax;
@@ -55,7 +55,7 @@ export class Snapshots {
     }
   }
 
-  /** Loads chunks of the leader's snapshot into a new state machine. Chunk 0 discards any partly loaded one. */
+  /** Loads chunks of the leader's snapshot into a new state machine. Loading starts over at each chunk 0. */
   receive(chunks: readonly SnapshotChunk[]): void {
     for (const { number, data } of chunks) {
       if (number === 0) this.#restorer = this.#newRestorer();

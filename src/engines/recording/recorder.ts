@@ -26,7 +26,7 @@ export type RecordingSource = Pick<ClusterHandle, 'view' | 'nowMs' | 'watch'>;
 const flushEveryMs = 100;
 /** With more characters than this in the write queue, reports of messages between nodes are dropped. */
 export const messagesQueuedCharsMax = 1024 ** 2;
-/** Above this write backlog, state changes are dropped. The full cluster state is recorded once it drains. */
+/** With more characters than this in the write queue, state changes are dropped until the queue drains. */
 export const changesQueuedCharsMax = 8 * 1024 ** 2;
 
 export class Recorder {
@@ -136,7 +136,7 @@ export class Recorder {
     this.#timer ??= setTimeout(() => void this.#flush(), flushEveryMs);
   }
 
-  /** Once the write queue has room, records how many lines were dropped, and the full state if changes were lost. */
+  /** Records how many lines a slow disk caused to be dropped. Replaces dropped state changes with the full state. */
   #catchUp(): void {
     if (!this.#source || !this.#isBehind()) return;
     if (this.#queuedChars > messagesQueuedCharsMax / 2) return;

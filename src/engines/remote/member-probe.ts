@@ -1,4 +1,4 @@
-/** Polls whichever member is at one address. Behind a Kubernetes Service or a forwarded port, that may change. */
+/** Polls the cluster member at one address. Behind a Kubernetes Service, it may not always be the same member. */
 
 import { setTimeout } from 'node:timers/promises';
 import type { Address, NodeReport, TermRun } from '../../core/control/index.js';
@@ -14,7 +14,7 @@ import { findTermRuns } from './term-runs.js';
 
 /** A member that is silent for this long is unreachable. */
 export const memberSilenceMsMax = 3000;
-/** The delay before the next poll, by how the last one ended. Refusals wait longest, as the member logs each one. */
+/** The delay between polls, for each outcome. It is longest after a refusal, to avoid flooding the member's log. */
 const pauseMs = { answered: 250, failed: 1000, refused: 10_000 };
 
 interface ProbeOptions {
@@ -25,7 +25,7 @@ interface ProbeOptions {
 
 export class MemberProbe {
   readonly address: Address;
-  /** The member's state from the latest poll. Null before the first one ends, or if it failed and set `failure`. */
+  /** The member's state from the latest poll. Null if that poll failed, or if no poll has finished yet. */
   reading: MemberReading | null = null;
   failure: string | null = null;
   readonly #options: ProbeOptions;

@@ -39,7 +39,7 @@ export interface LabCheckOptions extends LabProgram {
   readonly stages?: readonly LabStage[] | undefined;
   /** Seeds the random trials: an integer from 0 to 4294967295. The default is 1. */
   readonly seed?: number | undefined;
-  /** A folder in which a failure is saved as `<stage>.html`, and from which it is replayed. By default there is none. */
+  /** If set, failures are saved in this folder as `<stage>.html`, and are replayed by the next check. */
   readonly failuresDir?: string | undefined;
   /** Called when a stage begins, and after each trial that passes. */
   readonly onProgress?: ((progress: LabProgress) => void) | undefined;
@@ -49,7 +49,7 @@ export type GradingNews =
   | { readonly type: 'replayed'; readonly file: string; readonly isFixed: boolean }
   | { readonly type: 'shrinking' | 'passed'; readonly stage: LabStage };
 
-/** @throws {LetoError} LETO_DATA_UNWRITABLE without a temporary folder. On abort, throws `signal.reason`. */
+/** @throws {LetoError} LETO_DATA_UNWRITABLE if the temporary folder is unwritable, or `signal.reason` on abort */
 export function gradeProgram(
   options: LabCheckOptions,
   notify: (news: GradingNews) => void = () => {},
@@ -66,7 +66,7 @@ class Grading {
   readonly #notify: (news: GradingNews) => void;
   readonly #warnings: string[] = [];
   readonly #saved: SavedFailures | null;
-  /** For each grading stage with a failure saved earlier: the replay if it still fails, or null if it now passes. */
+  /** The result of replaying each grading stage's saved failure: the failing run, or null if the bug is fixed. */
   readonly #replays = new Map<LabStage, HarmfulRun | null>();
 
   constructor(sets: ProgramSets, options: LabCheckOptions, notify: (news: GradingNews) => void) {

@@ -10,7 +10,7 @@ import { join } from 'node:path';
 import { LetoError } from '../../core/base/index.js';
 import { codeOrMessageOf } from '../../node/platform/index.js';
 
-/** The most stderr output kept per read. The middle is cut, as a traceback's message may be at either end. */
+/** Longer stderr output is cut to this size by removing its middle, since the error message may be at either end. */
 const keptBytesMax = 4096;
 /** The file that captures a node's stderr is emptied once this much of it has been read. */
 const readBytesMax = 2 ** 20;

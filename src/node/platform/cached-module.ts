@@ -15,7 +15,7 @@ type CachePhase = 'used' | 'loaded';
 
 interface CachedModule<Exports> {
   readonly exports: Exports;
-  /** Saves the module's V8 code cache, unless one exists. In a read-only folder, the next start is merely slower. */
+  /** Saves the module's V8 code cache to speed up the next start. Skipped if it exists or the folder is read-only. */
   saveCache(phase: CachePhase): void;
 }
 

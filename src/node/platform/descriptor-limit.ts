@@ -33,7 +33,7 @@ export function parseDescriptorsMax(limits: string): number {
   return toLimit(/^Max open files\s+(\S+)/m.exec(limits)?.[1] ?? '');
 }
 
-/** Reads the limit from a child shell. `process.report` has it too, but crashes when threads call it concurrently. */
+/** Asks a shell for the open file limit. Avoids `process.report`, which crashes if threads call it concurrently. */
 export function askShellForLimit(): number {
   try {
     const options = { encoding: 'latin1', timeout: shellMsMax, env: {} } as const;

@@ -92,7 +92,7 @@ export class DataFolder {
     }
   }
 
-  /** Closes the database. Unless `keepsIdentity` is set, first records its write count in node.json. */
+  /** Saves the database's write count in node.json and closes the database. `keepsIdentity` skips the saving. */
   async close({ keepsIdentity = false } = {}): Promise<void> {
     try {
       await this.store.flush();
@@ -139,7 +139,7 @@ export function holdsNodeData(folder: string): boolean {
   return [identityPath(folder), join(folder, databaseName)].some(exists);
 }
 
-/** Called when node.json is missing. Throws if the database was ever written to, because then the file was lost. */
+/** Checks a folder that lacks node.json. Throws if its database has been used, which means that node.json was lost. */
 async function checkNeverServed(folder: string): Promise<void> {
   const { old, content } = await inspectUnlocked(join(folder, databaseName), nothingExpected);
   const writes = old ? old.meta.writes : content.log.end.number + content.meta.batches;

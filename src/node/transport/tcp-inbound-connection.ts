@@ -99,7 +99,8 @@ export class TcpInboundConnection {
   #admit(hello: ReceivedHello, seal: FrameSeal | null): void {
     this.#decoder.payloadBytesMax = frameBytesMax;
     this.#handleFrame = (frame) => {
-      // Recheck the peer's version on every frame: the cluster may have upgraded while this peer was not a member.
+      // Recheck the peer's version on every frame. While a connected peer is not a member, the cluster may upgrade to
+      // state machine rules that the peer does not support.
       this.#checkRuleSet(hello);
       const reader = new ByteReader(seal?.open(frame) ?? frame);
       for (const message of readMessages(reader, hello.from, this.#local.id))
@@ -111,7 +112,7 @@ export class TcpInboundConnection {
     this.#handlers.onAdmitted(hello);
   }
 
-  /** Refuses a peer too old for the current state machine rules: it could become a voter, but not apply the log. */
+  /** Refuses a peer whose release is too old to apply this cluster's log, so that it cannot become a voter. */
   #checkRuleSet({ ruleSetMax }: ReceivedHello): void {
     const ruleSet = this.#local.currentRuleSet();
     if (ruleSetMax < ruleSet) throw new Refusal('version', `a node without rule set ${ruleSet}`);

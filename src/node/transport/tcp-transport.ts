@@ -31,7 +31,7 @@ export interface TcpTransportOptions {
   /** The addresses to announce to peers; null when the process that manages the cluster distributes them instead. */
   readonly advertisedAddresses: AdvertisedAddresses | null;
   readonly protection: Protection;
-  /** Returns what the handshake tells `peer` about whether this node has a term or a log. Called on each dial. */
+  /** Returns the handshake fields that tell `peer` whether this node has any Raft state. Called on each dial. */
   historyClaim(peer: NodeId): HistoryClaim;
   /** The newest rule set (version of the state machine's limits and costs) that this node supports. */
   readonly ruleSetMax: number;
@@ -56,7 +56,6 @@ export interface TcpHandlers extends TransportHandlers {
 /** The idle time before TCP keep-alive probes start. If they go unanswered, the connection closes 10 s later. */
 const keepAliveDelayMs = 5000;
 
-/** Sends to peers over outbound connections, and receives over the inbound connections that peers open. */
 export class TcpTransport implements Transport {
   readonly #options: TcpTransportOptions;
   readonly #handlers: TcpHandlers;
@@ -175,7 +174,7 @@ export class TcpTransport implements Transport {
     );
   }
 
-  /** Registers a peer's inbound connection. Its previous one is closed: a peer redials only after losing it. */
+  /** Registers a peer's inbound connection, and closes any older connection, which the peer has abandoned. */
   #admit(socket: Socket, hello: ReceivedHello): void {
     const { from, advertisedAddresses, isBlank, isAwaitingClaim, ruleSetMax } = hello;
     this.#pendingHandshakes.release(socket);

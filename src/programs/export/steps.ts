@@ -40,7 +40,7 @@ export interface CopySource {
 
 export interface CopyTarget {
   readonly label: string;
-  /** Called with each command before any is written, and throws to cancel the copy. Null if no check is needed. */
+  /** An optional check that is run on every command before anything is written. It throws to cancel the copy. */
   readonly dryRun: ((command: CommandWords) => void) | null;
   /** Rewrites a command for this target. Returns an `Omission` if it is unsupported, or null to skip it. */
   adapt(command: CommandWords): CopyStep | null;

@@ -12,7 +12,7 @@ interface TargetFacts {
   readonly memoryBytesMax: number | null;
   readonly hasStreams: boolean;
   readonly createsConsumers: boolean;
-  /** True if the target knows FUNCTION. That implies Redis 7, so it also accepts ENTRIESADDED and ENTRIESREAD. */
+  /** True if the target has FUNCTION. This implies Redis 7, and so the stream options ENTRIESADDED and ENTRIESREAD. */
   readonly hasFunctions: boolean;
 }
 

@@ -51,7 +51,7 @@ export class Cluster extends DeprecatedMethods {
   readonly #cluster: LocalCluster;
   readonly #access: ClientAccess;
   readonly #owner: NodeOwner;
-  /** The undo function of each injected fault, keyed by the result of the method that injected it, for `during`. */
+  /** Maps the result of a fault-injecting method to a function that undoes the fault, which `during` calls. */
   readonly #undos = new WeakMap<MetNodes, () => Promise<void>>();
 
   /** @internal */

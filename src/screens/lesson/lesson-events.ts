@@ -24,12 +24,12 @@ export type LessonEvent =
       readonly question: string;
       readonly choices: readonly string[];
       readonly look: Look | null;
-      /** True for a lesson step without commands. It emits an `evidence` event only to reveal an answer. */
+      /** True for a lesson step without commands. An `evidence` event follows only if there is an answer to reveal. */
       readonly isDiscussion: boolean;
       /** Present when hidden setup steps ran before this step. */
       readonly isPrepared?: true;
       readonly commands: readonly string[];
-      /** True if the step's command leaves no trace to detect, so it must be run from the lesson's UI. */
+      /** True if the step's command must be run in the lesson's UI, because the lesson cannot detect it otherwise. */
       readonly isDoneHere: boolean;
       /** True when the step's conditions already held when it was first shown. */
       readonly isComplete: boolean;

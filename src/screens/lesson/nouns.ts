@@ -58,7 +58,6 @@ export function nodesCalled(scene: LessonScene, word: string): readonly NodeView
   return scene.view.nodes.filter((node) => node.id === id);
 }
 
-/** Resolves a selector (`leader`), an alias or a node id to the ids of the nodes that currently match. */
 export function idsCalled(scene: LessonScene, name: string): readonly NodeId[] {
   return nodesCalled(scene, name).map(({ id }) => id);
 }

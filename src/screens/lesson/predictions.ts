@@ -38,7 +38,7 @@ export class Predictions {
     return true;
   }
 
-  /** Locks in the student's prediction when the lesson step starts to run. Returns false if none was open. */
+  /** Locks in the student's prediction when a lesson step starts to run. Returns false if no question was open. */
   commit(): boolean {
     if (!this.#isOpen || !this.#step) return false;
     this.#isOpen = false;

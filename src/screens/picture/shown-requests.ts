@@ -2,7 +2,7 @@
 
 import type { ClusterView } from '../../core/control/index.js';
 
-/** Returns the cluster state without the client requests numbered up to `order`, except those still unanswered. */
+/** Hides the answered client requests whose sequence number is at most `order`. */
 export function withRequestsAfter(view: ClusterView, order: number): ClusterView {
   if (order === 0) return view;
   const nodes = view.nodes.map(({ requests, ...node }) => {

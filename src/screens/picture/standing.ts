@@ -76,7 +76,6 @@ function knownAfter(known: Known, { event, node, term, learners }: ClusterEvent)
   return { ...known, role, isPaused, term: role === 'preCandidate' ? term - 1 : term };
 }
 
-/** Returns the nodes that a cluster has now and those that its events name, in the order of their ids. */
 export function nodesNamedIn(ids: readonly string[], events: readonly ClusterEvent[]): string[] {
   return [...new Set([...ids, ...events.flatMap(({ node }) => node ?? [])])].sort();
 }

@@ -13,7 +13,7 @@ export type HeldEvent =
   /** The node's next timer, which is due in `inMs` virtual milliseconds. */
   | { readonly type: 'timer'; readonly node: NodeId; readonly inMs: number };
 
-/** Returns how the subcommands `run`, `lose` and `delay` name a waiting message (its id) or timer (its node). */
+/** Returns the argument that selects a waiting message or timer in the `run`, `lose` and `delay` subcommands. */
 export function heldName(event: HeldEvent): string {
   return event.type === 'message' ? String(event.number) : event.node;
 }

@@ -16,7 +16,7 @@ export interface KeyContext {
 }
 
 export type KeyOutcome =
-  /** Acts on the cluster. The UI then selects the node `selects`, so the next key hits it even after an election. */
+  /** An action on the cluster. `selects` is the node to select, so that the next key press targets it too. */
   | { readonly type: 'act'; readonly intent: Intent; readonly selects?: NodeView['id'] }
   | { readonly type: 'refuse'; readonly why: string };
 
@@ -53,7 +53,7 @@ export function isDirectAction(action: KeyAction): action is DirectAction {
   return Object.hasOwn(outcomes, action);
 }
 
-/** Returns the cluster action for a key press, or why it is refused. Null if it needs a node and none is selected. */
+/** Returns what a keyboard shortcut should do, or null if the shortcut needs a node and none is selected. */
 export function keyOutcomeOf(action: DirectAction, context: KeyContext): KeyOutcome | null {
   const refusal = keyRefusal(action, context.view);
   return refusal === null ? outcomes[action](context) : refuse(refusal);

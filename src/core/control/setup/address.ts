@@ -6,7 +6,7 @@ export const portMax = 65_535;
 /** The longest host name that DNS allows. */
 const hostCharsMax = 253;
 
-/** Parses `host:port`, `[::1]:port` or `:port`, whose host is 127.0.0.1. Returns null for anything else. */
+/** Parses `host:port`, `[::1]:port` or `:port`, and otherwise returns null. The host defaults to 127.0.0.1. */
 export function parseAddress(text: string): Address | null {
   const [, bracketed, plain, digits] =
     /^(?:\[([0-9A-Fa-f:.]+)\]|([A-Za-z0-9._-]*)):(\d{1,5})$/.exec(text) ?? [];

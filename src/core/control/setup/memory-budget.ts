@@ -7,7 +7,7 @@ const mebibyte = 1024 * 1024;
 
 /** The minimum memory budget for client buffers, so that a few maximum-size values can arrive concurrently. */
 const clientBytesMin = 256 * mebibyte;
-/** The log's minimum memory budget. It has room for maximum-size values that are in flight when memory fills up. */
+/** The log's minimum memory budget. It leaves room for maximum-size writes still in flight when the store fills up. */
 const logBytesMin = 512 * mebibyte;
 
 interface MemoryBudget {

@@ -19,7 +19,7 @@ export interface NodeReport extends NodeRow {
   readonly clients: number;
   /** The number of exactly-once sessions (RAFT SESSION). */
   readonly sessions: number;
-  /** Null on leaders and learners, which have no election timer, and while nobody watches the cluster. */
+  /** Null on leaders and learners, which have no election timer. Also null while no one is watching the cluster. */
   readonly electionTimer: ElectionTimer | null;
   /** The 99th percentile latency of recent synced disk writes, in real ms. Null before the first write. */
   readonly syncMsP99: number | null;

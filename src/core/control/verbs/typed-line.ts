@@ -20,7 +20,7 @@ export interface ClientLine {
   readonly commands: readonly (readonly ByteString[])[];
 }
 
-/** Matches a leading colon, which is ignored. Lessons print commands as `:kill n1`, since `:` opens the prompt. */
+/** Matches an optional leading colon. Users may copy it from lessons, which print commands as `:kill n1`. */
 const colon = /^\s*:?\s*/;
 const program = /^leto-cluster\s+/;
 const address = /^(?:(\d+)\s*x\s+)?([\w-]*)>\s*/;

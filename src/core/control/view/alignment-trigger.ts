@@ -21,14 +21,14 @@ export class AlignmentTrigger {
     this.#armed = null;
   }
 
-  /** Schedules a split vote for when the leader is lost. Cancels it instead if no leader reaches a peer now. */
+  /** Schedules a split vote for when the current leader is lost. Disarms instead if there is no connected leader. */
   arm(view: ClusterView): void {
     const leader = leaderOf(view);
     const term = leader?.report?.term ?? 0;
     this.#armed = leader && canReachPeers(view, leader.id) ? { leader: leader.id, term } : null;
   }
 
-  /** Returns true once when the split vote is due: the leader is dead, paused or cut off, with no successor. */
+  /** Returns true if the leader was lost and has no successor yet, so the split vote is due. Fires only once. */
   takeLeaderLoss(view: ClusterView): boolean {
     if (!this.#armed) return false;
     const { leader, term } = this.#armed;

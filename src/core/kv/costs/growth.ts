@@ -27,7 +27,10 @@ export function isScript({ spec, args }: Command): boolean {
 /** Scripts, XREADGROUP and XCLAIM still run until memory use exceeds the limit by this much. */
 export const excessBytesMax = 256 * 1024 * 1024;
 
-/** Whether to refuse a command when memory is `excessBytes` over the limit. `parts` lists a transaction's commands. */
+/**
+ * Returns whether to refuse a command when memory use is `excessBytes` over the limit. If the command is a transaction,
+ * `parts` returns the commands inside it.
+ */
 export function isOutOfMemory(
   command: Command,
   rules: RuleSet,

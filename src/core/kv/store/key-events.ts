@@ -58,7 +58,7 @@ const kinds: ReadonlyMap<string, KeyEventKind> = new Map([
 /** Events that already mean that the key was removed, so no extra `del` event follows them. */
 const removals = new Set(['del', 'rename_from', 'move_from']);
 
-/** The memory limit for one script's buffered keyspace events. More would overwhelm subscribers, and are dropped. */
+/** The memory limit for one script's buffered keyspace events. Events beyond it are dropped to protect subscribers. */
 const heldBytesMax = 256 * 1024 * 1024;
 const eventBytes = 64;
 
@@ -162,7 +162,6 @@ export class KeyEvents {
   }
 }
 
-/** Returns the events to emit for a key, given the command's event name and the key's state before and after. */
 function eventsOf(
   before: KeyFacts,
   now: KeyFacts,

@@ -1,4 +1,4 @@
-/** The script cache for EVALSHA. Sources are replicated state, so all nodes agree; compiled code is not. */
+/** The script cache for EVALSHA. The scripts' source text is replicated, and each node compiles it for itself. */
 
 import type { ByteString } from '../../base/index.js';
 import { FunctionLibraries } from './function-libraries.js';
@@ -15,7 +15,10 @@ export class ScriptCache {
   /** Script sources by their SHA-1, least recently used first. */
   readonly #bodies = new Map<string, ByteString>();
   #bytes = 0;
-  /** Time spent on scripts and slow commands, in steps of about 10 ns, since `takeSteps`. Not replicated. */
+  /**
+   * The estimated running time of scripts and slow commands since `takeSteps` was last called. One step is about 10 ns.
+   * This counter is not replicated.
+   */
   spentSteps = 0;
   /**
    * How often a read-only script has tried to write, including inside `pcall`. Not replicated.

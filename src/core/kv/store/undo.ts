@@ -19,7 +19,7 @@ interface Database {
 /** What is needed to roll one database back to its state when the undo log began. */
 class SavedDatabase {
   readonly #database: Database;
-  /** The database's keys, into which a rollback restores values. FLUSHDB swaps in a new object, so this survives. */
+  /** The keys and values to roll back. FLUSHDB leaves this object intact and gives the database a new one. */
   readonly #content: StoreData;
   readonly #totals: StoreData;
   readonly #wasSpread: boolean;
@@ -71,7 +71,7 @@ class SavedDatabase {
 export class UndoLog {
   readonly #databases = new Map<Database, SavedDatabase>();
 
-  /** Takes the counts that a rollback restores: of changes to collections, and of queued Pub/Sub messages. */
+  /** A rollback resets the number of collection changes and of queued Pub/Sub messages to these values. */
   constructor(
     readonly changeCount: number,
     readonly messageCount: number,

@@ -56,7 +56,8 @@ export class ChunkedString extends Collection {
     for (let written = 0; written < bytes.length; ) {
       const number = Math.floor((position + written) / chunkBytes);
       const at = position + written - number * chunkBytes;
-      // Copy, because a V8 slice keeps all of `bytes` in memory, even runs of zeros that are not counted as used.
+      // Copy instead of slicing. A V8 slice would keep all of `bytes` alive, including all-zero chunks, which do not
+      // count toward the memory limit.
       const part = copiedSlice(bytes, written, Math.min(bytes.length, written + chunkBytes - at));
       const before = this.#chunks.at(number) ?? '';
       this.#replace(number, before, before.slice(0, at) + part + before.slice(at + part.length));
@@ -122,7 +123,6 @@ function digestOfChunk(number: number, chunk: ByteString): number {
   return chunk === zeros ? 0 : combine(number, digestOfAll(chunk));
 }
 
-/** Returns the content of a plain or chunked string, or undefined for a missing value or another type. */
 export function textOf(value: ByteString | Collection | undefined): ByteString | undefined {
   if (value instanceof ChunkedString) return value.text;
   return typeof value === 'string' ? value : undefined;

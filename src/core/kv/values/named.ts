@@ -8,7 +8,7 @@ interface Entry<T> {
   readonly value: T;
 }
 
-/** A map sorted by name. Copying takes constant time, as a script copies each stream it changes, for rollback. */
+/** A map sorted by name. It must be cheap to copy, because scripts copy each stream they change to allow rollback. */
 export class Named<T> {
   readonly #entries: Sequence<Entry<T>>;
 

@@ -136,7 +136,7 @@ export class SortedSet extends Collection {
     return this.#byMember.parts();
   }
 
-  /** Returns a function that quickly finds another set's members in this set. Pass them in `entries()` order. */
+  /** Returns a fast lookup function for this set. Members must be looked up in hash order, as in `entries()`. */
   finder() {
     return this.#byMember.finder();
   }

@@ -48,7 +48,7 @@ export class NodeHandle {
   #diskFaultApplied: Promise<void> | undefined;
   #linkFaultsApplied: Promise<void> | undefined;
   #life: NodeLife | null = null;
-  /** True when the node last died of a disk failure. The node may report this before the disk does. */
+  /** True if a disk failure caused the node's latest death, even if `#disk` has not reported the failure yet. */
   #wasEndedByDisk = false;
   #repairing: Promise<void> | null = null;
   #isClosed = false;
@@ -80,7 +80,7 @@ export class NodeHandle {
     return this.#life ? 'running' : 'dead';
   }
 
-  /** Throws if the node's state forbids an action, such as `pause`. Returns its thread's handle, or null if dead. */
+  /** Throws unless the node's state allows the action `type`. Returns the live node, or null if it is dead. */
   #checked(type: NodeIntent['type']): NodeLife | null {
     const error = lifeError(type, this.id, this.state);
     if (error) throw error;
@@ -167,20 +167,20 @@ export class NodeHandle {
     return outcome ?? this.#failToAnswer();
   }
 
-  /** @throws {LetoError} LETO_NODE_STATE if the node is dead or paused before it answers, LETO_TIMED_OUT if late */
+  /** @throws {LetoError} LETO_NODE_STATE if the node is dead or paused, LETO_TIMED_OUT if it answers too slowly */
   async ask(question: NodeQuestion): Promise<NodeAnswer> {
     this.checkAnswers();
     const answer = await this.#life?.ask(question);
     return answer ?? this.#failToAnswer();
   }
 
-  /** Throws for a request that a pause or death interrupted, even if the node is running again by now. */
+  /** Throws the error for a request that went unanswered because the node was paused or died, even briefly. */
   #failToAnswer(): never {
     this.checkAnswers();
     throw stateError(`${this.id} was paused or died before it answered; try again`);
   }
 
-  /** @throws {LetoError} LETO_NODE_STATE when the node is dead or paused, so that it answers nothing */
+  /** @throws {LetoError} LETO_NODE_STATE if the node cannot answer requests because it is dead or paused */
   checkAnswers(): void {
     if (this.isPaused) throw stateError(`${this.id} is paused; resume it`);
     if (!this.isAlive) throw stateError(`${this.id} is dead; restart it`);

@@ -37,11 +37,11 @@ export class ClusterTime {
   readonly #stepRequests: StepRequests;
   readonly #stepper: Stepper;
   readonly #alignment: Alignment;
-  /** The nodes' virtual clock. Forcing a split vote stops it briefly, without changing the displayed speed. */
+  /** The nodes' virtual clock. It stops briefly while a split vote is forced, but the UIs do not show that. */
   readonly clock: ClusterClock;
   #lastChange: Promise<unknown> = Promise.resolve();
   #changesInProgress = 0;
-  /** A queued update of the list of pending messages and timers. Calls of `refresh` share it until it starts. */
+  /** An update of the displayed messages and timers that has not started yet. Concurrent `refresh` calls share it. */
   #nextRefresh: Promise<void> | null = null;
 
   constructor(board: Board, nodes: ReadonlyMap<NodeId, NodeHandle>, stepRequests: StepRequests) {

@@ -1,4 +1,4 @@
-/** The engine of `lab up`: turns user actions, such as killing a node or cutting a link, into harness steps. */
+/** Applies user actions in `lab up`, such as killing a node or cutting a link, to a cluster of a student's nodes. */
 
 import { assert, LetoError, unreachable } from '../../../core/base/index.js';
 import {

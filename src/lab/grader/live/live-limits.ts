@@ -18,6 +18,6 @@ export const liveLimits = {
   intentsMax: 100,
   /** The timeout for a request to find a leader and get a reply, in virtual time. The same as in a real cluster. */
   replyMsMax: 5000,
-  /** How overdue a message or timer may get when nodes are slow. Beyond this, the cluster's virtual clock waits. */
+  /** The virtual clock waits for slow nodes once a message or timer is overdue by this much. */
   lagMsMax: 20,
 } as const;

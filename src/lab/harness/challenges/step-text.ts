@@ -33,7 +33,7 @@ export function stepsAsText(steps: readonly LabStep[]): string {
   return steps.map(wordOf).join('-');
 }
 
-/** @throws {LetoError} LETO_BAD_OPTION if the text, taken from a shared link, has a malformed step or too many */
+/** @throws {LetoError} LETO_BAD_OPTION if a step is malformed, or if there are too many steps */
 export function stepsOfText(text: string): LabStep[] {
   const words = text === '' ? [] : text.split('-', challengeStepsMax + 1);
   if (words.length > challengeStepsMax) {

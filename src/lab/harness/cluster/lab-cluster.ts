@@ -1,4 +1,4 @@
-/** The harness: it owns the network, the timers, the disks and the clients, and carries out one step at a time. */
+/** The test harness for a student's Raft nodes. Simulates their network, timers, disks and clients step by step. */
 
 import { assert, Prng, unreachable } from '../../../core/base/index.js';
 import { LabNetwork, messageNamed } from './network.js';

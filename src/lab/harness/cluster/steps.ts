@@ -9,7 +9,7 @@ export interface MessageName {
   readonly from: string;
   readonly to: string;
   readonly message: PeerBody['type'];
-  /** An index into the matching messages in flight, as for `Array.at`: 0 is the oldest, and -1 the newest. */
+  /** Picks among in-flight messages with this sender, receiver and type: 0 is the oldest, and -1 the newest. */
   readonly position: number;
 }
 

@@ -201,7 +201,7 @@ function stepSentence(record: StepRecord, before: LabMoment, sentIn: number | nu
   return `${step.node} ${wasRunning ? 'crashes and restarts' : 'restarts'}. Its disk holds ${diskText(turn.before)}.`;
 }
 
-/** Describes each step of a run. For a delayed message it names the step that sent it, as the delay often matters. */
+/** Describes each step of a lab run in English. The delivery of a delayed message also says which step sent it. */
 export function stepSentences(records: readonly StepRecord[]): string[] {
   return records.map((record, at) => {
     const sentIn = records.findIndex(({ after }) =>

@@ -21,7 +21,7 @@ export interface SeenTurn extends LabTurn {
   readonly nodes: readonly LabNodeState[];
 }
 
-/** Builds the UI event for something that a student's node did, worded as it would be for one of our own nodes. */
+/** Builds a UI event for a student's node, with the same wording as for leto's built-in Raft nodes. */
 export function standardEvent({ after }: LabTurn, event: RawEvent): LabEvent {
   return toClusterEvent({ at: '', node: nodeId(after.id), order: 0 }, event);
 }

@@ -1,4 +1,4 @@
-/** Replays a failure of `lab check`: the steps beside the cluster, with the likely cause and the broken guarantee. */
+/** The page that replays a `lab check` failure step by step, and explains the broken guarantee and likely cause. */
 
 import { type ReactNode, useMemo } from 'react';
 import { ThemeButton } from '../../../screens/web/page/index.js';

@@ -27,7 +27,6 @@ export class ClientMemory {
     if (now > before && this.#bytes > this.#bytesMax) this.#onExceeded();
   }
 
-  /** Whether the clients' memory budget allows more requests from a connection that already uses `ownBytes`. */
   mayGrow(ownBytes: number): boolean {
     return ownBytes <= smallBytesMax || this.#bytes < this.#bytesMax;
   }

@@ -33,7 +33,7 @@ function transferTo({ connection, node }: CommandContext, target: NodeId): null 
   return null;
 }
 
-/** Runs SENTINEL FAILOVER. Unlike SENTINEL queries it checks the master name, to avoid acting on the wrong cluster. */
+/** Runs SENTINEL FAILOVER. Rejects an unknown master name, so that a client cannot fail over the wrong cluster. */
 export function sentinelFailover(
   context: CommandContext,
   [name = '']: readonly ByteString[],
@@ -49,7 +49,10 @@ export function sentinelFailover(
   return transferTo(context, best.id);
 }
 
-/** Runs CLUSTER FAILOVER, which makes this node leader. If none leads, FORCE and TAKEOVER await an election first. */
+/**
+ * Runs CLUSTER FAILOVER, which transfers leadership to this node. If there is no leader, the command fails, unless
+ * FORCE or TAKEOVER is given: then it waits for an election first.
+ */
 export function clusterFailover(
   context: CommandContext,
   [option]: readonly ByteString[],

@@ -8,7 +8,6 @@ import type { NodeId } from '../../../core/raft/index.js';
 import { failureText, type Outcome } from '../../../core/replica/index.js';
 import { notLeaderReply, type Redirection } from './redirection.js';
 
-/** Converts an outcome to a RESP reply. `redirect` is called only when this node is not the leader. */
 export function replyTo(outcome: Outcome, redirect: (leader: NodeId | null) => Redirection): Reply {
   switch (outcome.type) {
     case 'notLeader':

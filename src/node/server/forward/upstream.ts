@@ -14,13 +14,16 @@ import { PacedInput } from '../client/paced-input.js';
 import { admit, descriptorOf } from '../descriptors.js';
 import { tooManyClients } from '../server-limits.js';
 
-/** Connections to the leader obey the same descriptor limit as clients, leaving a reserve for storage and peers. */
+/** The process's open file limit. Near it, new connections to the leader are closed to spare storage and peers. */
 const descriptorsMax = readDescriptorsMax();
 
 /** How many bytes of a reply are decoded at a time. */
 const decodedBytesMax = 64 * 1024;
 
-/** Keeps forwarded writes in order: once the leader rejects one, it rejects all later ones until this is sent again. */
+/**
+ * Tells the leader that this connection carries forwarded commands. To keep writes in order, a leader that rejects one
+ * write then rejects all later writes on the connection, until it receives this command again.
+ */
 const forwarderGreeting = ['raft', 'follower', 'error', 'forwarder'];
 
 export type Login = readonly ByteString[] | null;
@@ -57,7 +60,7 @@ export class Upstream {
   readonly #socket: Socket;
   readonly #handlers: UpstreamHandlers;
   readonly #decoder = new ReplyDecoder();
-  /** For each outstanding reply, in order: true to relay it to the client, false if it is for our AUTH, SELECT, etc. */
+  /** Whether to relay each outstanding reply to the client, oldest first. False for setup commands such as AUTH. */
   readonly #expected: boolean[];
   readonly #memory: ClientMemory;
   readonly #onLoginRefused: UpstreamContext['onLoginRefused'];
@@ -119,7 +122,7 @@ export class Upstream {
     this.#write(words, true);
   }
 
-  /** After one rejected write, the leader rejects all later ones. This resets that. No command may be in flight. */
+  /** Makes the leader accept writes on this connection again after rejecting one. Call with no command in flight. */
   resume(): void {
     this.#write(forwarderGreeting, false);
   }
@@ -154,7 +157,8 @@ export class Upstream {
       if (this.#expected.shift() || isFullReply(reply)) this.#handlers.onReply(reply);
       // Of the commands that this class sends on its own behalf, only CLIENT ID has an integer reply.
       else if (reply.type === 'integer') this.clientId = `${reply.value}`;
-      // Reconnect on WRONGPASS: the leader may not yet have applied the ACL change that created the nodes' password.
+      // Reconnect on WRONGPASS. Nodes log in to each other with a password that is created by an ACL change, and the
+      // leader may not have applied that change yet.
       else if (reply.type === 'error' && reply.text.startsWith('WRONGPASS')) {
         this.#socket.destroy();
         if (this.#onLoginRefused?.(this.login)) return;

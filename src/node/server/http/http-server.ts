@@ -95,7 +95,7 @@ export class HttpServer {
   readonly #shutdown: ServerShutdown;
   readonly #bodies: HttpBodies;
   readonly #pipelines = new WeakMap<Socket, Pipeline>();
-  /** True if this node led recently and has seen no successor. It then delays redirects until the handover ends. */
+  /** True if this node was the last known leader. HTTP redirects then wait for the leadership handover to finish. */
   #hasLed = false;
 
   constructor(node: NodeContext, options: HttpServerOptions, limits = httpLimits) {
@@ -217,7 +217,8 @@ export class HttpServer {
   }
 
   #refuseForeign(incoming: IncomingMessage, route: HttpRoute): HttpAnswer | null {
-    // A password or TLS defeats DNS rebinding: the page has no password, and its host is not in the certificate.
+    // A password or TLS protects against DNS rebinding. The attacker's web page does not know the password, and the
+    // attacker's host name is not in this node's certificate.
     const isProtected = !this.#node.access.isOpen || this.#scheme === 'https';
     return refuseForeign(incoming, {
       scheme: this.#scheme,
@@ -275,7 +276,7 @@ export class HttpServer {
   }
 
   #submit(command: Command, client: NodeClient): Promise<Outcome> {
-    // `proceed` is a no-op, because the next HTTP request is started when this response has been sent.
+    // `proceed` resumes a client's pipeline. HTTP does not need it: sending a response starts the next request.
     const origin: RequestOrigin = { proceed: () => {} };
     return new Promise((resolve) => {
       this.#node.submit({ command, client, origin, session: null, handleOutcome: resolve });
@@ -322,7 +323,7 @@ function isProbe({ type }: HttpRoute): boolean {
   return type === 'healthz' || type === 'readyz';
 }
 
-/** Answers /readyz. Also checks membership: a removed node starts no elections, so it looks caught up forever. */
+/** Answers /readyz. Checks membership too, because a removed node never sees a newer term and so looks caught up. */
 function readinessOf(raft: RaftState): HttpAnswer {
   if (!isCaughtUp(raft)) return notReady;
   const { voters, learners } = raft.configuration;

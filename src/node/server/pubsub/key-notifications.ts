@@ -49,7 +49,7 @@ export class KeyNotifications {
     this.#notifiesByEvent = chosen.includes('E');
   }
 
-  /** Subscribes to the key events of `keyspace`. Call after each batch of Raft work, as a snapshot may replace it. */
+  /** Subscribes to key events. Call it again whenever a snapshot from the leader may have replaced the keyspace. */
   follow(keyspace: Keyspace): void {
     keyspace.events = this.#notifiesByKey || this.#notifiesByEvent ? this.#events : null;
   }

@@ -39,7 +39,7 @@ export function encodeHeader(header: BackupHeader): string {
   return `${JSON.stringify({ ...content, checksum: checksumOf(content) })}\n`;
 }
 
-/** @throws {LetoError} LETO_DATA_FOREIGN if not a backup of a known version, LETO_DATA_DAMAGED for a bad checksum */
+/** @throws {LetoError} LETO_DATA_FOREIGN for an unknown format or version, LETO_DATA_DAMAGED for a bad checksum */
 export function decodeHeader(path: string, line: string): BackupHeader {
   const { checksum, ...content } = parseObject(line);
   if (content.format !== formatName) throw notBackup(path);
@@ -86,7 +86,6 @@ export function notBackup(path: string): LetoError {
   return new LetoError('LETO_DATA_FOREIGN', message);
 }
 
-/** Builds the error for a corrupt backup file. `what` completes the sentence "<path> is damaged: ...". */
 export function damagedBackup(path: string, what: string): LetoError {
   const message = `${path} is damaged: ${what}; nothing was restored; use another copy or an older backup`;
   return new LetoError('LETO_DATA_DAMAGED', message);

@@ -88,7 +88,7 @@ export class SegmentLog {
     return { segmentPath: file.path, segmentBytes, position: this.#position, chainEnd: this.#end };
   }
 
-  /** Compacts the log in memory, and returns its new start. A crash undoes this until the caller persists that. */
+  /** Compacts the log in memory and returns its new start, which the caller must persist for it to survive a crash. */
   cut({ base, keepsLog }: SnapshotInstall): LogStart {
     if (keepsLog) {
       this.runs.removeUpTo(base.index);
@@ -143,7 +143,7 @@ export class SegmentLog {
     return this.#position === 0 || fitsSegment(this.#position, length, this.#current.bytes);
   }
 
-  /** Rolls over to the next segment file. Returns the write that puts an end marker in the full one. */
+  /** Rolls over to the next segment file. Returns the pending write of the previous segment's end marker. */
   async #beginSegment(onShortage: () => void): Promise<AppendChange> {
     const seal = this.#change(this.#encoder.encodeSeal(this.#end));
     const size = await waitOutShortage(() => this.#supply.take(), onShortage);

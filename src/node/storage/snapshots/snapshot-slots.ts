@@ -13,7 +13,10 @@ import type { EncodedSnapshotChunk } from './snapshot-chunk.js';
  */
 export const databaseBytesMax = 256 * 1024;
 
-/** Snapshot writes to a file and to LevelDB. Write the file first, as the LevelDB batch may install the snapshot. */
+/**
+ * Pending writes of snapshot data. Write the file chunks (`filed`) before the LevelDB batch (`operations`), because
+ * that batch may make the new snapshot the current one.
+ */
 export interface SlotChanges {
   readonly filed: FiledChunk[];
   readonly operations: BatchOperation[];

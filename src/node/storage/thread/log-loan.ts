@@ -8,7 +8,7 @@ import type { LogEnd } from '../log/log-appender.js';
 
 export interface LogLoan {
   readonly end: LogEnd;
-  /** A shared counter. The node may write its log itself until the disk thread increments this past `number`. */
+  /** A counter in shared memory. The node may append to its log directly only while the counter equals `number`. */
   readonly cell: Int32Array;
   readonly number: number;
 }

@@ -16,12 +16,12 @@ import type { BackupHeader, BackupWriter } from '../../../node/runtime/index.js'
 
 /** How long a reply may take. A member answers SNAPSHOT within a minute. */
 const replyMsMax = 75_000;
-/** How many times SNAPSHOT is sent. It times out after a minute, and a large snapshot may take longer. */
+/** The most attempts at the SNAPSHOT command. Each times out after a minute, and a large snapshot may take longer. */
 const snapshotAttemptsMax = 10;
 /** How many times the download is tried. It starts over when the leader sends the member a newer snapshot. */
 const readAttemptsMax = 5;
 
-/** Receives the chunks of a snapshot: a backup file, or the in-memory state that `export` reads from. */
+/** The destination of a downloaded snapshot: either a backup file or, for `export`, an in-memory copy of the data. */
 type ChunkSink = Pick<BackupWriter, 'begin' | 'add'>;
 
 /** A member's Redis address, with the password and TLS options to connect to it. */

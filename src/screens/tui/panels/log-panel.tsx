@@ -1,4 +1,4 @@
-/** The panel of the logs: a heading with the indexes, and one row per node. log-grid.ts computes the cells. */
+/** The terminal UI panel that shows each node's Raft log as a row of cells. log-grid.ts computes the cells. */
 
 import type { ReactNode } from 'react';
 import { isSupported, type Supporting } from '../../../core/control/index.js';
@@ -38,7 +38,7 @@ export const logPanel: Panel = {
   }),
 };
 
-/** Selects the log entry at the clicked column, and closes the history panel of the previous selection. */
+/** Selects the log entry at the clicked column, and closes any entry history that is on display. */
 function pickEntry({ grid, starts }: LogLayout, column: number): Partial<UiState> {
   const picked = grid.columns[starts.findLastIndex((start) => start <= column)];
   return picked ? { entry: picked.to, entryHistory: null } : {};
@@ -60,7 +60,7 @@ interface LogLayout extends ReturnType<typeof logLabels> {
   readonly numbers: readonly string[];
 }
 
-/** The symbols between log cells. matchIndex is drawn after its entry; nextIndex and `dropped` before theirs. */
+/** The markers drawn beside a log entry: `matchIndex` to its right, and `nextIndex` or `dropped` to its left. */
 const glyphs: Readonly<Record<LogMark, string>> = { dropped: '×', nextIndex: '▸', matchIndex: '•' };
 
 /** The minimum width at which the headings read `matchIndex` and `nextIndex` instead of `match` and `next`. */
@@ -99,7 +99,7 @@ export function logLines(scene: Scene, columns: number, rows: number): Line[] {
   return lines.slice(0, rows).map((line) => cutLine(line, columns));
 }
 
-/** Renders the panel's heading, with the log indexes drawn over its horizontal rule, above their cells. */
+/** Renders the log panel's heading: a horizontal line, labelled with the indexes of the entries below it. */
 function headOf({ ui }: Scene, layout: LogLayout, columns: number): Line {
   const [first, rule] = panelHead(ui, 'log', 'log', columns);
   if (!first || !rule) return first ? [first] : [];
@@ -124,7 +124,7 @@ interface IndexLabel extends Span {
   readonly start: number;
 }
 
-/** Positions log index labels above their entries: as many as fit from `left` to `right`, most important first. */
+/** Lays out the log index labels between the columns `left` and `right`. Omits less important ones that do not fit. */
 function indexLabels(
   { grid, starts, digits }: LogLayout,
   cursor: number | null,
@@ -193,7 +193,6 @@ function gapOf(before: readonly LogMark[], after: readonly LogMark[]): Span {
   return { text: before.includes('matchIndex') ? glyphs.matchIndex : ' ' };
 }
 
-/** Renders one log cell: `text` between borders that show whether the entry is committed or in a snapshot. */
 function cellSpans(cell: LogCell, text: string, digits: number): Span[] {
   if (cell.type !== 'held') {
     const width = widthOf(text) + 2;

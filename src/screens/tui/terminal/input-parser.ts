@@ -81,7 +81,7 @@ export class InputParser {
     return joinKeys(inputs);
   }
 
-  /** Stops waiting for the rest of an escape sequence, and returns it as key presses: Esc and at most one more. */
+  /** Stops waiting for the rest of an escape sequence, and returns the buffered characters as plain key presses. */
   finish(): TerminalInput[] {
     if (!this.mayBeEsc) return [];
     const keys = keyNames(this.#unfinished);
@@ -115,7 +115,7 @@ export class InputParser {
 
   #paste(text: string, inputs: TerminalInput[]): number {
     const end = text.indexOf(pasteEnd);
-    // A lone Ctrl-C aborts the paste, so that it works even if the terminal never sends the end marker.
+    // A lone Ctrl-C ends the paste. Otherwise Ctrl-C would stop working if the paste's end marker never arrived.
     if (text === '\x03') {
       this.#pasted = null;
       return this.#take(text, inputs);

@@ -48,7 +48,7 @@ function runGeoDist(store: Store, [key = '', one = '', other = '', unit, ...rest
   return distanceReply(distanceM(placeOf(a), placeOf(b)) / meters);
 }
 
-/** Builds a command that returns one item per requested member: `show(score)`, or `missing` if it is absent. */
+/** Builds a command such as GEOPOS, which replies with one item per member. Unknown members get `missing`. */
 function eachMember(
   name: string,
   summary: string,

@@ -1,4 +1,4 @@
-/** Script versions of PING, ECHO, SELECT, TIME and (S)PUBLISH, which clients run outside the state machine. */
+/** PING, ECHO, SELECT, TIME and (S)PUBLISH for Lua scripts. The server has separate implementations for clients. */
 
 import {
   arrayReply,

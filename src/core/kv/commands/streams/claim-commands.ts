@@ -59,7 +59,7 @@ function claim(
   return returnsIds ? idReply(entry.id) : entryReply(entry);
 }
 
-/** Parses XCLAIM's arguments. Subtracting `aheadMs` converts the Unix time in TIME to the clock of `nowMs`. */
+/** Parses XCLAIM's arguments. `aheadMs` is how far Unix time, which the TIME option uses, is ahead of `nowMs`. */
 function readClaim([, , consumer = '', idle, ...words]: Args, nowMs: number, aheadMs: number) {
   const idleMsMin = Math.max(0, numberOf(idle, 'ERR Invalid min-idle-time argument for XCLAIM'));
   const end = words.findIndex((word) => parseId(word) === null);
@@ -94,7 +94,6 @@ function readClaim([, , consumer = '', idle, ...words]: Args, nowMs: number, ahe
   return { ...given, ids, claim: { consumer, idleMsMin, deliveredMs, deliveries, returnsIds } };
 }
 
-/** Passes each XCLAIM option to its function in `readers`, and rejects unknown ones with Redis's error message. */
 function readClaimOptions(words: Args, readers: Parameters<typeof readOptions>[1]): void {
   for (let at = 0; at < words.length; ) {
     const word = words[at] ?? '';

@@ -23,7 +23,7 @@ export const cellsMax = 4 * 1024 * 1024;
 /** LCS is charged one visit (the unit of command cost) per this many byte comparisons. */
 const cellsPerVisit = 128;
 
-/** Estimates the cost of LCS, which compares every pair of bytes. Oversized input is refused, so it costs 0. */
+/** Estimates the running time of LCS. Returns 0 for strings so long that LCS refuses to compare them. */
 function comparedCells(store: Store, [one = '', other = '']: readonly ByteString[]): number {
   const cells = sizeOf(store.value(one)) * sizeOf(store.value(other)) * bytesPerVisit ** 2;
   return cells > cellsMax ? 0 : cells / cellsPerVisit;

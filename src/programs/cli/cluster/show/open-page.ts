@@ -40,7 +40,7 @@ async function openInBrowser(address: string): Promise<boolean> {
   return open(file, openerOptions()).then(hasWorked, () => false);
 }
 
-/** Uses the system's xdg-open, not the copy in the `open` package: it fits the desktop, and may be customized. */
+/** Selects the system's xdg-open, which suits the user's desktop better than the copy in the `open` package. */
 function openerOptions() {
   return usesXdgOpen() ? { app: { name: 'xdg-open' } } : {};
 }

@@ -39,9 +39,9 @@ export function addDisplayOptions(command: Command): Command {
 }
 
 interface Hosting<Cluster> {
-  /** Starts the cluster; its name is already reserved. Calling `whileLoading` loads the terminal UI in parallel. */
+  /** Starts the cluster. It may call `whileLoading` to have the terminal UI loaded while the nodes start. */
   start(whileLoading: () => void, shutdown: AbortSignal): Promise<Cluster>;
-  /** Tells the user that the cluster is ready, and its web URLs, while the UI runs. A rejection stops the cluster. */
+  /** Tells the user that the cluster is ready, and where its web UI is. If the promise rejects, the cluster stops. */
   announce(cluster: Cluster, pageLines: readonly string[]): Promise<void>;
   readonly access: ClientAccess;
 }
@@ -86,7 +86,10 @@ export function showsTui({ headless }: HostFlags, { json }: GlobalOptions): bool
   return hasTerminal && !json && headless !== true;
 }
 
-/** Prints the web UI's URLs. In the background the parent prints them instead, to keep their secret out of the log. */
+/**
+ * Prints the web UI's URLs, which contain a secret. A background process leaves this to its parent, because its own
+ * output goes to a log file.
+ */
 function printPageLines(lines: readonly string[], globals: GlobalOptions): void {
   if (!process.connected) for (const line of lines) showPageLine(line, globals);
 }
@@ -102,7 +105,7 @@ function showEvents(cluster: HostedCluster, { name, json }: GlobalOptions): void
   cluster.onEvent(show);
 }
 
-/** Loads the terminal UI while the nodes start, because both take about as long. `showTui` reports load errors. */
+/** Starts loading the terminal UI early, to save startup time. Errors are ignored here, as `showTui` reports them. */
 function preloadTui(): void {
   import('../../../../screens/tui/index.js').catch(() => {});
 }

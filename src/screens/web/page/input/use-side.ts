@@ -15,7 +15,7 @@ export type SideContent =
 
 export interface Side {
   readonly ref: RefObject<HTMLElement | null>;
-  /** What the user has opened in the sidebar. If null, and outside lessons, it shows the selected node's details. */
+  /** The panel that the user opened, or null. Outside lessons, the sidebar defaults to the selected node's details. */
   readonly content: SideContent | null;
   /** True once the user has opened any sidebar panel but the legend. That dismisses the welcome screen. */
   readonly wasWanted: boolean;

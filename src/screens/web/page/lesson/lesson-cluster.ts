@@ -35,7 +35,7 @@ const electionMs = 1000;
 
 export class SimulatedLessonCluster implements LessonCluster {
   readonly #place: LessonPlace;
-  /** Commands in flight: maps the function that polls for their replies to the promise's `resolve`. */
+  /** Commands in flight. Each key polls for the replies, and its value resolves the caller's promise with them. */
   readonly #waiting = new Map<
     ReturnType<typeof requestAll>,
     (replies: readonly string[]) => void

@@ -37,7 +37,7 @@ export function CommandLine({ node, cluster, actOn }: CommandLineProps): ReactNo
     setExchanges((all) => all.map((one) => (one.number === number ? { ...one, ...change } : one)));
   };
   const field = useRef<HTMLInputElement>(null);
-  // If a shortcut focused the input, it blurs after one command, as in the terminal UI. After a click it stays.
+  // True if a keyboard shortcut focused the input. It then loses focus after one command, as in the terminal UI.
   const isForOneLine = useRef(false);
   useKeys((key) => {
     const action = actionOf(key, 'cluster', 'page');

@@ -1,4 +1,4 @@
-/** Renders the space-time diagram and the role timeline, whose drawing code (screens/picture) the report shares. */
+/** React components for the space-time diagram and the timeline of node roles. screens/picture draws both. */
 
 import { createElement, type ReactNode, useLayoutEffect, useMemo, useRef } from 'react';
 import type { ClusterView } from '../../../../core/control/index.js';
@@ -16,9 +16,9 @@ import type { ShownCluster } from '../sources/shown-cluster.js';
 import { useSize } from '../use-size.js';
 
 const columnsMax = 150;
-/** The font size at which drawings are rendered 1:1. They scale with the font, such as in the projector theme. */
+/** The font size at which diagrams have their natural size. A theme with a larger font scales them up. */
 const fontPx = 14;
-/** The chart of node roles is redrawn when its time span grows by the fraction `share`, and at least every `msMax`. */
+/** Redraw the timeline of node roles whenever its duration has grown by the fraction `share`, or by `msMax`. */
 const growth = { share: 0.004, msMax: 1000 };
 
 interface FigureViewProps {

@@ -7,7 +7,7 @@ import { predictEvent } from '../../../../core/control/index.js';
 import { actsMax, forkInSteps, type World } from '../../../../engines/world/index.js';
 import { SlicedReplay } from './sliced-replay.js';
 
-/** Look ahead this many election timeouts, and at least `msMin`. A cluster that is idle that long stays idle. */
+/** How far ahead to look for an event before deeming the cluster idle: in election timeouts, with a minimum in ms. */
 const horizon = { timeouts: 4, msMin: 3000 };
 /** The step by which the look-ahead copy of the simulation advances. */
 const lookStepMs = 50;
@@ -23,14 +23,14 @@ interface TurningPoint {
   readonly texts: readonly string[];
 }
 
-/** A simulation and its count of user actions, to detect when a further action invalidates a prediction. */
+/** Identifies what a prediction was based on. It is stale once the simulation has more than `acts` user actions. */
 interface WorldVersion {
   readonly world: World;
   readonly acts: number;
 }
 
 interface Approach extends WorldVersion {
-  /** The search for the next notable event starts at this simulated time, past those already predicted. */
+  /** The simulated time from which to search for the next event, so that no event is predicted twice. */
   readonly fromMs: number;
   readonly copying: SlicedReplay;
   /** The predicted event, and the speed to run to it (simulated ms per real ms). Null until the look-ahead is done. */
@@ -48,7 +48,7 @@ export class Predictor {
 
   /** Starts running towards the next notable event, past any that was already predicted. */
   start(world: World): void {
-    // A simulation records at most `actsMax` user actions, and this needs two: starting and stopping the clock.
+    // Starting and stopping the clock count as two user actions, and a simulation allows at most `actsMax`.
     if (this.isRunningIn(world) || world.recipe.acts.length + 2 > actsMax) return;
     const predicted = this.#forecastOf(world);
     if (world.view.speed === 0) world.act({ type: 'speed', factor: latestSpeed(world) });
@@ -56,13 +56,13 @@ export class Predictor {
     this.#forecast = null;
   }
 
-  /** True while the simulation is advancing to a predicted event. Gives that up if the user has stopped time. */
+  /** True while the simulation is advancing to a predicted event. Cancels the advance if the user stopped time. */
   isRunningIn(world: World): boolean {
     if (this.#approach?.world === world && world.view.speed === 0) this.#approach = null;
     return this.#approach?.world === world;
   }
 
-  /** Runs the simulation towards the predicted event, stopping just before it. Replaces `World.advance` until then. */
+  /** Advances toward the predicted event. Call this instead of `World.advance` while `isRunningIn` is true. */
   advance(ms: number): void {
     if (!this.#approach) return;
     const { world, fromMs } = this.#approach;
@@ -99,7 +99,7 @@ function approachFrom(world: World, fromMs: number): Approach {
   return { world, acts: world.recipe.acts.length, fromMs, copying, goal: null };
 }
 
-/** Predicts the next event on a copy of the simulation. Copying takes several calls, which return null until done. */
+/** Predicts the next event on a copy of the simulation. Returns null if more calls are needed to finish copying. */
 function goalOf({ world, fromMs, copying }: Approach): Approach['goal'] {
   const copy = copying.proceed();
   if (!copy) return null;

@@ -45,7 +45,7 @@ export class Tape {
     return this.#startDateMs;
   }
 
-  /** Starts a recording chunk with the full cluster state. Call first, and whenever updates may have been missed. */
+  /** Starts a new chunk with the full cluster state. Call it to begin recording, and after any gap in the updates. */
   cut(): void {
     this.#stoppedMs = null;
     void this.#recorder?.close();
