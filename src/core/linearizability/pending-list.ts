@@ -17,7 +17,7 @@ export class PendingOperation {
   ) {}
 }
 
-/** The operations still to be linearized. The search unlinks each, and relinks in reverse order to backtrack. */
+/** A linked list of the operations not yet linearized. Removals (`lift`) must be undone in reverse order. */
 export class PendingList {
   readonly #startsNs: readonly number[];
   #first: PendingOperation | null = null;
@@ -39,7 +39,7 @@ export class PendingList {
     return this.#first;
   }
 
-  /** Returns the start time of the operation at position `rank` in start order, or -Infinity if there is none. */
+  /** Returns when the `rank`-th earliest operation started, counting from 0, or -Infinity if there is none. */
   startNsOf(rank: number): number {
     return this.#startsNs[rank] ?? Number.NEGATIVE_INFINITY;
   }

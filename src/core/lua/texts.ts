@@ -31,7 +31,7 @@ export class TextBuilder {
 /** V8 represents substrings of this length or more as slices that retain the parent string. */
 const sharedBytesMin = 13;
 
-/** Copies a string, because a V8 substring keeps its parent alive, which the script's memory limit would not count. */
+/** Copies a substring so that V8 can free its parent string, which a script's memory limit no longer counts. */
 export function ownCopy(text: ByteString): ByteString {
   return text.length < sharedBytesMin ? text : ` ${text}`.slice(1);
 }
@@ -41,7 +41,7 @@ export function copyPart(text: ByteString, start: number, end: number): ByteStri
   return part.length < text.length ? ownCopy(part) : text;
 }
 
-/** The most input for one `split` or `replace` call, each of which allocates dozens of bytes per match. */
+/** The longest string passed to `split` or `replace` at once, because they allocate dozens of bytes per match. */
 const pieceBytesMax = 16 * 1024;
 
 /** Splits `text` into pieces of bounded size and maps each through `convert`. */

@@ -16,7 +16,8 @@ export function enterTerm(state: RaftState, term: Term): void {
   state.currentTerm = term;
   state.votedFor = null;
   state.outbox.length = 0;
-  // This time is in the future if the old leader warned of a slow command (long-turn.ts). Cancel that grace period.
+  // A leader that warns of a slow command gets a grace period, which puts `leaderHeardAtMs` in the future
+  // (long-turn.ts). The grace period ends with that leader's term.
   state.leaderHeardAtMs = Math.min(state.leaderHeardAtMs, state.nowMs);
   if (state.staging?.leaderId) state.staging = null;
 }

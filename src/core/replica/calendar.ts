@@ -12,14 +12,14 @@ import type { Request } from './request.js';
  */
 const driftMsMax = 50;
 
-/** How far an entry's date may be ahead of the leader's wall clock, to allow for rounding both to whole ms. */
+/** How far rounding to whole ms may put the date in a log entry ahead of the leader's wall clock. */
 const roundingMs = 1;
 
 export class Calendar {
   #dateMs: number | null = null;
   /** Wall-clock time minus the cluster's clock, according to the latest applied entry that carried both. */
   #agreedMs = Number.POSITIVE_INFINITY;
-  /** This node's own measure of wall-clock time minus cluster time. Used if the replicated offset has drifted. */
+  /** Wall-clock time minus the cluster's clock, as measured locally. Used when `#agreedMs` is too far off. */
   #ownMs = Number.POSITIVE_INFINITY;
 
   /** Records the wall-clock time, in whole ms since 1970. Must be called on every clock update. */
@@ -27,7 +27,7 @@ export class Calendar {
     this.#dateMs = dateMs;
   }
 
-  /** Adopts an applied entry's offset from the cluster's clock to wall-clock time. Pass null if it has none. */
+  /** Records wall-clock time minus the cluster's clock, as given by an applied log entry. Ignores null. */
   adoptOffset(aheadMs: number | null): void {
     this.#agreedMs = aheadMs ?? this.#agreedMs;
   }
@@ -46,7 +46,8 @@ export class Calendar {
 
   /** Returns the metadata for a request's log entry, with the wall-clock time for commands such as PEXPIREAT. */
   metadataOf({ command: { spec, args }, session }: Request, logTimeMs: number): CommandMetadata {
-    // The entry's date may exceed the wall clock only by rounding error, or a key set with PXAT would expire early.
+    // If the entry's date were ahead of the wall clock, a key set with PXAT would expire early. So tolerate only a
+    // rounding error.
     const aheadMs = spec.needsDate?.(args) ? this.aheadOf(logTimeMs, roundingMs) : null;
     if (aheadMs === null) return { logTimeMs, session };
     return { logTimeMs, session, dateMs: logTimeMs + aheadMs };

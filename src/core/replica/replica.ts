@@ -68,7 +68,7 @@ export class Replica {
   readonly #logClock: LogClock;
   readonly #calendar = new Calendar();
 
-  /** `durable` is the Raft state loaded from the disk, and `machine` the state restored from its snapshot. */
+  /** Starts from what was on disk: Raft's `durable` state, and the state machine restored from the snapshot. */
   constructor(
     options: ReplicaOptions,
     durable: DurableState,
@@ -142,7 +142,7 @@ export class Replica {
       case 'clock':
         this.#raft.setClock(input.nowMs);
         this.#calendar.setDate(input.dateMs ?? null);
-        // Raft's messages carry the cluster's clock, which applied entries may have advanced. Update it first.
+        // Give Raft the cluster's current time for its outgoing messages. Applying entries may have advanced that time.
         this.#raft.setLogTime(this.logTimeMs);
         break;
       case 'tick':
@@ -204,13 +204,15 @@ export class Replica {
     this.#raft.setLogTime(this.logTimeMs);
     const settledBefore = settledConfigurationIndex(this.raftState);
     const ready = this.#raft.drainReady();
-    // Raft's `lastApplied` already counts these entries, so apply them before serving reads, which trust it.
+    // Apply the committed entries before serving reads. Reads rely on `lastApplied`, which Raft has already advanced
+    // past these entries.
     this.#entryApplier.apply(ready.committed, this.machine, (entry, reply) =>
       this.#applied(entry, reply),
     );
     for (const result of ready.readResults) this.#handleReadResult(result);
     this.#maybeSnapshot();
-    // If a membership change just completed, ask to be called again: an admin command may be waiting for it.
+    // An admin command may be waiting for a membership change to complete. If one just did, set `hasMore` so that
+    // `takeEffects` is called again.
     const isSettled = settledBefore !== settledConfigurationIndex(this.raftState);
     const hasMore =
       this.raftState.lastApplied < this.raftState.commitIndex ||
@@ -262,7 +264,6 @@ export class Replica {
     this.#awaitCommit(request, index);
   }
 
-  /** Returns why a write is refused, such as `notLeader` or `outOfMemory`, or null if it may be proposed. */
   #writeRefusal({ command, client }: Request): Outcome | null {
     const { leadership, log, lastApplied } = this.raftState;
     if (!leadership || client.writeOrder === 'broken') return this.#notLeader();
@@ -271,7 +272,7 @@ export class Replica {
     const { keyspace } = this.machine;
     // Count unapplied entries too, because pipelining clients can build up a large backlog.
     const isFull = keyspace.usedBytes + log.bytesAfter(lastApplied) >= this.#options.maxMemoryBytes;
-    // For scripts, the memory limit is checked as they run, when it is known whether they allocate memory.
+    // A script is checked against the memory limit while it runs, since only then is it known whether it adds data.
     const isCheckedLater = keyspace.rules.countsSizes && isScript(command);
     if (isFull && mayGrowMemory(command) && !isCheckedLater) return outOfMemory;
     if (this.#raft.isOverloaded || this.#largeWrites.isFull) return overloaded;
@@ -294,7 +295,7 @@ export class Replica {
     this.#writes.add(request, index, this.raftState.currentTerm, this.#deadlineMs());
   }
 
-  /** Appends more pieces of writes too large for one entry, unless transferring leadership (dissertation 3.10). */
+  /** Continues appending writes that span several entries, except during a leadership transfer (dissertation 3.10). */
   #proceedWithLargeWrites(): void {
     if (this.#largeWrites.isEmpty) return;
     if (!this.raftState.leadership || this.#raft.transferTarget !== null) return;
@@ -393,7 +394,7 @@ export class Replica {
       this.#raft.propose(encodeTime(this.logTimeMs));
   }
 
-  /** Returns when, on its own clock, this leader must append a timestamp entry so that keys expire, or Infinity. */
+  /** Returns the local time at which to propose a time-only entry to expire keys. Infinity if none is needed. */
   #nextTimeProposalMs(): number {
     const { leadership, log, lastApplied, nowMs } = this.raftState;
     const { nextDeadlineMs } = this.machine.keyspace;

@@ -8,7 +8,7 @@ import type { StateMachine } from '../kv/index.js';
 import type { LogIndex } from '../raft/index.js';
 
 const intervalMs = 1000;
-/** How many state machine hashes, one per second, are kept. A peer that lags by more cannot be compared. */
+/** How many seconds of state machine hashes are kept for comparison with peers that lag behind. */
 const keptMax = 32;
 
 export class StateDigests {

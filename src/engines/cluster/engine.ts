@@ -20,16 +20,19 @@ export interface ClusterEngine {
   readonly dataDir: string;
   /** True when closing the engine deletes its data. */
   readonly isTemporary: boolean;
-  /** Executes a validated action. Resolves with the nodes of a membership change, transfer or snapshot, else `[]`. */
+  /**
+   * Executes a validated action. For a membership change, leadership transfer or snapshot, resolves with the ids of the
+   * nodes concerned. For any other action, resolves with `[]`.
+   */
   carryOut(order: Order): Promise<readonly NodeId[]>;
   answer(question: Question): Promise<Answers[Question['type']]>;
-  /** Shuts down the backend; close its `board` first. A second call with `isForced` cuts a graceful stop short. */
+  /** Shuts down the engine, whose `board` must already be closed. `isForced` also cuts short an earlier `close`. */
   close(isForced: boolean): Promise<void>;
 
   readonly stateOf?: StateLookup;
-  /** Resolves when all earlier `carryOut` calls show in the reported cluster state. Omitted if that is immediate. */
+  /** Waits until `board` reflects all earlier `carryOut` calls. Engines that update it at once omit this method. */
   settle?(): Promise<void>;
-  /** Subscribes to view changes, and turns on data collected only for watchers. Returns the unsubscribe function. */
+  /** Subscribes to telemetry, some of which is collected only while subscribed. Returns the unsubscribe function. */
   watch?(listener: (telemetry: Telemetry) => void): () => void;
   /** Subscribes to a node's log output, if the engine has it. Returns a function that unsubscribes. */
   onLines?(node: NodeId, listener: (lines: readonly string[]) => void): () => void;

@@ -1,6 +1,6 @@
 /** The interface for reading a recording line by line, implemented here for strings and in the CLI for files. */
 
-/** A line without its newline. Offsets are in the unit of its source: bytes of a file, chars of a text. */
+/** A line without its newline. Offsets count bytes when reading a file, and characters when reading a string. */
 export interface TextLine {
   readonly text: string;
   readonly offset: number;
@@ -22,10 +22,10 @@ export interface LineSource {
   close(): void;
 }
 
-/** The limit of a recording that cannot be streamed: one from a pipe, or one that is dropped onto the page. */
+/** The maximum size of a recording that must be loaded whole, as from a pipe or a browser's drag and drop. */
 export const recordingInMemoryBytesMax = 256 * 1024 ** 2;
 
-/** True when a final line without a newline is complete JSON, and was not cut short by killing the writer. */
+/** True if `text` is complete JSON. A recording's last line may be cut short if the recorder was killed. */
 export function isCompleteLine(text: string): boolean {
   if (!text.trimEnd().endsWith('}')) return false;
   try {

@@ -30,7 +30,7 @@ const sentences: readonly (readonly [RegExp, Sentence])[] = [
   [/ sync: (Flushing old data)/, (own) => `${own} discards its data, and loads its master's`],
 ];
 
-/** Returns the sentence for a log line, or null if it is not about failover. `nameOf` maps a port to its node. */
+/** Explains a Redis or Sentinel log line in plain English. Returns null if it is not about a failover. */
 export function describeLogLine(
   own: NodeId,
   line: string,

@@ -16,7 +16,7 @@ const unreachableReply = errorReply('ERR the node does not run: no connection');
 /** Simulated clients get made-up ports from this number up, to show which client wrote a log entry. */
 const clientPortMin = 50_000;
 
-/** Sends a command. The returned request is already answered if the node is dead, or the name or arity is wrong. */
+/** Sends a command to a simulated node. A dead node, unknown command or wrong arity yields an immediate error. */
 export function sendRequest(
   cluster: WorldCluster,
   node: WorldNode,

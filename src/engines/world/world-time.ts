@@ -99,7 +99,7 @@ export class WorldTime {
     if (!this.#trigger.isArmed) this.#expireTimers();
   }
 
-  /** Expires all election timers together, and revokes read leases, which this makes unsafe (dissertation 6.4.1). */
+  /** Fires all election timers at once. That makes read leases unsafe, so they are revoked (dissertation 6.4.1). */
   #expireTimers(): void {
     const isLeader = ({ replica }: WorldNode) => Boolean(replica?.raftState.leadership);
     const followers = this.#cluster.running.filter((node) => !isLeader(node));

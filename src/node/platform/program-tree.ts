@@ -70,7 +70,10 @@ function killAllOnWindows(): void {
   for (const kill of windowsKills) kill();
 }
 
-/** Uses taskkill, as Windows ends only Node's direct children when Node exits. Ctrl-C reaches the whole tree. */
+/**
+ * Starts a program whose process tree is killed with taskkill when Node exits, because Windows itself ends only Node's
+ * direct children. Ctrl-C needs no handler, as it reaches the whole tree.
+ */
 function startOnWindows(program: string, words: string[], options: TreeOptions): ProgramTree {
   const batchFile = batchFileNamed(program, options.cwd);
   const child = batchFile
@@ -101,7 +104,7 @@ function systemProgram(name: string): string {
   return join(process.env.SystemRoot ?? 'C:\\Windows', 'System32', name);
 }
 
-/** Looks for a program as cmd.exe does. Returns its path if it is a batch file, such as npm, which Node cannot start. */
+/** Returns the path of `program` if cmd.exe would resolve it to a batch file, which Node cannot spawn directly. */
 function batchFileNamed(program: string, cwd: string): string | null {
   const folders = /[\\/]/.test(program) ? [] : (process.env.PATH ?? '').split(delimiter);
   const extensions = ['.com', '.exe', '.bat', '.cmd'];

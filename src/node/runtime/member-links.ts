@@ -56,7 +56,7 @@ export class MemberLinks {
     }
   }
 
-  /** Records a peer's addresses and dials it back. A non-member needs replies too, but is never redialled. */
+  /** Records a peer's addresses and dials it, so that we can reply. Only members are redialled if the link drops. */
   handlePeerConnected(peer: NodeId, { raft, resp, http }: AdvertisedAddresses): void {
     setOrDelete(this.#addresses.resp, peer, resp);
     setOrDelete(this.#addresses.http, peer, http);

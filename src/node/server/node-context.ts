@@ -51,7 +51,6 @@ export interface NodeContext {
   readonly backupReads: BackupReads;
 }
 
-/** A request for a membership change, leadership transfer or snapshot, with a callback for its result. */
 export interface NodeAdminRequest extends AdminRequest {
   settle(outcome: AdminOutcome): void;
 }

@@ -26,7 +26,7 @@ export type HelloAnswer =
 
 const answerTypes = ['pulse', 'nonce', 'proof', 'refusal'] as const;
 
-/** Thrown to refuse a connection and send `reason` to the dialling node. `peer` describes that node for the error. */
+/** Thrown to refuse a peer's connection. `reason` is sent to the peer, and `peer` names it in the error message. */
 export class Refusal extends LetoError {
   constructor(
     readonly reason: RefusalReason,

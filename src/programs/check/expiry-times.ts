@@ -59,7 +59,7 @@ function earliestNs(startNs: number, dueNs: number, speeds: readonly SpeedChange
 
 /** Measures healthy time: periods in which the cluster steadily acknowledged writes, with its clock at normal speed. */
 class SteadyTime {
-  /** When each write was acknowledged, sorted. `#steadyNs` holds how long the cluster had worked normally by then. */
+  /** The sorted times at which writes were acknowledged, and the cluster's total healthy time up to each of them. */
   readonly #acknowledgedNs: readonly number[];
   readonly #steadyNs: number[] = [];
 
@@ -84,7 +84,7 @@ class SteadyTime {
     }
   }
 
-  /** Returns the real time at which the cluster has worked normally for `durationNs` since `sinceNs`, or null. */
+  /** Returns the time by which the cluster had been healthy for `durationNs` after `sinceNs`. Null if it never had. */
   after(sinceNs: number, durationNs: number): number | null {
     const first = lowerBound(this.#acknowledgedNs, sinceNs);
     const since = this.#steadyNs[first];

@@ -8,7 +8,7 @@ import { type FaultName, faultGenerators } from './faults.js';
 import { sleep } from './sleep.js';
 
 const idleMsMin = 300;
-/** The longest pause between faults is this times the number of fault kinds, so the cluster still makes progress. */
+/** The maximum pause between faults grows by this much per enabled fault kind, to let the cluster make progress. */
 const idleMsMaxPerKind = 1000;
 const faultMsMin = 200;
 const faultMsMax = 2500;

@@ -5,7 +5,7 @@
 
 import { type ByteString, crc32cOfString } from '../../core/base/index.js';
 
-/** The operation history for the linearizability check stores values below this size in full, and others by name. */
+/** Values of at least this size are recorded in the operation history as a placeholder, such as `v17*600000`. */
 const largeBytesMin = 64 * 1024;
 const shownBytesMax = 40;
 const shortNamePattern = /^v\d+\*(\d+)$/;
@@ -27,7 +27,7 @@ export function toSentValue(value: ByteString): ByteString {
   return blocks.join('').slice(0, Number(bytes));
 }
 
-/** Shortens a large value that was read, for the history. A corrupt value gets a name that matches no write. */
+/** Converts a large value back to its placeholder, such as `v17*600000`. A corrupt value will match no write. */
 export function toShortValue(bytes: ByteString): ByteString {
   if (bytes.length < largeBytesMin) return bytes;
   const name = bytes.slice(0, Math.max(0, bytes.indexOf(' ')));

@@ -88,7 +88,7 @@ export class LessonDisplay implements LessonUi {
     return isTaken;
   }
 
-  /** @throws {LetoError} LETO_NODE_STATE when voting on `step` is closed, and the errors of `ClassVotes.cast` */
+  /** @throws {LetoError} LETO_NODE_STATE if voting is closed or full, LETO_BAD_OPTION for an unknown choice */
   vote(voter: string, step: number, choice: number): void {
     if (!this.transcript.predictions.isOpen || step !== this.#card?.number) {
       throw new LetoError('LETO_NODE_STATE', 'the vote on this step is closed');
@@ -104,7 +104,6 @@ export class LessonDisplay implements LessonUi {
     return request;
   }
 
-  /** Calls `listener` whenever the lesson panel's content changes. Returns a function that unsubscribes it. */
   subscribe(listener: () => void): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);

@@ -35,11 +35,11 @@ export type ToNode<Port> =
       readonly number: number;
       readonly links: readonly FaultyLink[];
     }
-  /** Blocks the node's thread until `NodeTask.pauseCell`, a shared integer, reaches `number`. Pauses count from 1. */
+  /** Pauses the node's thread until the supervisor stores `number` (1 or more) in `NodeTask.pauseCell`. */
   | { readonly type: 'pause'; readonly number: number }
   /** Submits an admin command; `adminAnswered` with the same number is the answer. */
   | { readonly type: 'admin'; readonly number: number; readonly command: AdminCommand }
-  /** The cluster clock's speed changed. Reschedule timers and, if it runs, deliver messages queued while it stood. */
+  /** The cluster's clock changed speed. The node reschedules timers, and handles queued messages if time now runs. */
   | { readonly type: 'clockChanged' }
   /**
    * Single-steps the node while the cluster's clock is stopped; a null `event` only asks for its state. The node
@@ -70,7 +70,7 @@ export type FromNode =
   /** The node has loaded its log and serves clients. */
   | ({ readonly type: 'running' } & NodePorts)
   | { readonly type: 'report'; readonly report: NodeReport }
-  /** The node is about to block its thread for a `pause` request. `order` places this in the sequence of events. */
+  /** The node is about to pause, as requested. `order` is this event's cluster-wide sequence number. */
   | { readonly type: 'paused'; readonly number: number; readonly order: number }
   /** The node's thread runs again after the `pause` request with this `number`. */
   | { readonly type: 'resumed'; readonly number: number; readonly order: number }
@@ -88,7 +88,7 @@ export type FromNode =
   | { readonly type: 'linkFaultsObeyed'; readonly number: number }
   | { readonly type: 'adminAnswered'; readonly number: number; readonly outcome: AdminOutcome }
   | { readonly type: 'stepReport'; readonly number: number; readonly report: StepReport }
-  /** Sent only while the cluster's clock is stopped: a new Raft message awaits delivery, or the next timer changed. */
+  /** While the cluster's clock is stopped, reports that a new Raft message is waiting or the next timeout moved. */
   | { readonly type: 'heldChanged' }
   | { readonly type: 'questionAnswered'; readonly number: number; readonly answer: NodeAnswer }
   /** Samples and counts of the node's outgoing Raft messages. Sent only while someone watches the cluster. */

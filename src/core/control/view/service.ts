@@ -1,4 +1,4 @@
-/** Summarizes who leads and whether clients are served. A node's role is always shown with that node's own term. */
+/** Describes in words which node leads in which term, and whether the cluster can serve clients. */
 
 import type { NodeStatus, Status } from './status.js';
 import { inEngineWords, isSupported, type Supporting } from './support.js';

@@ -155,7 +155,7 @@ function commitStep(traces: readonly EntryTrace[]): SingleStep | null {
   return { type: 'committed', atMs, node, text };
 }
 
-/** Returns a clause saying that an entry committed with one of a later term (dissertation 3.6.2), or ''. */
+/** If an entry was committed only by way of a later term's entry (dissertation 3.6.2), returns text saying so. */
 function withText({ term, committed }: Pick<EntryTrace, 'term' | 'committed'>): string {
   return committed && committed.term > term
     ? `, and also an entry of term ${committed.term} after it (3.6.2)`

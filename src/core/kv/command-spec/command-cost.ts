@@ -20,18 +20,21 @@ export interface CommandCost {
    * that its work is bounded by its arguments, however large the stored values are.
    */
   readonly elements: Estimate | null;
-  /** Estimates of the extra running time for large values. Older versions of the cost rules ignore them. */
+  /** Estimates of the extra running time for large values. They apply only if the rule set has `countsSizes`. */
   readonly sizes?: readonly Estimate[];
   readonly fields?: FieldCount;
-  /** Counts a stream's groups and consumers, as looking up a very long name may compare it with all their names. */
+  /** Estimates how many names a lookup may compare when a stream's group or consumer has a very long name. */
   readonly namesakes?: Estimate;
-  /** True when a short command can store a lot of data, as COPY can. Memory is then rechecked on apply (growth.ts). */
+  /** True if short arguments can add much data, as with COPY, so maxmemory is checked again at apply time. */
   readonly multiplies?: boolean;
-  /** True if the command adds pending stream entries, like XREADGROUP. It is refused only well above maxmemory. */
+  /** True if the command marks stream entries as pending (XREADGROUP), which is refused far above maxmemory. */
   readonly delivers?: boolean;
-  /** Adjusts the charge to a calling script's CPU budget: by default a fixed sum plus one per element of the keys. */
+  /**
+   * Traits that adjust how much of a script's CPU budget a call to this command uses. Without any, the call costs a
+   * fixed amount plus an amount for each element stored at its keys.
+   */
   readonly inScripts?: readonly ScriptTrait[];
-  /** Computes a custom cost in Lua steps for a call from a script. `usualSteps` is the default that it replaces. */
+  /** Overrides `usualSteps`, the number of Lua steps that a script is charged for calling this command. */
   readonly scriptSteps?: (store: Store, args: Args, usualSteps: number) => number;
 }
 
@@ -49,9 +52,9 @@ export type ScriptTrait =
   | 'tree'
   /** The command searches a collection's tree once per argument, so each argument costs extra. */
   | 'searching'
-  /** A script's CPU budget is charged by `cost.elements`, as key and reply sizes do not reflect the command's work. */
+  /** A calling script is charged for the `cost.elements` estimate, since key and reply sizes understate the work. */
   | 'estimated'
-  /** The command picks random members, like SRANDMEMBER. A script's CPU budget pays for a large count up front. */
+  /** The command picks random members, like SRANDMEMBER. A script that asks for many is charged in advance. */
   | 'drawing'
   /** The command takes tens of microseconds even on small values: GEO or float math, or building a collection. */
   | 'slow'

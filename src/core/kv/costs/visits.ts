@@ -11,9 +11,9 @@ import { stepsPerVisit, tooManyVisits } from '../store/work-meter.js';
 import { estimatedVisits } from './estimated-visits.js';
 import { mayMultiply } from './growth.js';
 
-/** Each reply item counts as this many elements toward a transaction's work limit, because replies take memory. */
+/** Replies take memory, so each reply item adds this much to a transaction's count of elements touched. */
 const visitsPerItem = 4;
-/** Processing one element of a value, beyond just reading it, counts as this many Lua interpreter steps. */
+/** The cost, in Lua interpreter steps, of processing one element of a collection rather than just reading it. */
 export const stepsPerSlowVisit = 64;
 
 /** Runs a command and adds its estimated work to `store.scripts.spentSteps`. Refuses it if it would take too long. */
@@ -38,7 +38,7 @@ function itemsIn(reply: Reply): number {
   return reply.items.reduce((sum, item) => sum + itemsIn(item), 1);
 }
 
-/** A non-script write of at most this many elements still runs after its transaction has exceeded the work limit. */
+/** Writes other than scripts that touch at most this many elements may run past a transaction's work limit. */
 const fewVisitsMax = 1024;
 
 function isQuick({ kind, group }: CommandSpec, visits: number): boolean {
@@ -83,7 +83,8 @@ export class TransactionVisits {
     this.#visits += args.length + visits;
     const { visitsMax, countsSizes, grownBytesMax } = store.owner.rules;
     if (this.#visits > visitsMax) {
-      // Small writes may run past the transaction's work limit, but have their own limit, as thousands add up.
+      // Small writes still run after the transaction has exceeded its work limit. Thousands of them could take long
+      // too, so their total has a separate limit.
       this.#lateVisits += isQuick(spec, visits) ? visits : 0;
       const isLate = countsSizes && visits > 0 && this.#lateVisits > visitsMax;
       if (isLate || !isQuick(spec, visits)) return errorReply(tooLong(visitsMax));

@@ -32,7 +32,7 @@ const free = 0;
 const deleted = -1;
 const firstPosition = 1;
 
-/** When the byte array of keys and values is reallocated, it gets this multiple of the space that they need. */
+/** A reallocated byte array is this many times as large as the keys and values that it must hold. */
 const growth = 1.5;
 const bytesMin = 512;
 /** The table is compacted when live records fill less than this fraction of its byte array. */
@@ -55,7 +55,7 @@ export class PackedKeys {
   #size = 0;
   #deletedCount = 0;
   #recordBytes = 0;
-  /** The most slots that a lookup tries. It can exceed the default, because rehashing must place every key. */
+  /** The most hash table slots that a lookup probes. Raised when a rehash needs more probes to place a key. */
   #probesMax = probesMax;
   /** Records before this position belong to a snapshot in progress, and must not be overwritten. */
   #frozenEnd = 0;
@@ -67,7 +67,7 @@ export class PackedKeys {
     return at === noSlot ? undefined : valueAt(this.#bytes, this.#cells[at] as number);
   }
 
-  /** Overwrites a value in place. Returns false if the key is absent, a snapshot needs it, or the length differs. */
+  /** Overwrites a value in place, unless it is absent, of another length, or in use by a snapshot. True on success. */
   maybeOverwrite(key: ByteString, value: ByteString, hash: number): boolean {
     const at = this.#find(key, hash);
     if (at === noSlot) return false;
@@ -152,7 +152,6 @@ export class PackedKeys {
     this.#recordBytes += length;
   }
 
-  /** Returns the array index of the hash table slot that holds `key`, or `noSlot` if the key is absent. */
   #find(key: ByteString, hash: number): number {
     if (this.#size === 0) return noSlot;
     const cells = this.#cells;
@@ -169,7 +168,7 @@ export class PackedKeys {
     return noSlot;
   }
 
-  /** Points the first free or deleted slot at a record. Returns the probe count, or `noSlot` after `limit` probes. */
+  /** Adds a record's position to the hash table. Returns the probes used, or `noSlot` if `limit` was not enough. */
   #fillSlot(position: number, hash: number, limit: number): number {
     const cells = this.#cells;
     const mask = cells.length / cellsPerSlot - 1;

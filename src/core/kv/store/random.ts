@@ -28,7 +28,7 @@ export function drawCountOf(text: ByteString | undefined): number {
   return count < -drawnMax ? refuseAtLimit('ERR value is out of range') : count;
 }
 
-/** Picks random positions below `size`: up to `count` distinct ones, or `-count` with repeats if it is negative. */
+/** Picks up to `count` distinct random indexes below `size`. A count of -n picks n indexes, allowing repeats. */
 export function drawPositions(prng: Prng, size: number, count: number): number[] {
   if (count < 0) return Array.from({ length: -count }, () => prng.below(size));
   if (count >= size) return Array.from({ length: size }, (_, position) => position);

@@ -93,7 +93,7 @@ export class MemberSet extends Collection {
     return this.#members.parts();
   }
 
-  /** Returns a function that quickly finds another set's members in this set. Pass them in `entries()` order. */
+  /** Returns a fast lookup function for this set. It must be called with members in the order of their hashes. */
   finder() {
     return this.#members.finder();
   }

@@ -89,7 +89,8 @@ export class ControlServer {
     const { dataDir, isTemporary } = cluster;
     const stoppedDataDir = isTemporary ? this.#stoppedDataDir : null;
     await writeHomeRecord(this.#name, { pid: process.pid, dataDir, isTemporary, stoppedDataDir });
-    // Load now, not at the first request: an upgrade may replace the package, and `down` must still work.
+    // Load the JSON-RPC library now. An upgrade may replace the package's files before the first request arrives, and
+    // `leto-cluster down` must still work then.
     loadJsonRpc();
     this.#resolveCluster(cluster);
   }

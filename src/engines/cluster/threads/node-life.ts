@@ -51,7 +51,7 @@ const questionsMax = 64;
 
 /** How a node's incarnation ended: on purpose, or with an error. */
 export type Death =
-  /** `order` sorts the kill among all the cluster's events. It is assigned just before the thread ends. */
+  /** `order` is the kill's cluster-wide event sequence number, assigned just before the node's thread ends. */
   | { readonly type: 'killed'; readonly order: number }
   | { readonly type: 'stopped' }
   | { readonly type: 'crashed'; readonly error: ErrorData };
@@ -69,7 +69,7 @@ export class NodeLife {
   readonly #controlClosed: Promise<unknown>;
   readonly #abort = new AbortController();
   readonly #onMessage: (message: FromNode) => void;
-  /** Pauses are numbered, and a paused thread blocks until this shared cell reaches the number of its pause. */
+  /** An integer shared with the node's thread. Storing n in it lets the thread resume from its n-th pause. */
   readonly #pauseCell = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
   readonly #adminRequests = new PendingRequests<AdminOutcome>();
   readonly #questions = new PendingRequests<NodeAnswer>();

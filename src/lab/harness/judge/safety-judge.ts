@@ -119,7 +119,7 @@ export class SafetyJudge {
   }
 }
 
-/** Detects acknowledged writes that are in no log. They have no index, so the checks by index would miss them. */
+/** Detects writes that were acknowledged but are in no node's log, which comparing log entries cannot reveal. */
 function unloggedWrites({ after, sent }: LabTurn, { nodes, calls }: LabMoment): HarmSeen[] {
   return sent.flatMap(({ dest, body }): HarmSeen[] => {
     if (body.type !== 'ClientReply' || !body.ok) return [];

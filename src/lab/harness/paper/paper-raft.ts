@@ -150,7 +150,7 @@ export class PaperRaft extends LabNode {
 
   // Rules for leaders (Raft paper 5.3, 5.4)
 
-  /** Logs reads as well as writes, as a leader may have been replaced without knowing it (Raft paper, section 8). */
+  /** Even reads go through the log, as a leader may have been replaced without knowing it (Raft paper, section 8). */
   onClientRequest(command: LabCommand): void {
     if (this.role !== 'leader') {
       this.send(command.client, { type: 'ClientReply', ok: false, leaderId: this.leaderId });

@@ -4,7 +4,7 @@ import { shortened, withVisibleControls } from '../../../core/base/index.js';
 import { guarantees, type LabFailure, type StepRecord } from '../judge/harm.js';
 import { stepSentences } from './step-sentence.js';
 
-/** The trailing stderr lines shown per step: enough for a traceback, but bounded for steps with hundreds of inputs. */
+/** How many of a step's last stderr lines a failure report shows. This is enough for a traceback. */
 const stderrLinesMax = 12;
 const faultLinesMax = 30;
 const stderrLineLengthMax = 300;

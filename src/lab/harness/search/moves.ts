@@ -23,7 +23,7 @@ export type Move = (explorer: Explorer, prng: Prng) => LabTask<void>;
 
 /** The maximum number of delayed messages that one move delivers. */
 const echoesMax = 3;
-/** Limits client requests per test run. Short logs are repaired quickly, even at only one entry per heartbeat. */
+/** Caps client requests per test, so that logs stay short enough to repair quickly at one entry per heartbeat. */
 export const callsMax = 12;
 
 /** Picks a random item, usually from the first non-empty list and occasionally from a later one. */
@@ -61,7 +61,7 @@ function challengers(explorer: Explorer): LabNodeState[] {
   return explorer.running.filter((node) => node !== leader || hasLaterTerm);
 }
 
-/** Elects a node that can win, by a bare majority. Often re-elects a former leader, as that makes logs diverge most. */
+/** Elects a new leader by a bare majority. Favours former leaders, whose return makes the logs diverge most. */
 export const changeLeader: Move = function* (explorer, prng) {
   const able = challengers(explorer).filter((node) => canWin(explorer, node));
   const led = able.filter(({ id }) => explorer.moment.calls.some(({ node }) => node === id));

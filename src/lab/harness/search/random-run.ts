@@ -1,4 +1,4 @@
-/** One random test of a student's Raft. Each test uses a different mix of actions, as any action may mask a bug. */
+/** Runs one random test of a student's Raft. The mix of actions varies by test, as a fixed mix could hide bugs. */
 
 import { Prng } from '../../../core/base/index.js';
 import type { LabTask } from '../cluster/protocol.js';
@@ -11,13 +11,13 @@ import { readAtEach } from './probes.js';
 import { powersOfStage } from './stages.js';
 import { attackOnWeakSpot, nodesUnsaved } from './weak-spots.js';
 
-/** The most random actions, such as a write, per test. It ends a test even if its actions have no effect. */
+/** Caps the random actions in a test, so that it ends even if none of them has any effect. */
 const movesMax = 200;
-/** A random test stops after this many inputs per node. Without writes there are far fewer states to explore. */
+/** A random test's budget of inputs per node. Tests without writes get less, having far fewer states to explore. */
 const inputsPerNodeMax = { withWrites: 30, withoutWrites: 10 };
 const searchOnCalmChance = 0.1;
 const comebackChance = 0.5;
-/** The probability that random actions follow the scenario that deposes and re-elects a leader (comeback.ts). */
+/** The probability that a test continues randomly after it has deposed and re-elected a leader (comeback.ts). */
 const wanderChance = 0.2;
 /** The probability that a random test ends with a client read at several nodes, and the number of those nodes. */
 const tour = { chance: 0.5, nodes: 3 };
@@ -30,7 +30,7 @@ function mixOfMoves(prng: Prng): Move[] {
   });
 }
 
-/** Continues a started run randomly. `calmChance` is the probability of ending with a liveness check. */
+/** Takes random actions on a started cluster, then checks liveness with probability `calmChance`. */
 export function* runAtRandom(explorer: Explorer, prng: Prng, calmChance: number): LabTask<void> {
   if (explorer.powers.writes && prng.chance(comebackChance)) {
     yield* comeback(explorer, prng);
@@ -75,7 +75,7 @@ function* endFaults(explorer: Explorer, prng: Prng): LabTask<void> {
   yield* explorer.calm();
 }
 
-/** Appends a few random steps to `trace`. Returns the result if it causes a violation matching `isWanted`, or null. */
+/** Extends `trace` randomly. Returns the longer trace if it reaches a violation that `isWanted`, otherwise null. */
 export function* searchOn(
   trace: LabTrace,
   isWanted: HarmTest,

@@ -122,7 +122,7 @@ function voteEvent(turn: SeenTurn): LabEvent | null {
   const seen: LabEvent = objection
     ? { event: 'votedFor', ...vote, text }
     : standardEvent(turn, { type: 'votedFor', ...vote, reason });
-  // The UIs take a vote event's `term` to be the voter's current term, which may differ from the RequestVote's.
+  // Report the voter's current term, as the UIs expect. It may differ from the term in the RequestVote.
   return { ...seen, term: currentTerm };
 }
 

@@ -5,7 +5,7 @@
 
 import type { FromNode } from '../../../core/control/index.js';
 
-/** New pending messages and timer changes within this interval are reported to the cluster in one notification. */
+/** Notifications to the thread that controls the cluster are batched, at most one per this interval. */
 const intervalMs = 100;
 
 export class HeldNotice {
@@ -21,7 +21,7 @@ export class HeldNotice {
     this.#timer ??= setTimeout(() => this.#send(), intervalMs);
   }
 
-  /** Notifies the cluster if this node's next timeout moved. While time is stopped, call after each batch of inputs. */
+  /** Reports the node's next timeout if it has moved. Call after each batch of inputs while time is stopped. */
   nextTimerIsAt(ms: number): void {
     if (ms === this.#nextTimerAtMs) return;
     this.#nextTimerAtMs = ms;

@@ -69,7 +69,6 @@ function setInfo({ connection }: CommandContext, args: readonly ByteString[]): R
 
 type Filter = (connection: Connection) => boolean;
 
-/** The filter factories of CLIENT KILL, by keyword. Each returns an error reply for an invalid value. */
 const filters: ReadonlyMap<string, (value: ByteString, node: NodeContext) => Filter | Reply> =
   new Map([
     ['id', (value: ByteString) => (isId(value) ? byId(value) : badClientId)],
@@ -369,7 +368,8 @@ export const clientCommand: ServerCommand = {
   arity: -2,
   group: 'connection',
   inTransaction: 'queued',
-  // Not allowed in MULTI: many LISTs would make a huge reply, and REPLY cannot skip part of EXEC's single reply.
+  // Two subcommands are refused in MULTI. Repeating CLIENT LIST would make EXEC's reply huge, and CLIENT REPLY cannot
+  // suppress just a part of that reply.
   check: ([word = '']) => (/^(list|reply)$/i.test(word) ? notInTransaction : null),
   summary: 'Lists, names, closes and pauses connections.',
   ...clientSubcommands,

@@ -34,7 +34,7 @@ export interface ServerCommand extends AccessFacts {
   /** The lines of the HELP text, for a command with subcommands. */
   readonly help?: readonly string[];
   readonly isAllowedBeforeAuth?: boolean;
-  /** True when a RESP2 client may send the command while subscribed, where replies can be mistaken for messages. */
+  /** True if a subscribed RESP2 client may send the command. Most replies could be mistaken for pub/sub messages. */
   readonly isAllowedWhileSubscribed?: boolean;
   /** After a rejected MULTI, only commands with this flag run: those that end the transaction or authenticate. */
   readonly isAllowedAfterRefusedMulti?: boolean;

@@ -157,7 +157,7 @@ export class LeaderProxy {
     }, delayMs);
   }
 
-  /** Checks for a new leader and expires overdue commands. A hung or partitioned leader never closes its socket. */
+  /** Polls for a new leader and for overdue commands, because a hung or partitioned leader causes no socket event. */
   #poll(): void {
     const leader = this.#context.leaderAddress();
     const isLost = this.#sentCount > 0 && !this.#upstream?.isAt(leader);
@@ -201,7 +201,8 @@ export class LeaderProxy {
       this.#singleCount = sentMax;
       if (this.#sentCount === 0) this.#upstream?.resume();
     }
-    // An overloaded leader rejects a retry without checking for duplicates, so the first attempt may still have run.
+    // An overloaded leader rejects a retried write without checking whether its first attempt ran. The client must then
+    // be told that the outcome is unknown.
     this.#settle(this.#mayFirstHappen && refusals.has(failure) ? uncertain : reply);
     if (isFullReply(reply)) this.#startOver(0);
     else this.#proceed();

@@ -13,7 +13,7 @@ export class LeaderRoutes {
   readonly #context: ProxyContext;
   #commands: LeaderProxy | null = null;
   #adminCommands: LeaderProxy | null = null;
-  /** Commands to forward because this node is not the leader. They wait until the client has no write pending here. */
+  /** Commands to forward to the leader once the client has no write pending on this node. */
   readonly #refused: ProxiedCommand[] = [];
   #forwardedCount = 0;
 

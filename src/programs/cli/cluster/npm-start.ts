@@ -9,7 +9,10 @@ import { badOption } from '../../../core/base/index.js';
 const advice =
   'put your options after "node bin/leto-cluster.js up" instead, which works in every shell';
 
-/** Our flags that npm also has. If npm has one set, we warn instead of failing, as it may come from an .npmrc file. */
+/**
+ * Flags that both we and npm accept. Finding one in npm's settings only causes a warning, because the setting may come
+ * from an .npmrc file rather than from the command line.
+ */
 const sharedWithNpm = [
   { flag: '-d', setting: 'loglevel', value: 'info' },
   { flag: '--json', setting: 'json', value: 'true' },

@@ -143,7 +143,7 @@ export class LetoNode implements Closable {
     if (this.#isRefused && this.#node?.isBlank) await deleteUnusedData(this.#plan.folder);
   }
 
-  /** Transfers leadership and compacts the log, with a timeout. If the transfer fails, the others hold an election. */
+  /** Before shutdown, tries for a limited time to transfer leadership and compact the log. */
   async #handOver(node: Node): Promise<void> {
     const { signal } = this.#forced;
     if (signal.aborted) return;
@@ -184,7 +184,7 @@ export class LetoNode implements Closable {
     return clusterId;
   }
 
-  /** Joins the cluster whose id was given as -cluster-id. Null unless -join also gives a member's address. */
+  /** A helper for joining the cluster named by -cluster-id. Null unless both -cluster-id and -join were given. */
   get #namedCluster(): NamedCluster | null {
     const join = this.#joinMember;
     if (!join || !this.#plan.clusterId) return null;
@@ -246,7 +246,8 @@ export class LetoNode implements Closable {
       this.#node = await this.#startNode(disk, clusterId);
     } catch (error) {
       await disk.close();
-      // Startup failed, so delete the data just created. With --cluster keep it: the other members now rely on it.
+      // Startup failed, so delete the data that it created. The exception is a static cluster (--cluster), whose other
+      // members already rely on this node's data.
       if (!hadData && !cluster) await deleteUnusedData(folder);
       throw error;
     }

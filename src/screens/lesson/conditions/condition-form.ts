@@ -94,7 +94,7 @@ export function conditionOf(
   };
 }
 
-/** Tests the condition `read` on the nodes that `name` refers to. All must pass, or just one if `name` is `any`. */
+/** Tests a condition on every node that `name` refers to. If `name` is `any`, one passing node is enough. */
 export function readEachNode(
   scene: LessonScene,
   name: string,

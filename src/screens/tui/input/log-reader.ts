@@ -15,7 +15,7 @@ export class LogReader {
   }
 
   follow({ events: [first] }: ClusterView, grid: LogGrid | null): void {
-    // Clear the cached commands if the cluster was replaced, as lessons do: the new one reuses indexes and terms.
+    // A lesson may replace the cluster. The new cluster reuses indexes and terms, so clear the cached commands.
     if (first?.order === 1 && first.at !== this.#beganAt) {
       this.#beganAt = first.at;
       this.#known.clear();

@@ -125,7 +125,6 @@ function linkBetween(view: ClusterView, from: NodeView, to: NodeView): LinkCell 
   };
 }
 
-/** Renders a link's matrix cell. It is dimmed if either node is dead or paused, because no traffic flows then. */
 function cellOf(link: LinkCell, width: number): Span {
   const text = cut(textThatFits(link, width - 1), width - 1).padEnd(width);
   const isAlive = link.from.state === 'running' && link.to.state === 'running';
@@ -133,7 +132,7 @@ function cellOf(link: LinkCell, width: number): Span {
   return link.fault ? { text, tone: 'alert' } : { text };
 }
 
-/** Returns the most detailed label for a link's message rate and fault that fits `columns`, or else the shortest. */
+/** Returns a label for a link's message rate and fault, abbreviated to fit `columns` if possible. */
 function textThatFits({ from, to, fault, perSecond }: LinkCell, columns: number): string {
   if (from === to) return '╲';
   const rate = perSecond === null ? noValue : shortNumber(perSecond);

@@ -101,7 +101,7 @@ type NodeColumn = Column<Row> & { readonly needs?: Capability };
 /** How many table columns (id and state) a crashed node's row shows before its error message. */
 const columnsKeptWithReason = 2;
 
-/** True if a node's row shows its error message. An unreachable node shows its last known status, if any, instead. */
+/** True if a node's row shows its error: the node is dead, or is unreachable and has no known status to show. */
 function showsReason({ state, error, report }: NodeView): boolean {
   return error !== null && (state === 'dead' || (state === 'unreachable' && !report));
 }
@@ -236,7 +236,7 @@ const faults: NodeColumn = {
 
 const indexes = (width: number) => [last(width), commit(width), applied(width)];
 
-/** Alternative columns for the nodes table, widest first. Id and state must lead: a crashed node shows only those. */
+/** The nodes table's layouts, widest first. Each must start with id and state, which a crashed node's row keeps. */
 const columnLayouts: readonly (readonly NodeColumn[])[] = [
   [
     ...[id, state, role, leader, term, vote, timer(16), ...indexes(8)],
@@ -260,7 +260,7 @@ const redisLayouts: readonly (readonly NodeColumn[])[] = [
   [id, roleOrState, master, epoch, offset, port],
 ];
 
-/** Returns two variants of a layout: with a faults column appended, and with it in place of the address. */
+/** Returns two ways to add the faults column to a table layout: appended, or replacing the address column. */
 function withFaults(layout: readonly NodeColumn[]): readonly (readonly NodeColumn[])[] {
   return [
     [...layout, faults],

@@ -1,4 +1,4 @@
-/** Collapses repeated Raft messages, such as heartbeats, into one item with a count for the messages panel. */
+/** For the messages panel, collapses repeats of a Raft message, such as a heartbeat, into one counted item. */
 
 import type { MessageNote } from '../../../core/control/index.js';
 

@@ -2,7 +2,7 @@ import { type PanelName, panelNames, type UiState } from '../scene.js';
 import type { Line } from '../terminal/paint.js';
 import { headLine } from '../text/format.js';
 
-/** Renders a panel's heading: its shortcut digit, its title and a rule. The focused panel's is highlighted. */
+/** Renders a panel's heading line with its shortcut digit and title, highlighted if the panel has the focus. */
 export function panelHead(
   { focus }: UiState,
   name: PanelName,

@@ -6,7 +6,7 @@ export function visibleItems<T>(items: readonly T[], rows: number, back: number)
   return items.slice(Math.max(0, end - rows), end);
 }
 
-/** Returns the lines of the multi-line items that fit whole into `rows`, scrolled up `back` items from the end. */
+/** Returns the visible lines of a list scrolled up `back` items from its end. An item is never shown in part. */
 export function visibleWholeItems<T>(
   items: readonly (readonly T[])[],
   rows: number,

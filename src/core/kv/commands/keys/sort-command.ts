@@ -171,7 +171,8 @@ function sorted(sorting: Sorting, key: ByteString, given: SortOptions): ByteStri
   const isConstant = given.by !== null && !given.by.includes('*');
   const isSet = store.value(key) instanceof MemberSet;
   if (isConstant && !isSet) return given.isDescending ? parts.reverse() : parts;
-  // A BY pattern without `*` disables sorting. A set has no order, so sort it anyway, as Redis does for STORE.
+  // A BY pattern without `*` means "do not sort". Sets have no order of their own, so they are still sorted
+  // alphabetically, as Redis does for SORT with STORE.
   const options = isConstant ? { ...given, by: null, isAlphabetic: true } : given;
   const sign = given.isDescending ? -1 : 1;
   return parts

@@ -97,7 +97,7 @@ function sourcesOf(store: Store, { keys, weights }: Combination): (Source | null
   });
 }
 
-/** Yields an input set's members in batches, with weighted scores. Every set yields in the order of member hashes. */
+/** Yields batches of an input set's members with their weighted scores, ordered by the members' hashes. */
 function* partsOf(source: Source | null | undefined): Generator<readonly Scored[], undefined> {
   if (!source) return;
   const { set, weight } = source;

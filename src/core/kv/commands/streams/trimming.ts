@@ -6,7 +6,7 @@ import { refuseCommand } from '../../replies/refusal.js';
 import type { Stream } from '../../values/stream.js';
 import { readId } from '../../values/stream-id.js';
 
-/** As in Redis, approximate (`~`) stream trimming removes whole groups of entries, by default at most `groupsMax`. */
+/** As in Redis, approximate (`~`) trimming removes stream entries only in whole groups of this size. */
 const groupSize = 100;
 const groupsMax = 100;
 
@@ -49,7 +49,6 @@ export class TrimmingReader {
     return hasSign ? 3 : 2;
   }
 
-  /** Validates and returns the parsed trimming options. Returns null if neither MAXLEN nor MINID was given. */
   finish(): Trimming | null {
     const [trimming, limit] = [this.#trimming, this.#limit];
     if (!trimming) {
@@ -80,7 +79,6 @@ export function surplusIn(stream: Stream, { kind, bound, isApproximate, limit }:
   return Math.max(0, count);
 }
 
-/** Removes a stream's oldest entries as MAXLEN or MINID requires, and returns how many were removed. */
 export function trim(stream: Stream, trimming: Trimming): number {
   const count = surplusIn(stream, trimming);
   stream.removeFirst(count);

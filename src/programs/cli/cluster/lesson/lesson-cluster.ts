@@ -20,7 +20,7 @@ const deferredReplyTimeoutMs = 24 * 3_600_000;
 /** How often the nodes are polled: `busy` while a change is expected, `quiet` while the student reads. */
 const pollIntervalMs = { busy: 50, quiet: 200 };
 
-/** How many event loop iterations a node needs to accept a connection, read its commands and log them. */
+/** The event loop iterations that a node needs to accept a connection and append its commands to the Raft log. */
 const readingTurns = 3;
 const readingTurnMs = 10;
 

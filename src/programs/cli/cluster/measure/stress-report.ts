@@ -1,4 +1,4 @@
-/** Formats the result of `stress` as text or JSON. The comparison of the nodes is in src/programs/check. */
+/** Formats the result of `leto-cluster stress` as text or JSON. The test itself is in src/programs/check. */
 
 import type { StressOptions, StressPhase, StressRun } from '../../../check/index.js';
 
@@ -64,7 +64,6 @@ function phaseLines({
   ];
 }
 
-/** Describes which log entries were compared. Entries that are no longer in memory cannot be compared. */
 function logText(log: StressPhase['log']): string {
   if (log === null) return 'no entries of the log, since all have left the memory';
   const note = log.from === 1 ? '' : ` (earlier ones have left the memory)`;

@@ -51,7 +51,8 @@ async function showWorld(flags: WorldFlags, command: Command): Promise<void> {
     return serveDocument(served, { json: options.json, open });
   }
   const file = preparedFile(out);
-  // An index.html implies a site, so the Raft challenges page is written beside it. Other files must work on their own.
+  // An output file named index.html is taken to be part of a site, and gets the Raft challenges page beside it. Under
+  // any other name, the page must work as a single file.
   if (basename(file) !== 'index.html') {
     return writePage(pageDocument(lessons, baseUrl).html, { out: file, force }, options);
   }

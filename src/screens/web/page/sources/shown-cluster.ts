@@ -19,7 +19,7 @@ export interface ShownState {
   readonly playback: PlaybackState | null;
   /** The available lessons, and the state of the one that is open. Null if this cluster offers none. */
   readonly lessons: DeskState | null;
-  /** Describes the events about to happen, once the user has asked for a prediction. May be empty. Otherwise null. */
+  /** Descriptions of the simulation's upcoming events, if any. Null unless the user has asked for a prediction. */
   readonly prediction: readonly string[] | null;
 }
 

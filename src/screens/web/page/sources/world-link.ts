@@ -36,7 +36,7 @@ export function toWorldLink(recipe: WorldRecipe): string {
  * @throws {LetoError} LETO_BAD_OPTION if the link could not be opened again
  */
 export async function linkToShare(recipe: WorldRecipe, atMs = recipe.nowMs): Promise<string> {
-  // Throws if the link could not be replayed. This is cheap, as the simulation runs only if the result is iterated.
+  // Called only to throw if the recipe cannot be replayed. The replay is lazy, so no simulation runs here.
   replayOfLink(recipe);
   const start = 'CompressionStream' in globalThis ? await packedLink(recipe) : toWorldLink(recipe);
   const link = `${start}&at=${atMs}`;
@@ -78,7 +78,7 @@ async function packedLink(recipe: WorldRecipe): Promise<string> {
   return `#world=${worldLinkVersion}.${toBase64Url(chars)}`;
 }
 
-/** Small input chunks limit decompression bombs: a browser inflates each chunk whole, by up to 1000 times. */
+/** Links are decompressed in chunks this small, because a malicious chunk can expand 1000-fold in one step. */
 const pieceBytes = 4096;
 
 async function unpacked(bytes: Uint8Array<ArrayBuffer>): Promise<string> {

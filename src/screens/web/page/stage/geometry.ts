@@ -25,7 +25,6 @@ export function pointOn({ from, to }: Segment, share: number): Point {
   return { x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share };
 }
 
-/** Returns the point reached by moving a distance of `length` along the line that starts at `from` towards `to`. */
 export function towards(from: Point, to: Point, length: number): Point {
   return pointOn({ from, to }, length / (distance(from, to) || 1));
 }

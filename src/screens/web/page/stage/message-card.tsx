@@ -9,7 +9,7 @@ interface MessageCardProps {
   readonly note: MessageNote;
   /** The side of the cluster drawing on which the popup appears. */
   readonly side: 'left' | 'right';
-  /** Delivers or drops a message that waits while time is stopped. Null for other messages or on a read-only page. */
+  /** Delivers or drops the message. Null unless stopped time is holding it back and the page may change the cluster. */
   readonly onChange: ((type: HeldIntent['type']) => void) | null;
   readonly onClose: () => void;
 }
