@@ -28,7 +28,7 @@ class Sorter {
     this.#order = order;
   }
 
-  /** Sorts the smaller partition first. Uses an explicit stack, because a comparator may itself call sort. */
+  /** Sorts the table in place. Avoids recursion to save stack space, as a comparator may start a nested sort. */
   sort(length: number): void {
     const waiting: Range[] = [{ low: 1, high: length }];
     for (let range = waiting.pop(); range; range = waiting.pop()) {

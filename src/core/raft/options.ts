@@ -32,7 +32,7 @@ export interface RaftOptions {
   readonly appendBytesMax: number;
   /** The maximum entry bytes sent to all peers per `drainReady`. Each peer still gets at least one message. */
   readonly sendBytesPerTurnMax: number;
-  /** The number of AppendEntries in flight to one peer at which the leader waits for replies (10.2.2). */
+  /** The leader stops sending entries to a peer while this many AppendEntries are unacknowledged (10.2.2). */
   readonly inflightMessagesMax: number;
   /** The leader stops sending entries to a peer while this many bytes of them are unacknowledged. */
   readonly inflightBytesMax: number;

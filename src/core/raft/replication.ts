@@ -233,7 +233,7 @@ export function rejectStaleLeader(
   });
 }
 
-/** Acknowledges the durable matchIndex to the leader, if it has risen or a reply is due (Figure 3.1). */
+/** Replies to the leader if it is owed a reply, or if more of its entries have reached our disk (Figure 3.1). */
 export function maybeSendAppendEntriesReply(state: RaftState): void {
   const { following } = state;
   if (!following) return;

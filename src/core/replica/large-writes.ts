@@ -9,7 +9,7 @@ import { type CommandMetadata, CommandSplitter, encodeInPieces, encodePart } fro
 import type { LogIndex } from '../raft/index.js';
 import type { Request, RequestClient } from './request.js';
 
-/** How many entries of split commands may be uncommitted. Kept low because they delay small writes behind them. */
+/** A large write spans many log entries. Only this many may be uncommitted, so that small writes wait less. */
 const partsInflightMax = 4;
 /** Further writes are refused once the queued large commands reach this total size. */
 const waitingBytesMax = 128 * 1024 * 1024;
@@ -55,7 +55,7 @@ export class LargeWrites {
     this.#timeoutMs = timeoutMs;
   }
 
-  /** When the queued large writes time out, unless one of their entries commits first. Infinity if there are none. */
+  /** The deadline of the queued large writes, or Infinity if there are none. It is extended when a piece commits. */
   get nextDeadlineMs(): number {
     return this.#deadlineMs;
   }
@@ -79,7 +79,7 @@ export class LargeWrites {
     if (!this.#held.has(request.client)) this.#held.set(request.client, []);
   }
 
-  /** Defers a request behind its connection's queued large write, to keep their order. False if there is none. */
+  /** Defers a request if its client has a large write queued, to keep their order. Returns true if it did. */
   maybeHold(request: Request): boolean {
     if (this.#held.size === 0) return false;
     const held = this.#held.get(request.client);

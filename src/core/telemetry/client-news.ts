@@ -17,7 +17,7 @@ export class ClientNews {
     this.#sampler = new StoreSampler(hideValues);
   }
 
-  /** Returns new samples of the client requests and keys that changed since the last call, or null if none did. */
+  /** Samples the node's client requests and keys. Returns null if neither has changed since the last call. */
   take(): ClientSide | null {
     const requests = this.requests.takeSample();
     const store = this.#sampler.takeSample(this.#replica);

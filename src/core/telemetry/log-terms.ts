@@ -18,7 +18,7 @@ export function logTermsOf(log: Log): readonly TermRun[] {
   return runs;
 }
 
-/** Finds the start of the term of entry `last` by binary search, as terms never decrease along a log. */
+/** Returns the term of entry `last`, and the first log index with that term, found by binary search. */
 function runEndingAt(log: Log, last: LogIndex): TermRun {
   const term = assertPresent(log.termAt(last), 'a run ends inside the log');
   let [low, high]: [number, number] = [log.firstIndex, last];
@@ -30,7 +30,7 @@ function runEndingAt(log: Log, last: LogIndex): TermRun {
   return { from: low as LogIndex, term };
 }
 
-/** Caches where each term starts in the log (`logTermsOf`), which a node needs after every batch of inputs. */
+/** Caches the log index at which each term starts, because the node publishes that list very often. */
 export class LogTerms {
   #runs: readonly TermRun[] = [];
   #lastIndex = 0;

@@ -11,7 +11,7 @@ export class RowWriter {
   readonly #rows: ClusterRows;
   readonly #logTerms = new LogTerms();
   #row: NodeRow | null = null;
-  // The Raft role and configuration when the node's status was last published. The role shown depends on both.
+  // The Raft role and membership as last published. Both determine the displayed role, such as learner.
   #role: Raft['role'] | null = null;
   #configuration: Raft['configuration'] | null = null;
 
@@ -31,7 +31,7 @@ export class RowWriter {
     this.#rows.write(raft.id, this.#row);
   }
 
-  /** True when role, term, vote and leader are unchanged. Always false in a campaign, so that vote counts update. */
+  /** True if role, term, vote and leader are as last published. False for a candidate, whose tally may change. */
   #isSameRole({ role, configuration, currentTerm, votedFor, leaderId }: Raft): boolean {
     const isCampaign = role === 'candidate' || role === 'preCandidate';
     return (
@@ -45,7 +45,10 @@ export class RowWriter {
   }
 }
 
-/** True when the log is unchanged. By Log Matching (dissertation 3.5), only the last term needs comparing. */
+/**
+ * True if the log and its commit, apply and snapshot indexes are as published in `row`. The entries need no comparing:
+ * logs with the same last index and last term are identical (Log Matching, dissertation 3.5).
+ */
 function isSameLog(row: NodeRow, { log, commitIndex, lastApplied, snapshot }: Raft): boolean {
   return (
     row.lastLogIndex === log.lastIndex &&

@@ -25,7 +25,6 @@ export class SentMessages {
   #counts: Count[];
   #isIdle = true;
 
-  /** `nowMs` starts the first interval for counting messages. It is real time, or a simulation's stand-in for it. */
   constructor(nowMs: number) {
     this.#counts = [newCount(nowMs)];
   }
@@ -43,7 +42,7 @@ export class SentMessages {
     return this.#latest.length > 0;
   }
 
-  /** Returns samples and counts of recently sent messages. Once they stop, returns one empty report and then null. */
+  /** Reports the recently sent messages. An idle node gets one empty report, and then null until it sends again. */
   takeReport(nowMs: number): TrafficReport | null {
     const [first] = this.#counts;
     const overMs = nowMs - (first?.sinceMs ?? 0);

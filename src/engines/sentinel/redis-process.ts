@@ -68,7 +68,7 @@ export class RedisProcess {
     throw new LetoError('LETO_TIMED_OUT', `Redis did not start within ${startMsMax / 1000} s`);
   }
 
-  /** Sends commands to Redis. Resolves with null if the connection fails, as when Sentinel changes its role. */
+  /** Sends commands to Redis. Resolves with null if the connection fails, as it does during a Sentinel failover. */
   ask(commands: readonly (readonly string[])[]): Promise<readonly RespReply[] | null> {
     const asked = this.#lastAsk
       .then(async () => {

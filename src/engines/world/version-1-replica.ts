@@ -7,7 +7,7 @@
 import { type Message, successor } from '../../core/raft/index.js';
 import { type Input, Replica } from '../../core/replica/index.js';
 
-/** How far a follower's log clock, by which keys expire, could stay ahead of its leader's in release 0.1.0. */
+/** How far a follower's key-expiry clock could stay ahead of the leader's in release 0.1.0. */
 const leadMsMax = 500;
 
 export class Version1Replica extends Replica {

@@ -1,4 +1,4 @@
-/** Runs replicas on simulated links and disks, which fail only on injected faults. world.ts has the public API. */
+/** Runs Raft nodes on a simulated network and disks, with no faults but injected ones. world.ts is the public API. */
 
 import { type ErrorData, toErrorData } from '../../core/base/index.js';
 import { diskErrorTexts, diskFailedError } from '../../core/control/index.js';
@@ -43,7 +43,10 @@ const diskMs = { min: 0.5, max: 1.5 } as const;
 /** If a node's next deadline has already passed, its timers are scheduled to run after this delay. */
 const overdueMs = 1;
 
-/** The smallest clock step of a stopped simulation, and how far it stays short of the next message or timer. */
+/**
+ * While a simulation is stopped, `pass` still advances its clock so that disk writes complete. It advances by at least
+ * this much at a time, and stops this long before the next message or timer is due.
+ */
 const instantMs = 0.001;
 
 type WorldEvent = Scheduled<WorldNode, string>;
@@ -75,7 +78,7 @@ export class WorldCluster extends VirtualCluster<WorldNode> {
     return [...this.nodes.values()].filter(({ state }) => state === 'running');
   }
 
-  /** The running leader with the highest term. A deposed leader may still consider itself the leader. */
+  /** The running leader. If a deposed leader has not stepped down yet, the one with the highest term is chosen. */
   get leader(): WorldNode | null {
     const termOf = ({ replica }: WorldNode) => replica?.raftState.currentTerm ?? 0;
     const leaders = this.running.filter(({ replica }) => replica?.raftState.leadership);
@@ -85,7 +88,7 @@ export class WorldCluster extends VirtualCluster<WorldNode> {
     );
   }
 
-  /** Gives the node an input asynchronously. Unlike `deliver`, this is safe while it is handling other input. */
+  /** Queues an input for the node. Unlike `deliver`, it may be called while the node is handling another input. */
   submit(node: WorldNode, input: Input): void {
     if (node.replica !== null && node.offer(input)) {
       this.queue.add(this.nowMs, 'wake', node, node.life);
@@ -143,7 +146,7 @@ export class WorldCluster extends VirtualCluster<WorldNode> {
     this.runUntil(untilMs);
   }
 
-  /** Runs events until `count` messages have arrived or timers have expired, and yields the time after each. */
+  /** Runs the simulation through `count` message arrivals or timer expiries. Yields the time after every event. */
   *stepping(count: number): Work<void, number> {
     for (let taken = 0; taken < count && this.queue.size > 0; ) {
       if (this.#runNext()) taken += 1;
@@ -151,7 +154,7 @@ export class WorldCluster extends VirtualCluster<WorldNode> {
     }
   }
 
-  /** Advances the clock by at most `ms`, so disk writes complete, but stops just before the next message or timer. */
+  /** Lets disk writes complete by advancing the clock up to `ms`. Stops before any message or timer is due. */
   pass(ms: number): void {
     const endMs = this.nowMs + ms;
     const limitMs = () => Math.min(endMs, this.#nextHeldAtMs() - instantMs);

@@ -14,7 +14,7 @@ export interface Lock {
   release(): Promise<void>;
 }
 
-/** Locking is retried: a child process holds its parent's descriptors until exec, so a released lock can linger. */
+/** The attempts to take a lock. A released lock can linger in a forked child process until the child calls exec. */
 const triesMax = 5;
 const retryIntervalMs = 20;
 
@@ -29,7 +29,10 @@ const takenCodes = ['EADDRINUSE', 'EAGAIN', 'EBUSY'];
  */
 const reportedCodes = ['ENOENT', 'ENOTDIR', 'EMFILE', 'ENFILE'];
 
-/** The size of a Linux socket address. Lock names fill it, as Node 20 pads shorter names and later versions do not. */
+/**
+ * The size of a Unix socket address on Linux, where a folder lock is an abstract socket. We pad its name to this size
+ * so that all Node versions use the same address: Node 20 pads short names itself, and later versions do not.
+ */
 const socketPathBytes = 108;
 
 /**

@@ -2,7 +2,6 @@
 
 import { isWindows } from './system.js';
 
-/** Returns a message if the `listen` error `code` means that the port is in use or reserved; otherwise null. */
 export function whyPortIsTaken(port: number, code: string | undefined): string | null {
   if (code === 'EADDRINUSE') return `port ${port} is in use by another program`;
   // Windows has no privileged ports. Hyper-V, WSL and Docker reserve ranges, which change with each boot.

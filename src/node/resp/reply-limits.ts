@@ -1,4 +1,4 @@
 import { valueBytesMax } from '../../core/base/index.js';
 
-/** The largest reply in bytes, sent or read. A few such replies fit into V8's longest string, 512 MiB. */
+/** The size limit for a RESP reply that we send or receive. It is well below V8's 512 MiB limit on strings. */
 export const replyBytesMax = 2 * valueBytesMax;

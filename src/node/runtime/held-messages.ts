@@ -5,9 +5,9 @@ import type { Message } from '../../core/raft/index.js';
 import { toMessageNote } from '../../core/telemetry/index.js';
 import { payloadBytesOf } from '../transport/index.js';
 
-/** How many incoming messages a node queues while its clock is stopped. Further ones are lost, as on any network. */
+/** The most incoming messages that a node queues while the user has stopped time. Further ones are dropped. */
 export const heldMessagesMax = 10_000;
-/** How many bytes of incoming entries and snapshot chunks a node queues while its clock is stopped. More are lost. */
+/** The most payload bytes that a node queues while the user has stopped time. Further messages are dropped. */
 export const heldBytesMax = 128 * 1024 * 1024;
 
 export class HeldMessages {
@@ -37,7 +37,6 @@ export class HeldMessages {
     this.#onHeld();
   }
 
-  /** Removes and returns the queued message with this sequence number, or null if it is no longer queued. */
   take(number: number): Message | null {
     const message = this.#byNumber.get(number);
     if (!message) return null;

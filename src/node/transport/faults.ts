@@ -31,7 +31,6 @@ export const delayedBytesMax = 128 * 1024 * 1024;
 /** The longest real time between checks for delayed messages that are due. */
 const timerMsMax = 1000;
 
-/** Wraps a transport, and drops or delays outgoing messages according to the fault injected for each peer. */
 export class FaultyTransport implements Transport {
   readonly #transport: Transport;
   readonly #clock: Clock;

@@ -81,7 +81,6 @@ async function untilConverged(readers: readonly NodeReader[], signal: AbortSigna
   }
 }
 
-/** Splits the inclusive range `first` to `last` into subranges of at most `lengthMax`, and calls `act` on each. */
 async function eachRange(
   first: number,
   last: number,

@@ -39,7 +39,7 @@ export interface Lesson {
   readonly section: string;
   /** Core lessons are taken in sequence, advanced lessons in any order. Null when the file specifies no track. */
   readonly track: Track | null;
-  /** True if the cluster's clock stops whenever the lesson waits for the user. Otherwise actions set the speed. */
+  /** True if the lesson stops the cluster's clock whenever it waits for the user. */
   readonly controlsTime: boolean;
   readonly settings: LessonSettings;
   readonly steps: readonly Step[];
@@ -65,7 +65,7 @@ export interface Step {
   readonly look: Look | null;
   /** True for a lesson step that is only read or discussed: it has no actions and no conditions to wait for. */
   readonly isDiscussion: boolean;
-  /** True for a step without a question or answer, which runs as soon as it is shown, like an animation frame. */
+  /** True for a lesson step that runs as soon as it is shown. Such a step has no question or answer. */
   readonly isFrame: boolean;
   /** How the cluster's clock advances during the step. Null in a lesson that does not control time. */
   readonly play: Play | null;
@@ -81,15 +81,15 @@ export interface Step {
   readonly when: readonly Condition[];
   /** Returns the step's actions for the current cluster state, or null if they cannot run yet. */
   readonly actions: (scene: LessonScene) => readonly Action[] | null;
-  /** True if the step is checked by a command's reply, not by cluster state, so it must run in the lesson's UI. */
+  /** True if the step's command must be sent from the lesson's UI, because the lesson has to see the reply. */
   readonly leavesNoTrace: boolean;
   /** Returns the actions that run after `actions`, repeatedly, until the step is complete. */
   readonly repeated: (scene: LessonScene) => readonly Action[] | null;
-  /** The lesson step is complete once all these conditions hold. What each one found is shown to the student. */
+  /** The conditions that must all hold for the lesson step to be complete. The student sees the result of each. */
   readonly until: readonly Condition[];
-  /** Extra checks of the cluster, whose findings the student sees when the step completes. They need not hold. */
+  /** Conditions that need not hold. Their results are only shown to the student when the lesson step ends. */
   readonly show: readonly Condition[];
-  /** Node aliases for later steps: maps each alias to a node name such as `leader`, resolved when the step ends. */
+  /** Aliases for later lesson steps. `{ old: 'leader' }` makes `old` mean the node that leads as this step ends. */
   readonly remember: Readonly<Record<string, string>>;
 }
 
@@ -123,6 +123,6 @@ export interface CommandAction {
   readonly expects: RegExp;
   /** True if the lesson moves on without the reply, because the command blocks until a later step unblocks it. */
   readonly isDeferred: boolean;
-  /** True if the lesson checks the reply. It can see replies to `leto-cluster send`, but not those to redis-cli. */
+  /** True if the lesson must see the reply, so the student is told to use `leto-cluster send`, not redis-cli. */
   readonly needsReply?: boolean;
 }

@@ -27,7 +27,6 @@ export function cut(text: string, columns: number): string {
   return columns <= 0 ? '' : `${charsThatFit(text, columns - 1).join('')}…`;
 }
 
-/** Truncates the start of a text to fit `columns`, with a leading ellipsis when something was cut off. */
 export function cutStart(text: string, columns: number): string {
   if (widthOf(text) <= columns) return text;
   const end = charsThatFit([...text].reverse(), columns - 1).reverse();
@@ -59,7 +58,7 @@ export function wrap(
   return [...lines, keepsWords ? rest : cut(rest, columns)];
 }
 
-/** Returns lines to print, each with the indent. A long word, such as a path, stays whole so that it can be copied. */
+/** Wraps text and indents each line. A long word, such as a path, stays whole so that it can be copied. */
 export function wrapIndented(text: string, indent: string, columns = 80): string[] {
   const width = Math.max(1, columns - indent.length);
   return wrap(text.trimStart(), width, Number.POSITIVE_INFINITY, true).map((line) => indent + line);

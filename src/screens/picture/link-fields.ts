@@ -3,13 +3,13 @@
 import { badOption } from '../../core/base/index.js';
 
 export const linkLimits = {
-  /** The most simulated time that a shared link may replay. High, as a tab can run for days and users can cancel. */
+  /** The most simulated time that a shared URL may replay. It is generous because a simulation can run for days. */
   replayMsMax: 7 * 24 * 3_600_000,
   /** A link to share is flagged as long above this length, because some mail programs would truncate it. */
   mailedLengthMax: 2000,
   /** The longest link that we create. Chromium does not open URLs over 2 MiB. */
   madeLengthMax: 2_000_000,
-  /** The longest link that we open, before and after decompression. Old releases made longer links than we do. */
+  /** The length limit for a URL that we open, also after decompression. It allows for old releases' longer URLs. */
   openedLengthMax: 32_000_000,
 } as const;
 
@@ -53,7 +53,7 @@ function percentDecoded(text: string): string {
   });
 }
 
-/** Strips trailing punctuation copied along with a URL, such as `).`. So our own URLs must not end in punctuation. */
+/** Strips punctuation that was copied along with a URL, such as `).`. URLs that we create must not end in any. */
 function firstWord(text: string): string {
   const end = text.search(/[^\p{L}\p{M}\p{N}._-]/u);
   return (end < 0 ? text : text.slice(0, end)).replace(/\.{1,9}$/, '');

@@ -1,4 +1,4 @@
-/** Makes a recording's HTML report playable by embedding the web UI and the recording. It stays readable without JS. */
+/** Embeds a recorded run and a player in the run's HTML report. The report stays readable without JavaScript. */
 
 import { gzipSync } from 'node:zlib';
 import { type PageDocument, pageParts, policyOf } from './page-html.js';

@@ -67,7 +67,7 @@ export interface NodeSettings {
   readonly hideValues: boolean;
   /** The secret that each peer must prove it knows, with the transport `tcp`. Null for none. */
   readonly secret: string | null;
-  /** A fallback for `secret`, also accepted from peers: its file decoded with BOM and UTF-16 support. */
+  /** The secret as a text editor shows it, if its file has a BOM or is UTF-16. Peers may use either form. */
   readonly secretAlias?: string | null;
   readonly tls: TlsSettings | null;
   readonly prngSeed: number;

@@ -13,7 +13,7 @@ const commandCharsMax = 240;
 /** The numbers stored per entry: index, term, client port, reply kind and command length. */
 const columns = 5;
 
-/** A log entry, with its client's TCP port and the kind of reply sent, as numbered in ledger.ts. 0 means none. */
+/** A log entry, its client's TCP port and the RESP type of its reply. `port` and `reply` are 0 if unknown. */
 interface RingEntry {
   readonly index: number;
   readonly term: number;

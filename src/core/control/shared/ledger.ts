@@ -16,7 +16,7 @@ export type ReplyKind = (typeof replyKinds)[number];
 export interface EntryClient {
   /** The client's source port. */
   readonly port: number;
-  /** The RESP type of the client's reply. Null if it has none yet, or got UNCERTAIN, which is recorded separately. */
+  /** The RESP type of the reply. Null until the client is answered, or if it was told the outcome is UNCERTAIN. */
   readonly reply: ReplyKind | null;
 }
 
@@ -24,7 +24,7 @@ export interface EntryClient {
 export interface LedgerExcerpt {
   /** The lowest log index whose history the node still has. Infinity if it has recorded none. */
   readonly firstIndex: number;
-  /** Records of what happened at this log index, and of every start and stop of the node, oldest first. */
+  /** The events at this log index (such as a sync or commit) and the node's starts and stops, oldest first. */
   readonly marks: readonly Mark[];
   /** The client that sent the latest entry that this node appended at this log index. */
   readonly client: EntryClient | null;
@@ -69,7 +69,7 @@ export class Ledger {
     this.#replies = new Uint8Array(memory, repliesAt, clientsMax);
   }
 
-  /** Records that log entries `from` to `to` were synced, committed, etc. `nodes` has a bit for each node involved. */
+  /** Records an event, such as a commit, for log entries `from` to `to`. `nodes` is a bit set, with bit 0 for n1. */
   mark(kind: MarkKind, from: number, to: number, atMs: number, term = 0, nodes = 0): void {
     this.#marks.add(kind, from, to, atMs, term, nodes);
   }
@@ -92,7 +92,7 @@ export class Ledger {
     this.#replies[index % clientsMax] = 1 + replyKinds.indexOf(reply);
   }
 
-  /** Records the command of an entry that this node appends, so that it can be shown when the log is unavailable. */
+  /** Saves the command of a newly appended entry, so that it can be shown even if the node dies. */
   keepLatest(index: number, term: number, command: string): void {
     this.#latest.add({ index, term, command, port: 0, reply: 0 });
   }

@@ -24,7 +24,6 @@ export class SharedNumbers {
     ];
   }
 
-  /** Returns the bytes of shared memory needed for `count` numbers: two copies of them, and a version. */
   static bytesOf(count: number): number {
     return (1 + 2 * count) * Float64Array.BYTES_PER_ELEMENT;
   }
@@ -34,7 +33,7 @@ export class SharedNumbers {
     return Atomics.load(this.#version, 0);
   }
 
-  /** Writes `numbers` at the start of the array; the rest is left unspecified. Only one thread may write. */
+  /** Replaces the array's contents. Elements past `numbers.length` are unspecified. Only one thread may write. */
   write(numbers: readonly number[]): void {
     const version = this.version + 1;
     this.#copy(version).set(numbers);

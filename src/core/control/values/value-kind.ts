@@ -10,11 +10,10 @@ export interface ValueKind<T> {
   readonly explain?: (word: string) => string | null;
   /** Keywords that are accepted as the value, such as `leader` or `all`. Shown in usage text and completion. */
   readonly choices?: readonly string[];
-  /** Set if the value names nodes: `one` node, a comma-separated `list`, or `maybe` a node or something else. */
+  /** Whether the value is one node name or a comma-separated list. With `maybe`, it need not be a node name. */
   readonly nodes?: 'one' | 'list' | 'maybe';
 }
 
-/** Returns the error message for a command-line word that a parser rejected, which says what to write instead. */
 export function refusalOf({ explain, mustBe }: ValueKind<unknown>, word: string): string {
   return explain?.(word) ?? `It must be ${mustBe}.`;
 }

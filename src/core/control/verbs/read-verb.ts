@@ -15,7 +15,7 @@ import type { IntentVerb } from './verb-forms.js';
 import { findVerb, sharedOptions, verbs } from './verb-table.js';
 import { isOptionWord, usageOfVerb } from './write-verb.js';
 
-/** True if a line starts with a subcommand such as `kill`. Other lines are Redis commands, such as `SNAPSHOT`. */
+/** True if a typed line starts with a leto-cluster subcommand such as `kill`, rather than a Redis command. */
 export function isVerbLine(line: string): boolean {
   const [first = ''] = line.trimStart().split(/\s/, 1);
   return findVerb(first) !== undefined;

@@ -21,7 +21,7 @@ export const sendLimits = {
   sentBytesMax: 256 * 1024 ** 2,
 } as const;
 
-/** Formats commands as a shell-safe line. Pass a narrower `unsafe` pattern to escape fewer characters. */
+/** Formats Redis commands as one shell-safe line, by escaping the characters that match `unsafe`. */
 export function writeSendLine(commands: Commands, unsafe = unsafeCharacter): string {
   const write = (word: string) => (filler.test(word) ? word : word.replace(unsafe, escaped));
   return commands.map((words) => words.map(write).join(' ')).join('; ');

@@ -3,7 +3,7 @@
  * while the cluster is watched.
  */
 
-/** Samples of a node's client requests and keys. Absent or null while nobody watches, and in recordings. */
+/** Samples of a node's client requests and keys. They are taken only while a UI is watching, and never recorded. */
 export interface ClientSide {
   readonly requests?: RequestSample | null;
   /** A sample of the node's keys. Null while the node is dead. */
@@ -26,7 +26,7 @@ export interface RequestNote {
   readonly order: number;
   /** The Redis command as shortened, printable text, such as `SET lamp on`. */
   readonly command: string;
-  /** The command's name and first key. Of the answered requests that share both, only the latest is kept. */
+  /** The command's name and first key. A sample keeps only the latest answered request for each subject. */
   readonly subject: string;
   readonly isWrite: boolean;
   /**

@@ -190,14 +190,14 @@ export interface CommandSpec extends AccessFacts {
   readonly timeout?: (args: readonly ByteString[]) => TimeoutPlace | null;
   /** Returns whether the command needs the wall-clock time, which the leader then records in its log entry. */
   readonly needsDate?: (args: readonly ByteString[]) => boolean;
-  /** Returns an error reply for an unknown subcommand, or a wrong number of its arguments: see subcommands.ts. */
+  /** Returns an error reply if the subcommand is unknown or has the wrong number of arguments. */
   readonly checkSubcommand?: (args: readonly ByteString[]) => Reply | null;
   /**
    * Returns an error reply when the arguments are invalid whatever the store holds, so that such a
    * command is refused before it is logged. Null when they may be valid.
    */
   readonly check?: (args: readonly ByteString[]) => Reply | null;
-  /** Runs the command. `nowMs` is on the log's clock: the entry's time for a write, the current time for a read. */
+  /** Runs the command. `nowMs` is read from the cluster's clock; for a write, it is the log entry's timestamp. */
   readonly run: (store: Store, args: readonly ByteString[], nowMs: number) => Reply;
 }
 
@@ -234,7 +234,6 @@ export type CommandGroup =
   | 'geo'
   | 'scripting';
 
-/** The key positions for commands whose first argument is the only key, or whose arguments are all keys. */
 export const oneKey: KeyPositions = { first: 1, last: 1, step: 1 };
 export const allKeys: KeyPositions = { first: 1, last: -1, step: 1 };
 
@@ -255,7 +254,7 @@ export type FindCommand = (name: string) => CommandSpec | undefined;
 
 const undeclaredCost: CommandCost = { elements: null };
 
-/** Returns a spec's cost, or a default: the published type omits `cost`, so user-written specs lack it. */
+/** Returns how to estimate a command's running time. User-defined commands have no `cost`, and get a default. */
 export function costOf({ cost = undeclaredCost }: CommandSpec): CommandCost {
   return cost;
 }

@@ -48,7 +48,7 @@ export class CommandSplitter {
   #at = 0;
   #number = 0;
 
-  /** Prepares to split the encoded command that `pieces` form in order. They are not joined, to avoid a copy. */
+  /** `pieces` are the consecutive bytes of the encoded command. To avoid a copy, they are not concatenated first. */
   constructor(pieces: readonly ByteString[], partBytesMax: number) {
     this.#pieces = pieces;
     this.#partBytesMax = partBytesMax;
@@ -60,7 +60,7 @@ export class CommandSplitter {
     return this.#number === this.count;
   }
 
-  /** Cuts off the command's next bytes, for one log entry. Must not be called once `isDone` is true. */
+  /** Returns the next slice of the command, sized for one log entry. Must not be called once `isDone` is true. */
   take(logTimeMs: number): CommandPart {
     let bytes = '';
     for (;;) {
@@ -89,7 +89,7 @@ export class CommandSplitter {
 export class CommandParts {
   #parts: ByteString[];
 
-  /** `unfinished` comes from a snapshot taken midway through a multi-entry command: the pieces applied by then. */
+  /** When restoring a snapshot, pass the pieces that it holds of a partly applied multi-entry command. */
   constructor(unfinished: readonly ByteString[] = []) {
     this.#parts = [...unfinished];
   }
@@ -114,7 +114,7 @@ export class CommandParts {
     return parts;
   }
 
-  /** Restores all but the last piece of a postponed multi-entry command, so its last entry can be applied again. */
+  /** Undoes the `take` that completed a multi-entry command, so that its last entry can be applied again later. */
   putBack(parts: readonly ByteString[]): void {
     this.#parts = parts.slice(0, -1);
   }

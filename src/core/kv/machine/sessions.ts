@@ -12,7 +12,7 @@ export const sessionTtlMs = 60 * 60 * 1000;
 /** When there are more sessions than this, the least recently used one is forgotten. */
 export const sessionsMax = 10_000;
 export const sessionIdBytesMax = 256;
-/** The largest reply that a session caches for retries. It limits all cached replies together to 80 MiB. */
+/** The largest reply that a session caches for retries. With `sessionsMax` sessions, that is at most 80 MiB. */
 export const keptReplyBytesMax = 8 * 1024;
 
 const staleSerialReply = errorReply('ERR stale session serial');

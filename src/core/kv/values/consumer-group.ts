@@ -13,7 +13,7 @@ import { Sequence } from './sequence.js';
 export interface Pending {
   readonly id: bigint;
   readonly consumer: ByteString;
-  /** When the entry was last delivered, in ms on the clock that Raft log entries carry, and its delivery count. */
+  /** When the stream entry was last delivered to a consumer, in ms on the cluster's replicated clock. */
   readonly deliveredMs: number;
   readonly deliveries: number;
 }

@@ -8,7 +8,10 @@ import { keyHash } from '../hashing/shards.js';
 import { Sequence } from './sequence.js';
 import { sortByNumber } from './sorting.js';
 
-/** Above both this count and this share of the keys, `deleteAll` rebuilds the dictionary, which is then faster. */
+/**
+ * `deleteAll` normally searches for each key that it deletes. If it is given more than this many keys, and more than
+ * this fraction of all keys, it rebuilds the dictionary instead, which is faster.
+ */
 const searchedKeysMax = 64;
 const searchedShareMax = 1 / 16;
 

@@ -54,7 +54,8 @@ export function proposeChange(state: RaftState, change: MembershipChange): Propo
   if (!leadership) return { refusal: 'notLeader' };
   const refusal = refusalOfAll(state, leadership) ?? refusalOf(state, change);
   if (refusal) return { refusal };
-  // Finish a previous change that has just committed; otherwise its cleanup would wait for this change.
+  // If the previous membership change has just committed, stop replicating to the peers that it removed. Otherwise that
+  // would be delayed until the new change commits.
   maybeFinishChange(state);
   const before = log.configuration;
   const next = configurationAfter(before, change);

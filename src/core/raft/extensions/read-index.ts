@@ -92,7 +92,7 @@ export function maybeSendHeartbeats(state: RaftState): void {
   startRound(state);
 }
 
-/** Starts a numbered round of heartbeats to confirm leadership for the waiting reads. `replicate` sends them. */
+/** Starts a round of heartbeats to confirm leadership for pending reads. `replicate` sends the messages later. */
 export function startRound(state: RaftState): void {
   const leadership = assertPresent(state.leadership, 'only a leader starts rounds');
   const { rounds } = leadership;
@@ -104,10 +104,10 @@ export function startRound(state: RaftState): void {
   confirmRounds(state);
 }
 
-/** How many heartbeat rounds may await a majority's replies. With CheckQuorum, a leader steps down much sooner. */
+/** The limit on heartbeat rounds awaiting a majority. With CheckQuorum, a leader steps down before reaching it. */
 const roundsMax = 64;
 
-/** Drops the oldest heartbeat round and moves its reads to the next, which is safe because it only delays them. */
+/** Merges the two oldest heartbeat rounds. This is safe: reads that waited for the older one just wait longer. */
 function mergeOldestRounds(unconfirmed: Round[]): void {
   const oldest = unconfirmed.shift();
   unconfirmed[0]?.reads.unshift(...(oldest?.reads ?? []));
@@ -119,7 +119,7 @@ export function hasCommittedInCurrentTerm(state: RaftState): boolean {
   return state.commitIndex >= noopIndex;
 }
 
-/** Releases the reads of all heartbeat rounds up to the latest that a majority, counting the leader, answered. */
+/** Lets pending reads proceed once a majority has answered their round of heartbeats, or a later round. */
 export function confirmRounds(state: RaftState): void {
   const { leadership } = state;
   if (!leadership || leadership.rounds.unconfirmed.length === 0) return;

@@ -23,7 +23,6 @@ export function startSendingSnapshot(state: RaftState, peer: NodeId, progress: P
   maybeReadChunk(state, peer, assertPresent(progress.sending, 'no snapshot is being sent'));
 }
 
-/** Asks the disk for a peer's next snapshot chunk, unless too many are unacknowledged or a read is in progress. */
 function maybeReadChunk(state: RaftState, peer: NodeId, sending: SnapshotProgress): void {
   const { snapshotIndex, nextChunk: number, chunkCount } = sending;
   if (sending.isReading || number === chunkCount || isChunkWindowFull(sending)) return;
@@ -107,7 +106,8 @@ export function handleInstallSnapshotReply(state: RaftState, message: InstallSna
   } else if (nextChunk === sending.ackedChunks) {
     handleRepeatedReply(state, peer, sending);
   } else if (nextChunk === 0) {
-    // A request for chunk 0 means that the peer lost its chunks. Other low numbers are just delayed replies.
+    // The peer asks for chunk 0 again, so it has lost the chunks that it received. A request for any other acknowledged
+    // chunk is just a delayed reply, and is ignored.
     sending.windowChunks = 1;
     sendAgainFrom(state, peer, sending, 0);
   }

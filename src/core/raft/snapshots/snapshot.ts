@@ -13,7 +13,7 @@ import type { SnapshotInstall, SnapshotPersist } from '../persist.js';
 import type { InflightWrite, RaftState, Staging } from '../state.js';
 import { type LogBase, type LogIndex, maxIndex, type NodeId } from '../types.js';
 
-/** A peer or backup reading a snapshot counts as stalled after this many minimum election timeouts without progress. */
+/** A peer or backup that reads no snapshot chunk for this multiple of `electionTimeoutMsMin` counts as stalled. */
 const readerPatienceTimeouts = 4;
 
 /**
@@ -128,7 +128,8 @@ export function takeSnapshotPersist(state: RaftState): SnapshotPersist | null {
  * that is still being read.
  */
 function mayInstall(state: RaftState, { snapshot, leaderId }: Staging): boolean {
-  // Entries can commit before this node syncs them (10.2.1). Install our own snapshot only once its entries are synced.
+  // A local snapshot may cover entries that were committed before this node synced them (10.2.1). Do not install it
+  // until they are on disk.
   if (leaderId === null) {
     return state.durable.lastIndex >= snapshot.index && !isSnapshotInUse(state);
   }

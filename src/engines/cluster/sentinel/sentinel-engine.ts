@@ -102,7 +102,7 @@ class SentinelEngine implements ClusterEngine {
   readonly #keeper: KeeperProcess;
   readonly #lines = new NodeLines();
   readonly #stores: StorePoll;
-  /** Kills, restarts, pauses and resumes that the child process running Redis has not finished yet. */
+  /** Pending requests to kill, restart, pause or resume a Redis node. */
   readonly #queued = new Set<NodeOrder>();
   #lastLinkChange: Promise<unknown> = Promise.resolve();
   #closing: Promise<void> | null = null;

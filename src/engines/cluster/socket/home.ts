@@ -91,7 +91,7 @@ interface HomeRecord {
   readonly pid: number;
   readonly dataDir: string;
   readonly isTemporary: boolean;
-  /** If this temporary cluster took the name of a stopped cluster, the folder where that one's data remains. */
+  /** The data folder of a stopped cluster whose name this temporary cluster has taken over. */
   readonly stoppedDataDir?: string | null;
 }
 
@@ -171,7 +171,10 @@ export async function checkHomeVersion(name: string): Promise<void> {
 
 type Fields = Partial<HomeRecord & { formatVersion: number }>;
 
-/** Returns `{}` if home.json is missing or corrupt. Throws if it is unreadable, because it may still point to data. */
+/**
+ * Reads a cluster's home.json, and returns `{}` if it is missing or corrupt. Other read errors are thrown, because the
+ * file may still point to the cluster's data.
+ */
 async function readFields(name: string): Promise<Fields> {
   const file = join(clusterHome(name), recordName);
   try {

@@ -1,4 +1,4 @@
-/** Polls a few keys of each node for display while the cluster is watched, for engines whose nodes do not push them. */
+/** Polls each node for a few keys to display in the UIs. Used for nodes that do not report keys on their own. */
 
 import { isDeepStrictEqual } from 'node:util';
 import type { KeysAnswer, NodeId, Telemetry } from '../../../core/control/index.js';
@@ -6,7 +6,7 @@ import type { Board } from './board.js';
 
 const pollEveryMs = 300;
 const polledKeysMax = 8;
-/** A node with more keys than this shows only their count, because listing even a few scans them all. */
+/** Above this many keys, only a node's key count is shown, because listing even a few keys takes a full scan. */
 const storeKeysMax = 1000;
 
 type ListKeys = (node: NodeId, max: number) => Promise<KeysAnswer>;

@@ -44,7 +44,7 @@ export class LiveBoard implements EngineBoard {
     this.#options.onChange(this.#watcher.record(node, event, 0));
   }
 
-  /** Sends the UIs the changes that one step of the lab caused. `end` is the label for a node that it killed. */
+  /** Publishes a simulation step's changes to the UIs. `end` says how to label a node that the step terminated. */
   see(record: StepRecord, end?: 'killed' | 'stopped'): void {
     const turns = record.turns.map((turn) => this.#withDatedLines(turn));
     for (const change of this.#watcher.see({ ...record, turns }, end)) {
@@ -69,7 +69,7 @@ export class LiveBoard implements EngineBoard {
       this.publish({ type: 'held', held });
   }
 
-  /** Reports a violation of Raft's guarantees. Only the first stays on screen, as later ones follow from it. */
+  /** Reports a violation of Raft's guarantees. The UI keeps showing the first one, which causes the later ones. */
   showHarm(harm: string): void {
     if (this.view.faults.harm === undefined) this.publish({ type: 'faults', change: { harm } });
     this.record(null, { type: 'warned', reason: { type: 'warning', message: harm } });

@@ -12,7 +12,7 @@ import type {
   ProgramFault,
 } from './protocol.js';
 
-/** A node's last reported state. The inherited fields hold in-memory values, or the persisted ones if it is dead. */
+/** A node's last reported state. Term, vote and log come from its memory, or from its disk while it is dead. */
 export interface LabNodeState extends LabDisk {
   readonly id: string;
   readonly isRunning: boolean;
@@ -35,7 +35,7 @@ export interface WaitingMessage extends Envelope<PeerBody> {
   readonly sentAtMs: number;
 }
 
-/** A client request and its reply. `sentInTurn` and `answeredInTurn` are logical times, counted in node inputs. */
+/** A client request and its reply. Time is counted in turns: a turn is one node handling one input. */
 export interface LabCall {
   readonly node: string;
   readonly command: LabCommand;

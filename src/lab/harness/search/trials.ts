@@ -1,4 +1,4 @@
-/** The tests that grade a student's Raft. They are limited by input count, not time, so all machines agree. */
+/** The tests that grade a student's Raft. They count inputs, not time, so machine speed cannot affect a grade. */
 
 import { Prng } from '../../../core/base/index.js';
 import type { LabTask } from '../cluster/protocol.js';

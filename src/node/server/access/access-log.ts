@@ -29,7 +29,7 @@ interface LoggedRefusal extends Refused {
   count: number;
   latestMs: number;
   readonly id: number;
-  /** When this denial first and last occurred, in Unix time. `latestMs` is on the monotonic clock instead. */
+  /** When this denial first and last occurred, in Unix milliseconds. */
   readonly createdAtMs: number;
   readonly updatedAtMs: number;
 }

@@ -6,9 +6,12 @@
 
 /** How long all connections together are served before they yield to the event loop. */
 export const turnMsMax = 5;
-/** Resetting the clients' time budget costs a `setImmediate`, so it is skipped until this much has been used. */
+/**
+ * Clients share a time budget in each event loop iteration. Resetting it costs a `setImmediate`, so the reset is
+ * skipped until they have used this many milliseconds.
+ */
 const turnMsMin = 1;
-/** How many new clients are accepted in a row, which takes about 5 ms, before existing ones are served again. */
+/** How many new clients are accepted before existing ones are served again. Accepting this many takes about 5 ms. */
 export const newClientsPerTurnMax = 64;
 
 export interface TurnTaker {
@@ -33,7 +36,7 @@ export class ConnectionTurns {
     this.#nowMs = nowMs;
   }
 
-  /** The latest clock reading, taken before or after serving a connection, or when checking the time budget. */
+  /** The approximate current time: a cached clock reading, refreshed whenever a connection is served. */
   get latestMs(): number {
     return this.#latestMs;
   }
@@ -62,7 +65,7 @@ export class ConnectionTurns {
     this.#maybeEndTurnSoon();
   }
 
-  /** Lets a connection do a little of its pending work. Reentrant, because that work may serve another connection. */
+  /** Lets a connection do a little of its pending work, which may call this method again for another connection. */
   #giveSlice(connection: TurnTaker): void {
     const wasServing = this.#isServing;
     this.#isServing = true;

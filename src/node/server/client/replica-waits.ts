@@ -15,7 +15,7 @@ interface StoredGoal {
   /** The log index of the client's last write. */
   readonly index: LogIndex;
   readonly followersMin: number;
-  /** WAITAOF's `numlocal`; null for WAIT. 1 also waits for the leader's own fsync, which may lag the commit. */
+  /** WAITAOF's `numlocal`, or null for WAIT. If it is 1, the client also waits for the leader's own fsync. */
   readonly localMin: number | null;
 }
 
@@ -46,7 +46,6 @@ export class ReplicaWaits {
     return this.#waits.size;
   }
 
-  /** Returns the WAIT or WAITAOF reply if enough nodes have already stored the client's last write, or else null. */
   replyIfReached(goal: StoredGoal): Reply | null {
     const matched = this.#matchedByNow();
     return isReached(goal, matched) ? replyOf(goal, matched) : null;
@@ -58,7 +57,7 @@ export class ReplicaWaits {
     this.#waits.set(origin, { ...wait, timer });
   }
 
-  /** Call after the replica has processed each batch of inputs. Completes the waits that are now satisfied. */
+  /** Answers the WAIT and WAITAOF commands that are now satisfied. Call it after each batch of Raft inputs. */
   turnEnded(): void {
     if (this.size === 0) return;
     if (!this.#replica.raftState.leadership) {

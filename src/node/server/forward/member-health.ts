@@ -13,10 +13,10 @@ import type { PeerMessage } from '../../transport/index.js';
 
 /** How often `check` must be called, in real time. */
 export const healthCheckIntervalMs = 100;
-/** How long past the election timeout a member may be silent and count as up. A healthy one sends every 500 ms. */
+/** Members send a message every 500 ms. One that is silent for an election timeout plus this long counts as down. */
 const silenceGraceMs = 1500;
 
-/** The messages that show a leader that a peer is healthy. PreVote does not: its sender may not hear the leader. */
+/** The message types that prove that a peer can hear the leader. A PreVote, for example, does not prove that. */
 const answersToLeader: ReadonlySet<PeerMessage['type']> = new Set([
   'AppendEntriesReply',
   'InstallSnapshotReply',
@@ -27,7 +27,7 @@ interface PeerHealth {
   /** How long the peer has been silent. Negative while it runs a slow command that it announced in advance. */
   silentMs: number;
   heardAtMs: number;
-  /** True from a disconnect until the next health check, so that the peer's last messages do not mark it up again. */
+  /** True from a disconnect until the next health check. Meanwhile, late messages do not count as signs of life. */
   isLost: boolean;
   wasLinked: boolean;
 }

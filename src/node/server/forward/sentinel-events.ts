@@ -15,11 +15,10 @@ interface SentinelEvent {
   readonly text: (name: string) => string;
 }
 
-/** The cluster as Sentinel clients see it, at a time when it had a master, with the Raft term of that time. */
 type Seen = Topology & { readonly master: RedisNode; readonly term: number };
 
 export class SentinelEvents {
-  /** The master and replicas as of the last events. Null until the first leader is known, which is not announced. */
+  /** The topology that the next one is compared with to find changes. Null until the first leader is known. */
   #announced: Seen | null = null;
 
   /** Returns the Sentinel events, such as `+switch-master`, for how the cluster has changed since the last call. */
@@ -45,7 +44,7 @@ function masterEvents(before: Seen, now: Seen): SentinelEvent[] {
   return [masterEvent(now.isMasterDown ? '+sdown' : '-sdown', now.master)];
 }
 
-/** Returns the Sentinel events for a leader change. The Raft election stands in for Sentinel's `+odown` quorum. */
+/** Returns the events that Sentinel would publish for a leader change, including `+odown` if the old one failed. */
 function switchEvents(before: Seen, now: Seen): SentinelEvent[] {
   const { master: old } = before;
   const hasFailed = before.isMasterDown || now.members.some((is) => is.id === old.id && is.isDown);
@@ -62,7 +61,7 @@ function masterEvent(channel: string, master: RedisNode, suffix = ''): SentinelE
   return { channel, text: (name) => `master ${name} ${place(master)}${suffix}` };
 }
 
-/** Returns Sentinel events for members that joined, failed or recovered. Each poses as both replica and Sentinel. */
+/** Returns Sentinel events for members that joined, failed or recovered. `kind` is the role to report them in. */
 function memberEvents(
   kind: 'slave' | 'sentinel',
   before: readonly RedisNode[],

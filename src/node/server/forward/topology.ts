@@ -19,7 +19,7 @@ export interface RedisNode {
   /** True when the member appears to be dead, paused or partitioned from this node. */
   readonly isDown: boolean;
   readonly silentMs: number;
-  /** The log index reported as the member's replication offset. Only the leader knows it exactly for others. */
+  /** The log index reported as the member's replication offset. A follower can only estimate it for its peers. */
   readonly offset: number;
 }
 
@@ -91,7 +91,7 @@ function toRedisNode(node: NodeContext, id: NodeId, address: Address): RedisNode
   };
 }
 
-/** Returns a Redis-style node id. Hashing hides the clusterId from clients: it grants access to the Raft port. */
+/** Returns a Redis-style node id. It is a hash, so as not to reveal clusterId, which unlocks the Raft port. */
 export function hexIdOf({ settings: { clusterId } }: NodeContext, id: NodeId): string {
   return createHash('sha1').update(`${clusterId} ${id}`).digest('hex');
 }

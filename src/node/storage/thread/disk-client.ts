@@ -138,7 +138,7 @@ export class DiskClient {
     return read;
   }
 
-  /** Disconnects from the disk thread gracefully. Without this call, it assumes that the node was killed. */
+  /** Disconnects gracefully. Without this call, the disk thread assumes that the node was killed. */
   async close(): Promise<void> {
     this.#failure ??= threadGoneError();
     this.#port.removeAllListeners();

@@ -152,7 +152,8 @@ class TolerantCommand extends Command {
     const withUnits = options.filter(takesUnit).map(({ long }) => long);
     const isValue = (at: number) =>
       withUnits.some((flag) => words[at - 1] === flag || words[at]?.startsWith(`${flag}=`));
-    // Join `5 s` into one value unless a file named `s` exists: in `replay --at 5 s` it may be the recording.
+    // Join a number and its unit, as in `--at 5 s`, unless the unit is also the name of an existing file. In `replay
+    // --at 5 s`, a file named `s` may be the recording to replay.
     const mayJoin = (at: number) => isValue(at) && !existsSync(words[at + 1] ?? '');
     return super.parseOptions(withUnitsJoined(words, mayJoin));
   }

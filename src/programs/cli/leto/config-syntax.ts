@@ -13,7 +13,7 @@ export interface SettingLine {
   readonly mistake: string | null;
 }
 
-/** Quote characters. Each may open or close a value, as editors insert smart quotes that often face the wrong way. */
+/** Any of these quotes may open or close a value, because editors often insert smart quotes the wrong way round. */
 const quoteMarks = { single: "'‘’‚‹›`", double: '"“”„«»' } as const;
 
 /** Zero-width and control characters, which creep in when text is pasted from a web page or a terminal. */

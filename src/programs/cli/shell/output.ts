@@ -21,7 +21,7 @@ type OutputLoss = 'readerGone' | 'diskFull';
 
 const diskFullCodes = ['ENOSPC', 'EDQUOT', 'EFBIG'];
 
-/** Calls `react` when stdout fails: once for a closed pipe, once for a full disk (also reported on stderr). */
+/** Calls `react` when writing to stdout fails, once per kind of failure. Also reports a full disk on stderr. */
 export function onOutputLost(
   react: (loss: OutputLoss) => void,
   program: Program = 'leto-cluster',

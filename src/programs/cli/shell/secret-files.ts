@@ -22,7 +22,7 @@ const secretCharsMin = 16;
 interface Credential {
   /** The password or secret, with the file's bytes decoded as raw UTF-8. */
   readonly value: string;
-  /** A second accepted form of the password: the file decoded by its BOM or as UTF-16. Null if that is the same. */
+  /** The password or secret as a text editor shows it, which is accepted too. Null if it equals `value`. */
   readonly alias: string | null;
   readonly warnings: readonly string[];
 }
@@ -74,13 +74,16 @@ export function readPassword(file: string, flag: string): Credential {
   };
 }
 
-/** Decodes a password file as an editor would. Null for a binary file, lest a CR byte in it cut the password short. */
+/**
+ * Decodes a password file as a text editor would. Returns null for a binary file, where a stray CR byte would be taken
+ * for the end of the line and would shorten the password.
+ */
 function shownText(bytes: Buffer): string | null {
   const text = decodeText(bytes);
   return /[^\P{Cc}\t\n]/u.test(text) ? null : text;
 }
 
-/** Warns of a non-ASCII password that is not UTF-8. Its lossy UTF-8 decoding also logs in, and is easier to guess. */
+/** Returns a warning if a non-ASCII password file is not UTF-8: a garbled, weaker form is then accepted too. */
 function encodingWarning(bytes: Buffer, value: string, shown: string): string | null {
   const { encoding } = textFormOf(bytes);
   const isUnicode = encoding !== 'utf-8';

@@ -18,7 +18,6 @@ export function hasHeldCursor({ focus }: UiState, { speed, held }: ClusterView):
   return focus === 'messages' && speed === 0 && held.length > 0;
 }
 
-/** Returns the cursor's index in the list of messages and timers that wait while time is stopped. Defaults to 0. */
 export function heldCursor({ heldEvent }: UiState, { held }: ClusterView): number {
   return Math.max(
     0,

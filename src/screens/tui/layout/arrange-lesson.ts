@@ -23,7 +23,7 @@ const panelOfLook: Readonly<Record<GuideLook, Panel>> = {
   events: panels.events,
 };
 
-/** Variants of the log and keys panels that include node roles, and replace the nodes panel on short screens. */
+/** Maps the log and keys panels to variants that also show node roles, for when the nodes panel does not fit. */
 const mergedPanels = new Map([panels.log, keysPanel].map((panel) => [panel, withRoles(panel)]));
 
 /** The minimum, comfortable and generous heights of a panel that shows a list, such as the events panel. */
@@ -46,7 +46,7 @@ export function lessonPanels({ view, ui, look }: Scene, rows: number): PlacedPan
   return all.filter((one) => one.rows > 0);
 }
 
-/** Heights in terminal rows: of a panel with one row per node, the log panel's maximum, and the total available. */
+/** Heights in terminal rows. `tableRows` fits a table of all nodes, and `free` is the total available. */
 type Room = Readonly<Record<'tableRows' | 'logRowsMax' | 'free', number>>;
 
 function withTable(

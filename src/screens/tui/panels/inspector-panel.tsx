@@ -70,7 +70,7 @@ function stacked(inspected: InspectedNode, columns: number, rows: number): Line[
   const half = Math.floor(left / 2);
   const lineRows = 1 + (inspection?.lines.length ?? 0);
   const share = Math.max(half, left - lineRows);
-  // If only one of the key list and the log output fits, show the log, unless the user is filtering keys by prefix.
+  // If the keys and the log output do not both fit, show the log, unless the user is filtering keys by prefix.
   const scarce = inspection?.prefix ? left : 0;
   const room = share < sectionRowsMin ? scarce : share;
   const keyRows = Math.min(keyRowsWanted(inspection), room);

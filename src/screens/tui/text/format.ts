@@ -16,7 +16,6 @@ export function stateWord(state: NodeState): string {
   return state === 'running' ? state : phaseText(state);
 }
 
-/** Returns a node's one-character symbol: its Raft role if it is running, or else its state, such as dead. */
 export function nodeGlyph(node: NodeView): string {
   return phaseGlyphs[phaseOf(node)];
 }

@@ -52,10 +52,10 @@ const unknown = errorReply('ERR Unknown Redis command called from script');
 const refused = errorReply('ERR This Redis command is not allowed from script');
 const wrongArity = errorReply('ERR Wrong number of args calling Redis command from script');
 
-/** No command name is longer. A script that calls a longer name pays for the lookup in proportion to its length. */
+/** An upper bound on the length of command names. Looking up a longer name costs a script extra execution steps. */
 const nameBytesMax = 32;
 
-/** What redis.sha1hex adds to a script's step count besides the cost per byte. It covers the final SHA-1 block. */
+/** The fixed cost of redis.sha1hex in script execution steps, for hashing the final SHA-1 block. */
 const hashSteps = 100;
 
 const constants = {
@@ -99,7 +99,7 @@ export function redisLibrary(
     if (owner.users.actor) interpreter.meter.spendSteps(aclCheckSteps(scope().store, spec, rest));
     const { spentSteps } = scripts;
     const reply = runCommand(words, scope(), spec);
-    // Move the work that the command just added to the node-wide counter over to this script's own step count.
+    // The command added its execution steps to the node-wide counter. Charge them to this script instead.
     const meteredSteps = scripts.spentSteps - spentSteps;
     scripts.spentSteps = spentSteps;
     interpreter.meter.spendSteps(meteredSteps);
@@ -195,11 +195,14 @@ function wordsOf(engine: Engine, args: readonly LuaValue[]): readonly ByteString
   return words;
 }
 
-/** Limits on one redis.call: its argument count, and its total bytes (as much as a script may store). */
+/** The maximum number of arguments to one redis.call, and their maximum total size. */
 const wordsMax = 1024 * 1024;
 const wordBytesMax = 2 * valueBytesMax;
 
-/** Aborts the script if a call is too large. Repeating a string is free in Lua, but the command reads every copy. */
+/**
+ * Aborts the script if the arguments of a redis.call are too many or too large. A script can pass one large string many
+ * times at almost no cost, but the command then has to read it each time.
+ */
 function checkSize(words: readonly ByteString[]): void {
   const bytes = words.reduce((sum, word) => sum + word.length, 0);
   if (words.length <= wordsMax && bytes <= wordBytesMax) return;
@@ -264,7 +267,6 @@ function runPlainCommand(name: string, args: readonly ByteString[], scope: Scrip
   return denialFor(scope.store, command, args) ?? command.run(args, scope);
 }
 
-/** Returns an error reply if the ACL forbids `command` to the user who runs the script. Otherwise null. */
 function denialFor(
   store: Store,
   command: JudgedCommand,

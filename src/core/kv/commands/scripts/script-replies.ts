@@ -1,4 +1,4 @@
-/** Converts replies of commands to values of Lua, and what a script returns to a reply, as Redis 7.0 does. */
+/** Converts Redis replies to Lua values, and a script's return value to a Redis reply, as Redis 7.0 does. */
 
 import {
   arrayReply,
@@ -89,7 +89,7 @@ function arrayToLua(
   return field(engine, resp3, table);
 }
 
-/** The execution steps charged to a script per map entry converted to Lua, which allocates several objects. */
+/** The cost, in script execution steps, of converting one key-value pair of a map reply to Lua. */
 const pairSteps = 8;
 
 function mapToLua(

@@ -1,4 +1,4 @@
-/** The choices of a lesson question. Once answered, marks the chosen and the correct one, and shows the votes. */
+/** Lists the choices of a lesson question, and later the student's pick, the correct answer and viewers' votes. */
 
 import type { ReactNode } from 'react';
 import type { CardChoice, LessonCard } from '../../../lesson/index.js';

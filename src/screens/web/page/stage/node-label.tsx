@@ -23,7 +23,8 @@ export function NodeLabel({ view, node, layout }: NodeLabelProps): ReactNode {
   const { labelLines } = layout;
   const phase = phaseOf(node);
   const isCramped = layout.isCramped || (layout.isNarrow && phase === 'preCandidate');
-  // A non-Raft node always has a replication offset to show. Show it only if that leaves a line for the node's keys.
+  // Nodes of a non-Raft cluster show their replication offset in place of their votes. The offset never goes away, so
+  // show it only if that leaves a line for the node's keys.
   const hasRoom = labelLines > Number(!isSupported(view, 'raft'));
   const votes = hasRoom ? votesText(view, node, isCramped) : null;
   const lines = labelLines - (votes === null ? 0 : 1);
