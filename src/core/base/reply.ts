@@ -10,7 +10,10 @@ export type Reply =
   | { readonly type: 'integer'; readonly value: number | bigint }
   /** A bulk string. With `resp3: 'double'` it holds a number, which RESP3 clients receive as a double. */
   | { readonly type: 'bulk'; readonly bytes: ByteString; readonly resp3?: 'double' }
-  /** A null reply; with `replaces`, a null array in RESP2. `wait` is set when a blocking command found no data. */
+  /**
+   * A null reply. With `replaces: 'array'`, RESP2 encodes it as a null array instead of a null bulk string. `wait` is
+   * set when a blocking command such as BLPOP found no data.
+   */
   | { readonly type: 'null'; readonly replaces?: 'array'; readonly wait?: Wait }
   | { readonly type: 'array'; readonly items: readonly Reply[]; readonly resp3?: Resp3Array }
   | { readonly type: 'map'; readonly pairs: readonly (readonly [Reply, Reply])[] };
@@ -26,7 +29,7 @@ export interface Wait {
   readonly timeoutMs: number;
   /** The arguments with which to retry the blocked command. */
   readonly args: readonly ByteString[];
-  /** The store's change counter when the command blocked, used to tell which collections have changed since. */
+  /** The store's change count when the command blocked. A collection with a higher `version` has changed since. */
   readonly changeCount: number;
 }
 

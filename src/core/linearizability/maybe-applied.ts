@@ -11,7 +11,7 @@ export class MaybeApplied {
   isUsed = false;
 
   constructor(
-    /** The first of the operations with the same observable effect as this one. The checker applies it for them all. */
+    /** Operations with the same observable effect form a group. This is the one that represents the group. */
     readonly operation: Operation,
     readonly startNs: number,
     /** The latest time at which the operation may take effect. Infinity when its outcome is unknown. */

@@ -14,7 +14,7 @@ import {
   SharedCell,
 } from './values.js';
 
-/** Estimates the bytes reachable from `roots`. The traversal is charged to the script, a step per value. */
+/** Estimates the bytes reachable from `roots`. Each value visited counts towards the script's step limit. */
 export function countLiveBytes(meter: Meter, roots: readonly LuaValue[]): number {
   const seen = new Set<object>();
   // Under the older script limits (`isStrict` off), a nil in `roots` ends the count early. Keep this quirk, so that

@@ -19,7 +19,7 @@ export function countIndex(counts: number[], key: unknown): void {
   counts[bits] = (counts[bits] as number) + 1;
 }
 
-/** Adds the non-nil items of an array part to the histogram `counts`, and returns how many there are. */
+/** Adds the indexes of a Lua array's non-nil items to the histogram `counts`. Returns the number of such items. */
 export function countItems(counts: number[], array: readonly unknown[]): number {
   let total = 0;
   for (let bits = 0, at = 0; at < array.length; bits += 1) {
@@ -31,7 +31,7 @@ export function countItems(counts: number[], array: readonly unknown[]): number 
   return total;
 }
 
-/** Binary-searches an array part that ends in nil for a border: a non-nil item followed by nil, or 0. */
+/** Computes Lua's `#` for an array that ends in nil: the index of a non-nil item followed by nil, or 0. */
 export function borderIn(array: readonly unknown[]): number {
   let present = 0;
   for (let absent = array.length; absent - present > 1; ) {
@@ -42,7 +42,10 @@ export function borderIn(array: readonly unknown[]): number {
   return present;
 }
 
-/** Sizes a Lua table's array: the largest power of 2 that its integer keys fill over half, and how many it holds. */
+/**
+ * Chooses the size of a Lua table's array part from `counts`, a histogram of its integer keys. `size` is the largest
+ * power of 2 at which the array would be more than half full, and `used` is the number of keys that it would hold.
+ */
 export function arraySizeFor(counts: readonly number[]): { size: number; used: number } {
   let below = 0;
   let best = { size: 0, used: 0 };

@@ -20,7 +20,7 @@ const arraySlotBytes = 8;
 const nodeBytes = 64;
 const tableBytes = 128;
 
-/** What each new table counts towards a script's step limit, for the time that V8's GC spends copying it. */
+/** Creating a table counts this much towards a script's step limit, to cover V8's garbage collection time. */
 const collectingSteps = 3;
 
 /** Past this index, the exponential search for the table's length falls back to a linear scan. */
@@ -29,19 +29,19 @@ const searchedIndexMax = 2 ** 31 - 1;
 /** Hash parts up to this size are searched linearly; larger ones get a Map index. */
 const comparedNodesMax = 8;
 
-/** Past each of these lengths, looking up a string key uses more of a script's step limit, as V8 takes longer. */
+/** Length thresholds for string keys. V8 looks up longer keys more slowly, so they cost a script more steps. */
 const shortKeyChars = 64;
 const freelyFoundChars = 256;
 const hashedCharsMax = 16_383;
 
-/** A table with more hash slots overflows the CPU cache, so a script is charged extra steps for each lookup. */
+/** A table with more hash slots than this overflows the CPU cache, so its lookups cost a script extra steps. */
 const cachedNodesMax = 8192;
 const cacheMissSteps = 3;
 
 /** A script is charged one execution step for following this many links of a hash collision chain. */
 const linksPerStep = 4;
 
-/** A slot of the hash part. It keeps its key after the value is set to nil, until it is reused or rehashed. */
+/** A hash slot of a Lua table. A key set to nil stays in its slot until the slot is reused or the table resized. */
 interface Node<Value> {
   /** `undefined` while this hash slot is unused. */
   key: Value | undefined;
@@ -275,7 +275,6 @@ export class Table<Value> {
     return null;
   }
 
-  /** Moves the contents of `node` to `free`, and relinks the collision chain that starts at `home`. */
   #move(node: Node<Value>, free: Node<Value>, home: Node<Value>): void {
     let before = home;
     let linkCount = 0;

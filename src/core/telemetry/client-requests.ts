@@ -36,7 +36,7 @@ export class ClientRequests {
   #answeredNotes: readonly RequestNote[] = [];
   #hasChanged = false;
 
-  /** `takeOrder` returns increasing numbers, by which requests to different nodes can be put in order. */
+  /** `takeOrder` returns a sequence number, which the UI uses to sort the requests of all nodes by time. */
   constructor(takeOrder: () => number, hideValues: boolean) {
     this.#takeOrder = takeOrder;
     this.#hideValues = hideValues;

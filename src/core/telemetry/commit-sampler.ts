@@ -11,7 +11,7 @@ const intervalMs = 1000;
 
 export class CommitSampler {
   #commitIndex = 0;
-  /** The real time at which the rate limit on commit events allows a full burst of `burstMax` again. */
+  /** Rate limiter state: the real time from which `burstMax` commit events in a row may be emitted again. */
   #settledAtMs = 0;
 
   /** Returns an event for a leader's new commit, unless rate-limited. Call it after each batch of Raft inputs. */

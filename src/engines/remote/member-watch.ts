@@ -25,7 +25,7 @@ export class MemberWatch {
   /** The status of the node with the newest log. Its member list is used, as a lagging node's may be outdated. */
   #newest: NodeReport;
   #hasExplainedAddresses = false;
-  /** When a member was last added. For a while after, a member with no known address is not shown as unreachable. */
+  /** When a member was last added. This starts a grace period for members whose address is not yet known. */
   #lastAddedAtMs = 0;
 
   constructor(board: Board, given: Address, access: MemberAccess, first: MemberReading) {
@@ -77,7 +77,7 @@ export class MemberWatch {
     }
   }
 
-  /** Keeps a node's address if it works. Otherwise uses the one advertised by the member with the newest log. */
+  /** Picks an address for polling node `id` if it has no working one. Trusts the member with the newest log. */
   #followAddress(id: NodeId, readings: readonly MemberReading[]): void {
     const probe = this.#probes.get(id);
     if (probe && (probe.reading ? probe.reading.id === id : probe.failure === null)) return;

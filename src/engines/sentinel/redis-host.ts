@@ -162,7 +162,7 @@ export class RedisHost {
     }
   }
 
-  /** Polls the Redis server or its Sentinel. Each has its own loop, so a blocked server cannot delay the other. */
+  /** Polls the Redis server or its Sentinel. They are polled separately, so that one cannot delay the other. */
   async #poll(part: Part, isCurrent: () => boolean): Promise<void> {
     while (isCurrent()) {
       await this.read([part]);

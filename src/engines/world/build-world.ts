@@ -13,7 +13,7 @@ import { OpenRequest } from './world-request.js';
 import { WorldTime } from './world-time.js';
 import { viewOfNode, WorldWatch } from './world-watch.js';
 
-/** Builds a simulated cluster. `version` is the format of a saved simulation: 1 makes nodes act as in release 0.1.0. */
+/** Builds a simulated cluster. With `version` 1, nodes act as in release 0.1.0, so its saved runs still replay. */
 export function buildWorld(
   plan: WorldPlan,
   version: number,

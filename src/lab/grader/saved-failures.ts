@@ -14,7 +14,7 @@ const fileBytesMax = 64 * 2 ** 20;
 export class SavedFailures {
   readonly #folder: string;
   readonly #warn: (message: string) => void;
-  /** Grading stages whose failure file is unreadable. It is kept: the user or a newer release may have written it. */
+  /** Grading stages whose unreadable failure file must be kept, as it may be the user's or a newer release's. */
   readonly #foreign = new Set<LabStage>();
 
   constructor(folder: string, warn: (message: string) => void) {

@@ -19,7 +19,7 @@ export function newPipeName(): string {
   return `\\\\.\\pipe\\leto-cluster-${randomBytes(16).toString('hex')}`;
 }
 
-/** Listens on a named pipe, and stores its name and secret at `path`. Resolves to null if `path` already exists. */
+/** Listens on a named pipe, and writes its name and access secret to a new file `path`. Null if the file exists. */
 export async function listenOnPipe(
   server: Server,
   { path, pipe }: { readonly path: string; readonly pipe: string },

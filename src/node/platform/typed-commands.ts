@@ -17,7 +17,7 @@ export function isOnPath(file: string): boolean {
     .some((folder) => !folder.includes('node_modules') && existsSync(join(folder, file)));
 }
 
-/** Adds `.cmd` on Windows. Otherwise PowerShell runs npm's .ps1 shim, which may be blocked and drops `--`. */
+/** Adds `.cmd` on Windows, so that PowerShell skips npm's .ps1 shim, which may be blocked and swallows `--`. */
 export function npmProgramName(name: string): string {
   return isWindows ? `${name}.cmd` : name;
 }
@@ -27,7 +27,7 @@ export function pythonName(): string {
   return isOnPath('py.exe') ? 'py' : 'python';
 }
 
-/** Whether we can manage a real redis-server. On Windows, Node cannot reach its Unix socket or pause it by signal. */
+/** Whether this platform can run redis-server for us. That needs Unix sockets and signals, so Windows cannot. */
 export const runsRedis = !isWindows;
 
 export const redisInstallAdvice = isWindows

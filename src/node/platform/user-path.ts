@@ -10,7 +10,7 @@ import { badOption } from '../../core/base/index.js';
 import { isClutter } from './clutter.js';
 
 export interface PathCare {
-  /** Called with a warning if a folder literally named `~` holds data and is used. Default: `process.emitWarning`. */
+  /** Warns that `~` was not expanded because a folder of that name holds data. Default: `process.emitWarning`. */
   readonly warn?: (message: string) => void;
   /** True when a path holds something worth keeping. The default is a file, or a folder that is not empty. */
   readonly isInUse?: (path: string) => boolean;
@@ -64,7 +64,7 @@ export function choosePath(literal: string, intended: string, care: PathCare = {
   );
 }
 
-/** If `literal`, a path with `~` unexpanded, holds data, warns and returns it as an absolute path. Else null. */
+/** If the unexpanded path `literal` already holds data, warns and returns its absolute path. Otherwise null. */
 export function keepIfInUse(literal: string, advice: string, care: PathCare): string | null {
   const { warn = (message) => process.emitWarning(message), isInUse = holdsAnything } = care;
   const kept = resolve(literal);

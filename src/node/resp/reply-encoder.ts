@@ -110,7 +110,6 @@ function encode(reply: Reply, protocol: 2 | 3): ByteString {
   }
 }
 
-/** Returns the header and items to encode for an array reply, which in RESP3 may become a set, push, map or pairs. */
 function formOf(
   { items, resp3 }: Extract<Reply, { readonly type: 'array' }>,
   protocol: 2 | 3,

@@ -13,11 +13,12 @@ const bundle = loadCachedModule<typeof NodeWorker>(
 
 const runAndSave: typeof NodeWorker.runNode = async (task) => {
   await bundle.exports.runNode(task);
-  // Save V8's code cache only now: all code that the node used is compiled, and no peer waits for a stopped node.
+  // Save V8's code cache after the node has stopped. By then all the code that it used has been compiled, and the time
+  // spent saving cannot delay its peers.
   bundle.saveCache('used');
 };
 
-/** Saves V8's code cache if V8's flags are about to change. A cache saved later would not match a new process. */
+/** Saves V8's code cache before V8's flags change, as a new process rejects a cache saved under other flags. */
 function load(flagsWillChange: boolean): void {
   if (flagsWillChange) bundle.saveCache('loaded');
 }

@@ -44,7 +44,7 @@ interface ClientServiceOptions {
   readonly replica: Replica;
   readonly clock: ClusterClock;
   readonly submit: NodeContext['submit'];
-  /** Calls `submitAll` and, unless the node is busy, processes the client requests that it submits synchronously. */
+  /** Calls `submitAll`, which submits client requests. Unless the node is busy, they are processed right away. */
   promptly(submitAll: () => void): void;
   admin(request: NodeAdminRequest): void;
   readonly readSnapshotChunk: ReadSnapshotChunk;
@@ -180,7 +180,10 @@ export class ClientService implements NodeContext, ConnectionHandlers {
     }
   }
 
-  /** Handles a client's input. One that sends twice in a row is probably the only client, so batching is skipped. */
+  /**
+   * Handles bytes from a client. If the previous bytes came from the same client, it is probably the only active one,
+   * so its requests are processed at once instead of waiting to be batched with those of other clients.
+   */
   onBytes(connection: Connection): void {
     const isAlone = connection.client.id === this.#latestSenderId;
     this.#latestSenderId = connection.client.id;

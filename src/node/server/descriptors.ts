@@ -37,7 +37,7 @@ export function keepReserve(server: Server, descriptorsMax: number): void {
   });
 }
 
-/** Returns how many clients fit. `listener` is the listening socket's descriptor; all lower ones are in use. */
+/** Returns how many clients the file descriptor limit allows. Descriptors up to `listener` count as in use. */
 export function clientsWithin(descriptorsMax: number, listener: number): number {
   const free = descriptorsMax - reservedDescriptors(descriptorsMax) - listener - 1;
   return Math.max(0, Math.min(clientsMax, free));

@@ -43,7 +43,7 @@ import type { StoreContent } from './snapshots/store-content.js';
 import { checkChunks, checkWrite, type StoredState, toCheckedWrite } from './verify/check-write.js';
 import { type Expected, nothingExpected } from './verify/verify-content.js';
 
-/** At startup the log is loaded in pieces of about this size. A piece ends once it reaches or exceeds it. */
+/** At startup, the log is loaded in pieces of about this many bytes. A piece may exceed this size. */
 const partBytesMax = 1024 * 1024;
 
 /**
@@ -203,14 +203,14 @@ export class DiskStore implements LogStore {
     await this.#chunkFiles.trim(filedBytesOf(this.#content.slots.installedChunks)).catch(() => {});
   }
 
-  /** The log's end, where the Raft thread may append directly. Null while a simulated disk fault must apply. */
+  /** Where the Raft thread may append to the log, bypassing this store. Null if that would evade a disk fault. */
   get logEnd(): LogEnd | null {
     if (this.#state !== 'ready' || !this.#disk.isHealthy) return null;
     const store = { location: this.#location, storeMark: storeMarkOf(this.storeId) };
     return { ...store, ...this.#log.end, stored: this.#stored, synced: this.#synced };
   }
 
-  /** Registers log records that the Raft thread wrote directly. All are needed before this store writes again. */
+  /** Registers log records that the Raft thread wrote directly. Pass them all before this store's next write. */
   takeAppended(records: readonly LogRecord[]): void {
     for (const record of records) this.#log.take(record);
   }

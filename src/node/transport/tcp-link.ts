@@ -127,7 +127,7 @@ export class TcpLink {
     if (!this.#isRedialStopped) this.#dialLater();
   }
 
-  /** Reports a connection failure only on its second time in a row: once may just be the peer shutting down. */
+  /** Reports a connection failure only if it repeats, since a single failure may just be the peer shutting down. */
   #maybeReportUnreachable(reason: string | null): void {
     const isRepeated = reason === this.#lastReason;
     this.#lastReason = reason;

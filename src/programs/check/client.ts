@@ -18,7 +18,7 @@ const thinkMsMax = 5;
 /** The range of the client's back-off after a failed connection, or an error reply that does not name the leader. */
 const retryMsMin = 10;
 const retryMsMax = 60;
-/** Each client picks a random timeout in this range, so that some still wait when a paused node resumes. */
+/** The range of the clients' random reply timeouts. They vary so that some requests outlast a node's pause. */
 const replyTimeoutMsMin = 300;
 const replyTimeoutMsMax = 3000;
 

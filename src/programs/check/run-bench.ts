@@ -1,4 +1,4 @@
-/** Runs `bench`: measures each load of bench-cell.ts several times, then failovers (bench-failover.ts). */
+/** Implements `leto-cluster bench`: measures each workload several times, and then measures failover time. */
 
 import { assertPresent, percentile } from '../../core/base/index.js';
 import type { Address } from '../../core/control/index.js';

@@ -36,7 +36,7 @@ class Pages {
   readonly #count: number;
   readonly #lastId: bigint;
   readonly #read: (range: CommandWords) => Promise<Restoring[]>;
-  /** Restore commands for the stream entries fetched but not yet used, reversed so that `pop` returns the next. */
+  /** The current page's remaining XADD or XCLAIM commands, in reverse order so that `pop` returns the next one. */
   #page: Restoring[] = [];
   #from = 0n;
 
@@ -67,7 +67,7 @@ class Pages {
   }
 }
 
-/** Yields the commands that recreate a stream. Skips entries added after the call, so it ends on a busy stream. */
+/** Yields the commands that recreate a stream. Ignores entries added meanwhile, which might never stop coming. */
 export async function* readStream(source: Responder, found: FoundKey): AsyncGenerator<CopyStep[]> {
   const { key } = found;
   const stream = replyFields(await askAboutKey(source, ['XINFO', 'STREAM', key]));
@@ -174,9 +174,9 @@ async function* mergeEntries(
   }
 }
 
-/** Restores a deleted but still pending entry. XCLAIM needs it to exist, so add it, claim it, then remove it. */
+/** Recreates a deleted entry's pending state. XCLAIM needs the entry to exist, so it is added temporarily. */
 function aroundDeleted(key: ByteString, id: bigint, claims: CommandWords[], isBeforeAll: boolean) {
-  // Prefer XTRIM where possible: XDEL raises the highest deleted ID, which XSETID cannot reset to 0-0.
+  // Prefer XTRIM, because XDEL raises the stream's MAXDELETEDID, and XSETID cannot set that back to 0-0.
   const removal = isBeforeAll ? ['XTRIM', key, 'MAXLEN', '0'] : ['XDEL', key, textOfId(id)];
   return [['XADD', key, textOfId(id), 'deleted', ''], ...claims, removal];
 }

@@ -22,7 +22,7 @@ export interface LessonCard {
   readonly phase: 'starting' | 'asking' | 'playing' | 'answered' | 'ended';
   /** The UI panel that this lesson step is about, which stays visible on a small screen. Null if it names none. */
   readonly look: Look | null;
-  /** Client requests with a sequence number (`order`) up to this came from hidden setup steps, and are not drawn. */
+  /** The sequence number up to which client requests are hidden, because they came from the lesson's setup. */
   readonly hiddenOrder?: number;
   /** The instructions, or the answer once the step is done, in the Markdown subset of prose.ts. */
   readonly text: string;

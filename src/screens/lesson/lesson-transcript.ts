@@ -27,7 +27,7 @@ export class LessonTranscript {
     this.#restored = this.predictions.restore(lesson, predictions, firstStep);
   }
 
-  /** Records a lesson event, plus the student predictions, poll votes or summary it triggers. Returns them all. */
+  /** Records a lesson event and any derived events (predictions, votes, summary). Returns all that were recorded. */
   add(event: LessonEvent): readonly TimedLessonEvent[] {
     const at = new Date().toISOString();
     const added = [

@@ -12,7 +12,7 @@ import type { Action, CommandAction } from './lesson.js';
 import { type LessonScene, leaderIn } from './lesson-scene.js';
 import { idsCalled } from './nouns.js';
 
-/** Turns a lesson's line such as `kill leader` into actions on actual nodes. Null if no node fits the name now. */
+/** Resolves a lesson line such as `kill leader` to actions on specific nodes. Null if no node matches right now. */
 export type ActionLine = (scene: LessonScene) => readonly Action[] | null;
 
 /** The replies that a lesson step expects to its Redis commands, and whether it waits for them. */
@@ -95,7 +95,7 @@ function withSafeFile(intent: Intent): Intent {
   return { ...intent, file: /\.(jsonl|ndjson|log|rec)$/i.test(file) ? file : `${file}.jsonl` };
 }
 
-/** Rejects a message or timer name that needs quoting: students paste commands into shells, whose quoting differs. */
+/** Rejects a message or timer name that needs shell quoting, so that students can paste commands into any shell. */
 function checkHeldName(intent: Intent): void {
   if (!('event' in intent) || /^\w+$/.test(intent.event)) return;
   throw badOption(`${intent.type} needs the number of a message or a node, not ${intent.event}`);

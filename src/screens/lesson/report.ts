@@ -98,7 +98,7 @@ function answerBlocks(
   ];
 }
 
-/** Lists all of the student's predictions, including those from before a resume, whose steps the report omits. */
+/** Lists all of the student's predictions, including those made in an earlier session of a resumed lesson. */
 function predictionBlocks(predictions: Place['predictions']): MarkdownBlock[] {
   if (predictions.length === 0) return [];
   const score = scoreText(scoreOf(predictions));

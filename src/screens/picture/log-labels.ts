@@ -3,7 +3,7 @@
 import type { NodeView } from '../../core/control/index.js';
 import { isFold, type LogGrid } from './log-grid.js';
 
-/** Returns the command of an entry, or the change that it makes to the members. Null while it is not known. */
+/** Returns the text of a log entry's command or membership change. Null while the entry's content is unknown. */
 export type CommandOf = (index: number, term: number, holder?: NodeView) => string | null;
 
 interface LogLabels {
@@ -41,7 +41,7 @@ function cutTo(text: string, charsMax: number): string {
   return text.length > charsMax ? `${text.slice(0, charsMax - 1)}…` : text;
 }
 
-/** Labels the log grid's cells with commands. `charsSpare` is the width left once every column fits its term. */
+/** Labels the log grid's cells with commands. `charsSpare` is the width left after drawing the term numbers. */
 export function logLabels(grid: LogGrid, commandOf: CommandOf, charsSpare: number): LogLabels {
   const commands = grid.columns.map((column, at) =>
     grid.rows.map(({ node, cells }) => {
@@ -74,7 +74,7 @@ export function logLabels(grid: LogGrid, commandOf: CommandOf, charsSpare: numbe
     !grid.columns.some(isFold) && (grid.divergence !== null || grid.drops.length > 0);
   if (!isFigure || give(shortForm, newerHalf)) {
     const doomed = others.filter((at) => grid.columns[at]?.from === grid.divergence);
-    // Give width to the newest known command before newer columns, whose commands are still being fetched.
+    // The newest columns may still be waiting for their commands, so first label the newest column that has one.
     const known = others.filter((at) => commands[at]?.some(Boolean)).slice(0, 1);
     if ([...doomed, ...known, ...others].every((at) => give(shortForm, [at])))
       [numberedForm, longForm].some((form) => give(form, others));
@@ -85,7 +85,7 @@ export function logLabels(grid: LogGrid, commandOf: CommandOf, charsSpare: numbe
   return { chars, texts };
 }
 
-/** Returns the width of a column's command label. While it loads, uses the previous column's, to avoid jitter. */
+/** Returns a column's label width. A column that is still loading copies its left neighbour, to avoid jitter. */
 function charsFor(
   commands: readonly (readonly (string | null)[])[],
   at: number,

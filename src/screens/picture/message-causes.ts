@@ -1,4 +1,4 @@
-/** Infers which Raft messages caused each event, because the cluster view keeps only the most recent messages. */
+/** Infers which Raft messages caused each cluster event. They cannot be looked up, as old messages are not kept. */
 
 import type { ClusterEvent } from '../../core/control/index.js';
 
@@ -18,7 +18,7 @@ export interface CausingMessage {
 const reconnections: ReadonlySet<string> = new Set(['linkChanged', 'started', 'restarted']);
 
 export class MessageCauses {
-  /** The latest event for each event type, node and term. Used to find the event at which a message was sent. */
+  /** The latest event per type, node and term. For example, `becameCandidate` tells when a RequestVote was sent. */
   readonly #sendings = new Map<string, ClusterEvent>();
 
   /** Returns the messages that caused `event`. Must be called with every event, in order. */

@@ -150,7 +150,7 @@ function roleBars(lane: RoleHistory['lanes'][number], scale: Scale, y: number): 
 /** A rectangle whose `x` is its left edge and whose `y` is its vertical centre. */
 type Box = Readonly<Record<'x' | 'y' | 'width' | 'height', number>>;
 
-/** Draws a role's bar in the timeline. Hatching is a thick dashed line, which avoids an SVG <pattern> and its id. */
+/** Draws a role's bar in the timeline. It is hatched with a dashed line, as an SVG <pattern> would need an id. */
 function bar({ phase, term }: Standing, box: Box, title?: string): SvgPart[] {
   const { x, y, width } = box;
   const name = phaseNames[phase];
@@ -243,7 +243,6 @@ function visibleOf<T>(intervals: readonly Interval<T>[], { x }: Scale): Interval
   return visible;
 }
 
-/** Thins out items so that their x positions are at least `distance` apart, which also limits their number. */
 function spaced<T>(items: readonly T[], xOf: (item: T) => number, distance: number): T[] {
   let freeFrom = Number.NEGATIVE_INFINITY;
   return items.filter((item) => {

@@ -21,7 +21,7 @@ export interface RunSummary extends RoleHistory {
   readonly durationMs: number;
   /** The leader's id during each interval of time, or null while there was no leader. */
   readonly leaders: readonly Interval<string | null>[];
-  /** For each log index at which a node removed an entry from its log, the last known account of what happened. */
+  /** The history of each log index at which some node discarded an entry, as last seen in the recording. */
   readonly dropped: readonly Biography[];
   readonly missed: Missed;
 }

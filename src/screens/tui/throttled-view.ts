@@ -93,7 +93,7 @@ function isAtRest(before: ClusterView, after: ClusterView): boolean {
   );
 }
 
-/** A node whose election timer is more than half expired is not idle: heartbeats would have reset the timer. */
+/** True if a node is unchanged and, judging by its election timer, is not missing the leader's heartbeats. */
 function isNodeAtRest(before: NodeView | undefined, node: NodeView): boolean {
   const { id, state, report, requests, store } = node;
   if (before?.id !== id || before.state !== state) return false;

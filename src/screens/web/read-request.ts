@@ -44,7 +44,7 @@ const request = v.variant('type', [
   v.object({ type: v.literal('lesson'), number: whole, wish: lessonRequest }),
 ]);
 
-/** Parses a page's `hello` message, or returns null. The token is optional: other protocol versions may omit it. */
+/** Parses a page's `hello`, or returns null. Accepts a missing token, so that a version mismatch can be reported. */
 export function readGreeting(text: string): Required<Greeting> | null {
   return read(greeting, text);
 }

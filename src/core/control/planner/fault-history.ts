@@ -6,7 +6,7 @@ import type { ClusterView } from '../view/view.js';
 import { currentSetting, faultyLinksWith, type LinkSetting } from './link-changes.js';
 import type { DiskOrder, Order } from './order.js';
 
-/** What injecting a fault can overwrite: one property of a link, such as its delay, or a node's disk fault. */
+/** A setting that an injected fault can overwrite: a link property such as delay, or a node's disk fault. */
 type Setting = LinkSetting | DiskOrder;
 
 export interface Fault {
@@ -17,7 +17,7 @@ export interface Fault {
   readonly overwritten: Map<string, Setting>;
 }
 
-/** How to undo a fault: `verb` is the command line that injected it, and `orders` are the operations to run. */
+/** The command line that injected a fault (`verb`), and the operations that undo the fault (`orders`). */
 export type Undo = Pick<Fault, 'verb' | 'orders'>;
 
 /** Older faults are forgotten, and `undo` no longer reaches them. */
@@ -28,7 +28,7 @@ const faultTypes: readonly Order['type'][] = ['kill', 'stop', 'pause', 'links', 
 export class FaultHistory {
   #faults: readonly Fault[] = [];
 
-  /** Remembers and returns the fault that a command injected, if any. `before` is the cluster's state before it ran. */
+  /** Records and returns the fault that a command injected, or null. `before` is the prior cluster state. */
   add(verb: string, orders: readonly Order[], before: ClusterView): Fault | null {
     if (!orders.some(({ type }) => faultTypes.includes(type))) return null;
     const settings = orders.flatMap((order) => overwrittenBy(order, before));
@@ -96,7 +96,7 @@ function restoring(all: readonly Setting[], view: ClusterView): Order[] {
   return changesLinks ? [{ type: 'links', settings }, ...disks] : disks;
 }
 
-/** Returns the operations that undo a kill, stop or pause (for nodes still down), or a pending forced split vote. */
+/** Returns the operations that undo a kill, stop, pause or forced split vote, if it is still in effect. */
 function opposite(order: Order, view: ClusterView): Order[] {
   if (order.type === 'align') return view.faults.alignArmed ? [{ type: 'disarm' }] : [];
   if (!('nodes' in order)) return [];

@@ -1,4 +1,4 @@
-/** Errors for actions on the cluster's clock that are impossible right now, such as stepping while time runs. */
+/** Errors for time controls that the user cannot use right now, such as single-stepping a running cluster. */
 
 import { LetoError } from '../../base/index.js';
 import type { NodeId } from '../../raft/index.js';

@@ -13,7 +13,10 @@ type Args = readonly ByteString[];
 
 /** Comparing two strings for equality costs one visit (about a microsecond) per this many bytes. */
 const equalBytes = 8192;
-/** Caps the stream fields in one reply under older cost rules, which ignore them. More would exhaust the heap. */
+/**
+ * The most stream fields that one reply may hold without exhausting the heap. It applies only under the older cost
+ * rules, which do not count stream fields towards a command's cost.
+ */
 const repliedFieldsMax = 2 ** 27;
 
 /** Estimates a command's cost in visits (about a microsecond each), excluding the base cost of one per argument. */
@@ -33,7 +36,7 @@ export function estimatedElements({ elements }: CommandCost, store: Store, args:
   return refusal ? 0 : Math.max(0, visits) || 0;
 }
 
-/** Estimates the extra cost of long arguments and values, in whole visits (about a microsecond each), or Infinity. */
+/** Estimates the microseconds that long arguments and values add to a command. Infinity if the reply is too big. */
 export function sizeVisits(
   { sizes, fields, namesakes }: CommandCost,
   store: Store,

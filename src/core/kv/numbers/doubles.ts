@@ -31,7 +31,7 @@ export function toDouble(given: ByteString): number | null {
 
 /** Writes a number as C's `%.17g` does. */
 export function formatDouble(value: number): ByteString {
-  // Only a script can produce NaN, as in 0/0, for which the CPU sets the sign bit, so Redis prints `-nan`.
+  // Only a Lua script can produce NaN, as in 0/0. The CPU sets that result's sign bit, so Redis prints `-nan`.
   if (Number.isNaN(value)) return '-nan';
   if (Number.isInteger(value) && Math.abs(value) < 10 ** digitsMax)
     return Object.is(value, -0) ? '-0' : String(value);

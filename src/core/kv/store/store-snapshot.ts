@@ -30,7 +30,10 @@ export interface KeyValue {
 /** The keys of one shard as they were when the snapshot began. */
 export interface ShardContent {
   readonly keys: readonly KeyValue[];
-  /** The shard's short keys, packed in a byte array. Valid until the next write. Null if the store is one Map. */
+  /**
+   * The shard's short keys and their values, packed into a byte array that is valid until the store's next write. Null
+   * if the store is small enough to keep all keys in one Map.
+   */
   readonly packed: FrozenKeys | null;
 }
 

@@ -50,12 +50,12 @@ function excuse({ nowMs, options }: RaftState, progress: Progress, forMs: number
   excuseUntil(progress, Math.min(nowMs + forMs, progress.excusableUntilMs));
 }
 
-/** Makes CheckQuorum count a peer as alive until `untilMs`, or longer if another announced pause requires it. */
+/** Makes CheckQuorum count a peer as alive until at least `untilMs`, even if the peer is silent. */
 function excuseUntil(progress: Progress, untilMs: number): void {
   progress.excusedUntilMs = Math.max(progress.excusedUntilMs, untilMs);
 }
 
-/** Handles a warning that this node's leader or follower will block on a slow command, by waiting longer for it. */
+/** Extends this node's timeout for a peer that has announced that a slow command is about to block it. */
 export function handleLongTurn(state: RaftState, { from, term, forMs }: LongTurn): void {
   if (term !== state.currentTerm) return;
   const untilMs = state.nowMs + forMs;
@@ -66,7 +66,7 @@ export function handleLongTurn(state: RaftState, { from, term, forMs }: LongTurn
   resetElectionTimer(state, forMs);
 }
 
-/** Stops waiting out a pause that the leader announced. Called when its connection breaks, as in a crash. */
+/** Cancels the extra election timeout granted to a busy leader. Called when the leader's connection breaks. */
 export function endLongTurn(state: RaftState): void {
   if (state.leaderHeardAtMs <= state.nowMs) return;
   state.leaderHeardAtMs = state.nowMs;

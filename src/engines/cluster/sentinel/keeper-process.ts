@@ -55,7 +55,7 @@ export class KeeperProcess {
     this.#tree.unref();
   }
 
-  /** @throws {LetoError} the error that the child process replies with; LETO_CLUSTER_GONE when it has exited */
+  /** @throws {LetoError} any error that the child process reports, or LETO_CLUSTER_GONE if the child has exited */
   async order(order: KeeperOrder): Promise<KeeperReply> {
     const post = (number: number) => this.#tree.child.send({ number, order } satisfies ToKeeper);
     const reply = this.#hasEnded ? null : await this.#requests.send(post);
@@ -64,7 +64,7 @@ export class KeeperProcess {
     return reply;
   }
 
-  /** Kills the child process, after asking it to stop its Redis servers: only their parent can reap them. */
+  /** Asks the child process to stop its Redis servers, which only it can reap, and then kills the child. */
   async close(): Promise<void> {
     const late = setTimeout(() => this.#tree.kill(), closeMsMax);
     await this.order({ type: 'close' }).catch(() => {});

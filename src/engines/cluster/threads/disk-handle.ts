@@ -61,7 +61,7 @@ export class DiskHandle {
     this.#port.postMessage({ type: 'attach', port }, [port]);
   }
 
-  /** Injects a fault into all later writes. Resolves once it takes effect or the disk closes. A new disk has none. */
+  /** Sets the fault to inject into writes (initially none). Resolves when it takes effect or the disk closes. */
   async setFault(fault: DiskFault): Promise<void> {
     this.#port.postMessage({ type: 'fault', fault });
     const obeyed = new Promise<void>((resolve) => this.#onFaultObeyed.push(resolve));

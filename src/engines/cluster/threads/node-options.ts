@@ -44,7 +44,7 @@ export function threadOptions(
   };
 }
 
-/** Returns the `execArgv` and `env` for a child process that takes over from this one. It inherits `NODE_OPTIONS`. */
+/** Returns the `execArgv` and `env` for starting a child process. The `env` keeps our `NODE_OPTIONS`. */
 export function processOptions(
   execArgv: readonly string[] = process.execArgv,
   env: NodeJS.ProcessEnv = { ...process.env },
@@ -53,7 +53,7 @@ export function processOptions(
   return { execArgv: [...keptOptions(execArgv), ...heapSizes], env: withoutWatchMode(env) };
 }
 
-/** Turns off the reports of loaded files that `node --watch` would send on the channel that carries our messages. */
+/** Removes the variable that makes a child under `node --watch` mix reports of loaded files into our messages. */
 function withoutWatchMode(env: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
   const { WATCH_REPORT_DEPENDENCIES: _, ...others } = env;
   return others;
@@ -70,7 +70,7 @@ function keptOptions(words: readonly string[]): string[] {
   });
 }
 
-/** Splits as Node splits `NODE_OPTIONS`: at spaces outside double quotes. A backslash escapes only inside them. */
+/** Splits `NODE_OPTIONS` as Node does, at spaces outside double quotes. Backslash escapes work only in quotes. */
 function splitOptions(text = ''): string[] {
   const words = text.match(/(?:[^ "]|"(?:\\.|[^"\\])*")+/g) ?? [];
   return words.map((word) =>

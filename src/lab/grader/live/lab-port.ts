@@ -11,7 +11,7 @@ import { liveLimits } from './live-limits.js';
 
 export const labHost = '127.0.0.1';
 
-/** RESP parsing limits. They exceed what a lab node accepts, so most oversized commands get a specific error. */
+/** RESP parser limits. They exceed a lab node's own size limits, which give more helpful error messages. */
 const decodedLimits = { argumentCountMax: 32, argumentBytesMax: 64 * 1024 };
 
 const tooLarge = `ERR Protocol error: the command is too large; a node of the lab has only GET and SET, of at most ${liveLimits.textBytesMax} bytes`;

@@ -31,7 +31,7 @@ interface Waiting {
   /** The original request. `asked.node` is the node that the client is connected to. */
   readonly asked: RequestStep;
   readonly answer: (reply: Reply) => void;
-  /** When the request times out. Null at first, because the simulated clock lags while the cluster is idle. */
+  /** When the request times out. It is not set on arrival, when an idle cluster's clock may be out of date. */
   deadlineMs: number | null;
   notBeforeMs: number;
   sent: { readonly node: string; readonly term: number; readonly client: string } | null;
@@ -48,7 +48,7 @@ export class LiveRequests {
   /** The total size of all keys and values sent to nodes so far. No node's Raft log can hold more than this. */
   #sentBytes = 0;
 
-  /** `onLeft` gets a request's client id once a leader's reply to it has arrived or is no longer awaited. */
+  /** `onLeft` is called with a request's client id when the request stops waiting for the leader's reply. */
   constructor(onLeft: (client: string) => void) {
     this.#onLeft = onLeft;
   }
@@ -69,7 +69,7 @@ export class LiveRequests {
     return Math.max(routes.moment.nowMs, Math.min(...times));
   }
 
-  /** Returns the oldest request that can go to a leader now. Call `onSent` once the leader has handled it. */
+  /** Returns the oldest request that can be sent to a leader. Call `onSent` after the leader has processed it. */
   next(routes: Routes): { step: RequestStep; onSent(turn: LabTurn): void } | null {
     for (const request of this.#waiting) {
       if (request.sent || request.notBeforeMs > routes.moment.nowMs) continue;
@@ -88,7 +88,7 @@ export class LiveRequests {
     return null;
   }
 
-  /** Replies to clients whose requests failed, timed out, or have a reply in `turns`, the nodes' latest output. */
+  /** Replies to each request that has failed, timed out or been answered. `turns` holds the nodes' latest output. */
   settle(turns: readonly LabTurn[], routes: Routes): void {
     for (const request of this.#waiting) {
       request.deadlineMs ??= routes.moment.nowMs + liveLimits.replyMsMax;
@@ -100,7 +100,10 @@ export class LiveRequests {
     }
   }
 
-  /** Reserves Raft log space for a request, or returns OOM. GETs need entries too, so SETs stop at half full. */
+  /**
+   * Reserves Raft log space for a request, or returns an OOM error. GETs also go through the log, so SETs are rejected
+   * once it is half full, to leave room for reads.
+   */
   #takeRoom(asked: RequestStep, leader: LabNodeState): Reply | null {
     const share = asked.type === 'set' ? 0.5 : 1;
     const [entriesMax, bytesMax] = [liveLimits.logEntriesMax, liveLimits.logBytesMax];
@@ -130,7 +133,7 @@ function nodeIn({ moment }: Routes, id: string): LabNodeState | undefined {
   return moment.nodes.find((node) => node.id === id && node.isRunning);
 }
 
-/** Returns the leader to use from node `id`: the node itself, or the reachable leader of its term, or null. */
+/** Returns node `id` if it is a leader, or else the leader of its term. Null if no such leader is reachable. */
 function leaderFor(id: string, routes: Routes): LabNodeState | null {
   const origin = nodeIn(routes, id);
   if (!origin || routes.isPaused(id)) return null;
@@ -160,7 +163,7 @@ function decide(request: Waiting, routes: Routes, isLate: boolean): Reply | null
   return null;
 }
 
-/** Returns the error for a request that was never sent and so cannot take effect, or null to keep waiting. */
+/** Returns the error for a request not yet sent to a leader, or null if the request should keep waiting. */
 function refusalAt(node: string, routes: Routes, isLate: boolean): Reply | null {
   if (!nodeIn(routes, node)) return errorReply(`CLUSTERDOWN ${node} is dead`);
   if (!isLate) return null;

@@ -16,7 +16,10 @@ import { challengeStepsMax } from './step-text.js';
  * `anew` from the start of the challenge. Attempts vary in length, so counting them would not bound the time.
  */
 const inputsMax = { onward: 300_000, anew: 1_000_000 } as const;
-/** After finding a solution, feed nodes this many more inputs to seek a shorter one: pruning steps leaves detours. */
+/**
+ * The budget for finding a shorter solution after the first one, counted in inputs fed to nodes. Merely deleting
+ * needless steps from the first solution would leave its detours in place.
+ */
 const inputsForShorter = 25_000;
 const inputsPerSlice = 200;
 
@@ -43,7 +46,7 @@ export class SolutionSearch {
     this.#next = this.#task.next();
   }
 
-  /** Searches briefly. Returns the solution, `searching` if it must be called again, or null if it gave up. */
+  /** Continues the search briefly. Returns the solution, `searching` if unfinished, or null after giving up. */
   proceed(): FoundSolution | 'searching' | null {
     this.#run(this.#slice());
     return this.#next.done ? this.#next.value : 'searching';

@@ -16,14 +16,14 @@ import { shrinkRoughly, shrinkRun } from './shrinker.js';
 import type { SearchPowers } from './stages.js';
 
 const explainInputsMax = 33_000;
-/** The extra budget for shrinking the failure finally reported, counted in inputs (such as messages) fed to nodes. */
+/** How many more inputs (such as messages) may be fed to nodes to minimize the failing run that gets reported. */
 const finishInputsMax = 6000;
 /** A failure with more steps than this is hard to follow, so the search looks for a shorter one. */
 const clearStepsMax = 20;
 const attemptsMax = 1000;
 const continuationEvery = 8;
 const needlessStepsMax = 3;
-/** The most attempts to find a more obvious failure (a lost write) when the known failure is already short. */
+/** Once a short failing run is known, limits the attempts to find a more convincing one that loses a write. */
 const briefAttemptsMax = 150;
 
 const breaksSafety: HarmTest = ({ guarantee }) =>
@@ -39,7 +39,7 @@ function harmsLike(found: Harm): HarmTest {
     : breaksSafety;
 }
 
-/** Returns whether a test run used writes, restarts and reads. The student may not have implemented the unused ones. */
+/** Returns which features a test run used. Searches avoid other features, which the student's node may lack. */
 function powersUsedIn({ steps }: LabTrace): SearchPowers {
   const kinds = steps.map((step) => (step.type === 'calm' ? step.goal : step.type));
   const reads = kinds.includes('get') || kinds.includes('read');
@@ -82,7 +82,7 @@ function* searchAgain(
   return explorer.found && explorer.run;
 }
 
-/** Whether a failing run is short enough to be worth minimizing, which costs as much as about 100 search attempts. */
+/** Whether a failing run is short enough to be worth minimizing. Minimizing takes as long as about 100 runs. */
 function isPromising(run: JudgedRun, best: JudgedRun): boolean {
   const { steps } = tidied(draftOfRun(run, 0), 0);
   return steps.length <= Math.max(clearStepsMax, stepsOf(best)) + needlessStepsMax;

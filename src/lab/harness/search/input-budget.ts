@@ -23,7 +23,7 @@ export class InputBudget {
     return this.#inputsLeft <= 0;
   }
 
-  /** Runs the task, deducting each input it feeds to a node from the budget. It completes even if that runs out. */
+  /** Runs the task to completion, even past the budget, and deducts each input that the task feeds to a node. */
   *spendOn<Result>(task: LabTask<Result>): LabTask<Result> {
     let next = task.next();
     while (!next.done) {

@@ -97,7 +97,7 @@ const requestIsOvertaken: PlainRun = function* (explorer) {
   yield* attackOnWeakSpot(explorer) ?? [];
 };
 
-/** Tests that old leader n1 truncates a stale log longer than new leader n2's. n3 never gets n2's last entry. */
+/** Tests that ex-leader n1 truncates a stale log that is longer than the new leader's, while n3 lags one entry. */
 const lostEntriesOutlast: PlainRun = function* (explorer) {
   yield* explorer.elect('n1', explorer.peersOf('n1'));
   for (const key of ['x', 'x', 'x', 'x']) yield* explorer.write('n1', key);

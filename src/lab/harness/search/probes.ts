@@ -8,14 +8,14 @@ import type { WaitingMessage } from '../cluster/state.js';
 import { labLeaderOf } from '../judge/calm-goal.js';
 import type { Explorer } from './explorer.js';
 
-/** Bounds the loops that repair a follower's log: AppendEntries delivered, and redeliveries of one rejection. */
+/** The most AppendEntries round trips, or redeliveries of one rejection, while repairing a follower's log. */
 const repairRoundsMax = 12;
 
 function prevLogIndexOf(request: WaitingMessage | undefined): number {
   return request?.body.type === 'AppendEntries' ? request.body.prevLogIndex : 0;
 }
 
-/** Returns a newer AppendEntries between the same two nodes, forcing a heartbeat if there is none yet. */
+/** Returns a later AppendEntries on the given message's link. Triggers a heartbeat if none has been sent yet. */
 function* nextRequest(
   explorer: Explorer,
   { src, dest, number }: WaitingMessage,
@@ -70,7 +70,7 @@ function* refuseAgainAndAgain(
   return request;
 }
 
-/** Commits a read while a later write to the same key is only in the leader's log, and may still be lost. */
+/** Sends a GET and then a SET of `key` to leader `id`, but commits only the GET, so the SET may still be lost. */
 export function* readBeforeWrite(explorer: Explorer, id: string, key: string): LabTask<void> {
   yield* explorer.take({ type: 'get', node: id, key });
   const readIndex = explorer.node(id).log.length;

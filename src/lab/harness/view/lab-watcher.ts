@@ -60,7 +60,6 @@ export class LabWatcher {
   #changes: Telemetry[] = [];
   #order = 0;
 
-  /** The displayed cluster starts at normal speed. Its nodes appear with the first step of the lab run. */
   constructor({ cluster, startDateMs, dateOf, supports = labSupport.live }: WatcherOptions) {
     this.#dateOf = dateOf ?? ((atMs) => startDateMs + atMs);
     this.#view = { ...newClusterView(cluster, 1, []), supports };
@@ -70,7 +69,7 @@ export class LabWatcher {
     return this.#view;
   }
 
-  /** Shows a lab run's next step, and returns the changes for the UIs. `end` is the event to show for a kill. */
+  /** Applies a lab run's next step to the view, and returns the changes. A node's kill is reported as `end`. */
   see(record: StepRecord, end: 'killed' | 'stopped' = 'killed'): Telemetry[] {
     const { step, turns, message, after, isSkipped } = record;
     this.#changes = [];
@@ -84,7 +83,7 @@ export class LabWatcher {
     return this.#changes;
   }
 
-  /** Shows a change that no step of the lab run made: to the speed, links, ports, pauses or pending events. */
+  /** Updates the cluster view with a change from outside the lab run's steps, such as a new speed or a cut link. */
   apply(change: Telemetry): void {
     if (change.type === 'event') this.#order = Math.max(this.#order, change.event.order);
     this.#view = foldTelemetry(this.#view, change);
@@ -186,7 +185,7 @@ export class LabWatcher {
     this.#change(node, { state: 'dead', error, startedAtMs: null });
   }
 
-  /** Shows a dropped message as lost. One to a dead node or over a cut link was already shown as lost when sent. */
+  /** Shows a dropped message as lost, unless it was already shown as lost due to a cut link or a dead receiver. */
   #lose(message: WaitingMessage, atMs: number): void {
     const { src, dest } = message;
     if (isCutFrom(this.#view, nodeId(src), nodeId(dest)) || !this.#node(dest).state.isRunning)

@@ -203,7 +203,7 @@ function readEntries(holder: Fields, owner: string, nodeIds: readonly string[]):
   return entries as LabEntry[];
 }
 
-/** Parses the `Done` message that ends a node's response. Only the harness reads it, so extra fields are dropped. */
+/** Parses the `Done` message that ends a node's response. Unknown fields are dropped, as nothing reads them. */
 function readDone(body: Fields, nodeIds: readonly string[]): DoneBody {
   // Report misspelled optional fields, which would otherwise be silently ignored.
   if (Object.keys(body).some((name) => !doneNames.has(name)))

@@ -4,7 +4,7 @@ import { type ReactNode, useEffect, useRef } from 'react';
 import { type ChallengeAttempt, guarantees, type Harm } from '../../harness/index.js';
 
 interface VerdictProps {
-  /** Whether a guarantee was broken. `early` means that one was, but not yet in the way that the challenge asks for. */
+  /** `early` means that a Raft guarantee is broken, but the player has not yet reached the challenge's goal. */
   readonly kind: 'broken' | 'early' | 'safe';
   readonly title: string;
   readonly says: string;
@@ -40,7 +40,7 @@ export function HarmBanner({ harm, children }: { harm: Harm; children?: ReactNod
   );
 }
 
-/** Shows the Raft guarantee broken by step `at`: the one that wins the challenge, or else the latest, if any. */
+/** Shows the latest Raft violation up to step `at`, if any. One that wins the challenge takes precedence. */
 export function AttemptVerdict(props: { attempt: ChallengeAttempt; at: number }): ReactNode {
   const { win, harms } = props.attempt;
   if (win && win.step <= props.at) return <HarmBanner harm={win} />;

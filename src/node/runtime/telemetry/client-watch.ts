@@ -43,7 +43,7 @@ export class ClientWatch {
     this.#news = null;
   }
 
-  /** Records a request for display. After an idle period it is reported at once, in case the node is then killed. */
+  /** Records a request for display. An idle node reports it at once, so it is shown even if a kill follows. */
   requestSubmitted(request: Request): void {
     if (!this.#news) return;
     this.#news.requests.add(request);

@@ -84,7 +84,7 @@ export class ClientPause {
   /** Call after the replica has processed each batch of inputs. Sends the CLIENT PAUSE replies that are due. */
   turnEnded(): void {
     if (this.#owed.size === 0) return;
-    // Once the pause is over, answer CLIENT PAUSE even with writes pending, or new ones could delay it forever.
+    // Wait for pending writes only while the pause lasts. After that, new writes could delay the reply forever.
     if (this.#scope !== null && this.#hasWritesPending()) return;
     for (const reply of this.#owed) reply.settle(okReply);
     this.#owed.clear();

@@ -73,7 +73,7 @@ export class Connection implements CommandOrigin, TurnTaker, Subscriber {
   #protocolError: string | null = null;
   /** The remote address, cached on first use because a closed socket no longer reports it. */
   #address: string | null = null;
-  /** The placeholder for the latest reply that this client's later commands must wait for, such as BLPOP's. */
+  /** The latest reply slot, such as a BLPOP's, that must be filled before this client's next command may run. */
   #holding: HoldingSlot | null = null;
   /** True when the latest request was answered synchronously. */
   #hasAnswered = false;
@@ -129,7 +129,7 @@ export class Connection implements CommandOrigin, TurnTaker, Subscriber {
     this.#answers.add(slot, this.client.wantsReply);
   }
 
-  /** Reserves a slot for a command's reply. `command.resolve()` fills the slot, and `proceed()` sends it. */
+  /** Reserves a slot for a command's reply. `command.resolve()` fills the slot, and `proceed()` sends the reply. */
   awaitOutcome(command: PendingCommand): void {
     if (command.command.spec.kind === 'read') this.readsPending += 1;
     else if (!command.mayWait) this.writesPending += 1;
@@ -250,7 +250,7 @@ export class Connection implements CommandOrigin, TurnTaker, Subscriber {
     return this.isWaiting && this.submittedCount === 0;
   }
 
-  /** True when the client hung up while blocked or paused, so its command must not pop an element or run later. */
+  /** True if the client hung up during a blocking command or CLIENT PAUSE. Its waiting command must never run. */
   get #isDeserted(): boolean {
     if (!this.#hasEnded) return false;
     return this.isPostponed || (this.#isParked && this.#holding instanceof PendingCommand);

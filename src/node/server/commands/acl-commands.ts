@@ -44,7 +44,7 @@ type Args = readonly ByteString[];
 const secretBytes = 32;
 const passwordBitsMax = 4096;
 const shownLogEntries = 10;
-/** Limits ACL SETUSER's arguments, as comparing rules takes quadratic time. No ACL user can hold more rules anyway. */
+/** Caps ACL SETUSER's arguments, because comparing rules takes quadratic time. No user could store more rules. */
 const ruleWordsMax = 16 * 1024;
 
 const badBits = errorReply(
@@ -83,7 +83,7 @@ function change(context: CommandContext, name: string, args: Args): null {
   return null;
 }
 
-/** Rejoins selectors that the client split at spaces. Returns `{ open }` for an unclosed parenthesis. */
+/** Joins ACL selectors such as `(+get ~a*)` that span several arguments. Returns `{ open }` if one lacks `)`. */
 function joinSelectors(words: Args): ByteString[] | { readonly open: ByteString } {
   const rules: ByteString[] = [];
   let open: ByteString | null = null;
@@ -139,7 +139,7 @@ function withPlainRule(refusal: Reply, words: Args, rules: Args): Reply {
   return errorReply(refusal.text.replace(`'${rules[at]}'`, () => `'${words[at]}'`));
 }
 
-/** True if an ACL rule names an unknown command or category. The state machine lacks the full list to check this. */
+/** True if an ACL rule names an unknown command or category. Only the server layer knows every command. */
 function namesUnknownCommand(commands: CommandTable, rule: ByteString): boolean {
   const rules = rule.startsWith('(') ? rule.slice(1, -1).split(' ') : [rule];
   return rules.some((each) => {

@@ -16,7 +16,7 @@ import { readonlyReply } from './redirection.js';
 
 type FollowerService = 'asRead' | 'asReadUnlessItWrites' | 'atLeader';
 
-/** Returns how a follower serves a write that Redis replicas accept, such as EVAL. Null means no special handling. */
+/** Decides if a follower runs a command such as EVAL locally or forwards it. Null means route it as usual. */
 export function followerServiceOf(
   node: NodeContext,
   { followerMode, isForwarder }: ClientState,

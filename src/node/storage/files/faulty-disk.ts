@@ -52,7 +52,7 @@ export class FaultyDisk {
     this.#delayController = new AbortController();
   }
 
-  /** True while writes are buffered in memory that the `lying` fault, which fakes fsync, has acknowledged. */
+  /** True if the disk has faked an fsync (the `lying` fault) for writes that are still only in memory. */
   get hasUnsynced(): boolean {
     return this.#unsynced.length > 0;
   }
@@ -126,7 +126,7 @@ export class FaultyDisk {
         continue;
       }
       const { file, position, bytes } = change;
-      // The first write opens the file, which fails if file descriptors have run out. Retrying the write is safe.
+      // The first write to a file has to open it. If no file descriptor is free, it is safe to wait and retry.
       await waitOutShortage(async () => file.write(bytes, position), this.onShortage);
       const next = changes[at + 1];
       if (next?.type === 'append' && next.file === file) continue;

@@ -3,7 +3,7 @@
 import { assert } from '../../../core/base/index.js';
 import { beforeLog, type LogIndex } from '../../../core/raft/index.js';
 
-/** Where a batch of log entries is on disk. After a truncation, its bytes still hold entries past `lastIndex`. */
+/** The disk location of a batch of log entries. Truncating the log lowers `lastIndex` but leaves the bytes. */
 export interface Run {
   readonly firstIndex: LogIndex;
   readonly lastIndex: LogIndex;
@@ -30,7 +30,7 @@ export class RunList {
     return this.#runs.at(-1)?.lastIndex;
   }
 
-  /** Yields the groups of entries from the one that starts at index `from`, or all of them if `from` is 0. */
+  /** Yields the disk location of each batch of entries from log index `from` on. 0 means the whole log. */
   *runsFrom(from: LogIndex): Generator<Run> {
     const isFrom = ({ firstIndex }: Run) => firstIndex === from;
     const position = from === beforeLog ? 0 : this.#runs.findIndex(isFrom);

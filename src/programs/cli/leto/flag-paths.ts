@@ -67,7 +67,7 @@ function likelyMistakeIn({ name, value, quotes }: SettingLine): string | null {
   return /^[=:[{<]|["'”’]$/.test(value) ? `"${value}" does not look like a path; ${advice}` : null;
 }
 
-/** Returns the path callbacks for flag `name`. A file flag gets no `isInUse`, which checks a folder for node data. */
+/** Returns `care`, minus `isInUse` if the flag takes a file: that callback only finds node data in folders. */
 function careFor(name: string, care: PathCare): PathCare {
   const { isInUse: _, ...forFiles } = care;
   return argumentOf(name) === 'folder' ? care : forFiles;

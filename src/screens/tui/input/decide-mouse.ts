@@ -13,7 +13,7 @@ import { type UiDecision, updateUi } from './ui-decision.js';
 
 const wheelLines = 3;
 
-/** Decides what a mouse event does in the given layout. It is ignored while a prompt or the help is open. */
+/** Decides what a mouse event does. The mouse is ignored while a prompt or the help is open. */
 export function decideMouse(
   { type, column, row }: MouseInput,
   scene: Scene,
@@ -39,7 +39,6 @@ interface PlacedCell extends PanelCell {
   readonly panel: Panel;
 }
 
-/** Returns the panel at a screen position, and the position within it. Null between and below the panels. */
 function panelAt(bands: readonly Band[], column: number, row: number): PlacedCell | null {
   let top = 0;
   for (const band of bands) {

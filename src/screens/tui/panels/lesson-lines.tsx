@@ -1,4 +1,4 @@
-/** The terminal UI's title, request and status lines in a lesson. They never resize or say that time is stopped. */
+/** The terminal UI's fixed-height title, request and status lines for lessons. They hide that time is stopped. */
 
 import {
   armedFaultTexts,

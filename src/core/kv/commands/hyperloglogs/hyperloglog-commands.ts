@@ -23,7 +23,6 @@ import {
 
 type Args = readonly ByteString[];
 
-/** Decodes the registers of the HyperLogLog stored at `key`. Returns null if the key does not exist. */
 function registersOf(store: Store, key: ByteString): Uint8Array | null {
   const text = store.get(key);
   if (text === undefined) return null;

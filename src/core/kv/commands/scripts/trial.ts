@@ -11,16 +11,19 @@ import { stepsPerSlowVisit } from '../../costs/visits.js';
 import type { RuleSet } from '../../rule-sets.js';
 import { transactionWords } from '../transaction.js';
 
-/** Thrown when a Lua script hits a limit during its short trial run. It is rolled back and rerun with full limits. */
+/** Thrown when a Lua script exceeds the low limits of its first run, so that it is rerun with the full limits. */
 export const trialEnded = Symbol('a script reached a limit on trial');
 
-/** A transaction with more Lua scripts than this is assumed to be slow, without a short trial run to find out. */
+/** A transaction with more Lua scripts than this is assumed to be slow, so its speed is not tested first. */
 const triedScriptsMax = 10;
 
-/** Whether a command runs no Lua, Lua whose length is probed by a short trial run, or Lua assumed to be slow. */
+/**
+ * How a command uses Lua. With `tried`, its scripts first run under a low step limit, to find out whether they are
+ * fast. With `unlimited`, they are assumed to be slow and run under the full limit right away.
+ */
 type ScriptUse = 'none' | 'tried' | 'unlimited';
 
-/** Classifies a command's use of Lua. Pass `commands` if you have already split the transaction into commands. */
+/** Classifies how a command uses Lua. For a transaction, `commands` are the commands that it contains. */
 export function scriptUseOf(
   { spec, args }: Command,
   find: FindCommand,

@@ -19,7 +19,7 @@ export class BackgroundLog {
     this.#path = path;
   }
 
-  /** Must be called after each line. Rotation is synchronous, so no line is lost between copy and truncate. */
+  /** Call after each logged line. Rotates the file if it is too large, synchronously so that no line is lost. */
   lineWritten(): void {
     const isCheckDue = this.#lineCount % linesPerSizeCheck === 0;
     this.#lineCount += 1;

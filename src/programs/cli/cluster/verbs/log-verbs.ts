@@ -59,7 +59,6 @@ function cellsOf({ index, term, command, committed, applied }: LogEntryView): st
   return [String(index), String(term), yesNo(committed), yesNo(applied), command];
 }
 
-/** Prints a node's log output. With `follow`, continues until the cluster stops or stdout is closed. */
 async function showLines(
   node: string,
   follow: boolean,
@@ -82,7 +81,6 @@ async function showLines(
   });
 }
 
-/** Converts a node's log line, which starts with a timestamp and a space, to the object that `--json` prints. */
 function lineObject(node: string, text: string) {
   const [at = ''] = text.split(' ', 1);
   // The user may have typed `N1`, but node ids are lower case.

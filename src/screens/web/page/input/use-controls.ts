@@ -51,7 +51,7 @@ export function useControls(
   const node = view.nodes.find(({ id }) => id === chosen) ?? latestLeader(view);
 
   const { act, actOn, refuse, note } = useActions(cluster);
-  // Pin the selection, which otherwise follows the leader: the user wants to keep watching the affected node.
+  // The selection follows the leader by default. Pin it here, so that the user keeps seeing the affected node.
   const actOnNode = (intent: Intent) => {
     setChosen(node?.id ?? null);
     act(intent);

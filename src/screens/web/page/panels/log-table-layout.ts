@@ -104,7 +104,6 @@ export function blocksOf({ cells, marks }: Pick<LogRow, 'cells' | 'marks'>): Log
   return blocks.map((block) => ({ ...block, isNamed: block === widest }));
 }
 
-/** Returns the width of the node id column in em. It fits `n1`, and grows for longer ids such as `leto-0`. */
 export function nameWidthOf({ nodes }: ClusterView): number {
   return logWidths.name + logWidths.digit * Math.max(0, ...nodes.map(({ id }) => id.length - 2));
 }

@@ -50,7 +50,7 @@ const stageEms = { width: 40, height: 25 } as const;
 const radiusEms = { min: 1.15, max: 2.5 } as const;
 /** The preferred distance between neighbouring nodes, in node radii. */
 const spacing = 5;
-/** The maximum aspect ratio of the ellipse of nodes. With many nodes, a flatter one would make links cross nodes. */
+/** The maximum aspect ratio of the ring of nodes. It is lower for many nodes, so that no link crosses a node. */
 const stretchMax = { few: 3, crowd: 2.2 } as const;
 const edge = 6;
 /** With more nodes than this, everything is drawn smaller. */
@@ -69,7 +69,7 @@ const labelSizes = [
   { lines: 1, width: 5, apart: 3.8 },
   { lines: 0, width: 1.5, apart: 0 },
 ] as const;
-/** On phones (drawings up to `stageMax` em wide), node labels are limited to `label` em to leave room for messages. */
+/** In a drawing up to `stageMax` em wide (a phone), node labels get at most `label` em, so that messages fit. */
 const narrow = { stageMax: 33, label: 7 } as const;
 /** Line heights in em. Must match stage.css. */
 const lineEms = { role: 1.4, key: 1.2, client: 1.65 } as const;
@@ -88,7 +88,7 @@ interface Ring {
   readonly apart: number;
 }
 
-/** Lays out the cluster drawing. `seats` lists node ids clockwise from the top; null is a removed node's gap. */
+/** Lays out the cluster drawing. `seats` lists node ids clockwise from the top, with null for a removed node. */
 export function layoutStage(seats: readonly (string | null)[], size: PixelSize): StageLayout {
   const fitting = Math.min(size.width / stageEms.width, size.height / stageEms.height);
   const isCrowded = seats.length > crowdMin;

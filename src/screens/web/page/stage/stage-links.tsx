@@ -127,7 +127,6 @@ function stateOf(
   return fault.cut ? { kind: 'cut', words: '' } : { kind: 'faulty', words: faultText(fault) };
 }
 
-/** A short label such as "loses 10%, +50 ms". It is drawn on the link, so it need not name the nodes. */
 function faultText({ drop, delayMs, jitterMs }: LinkFault): string {
   const loss = drop > 0 ? [`loses ${Math.round(drop * 100)}%`] : [];
   const delay = delayMs + jitterMs > 0 ? [`+${delayMs + jitterMs} ms`] : [];
