@@ -14,7 +14,7 @@ const specification = /^([-+ #0]*)(\d?\d?)(?:\.(\d?\d?))?/;
 /** `%s` copies strings of this length or more unformatted unless a precision is given, as in Lua 5.1. */
 const paddedBytesMax = 100;
 
-/** The CPU budget that a script is charged per `string.format` specifier, and in addition for a floating-point one. */
+/** The Lua steps charged for each `string.format` specifier. A floating-point one costs `decimalSteps` more. */
 const itemSteps = 20;
 const decimalSteps = 100;
 
@@ -175,7 +175,6 @@ function signFor(isNegative: boolean, { flags }: Style): string {
   return flags.includes(' ') ? ' ' : '';
 }
 
-/** Pads to the field width. The `0` flag puts zeros after the sign, unless a precision or `-` is given. */
 function padNumber(sign: string, digits: string, style: Style): ByteString {
   const isZeroed =
     style.flags.includes('0') && !style.flags.includes('-') && style.precision === null;

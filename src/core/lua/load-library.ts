@@ -17,12 +17,12 @@ export const compiledBytesPerByte = 64;
 /** The fixed charge against the script's step limit for compiling Lua source of any length. */
 const loadSteps = 400;
 
-/** Returns what the newer, strict cost model adds for compiling. It doubles the per-byte cost, to cover dense code. */
+/** Returns the extra Lua steps that `isStrict` script limits charge for compiling, since dense code is slower. */
 function compileSurcharge({ length }: ByteString): number {
   return loadSteps + length * compileStepsPerByte;
 }
 
-/** Returns the total charge against a script's step limit for compiling `text`, in the newer, strict cost model. */
+/** Returns the total Lua steps charged for compiling `text` when the script limits have `isStrict` set. */
 export function compileSteps(text: ByteString): number {
   return text.length * compileStepsPerByte + compileSurcharge(text);
 }

@@ -101,7 +101,7 @@ export function isMultiple({ type }: Expression): boolean {
   return type === 'call' || type === 'vararg';
 }
 
-/** Strips enclosing parentheses. `isLarge` is true if any pair was too large to compile into one instruction. */
+/** Strips enclosing parentheses. `isLarge` is true if a parenthesized expression exceeded one instruction's size. */
 export function withoutParentheses(node: Expression): { inner: Expression; isLarge: boolean } {
   let [inner, isLarge] = [node, false];
   for (; inner.type === 'single'; inner = inner.inner) isLarge ||= inner.size === 1;

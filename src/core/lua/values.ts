@@ -3,7 +3,7 @@
 import type { ByteString } from '../base/index.js';
 import { Table } from './table.js';
 
-/** `undefined` is nil. Strings are bytes, as everywhere, and all numbers are doubles, as in Lua 5.1. */
+/** A Lua value. `undefined` is nil, strings hold one byte per character, and numbers are doubles as in Lua 5.1. */
 export type LuaValue =
   | undefined
   | boolean
@@ -118,7 +118,10 @@ export interface Frame {
 export class Coroutine {
   readonly frames: Frame[] = [];
   status: 'suspended' | 'running' | 'normal' | 'dead' = 'suspended';
-  /** How many calls to JS library functions were active at the last resume. Yielding inside a deeper one fails. */
+  /**
+   * The nesting depth of calls to JS library functions when this coroutine was last resumed. It cannot yield at a
+   * greater depth, because a JS call cannot be suspended.
+   */
   nativeDepth = 0;
   /** The coroutine that most recently resumed this one. */
   resumer: Coroutine | null = null;

@@ -23,7 +23,7 @@ export class EntryApplier {
     this.#longTurns = new LongTurns(options, raft);
   }
 
-  /** Call first in each event loop iteration. Lets a slow entry run once the peers have been warned of the pause. */
+  /** Call first in each event loop iteration. Unblocks a slow command once peers know that this node will stall. */
   beginTurn(): void {
     this.#longTurns.beginTurn();
   }

@@ -66,7 +66,7 @@ export class SnapshotSchedule {
     );
   }
 
-  /** True at shutdown if a local snapshot is in progress, or replaying the log would take longer than a snapshot. */
+  /** True if shutdown should wait for a snapshot: this node has begun one, or log replay would take longer. */
   isDueAtStop({ staging }: Readonly<RaftState>, { keyspace }: StateMachine): boolean {
     if (staging) return staging.leaderId === null;
     return this.#appliedBytes >= this.#bytesMin(keyspace.usedBytes) * stopShare;

@@ -48,7 +48,7 @@ const readyMsMaxDefault = 30_000;
 
 interface DispatchedIntent {
   readonly nodes: readonly string[];
-  /** Reverts the injected fault, regardless of later actions. Null when the intent injected no fault. */
+  /** Reverts the fault that this action injected, even if other actions have followed. Null if it injected none. */
   readonly undo: (() => Promise<void>) | null;
 }
 

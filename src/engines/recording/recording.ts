@@ -133,7 +133,6 @@ export class Recording {
     return view;
   }
 
-  /** Yields, for each line of the recording, its time, its events and the cluster's state after it. */
   *moments(): Generator<Moment> {
     for (const { line, before, view } of this.#foldedLines()) {
       const missed = 'missed' in line ? line.missed : null;
@@ -187,7 +186,7 @@ export class Recording {
     if (this.#keyframes.length === 0) throw emptyRecordingError(this.path);
   }
 
-  /** Rejects a recording with so many nodes that replay would be slow and reports huge. Adds their ids to `ids`. */
+  /** Collects node ids in `ids`, and throws if the recording has too many nodes to replay or report on quickly. */
   #checkNodes({ nodes, rates }: ClusterView, ids: Set<string>, number: number): void {
     const { nodeIdsMax } = recordingLimits;
     for (const { id } of nodes) ids.add(id);

@@ -61,7 +61,7 @@ export class Keeper {
     }
   }
 
-  /** Starts the master, then replicas, then Sentinels, to avoid the 1 s retry delay after a failed connection. */
+  /** Starts the master, replicas and Sentinels in that order. A process that connects too early waits 1 s to retry. */
   async #start({ program, masterName, nodes }: KeeperPlan): Promise<void> {
     const context = {
       program,
@@ -112,7 +112,6 @@ export class Keeper {
     return transfer;
   }
 
-  /** Sends each running node's status to the parent process, if changed. Dead and paused nodes keep their last one. */
   #report(): void {
     for (const { id } of this.#hosts.filter(({ state }) => state === 'running')) {
       const report = this.#roles.reportOf(id);

@@ -31,7 +31,7 @@ export class LifeTelemetry {
   readonly #syncTimes = new SyncTimes();
   #lastReport = '';
 
-  /** `nowMs` reads simulated time, `watchedMs` is elapsed real time, and `takeOrder` numbers events in sequence. */
+  /** `nowMs` returns simulated time, `watchedMs` is elapsed real time, and `takeOrder` numbers client requests. */
   constructor(
     ledger: Ledger,
     replica: Replica,

@@ -41,7 +41,7 @@ export class MemberChanges {
     this.proceed();
   }
 
-  /** Submits the first queued command, and retries if the leader changes. Call it whenever a node has handled input. */
+  /** Submits the oldest admin command, or resubmits it to a new leader. Call whenever a node has handled input. */
   proceed(): void {
     const [change] = this.#waiting;
     if (!change) return;

@@ -17,7 +17,7 @@ import {
  */
 type RequestState = 'pending' | 'done' | 'refused' | 'uncertain';
 
-/** What a client sees of its command. It changes as time advances. Times are simulated milliseconds. */
+/** A client's command to a simulated node, updated in place as time advances. Times are simulated milliseconds. */
 export interface WorldRequest {
   readonly node: NodeId;
   /** The name of the command and its arguments, one byte per character. */
@@ -67,7 +67,7 @@ export class WorldConnection {
   constructor(readonly port: number) {}
 }
 
-/** The sender of one simulated command: its own read mode, plus the connection that all the node's clients share. */
+/** Wraps a simulated node's shared client connection, so that each command can have its own read mode. */
 export class WorldClient implements RequestClient {
   readonly #connection: WorldConnection;
 

@@ -18,7 +18,7 @@ import {
 } from '../harness/index.js';
 import { StderrFile } from './stderr-file.js';
 
-/** Timeouts count ticks instead of reading a clock, so that a laptop's sleep is not reported as a hung node. */
+/** The timer interval. Timeouts count its ticks, not clock time, so that a laptop's sleep does not trigger them. */
 const tickMs = 50;
 /** The timeout for the first answer, which may include compiling the program. */
 const startMsMax = 20_000;
@@ -26,7 +26,7 @@ const startMsMax = 20_000;
 const drainMsMax = 500;
 const stderrBytesMax = 2 ** 20;
 
-/** Python would otherwise order a set differently in each process, and write stderr in a local code page. */
+/** Makes Python programs iterate sets in the same order in every process, and write stderr in UTF-8. */
 const nodeEnvironment = { PYTHONHASHSEED: '0', PYTHONIOENCODING: 'utf-8' };
 
 export interface NodeProcessOptions {

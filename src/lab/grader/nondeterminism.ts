@@ -21,7 +21,7 @@ const chanceAdvice =
 const leakAdvice =
   'New processes agree with each other, so the likely cause is state that survives Init, in a global, a class variable or a file. Init must start from nothing.';
 
-/** Returns a scenario that runs every handler graded in `stage`, to check that a passing node is deterministic. */
+/** Returns a scenario for the determinism check. It runs every handler that the grading stage `stage` covers. */
 export function sampleTraceOf(stage: LabStage, seed: number): LabTrace {
   const everywhere = (stepAt: (node: string) => LabStep) => ['n1', 'n2', 'n3'].map(stepAt);
   const goal = goalOfStage[stage];

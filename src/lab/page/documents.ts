@@ -1,4 +1,4 @@
-/** Builds the lab's HTML documents: the challenges page, and the file that replays a failure and embeds its trace. */
+/** Builds the Raft lab's two HTML documents: the challenges page, and a self-contained replay of a failed test. */
 
 import { gzipSync } from 'node:zlib';
 import * as v from 'valibot';

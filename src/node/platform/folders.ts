@@ -7,7 +7,7 @@ import { promisify } from 'node:util';
 import { checkPathNames } from './special-paths.js';
 import { codeOf, isWindows } from './system.js';
 
-/** Makes new folders private to this user. Windows ignores it, and applies the parent folder's permissions. */
+/** The mode that makes new folders private to this user. On Windows they inherit the parent's permissions instead. */
 const folderMode = 0o700;
 
 /**

@@ -31,7 +31,7 @@ export async function untilConversionIsSafe(
 ): Promise<void> {
   const { id, dataDir } = settings;
   const identity = await readIdentity(dataDir);
-  // If the folder belongs to another node, do not wait: opening it fails before its format is converted.
+  // Another node's data folder is in no danger of being converted, because opening it fails first.
   if (identity?.nodeId !== id || identity.formatVersion === formatVersion) return;
   const { configuration, hardState, lastIndex } = await verifyFolder(dataDir);
   const missing = new Set(configuration.voters.filter((voter) => voter !== id));
@@ -49,7 +49,7 @@ export async function untilConversionIsSafe(
     onPeerLost: () => {},
     onPeerUnreachable: (reason) => notice(`${id} ${reason}`),
     onPeerConnected: (peer, { raft }) => {
-      // Dial back at the announced address: the peer may have moved, and may be waiting for our handshake.
+      // Connect back to the address that the peer announced. It may have moved, and may be waiting for our handshake.
       if (missing.delete(peer)) tcp.link(peer, raft);
       if (hasMajority()) accepted.abort();
     },

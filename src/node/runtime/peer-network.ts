@@ -48,7 +48,7 @@ interface PeerNetworkOptions {
   readonly clientPorts: Omit<NodePorts, 'raftPort'>;
   /** The addresses at which the members serve clients, updated here from the peers' handshakes. */
   readonly clientAddresses: ClientAddresses;
-  /** Notified of peer messages and lost peers, so that it can report the members' health to clients. */
+  /** The service for Redis clients. It is told of peer messages and lost peers, to track the members' health. */
   readonly clients: Pick<ClientService, 'health' | 'checkHealth'>;
   /** Tells whether this node has any Raft state (a term or a log), which it reports in every peer handshake. */
   historyClaim(): HistoryClaim;
@@ -138,7 +138,8 @@ async function openTcp(options: PeerNetworkOptions, onMessage: OnMessage): Promi
   let links: MemberLinks | null = null;
   let transport: FaultyTransport | null = null;
   const newerPeers = new Set<NodeId>();
-  // Nodes that advertise no addresses all run in this process, so none is too old to exchange state machine hashes.
+  // Old releases cannot exchange state machine hashes. If this node advertises no address, all its peers run in this
+  // process, and so are of this release.
   const knowsDigests = (peer: NodeId) => !settings.advertised || newerPeers.has(peer);
   const handlers: TcpHandlers = {
     onMessage,

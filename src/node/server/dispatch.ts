@@ -47,7 +47,8 @@ export function dispatch(
   const args = request.slice(1);
   // RAFT SESSION sets a deduplication id for one command only, so consume it even if this command is refused.
   const session = client.takeSession();
-  // After a failed RAFT SESSION, reject the next command, except RAFT, so the client can retry the session.
+  // If RAFT SESSION failed, the next command would run without deduplication, so reject it. RAFT commands are exempt,
+  // so that the client can send RAFT SESSION again.
   const isRefused = session === 'refused' && name.toLowerCase() !== 'raft';
   const context = { node, connection, session: session === 'refused' ? null : session, submit };
   const refusal = isRefused ? sessionRefused : run(context, name, args);
@@ -92,7 +93,7 @@ function submitCommand(
   return null;
 }
 
-/** Submits a data command outside MULTI. `allowed` is `command`, wrapped if it is a script that ACLs restrict. */
+/** Submits a data command outside MULTI. `allowed` is the form to run, in which a script may have an ACL wrapper. */
 function submitAlone(
   { node, connection, session, submit }: CommandContext,
   command: Command,

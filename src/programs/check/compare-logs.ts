@@ -55,7 +55,6 @@ export class LogComparison {
   }
 }
 
-/** Returns a node's log entry at `index`, or undefined if it is missing or not at its expected position. */
 function entryAt({ entries }: NodeLogSlice, index: number): LoggedEntry | undefined {
   const entry = entries[index - (entries[0]?.index ?? 0)];
   return entry?.index === index ? entry : undefined;

@@ -31,7 +31,8 @@ export class Requester {
     const outcome = await ask(connection, plan);
     const operation = { process, ...plan, ...outcome, startNs, endNs: this.#recorder.nowNs() };
     this.#recorder.add(operation);
-    // The checker allows one pending operation per client id. This one may still be pending, so switch to a new id.
+    // An operation with an unknown outcome may still be pending. The linearizability checker allows only one pending
+    // operation per client id, so continue under a new id.
     if (operation.ok === null) this.#process = this.#recorder.newProcess();
     return operation;
   }

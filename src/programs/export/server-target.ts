@@ -41,7 +41,7 @@ export class ServerTarget implements CopyTarget {
     this.#mayHoldData = mayHoldData;
   }
 
-  /** @throws {LetoError} LETO_BAD_OPTION for a Redis replica; LETO_TRANSFER_FAILED, e.g. if it holds unexpected data */
+  /** @throws {LetoError} LETO_BAD_OPTION if `server` is a replica; LETO_TRANSFER_FAILED if, say, it is not empty */
   static async open(server: RedisServer, mayHoldData: boolean): Promise<ServerTarget> {
     if (!server.isNode && (await server.describe()).isReplica)
       throw badOption(`${server.label} is a replica; name its master`);
@@ -81,7 +81,7 @@ export class ServerTarget implements CopyTarget {
     this.#infoBefore = await this.#server.info();
   }
 
-  /** Writes commands, waiting for each SELECT's reply: after a failed SELECT, they would go to the wrong database. */
+  /** Pipelines commands, but awaits each SELECT, so that a failed one cannot send data to the wrong database. */
   async write(commands: readonly CommandWords[]): Promise<void> {
     for (let from = 0; from < commands.length; ) {
       const select = commands.findIndex(([name], at) => at >= from && name === 'SELECT');
@@ -148,7 +148,8 @@ export class ServerTarget implements CopyTarget {
   #takeClaim(command: CommandWords, reply: RespReply | undefined): void {
     if (replyItems(reply).length !== 1)
       throw copyError(`${this.label} ignored ${commandText(command)}`);
-    // A leto target cannot store an XCLAIM delivery time from before its cluster began. Count these for a warning.
+    // A leto cluster cannot store a delivery time from before the cluster was created. Count the XCLAIM commands with
+    // such a time, to warn the user about them.
     const startMs = Number(this.#infoBefore.get('raft_log_start_ms') ?? 0);
     if (Number(command[claimDateAt]) < startMs) this.#youngerClaims += 1;
   }

@@ -21,7 +21,7 @@ const transientCodes: readonly string[] = [
 /** Cluster operations that finish only after messages are exchanged, so time must advance for them. */
 const slowIntents: readonly string[] = ['add', 'promote', 'remove', 'transfer', 'snapshot', 'stop'];
 
-/** One unexpected reply is tolerated, because an election or similar may just have changed the cluster. */
+/** A lesson fails after more unexpected replies than this. A single one may just be due to a recent election. */
 const unexpectedRepliesMax = 1;
 
 export class ActionRunner {
@@ -133,7 +133,7 @@ export class ActionRunner {
     return sent.replies;
   }
 
-  /** Moves on without a sent command's reply. It is stored in `lateReply`, for a later lesson step to check. */
+  /** Lets the lesson continue while a command is pending. The reply goes to `lateReply`, for a later step to check. */
   async #leaveWaiting({ arrived, replies }: SentCommands, command: string): Promise<void> {
     const report = (text: string) => {
       if (this.#signal.aborted) return;
@@ -178,7 +178,7 @@ export class ActionRunner {
   }
 }
 
-/** Fails the lesson on any error, even a temporary one, of a command left pending: those are never retried. */
+/** Fails the lesson if a command that was left pending got any error, because such commands are never retried. */
 function throwIfFailed(failure: string | null): void {
   if (failure === null) return;
   throw new LetoError('LETO_LESSON_FAILED', `a pending command failed: ${failure}`);

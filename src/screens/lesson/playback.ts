@@ -9,11 +9,11 @@ import type { Play } from './lesson.js';
 import type { LessonCluster } from './lesson-environment.js';
 import { isRoutine } from './message-kinds.js';
 
-/** How long slow playback pauses after a state change, a timer tick and routine messages, in units of ~50 ms. */
+/** A slow-motion lesson's pauses, in units of ~50 ms: for a state change, a timer countdown and routine messages. */
 const pauses = { news: 18, timer: 3, routine: 2 } as const;
-/** This many batches of messages at the start of a lesson step get a long pause: they show its command's effect. */
+/** A lesson step pauses longer for this many initial message batches, which show the effect of the step's command. */
 const openingWaves = 3;
-/** After this many consecutive message batches with only heartbeat traffic, playback stops pausing. */
+/** A slow-motion lesson stops pausing between message batches after this many in a row contain only heartbeats. */
 const routineWavesMax = 60;
 
 /** While the next timer is over `nearMs` away, the clock advances by `sliceMs` at a time, to show the countdown. */

@@ -213,7 +213,8 @@ export class StepRun {
    */
   #showProgress(scene: LessonScene, hasActed: boolean): void {
     const { when, until } = this.#step;
-    // Until the step has been run for the student, report unmet preconditions (`when`) before goals (`until`).
+    // Find the first unmet condition. The lesson step's preconditions (`when`) count only until the program has
+    // performed the step for the student. Its goals (`until`) always count.
     const conditions = this.#isPerformed ? until : [...when, ...until];
     const missing = conditions.map((condition) => condition(scene)).find((one) => !one.holds);
     const before = this.#obstacle;
@@ -324,7 +325,10 @@ export class StepRun {
     } else if (!this.#hasNewMessages(scene)) await this.#wait();
   }
 
-  /** True if a node has sent a message since `view`. A step may be waiting to see it in flight, so deliver it later. */
+  /**
+   * True if a node has sent a message since `view` was taken. The lesson step's goal may be to see that message in
+   * flight, so the caller must check the goal again before delivering it.
+   */
   #hasNewMessages({ view }: LessonScene): boolean {
     const seen = view.held.map(heldName);
     const { held } = this.#reader.cluster.view();

@@ -19,7 +19,7 @@ const routineOfStart: ReadonlySet<EventType> = new Set([
   'entryCommitted',
 ]);
 
-/** Events that are always shown, but do not make a startup count as unusual, which would show all its events. */
+/** Events that are shown even during a normal startup, without causing its routine events to be shown too. */
 const asides: ReadonlySet<EventType> = new Set(['recordingStarted', 'warned']);
 
 /**

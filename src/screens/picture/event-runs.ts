@@ -49,7 +49,8 @@ export function groupEvents(events: readonly ClusterEvent[], filter = ''): Event
     const { source, isSame } = groupOf(event, wonTerms);
     const previous = latest.get(source);
     const run = previous && runs[previous.at];
-    // Group link or membership changes only if consecutive, as an event in between may result from the earlier one.
+    // Group link or membership changes only if they are consecutive. Otherwise the group would obscure which of the
+    // changes caused an event that came between them.
     const isApart = sharedChanges.has(event.event) && lastSource !== source;
     if (run && isSame(event, previous.event) && !isApart) {
       if (run.failures.length > 0) run.failures.push(event);
@@ -103,7 +104,7 @@ function splitVoteText(failures: readonly ClusterEvent[]): string {
 
 interface Group {
   readonly source: string;
-  /** True when `event` belongs on one line with `other`, an earlier event, such as one of the same node. */
+  /** True if `event` should be collapsed into one displayed line with the earlier event `other`. */
   readonly isSame: (event: ClusterEvent, other: ClusterEvent) => boolean;
 }
 

@@ -21,7 +21,7 @@ export function reportedTerm(report: NodeReport | null, index: number): number |
   return report.logTerms.findLast(({ from }) => from <= index)?.term ?? null;
 }
 
-/** Returns the command at a log index from a node's status, or null. Only nodes with untrusted Raft include it. */
+/** Returns the command at a log index, or null. Only nodes whose Raft code may be buggy report their commands. */
 export function reportedCommand({ report, lastCommands }: NodeView, index: number): string | null {
   return lastCommands?.[lastCommands.length - 1 - ((report?.lastLogIndex ?? 0) - index)] ?? null;
 }
@@ -34,7 +34,8 @@ export function termDigitsOf(view: ClusterView): number {
 
 /** Returns the first index at which two logs hold different entries. Null when there is none. */
 export function divergenceOf({ nodes }: ClusterView): number | null {
-  // Check only where logs can first differ: their first indexes, term starts, and entries with reported commands.
+  // Collect the indexes at which logs could first differ: the start of each log, the start of each term, and each entry
+  // whose command a node has reported.
   const starts = nodes.flatMap(({ report, lastCommands = [] }) => {
     if (!report) return [];
     const known = lastCommands.map((_, back) => report.lastLogIndex - back);

@@ -22,7 +22,7 @@ export interface Scene {
   readonly isGuided?: boolean;
   /** The panel that the current lesson step is about. Null or absent means the log panel. */
   readonly look?: GuideLook | null;
-  /** Answered client requests up to this sequence number are not shown, because they only set up the lesson. */
+  /** Hides the answered client requests up to this sequence number, which a lesson sent only to set itself up. */
   readonly hiddenOrder?: number | undefined;
 }
 
@@ -52,7 +52,6 @@ type NodeId = NodeView['id'];
 /** What `q` does to the cluster: stop it, stop it and delete its data, or leave it running. */
 export type QuitMode = 'stop' | 'delete' | 'detach';
 
-/** The terminal UI's own state: selections, scroll positions, prompts and the results of recent actions. */
 export interface UiState {
   readonly quitMode: QuitMode;
   /** The node that the user selected. While it is null, the first node counts as selected. */
@@ -72,7 +71,7 @@ export interface UiState {
   readonly note: StatusNote | null;
   /** The open menu, confirmation dialog or text input. Null when there is none. */
   readonly prompt: Prompt | null;
-  /** While time is stopped, the message number or timer's node id that the user selected. Null selects the first. */
+  /** The selected pending message (by number) or timer (by node id) while time is stopped. Null means the first. */
   readonly heldEvent: string | null;
   /** The event filter: words that an event must contain, in any order. Empty shows all events. */
   readonly filter: string;
@@ -165,7 +164,6 @@ export interface Inspection {
   readonly prefix: string;
 }
 
-/** Whether the UI is sending a steady stream of demo writes, and how many have succeeded and failed. */
 export interface BackgroundWrites {
   readonly isOn: boolean;
   readonly acknowledged: number;

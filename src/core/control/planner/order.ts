@@ -23,7 +23,7 @@ export type Order =
   | { readonly type: 'links'; readonly settings: readonly LinkSetting[] }
   /** Cancels a forced split vote (`align`) that is waiting for the leader to fail. */
   | { readonly type: 'disarm' }
-  /** A target such as `leader` is resolved only on execution, since an election or a queued change may replace it. */
+  /** An admin command. A target such as `leader` is resolved when it runs, as the leader may change first. */
   | MemberIntent
   | TimeIntent
   | RecordIntent;

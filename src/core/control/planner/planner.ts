@@ -32,7 +32,7 @@ export interface IntentPlan {
   /** The cluster's state before the plan runs, from which an undo restores link and disk settings. */
   readonly before: ClusterView;
   readonly orders: readonly Order[];
-  /** The affected nodes. Empty for a membership change, leader transfer or snapshot: those are known afterwards. */
+  /** The affected nodes. Empty for a membership change, transfer or snapshot, whose nodes are only known later. */
   readonly nodes: readonly NodeId[];
 }
 

@@ -21,7 +21,7 @@ export class ClusterCounters {
     this.#words = new Int32Array(memory);
   }
 
-  /** Allocates the next cluster-wide sequence number for a message that arrives while time is stopped. */
+  /** Returns the next number in the arrival order of messages that wait while the cluster's clock is stopped. */
   takeArrival(): number {
     return Atomics.add(this.#words, arrivalsAt, 1);
   }

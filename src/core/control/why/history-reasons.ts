@@ -66,7 +66,6 @@ function reasonForDrop(facts: FateFacts): string {
   return `It never happened: ${holdersText(facts)}, which is no majority, so it was never committed and no client was told OK. The others elected a leader without it, and the leader's log wins (dissertation 3.5).`;
 }
 
-/** Explains why an entry is not committed yet: it lacks a majority, or no leader has counted one in its own term. */
 function reasonToWait(facts: FateFacts): string {
   const { heldBy, voterCount } = facts;
   if (voterCount > 0 && heldBy.length >= majorityOf(facts)) {

@@ -22,9 +22,9 @@ export interface CommandMetadata {
   readonly session: SessionSerial | null;
   /** The leader's Unix time in ms when it appended the entry. Only for commands that need the wall clock. */
   readonly dateMs?: number;
-  /** If newer than the current one, the version of limits and costs (rule-sets.ts) to use from this command on. */
+  /** Upgrades the state machine to this version of the command limits (rule-sets.ts), starting with this command. */
   readonly ruleSet?: number;
-  /** The leader's maxmemory. Commands that can store a lot, such as COPY, check it when applied (growth.ts). */
+  /** The leader's maxmemory, which is checked when applying a command that can store a lot, such as COPY. */
   readonly usedBytesMax?: number;
 }
 
@@ -35,10 +35,10 @@ export interface CommandMetadata {
  */
 const formatVersion = '\u0001';
 
-/** The version byte of a command on a database other than 0. The database number precedes the log time. */
+/** The first byte of an encoded command for a database other than 0. The database number follows it. */
 const databaseVersion = '\u0004';
 
-/** The version byte of a command with a wall-clock time. The database number and that time precede the log time. */
+/** The first byte of an encoded command that carries a Unix time. The database number and that time follow it. */
 const dateVersion = '\u0005';
 
 /**
@@ -121,7 +121,6 @@ function prefixOf(version: string, number: number | undefined): ByteString {
   return number === undefined ? '' : version + encodeNumber(number);
 }
 
-/** Encodes the version byte, followed by the database number and wall-clock time if that version has them. */
 function encodeVersion(database: number, dateMs: number | undefined): ByteString {
   if (dateMs !== undefined) return dateVersion + encodeNumber(database) + encodeNumber(dateMs);
   return database === 0 ? formatVersion : databaseVersion + encodeNumber(database);
@@ -144,7 +143,7 @@ export function decodeTime(data: ByteString): number | null {
   return logTimeMs;
 }
 
-/** Returns a log entry's timestamp in ms, or null if its format is too new. Applying it reports that error. */
+/** Returns a log entry's timestamp in ms. Returns null for a too-new format, which fails later, when applied. */
 export function decodeLogTime(data: ByteString): number | null {
   const version = data.charCodeAt(0);
   if (version > latestVersion) return null;
@@ -267,7 +266,7 @@ function withCommand(
   return { spec, args, database, logTimeMs, session, argCount, dateMs };
 }
 
-/** Reads a command's arguments. One or two go in an array literal, which takes 80 % less memory than with `push`. */
+/** Reads a command's arguments. Short lists use array literals, which need 80% less memory than `push` allocates. */
 function takeArgs(reader: CommandReader, count: number): ByteString[] {
   if (count === 1) return [reader.takeBytes()];
   if (count === 2) return [reader.takeBytes(), reader.takeBytes()];

@@ -69,7 +69,7 @@ export const snapshotFormatVersionWithFunctions = 7;
 /** The snapshot format that adds ACL users after the function libraries, as a list of strings (user-lines.ts). */
 export const snapshotFormatVersionWithUsers = 8;
 
-/** The oldest snapshot format still written for a database that is split into several maps. Layout: `shardItems`. */
+/** The oldest snapshot format that is still written when a database has grown too large for a single Map. */
 export const snapshotFormatVersionWithGroups = 9;
 
 /**
@@ -79,7 +79,7 @@ export const snapshotFormatVersionWithGroups = 9;
  */
 export const snapshotFormatVersionWithRuleSet = 10;
 
-/** The maximum number of strings joined into one slice, which bounds the time even when they are all tiny. */
+/** The most strings joined into one slice of a snapshot. A byte limit alone would let tiny strings take too long. */
 const slicePiecesMax = 32_768;
 
 interface SnapshotSlice {
@@ -133,7 +133,6 @@ export class StateMachineSnapshot {
     this.#keyspace.endSnapshot();
   }
 
-  /** Moves the output position to the snapshot's next non-empty string. Ends the snapshot if none is left. */
   #advance(): void {
     this.#at = 0;
     do {

@@ -7,12 +7,12 @@ import type { ByteString } from '../../base/index.js';
 import { refuseAtLimit } from '../replies/refusal.js';
 import type { WorkMeter } from './work-meter.js';
 
-/** One glob match gives up after `comparisonsMin` comparisons plus this many per byte of the string. */
+/** A glob match may make this many comparisons per byte of the matched string, on top of `comparisonsMin`. */
 const comparisonsPerByteMax = 16;
 const comparisonsMin = 100_000;
 /** Scanning this many bytes of a `[...]` character class counts as one comparison. */
 const setBytesPerComparison = 8;
-/** A command such as KEYS fails once its glob matches, in total, exceed their per-byte allowance by this much. */
+/** A command such as KEYS fails after this many glob comparisons in excess of `comparisonsPerByteMax` per byte. */
 const excessMax = 2 ** 24;
 /** The comparisons per byte of text that an ordinary glob pattern, which rarely backtracks, needs. */
 const usualPerByte = 4;

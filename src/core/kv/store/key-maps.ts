@@ -28,7 +28,7 @@ export class KeyMaps {
   /** How many keys each of a large database's maps holds as JS strings, before further ones are stored off-heap. */
   readonly #unpackedKeysMax: number;
   #shards: readonly Shard[] = [new Map()];
-  /** For each map in `#shards`, the short keys and values that are stored off-heap instead. No key is in both. */
+  /** Off-heap storage for short keys and values, one per shard. A key is either here or in `#shards`, never both. */
   #packed: readonly PackedKeys[] = [];
   /** The snapshot in progress, which must be given a key's old value before the key changes. */
   #snapshot: StoreSnapshot | null = null;
@@ -79,7 +79,7 @@ export class KeyMaps {
     for (const [key, stored] of all) this.replace(key, stored);
   }
 
-  /** Undoes the split into several maps, when writes are rolled back. Requires at most `keysInOneMapMax` keys. */
+  /** Merges all shards into one Map when writes are rolled back. The key count must not exceed `keysInOneMapMax`. */
   gather(): void {
     const all = new Map<ByteString, StoredValue>();
     for (let number = 0; number < this.count; number += 1)

@@ -15,7 +15,10 @@ export function slotCountFor(keyCount: number): number {
   return count;
 }
 
-/** Returns the first slot to probe. The hash is remixed, as its high bits chose the table and are equal within it. */
+/**
+ * Returns the first slot to probe for a hash. A key's table is chosen by the high bits of its hash, so all keys in one
+ * table share those bits. The hash is therefore mixed again to spread the keys over the slots.
+ */
 export function firstSlotOf(hash: number, mask: number): number {
   return Math.imul(hash, 0x9e3779b1) >>> Math.clz32(mask);
 }

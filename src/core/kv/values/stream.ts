@@ -31,7 +31,10 @@ export class Stream extends Collection {
   readonly encoding = 'stream';
   #entries = new Sequence<StreamEntry>();
   #groups = new Named<ConsumerGroup>();
-  /** The consumer groups not shared with a copy of this stream. Null while even `#groups` may be shared. */
+  /**
+   * Copies of a stream share their consumer groups until one is modified (copy-on-write). This set holds the groups
+   * that belong to this stream alone. It is null while the `#groups` map itself may be shared.
+   */
   #ownedGroups: Set<ConsumerGroup> | null = null;
   #lastId = 0n;
   #deletedIdMax = 0n;
@@ -66,7 +69,7 @@ export class Stream extends Collection {
     return this.#addedCount;
   }
 
-  /** The field names and values beyond `narrowFieldsMax` per entry, summed. Used to estimate running time. */
+  /** For running time estimates: the total of field names and values after each entry's first `narrowFieldsMax`. */
   get wideFields(): number {
     return this.#wideFields;
   }
@@ -131,7 +134,7 @@ export class Stream extends Collection {
     return this.#countBefore(id);
   }
 
-  /** Returns at most `countMax` entries with IDs from `start` to `end`, the oldest or the newest ones. */
+  /** Returns up to `countMax` entries with IDs from `start` to `end`: oldest first, or newest first if `fromEnd`. */
   range(start: bigint, end: bigint, countMax: number, fromEnd = false): StreamEntry[] {
     const [from, to] = [this.#countBefore(start), this.#countBefore(end + 1n)];
     return fromEnd
@@ -159,7 +162,6 @@ export class Stream extends Collection {
     return true;
   }
 
-  /** Runs `change` on an existing consumer group, and updates the stream's memory usage and digest. */
   changeGroup<T>(name: ByteString, change: (group: ConsumerGroup) => T): T {
     const group = this.#ownGroup(name);
     const { usedBytes, digest, memberBytes } = group;

@@ -9,7 +9,7 @@ import { hasCommittedInCurrentTerm, startRound } from './read-index.js';
 export function maybeAnnounceFirstCommit(state: RaftState): void {
   const { leadership, options, currentTerm, commitIndex } = state;
   if (leadership?.rounds.latest !== 1 || currentTerm !== 1 || !options.campaignsFirst) return;
-  // Wait until all followers have the entries, because a follower cannot commit past the end of its log.
+  // Announce the commit index only once every follower's log reaches it: a follower cannot commit entries it lacks.
   const isHeldByAll = [...leadership.progress.values()].every(
     (peer) => peer.matchIndex >= commitIndex,
   );

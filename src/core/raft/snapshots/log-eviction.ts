@@ -9,7 +9,10 @@ import type { RaftState } from '../state.js';
 import { beforeLog, type LogIndex, minIndex } from '../types.js';
 import { isInstalling } from './snapshot.js';
 
-/** Evicting log entries copies those that stay, so it is put off until it frees about this fraction of their size. */
+/**
+ * Evicting log entries from memory copies the entries that remain. To make that copy worthwhile, eviction waits until
+ * the bytes to free reach about this fraction of the bytes that remain.
+ */
 const evictedShareMin = 1 / 4;
 
 /**

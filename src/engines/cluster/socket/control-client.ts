@@ -69,7 +69,7 @@ export class ControlClient {
     return this.#request(() => this.#connection.sendRequest(methods().status));
   }
 
-  /** Returns the leader and the nodes, even if the cluster speaks an older protocol. Null if it speaks a newer. */
+  /** Returns the leader and the nodes, or null if the cluster's control protocol is newer than this client's. */
   overview(): Promise<Pick<Status, 'leader' | 'nodes'> | null> {
     return withLetoErrors(async () =>
       (await this.#learnAge()) === 'newer' ? null : this.#connection.sendRequest(methods().status),
@@ -168,7 +168,7 @@ export class ControlClient {
   }
 }
 
-/** Returns the cluster's protocol versions. If it lacks the `versions` method, infers 1 or 2 from its status. */
+/** Returns the control protocol versions that a cluster speaks. Old clusters cannot say, so theirs is inferred. */
 async function versionsOf(connection: MessageConnection): Promise<readonly number[]> {
   try {
     return await connection.sendRequest(methods().versions);

@@ -8,7 +8,7 @@
  * reserving a sequence number and reporting the event leaves a permanent gap.
  */
 const lostMsMax = 250;
-/** How long to wait for a gap in event numbers to fill when no thread has died, so the event is merely late. */
+/** How long to wait for a missing event that must be merely late, because no thread has died. */
 const lateMsMax = 10_000;
 
 /** The most out-of-order events to buffer. Beyond this, the earliest gap in the sequence is skipped. */
@@ -29,7 +29,7 @@ export class EventSequence<Event extends Ordered> {
   #timer: NodeJS.Timeout | null = null;
   #onComplete: (() => void)[] = [];
 
-  /** `release` receives the events in order. One that arrives after its number was skipped is passed on at once. */
+  /** `release` is called with each event in order, except that an event that was given up on may still follow late. */
   constructor(release: (event: Event) => void) {
     this.#release = release;
   }

@@ -106,7 +106,6 @@ export class RunRecording {
     await this.#end();
   }
 
-  /** Ends the current recording and closes its file, or deletes the file if recording never started. */
   async #end(): Promise<void> {
     const current = this.#current;
     this.#current = null;

@@ -18,7 +18,7 @@ export class LiveNode {
     this.port = port;
   }
 
-  /** Returns the node program's answer to an input. Any error, even a port already in use, is reported as a crash. */
+  /** Sends an input to the student's program. Any thrown error, even a port in use, is returned as a `crash` fault. */
   async answer(input: LabInput): Promise<LabAnswer | ProgramFault> {
     try {
       if (!this.#programs) {
@@ -46,7 +46,7 @@ function* answerTo(input: LabInput): LabTask<LabAnswer | ProgramFault> {
   return yield input;
 }
 
-/** Appends the error message in a failed program's stderr to `fault.text`. Not all languages print it last. */
+/** Appends one line of a program's stderr to `fault.text`: the last that looks like an error, or else the last. */
 function withExcerpt(fault: ProgramFault): ProgramFault {
   const lines = fault.stderr.split('\n').filter((line) => line.trim() !== '');
   const line = lines.findLast((one) => /^\S*(error|exception|panic)\b/i.test(one)) ?? lines.at(-1);

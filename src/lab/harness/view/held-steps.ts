@@ -1,4 +1,4 @@
-/** Lists the lab's pending messages and timers for the UIs, and translates user actions into harness steps. */
+/** Lists the Raft lab's pending messages and timers, and turns user actions into steps of a test scenario. */
 
 import { LetoError, unreachable } from '../../../core/base/index.js';
 import {
@@ -18,10 +18,10 @@ import type { LabMoment, WaitingMessage } from '../cluster/state.js';
 import type { PlainStep } from '../cluster/steps.js';
 import { noteOfMessage } from './message-notes.js';
 
-/** How many pending messages and timers the lab lists. More than for a real cluster, as a student picks among them. */
+/** The most pending messages and timers to list. It is generous, because the student picks the next from the list. */
 const heldMax = 60;
 
-/** Lists the running nodes' pending messages and timers, earliest first. `latencyOf` is null for a lost message. */
+/** Lists running nodes' pending messages and timers, earliest first. `latencyOf` returns null for a lost message. */
 export function heldEventsOf(
   { nowMs, nodes, messages }: LabMoment,
   latencyOf: (message: WaitingMessage) => number | null = () => labLatencyMs,

@@ -40,7 +40,7 @@ export class WatchedNode {
   readonly rate = new SendingRate();
   readonly #ids: readonly NodeId[];
   #state: LabNodeState;
-  /** The key-value state, rebuilt from the entries that the node reports as applied. Ordered by last write. */
+  /** The node's keys and values, least recently written first, rebuilt from the entries it reports as applied. */
   readonly #store = new Map<string, string>();
   #hasNewKeys = true;
   #lines: readonly string[] = [];
@@ -69,7 +69,7 @@ export class WatchedNode {
     this.#lines = [...this.#lines, ...shown].slice(-linesKeptMax);
   }
 
-  /** Sets the node's displayed state. A dead node keeps its last commitIndex and lastApplied, up to its saved log. */
+  /** Sets the state to display. A dead node keeps its commitIndex and lastApplied, capped at its saved log's end. */
   become(after: LabNodeState): void {
     const before = this.#state;
     this.#hasMoved = true;

@@ -70,7 +70,7 @@ export class AccessControl {
   readonly #submit: (request: NodeRequest) => void;
   #seenVersion = 0;
   #login: Login = { secret: '', password: null, words: null };
-  /** True if the leader rejected our password file read as raw UTF-8, so the next AUTH honours its BOM or UTF-16. */
+  /** True if the next AUTH to the leader should send `passwordAlias`, because `password` was rejected. */
   #offersAlias = false;
 
   /** The password in `settings` may change at run time. `submit` sends a request to this node's Raft replica. */
@@ -93,7 +93,10 @@ export class AccessControl {
     return this.#readings.map((reading) => `#${sha256(reading)}`).join(' ') || 'nopass';
   }
 
-  /** The accepted passwords. A password file with a BOM or in UTF-16 gives two: as raw UTF-8, and properly decoded. */
+  /**
+   * The accepted passwords. There are two if the password file has a BOM or is in UTF-16: its bytes read as plain UTF-8
+   * (`password`), and its properly decoded text (`passwordAlias`).
+   */
   get #readings(): ByteString[] {
     const { password, passwordAlias } = this.#settings;
     if (password === null) return [];
@@ -113,7 +116,7 @@ export class AccessControl {
     const other = readings.find((reading) => !isNamed(reading));
     if (name !== defaultUserName || other === undefined) return rules;
     const isRemoval = (rule: ByteString) => readings.some((reading) => rule === `<${reading}`);
-    // Add (`>`) the password `other` before removing (`<`) it, because removing one that the user lacks is an error.
+    // Removing a password that the user lacks is an error, so add `other` (`>`) before removing it (`<`).
     return rules.flatMap((rule) => (isRemoval(rule) ? [rule, `>${other}`, `<${other}`] : [rule]));
   }
 

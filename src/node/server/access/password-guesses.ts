@@ -39,7 +39,7 @@ export class PasswordGuesses {
     this.#nowMs = nowMs;
   }
 
-  /** Returns when a password from `address` may be checked: `now`, `later` (see `wait`), or `never` (queue full). */
+  /** Applies the rate limit to a password check from `address`. `never` means that too many are already queued. */
   turnOf(address: string): 'now' | 'later' | 'never' {
     const guesser = this.#guessers.get(networkOf(address));
     if (!guesser) return 'now';

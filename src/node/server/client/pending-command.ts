@@ -20,7 +20,7 @@ const wordOverheadBytes = 192;
 
 /** The part of CommandRouter that a connection and its commands use. */
 export interface Router {
-  /** Acts on a command's local result: replies, blocks the client (as in BLPOP), or forwards it to the leader. */
+  /** Handles this node's result for a command: replies, blocks the client (BLPOP), or forwards to the leader. */
   handleOutcome(command: PendingCommand, outcome: Outcome, nowMs: number): void;
   newRoutes(): LeaderRoutes;
 }
@@ -58,7 +58,7 @@ export class PendingCommand implements NodeRequest, AnswerSlot, ProxiedCommand {
   constructor(
     command: Command,
     readonly origin: CommandOrigin,
-    /** Deduplicates retries on a new leader. It is the client's session, or one this node lends for forwarding. */
+    /** The id that deduplicates retries on a new leader. The client sets it, or this node does when forwarding. */
     public session: SessionSerial | null,
   ) {
     this.#command = command;
@@ -69,7 +69,7 @@ export class PendingCommand implements NodeRequest, AnswerSlot, ProxiedCommand {
     this.#forwardedBefore = origin.routes.forwardedCount;
   }
 
-  /** The command's name as the client sent it, which subclasses keep when they run an internal command. */
+  /** The command name that the client sent, even if a subclass runs an internal command in its place. */
   get name(): string {
     return this.#command.spec.name;
   }
@@ -136,7 +136,8 @@ export class PendingCommand implements NodeRequest, AnswerSlot, ProxiedCommand {
 
   /** True when the client's next command must not run before this one has its reply. */
   get holdsNext(): boolean {
-    // A large write from a peer may be rejected, so its later writes must wait, or they could overtake it.
+    // A large write that another node has forwarded may be rejected. Later writes on the same connection must wait for
+    // its reply, or they could overtake it.
     const mayBeLarge = this.requestBytes > defaultReplicaOptions.commandBytesPerEntryMax;
     return this.mayWait || (mayBeLarge && this.client.isForwarder);
   }

@@ -139,7 +139,10 @@ export class WaitingClients {
     return this.#keyspace.database(command.database);
   }
 
-  /** Retries as many clients blocked on `key` as it has elements, or all for a stream, as reads remove nothing. */
+  /**
+   * Retries the commands of clients blocked on `key`, one client for each element of the key's value. For a stream, all
+   * clients are retried, because reading a stream does not consume its entries.
+   */
   #wake(store: Store, key: ByteString): void {
     const value = store.value(key);
     const isCollection = typeof value === 'object';

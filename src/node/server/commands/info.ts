@@ -118,7 +118,7 @@ export function memoryOf({ replica, settings, clientMemory }: NodeContext): Node
   };
 }
 
-/** Returns the RSS. Linux reads it from a file, so fall back to the peak RSS when no file descriptor is free. */
+/** Returns the RSS, or the peak RSS if the process is out of file descriptors: on Linux, the RSS comes from a file. */
 function residentBytes(): number {
   try {
     return process.memoryUsage.rss();

@@ -1,4 +1,4 @@
-/** The time of this node's last snapshot, for LASTSAVE and INFO. Writes are durable without a snapshot. */
+/** Tracks the time of this node's last snapshot for LASTSAVE and INFO. Later writes are still durable, in the log. */
 
 import { beforeLog, type LogIndex } from '../../../core/raft/index.js';
 
@@ -7,7 +7,7 @@ export class LastSave {
   /** Unix time in ms. Until the first snapshot it is the node's start time, as in Redis. */
   atMs = Date.now();
 
-  /** Updates the time if there is a new snapshot. Call after the replica has processed each batch of inputs. */
+  /** Sets the last save time to now if `snapshotIndex` has changed. Call after each batch of Raft inputs. */
   follow(snapshotIndex: LogIndex): void {
     if (snapshotIndex !== this.#snapshotIndex) this.confirm();
     this.#snapshotIndex = snapshotIndex;

@@ -21,7 +21,7 @@ import { type Synced, SyncedMark } from './synced-mark.js';
 
 type Changing<T> = { -readonly [K in keyof T]: T[K] };
 
-/** Where on disk the next log record goes, and what is stored so far. A `LogAppender` updates its own copy. */
+/** The disk position of the next log record, and a summary of the stored state. `LogAppender` mutates its copy. */
 export interface LogEnd {
   /** The node's database folder, which holds its log and snapshots. */
   readonly location: string;
@@ -34,7 +34,7 @@ export interface LogEnd {
   readonly synced: Changing<Synced>;
 }
 
-/** Larger writes go to the disk thread, because copying and checksumming them here would delay heartbeats. */
+/** The largest log write done on the Raft thread. Copying and checksumming a larger one would delay heartbeats. */
 const writeBytesMax = 1024 * 1024;
 
 /** Appends to the log from the node's own thread, one write at a time. It must not be used again after an error. */

@@ -161,7 +161,7 @@ class LogReader {
     if (later !== null) throw this.#damagedBefore(later);
   }
 
-  /** Checks that a segment beyond the end of the log does not start with a record newer than the log's last. */
+  /** Throws if a segment file past the log's end starts with a newer record, which means that the log is damaged. */
   async checkUnused(number: number): Promise<void> {
     const head = await readSegment(this.#folder, number, sealBytes);
     const later = readRecordNumber(head, 0, this.#mark);

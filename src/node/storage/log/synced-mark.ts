@@ -30,7 +30,7 @@ export interface Synced {
 
 export const nothingSynced: Synced = { records: 0, batches: 0, firstFullSize: 1, lastSegment: 0 };
 
-/** The layout of synced.mark, little-endian: the store's magic number, the `Synced` fields as doubles, a CRC-32C. */
+/** Offsets in synced.mark (little-endian): the store's magic number, the `Synced` fields as doubles, a CRC-32C. */
 const recordsAt = 4;
 const batchesAt = 12;
 const firstFullSizeAt = 20;

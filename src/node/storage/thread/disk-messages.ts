@@ -29,7 +29,7 @@ export type DiskThreadCommand =
  * send `attach` before the disk reports `opened`.
  */
 export type DiskCommand =
-  /** Serves a newly started node's storage requests on `port`, and closes the port that it used before restarting. */
+  /** Tells the disk to serve a newly started node on `port`, and to close the node's previous port. */
   | { readonly type: 'attach'; readonly port: MessagePort }
   /** Injects a disk fault from the next write on. Acknowledged by a `faultObeyed` message. */
   | { readonly type: 'fault'; readonly fault: DiskFault }

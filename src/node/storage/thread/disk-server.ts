@@ -159,7 +159,7 @@ export class DiskServer {
     }
   }
 
-  /** Lets the node on `port` append to its log without this disk thread. Returns null if it has disconnected. */
+  /** Permits the node on `port` to append to its log directly. Returns null if the node has disconnected. */
   #lend(port: MessagePort, store: DiskStore): LogLoan | null {
     return port === this.#port ? this.#lender.lend(store.logEnd) : null;
   }

@@ -60,7 +60,7 @@ export async function readFolder<T>(
   }
 }
 
-/** Reads each group of log entries in `runs` from disk, and yields it without entries that were later overwritten. */
+/** Yields the log entries stored at each disk location in `runs`, omitting entries that were later overwritten. */
 export function* entriesOfRuns(folder: string, runs: Iterable<Run>): Generator<Entry[]> {
   let file = null as SegmentFile | null;
   try {

@@ -203,7 +203,7 @@ function folderOf(
   return resolve(userPath(flags.get('raftdir') ?? initial, { warn }));
 }
 
-/** Parses -join: host:port or a URL. A URL's scheme cannot turn TLS off, and Redis or HTTP is auto-detected. */
+/** Parses -join, which is host:port or a URL. The URL's scheme neither selects the protocol nor turns TLS off. */
 function joinAddressOf(flags: FlagValues, { tls }: LetoProtection): Address {
   const text = flags.get('join') ?? '';
   if (text.includes('@'))

@@ -103,7 +103,6 @@ function lowerPanel({ view, ui }: Scene): PanelName {
   return view.speed === 0 && focus !== lower && lower !== 'client' ? 'messages' : lower;
 }
 
-/** Chooses the panels for a small terminal: the nodes, the Raft log if it fits, and one more panel below them. */
 function lowerPanels(scene: Scene, size: Size): PanelDemand[] {
   const { focus } = scene.ui;
   const lower = lowerPanel(scene);
@@ -137,7 +136,6 @@ function clientAndEvents(scene: Scene, { columns }: Size): PanelDemand[] {
  */
 const historyHeights = [6, 9, 12, 15, 18, 18, all];
 
-/** Stacks the nodes panel (only if there is room), the Raft log panel, and the history of the selected log entry. */
 function historyPanels(scene: Scene, { columns }: Size): PanelDemand[] {
   const nodes = demandOf(panels.nodes, scene, columns);
   const late = historyHeights.slice(2).map(() => 0);
@@ -186,7 +184,7 @@ function twoColumns(scene: Scene, columns: number, rows: number): Band {
   return [column(scene, left, leftColumns, rows), column(scene, right, rightColumns, rows)];
 }
 
-/** Height limits for a wide screen's non-growing panels: normally, and while the cluster's clock is stopped. */
+/** The height limit of a panel that does not fill its column. The lower limit applies while time is stopped. */
 const columnRowsMax = 8;
 const stoppedTimeRowsMax = 3;
 

@@ -46,7 +46,8 @@ export function messageLines(scene: Scene, columns: number, rows: number): Line[
   const { view, ui } = scene;
   const back = ui.scroll.messages ?? 0;
   const perSecond = view.rates.reduce((sum, rate) => sum + rate.perSecond, 0);
-  // A lesson controls the clock itself, so show the message rate and pending messages only if this panel has focus.
+  // Lessons stop and step the cluster's clock on their own. During a lesson, therefore, hide the message rate and the
+  // pending messages unless the user has focused this panel.
   const isPlain = scene.isGuided === true && ui.focus !== 'messages';
   const isCounted = isPlain || perSecond > perSecondReadableMax;
   const heading = headText(perSecond, view.notes.length, isCounted) + scrollLabel(back, 'messages');
@@ -123,7 +124,7 @@ function heldLines({ view, ui }: Scene, columns: number, rows: number): Line[] {
   return [title, ...lines, ...more].slice(0, rows);
 }
 
-/** Returns the visible range of a list of `held` pending messages and timers, scrolled to include the cursor. */
+/** Returns the range of pending messages and timers to show so that the cursor is visible. `held` is their count. */
 function heldRange(held: number, cursor: number, rows: number): { from: number; count: number } {
   const room = rows - 1;
   const count = held > room ? Math.max(1, room - 1) : room;

@@ -24,7 +24,7 @@ type Args = readonly ByteString[];
 /** The syntax of one geo search command, such as GEOSEARCH or GEORADIUS. */
 interface Form {
   readonly name: string;
-  /** How the center is given: by FROMLONLAT or FROMMEMBER (`option`), or as positional coordinates or member. */
+  /** How the search center is given: by FROMLONLAT or FROMMEMBER, by plain coordinates, or by a plain member name. */
   readonly center: 'option' | 'place' | 'member';
   /** Whether the result is stored in a key: never, only with a STORE option, or always. */
   readonly stores: 'never' | 'option' | 'always';
@@ -213,7 +213,7 @@ function prepare(store: Store, args: Args, form: Form) {
   return { set, search: readSearch(words, form, set) };
 }
 
-/** Checking that a member is in the search area and formatting it takes about as long as this many element reads. */
+/** The estimated time, in microseconds, to check that one member is in the search area and to format it. */
 const visitsPerMember = 4;
 
 /** Estimates the cost of a search (see command-spec/command-cost.ts). Throws the same parse errors as the search itself. */
@@ -303,7 +303,6 @@ const forms: readonly SearchForm[] = [
 /** The estimated time, in microseconds, that every search needs to find the geohash cells around its center. */
 const cellsVisits = 12;
 
-/** Returns the command metadata, such as key positions and access flags, for a geo search that stores its result. */
 function storingFacts({ stores, center }: Form): Partial<CommandSpec> {
   if (stores === 'never') return {};
   if (stores === 'always') return { access: ['OW update', 'RO access'] };

@@ -29,7 +29,7 @@ export const keysComparedMax = 100_000;
 
 const tooManyKeys = `ERR KEYS compares at most ${keysComparedMax} keys; use SCAN, which takes them in parts`;
 
-/** Sorting this many bytes of keys counts as one "visit" (about a microsecond) towards a command's work limit. */
+/** For estimating a command's running time: sorting this many bytes of keys takes about a microsecond. */
 const sortedBytesPerVisit = 128;
 
 function inOrder(store: Store, keys: ByteString[]): ByteString[] {

@@ -15,7 +15,7 @@ import { keysOf } from '../users/key-access.js';
 
 type Args = readonly ByteString[];
 
-/** Charges against a script's step limit: per command, argument, key scanned, and key considered by RANDOMKEY. */
+/** The Lua steps charged to a script for each command, argument, scanned key and RANDOMKEY candidate. */
 const callSteps = 40;
 const argumentSteps = 6;
 const visitSteps = 2;
@@ -43,7 +43,7 @@ function has({ inScripts }: CommandCost, trait: ScriptTrait): boolean {
   return inScripts?.includes(trait) ?? false;
 }
 
-/** Returns what a script is charged up front for a command. store/work-meter.ts charges for unforeseeable work. */
+/** Returns the Lua steps charged before a script's command runs. `WorkMeter` may charge more while it runs. */
 export function commandSteps(store: Store, cost: CommandCost, args: Args): number {
   const usualSteps = keySteps(store, cost, args);
   const elementSteps = cost.scriptSteps?.(store, args, usualSteps) ?? usualSteps;
@@ -82,7 +82,7 @@ function bytesIn(args: Args): number {
   return args.reduce((sum, { length }) => sum + length, 0);
 }
 
-/** Returns the Lua steps for a command's ACL check, which may match each key against each of the user's patterns. */
+/** Returns the Lua steps charged for a command's ACL check, assuming that every key is tried on every pattern. */
 export function aclCheckSteps(
   { owner: { users, rules } }: Store,
   spec: CommandSpec | undefined,
@@ -95,7 +95,6 @@ export function aclCheckSteps(
   return commands + patterns * (names.length + Math.floor(bytesIn(names) / aclBytesPerStep));
 }
 
-/** Returns a script's base charge for a command: for the call, its arguments, and the size of its keys' values. */
 function keySteps(store: Store, cost: CommandCost, args: Args): number {
   const isQuick = has(cost, 'quick');
   const partSteps = has(cost, 'thorough') ? stepsPerVisit : 1;

@@ -152,7 +152,6 @@ function eventPrinter(json: boolean, isAuto: boolean): (event: TimedLessonEvent)
   };
 }
 
-/** Runs the lesson in the web UI, and also prints its events so that the terminal has a transcript. */
 async function teachInBrowser({ report, ...teaching }: Teaching): Promise<LessonOutcome> {
   const { auto, pace = screenPaceMs, json } = teaching.flags;
   const events: TimedLessonEvent[] = [];

@@ -14,7 +14,6 @@ export type KeyDecision =
   | { readonly type: 'select'; readonly node: string }
   | { readonly type: 'help' | 'back' | 'backgroundWrites' };
 
-/** Returns what the page should do for a key press, or null if the key has no effect in the current state. */
 export function decideKey(key: string, context: KeyContext, mayAct: boolean): KeyDecision | null {
   const action = actionOf(key, 'cluster', 'page');
   if (action === 'help' || action === 'back') return { type: action };

@@ -18,7 +18,7 @@ interface LogScroll {
 
 export function useLogScroll(ref: RefObject<HTMLElement | null>): LogScroll {
   const [focus, setFocus] = useState<number | null>(null);
-  /** The scroll bounds, as log indexes: the last entry hidden in a collapsed column, and the table's last entry. */
+  /** The log indexes that bound scrolling. `folded` ends the last collapsed range, and `end` ends the table. */
   const limits = useRef({ folded: 0, end: 0 });
   useEffect(() => {
     const move = (by: number) =>
@@ -42,7 +42,7 @@ export function useLogScroll(ref: RefObject<HTMLElement | null>): LogScroll {
   };
 }
 
-/** Calls `move` with the number of entries for each horizontal scroll. Returns a function that stops listening. */
+/** Reports horizontal scrolling to `move`, as a distance in log entries. Returns a function that stops listening. */
 function onSideways(element: HTMLElement, move: (by: number) => void): () => void {
   const ending = new AbortController();
   const options = { signal: ending.signal, passive: false };

@@ -38,7 +38,7 @@ function Panel({ lessons, cluster }: { lessons: DeskState; cluster: TeachingClus
     else if (name === 'notes') setNotes(!hasNotes);
     else if (name === 'predict' && card?.isOpen && card.choices[Number(key) - 1])
       choose(Number(key) - 1);
-    // Swallow lesson shortcuts even when they do nothing right now, or the same keys would move the timeline slider.
+    // Mark a lesson shortcut as handled even if it did nothing, so that the key does not move the timeline slider.
     return name !== null && (mayAct || name === 'predict');
   });
   const notes = unshownNotes(lessons);

@@ -100,7 +100,8 @@ function EventLine({ run, isLatest, timeText, onGoBack }: EventLineProps): React
         tabIndex={-1}
         title="Show the moment before this"
         onClick={({ currentTarget }) => {
-          // Scroll to the newest events, the relevant ones after a rewind. With column-reverse, `top: 0` is the end.
+          // Scroll to the end of the list, which will show the events just before the moment being rewound to. The list
+          // uses column-reverse, so `top: 0` is its end.
           currentTarget.closest('.panel-body')?.scrollTo({ top: 0 });
           onGoBack(Date.parse(last.at) - dateStepMs);
         }}

@@ -1,4 +1,4 @@
-/** Rebuilds a simulated world a slice at a time, so that the tab keeps responding however long that takes. */
+/** Replays a cluster simulation in short time slices, so that the browser tab stays responsive. */
 
 import type { World, WorldReplay } from '../../../../engines/world/index.js';
 

@@ -1,4 +1,4 @@
-/** Compares successive cluster views to find the pending messages, and the messages to start animating. */
+/** Decides which Raft messages to draw as waiting and which to animate, by comparing successive cluster states. */
 
 import { useLayoutEffect, useRef, useState } from 'react';
 import { type ClusterView, isCutFrom, type MessageNote } from '../../../../core/control/index.js';
@@ -23,7 +23,7 @@ interface Traffic {
   readonly land: (key: number) => void;
 }
 
-/** Returns the Raft messages to draw, waiting or moving. `isPresent` is false in replays, where time may jump. */
+/** Returns the waiting and moving Raft messages to draw. `isPresent` is false while the past is being replayed. */
 export function useFlights(view: ClusterView, layout: StageLayout, isPresent: boolean): Traffic {
   const [flights, setFlights] = useState<readonly NumberedFlight[]>([]);
   const last = useRef({ view, layout, spots: new Map<number, Spot>() });
@@ -95,13 +95,13 @@ function lostCount({ notes }: ClusterView): number {
   return notes.filter(({ isLost }) => isLost).length;
 }
 
-/** True if `lost` reports the loss of the message `note`. The lab reports a message again when it drops it. */
+/** True if `lost` is a second report of the message `note`, which the Raft lab emits when it drops the message. */
 function isSameNote(lost: MessageNote | undefined, note: MessageNote): boolean {
   const fields = ['from', 'to', 'type', 'term', 'details'] as const;
   return lost?.isLost === true && fields.every((field) => lost[field] === note[field]);
 }
 
-/** Animates one undeliverable message per link. With the clock stopped, these would otherwise never be drawn. */
+/** Returns an animation of one lost message per link, so that losses are visible even while time is stopped. */
 function lostFlights(view: ClusterView, notes: readonly MessageNote[], startMs: number): Flight[] {
   const lost = notes.filter(({ isLost, to }) => isLost || isDead(view, to));
   const byLink = new Map(lost.map((note) => [`${note.from} ${note.to}`, note]));
