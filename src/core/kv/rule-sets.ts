@@ -19,13 +19,13 @@ export interface RuleSet {
   readonly scriptLimits: ScriptLimits;
   /** By how much one script may make the store larger, in bytes. */
   readonly grownBytesMax: number;
-  /** Whether a command's work limits count bytes as well as elements (size-estimates.ts, work-meter.ts, growth.ts). */
+  /** Whether the limits on a command's cost count the bytes that it processes, and not only the elements. */
   readonly countsSizes: boolean;
   /** How much one script may publish, in bytes. */
   readonly publishedBytesMax: number;
   /** Whether the writes and messages of a script are undone when a limit ends it. */
   readonly undoesEndedScripts: boolean;
-  /** Commands that scripts could not yet call under these rules. They still fail, so old logs replay unchanged. */
+  /** Commands added after this rule set. Scripts must fail to call them, so that old logs replay unchanged. */
   readonly unknownToScripts: readonly string[];
   /**
    * The version of Redis that scripts see. It decides whether ZRANK takes WITHSCORE, and which

@@ -20,7 +20,7 @@ interface OpenTable {
   key: LuaValue;
 }
 
-/** Charges against the script's step limit: per JSON token, and per piece of a string between escapes. */
+/** How many Lua steps a script is charged for each JSON token, and for each piece of a string between escapes. */
 const tokenSteps = 16;
 const pieceSteps = 6;
 
@@ -93,7 +93,7 @@ export class JsonDecoder {
 
   #result: LuaValue;
 
-  /** Opens an object or array and returns the token of its first value. Returns null if `token` is not `{` or `[`. */
+  /** Starts decoding a JSON object or array, up to its first value. Returns null if `token` is not `{` or `[`. */
   #openTable(token: Token): { readonly isEmpty: boolean; readonly next: Token } | null {
     const isObject = token.type === 'T_OBJ_BEGIN';
     if (!isObject && token.type !== 'T_ARR_BEGIN') return null;
@@ -234,7 +234,6 @@ export class JsonDecoder {
     return escaped ?? null;
   }
 
-  /** Decodes a `\uXXXX` escape, or a surrogate pair of them, to UTF-8. Returns null if it is invalid. */
   #unicode(): ByteString | null {
     const unit = this.#hexUnit();
     if (unit === null || (unit & 0xfc00) === 0xdc00) return null;

@@ -43,7 +43,7 @@ export interface Progress {
   contactAtMs: number;
   /** CheckQuorum ignores the peer's silence until this time, because a slow command is running (long-turn.ts). */
   excusedUntilMs: number;
-  /** The last heartbeat that the peer had answered when this leader last warned that a slow command would block it. */
+  /** The value of `ackedRound` when this leader last warned its peers that it would be busy with a slow command. */
   excusedRound: number;
   /**
    * While slow commands block this leader, CheckQuorum ignores the peer's silence, but not beyond this time. The limit
@@ -77,7 +77,7 @@ export interface SnapshotProgress {
   isReading: boolean;
   /** When the leader began waiting for a snapshot chunk to be acknowledged. Null while none is in flight. */
   waitingSinceMs: number | null;
-  /** The last snapshot chunk resent because the peer reported it missing, or -1. Avoids a resend for each report. */
+  /** The last snapshot chunk resent at the peer's request, or -1. Used to ignore duplicate requests for it. */
   repeatedFrom: number;
 }
 

@@ -11,7 +11,7 @@ type Options = Pick<ReplicaOptions, 'foreseenUsMax' | 'slownessMax'>;
  */
 export const trialSteps = 500_000;
 
-/** Delays a slow command until the peers are warned that this node will be unresponsive. Each needs its own warning. */
+/** Delays each slow command until the peers have been warned that this node will be unresponsive while it runs. */
 export class LongTurns {
   readonly #options: Options;
   readonly #raft: Raft;
@@ -32,11 +32,15 @@ export class LongTurns {
     this.#raft = raft;
   }
 
-  /** Checks whether peers were warned of a slow command. Call first in each event loop turn, before Raft sends. */
+  /**
+   * Checks whether a requested warning about a slow command has been sent to the peers. Call this at the start of each
+   * event loop turn, before Raft sends any messages.
+   */
   beginTurn(): void {
     const { announcementCount } = this.#raft.state;
     this.#isAnnounced = this.#countBefore !== null && announcementCount > this.#countBefore;
-    // The warning extends the peers' timeouts only until our next message, so it lasts for one event loop turn.
+    // Peers that were warned of a slow command extend their timeouts only until this node's next message. The warning
+    // is therefore valid for just one event loop turn.
     if (this.#isAnnounced) this.#countBefore = null;
   }
 

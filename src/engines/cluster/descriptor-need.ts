@@ -1,4 +1,4 @@
-/** Checks that a cluster fits the limit on open files, and gives the same error wherever descriptors run out. */
+/** Checks that the open-file limit is high enough for a cluster, and builds the error to show when it is not. */
 
 import { LetoError } from '../../core/base/index.js';
 import type { ClusterPlan } from '../../core/control/index.js';
@@ -7,7 +7,7 @@ import { isDescriptorShortage, readDescriptorsMax } from '../../node/platform/in
 const processDescriptors = 25;
 /** Estimated descriptors per node: its thread's event loop, its data files and its listening sockets. */
 const nodeDescriptors = 15;
-/** Nodes must need less than this share of the open-file limit, or they refuse clients (node/server/descriptors.ts). */
+/** The fraction of the open-file limit at which nodes start to refuse clients (see node/server/descriptors.ts). */
 const shareMax = 3 / 4;
 const descriptorsAdvised = 4096;
 
@@ -19,7 +19,6 @@ export function checkDescriptors(nodes: number, transport: ClusterPlan['transpor
     throw tooFewDescriptors(nodes);
 }
 
-/** Replaces a startup error with advice on `ulimit` if it was caused by running out of file descriptors. */
 export function explainShortage(error: unknown, nodes: number): unknown {
   return isDescriptorShortage(error) ? tooFewDescriptors(nodes) : error;
 }

@@ -70,7 +70,7 @@ export class Player implements ClusterHandle {
     return !this.#isPaused && !this.#isOver;
   }
 
-  /** Calls `onReplaced` when playback moves. It always replaces the whole state, so `_listener` gets no changes. */
+  /** Calls `onReplaced` when playback moves. `_listener` is unused, because playback has no incremental updates. */
   watch(_listener: unknown, onReplaced = () => {}): () => void {
     return this.subscribe(onReplaced);
   }

@@ -1,3 +1,3 @@
-/** The engine behind `attach --join`: `leto` processes that run elsewhere, watched through their Redis ports. */
+/** Implements `attach --join`, which monitors a cluster of separate `leto` processes through their Redis ports. */
 
 export { attachToMembers } from './remote-engine.js';

@@ -1,4 +1,4 @@
-/** Asks a member about itself and its peers. It uses only commands that earlier releases serve too. */
+/** Polls a cluster member for its status and its peers, using only commands that older releases also support. */
 
 import {
   type Address,
@@ -23,12 +23,12 @@ import { MemberRefusal, refusalOfReply } from './member-connection.js';
 
 export interface MemberReading {
   readonly id: NodeId;
-  /** The cluster's id, or null under `leto-cluster up`. Never display it: it grants access to the Raft port. */
+  /** The cluster's id, or null if `leto-cluster up` started it. Keep it secret: it admits peers to the Raft port. */
   readonly clusterId: string | null;
   /** Differs for each start of the node. */
   readonly runId: string;
   readonly uptimeMs: number;
-  /** The member's Raft status. It omits where each term starts in the log, which term-runs.ts asks separately. */
+  /** The member's Raft status, without the log index at which each term starts. term-runs.ts fetches those. */
   readonly report: NodeReport;
   /** The client addresses of the member's peers, as the member reports them. */
   readonly advertised: ReadonlyMap<NodeId, Address>;

@@ -53,7 +53,7 @@ export function serverConfig(own: RedisMember, master: RedisMember): string[] {
     'appendfsync always',
     'save ""',
     'hz 100',
-    // Disabled, because after a diskless sync a replica reports its link as up before it receives writes.
+    // After a diskless sync, a replica would report its link to the master as up before it starts to receive writes.
     'repl-diskless-sync no',
     'enable-debug-command local',
     ...(own === master ? [] : [`replicaof ${redisHost} ${master.port}`]),

@@ -45,7 +45,7 @@ import { checkRequestOptions, type RequestOptions, type WorldRequest } from './w
 
 /** A message in flight between two simulated nodes. */
 export interface MessageOnItsWay extends MessageNote {
-  /** Identifies the message to `world.act`, whose actions `run`, `lose` and `delay` deliver, drop or postpone it. */
+  /** The message's id. Use it with `world.act` to deliver (`run`), drop (`lose`) or postpone (`delay`) it. */
   readonly number: number;
   /** When the message was sent, in simulated milliseconds since the simulation began. */
   readonly sentAtMs: number;
@@ -241,7 +241,10 @@ export class World {
     return finished(forkInSteps(this, atMs));
   }
 
-  /** Replays a saved simulation up to `untilMs`, which a recorded time step may overshoot. Throws past `msMax`. */
+  /**
+   * Replays a saved simulation up to `untilMs`, or beyond it if a recorded action itself advances the clock that far.
+   * Throws if the simulated time exceeds `msMax` after an action.
+   */
   static *again(recipe: WorldRecipe, untilMs: number, msMax: number): WorldReplay {
     const world = new World(recipe.options, recipe.version ?? 1);
     for (const [at, act] of recipe.acts.entries()) {
@@ -281,7 +284,7 @@ export class World {
     if (board.view.speed > 0 || hasPassed) yield* cluster.runningUntil(ms);
   }
 
-  /** @internal While time is stopped, advances it by at most `ms`, staying short of the next message or timer. */
+  /** @internal Moves a stopped clock forward by at most `ms`, without reaching the next message or timer. */
   static pass(world: World, ms: number): void {
     if (world.#parts.board.view.speed > 0) return;
     world.#version = passedTimeVersion;
@@ -311,7 +314,7 @@ export function replayWorld(recipe: WorldRecipe, atMs?: number): World {
 interface ReplayBounds {
   /** The simulated time to replay to. Defaults to the time at which the simulation was saved. */
   readonly atMs?: number | undefined;
-  /** The limit on simulated time to replay. It is scaled by the heartbeat interval's ratio to the default interval. */
+  /** The most simulated time to replay, at the default heartbeat interval. Doubling the interval doubles it. */
   readonly msMax: number;
 }
 
@@ -334,7 +337,7 @@ export function forkInSteps(world: World, atMs: number): WorldReplay {
   return World.again(world.recipe, atMs, Number.POSITIVE_INFINITY);
 }
 
-/** While time is stopped, advances it by at most `ms`, staying short of the next message or timer. For lessons. */
+/** Lets a lesson move a stopped clock forward by at most `ms`, without reaching the next message or timer. */
 export function passStoppedTime(world: World, ms: number): void {
   World.pass(world, ms);
 }

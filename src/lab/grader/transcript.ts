@@ -1,4 +1,4 @@
-/** Records the inputs and answers of nodes, to compare two runs or to re-check a run without the program. */
+/** Records the inputs and answers of a student's Raft nodes, so that test runs can be compared or rechecked. */
 
 import { isDeepStrictEqual } from 'node:util';
 import { assertPresent } from '../../core/base/index.js';
@@ -33,7 +33,7 @@ export function* transcribed<Result>(task: LabTask<Result>): LabTask<Transcribed
   return { result: next.value, exchanges };
 }
 
-/** `all` logs the node inputs and answers of many test runs. Returns its tail, from where the run of `trace` began. */
+/** Given the node inputs and answers of many test runs, returns those from the start of `trace`'s run onwards. */
 export function exchangesOfRun(trace: LabTrace, all: readonly Exchange[]): readonly Exchange[] {
   const first = replayTrace(trace).next().value;
   return all.slice(all.findLastIndex(({ input }) => isDeepStrictEqual(input, first)));
@@ -48,7 +48,10 @@ export function runOfExchanges(trace: LabTrace, exchanges: readonly Exchange[]):
   return next.value;
 }
 
-/** Resends recorded inputs. Returns the new transcript up to the first answer that differs, or null if none does. */
+/**
+ * Checks that the nodes are deterministic by sending them the recorded inputs again. Returns the new inputs and
+ * answers, ending with the first answer that changed, or null if no answer changed.
+ */
 export function* untilDifferent(exchanges: readonly Exchange[]): LabTask<Exchange[] | null> {
   const repeated: Exchange[] = [];
   for (const { input, answer: before } of exchanges) {
@@ -59,7 +62,7 @@ export function* untilDifferent(exchanges: readonly Exchange[]): LabTask<Exchang
   return null;
 }
 
-/** Normalizes an answer for comparison: ignores stderr, the wording of a fault, and the order within `persist`. */
+/** Normalizes a node's answer, so that comparisons ignore stderr, error wording and the order of `persist`. */
 export function meaningOf(answer: Exchange['answer']): unknown {
   if ('fault' in answer) return answer.fault;
   const { messages, done } = answer;

@@ -6,7 +6,7 @@ import type { RespReply } from './client-connection.js';
 
 export type Passwords = Pick<NodeSettings, 'password' | 'passwordAlias'>;
 
-/** Sends AUTH, and on WRONGPASS tries the password file's other decoding. Returns the last reply, or null if none. */
+/** Sends AUTH with `password`, then with `passwordAlias` on WRONGPASS. Returns null if no password is set. */
 export async function logIn(
   { password, passwordAlias }: Passwords,
   ask: (words: readonly ByteString[]) => Promise<RespReply>,

@@ -118,7 +118,6 @@ class CellLoad {
     }
   }
 
-  /** Sends pipelined commands and records their latency, until the deadline passes or a pipeline fails. */
   async #load(connection: ClientConnection, deadlineMs: number): Promise<void> {
     while (!this.#isOver(deadlineMs) && !this.#signal.aborted) {
       const beganMs = performance.now();

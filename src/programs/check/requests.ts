@@ -14,7 +14,7 @@ export interface PlannedOperation extends Pick<Operation, 'key' | 'value' | 'exp
 /** The outcome of an operation; `result` is an error text when it failed or is unknown. */
 export type OperationOutcome = Pick<Operation, 'ok' | 'result'>;
 
-/** Returns the Redis command for an operation. Compare-and-set becomes SET NX, so it must expect an absent key. */
+/** Returns the Redis command for an operation. The only compare-and-set supported is "set if absent" (SET NX). */
 export function commandOf({ op, key, value, ttlMs }: PlannedOperation): ByteString[] {
   const lifetime = ttlMs === undefined ? [] : ['PX', String(ttlMs)];
   switch (op) {

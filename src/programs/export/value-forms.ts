@@ -109,7 +109,7 @@ export const valueForms: ReadonlyMap<string, PieceForm> = new Map([
   ],
 ]);
 
-/** Limits a write command's arguments, because scanning a compact hash or set returns all of it, ignoring COUNT. */
+/** The most arguments in one write command. Needed because HSCAN and SSCAN can return far more than COUNT items. */
 const commandWordsMax = 2048;
 
 /** Returns the commands, such as RPUSH, that add the elements in `words` to a key, split to limit their size. */

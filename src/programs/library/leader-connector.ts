@@ -47,7 +47,7 @@ export function leaderConnector(
         if (leader) {
           const stream = open(leader).unref();
           this.stream = stream;
-          // ioredis attaches its error listener a moment later, and reads `firstError` for an error that it missed.
+          // An error may occur before ioredis attaches its own listener. ioredis looks for it in `firstError`.
           stream.once('error', (error) => {
             this.firstError = error;
           });

@@ -1,4 +1,4 @@
-/** The options of `startCluster` and the check of their names and types. Ranges are checked in src/core/control. */
+/** Defines the options of `startCluster`, and validates their names and types. src/core/control checks ranges. */
 
 import * as v from 'valibot';
 import { LetoError } from '../../core/base/index.js';

@@ -77,7 +77,6 @@ export function nodesHolding(scene: LessonScene, command: string): readonly Node
   return runningIn(scene).flatMap(({ id }) => (entryOf(scene, id, command) ? [id] : []));
 }
 
-/** Returns the leader's entry for `command` if the leader knows it to be committed, and otherwise null. */
 export function committedIn(scene: LessonScene, command: string): LogEntryView | null {
   const leader = leaderIn(scene);
   const entry = leader ? entryOf(scene, leader.id, command) : undefined;

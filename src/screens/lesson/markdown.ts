@@ -18,7 +18,8 @@ const codeIndent = '    ';
 
 export function toMarkdown(blocks: readonly MarkdownBlock[]): string {
   const texts = blocks.map((block, at) => {
-    // Only code lines and list items are joined. Without a blank line, indented code would continue a paragraph.
+    // Separate blocks with a blank line, except for consecutive code lines or list items. Without the blank line,
+    // Markdown would treat indented code as part of the paragraph above it.
     const isJoined =
       ['code', 'item', 'numbered'].includes(block.type) && blocks[at - 1]?.type === block.type;
     return `${at === 0 || isJoined ? '' : '\n'}${blockText(block)}\n`;

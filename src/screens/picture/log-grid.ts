@@ -14,13 +14,13 @@ import { divergenceOf, dropsOf, type LogDrop, reportedTerm } from './log-facts.j
 
 /** A cell of the grid of logs: what one node's log holds at one index, or in a collapsed range of indexes. */
 export type LogCell =
-  /** The node has the column's entry or, if the column stands for a range of indexes, those up to `lastIndex`. */
+  /** The node's log contains this column's entries, up to and including `lastIndex`. */
   | {
       readonly type: 'held';
       readonly lastIndex: number;
       /** The term of the cell's entries. Null if they span several terms, or the node did not report the term. */
       readonly term: number | null;
-      /** Whether this node has committed the cell's entries. Null if it has, or has committed, only some. */
+      /** Whether the node has committed the cell's entries. Null if only some are in its log or are committed. */
       readonly isCommitted: boolean | null;
       /** True when the node's snapshot also covers these entries. */
       readonly isInSnapshot: boolean;
@@ -57,7 +57,7 @@ interface LogRoom {
   readonly wide: number;
 }
 
-/** Logs up to this long, like those in the Raft paper, get a column per entry even if no room is left for commands. */
+/** A log up to this long (as in the Raft paper) is shown entry by entry, even if the commands must be hidden. */
 const wholeColumnsMax = 16;
 /** A log too long to show whole gets at least this many columns before any width is spent on showing commands. */
 const foldedColumnsMin = 10;

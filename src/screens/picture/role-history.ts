@@ -1,4 +1,4 @@
-/** Roles, terms, link faults and commits over time. Built from a recording for reports, or from a view's events. */
+/** Builds a timeline of a cluster's roles, terms, link faults and commits, from a recording or a list of events. */
 
 import type { ClusterEvent, ClusterView } from '../../core/control/index.js';
 import { isFaultyChange } from './event-marks.js';

@@ -38,7 +38,7 @@ interface Point {
 
 interface Lane {
   readonly y: number;
-  /** The x up to which this node's timeline is drawn. `standing` is the node's role and term from there on. */
+  /** The x coordinate up to which this node's line has been drawn so far. */
   x: number;
   standing: Standing | null;
 }
@@ -94,7 +94,7 @@ class Diagram {
     this.#bottom = yOf(ids.length - 1) + 10;
   }
 
-  /** Tracks the role change that an event causes. Also draws `run`, if given: related events that share one marker. */
+  /** Applies an event to its node's role. If `run` (a group of related events) is given, draws a marker for it. */
   take(event: ClusterEvent, run: EventRun | undefined): void {
     const lane = this.#lanes.get(event.node ?? '');
     this.#standings.take(event);
@@ -147,7 +147,6 @@ class Diagram {
     this.#lines.push({ ...line, title: titleOf(run) });
   }
 
-  /** Advances x to the next event's position and draws its label there, with a timestamp if there is room. */
   #addColumn(event: ClusterEvent, y: number, text: string, look: Pick<SvgPart, 'kind' | 'term'>) {
     // Put the label to the right of the event's position, because message arrows arrive from the left.
     this.#x = Math.ceil(Math.max(this.#x + columnWidth, this.#rowEnds.get(y) ?? 0));

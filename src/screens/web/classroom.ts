@@ -23,7 +23,7 @@ export const viewerWindowMs = 10_000;
 interface Seat {
   readonly mayAct: boolean;
   voter: string | null;
-  /** The last message sent to this page, to skip identical updates such as after another viewer's vote. */
+  /** The last message sent to this browser, kept to avoid sending the same update twice. */
   sent: Buffer;
   windowEndMs: number;
   requests: number;

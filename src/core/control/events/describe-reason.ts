@@ -40,11 +40,10 @@ export function victoryText({ granted, refused, silent }: VoteTally): string {
   return `${listOf(granted)} voted for it, ${granted.length} of ${voters}`;
 }
 
-/** Explains a lost election: the votes received and needed, and which voters refused or did not reply. */
 export function defeatText({ granted, refused, silent, needed }: VoteTally): string {
   const voters = granted.length + refused.length + silent.length;
   const refusals = refused.length === 0 ? [] : [`${listOf(refused)} refused`];
-  // "No vote came" also covers a voter that replied in another term, which does not count in this election.
+  // `silent` includes voters that replied in another term, because such replies do not count in this election.
   const silence = silent.length === 0 ? [] : [`no vote came from ${listOf(silent)}`];
   const others = [...refusals, ...silence].join(', ');
   const votes = granted.length === 1 ? '1 vote' : `${granted.length} votes`;

@@ -8,7 +8,6 @@ export const diskErrorTexts = {
   failing: 'Input/output error',
 } as const;
 
-/** Returns LETO_DISK_FAILED for a write to `location`. `reason` is the operating system's error message. */
 export function diskFailedError(location: string, reason: string): LetoError {
   return new LetoError(
     'LETO_DISK_FAILED',

@@ -58,7 +58,7 @@ export interface ClusterOptions {
   readonly speed?: number;
   /** The password that clients must give with AUTH or HELLO. */
   readonly password?: string;
-  /** @internal A second accepted password: `--password-file` decoded by its BOM or as UTF-16, if that differs. */
+  /** @internal A second accepted password, for a `--password-file` that has two decodings (a BOM, or UTF-16). */
   readonly passwordAlias?: string;
   /** Turns on TLS on all ports of the nodes. Clients need a certificate of the CA. */
   readonly tls?: TlsSettings;
@@ -265,7 +265,7 @@ export function checkName(name: string): void {
   throw badOption(`the name "${name}" must consist of 1 to 64 letters, digits, - and _`);
 }
 
-/** The Sentinel master name in the Redis docs. Our nodes always accept it; a real Sentinel gets it as a default. */
+/** The default name by which Sentinel clients ask for the master. Leto nodes always accept it. */
 export const usualMasterName = 'mymaster';
 
 /**

@@ -56,7 +56,7 @@ export interface NodeStatus {
   readonly uptimeMs: number;
   readonly dataDir: string;
   readonly peers: readonly PeerReport[];
-  /** The port of the node's Sentinel, on the engine `sentinel`. Our nodes answer as Sentinels on `respPort`. */
+  /** The Sentinel port of a real Redis node. Absent for leto nodes, which serve SENTINEL on `respPort`. */
   readonly sentinelPort?: number;
   /** True when RESP and HTTP are served over TLS. Absent when they are not. */
   readonly tls?: true;

@@ -7,16 +7,16 @@ import { badOption } from '../../base/index.js';
 import type { Intent } from '../intents/intents.js';
 import type { Question } from './questions.js';
 
-/** Optional cluster features, besides user actions and queries. The values name them in "does not support" errors. */
+/** Features that a cluster may lack, each mapped to its wording in a "does not support" error. */
 const features = {
   getAndSet: 'commands',
   allCommands: 'commands other than GET key and SET key value',
   backgroundWrites: 'background writes',
   /** The cluster's time runs continuously, rather than advancing only when a simulation takes a step. */
   clock: 'a clock',
-  /** The nodes run Raft. If not, they are Redis servers, with Sentinel epochs as terms and offsets as log indexes. */
+  /** Capability: the nodes run Raft. Real Redis lacks it, and reports epochs as terms and offsets as indexes. */
   raft: 'terms, votes and a log',
-  /** The nodes report their messages and timers as they occur. Otherwise they can only be polled, as by a client. */
+  /** Capability: the nodes report their Raft messages and timers as they occur, without being polled. */
   messages: 'watching messages and timers',
   preVote: 'PreVote',
   lessons: 'lessons',
@@ -58,7 +58,7 @@ export function checkSupported(view: Supporting, capability: Capability): void {
   if (!isSupported(view, capability)) throw badOption(unsupportedText(capability, view));
 }
 
-/** Maps Raft vocabulary to Redis vocabulary. A replica is "promoted" until a Sentinel names it as the master. */
+/** Maps Raft words to Redis words. "Promoted" describes a new master that no Sentinel has announced yet. */
 const redisWords: Readonly<Record<string, string>> = {
   'transfer leadership': 'fail over',
   leader: 'master',

@@ -56,7 +56,6 @@ const replyDropped = errorReply(
 const writes = 'transaction';
 const reads = 'transaction_ro';
 
-/** Returns the internal command that runs a transaction: `transaction_ro` if it only reads, else `transaction`. */
 export function transactionName({ commands }: Transaction): string {
   return commands.every(({ spec }) => spec.kind === 'read') ? reads : writes;
 }

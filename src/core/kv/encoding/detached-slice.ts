@@ -4,7 +4,7 @@ import type { ByteString } from '../../base/index.js';
 
 /** V8 copies slices shorter than this. A longer slice is a view, which keeps the whole string alive. */
 const viewCharsMin = 13;
-/** A substring is copied if a plain `slice` would keep alive extra bytes of more than this share of its length. */
+/** How much unused text a substring may keep alive, as a fraction of its own length, before it is copied. */
 const wasteShareMax = 1 / 8;
 
 /**

@@ -11,7 +11,7 @@ import { recordBytesAt } from '../store/packed-records.js';
 /** Keys and values are written to a snapshot in batches of about this size. A batch's last key may exceed it. */
 const groupBytesTarget = 32 * 1024;
 
-/** A batch of keys and values encoded for a snapshot, as strings to concatenate. The first encodes the length. */
+/** A batch of keys and values in a snapshot, as strings to concatenate. The first string is a length prefix. */
 type GroupItem = readonly ByteString[];
 
 export function* groupsOfKeys(

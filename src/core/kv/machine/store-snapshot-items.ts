@@ -1,4 +1,4 @@
-/** Encodes the keys of a snapshot. The rest of the format, and the slicing, are in state-machine-snapshot.ts. */
+/** Encodes the keys and values in a snapshot. The rest of the snapshot format is in state-machine-snapshot.ts. */
 
 import { assertPresent, type ByteString, encodeNumber } from '../../base/index.js';
 import { encodeBytes } from '../encoding/entry-fields.js';
@@ -12,7 +12,7 @@ import { groupOfPacked, groupsOfKeys } from './key-groups.js';
  */
 export type SnapshotItem = readonly ByteString[];
 
-/** How a snapshot encodes values, which depends on its format version. `hasTypes` adds each value's type name. */
+/** The options for encoding values in a snapshot. With `hasTypes`, each value is written with its type name. */
 export interface ValueForm {
   readonly hasTypes: boolean;
   /** Whether the all-zero chunks of a bitmap may be written as empty strings. */
@@ -22,9 +22,9 @@ export interface ValueForm {
 /** A key and value larger than this are written to a snapshot alone, so that batches (key-groups.ts) stay small. */
 const groupedBytesMax = 4096;
 
-/** Collection elements up to this size are joined into one string for a snapshot. Copying longer ones is avoided. */
+/** Snapshots concatenate collection elements up to this size. Longer elements stay separate to avoid a copy. */
 const joinedBytesMax = 1024;
-/** The size at which a string of joined collection elements is ended. Stream entries could exceed V8's limit. */
+/** Snapshots stop concatenating collection elements at this size, to stay within V8's maximum string length. */
 const pieceBytesMax = 1024 * 1024;
 
 /** Encodes a database small enough for one Map: the key count, then each key, expiry and value, in any order. */

@@ -53,7 +53,6 @@ export function refusalIn(run: () => unknown): Reply | null {
   }
 }
 
-/** Returns the error reply carried by an exception that aborted a Redis command. Rethrows any other exception. */
 export function replyOfRefusal(error: unknown): Reply {
   if (error instanceof Refusal) return error.reply;
   throw error;

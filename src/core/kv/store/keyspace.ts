@@ -36,7 +36,7 @@ export class Keyspace implements DatabaseOwner {
   logTimeMs = 0;
   /** The limits and costs under which commands run. A log entry can switch them to a newer version. */
   rules = firstRuleSet;
-  /** Add this to the replicated clock to get Unix time. Set per command, and not replicated. Null if unknown. */
+  /** Unix time minus the replicated clock, or null if unknown. It is set for each command and is not replicated. */
   dateAheadMs: number | null = null;
   /** Generates keyspace notifications. Null while they are off. Not replicated. */
   events: KeyEvents | null = null;
@@ -147,7 +147,7 @@ export class Keyspace implements DatabaseOwner {
     this.scripts.published.dropAfter(undo.messageCount);
   }
 
-  /** Starts a point-in-time snapshot of database 0, and of any other that has keys or is split into many tables. */
+  /** Starts a snapshot of the databases. Skips empty ones, except database 0 and any that use many hash tables. */
   beginSnapshot(): readonly DatabaseSnapshot[] {
     assert(this.#snapshotted === null, 'another snapshot is in progress');
     this.ownership.beginSnapshot();

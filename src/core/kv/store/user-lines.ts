@@ -14,7 +14,7 @@ import { Users } from './users.js';
 
 type Words = readonly ByteString[];
 
-/** True if older releases, which split ACL LIST lines with the regex below, could read this user from a snapshot. */
+/** True if older releases would parse this user's ACL LIST line correctly when they load it from a snapshot. */
 export function fitsLine(user: User): boolean {
   const words = wordsOfUser(user);
   const read = words.join(' ').match(/\([^)]*\)|\S+/g) ?? [];
@@ -41,21 +41,21 @@ function userOfLine(line: ByteString): User {
   return { ...user, name: words.slice(0, nameWords).join(' '), birth: parseDigits(birth) };
 }
 
-/** Skips the words that match `pattern`, starting at index `from`, and returns the index after them. */
 function endOf(words: Words, from: number, pattern: RegExp): number {
   let at = from;
   while (at < words.length && pattern.test(words[at] ?? '')) at += 1;
   return at;
 }
 
-/** Parses an ACL LIST line after the user name. Null if invalid, as when a name with spaces was cut too short. */
+/** Parses the words that follow the user name in an ACL LIST line. Returns null if they are not valid rules. */
 function readUser(words: Words): Omit<User, 'name' | 'birth'> | null {
   const isOpen = words[1] === 'nopass';
   const passwordsAt = isOpen ? 2 : 1;
   const ownAt = endOf(words, passwordsAt, /^#/);
   const selectors: Selector[] = [];
   let end = words.length;
-  // Parse selectors from the end. A word that starts with `(` opens one, because no word inside a selector does.
+  // Parse the parenthesized ACL selectors, working back from the end of the line. Only the first word of a selector can
+  // start with `(`.
   for (let at = end - 1; at > ownAt; at -= 1) {
     if (!words[at]?.startsWith('(')) continue;
     const text = words.slice(at, end).join(' ');
@@ -73,7 +73,7 @@ function readUser(words: Words): Omit<User, 'name' | 'birth'> | null {
     isOn: words[0] === 'on',
     isOpen,
     passwords: words.slice(passwordsAt, ownAt).map((hash) => hash.slice(1)),
-    // After an ACL rule that contains spaces, what looks like a `(selector)` may be part of that rule, so drop it.
+    // Drop the selectors if an earlier ACL rule contains spaces, because they might really be part of that rule.
     selectors: strayAt < 0 ? selectors.reverse() : [],
   };
 }

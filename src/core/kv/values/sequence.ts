@@ -12,7 +12,7 @@ const nodeItemsMax = 64;
 /** A tree node with fewer items than this is merged with a neighbour, if both fit in one node. */
 const nodeItemsMin = 16;
 
-/** A copy-on-write token. A sequence modifies tree nodes with its own token in place, and copies others first. */
+/** Identifies the sequence that may modify a tree node in place. Any other sequence must copy the node first. */
 type Owner = object;
 
 interface Leaf<T> {
@@ -88,7 +88,7 @@ export class Sequence<T> {
     return items[firstNotBefore(items, isBefore)];
   }
 
-  /** Returns the tree leaf with the first item for which `isBefore` is false. May be empty if there is no such item. */
+  /** Returns the leaf holding the first item that fails `isBefore`. If no item fails, the result may be empty. */
   partFrom(isBefore: (item: T) => boolean): readonly T[] {
     let node = this.#root;
     while (node.children !== null) {
@@ -214,7 +214,7 @@ export class Sequence<T> {
     this.#joinAround(children, first.number);
   }
 
-  /** Merges the child at `number` with its neighbours, where one is underfull and both fit in one node. */
+  /** Merges `children[number]` with each neighbour if either of the pair is underfull and both fit in one node. */
   #joinAround(children: Node<T>[], number: number): void {
     for (let at = Math.min(number + 1, children.length - 1); at > 0 && at >= number; at -= 1) {
       const [left, right] = [children[at - 1] as Node<T>, children[at] as Node<T>];

@@ -19,7 +19,7 @@ import type {
 } from '../../../core/control/index.js';
 import { loadJsonRpc } from '../load-packages.js';
 
-/** The version that this build speaks. Version 1 had no faults in its status and no texts in its events. */
+/** The control protocol's version. Version 2 added injected faults to the status, and descriptions to events. */
 export const controlVersion = 2;
 
 /** The cluster's state, and when it was captured, on the monotonic clock of the cluster's process. */

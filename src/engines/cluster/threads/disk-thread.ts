@@ -18,7 +18,7 @@ export interface DiskOptions {
   readonly clusterId: string;
   readonly nodeId: string;
   readonly voters: readonly string[];
-  /** The voters' Raft addresses, by id. Omitted in an in-process cluster, whose main thread sends them later. */
+  /** The voters' Raft addresses, by id. Omitted if all nodes share a process: its main thread sends them later. */
   readonly addresses?: Readonly<Record<string, string>>;
   /** True when this node never had data. Otherwise an empty folder counts as damaged. */
   readonly isNew: boolean;

@@ -13,6 +13,6 @@ export interface Threads {
   readonly letProcessEnd?: boolean;
   /** Called when the threads of a new cluster have begun to load their code. */
   readonly onLoading?: () => void;
-  /** Called when the threads have loaded their code, before the first node starts. It may change V8's flags. */
+  /** Called after the threads load their code and before any node starts. This is the time to set V8 flags. */
   readonly onLoaded?: () => void;
 }

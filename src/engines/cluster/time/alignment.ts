@@ -91,7 +91,7 @@ export class Alignment {
     );
   }
 
-  /** True if a node says that it leads, and can reach its peers. The cached cluster state may not show it yet. */
+  /** True if a leader can reach its peers. Roles come from `reports`, because the cached ones may be stale. */
   #hasWorkingLeader(reports: StepReportById): boolean {
     const { view } = this.#board;
     return [...reports].some(([id, { role }]) => role === 'leader' && canReachPeers(view, id));

@@ -1,4 +1,4 @@
-/** The non-Raft half of a node, as given to students in starters/: calls a handler per input, and collects output. */
+/** The scaffolding around a student's Raft code, as in starters/. It dispatches inputs and collects outputs. */
 
 import { assertPresent, unreachable } from '../../../core/base/index.js';
 import type {

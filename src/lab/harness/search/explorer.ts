@@ -1,4 +1,7 @@
-/** Drives a run towards goals such as "elect this node". Uses only reported state, so it works for any program. */
+/**
+ * Steers a test cluster towards goals such as "elect this node". It relies only on the state that the nodes report, so
+ * it works with any Raft implementation.
+ */
 
 import { assertPresent } from '../../../core/base/index.js';
 import { nameOfMessage } from '../cluster/network.js';
@@ -42,7 +45,6 @@ export class Explorer {
     return Math.floor(this.moment.nodes.length / 2) + 1;
   }
 
-  /** The steps so far if they have caused the kind of violation that is being searched for, otherwise null. */
   get found(): LabTrace | null {
     return this.run.harms.some(this.#isWanted) ? this.run.trace : null;
   }
@@ -71,7 +73,7 @@ export class Explorer {
     this.inputs += turns.length;
   }
 
-  /** Checks liveness: without faults, the nodes must elect a leader, and serve writes and reads if those are tested. */
+  /** Checks that, once faults stop, the nodes elect a leader and serve the kinds of request that are under test. */
   calm(): LabTask<void> {
     const { writes, reads } = this.powers;
     const goal = writes ? 'write' : 'leader';
@@ -144,7 +146,7 @@ export class Explorer {
     if (request) yield* this.exchange(request);
   }
 
-  /** Returns the leader's newest AppendEntries for the follower, first forcing a heartbeat if that is out of date. */
+  /** Returns an up-to-date AppendEntries from leader `id` to `follower`, forcing a heartbeat if none is pending. */
   *appendEntries(id: string, follower: string): LabTask<WaitingMessage | undefined> {
     const { currentTerm, log, commitIndex } = this.node(id);
     const body = this.newest(id, follower, 'AppendEntries')?.body;

@@ -25,7 +25,7 @@ const shrinkInputsMax = 30_000;
 const roundsMax = 10;
 /** Only traces longer than this are shrunk by removing large blocks of steps, which rarely works on short ones. */
 const unchunkedStepsMax = 25;
-/** The most options, such as `withReply`, that are removed from each step of a failing run to simplify it. */
+/** How many optional fields, such as `withReply`, the shrinker tries to remove from each step of a failing run. */
 const optionsMax = 2;
 /**
  * The shrinker tries to replace a step that lets the cluster run without faults by the individual deliveries and
@@ -58,7 +58,7 @@ class Shrinker {
     yield* this.#spellOutCalms(lastResorts);
   }
 
-  /** Makes the minimized run easier to read. Edits that cost one replay are tried even after the budget is spent. */
+  /** Makes a minimized failing run easier to read. Cheap edits are tried even if the shrinking budget is spent. */
   *polish(): LabTask<void> {
     yield* this.#try(tidied(this.#draft, this.#keptSteps), true);
     for (let round = 0; round < optionsMax; round += 1) yield* this.#sweep(withPlainerStep);
@@ -106,7 +106,7 @@ class Shrinker {
     this.#draft = draft;
   }
 
-  /** Tries `edit` on each step of the failing run, last first, so a step's dependents are removed before it is. */
+  /** Tries `edit` on each step of the failing run. Works backwards, because later steps depend on earlier ones. */
   *#sweep(edit: Edit, stride = 1): LabTask<void> {
     for (let at = this.#draft.steps.length - 1; at >= this.#keptSteps; at -= stride) {
       if (this.#budget.isSpent) return;
@@ -158,7 +158,7 @@ export function* shrinkRoughly(
   return shrinker.run;
 }
 
-/** Shortens a failing run, leaving its first `keptSteps` steps alone. A no-op if no violation matches `isWanted`. */
+/** Shortens a trace that causes a violation matching `isWanted`. The first `keptSteps` steps are left unchanged. */
 export function* shrinkTrace(
   trace: LabTrace,
   isWanted: HarmTest,

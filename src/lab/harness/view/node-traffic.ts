@@ -34,7 +34,10 @@ export class NodeTraffic {
     }
   }
 
-  /** Records a vote cast in response to an input. Build that input's UI events first: they need the previous vote. */
+  /**
+   * Records any vote that the node cast while handling an input. Call this after building the UI events for that input,
+   * because they depend on the node's previous vote.
+   */
   recordOutput({ after, sent }: LabTurn): void {
     if (after.votedFor === after.id) this.#given = { term: after.currentTerm, candidate: after.id };
     for (const { dest, body } of sent) {

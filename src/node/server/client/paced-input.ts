@@ -10,7 +10,6 @@ export class PacedInput implements TurnTaker {
   readonly #socket: Socket;
   readonly #turns: ConnectionTurns;
   readonly #pieceBytesMax: number;
-  /** The socket's original `data` listeners, which this class calls with small pieces of the input. */
   readonly #parsers: readonly ((chunk: Buffer) => void)[];
   readonly #chunks: Buffer[] = [];
   #hasPaused = false;
@@ -38,14 +37,15 @@ export class PacedInput implements TurnTaker {
     return false;
   }
 
-  /** Parses all buffered input now. Needed when the socket ends, because it closes before it is scheduled again. */
+  /** Parses all buffered input now. Call this when the socket ends, or it will close with input still unparsed. */
   flush(): void {
     while (this.takeSlice());
   }
 
   #read(chunk: Buffer): void {
     if (this.#chunks.length > 0) {
-      // Push the chunk back: Node's HTTP server resumes a paused socket whenever it wants more of a body.
+      // Earlier input is still waiting to be parsed, so put this chunk back. This happens because Node's HTTP server
+      // resumes a paused socket whenever it wants more of a request body.
       this.#socket.pause();
       this.#socket.unshift(chunk);
       return;

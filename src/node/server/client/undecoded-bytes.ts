@@ -10,7 +10,7 @@ import { assertPresent } from '../../../core/base/index.js';
 export const undecodedBytesMax = 64 * 1024;
 /** Beyond this count the chunks are concatenated, because each small chunk may pin 8 KiB of Node's buffer pool. */
 const chunksMax = 8;
-/** How much client input is decoded at a time. It is small because every two bytes could be another command. */
+/** How much client input is decoded at a time. Kept small to bound the work, as a command can be just two bytes. */
 const decodedBytesMax = 16 * 1024;
 
 type Source = Pick<Socket, 'pause' | 'resume'>;

@@ -78,7 +78,7 @@ function runWait(
   return null;
 }
 
-/** Rejects WAIT on a non-leader with `text`, or names the leader if the client's `followerMode` is `error`. */
+/** Returns the error for WAIT on a non-leader: a "not leader" reply if `followerMode` is `error`, else `text`. */
 function refuseWait({ client }: Connection, node: NodeContext, text: Reply): Reply {
   const { followerMode: follower } = client;
   return follower === 'error'

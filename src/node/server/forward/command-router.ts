@@ -68,14 +68,17 @@ export class CommandRouter implements Router {
     return type === 'notLeader' || (isOvertaken && command.spec.kind === 'read');
   }
 
-  /** Submits a command locally. If the client has commands being forwarded, forwards it too, to keep their order. */
+  /**
+   * Submits a command to this node. If earlier commands from the same client are still being forwarded to the leader,
+   * forwards this one instead, so that they run in order.
+   */
   submit(command: PendingCommand): void {
     const { routes } = command.origin;
     if (routes.isBusy) {
       routes.forward(command);
       return;
     }
-    // Give the write a deduplication session, so that it can be retried on the next leader if this node steps down.
+    // If this leader steps down, the write is retried on the next one. A session keeps it from being applied twice.
     const isForwardable = command.client.followerMode === 'proxy' && !command.isRepeatable;
     if (isForwardable && this.#isLeader) {
       command.session ??= this.#forwardingSessions.take(command.mayWait);

@@ -62,7 +62,7 @@ export class WriteAheadLogScan {
   }
 }
 
-/** A write is a sequence number and a count, then for each operation its type, its key, and the value of a put. */
+/** Decodes a LevelDB write batch, and calls `onRecord` for each put or delete in it. A delete has a null value. */
 export function visitWrite(write: ByteString, onRecord: RecordVisitor): void {
   const reader = new ByteReader(write);
   const sequence = reader.uint32() + reader.uint32() * 2 ** 32;
@@ -73,7 +73,7 @@ export function visitWrite(write: ByteString, onRecord: RecordVisitor): void {
   }
 }
 
-/** Yields the records of a LevelDB log file in order, and the type `broken` for each byte outside a valid record. */
+/** Yields the records of a LevelDB log file. Each byte outside a valid record is yielded as a `broken` record. */
 function* recordsIn(file: Buffer): Generator<[type: number, fragment: ByteString, end: number]> {
   for (let block = 0; block < file.length; block += blockBytes) {
     const blockEnd = Math.min(block + blockBytes, file.length);

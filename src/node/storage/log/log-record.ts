@@ -81,7 +81,7 @@ export function fitsSegment(position: number, length: number, segmentBytes: numb
   return alignRecord(position + length) + sealBytes <= segmentBytes;
 }
 
-/** Log records up to this size are encoded into one reused buffer, whose untouched pages cost no physical memory. */
+/** The size of the buffer that is reused for encoding log records. Its pages take no memory until first written. */
 const keptBytesMax = 4 * 1024 * 1024;
 
 export class RecordEncoder {
@@ -184,7 +184,7 @@ export function readRecordNumber(segment: Buffer, at: number, mark: number): num
   return segment.readUInt32LE(at + 8) + segment.readUInt32LE(at + 12) * uint32Range;
 }
 
-/** Writes the index range and size of a group of entries, and a placeholder checksum, whose offset it returns. */
+/** Writes the header for a group of log entries. Returns the offset at which the caller must put their checksum. */
 function writePlace(writer: ByteWriter, { firstIndex, lastIndex, bytes }: EncodedRun): number {
   writer.varint(firstIndex);
   writer.varint(lastIndex);
@@ -203,7 +203,6 @@ function readPlace(reader: ByteReader): Omit<RunPlace, 'offset'> {
   };
 }
 
-/** Computes where each group of entries starts in a log record. They lie back to back from `headLength` on. */
 function withOffsets(places: readonly Omit<RunPlace, 'offset'>[], headLength: number): RunPlace[] {
   let next = headLength;
   return places.map((place) => {

@@ -24,7 +24,7 @@ export class SegmentSupply {
   #tasks: Promise<void> = Promise.resolve();
   #isPreparing = false;
 
-  /** `current` is the segment file being appended to, and `unused` the spare files found after it at startup. */
+  /** `current` is the log segment being appended to. `unused` lists the later segment files found at startup. */
   constructor(folder: string, current: SegmentSize, unused: readonly SegmentSize[]) {
     this.#folder = folder;
     // A segment that is out of sequence or incomplete is recreated when it is needed.

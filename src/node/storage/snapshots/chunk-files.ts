@@ -27,7 +27,7 @@ export interface FiledChunk {
   readonly bytes: Uint8Array;
 }
 
-/** The two files that large snapshots use in turn. They are overwritten in place, so a sync allocates no blocks. */
+/** The two files that large snapshots alternate between. Reusing them spares fsync from allocating disk blocks. */
 export class ChunkFiles {
   readonly #location: string;
   readonly #files: readonly [BlockingFile, BlockingFile];
@@ -42,7 +42,7 @@ export class ChunkFiles {
     return this.#files[slot];
   }
 
-  /** Returns the writes that add a snapshot chunk to its file. Creates the file for its first chunk if needed. */
+  /** Returns the writes that store a snapshot chunk. Before a file's first chunk, ensures that the file exists. */
   async prepare({ slot, position, bytes }: FiledChunk): Promise<AppendChange[]> {
     const file = this.#files[slot];
     if (position === chunkLengthBytes) {

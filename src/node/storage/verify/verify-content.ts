@@ -26,7 +26,7 @@ export interface VerifiedContent {
   readonly leftovers: readonly Uint8Array[];
 }
 
-/** What node.json records about a node's database: its id, and the fewest log writes and LevelDB batches it holds. */
+/** What a node's database must have according to node.json: this id, and at least this many writes and batches. */
 export interface Expected {
   readonly storeId: string | null;
   readonly writes: number;

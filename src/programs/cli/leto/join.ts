@@ -40,7 +40,7 @@ export interface RetryLimits {
 export type JoinAttempt<T> = { readonly result: T } | { readonly retryReason: string };
 
 const statusCommand = ['raft', 'status'];
-/** A linearizable read as a barrier: a node answers it only after applying all earlier commits (dissertation 6.4). */
+/** A dummy read, used to wait until a node has applied all entries committed before it (dissertation 6.4). */
 const catchUpCommand = ['exists', 'leto'];
 
 /**

@@ -82,7 +82,7 @@ async function verify({ id, folder }: Pick<LetoPlan, 'id' | 'folder'>): Promise<
   print((await describeData(id, folder)).join('\n'));
 }
 
-/** Runs the node until shutdown. `given` holds only the command-line flags, for reloading the settings on SIGHUP. */
+/** Runs the node until shutdown. The command-line flags in `given` are needed to reload the settings on SIGHUP. */
 async function runNode(plan: LetoPlan, given: FlagValues, warnings: string[]): Promise<void> {
   const { stderr } = process;
   const write = (line: string) => stderr.write(stderr.isTTY ? humanLine(line) : line);

@@ -116,7 +116,8 @@ export class NamedCluster {
 
   async #leave({ addresses }: MemberStatus): Promise<JoinAttempt<never>> {
     const { id, advertised } = this.#plan;
-    // Remove the old member only if it has our address: copied settings on another machine must not evict it.
+    // Remove the existing member with this node's id only if it also has this node's address. Otherwise, starting a
+    // copy of a member's settings on another machine would evict that member.
     if (addresses.get(id) !== formatAddress(advertised.raft)) throw alreadyMemberError(this.#plan);
     // Do not evict a member that is still running, as when a node is started twice with different -raftdir values.
     // Binding the port would reveal the clash only after the removal.
@@ -126,7 +127,10 @@ export class NamedCluster {
     return { retryReason: `${id} has lost its data, so it was removed and joins as a new member` };
   }
 
-  /** Fetches the -join member's status. A reply from another cluster, possible behind a load balancer, means retry. */
+  /**
+   * Fetches the status of the node at the -join address. Tells the caller to retry if that node belongs to a different
+   * cluster, which can happen behind a load balancer.
+   */
   async #askForStatus(): Promise<JoinAttempt<MemberStatus>> {
     const asked = await askForStatus(this.#member, this.#signal);
     if (!('result' in asked) || asked.result.clusterId === this.#plan.clusterId) return asked;

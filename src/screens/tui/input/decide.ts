@@ -120,7 +120,6 @@ function onSelectedNode(
   };
 }
 
-/** Handles up and down: scrolls an open entry history, selects another node, or scrolls the focused panel. */
 function move(ui: UiState, view: ClusterView, step: 1 | -1): UiDecision {
   const { entryHistory } = ui;
   if (entryHistory)
@@ -159,7 +158,6 @@ function toggleBackgroundWrites(ui: UiState): UiDecision {
   return updateUi(ui, { backgroundWrites });
 }
 
-/** Opens the filter prompt: for a key prefix in the inspector, and for an event filter in any other panel. */
 function askForFilter(ui: UiState): UiDecision {
   const isInspector = ui.focus === 'inspector';
   const text = isInspector ? ui.prefix : ui.filter;

@@ -17,7 +17,6 @@ export function updateUi(ui: UiState, change: Partial<UiState>): UiDecision {
   return { type: 'update', ui: { ...ui, ...change } };
 }
 
-/** Returns a response that rejects the user's input, and shows `text` as an error in the status line. */
 export function refuse(ui: UiState, text: string): UiDecision {
   return updateUi(ui, { note: { text, isFailure: true } });
 }

@@ -22,7 +22,6 @@ function ClientPanel({ scene, columns, rows }: PanelProps): ReactNode {
   return <Lines lines={clientLines(scene, columns, rows)} columns={columns} rows={rows} />;
 }
 
-/** Renders the client panel: the Redis commands that the user sent and their replies, newest at the bottom. */
 export function clientLines({ view, ui }: Scene, columns: number, rows: number): Line[] {
   const back = ui.scroll.client ?? 0;
   const head = panelHead(ui, 'client', `client${scrollLabel(back, 'lines')}`, columns);

@@ -120,7 +120,6 @@ function dataText({ keys, usedBytes, clients, sessions, syncMsP99 }: NodeReport)
   return `${stored}; ${connected}${sync}`;
 }
 
-/** Formats the leader's nextIndex and matchIndex for a peer, and how far it lags (dissertation Figure 3.1). */
 function peerText({ nextIndex, matchIndex }: PeerReport, lastLogIndex: number): string {
   const behind = Math.max(0, lastLogIndex - matchIndex);
   return `nextIndex ${nextIndex}, matchIndex ${matchIndex}, ${behind} behind`;

@@ -77,7 +77,6 @@ function promptLine({ view, ui }: Scene, prompt: Prompt, columns: number): Line 
   }
 }
 
-/** Renders the command prompt, labelled with its target (a node or leto-cluster), and any completions after it. */
 function commandLine(view: ClusterView, ui: UiState, text: string, columns: number): Line {
   if (namesNode(text)) return typedLine(':', text.replace(/^:/, ''), columns);
   if (isForNode(text)) {

@@ -27,7 +27,7 @@ interface ClusterProps {
   readonly onGoBack: (dateMs: number) => void;
   /** The lesson panel, rendered beside the node drawing. */
   readonly lesson?: ReactNode;
-  /** A simulated cluster that the user has not acted on yet. While it is set, the page shows the welcome panel. */
+  /** Set only until the user first acts on a simulated cluster. While it is set, the welcome panel is shown. */
   readonly newCluster?: TeachingCluster | undefined;
 }
 
@@ -120,7 +120,8 @@ function SideColumn(props: ClusterProps & { readonly controls: PageControls }): 
   const { cluster, view, mayAct, onGoBack, controls } = props;
   const { chosen, side, actOn, actOnNode, press } = controls;
   const { content } = side;
-  // `course` changes after a rewind or a switch of cluster. As a React key, it clears the panels' stale content.
+  // `course` is an id that changes when the user rewinds or the cluster is replaced. Using it as a React key remounts
+  // the panels, which discards their stale content.
   const { course } = cluster.state();
   return (
     <aside ref={side.ref}>

@@ -19,7 +19,7 @@ export const compiledTextBytesMax = 2 * 1024 * 1024;
  */
 export const warmBytesMax = compiledTextBytesMax / 2;
 
-/** Adds the cost of compiling `text` to the node's work counter, but not to the script's own step count. */
+/** Counts compiling `text` as time that the node spent on scripts. The script's step limit is not affected. */
 export function chargeCompiling({ scripts, owner }: Store, text: ByteString): void {
   if (owner.rules.scriptLimits.isStrict && text !== '') scripts.spentSteps += compileSteps(text);
 }

@@ -44,7 +44,8 @@ function runXread(store: Store, args: Args): Reply {
     if (entries.length > 0) found.push([key, arrayReply(entries.map(entryReply))]);
   }
   if (found.length > 0 || timeoutMs === null) return streamsReply(found);
-  // Replace `$` with the current last ID for the retry, which would otherwise skip the entries it waited for.
+  // A blocked XREAD is run again when entries arrive. Replace `$` with the stream's current last ID, or that second run
+  // would skip the new entries.
   const known = positions.map(({ after }) => formatId(after));
   const keys = sources.map(({ key }) => key);
   const again = [...args.slice(0, -known.length), ...known];

@@ -31,7 +31,7 @@ const read = { ...common, kind: 'read', growsMemory: false } as const;
 /** Matches the `-*` of an ID such as `5-*`, whose sequence number is generated automatically. */
 const openSerial = /(?<=^[0-9]+)-\*$/;
 
-/** The longest valid stream ID. Longer input is kept from the `openSerial` regex, which takes quadratic time. */
+/** The maximum length of a stream ID. Check it before using the `openSerial` regex, which takes quadratic time. */
 const idCharsMax = 41;
 
 interface Addition {
@@ -84,7 +84,8 @@ function runXadd(store: Store, args: Args, nowMs: number): Reply {
   const [key = ''] = args;
   const stream = store.read(key, Stream);
   if (!stream && !mayCreate) return nullReply;
-  // Log entries from older versions lack a wall-clock time. They use the cluster's clock, so replay keeps their IDs.
+  // Log entries written by older releases carry no wall-clock time. Use the replicated clock for those entries, so that
+  // replaying them generates the same stream IDs as before.
   const dateMs = nowMs + (store.owner.dateAheadMs ?? 0);
   const id = nextId(stream?.lastId ?? 0n, given, dateMs);
   store.update(key, Stream, (changed) => {

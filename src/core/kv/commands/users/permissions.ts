@@ -28,7 +28,6 @@ function ruleWordOf(
   return isContainer && subcommand !== undefined ? `${name}|${subcommand.toLowerCase()}` : name;
 }
 
-/** Checks a command against a user's ACL rules. Returns the reason for denial, or null if it is allowed. */
 export function denialOf(
   user: User,
   command: JudgedCommand,

@@ -13,7 +13,7 @@ import {
 import { encodeAs, readUserFile, textOfFile } from '../../../../node/platform/index.js';
 import type { BenchReport } from './bench-report.js';
 
-/** The file format version. Version 1 lines are plain `bench --json` output; later ones must state their version. */
+/** The format version of the `bench --save` file. A line with no version field is in version 1. */
 const formatVersion = 1;
 
 /** The size limit of the `--save` file. Each report takes a few kilobytes. */

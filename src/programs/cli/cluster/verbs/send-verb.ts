@@ -76,7 +76,10 @@ async function send(
   }
 }
 
-/** Tells a running lesson, if any, what the student sent, so that it can restart a stopped clock or check the reply. */
+/**
+ * Reports a student's Redis command to the running lesson, if there is one. The lesson may check the reply, or restart
+ * the cluster's stopped clock so that the command can complete.
+ */
 async function reportToLesson(name: string, command: string, reply: string | null): Promise<void> {
   const cut = (text: string) => text.slice(0, reportedCharsMax);
   const line = { command: cut(command), reply: reply && cut(reply) };

@@ -1,4 +1,4 @@
-/** Keeps the node drawing visible on phones, where a lesson's button can be pressed after scrolling past it. */
+/** Scrolls the cluster diagram back into view when the user presses a lesson button, as is needed on phones. */
 
 import { useEffect } from 'react';
 

@@ -154,7 +154,7 @@ export class LiveCluster implements ShownCluster, TeachingCluster {
     switch (message.type) {
       case 'welcome':
         this.#isPresenter = message.mayAct;
-        // Hide only the presenter's token. A viewer's stays in the URL, so that the link can be shared.
+        // Remove the presenter's access token from the URL. Leave a viewer's token, so that the link can be shared.
         if (message.mayAct) hideToken(this.#token);
         return;
       case 'view':
@@ -182,7 +182,7 @@ export class LiveCluster implements ShownCluster, TeachingCluster {
     }
   }
 
-  /** Shows a full view. If it belongs to a different cluster, discards the cached commands and the recording. */
+  /** Replaces the displayed state. If `view` is of a new cluster, clears the command cache and rewind history. */
   #showAfresh(view: ClusterView, nowMs: number): void {
     const latest = this.#state.view?.events.at(-1);
     if (
@@ -209,12 +209,12 @@ export class LiveCluster implements ShownCluster, TeachingCluster {
     });
   }
 
-  /** Tells the user if the cluster has shut down, unless the server runs lessons, which start a new cluster. */
+  /** Tells the user if the cluster has shut down. Skipped during lessons, where a new cluster will replace it. */
   #noticeEnd(): void {
     if (!this.#state.lessons && this.#hasEnded()) this.#lose(endedText);
   }
 
-  /** Records the full cluster state for rewinding. Called when the server sends it, as updates may have been lost. */
+  /** Saves the full cluster state in the rewind history, because earlier incremental updates may have been lost. */
   #record(first: ClusterView): void {
     this.#tape ??= new Tape({
       view: () => this.#state.view ?? first,

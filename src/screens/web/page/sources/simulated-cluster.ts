@@ -23,7 +23,7 @@ import type { ShownCluster, ShownState, TeachingCluster } from './shown-cluster.
 import { SlicedReplay } from './sliced-replay.js';
 import { requestAll } from './world-client.js';
 
-/** The simulation advances every `frameMs`. `stepMsMax` caps each advance, or a long-hidden tab would jump ahead. */
+/** The simulation advances every `frameMs`, by at most `stepMsMax`, so it does not jump after a tab was hidden. */
 const frameMs = 40;
 const stepMsMax = 200;
 
@@ -31,7 +31,7 @@ const stepMsMax = 200;
 const introductionMs = 2000;
 const firstSpeed = 0.1;
 
-/** How often a lesson polls the simulation: `busy` while it expects a change, `quiet` while the student reads. */
+/** How often a lesson polls the simulation. It uses `busy` when it expects a change, and `quiet` otherwise. */
 const lookIntervalMs = { busy: 50, quiet: 200 };
 /** The maximum number of student actions queued for the lesson to check. */
 const studentActionsMax = 1000;
@@ -52,12 +52,12 @@ export class SimulatedCluster implements ShownCluster, TeachingCluster {
   /** The replay that is rebuilding an earlier state for `seek`, if one is in progress. */
   #sought: SlicedReplay | null = null;
   #timer: ReturnType<typeof setInterval> | null = null;
-  /** Counts rewinds and switches between timelines. Part of a React key, so that each resets stale component state. */
+  /** Counts rewinds and timeline switches. The count is used in a React key to discard stale component state. */
   #jumps = 0;
   readonly #predictor = new Predictor();
   readonly #desk: LessonDesk | null;
   #studentActions: StudentAction[] = [];
-  /** The last action of the automatic setup, to detect whether the user has acted since. Null for a shared link. */
+  /** The last setup action, kept to detect whether the user has acted since. Null if restored from a shared link. */
   readonly #firstAct: ClusterView['lastAct'];
   #state: ShownState;
 
@@ -123,7 +123,7 @@ export class SimulatedCluster implements ShownCluster, TeachingCluster {
     return { name: lessons.current, step: lessons.step, predictions: lessons.predictions };
   }
 
-  /** True while a lesson is in progress, even if the user has rewound: the lesson stays in the simulation's present. */
+  /** True while a lesson is in progress, even if the user has rewound the simulation to an earlier time. */
   get isTaught(): boolean {
     const lessons = this.#desk?.state();
     return lessons?.current != null && !lessons.isOver;

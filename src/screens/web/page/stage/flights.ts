@@ -12,7 +12,7 @@ export interface Flight {
   readonly note: MessageNote;
   readonly startMs: number;
   readonly endMs: number;
-  /** If the message waited while time was stopped: where it was drawn then, and the id that it had. */
+  /** The message's position on screen and its id while the clock was stopped. Absent if it was never held up. */
   readonly waited?: { readonly spot: Spot; readonly number: number };
 }
 
@@ -26,7 +26,7 @@ const roundMs = 120;
 /** Above this simulation speed, replies to heartbeats are not animated. */
 const detailedSpeedMax = 0.25;
 
-/** Returns the messages that are new in `after`, a later version of the list `before`. Null if they do not overlap. */
+/** Returns the messages in `after` that follow the last message of `before`, or null if that message is gone. */
 export function newNotes(
   before: readonly MessageNote[],
   after: readonly MessageNote[],
@@ -59,7 +59,7 @@ export function flightsFor(
   return begun;
 }
 
-/** Returns when a Raft request's animation starts, or null to skip it while a like one from its sender is shown. */
+/** Returns when to animate a Raft request, or null if a similar request from the same node is being animated. */
 function requestStartMs(
   flights: readonly Flight[],
   note: MessageNote,
@@ -77,7 +77,7 @@ function requestStartMs(
   return isBusy ? null : nowMs;
 }
 
-/** Returns when a Raft reply's animation starts, which is when its request's animation ends. Null to skip it. */
+/** Returns when to animate a Raft reply (after its request's animation), or null if it should not be shown. */
 function replyStartMs(
   flights: readonly Flight[],
   note: MessageNote,
