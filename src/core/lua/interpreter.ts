@@ -158,7 +158,7 @@ export class Interpreter {
     return results === yielded ? null : results;
   }
 
-  /** Makes a tail call. Returns the results of a native function, or null if it yielded or the callee is Lua code. */
+  /** Makes a tail call. Returns the results if the callee is native and does not yield, and otherwise null. */
   replace(callee: LuaValue, args: LuaValue[], site: Site): LuaValue[] | null {
     this.meter.surcharge(args.length >> 3);
     const called = this.#functionOf(callee, args, site);
@@ -172,7 +172,6 @@ export class Interpreter {
     return results === yielded ? null : results;
   }
 
-  /** Returns from the running Lua function: pops its call frame and leaves `results` for the caller. */
   leave(results: LuaValue[]): number {
     this.results = results;
     this.meter.stepsLeft -= results.length >> 1;
@@ -313,7 +312,10 @@ export class Interpreter {
     if (this.meter.isStrict) this.#countFrame(registers.length + (isVararg ? args.length : 0));
   }
 
-  /** Counts a new call frame against the script's memory limit. A small one counts only at a new maximum depth. */
+  /**
+   * Counts a new call frame against the script's memory limit. The fixed overhead is charged only when the stack grows
+   * deeper than ever before. A large frame is also charged for its slots on every call.
+   */
   #countFrame(slotCount: number): void {
     const thread = this.#thread;
     if (thread.frames.length > thread.reachedDepth) {

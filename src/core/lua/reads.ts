@@ -161,7 +161,7 @@ export function readConcat(interpreter: Interpreter, operands: readonly Read[], 
   return (registers) => concatenate(interpreter, list(registers), site);
 }
 
-/** Combines compiled expressions into a list such as `a, b, f()`. Only `rest`, the last, gives several values. */
+/** Compiles an expression list such as `a, b, f()`. `rest` is a final expression that can have multiple values. */
 export function readList(reads: readonly Read[], rest: ReadList | null = null): ReadList {
   if (rest !== null) {
     if (reads.length === 0) return rest;

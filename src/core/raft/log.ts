@@ -63,7 +63,7 @@ export class RaftLog {
     return this.#configurations.at(-1)?.index ?? this.#base.index;
   }
 
-  /** The configuration before the current one. Null when the current one is compacted, and therefore committed. */
+  /** The previous membership configuration. Null once the entry with the current configuration has been compacted. */
   get previousConfiguration(): Configuration | null {
     if (this.#configurations.length === 0) return null;
     return this.#configurations.at(-2)?.configuration ?? this.#base.configuration;

@@ -5,7 +5,7 @@ import type { AdminRequest } from './admin-request.js';
 import type { Request } from './request.js';
 
 export type Input =
-  /** Sets the clocks. `dateMs` is Unix time in whole ms; without it, commands such as PEXPIREAT are refused. */
+  /** Tells the replica the time. Commands such as PEXPIREAT also need `dateMs`, the Unix time in whole ms. */
   | { readonly type: 'clock'; readonly nowMs: number; readonly dateMs?: number }
   | { readonly type: 'tick' }
   /** Voids the leader's lease, after the user changed the clock speed, paused or stepped a node, or moved a timer. */
@@ -25,7 +25,7 @@ export type Input =
   /** Reports that a backup is reading the current snapshot, which delays its replacement. */
   | { readonly type: 'snapshotRead' }
   | { readonly type: 'peerLost'; readonly peer: NodeId }
-  /** Reports the newest version of the limits on Redis commands that a peer supports; null on disconnect. */
+  /** `ruleSetMax` is the newest version of the command limits that `peer` supports, or null if it disconnected. */
   | { readonly type: 'peerRuleSet'; readonly peer: NodeId; readonly ruleSetMax: number | null }
   /** Reports the `host:port` at which a node (possibly this one) listens for peers; null when it no longer does. */
   | { readonly type: 'nodeAddress'; readonly node: NodeId; readonly address: string | null };

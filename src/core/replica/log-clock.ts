@@ -16,14 +16,14 @@ interface Reading {
   readonly atMs: number;
 }
 
-/** Estimates the cluster-wide clock that keys expire by. It never shows less than the applied entries' timestamps. */
+/** A node's estimate of the cluster-wide clock for key expiry. It is never behind an applied entry's timestamp. */
 export class LogClock {
   readonly #raft: Readonly<RaftState>;
   #reading: Reading;
   /** The latest reading of the cluster's clock received from a leader, and that leader's term. */
   #received: Reading;
   #receivedTerm = noTerm;
-  /** The highest timestamp found in the log entries up to `index`, cached so that a new leader need not rescan. */
+  /** Caches the highest timestamp in the log up to `index`, so that a new leader scans only the later entries. */
   #searched = { index: beforeLog, term: noTerm, latestMs: 0 };
 
   constructor(raft: Readonly<RaftState>, appliedMs: number) {

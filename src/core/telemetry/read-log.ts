@@ -1,4 +1,4 @@
-/** The entries of a node's log as observers see them. The text of one entry is made in log-lines.ts. */
+/** Reads a range of a node's Raft log for display. log-lines.ts formats the individual entries. */
 
 import { entriesAskedMax, type LogAnswer, type NodeQuestion } from '../control/index.js';
 import { type LogIndex, predecessor, type RaftState } from '../raft/index.js';

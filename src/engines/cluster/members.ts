@@ -22,7 +22,7 @@ import type { ClusterFolder } from './data/cluster-folder.js';
 import type { NodeHandle } from './threads/node-handle.js';
 import type { Board } from './watch/board.js';
 
-/** How long to wait for a promoted node to learn that it is a voter. It may have been partitioned meanwhile. */
+/** How long to wait for a promoted node to learn that it is a voter. A partitioned node might never learn it. */
 const voterWaitMsMax = 4000;
 
 /**

@@ -16,9 +16,9 @@ type NodeChange = Extract<Telemetry, { readonly type: 'node' }>;
 
 /** While a node keeps sending the same messages, such as heartbeats, they are recorded only this often. */
 const sameMessagesEveryMs = 1000;
-/** Nodes report the Raft messages that they sent in batches. At most this many, the newest, are recorded. */
+/** When a node reports a batch of Raft messages that it has sent, only this many of the newest are recorded. */
 export const notesRecordedMax = 8;
-/** Election timers with at least this fraction left count as equal, so that resets by heartbeats are not recorded. */
+/** An election timer with at least this fraction left counts as full, so that routine resets are not recorded. */
 const fullTimerShare = 3 / 4;
 
 export class TelemetryFilter {
@@ -43,7 +43,7 @@ export class TelemetryFilter {
     return true;
   }
 
-  /** Throttles a node's repetitive reports of sent messages. Keeps an empty one, which is sent only once. */
+  /** Returns null for a report of sent messages that repeats a recent one. A report of silence is always kept. */
   #filterTraffic(t: number, { type, from, report }: Traffic): Traffic | null {
     const notes = report.notes.slice(-notesRecordedMax);
     const texts = new Set(notes.map(textOf));

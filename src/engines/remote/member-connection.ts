@@ -17,7 +17,7 @@ export interface MemberAccess extends Passwords {
 /** The server answered, but rejected us or is not a member of this cluster. A retry is unlikely to help. */
 export class MemberRefusal extends Error {}
 
-/** Connects and logs in. Also returns the password that worked, since a password file may decode in two ways. */
+/** Connects and logs in. The result tells which password worked: `access.password` or its fallback `passwordAlias`. */
 export async function connectToMember(
   address: Address,
   access: MemberAccess,
@@ -75,7 +75,7 @@ const causes: readonly (readonly [code: RegExp, words: string])[] = [
   [/CERT|SIGNATURE/, 'its certificate is not signed by the CA of --tls-ca'],
 ];
 
-/** Tells the user why a node is unreachable. If it answered before (`hasWorked`), a hang-up gets no setup advice. */
+/** Explains why a node is unreachable. `hasWorked` means that it answered earlier, which makes a bad setup unlikely. */
 export function describeFailure(error: unknown, { tls }: MemberAccess, hasWorked: boolean): string {
   const { code = '' } = error as NodeJS.ErrnoException;
   const cause = causes.find(([pattern]) => pattern.test(code))?.[1];

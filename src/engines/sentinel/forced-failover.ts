@@ -52,7 +52,7 @@ export async function forceFailover(target: RedisHost, context: FailoverContext)
   }
 }
 
-/** Throws unless the future master runs and reaches a majority. A failover in a minority would make two masters. */
+/** Throws unless the failover target is running and can reach a majority. This prevents having two masters. */
 function checkTarget({ id, state }: RedisHost, hasMajority: boolean): void {
   const refuse = (why: string) => new LetoError('LETO_NODE_STATE', `can't transfer: ${id} ${why}`);
   if (state !== 'running')
@@ -60,7 +60,7 @@ function checkTarget({ id, state }: RedisHost, hasMajority: boolean): void {
   if (!hasMajority) throw refuse('reaches no majority; heal the links, or restart a node');
 }
 
-/** Sets `replica-priority` and rewrites the config file, where a failover may have saved the previous value. */
+/** Sets `replica-priority`. Also rewrites the config file, because a failover may have saved the old value there. */
 async function setPriority(host: RedisHost, priority: string): Promise<boolean> {
   const commands = [
     ['CONFIG', 'SET', 'replica-priority', priority],

@@ -20,7 +20,7 @@ import { dateOf, type WorldBoard } from './world-board.js';
 import type { WorldCluster } from './world-cluster.js';
 import type { WorldNode } from './world-node.js';
 
-/** The minimum interval between reports of Raft messages to the UI, in the viewer's time, not simulated time. */
+/** The minimum interval between reports of Raft messages to the UI, in simulated ms divided by the playback speed. */
 const trafficMsMin = 100;
 /** When a node truncates its log, we publish what happened to at most this many of the dropped entries. */
 const droppedHistoriesMax = 10;
@@ -74,7 +74,7 @@ export class WorldWatch {
     this.#board.record(node.id, { type: isFirst ? 'started' : 'restarted' }, nowMs);
   }
 
-  /** Ends a node and publishes its death. `error` is the cause of a crash, or null for a kill or a stop. */
+  /** Terminates a simulated node and reports it as dead. `error` is null unless the node crashed. */
   lifeEnds(node: WorldNode, type: 'killed' | 'stopped', error: ErrorData | null): void {
     const { nowMs } = this.#cluster;
     this.refresh();
@@ -89,7 +89,7 @@ export class WorldWatch {
     }
   }
 
-  /** Publishes the Raft events in a node's output. Call before that output's sends and disk writes are performed. */
+  /** Publishes the Raft events in `effects`. Call it before performing the sends and disk writes in `effects`. */
   turnTaken(node: WorldNode, effects: Effects): void {
     const { nowMs } = this.#cluster;
     for (const event of node.telemetry?.turnTaken(effects) ?? []) {
@@ -154,7 +154,10 @@ export class WorldWatch {
     }
   }
 
-  /** Reports messages at once while single-stepping. Periodic reports stall then, which would hide lost messages. */
+  /**
+   * Reports new Raft messages to the UI immediately while the user is single-stepping. The periodic reports stop along
+   * with the clock, so the user would otherwise not see that a message was lost.
+   */
   #refreshSteppedTraffic(alive: readonly WorldNode[]): void {
     if (!alive.some(({ telemetry }) => telemetry?.hasUnreportedMessages)) return;
     this.#watchedMs += trafficMsMin;

@@ -13,7 +13,7 @@ export interface NodeProgramOptions {
   readonly cwd?: string | undefined;
   /** A node that takes longer than this to answer is reported as hung. */
   readonly answerMsMax?: number;
-  /** A delay before each input to a node, so that stray output after an answer is not taken for the next answer. */
+  /** How long to wait before sending a node its next input, so that stray output is not mistaken for the answer. */
   readonly pauseMs?: number;
 }
 

@@ -6,7 +6,7 @@
 import type { ByteString } from '../../core/base/index.js';
 import type { Entry } from '../../core/raft/index.js';
 
-/** How many encoded batches of log entries to cache. Reuse is almost immediate, so more would only burden the GC. */
+/** How many encoded batches of log entries to cache. A few are enough, because a batch is reused almost at once. */
 const runsMax = 8;
 
 interface RecentRun {

@@ -49,14 +49,14 @@ const quickArgumentsMax = 32;
  * keeps the event loop from starving, and puts the inputs that pile up during a stall into one batch.
  */
 const promptMsMax = 5;
-/** With more uncommitted entries than this, the node is busy and batches inputs instead of handling each inline. */
+/** With more uncommitted entries than this, the node batches its inputs instead of processing each on arrival. */
 const promptEntriesMax = 2;
 /** The longest real time between two checks of the replica's timers. */
 const timerMsMax = 1000;
 /** The shortest timer delay. Prevents a busy loop when rounding leaves a deadline just in the future. */
 const timerMsMin = 1;
 
-/** While the cluster's clock is stopped, timers do not fire and messages are held. Other inputs are processed. */
+/** Runs a replica's event loop. Stopping the cluster's clock suspends only timers and incoming Raft messages. */
 export class Driver {
   readonly #replica: Replica;
   readonly #clock: ClusterClock;
@@ -64,12 +64,13 @@ export class Driver {
   /** Inputs from the disk, peers and timers. They are all processed before any client request. */
   readonly #inbox = new Fifo<Input>();
   readonly #requests = new GatheredRequests(
-    // A leader delays writes to batch them while entries are uncommitted. A follower rejects them without delay.
+    // A leader batches client writes while it has uncommitted entries.
+    // A follower only rejects writes, so it reports 0 to avoid delaying them.
     () => (this.#replica.raftState.leadership ? this.#uncommittedCount : 0),
     () => this.#takeTurnSoon(),
   );
   #isTurnDue = false;
-  /** Until this `performance.now()` time, inputs may be processed synchronously instead of by `setImmediate`. */
+  /** Until this `performance.now()` time, the driver may process inputs without yielding to the event loop. */
   #promptUntilMs = 0;
   readonly #held: HeldMessages;
   /** The number of disk operations in progress: writes and reads of snapshot chunks. */
@@ -119,7 +120,8 @@ export class Driver {
   }
 
   message(message: Message): void {
-    // Queue behind any held messages to keep their order, even if time has resumed and `clockChanged` is pending.
+    // Just after the clock resumes, messages that arrived while it was stopped may still be queued.
+    // A new message must not overtake them.
     if (this.#clock.isStopped || this.#held.count > 0) this.#held.add(message);
     else this.deliver(message);
   }
@@ -194,7 +196,7 @@ export class Driver {
     this.#push({ type: 'nodeAddress', node, address });
   }
 
-  /** Tells the replica the newest version of the command limits (rule set) that a peer supports; null on disconnect. */
+  /** `ruleSetMax` is the newest version of the command limits that `peer` supports, or null if it disconnected. */
   peerRuleSet(peer: NodeId, ruleSetMax: number | null): void {
     this.#push({ type: 'peerRuleSet', peer, ruleSetMax });
   }

@@ -6,7 +6,7 @@
 
 import type { Request } from '../../core/replica/index.js';
 
-/** The longest batching delay, in real ms. It is bounded because the entries in flight may never commit. */
+/** The longest real time that a write waits to be batched, in case the log entries ahead of it never commit. */
 export const gatherMsMax = 4;
 /** Once this many client writes are waiting, they go to Raft without waiting for a larger batch. */
 export const gatheredWritesMax = 256;
@@ -26,7 +26,6 @@ export class GatheredRequests {
   #isUrgent = false;
   #timer: NodeJS.Timeout | null = null;
 
-  /** `countUncommitted` returns the number of entries in flight. `onDue` is called when a batch is ready. */
   constructor(countUncommitted: () => number, onDue: () => void) {
     this.#countUncommitted = countUncommitted;
     this.#onDue = onDue;
@@ -37,7 +36,7 @@ export class GatheredRequests {
     return this.#requests;
   }
 
-  /** True if the batch should go to Raft now: it is urgent, full, or at least as long as the uncommitted log. */
+  /** True if the waiting requests are urgent, fill a batch, or are at least as many as the uncommitted entries. */
   get isDue(): boolean {
     const { length } = this.#requests;
     if (length === 0) return false;

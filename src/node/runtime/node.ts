@@ -77,7 +77,7 @@ interface NodeOptions {
   readonly observer?: NodeObserver;
   /** The source of sequence numbers for events and messages, shared by all nodes of a cluster in one process. */
   readonly counters?: ClusterCounters;
-  /** Shared memory that shows other threads the Raft state and recent entries' history. Absent if standalone. */
+  /** Shared memory in which the node publishes its Raft state to other threads. A standalone node has none. */
   readonly rows?: ClusterRows | null;
   readonly ledger?: Ledger;
   readonly clock: ClusterClock;
@@ -472,7 +472,7 @@ function toReplicaOptions(settings: NodeSettings): ReplicaOptions {
     ...(settings.logTail === false ? { trailingBytesMax: 0 } : {}),
     maxMemoryBytes,
     logBytesMax: memoryBudget(maxMemoryBytes).logBytes,
-    // Only nodes in separate processes advertise addresses. Nodes in one process must run the same version.
+    // A node without an advertised address shares a process with its peers, so they all run the same version.
     peersRunSameVersion: !settings.advertised,
   };
 }

@@ -16,13 +16,13 @@ import { dial, onceReady, type Protection } from './tls.js';
 const queueBytesMax = 64 * 1024 * 1024;
 /** The timeout for connecting to a peer, including authentication. */
 const openMsMax = 5000;
-/** The keep-alive timeout, after which the connection is dropped. Detection takes up to twice as long. */
+/** How often to check for keep-alives. The connection is dropped if the peer was silent for a whole interval. */
 const silenceMsMax = 10_000;
 
 interface OutboundHandlers {
   /** Called when an open connection has ended, with the time that it was open. */
   onLost(lastedMs: number): void;
-  /** The final callback of every connection attempt. `reason` says why the peer is unreachable, or is null. */
+  /** Called last, whether or not the connection ever opened. `reason` says why the peer is unreachable, if known. */
   onClose(reason: string | null): void;
 }
 
@@ -218,7 +218,7 @@ export class TcpOutboundConnection {
   }
 }
 
-/** Distinguishes TLS errors from network errors, which have a `syscall` or are ECONNRESET during the handshake. */
+/** True for a TLS error, as opposed to a network error such as a failed system call or a connection reset. */
 function isTlsError({ code, syscall }: NodeJS.ErrnoException): boolean {
   return code === 'EPROTO' || (syscall === undefined && code !== 'ECONNRESET');
 }

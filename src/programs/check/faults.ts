@@ -152,7 +152,6 @@ function drawNode(prng: Prng, { nodes, leader }: Status): string | null {
   return leader !== null && prng.chance(0.5) ? leader : prng.pick(running);
 }
 
-/** Returns the id that the next added node will get, or null if the cluster has `membersMax` members. */
 function nextFreeNodeId({ nodes }: Status): string | null {
   const ids = nodes.map(({ id }) => id);
   for (let number = 1; number <= membersMax; number += 1) {

@@ -8,7 +8,7 @@ import type { NodeContents } from './lesson-scene.js';
 export interface LessonCluster extends Pick<ClusterHandle, 'view' | 'dispatch'> {
   /** Reads a node's log entries and key values. Resolves with null when the node does not answer. */
   readContents(node: NodeId): Promise<NodeContents | null>;
-  /** Sends commands on one connection. `isDeferred` extends the timeout, for replies due in a later lesson step. */
+  /** Sends commands on one connection. Set `isDeferred` if the replies may not arrive until a later lesson step. */
   sendCommands(
     node: NodeId,
     commands: readonly (readonly string[])[],

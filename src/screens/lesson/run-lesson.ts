@@ -112,7 +112,7 @@ class LessonRun {
     }
   }
 
-  /** Starts a fresh cluster with the settings of step `at`. The caller then replays the steps up to `target`. */
+  /** Starts a fresh cluster for the lesson step at index `at`. `target` is the step that the student will see next. */
   async #renew(at: number, target = at): Promise<void> {
     const { signal } = this.#options;
     this.#ui.emit({ type: 'newCluster', number: target + 1, isReplayed: at < target });
@@ -163,7 +163,7 @@ async function playFirstElection(cluster: LessonCluster, signal: AbortSignal): P
   while (!isAtRest(cluster.view()) && !playback.isExhausted) await playback.advance();
 }
 
-/** True once all live nodes have committed an entry and no message is pending, or the user has resumed time. */
+/** True once the first election has settled and no messages are pending, or once the user has resumed the clock. */
 function isAtRest({ nodes, held, speed }: ClusterView): boolean {
   const isBehind = nodes.some(({ state, report }) => state !== 'dead' && !report?.commitIndex);
   return speed > 0 || (!isBehind && held.every(({ type }) => type === 'timer'));

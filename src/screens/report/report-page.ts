@@ -125,7 +125,6 @@ function eventRow(t: number, node: string, text: string): Markup {
 /** The report shows the histories of dropped entries for at most this many log indexes. */
 const historiesShownMax = 100;
 
-/** Renders the section on dropped log entries, which is empty if there are none. `startedAt` is an ISO time. */
 function entryHistoriesHtml(dropped: readonly Biography[], startedAt: string): Markup {
   if (dropped.length === 0) return markup``;
   const histories = dropped.slice(0, historiesShownMax).flatMap(({ entries }) => entries);

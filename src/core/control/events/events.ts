@@ -140,7 +140,7 @@ export function isEndOfCluster({ event, node }: ClusterEvent): boolean {
   return event === 'stopped' && node === null;
 }
 
-/** Events with these reasons can repeat endlessly, as when an isolated node keeps asking for votes. */
+/** The reasons for events that can repeat endlessly, such as the election timeouts of an isolated node. */
 const recurringReasons: readonly unknown[] = ['electionTimeout', 'leaderAlive', 'stored'];
 
 /**
@@ -162,5 +162,5 @@ export function isRepeatOf(event: ClusterEvent, other: ClusterEvent): boolean {
 /** How many of a cluster's latest events are kept for display. */
 export const eventsKeptMax = 1000;
 
-/** If a node has more events of one type than this, they are evicted first when the event list is full. */
+/** A full event list first evicts events of a type that one node has repeated more than this many times. */
 export const repeatsKeptMax = 100;

@@ -43,7 +43,7 @@ export interface KeyBinding<Action extends string = string> {
   readonly detail?: string;
 }
 
-/** The key bindings of each UI mode. `cluster` is the base mode; an active mode such as `replay` overrides it. */
+/** The key bindings of each UI mode. Those of an active mode, such as `replay`, override those of `cluster`. */
 // biome-ignore format: one key a line
 const keyTable = {
   cluster: [
@@ -108,7 +108,7 @@ const keyTable = {
     { keys: ['g', 'Home'], action: 'toStart', help: 'go to the start' },
     { keys: ['G', 'End'], action: 'toEnd', help: 'go to the end' },
   ],
-  /** Shortcuts for the selected pending message or timer while time is stopped. Each action is an `Intent` type. */
+  /** Shortcuts for a message or timer that waits while time is stopped. Each `action` names the `Intent` to send. */
   held: [
     { keys: ['Enter'], action: 'run', needs: 'run', help: 'run the chosen event', hint: 'Enter run this', detail: 'deliver the chosen message, or let the chosen timer expire' },
     { keys: ['Backspace'], action: 'lose', needs: 'lose', help: 'lose the chosen message', hint: 'Backspace lose' },

@@ -18,7 +18,6 @@ const complaints: { readonly [T in NodeIntent['type']]: Complaints } = {
   resume: { dead: 'is not paused', running: 'is not paused' },
 };
 
-/** Returns an error if the node's state rules out the action, as in pausing a dead node. Otherwise null. */
 export function lifeError(
   type: NodeIntent['type'],
   id: NodeId,

@@ -20,7 +20,7 @@ export interface KeeperPlan {
     readonly port: number;
     readonly sentinelPort: number;
     readonly downAfterMs: number;
-    /** How often this node's Sentinel asks the others whether the master is down, timed from that Sentinel's start. */
+    /** Sentinel's `ask-period`: how often it asks the other Sentinels whether the master is down. */
     readonly askPeriodMs: number;
   }[];
 }

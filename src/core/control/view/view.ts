@@ -52,7 +52,7 @@ export interface ClusterView {
   readonly dropped: readonly Biography[];
 }
 
-/** How many histories of entries that were removed from a node's log are kept in `ClusterView.dropped`. */
+/** The maximum length of `ClusterView.dropped`, which tells what happened to entries that nodes have discarded. */
 const droppedKeptMax = 50;
 /** A completed user action on the cluster, such as killing a node. */
 export interface Act {
@@ -94,7 +94,7 @@ export type Telemetry =
   | { readonly type: 'node'; readonly id: NodeId; readonly change: Partial<Omit<NodeView, 'id'>> }
   | { readonly type: 'nodeAdded'; readonly node: NodeView }
   | { readonly type: 'nodeRemoved'; readonly id: NodeId }
-  /** The Raft state of each node that changed, encoded as numbers. The states are consistent with each other. */
+  /** The new Raft state of every node whose state has changed, taken as one consistent snapshot. */
   | { readonly type: 'rows'; readonly rows: readonly NumberedRow[] }
   | { readonly type: 'links'; readonly links: readonly FaultyLink[] }
   | { readonly type: 'faults'; readonly change: Partial<ArmedFaults> }

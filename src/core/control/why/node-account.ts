@@ -1,4 +1,4 @@
-/** Collects what one node knows about one log index, from its recorded history, its log and its status report. */
+/** Collects what one node knows about the entries that it has held at one log index, for `leto-cluster why`. */
 
 import type { NodeId } from '../../raft/index.js';
 import type { LedgerExcerpt } from '../shared/ledger.js';

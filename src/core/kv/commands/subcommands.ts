@@ -13,7 +13,7 @@ export interface SubcommandShape {
 const shownCharsMax = 128;
 const help: SubcommandShape = { argCount: 0 };
 
-/** Builds a command's `checkSubcommand`, which returns an error reply, or null if valid. HELP need not be listed. */
+/** Builds a validator that returns an error reply for a bad subcommand, or else null. HELP is accepted implicitly. */
 export function subcommandCheck(
   command: string,
   subcommands: Readonly<Record<string, SubcommandShape>>,

@@ -31,7 +31,7 @@ export function sizeOf(value: Value | undefined): number {
   return value.type === 'string' ? value.size / bytesPerVisit : value.size;
 }
 
-/** Builds an estimator of the elements touched in one key: all of a small collection, or else what `estimate` says. */
+/** Estimates how many elements of its first key a command touches. `estimate` is used only for large values. */
 function ofOne(estimate: (value: Value, args: Args) => number): Estimate {
   return (store, args) => {
     const value = store.value(args[0] ?? '');
@@ -44,7 +44,7 @@ function ofOne(estimate: (value: Value, args: Args) => number): Estimate {
 /** Estimates the elements that LPOP, SPOP and the like touch: the count after the key, which defaults to 1. */
 export const countAfterKey = ofOne((_, [, count = 1]) => Number(count));
 
-/** Estimates the elements that SRANDMEMBER and the like return. A negative count may exceed the collection's size. */
+/** Estimates how many elements a command such as SRANDMEMBER returns. With a negative count, elements may repeat. */
 export const drawnCount: Estimate = (store, args) => {
   const count = Number(args[1] ?? 1);
   return count < 0 && store.has(args[0] ?? '') ? -count : countAfterKey(store, args);
@@ -56,18 +56,16 @@ export const poppedCount: Estimate = (store, args) =>
     ? Math.min(wholeKeys(store, args), Number(args.at(-1)))
     : 1;
 
-/** Returns the argument `distance` places after the option `word`, or undefined if the option is absent. */
 function afterWord(args: Args, word: string, distance = 1): ByteString | undefined {
   const at = args.findIndex((arg, index) => index > 0 && arg.toLowerCase() === word);
   return at < 0 ? undefined : args[at + distance];
 }
 
-/** Builds an estimator that takes the number of elements from an option such as COUNT, whose default is `usual`. */
+/** Estimates how many elements a command touches from an option such as COUNT. `usual` is the option's default. */
 export function upToOption(name: string, usual: number): Estimate {
   return ofOne((_, args) => Number(afterWord(args, name) ?? usual) || Number.POSITIVE_INFINITY);
 }
 
-/** Returns the number of elements in an inclusive index range. Negative indexes count from the end. */
 function countRanked(size: number, first = '', last = ''): number {
   const rankOf = (text: ByteString) => (Number(text) < 0 ? size + Number(text) : Number(text));
   return Math.max(0, Math.min(size - 1, rankOf(last)) - Math.max(0, rankOf(first)) + 1);
@@ -110,7 +108,7 @@ export const inChosenRange: Estimate = (store, args) => {
   return words.includes('bylex') ? inRangeOf.member(store, args) : inRankRange(store, args);
 };
 
-/** Estimates how many keys SCAN reads. Keys are spread over hash maps that it reads whole, so it may exceed COUNT. */
+/** Estimates how many keys SCAN reads. This can exceed COUNT, because SCAN reads whole hash maps at a time. */
 export const scannedKeys: Estimate = (store, args) => {
   const count = Number(args[args.findIndex((arg) => arg.toLowerCase() === 'count') + 1]) || 0;
   return Math.min(store.size, count + store.size / shardCount);

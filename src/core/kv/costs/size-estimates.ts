@@ -13,15 +13,15 @@ import { Stream } from '../values/stream.js';
 
 type Args = readonly ByteString[];
 
-/** How many bytes can be scanned, copied, or concatenated lazily in one visit (about a microsecond of work). */
+/** How many bytes a command can scan, copy or concatenate, respectively, in about a microsecond. */
 export const scannedBytes = 256;
 const copiedBytes = 1024;
 const joinedBytes = 4096;
-/** How many bytes of a member add about a microsecond to a tree search, which compares it with many other members. */
+/** Searching a tree for a member takes about one more microsecond for every this many bytes in the member. */
 const comparedBytes = 32;
-/** Collection elements up to this size, including overhead, add nothing for their length to a running time estimate. */
+/** Collection elements add to a command's estimated running time if their average memory use exceeds this. */
 const shortElementBytes = 256;
-/** Running time estimates ignore this many of a stream's groups and consumers: so few are quick to copy or list. */
+/** A stream's groups and consumers add to a command's estimated running time only beyond this number. */
 const fewMembersMax = 16;
 /** The typical size of a stream's group or consumer, used to estimate how many there are from their total memory. */
 const memberBytes = 320;
@@ -71,7 +71,10 @@ function members(value: Value): number {
   return value instanceof Stream ? Math.max(0, value.memberBytes / memberBytes - fewMembersMax) : 0;
 }
 
-/** Estimates the time to clone a collection. Only small hashes and stream groups and consumers are copied eagerly. */
+/**
+ * Estimates the time to clone a collection. Most data is shared with the clone and costs nothing. The exceptions are
+ * the fields of a small hash, and the groups and consumers of a stream.
+ */
 function forked(value: Value): number {
   const isCompact = value instanceof Hash && value.encoding === 'listpack';
   return isCompact ? value.size / 32 : members(value);
@@ -97,7 +100,7 @@ export const bitsWritten: Estimate = (store, args) => {
   return cut + (end - textLengthOf(value)) / copiedBytes + 4 * offsets.length;
 };
 
-/** Converts a SETBIT or BITFIELD offset to bytes, or to 0 if invalid. `#n` (the nth field) assumes 8-byte fields. */
+/** Converts a SETBIT or BITFIELD offset to bytes, or to 0 if invalid. A field index `#n` counts as 8n bytes. */
 function byteOfOffset(text: ByteString): number {
   if (!/^#?\d{1,9}$/.test(text)) return 0;
   return Math.min(2 ** 26, text.startsWith('#') ? 8 * Number(text.slice(1)) : Number(text) / 8);
@@ -108,7 +111,7 @@ export const bitsCombined: Estimate = (store, [, , ...keys]) =>
   (keys.length * keys.reduce((max, key) => Math.max(max, textLengthOf(store.value(key))), 0)) /
   scannedBytes;
 
-/** The cost of an INCRBYFLOAT operand, which grows with its digits, including those implied by its exponent. */
+/** Estimates the time that INCRBYFLOAT spends on a number, from its length when written without an exponent. */
 function digits(text: Value | undefined): number {
   if (typeof text !== 'string' || text.length > 2 * joinedBytes) return 0;
   return (text.length + Number(/e[+-]?(\d{1,4})\d?$/i.exec(text)?.[1] ?? 0)) / 12;
@@ -132,7 +135,7 @@ export function repeatedOptions(at: number): Estimate {
   });
 }
 
-/** Estimates the time of SCAN or RANDOMKEY, which read the database's hash maps whole until they find a key. */
+/** Estimates the running time of SCAN or RANDOMKEY. Both read one whole hash map after another to find a key. */
 export const searchedMaps: Estimate = ({ size, isSpread }) =>
   isSpread ? size / shardCount + shardCount / Math.max(1, size / 16) : size / 2;
 

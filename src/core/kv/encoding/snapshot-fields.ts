@@ -40,7 +40,7 @@ export class SnapshotFields {
     return this.#missingBytes === 0 && this.#lengthBytes.length === 0;
   }
 
-  /** Consumes the next bytes of the snapshot, and yields each completed field. Fields do not keep `data` alive. */
+  /** Consumes the next bytes of the snapshot. Yields completed fields as copies, so that `data` can be freed. */
   *take(data: ByteString): Generator<ByteString, undefined> {
     for (let at = 0; at < data.length; ) {
       if (this.#missingBytes === 0) {
@@ -68,7 +68,7 @@ export class SnapshotFields {
     return true;
   }
 
-  /** Joins and clears the buffered pieces of a snapshot field. Uses `+`, for which V8 copies only on first read. */
+  /** Joins and clears the buffered pieces of a snapshot field. Joining with `+` lets V8 put off the copying. */
   #takePieces(): ByteString {
     const pieces = this.#pieces;
     this.#pieces = [];

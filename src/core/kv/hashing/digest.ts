@@ -9,9 +9,9 @@
 import { type ByteString, copyInto, newByteArray } from '../../base/index.js';
 
 const wordBytes = 4;
-/** Above this length, `digestOf` hashes only the length and 4 bytes at each end, because it runs on every write. */
+/** To keep writes fast, strings longer than this are hashed only by their length and their first and last 4 bytes. */
 const wholeBytesMax = 16;
-/** A longer string is hashed by its length alone: reading any byte after an APPEND makes V8 copy the whole string. */
+/** Strings longer than this are hashed by length alone, because reading one after an APPEND makes V8 copy it all. */
 const readBytesMax = 16 * 1024;
 
 export function digestOf(text: ByteString): number {

@@ -9,7 +9,7 @@ import { Dictionary } from '../values/dictionary.js';
 import { joinParts } from '../values/sequence.js';
 import { firstSlotOf, noSlot, probesMax, slotCountFor, usedShareMax } from './slots.js';
 
-/** The interface shared by `Map` and KeyTable. `hash` is the key's precomputed `placeHash`; a `Map` ignores it. */
+/** The methods common to `Map` and KeyTable. Callers pass in the key's hash (`placeHash`), which a `Map` ignores. */
 export interface KeyMap<V> extends Iterable<[ByteString, V]> {
   readonly size: number;
   get(key: ByteString, hash: number): V | undefined;
@@ -17,7 +17,10 @@ export interface KeyMap<V> extends Iterable<[ByteString, V]> {
   delete(key: ByteString, hash: number): void;
 }
 
-/** A slot is three consecutive cells: hash, key, value. The hash is undefined if free, and null if deleted. */
+/**
+ * Each slot of the hash table takes three array elements: hash, key and value. The hash is undefined in a slot that was
+ * never used, and null in a slot whose key was deleted.
+ */
 const cellsPerSlot = 3;
 /** The table shrinks when its load factor drops below this. */
 const filledShareMin = 1 / 8;

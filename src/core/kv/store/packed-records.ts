@@ -37,7 +37,7 @@ export function hasKeyAt(bytes: ByteArray, at: number, key: ByteString): boolean
   return true;
 }
 
-/** Returns the keys stored at `positions`. Slicing one string is several times faster than decoding each key. */
+/** Returns the keys of the records at the given byte offsets. For speed, it decodes all the keys as one string. */
 export function keysAt(bytes: ByteArray, positions: readonly number[]): ByteString[] {
   const joined = newByteArray(positions.reduce((sum, at) => sum + (bytes[at] as number), 0));
   let end = 0;
@@ -105,7 +105,7 @@ export function keysOfRecords(records: ByteString): ByteString[] {
   return keys;
 }
 
-/** Returns what these packed key-value pairs add to the checksum of the whole store. They must be well-formed. */
+/** Returns what the key-value pairs in `records` add to the store's checksum. `records` must be well-formed. */
 export function digestOfRecords(records: ByteString): number {
   let digest = 0;
   for (let at = 0; at < records.length; ) {

@@ -26,10 +26,10 @@ import type { Users } from './users.js';
 const keyOverheadBytes = 120;
 const deadlineBytes = 80;
 
-/** The most expired keys removed per applied log entry. This keeps up, as an entry rarely adds more than one TTL. */
+/** Applying a log entry removes at most this many expired keys. That is enough, as few entries set multiple TTLs. */
 const removedPerEntryMax = 100;
 
-/** `Store.size` subtracts expired keys that await removal. To stay fast, it stops counting them at this number. */
+/** `Store.size` excludes keys that have expired but are still stored. For speed, it excludes at most this many. */
 const expiredCountMax = 1000;
 
 /** The state that all databases share, and access to the other databases. Keyspace implements it. */
@@ -192,7 +192,6 @@ export class Store {
     return result;
   }
 
-  /** Stores a collection at a key, replacing its value and expiry. An empty collection deletes the key. */
   put(key: ByteString, collection: Collection, deadlineMs: number | null = null): void {
     if (collection.isEmpty) this.delete(key);
     else this.set(key, collection, deadlineMs);
@@ -301,7 +300,7 @@ export class Store {
     return inOrder(tied)[0] ?? null;
   }
 
-  /** True once the keys have outgrown one hash map. Equal on all nodes, as SCAN and RANDOMKEY results depend on it. */
+  /** True once the keys are split across many hash maps. Nodes must agree on it, for SCAN and RANDOMKEY to match. */
   get isSpread(): boolean {
     return this.content.maps.count > 1;
   }
@@ -311,7 +310,7 @@ export class Store {
     this.content.maps.spread();
   }
 
-  /** Bulk-loads a snapshot's packed short keys and values into the hash map number `shard`, which must be empty. */
+  /** Loads a block of short key-value pairs from a snapshot. The target hash map, at index `shard`, must be empty. */
   restorePacked(shard: number, records: ByteString): void {
     const count = this.content.maps.restorePacked(shard, records);
     this.content.keyCount += count;

@@ -14,7 +14,7 @@ export function tooManyVisits(visitsMax: number): string {
 }
 
 export class WorkMeter {
-  /** How many elements (about 1 us each) the command may process. Infinity under the first version of the limits. */
+  /** How many elements the command may process. Infinity if the cluster's current rules do not meter this work. */
   readonly visitsMax: number;
   readonly #store: Store;
   #steps = 0;

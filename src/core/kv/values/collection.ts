@@ -57,7 +57,7 @@ export abstract class Collection {
   /** Adds one batch that `save` yielded. Returns false if the batch is malformed. */
   abstract load(fields: readonly ByteString[]): boolean;
 
-  /** Switches from the compact encoding (listpack or intset) to the large one, such as before loading a snapshot. */
+  /** Converts the collection from its compact encoding (listpack or intset) to the one used for large collections. */
   expand(): void {}
 
   /** Copies the elements. Later changes to the original or the copy must not affect the other. */

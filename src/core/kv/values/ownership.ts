@@ -6,11 +6,11 @@
 import type { Collection } from './collection.js';
 
 export class Ownership {
-  /** Counts the changes to all collections. It is replicated state, because WATCH compares versions taken from it. */
+  /** The last version number given to any collection. Nodes must agree on it, because WATCH compares versions. */
   changeCount = 0;
-  /** The snapshot in progress needs collections up to this version, so they are copied on write. 0 without one. */
+  /** Collections up to this version are copied on write, because a snapshot is reading them. 0 between snapshots. */
   #snapshotCount = 0;
-  /** A possible rollback needs collections up to this version, so they are copied on write. 0 if none is possible. */
+  /** Collections up to this version are copied on write, to allow a rollback. 0 while no rollback is possible. */
   undoCount = 0;
 
   beginSnapshot(): void {

@@ -36,7 +36,7 @@ export function sortByNumber<T extends Keyed>(
 
 type Positions = Uint32Array<ArrayBuffer>;
 
-/** Radix sorts the items into nearly final order. Ties are broken by at most a few bytes of the key. */
+/** Radix sorts the items by `numberOf`. Items with equal numbers may still be out of order afterwards. */
 function preorder<T extends Keyed>(items: readonly T[], numberOf: (item: T) => number): T[] {
   let positions: Positions = new Uint32Array(items.length).map((_, at) => at);
   if (hasManyTies(items, numberOf))
@@ -47,7 +47,7 @@ function preorder<T extends Keyed>(items: readonly T[], numberOf: (item: T) => n
   return ordered;
 }
 
-/** Estimates from a sample whether `numberOf` gives many ties, in which case the radix sort must order by key too. */
+/** Estimates from a sample whether many items have the same number, so that the radix sort needs their keys too. */
 function hasManyTies<T>(items: readonly T[], numberOf: (item: T) => number): boolean {
   const samples: number[] = [];
   const step = Math.ceil(items.length / samplesMax);

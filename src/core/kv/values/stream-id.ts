@@ -29,7 +29,6 @@ function parsePart(text: string): bigint | null {
   return value === null || value > partMax ? null : value;
 }
 
-/** Parses a stream ID, or returns null if it is invalid. An omitted sequence number defaults to `missingSerial`. */
 export function parseId(text: ByteString, missingSerial = 0n): bigint | null {
   const dash = text.indexOf('-');
   const ms = parsePart(dash < 0 ? text : text.slice(0, dash));

@@ -42,7 +42,6 @@ export class Board implements EngineBoard {
   #view: ClusterView;
   /** How far the wall clock is ahead of `sharedNowMs`. */
   #calendarDifferenceMs = 0;
-  /** The timestamp of the last published event, in monotonic ms. No later event is given an earlier one. */
   #latestMs = 0;
   readonly #counters: ClusterCounters;
   readonly #rows: ClusterRows;
@@ -54,7 +53,10 @@ export class Board implements EngineBoard {
     telemetry: [Telemetry];
   }>();
 
-  /** Node threads write event numbers to `counters` and Raft state to `rows`. Omit both without such threads. */
+  /**
+   * `counters` and `rows` are the shared memory in which node threads number their events and publish their Raft state.
+   * Omit both if the cluster has no node threads.
+   */
   constructor(view: ClusterView, counters = new ClusterCounters(), rows = new ClusterRows()) {
     this.#view = view;
     this.#counters = counters;
@@ -114,7 +116,10 @@ export class Board implements EngineBoard {
     return this.#counters.takeEvents(1);
   }
 
-  /** Call this when a node's thread ends, so that later events wait only briefly for those it never sent. */
+  /**
+   * Call this when a node's thread ends. Events are published in sequence, and the thread may have taken sequence
+   * numbers for events that it never sent. After this call, such gaps delay later events only briefly.
+   */
   threadEnded(): void {
     this.#sequence.threadEnded(this.#counters.latestEvent);
   }
@@ -129,7 +134,7 @@ export class Board implements EngineBoard {
     this.#sequence.flush();
   }
 
-  /** Publishes an event, never dated before the previous one, even if its thread read the clock earlier. */
+  /** Publishes an event. If needed, its timestamp is raised to the previous event's, so that time never goes back. */
   #publishEvent({ id: node, event: rawEvent, order, atMs }: PlacedEvent): void {
     this.#latestMs = Math.max(this.#latestMs, Math.min(atMs, sharedNowMs()));
     const at = this.dateOf(this.#latestMs);
@@ -161,7 +166,6 @@ export class Board implements EngineBoard {
     this.#emitter.emit('change');
   }
 
-  /** Passes each change of the cluster's state to `listener`. Returns a function that unsubscribes. */
   onTelemetry(listener: (telemetry: Telemetry) => void): () => void {
     this.#emitter.on('telemetry', listener);
     return () => this.#emitter.off('telemetry', listener);
@@ -205,7 +209,6 @@ export class Board implements EngineBoard {
     if (this.#isClosing) throw new LetoError('LETO_CLUSTER_GONE', 'the cluster is closing');
   }
 
-  /** Calls `listener` with each cluster event, such as an election. Returns a function that unsubscribes. */
   onEvent(listener: (event: ClusterEvent) => void): () => void {
     this.#emitter.on('event', listener);
     return () => this.#emitter.off('event', listener);

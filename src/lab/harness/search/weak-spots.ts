@@ -65,7 +65,7 @@ export function* standIn(
   yield* explorer.canvass(id, voters);
 }
 
-/** Elects a node that lacks a committed entry, if one can win. Prefers the highest term, as that node wins soonest. */
+/** Elects a node that lacks a committed entry, if one can win. For speed, it picks the one with the highest term. */
 function unsafeCommit(explorer: Explorer): LabTask<void> | null {
   const able = nodesBehind(explorer).filter((behind) => canWin(explorer, behind));
   const [node] = able.sort((a, b) => b.currentTerm - a.currentTerm);
@@ -90,7 +90,7 @@ function unsafeElection(explorer: Explorer): LabTask<void> | null {
   return null;
 }
 
-/** If a follower's log breaks Log Matching, makes the leader commit so that the follower applies its wrong entry. */
+/** Looks for a follower whose log violates Log Matching, and returns steps that make it apply the wrong entry. */
 function unmatchedLog(explorer: Explorer): LabTask<void> | null {
   const { running } = explorer;
   for (const leader of running.filter(({ role }) => role === 'leader')) {

@@ -57,7 +57,7 @@ export class PendingExec extends PendingCommand {
   }
 }
 
-/** A read between WATCH and EXEC checks that no watched key changed, unless there were more WATCH calls than this. */
+/** After a client has sent more WATCH commands than this, its reads stop checking the watched keys for changes. */
 const fingerprintReadsMax = 16;
 
 /**
@@ -92,7 +92,7 @@ class PendingWatchedRead extends PendingCommand {
   }
 }
 
-/** Wraps a command outside MULTI to await its reply. A read after WATCH may also check the watched keys. */
+/** Creates the pending command for a request outside MULTI. After WATCH, a read may also check the watched keys. */
 export function pendingAlone(
   command: Command,
   origin: CommandOrigin,
@@ -118,7 +118,7 @@ function canCheckWatchedKeys(
   return words <= transactionWordsMax;
 }
 
-/** Returns the fingerprints by which WATCH detects changes, or null for an error reply, as for oversized keys. */
+/** Extracts from a reply the key fingerprints that WATCH compares to detect changes. Null if the reply is an error. */
 function fingerprintsIn(answer: Reply): ByteString[] | null {
   if (answer.type !== 'array') return null;
   return answer.items.map((item) => (item.type === 'bulk' ? item.bytes : ''));

@@ -169,7 +169,10 @@ function runSelect({ connection: { client } }: CommandContext, args: readonly By
   return transaction ? transaction.select(found, select) : select();
 }
 
-/** Parses SELECT's argument. When emulating Redis Cluster only 0 is valid: a redirect would lose the selection. */
+/**
+ * Parses SELECT's database number. When emulating Redis Cluster, only 0 is valid, because a redirected client opens a
+ * new connection, which starts in database 0.
+ */
 function databaseFor({ followerMode }: ClientState, text = ''): number | Reply {
   const found = findDatabase(text);
   const isLeft = followerMode === 'moved' && typeof found === 'number' && found !== 0;

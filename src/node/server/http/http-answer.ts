@@ -45,7 +45,6 @@ export function metricsAnswer(text: string): HttpAnswer {
 
 const failureStatuses = { uncertain: 504, overloaded: 503, outOfMemory: 507 } as const;
 
-/** Converts the result of a client's command to an HTTP response. `notLeaderAnswer` handles redirects. */
 export function toHttpAnswer(
   outcome: Exclude<Outcome, { readonly type: 'notLeader' }>,
 ): HttpAnswer {

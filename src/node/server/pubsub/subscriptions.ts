@@ -81,7 +81,6 @@ export class Subscriptions {
     subscriber.push(confirmation(subscriber, kind, words[kind].subscribe, name));
   }
 
-  /** Unsubscribes from `names`, or from everything of this kind if `names` is empty. Confirms each removal. */
   unsubscribe(subscriber: Subscriber, kind: SubscriptionKind, names: readonly ByteString[]): void {
     const ended = names.length > 0 ? names : [...subscriber.client.subscribed[kind]];
     const word = words[kind].unsubscribe;

@@ -111,7 +111,7 @@ async function readAs<T>(path: string, parse: (file: Buffer) => T): Promise<T> {
   }
 }
 
-/** Rejects log and snapshot files of a newer format, even unused ones, which we would otherwise delete or overwrite. */
+/** Throws if any log or snapshot file, even an unused one, has a newer format, so that we never destroy its data. */
 async function checkFileVersions(location: string): Promise<void> {
   for (const name of [...chunkFileNames, markName])
     await checkIfPresent(join(location, name), checkFileVersion);

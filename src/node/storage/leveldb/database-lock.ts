@@ -33,7 +33,8 @@ export async function claimData(folder: string): Promise<Lock> {
   let claim: Lock | null = null;
   try {
     claim = await claimFolder(folder);
-    // An older release loaded in this process ignores our folder lock. Detect it by its open LevelDB LOCK file.
+    // An older release of this package, loaded in the same process, would ignore our folder lock.
+    // It would have LevelDB's LOCK file open, so check for that too.
     if (claim && !isOpenInProcess(join(location, lockName))) return claim;
     throw dataLocked(location);
   } catch (error) {
@@ -63,7 +64,10 @@ async function keepOpen(path: string): Promise<Lock> {
   return { release: () => handle.close() };
 }
 
-/** Node has no API for POSIX locks, so open an empty temporary database whose LOCK is a symlink to `path`. */
+/**
+ * Takes a POSIX lock on `path`. Node has no API for that, so we make LevelDB take the lock, by opening an empty
+ * temporary database whose LOCK file is a symlink to `path`.
+ */
 async function lockThroughLink(path: string, scratchParent: string): Promise<Lock> {
   const scratchFolder = await mkdtemp(join(scratchParent, 'leto-lock-'));
   deleteAtExit(scratchFolder);
@@ -106,7 +110,7 @@ export async function whileUnused(
       if (!exists(folder)) continue;
       locks.unshift(await claimData(folder));
       const lock = await lockForDeletion(join(folder, databaseName));
-      // On Windows, holding LevelDB's lock keeps a file open, so `task` could not rename the folder. Release it now.
+      // On Windows, release LevelDB's lock early: it is an open file, which would stop `task` from renaming the folder.
       if (locksByOpening) await lock.release();
       else locks.unshift(lock);
     }

@@ -20,7 +20,7 @@ import { type BatchOperation, type Database, metaKey } from './database.js';
 import { encodeMeta } from './meta-record.js';
 import { type Version1Content, Version1Log, verifyVersion1 } from './version-1.js';
 
-/** When the log is migrated out of LevelDB, it is copied in writes of about this size, because each costs an fsync. */
+/** The upgrade copies the log out of LevelDB in batches of about this size, to keep the number of fsyncs low. */
 const recordBytesMin = 1024 * 1024;
 
 /**

@@ -213,7 +213,7 @@ function asksForHelp(name: string, next = '-'): boolean {
   return name === 'help' || (name === 'h' && next.startsWith('-'));
 }
 
-/** Uses the positional argument as the data directory. Rejects likely mistakes: `leto status`, `-v true`, host:port. */
+/** Takes the positional argument as the data directory, unless it looks like a mistake, such as `leto status`. */
 function withFolder(values: FlagValues, words: readonly string[]): FlagValues {
   const [folder, another] = words;
   if (folder === undefined) return values;

@@ -10,10 +10,10 @@ import { type FlagValues, folderArgument, raftdPorts } from './flags.js';
 const portMax = 65_535;
 const idLengthMax = 64;
 
-/** `leto <folder>` is read as a command line of goraft's raftd, with its defaults, unless it has one of these flags. */
+/** Flags that stop `leto <folder>` from being read as a command line for raftd, goraft's example server. */
 const otherStyleFlags = ['id', 'node', 'listen', 'http'];
 
-/** True for a raftd-style command line, where the node id is read from the data or generated unless -id is given. */
+/** True if the command line has the style of raftd, goraft's example server: `[-h host] [-p port] folder`. */
 export function isRaftdStyle(flags: FlagValues): boolean {
   if (flags.has('p') || flags.has('h')) return true;
   return flags.has(folderArgument) && !otherStyleFlags.some((name) => flags.has(name));
@@ -29,7 +29,7 @@ export function withRaftdFlags(flags: FlagValues, storedId: string | null): Flag
   if (flags.has('http')) throw badOption('-p and -h set the same as -http; give only one of them');
   const [host, port] = [hostOf(flags), portOf(flags)];
   const at = (offset: number) => formatAddress({ host, port: port + offset });
-  // In a static cluster, -p sets only the HTTP address. plan.ts derives the other settings from --cluster.
+  // With --node, plan.ts derives the node's settings from --cluster, so the port flag -p sets only the HTTP address.
   if (flags.has('node')) return new Map([['http', at(0)], ...flags]);
   const name = host === loopback ? 'node' : host.replace(/[^A-Za-z0-9_-]/g, '-');
   const invented = `${name}-${port}`.slice(-idLengthMax);

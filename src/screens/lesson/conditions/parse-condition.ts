@@ -57,7 +57,6 @@ function placesOf(form: string): readonly string[] {
   return form.match(/<[^>]+>/g) ?? [];
 }
 
-/** Returns the condition template that shares the most words with a sentence, to suggest in an error. */
 function nearestForm(sentence: string): string {
   const words = new Set(
     sentence

@@ -42,7 +42,7 @@ export function decideCommand(text: string, before: UiState, view: ClusterView):
   }
 }
 
-/** Sends a typed Redis command. Its reply panel is shown but not focused, so the arrow keys keep their function. */
+/** Sends a Redis command that the user typed, and shows the reply panel without giving it the keyboard focus. */
 function sendToNode(text: string, ui: UiState, view: ClusterView): UiDecision {
   const line = readClientLine(text, selectedNode(view, ui)?.id ?? '', view);
   const scroll = { ...ui.scroll, client: 0 };

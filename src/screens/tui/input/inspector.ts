@@ -22,7 +22,7 @@ export class Inspector {
     this.#onInspected = onInspected;
   }
 
-  /** Polls a node at once and every second after, calling `findTarget` to pick the node. Null stops the polling. */
+  /** Polls the node that `findTarget` returns, immediately and then every second. Pass null to stop polling. */
   watch(findTarget: (() => InspectionTarget | null) | null): void {
     this.#findTarget = findTarget;
     if (this.#timer) clearInterval(this.#timer);

@@ -16,7 +16,7 @@ export function followGuide(ui: UiState): UiState {
   return { ...focusOn(ui, 'nodes'), picked: null, isZoomed: false, entry: null, scroll: {} };
 }
 
-/** Makes `lower` the bottom panel without focusing it. If that hides the focused panel, focuses the nodes panel. */
+/** Shows `lower` as the bottom panel. If it replaces the focused panel, the focus moves to the nodes panel. */
 export function showBelow(ui: UiState, lower: PanelName): UiState {
   const isKept = ui.focus === 'log' || ui.focus === lower;
   const isZoomed = ui.isZoomed && ui.focus === lower;

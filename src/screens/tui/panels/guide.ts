@@ -46,7 +46,7 @@ export const noGuide: Guide = {
 
 /** The minimum number of rows left for the panels, however long the lesson text is. */
 const panelRowsMin = 7;
-/** The rows for the panels above a lesson, enough for five nodes' logs. Text that cannot be paged may reduce them. */
+/** The height normally reserved for the panels above the lesson text. It is enough to show five nodes' logs. */
 const panelRowsUsual = 12;
 /** The usual height of the lesson pane. Shorter text is padded, so that the panels above do not move. */
 const usualRows = 11;

@@ -26,7 +26,7 @@ export interface Panel {
   /** The heights that the panel can use, smallest first. Empty when there is nothing to show. */
   readonly heights: (scene: Scene, columns: number) => readonly number[];
   readonly Show: (props: PanelProps) => ReactNode;
-  /** Returns the panel's content as lines. Needed only by panels to which lessons add role and term columns. */
+  /** Returns the panel's content as lines of text, so that a lesson can add each node's role and term to them. */
   readonly lines?: (scene: Scene, columns: number, rows: number) => Line[];
   /** Returns the change to the UI state, such as a new selection, for a click at the given position. */
   readonly pick?: (scene: Scene, cell: PanelCell) => Partial<UiState>;

@@ -8,7 +8,6 @@ import type { Store } from '../../store/store.js';
 /** The maximum TTL, 140,000 years. It keeps a deadline (current time + TTL) within the safe integers. */
 const lifetimeMsMax = 2 ** 52;
 
-/** Parses a TTL to whole ms, which may be zero or negative. `command` is the name to show in errors. */
 export function lifetimeOf(
   digits: ByteString | undefined,
   unitMs: number,

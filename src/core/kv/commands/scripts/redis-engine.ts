@@ -132,7 +132,7 @@ function errorText(error: LuaError, name: string, engine: Engine): ByteString {
   return onOneLine(messageOf(error, engine) + (where ?? ''));
 }
 
-/** Lua errors are cut to this size if `isStrict` is on, as formatting them is not charged to a script's CPU budget. */
+/** Strict script limits truncate Lua error messages to this size, because formatting them is unmetered work. */
 const messageBytesMax = 64 * 1024;
 
 /** Returns the message of a Lua error, including its Redis error prefix, such as ERR. */

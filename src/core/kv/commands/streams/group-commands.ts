@@ -148,7 +148,10 @@ function readGroupOptions(words: Args, mayCreate: boolean) {
   return given;
 }
 
-/** Limits group and consumer names, because snapshots repeat them and commands compare them per pending entry. */
+/**
+ * The maximum length of a group or consumer name. Long names would be costly, because snapshots repeat them, and
+ * commands compare them once for each pending entry.
+ */
 export const nameBytesMax = 1024;
 
 /** Refuses a name that is too long. Must be called before creating a consumer group or a consumer. */

@@ -45,7 +45,7 @@ export class RunMemory {
     }
   }
 
-  /** Records the votes and replies that a node sent for one input. Call after checking them against Raft's rules. */
+  /** Remembers the votes and replies that a node has just sent. Call it only after the rule checks have seen them. */
   recordOutput({ input: { body: request }, sent }: LabTurn): void {
     for (const { src, dest, body } of sent) {
       if (body.type === 'RequestVote') this.#votesGiven.set(`${src} ${body.term}`, src);

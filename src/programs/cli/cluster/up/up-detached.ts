@@ -37,7 +37,8 @@ export async function upDetached(
   const { options, warnings } = readClusterOptions(flags, name);
   planCluster(options);
   for (const warning of warnings) printError(warning);
-  // The result is unused: this throws if the control socket is unusable, before a folder and a log are created.
+  // Called only because it throws if the cluster's control socket is unusable.
+  // That way, we fail before creating the cluster's folder and log file.
   await isClusterRunning(name);
   await makeClusterHome(name);
   const log = openLog(name);

@@ -31,7 +31,7 @@ export type BackgroundMessage =
     }
   | { readonly type: 'failed'; readonly message: string; readonly exitCode: number };
 
-/** Runs a cluster until shutdown. The caller reports errors to the parent process, if there is one. */
+/** Runs a cluster until shutdown. In a background process, the caller must pass any error on to the parent. */
 export async function up(flags: UpFlags, globals: GlobalOptions): Promise<void> {
   const { options, warnings } = readClusterOptions(flags, globals.name);
   planCluster(options);

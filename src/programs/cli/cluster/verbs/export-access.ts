@@ -56,7 +56,7 @@ export function urlAccess(url: RedisUrl, flags: CopyFlags): ServerAccess {
   };
 }
 
-/** Returns the TLS options for a Redis URL. Unlike with cluster nodes, the certificate must match the host name. */
+/** Returns the TLS options for an external Redis server, whose certificate must match the host name in the URL. */
 function tlsOf({ host, usesTls }: RedisUrl, flags: CopyFlags): ConnectionOptions | null {
   const files = { ca: flags.redisTlsCa, cert: flags.redisTlsCert, key: flags.redisTlsKey };
   const given = Object.entries(files).flatMap(([name, file]) =>

@@ -43,7 +43,7 @@ export function shownKeys(view: ClusterView, node: NodeView, lines: number): Sho
   return { keys, moreCount: node.store.count - keys.filter(({ value }) => value !== null).length };
 }
 
-/** Returns null if the node lacks the key, and undefined if its partial sample of keys leaves that unknown. */
+/** Returns a key's value on a node: null if it is absent, or undefined if the node reported too few keys to tell. */
 function valueAt({ store }: NodeView, key: string): string | null | undefined {
   const value = store?.pairs.find((pair) => pair.key === key)?.value;
   return value ?? (store && store.pairs.length >= store.count ? null : undefined);
