@@ -113,7 +113,7 @@ export function pow(meter: Meter, base: number, exponent: number): number {
   if (exponent === 0.5 && base >= 0) return Math.sqrt(base);
   const isSpecial = base === 0 || !Number.isFinite(base) || !Number.isFinite(exponent);
   if (isSpecial || exponent === 0 || (base < 0 && !Number.isInteger(exponent))) {
-    // `**` is exact for these special cases. It matches Lua's pow, except for base 1 (above) and -1 ** Infinity.
+    // Here `**` is exact and matches Lua, except that Lua defines -1 to an infinite power as 1 rather than NaN.
     return base === -1 && Math.abs(exponent) === Number.POSITIVE_INFINITY ? 1 : base ** exponent;
   }
   meter.spendSteps(2 * callSteps);

@@ -21,7 +21,7 @@ import {
 /** The maximum length of an `__index` or `__newindex` chain. */
 const handlersMax = 100;
 
-/** What each link of an `__index` or `__newindex` chain after the first takes from a script's CPU budget. */
+/** The CPU budget that a script pays per lookup in an `__index` or `__newindex` chain. The first lookup is free. */
 const handlerSteps = 2;
 
 /** Comparing strings longer than this is charged to the script's CPU budget, in proportion to their length. */
@@ -184,7 +184,6 @@ export function rawSet(
   table.set(key, value);
 }
 
-/** Tells whether a script's operator or a native function invoked a metamethod, for the source position in errors. */
 function callerAt(site: Site | null): 'operator' | 'native' {
   return site === null ? 'native' : 'operator';
 }
@@ -240,7 +239,7 @@ export function isLessOrEqual(
   return isGreater === null ? failOrder(interpreter, left, right, site) : !isGreater;
 }
 
-/** Compares two values with the metamethod `event`, such as `__lt`. Returns null unless both have the same one. */
+/** Compares two values with a metamethod such as `__lt`. Returns null unless the values share that metamethod. */
 function compareBy(
   interpreter: Interpreter,
   event: ByteString,

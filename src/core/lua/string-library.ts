@@ -61,7 +61,7 @@ export function stringLibrary(interpreter: Interpreter, check: ArgumentReader): 
 
 const letterCount = 26;
 
-/** Converts ASCII case. `from` and `to` are 'A' and 'a' for lower case, or the reverse for upper case. */
+/** Changes the case of ASCII letters. For example, `shiftCase(text, 'A', 'a')` converts to lower case. */
 function shiftCase(text: ByteString, from: string, to: string): ByteString {
   const first = from.charCodeAt(0);
   const shift = to.charCodeAt(0) - first;

@@ -185,7 +185,7 @@ function unpack(interpreter: Interpreter, check: ArgumentReader, args: LuaValue[
   return [...values, at + 1];
 }
 
-/** Returns the bytes that an item occupies. `c0` takes its size from the previous value; `s` ends at a NUL. */
+/** Returns an item's size in bytes. For format `c0`, the size is the last unpacked value. Format `s` ends at a NUL. */
 function sizeIn(
   interpreter: Interpreter,
   { option, size }: Item,
@@ -207,7 +207,8 @@ function sizeIn(
   if (typeof previous !== 'number') {
     throw interpreter.errorInCall("format 'c0' needs a previous size");
   }
-  // A NaN size would make the script's memory count NaN and disable its limit. The strict cost model rejects it.
+  // A NaN size would turn the script's memory usage into NaN, which never exceeds the memory limit. The first version
+  // of the script limits overlooked this, so only later versions (`isStrict`) reject it.
   const isInvalid = previous < 0 || (Number.isNaN(previous) && interpreter.meter.isStrict);
   return isInvalid ? Number.POSITIVE_INFINITY : Math.trunc(previous);
 }

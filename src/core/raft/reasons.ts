@@ -60,7 +60,7 @@ export type VoteRefusal =
 export type FollowerReason =
   /** The node `from` sent a message with a higher term (3.3). */
   | { readonly type: 'higherTerm'; readonly term: Term; readonly from: NodeId }
-  /** The leader had no contact with a majority for `silentMs`, by the clock set with `Raft.setClock` (6.2). */
+  /** The leader had no contact with a majority for `silentMs` (6.2). The time comes from `Raft.setClock`. */
   | { readonly type: 'noMajority'; readonly silentMs: number }
   /** The leader is no longer a member (4.2.2). */
   | { readonly type: 'removed' }

@@ -16,7 +16,7 @@ import type {
 } from '../raft/index.js';
 import type { AdminAnswer, AdminRequest } from './admin-request.js';
 
-/** Further admin requests are refused as busy. A low limit suffices, because only operators send them. */
+/** The most admin requests that may be pending before more are refused. It is low because only operators send them. */
 const adminRequestsMax = 64;
 
 const done: AdminOutcome = { type: 'done' };

@@ -117,7 +117,7 @@ export class PendingReads {
     );
   }
 
-  /** Removes and returns the timed-out reads. There may be too many to spread into `push` without a stack overflow. */
+  /** Removes and returns the timed-out reads. Avoids `push(...reads)`, which overflows the stack for a large batch. */
   takeExpired(nowMs: number): Request[] {
     const expired: Request[] = [];
     for (const [readId, batch] of this.#asked) {

@@ -36,7 +36,7 @@ interface ClientRequest extends Request {
   readonly client: Request['client'] & { readonly port: number };
 }
 
-/** Of each batch of new log entries, only this many have their command saved as text, as formatting is slow. */
+/** How many commands per batch of new log entries are saved as text for display. Formatting all would be too slow. */
 const commandsPerTurnMax = 4;
 
 export class LedgerWriter {
@@ -89,7 +89,7 @@ export class LedgerWriter {
     this.#followUncertain(uncertain, atMs);
   }
 
-  /** Records that the log indexes in (before, now] reached the state `kind`, such as `synced`. Returns `now`. */
+  /** Records that the log entries `before + 1` through `now` reached a state such as `synced`. Returns `now`. */
   #follow(kind: MarkKind, before: number, now: number, atMs: number): number {
     if (now > before) this.#ledger.mark(kind, before + 1, now, atMs);
     return now;

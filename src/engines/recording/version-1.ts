@@ -23,7 +23,10 @@ import { recordingLimits } from './recording-limits.js';
 /** An event in a version 1 recording. It has no `order` or `text`, and a `reason` only for a crash or a warning. */
 type OldEvent = Omit<ClusterEvent, 'order' | 'text' | 'reason'> & { readonly reason?: string };
 
-/** A state update in a version 1 recording. An event written out of order belongs `later` events further back. */
+/**
+ * A state update in a version 1 recording. `later` counts the events that happened after this one but were written to
+ * the recording before it.
+ */
 type OldTelemetry =
   | Exclude<Telemetry, { readonly type: 'event' }>
   | { readonly type: 'event'; readonly event: OldEvent; readonly later?: number };

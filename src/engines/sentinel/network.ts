@@ -20,7 +20,7 @@ interface Call {
   readonly program: Socket;
   /** The connecting node. Null for a client, and until a node's handshake has identified it. */
   from: NodeId | null;
-  /** True once the link was cut. Bytes are dropped, so the connection must be closed when the link heals. */
+  /** True once a network fault has cut this connection. It may have lost bytes, so it is closed when the fault ends. */
   isCut: boolean;
 }
 

@@ -28,7 +28,7 @@ export interface LabStageGrade {
   readonly stage: LabStage;
   /** A stage is skipped when an earlier one has failed. */
   readonly status: 'passed' | 'failed' | 'skipped';
-  /** Whether the failing run that an earlier grading saved for this stage passes now. Null if none was replayed. */
+  /** The result of replaying the failure that an earlier grading saved for this stage. Null if none was replayed. */
   readonly saved: 'fixed' | 'failing' | null;
 }
 

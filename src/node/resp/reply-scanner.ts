@@ -21,7 +21,7 @@ const percent = 37;
 const comma = 44;
 const underscore = 95;
 
-/** Returns the values per element for a RESP type byte: 2 for a map, 1 for an array or a set, and otherwise 0. */
+/** Returns how many RESP values make up one element of this type: 2 for a map, 1 for an array or set, or else 0. */
 function itemsOf(type: number | undefined): number {
   if (type === percent) return 2;
   return type === star || type === tilde ? 1 : 0;

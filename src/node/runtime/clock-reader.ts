@@ -1,4 +1,4 @@
-/** Passes the cluster's virtual time to a node's Raft core, when called by driver.ts or by a simulated node. */
+/** Passes the cluster's virtual time to a node's Raft core. Both real and simulated nodes use it. */
 
 import type { ClusterClock } from '../../core/control/index.js';
 import type { Replica } from '../../core/replica/index.js';
@@ -21,7 +21,7 @@ export class ClockReader {
     this.#knownChanges = clock.changeCount;
   }
 
-  /** True if timing was disturbed, such as by a speed change or a node's pause, since the last `update`. */
+  /** True if something has disturbed timing since the last `update`, such as a speed change or a paused node. */
   get hasNews(): boolean {
     return this.#clock.changeCount !== this.#knownChanges;
   }

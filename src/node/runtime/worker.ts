@@ -28,7 +28,7 @@ export interface NodeTask {
   readonly settings: NodeSettings;
   readonly control: MessagePort;
   readonly disk: MessagePort;
-  /** Shared memory that wakes a paused node. Pauses are numbered; the main thread stores the latest one it ended. */
+  /** Shared memory on which a paused node blocks. The main thread wakes it by storing that pause's sequence number. */
   readonly pauseCell: Int32Array;
   readonly countersMemory: CountersMemory;
   /** Shared memory in which every node publishes its Raft state (`ClusterRows`). */
@@ -107,7 +107,7 @@ function freeze(
   post({ type: 'resumed', number, order: counters.takeEvents(1) });
 }
 
-/** Handles control messages until `stop`. Later ones are ignored: they could open a peer link that nobody closes. */
+/** Handles control messages until `stop` arrives. Handling any after that could leak a new peer connection. */
 function untilStopped(
   control: MessagePort,
   handle: (message: Exclude<ToNode<MessagePort>, { type: 'stop' }>) => void,

@@ -68,7 +68,7 @@ export class RespServer {
     return this.#shutdown.untilClientsLeave();
   }
 
-  /** Answers the commands in flight and runs no others. Resolves when the connections are closed, or after a timeout. */
+  /** Answers pending commands and accepts no more. Resolves when all client connections close, or after a timeout. */
   finishRequests(): Promise<void> {
     const connections = [...this.#service.connections];
     for (const connection of connections) connection.finish();

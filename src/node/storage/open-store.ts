@@ -23,7 +23,6 @@ import {
   verifyContent,
 } from './verify/verify-content.js';
 
-/** What an open store keeps in memory about its LevelDB database (`content`) and its log files (`log`). */
 interface OpenContent {
   readonly content: StoreContent;
   readonly log: SegmentLog;

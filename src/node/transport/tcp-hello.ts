@@ -32,7 +32,7 @@ export interface HistoryClaim {
   readonly isAwaitingClaim: boolean;
 }
 
-/** The first handshake message on a peer connection, sent by the dialling node. Its nonce is added on encoding. */
+/** The first handshake message on a peer connection, sent by the dialling node. */
 export interface Hello extends HistoryClaim {
   readonly clusterId: string;
   readonly from: NodeId;
@@ -90,7 +90,7 @@ export function decodeHello(frame: Uint8Array, clusterId: string, self: NodeId):
     throw new LetoError('LETO_DATA_FOREIGN', 'a client of the Raft port is not a Raft node');
   }
   const peerVersion = reader.varint();
-  // Peers before protocol 6 speak only the version that they send here, so there is no newer one to agree on.
+  // A peer older than protocol 6 supports only the one version that it sends, so there is nothing to negotiate.
   if (peerVersion < versionMin || peerVersion > versionMax) {
     const spoken = `${versionMin} to ${versionMax}`;
     throw new Refusal('version', `a node with protocol version ${peerVersion}, not ${spoken}`);
@@ -110,7 +110,7 @@ export function decodeHello(frame: Uint8Array, clusterId: string, self: NodeId):
   return hello;
 }
 
-/** Reads the newest version of the command limits that a peer supports. A protocol 6 peer omits it, and supports 1. */
+/** Reads the newest version of the command limits that a peer supports. Defaults to 1, as protocol 6 omits it. */
 function readRuleSetMax(reader: ByteReader): number {
   if (reader.isAtEnd) return 1;
   // Skip the peer's newest protocol version. It follows from the next field, the version of the command limits: version

@@ -13,7 +13,6 @@ interface PendingHandshake {
   readonly timer: NodeJS.Timeout;
 }
 
-/** Tracks the connections that have not finished the handshake, and closes those that take too long. */
 export class PendingHandshakes {
   /**
    * The pending connections, oldest first. The key is the remote address and port, because TLS

@@ -12,7 +12,7 @@ import type { StressEntry } from './stress-entries.js';
 
 /** The reply timeout: twice the 5 s after which a node without a quorum gives up with an UNCERTAIN error. */
 const replyTimeoutMs = 10_000;
-/** The time limit for inserting one batch of keys, including retries. It outlasts the cluster's recovery. */
+/** The time limit for inserting one batch of keys, with retries. It gives the cluster time to recover from a fault. */
 const batchMsMax = 60_000;
 const retryMs = 20;
 

@@ -74,7 +74,7 @@ export class ExportReader implements CopySource {
     return this.#file.close();
   }
 
-  /** Adds a command from the file to the totals in `read`. Throws on a disallowed command or a wrong trailer. */
+  /** Validates one command of an export file, and adds it to the key count, byte count and checksum in `read`. */
   #check(command: CommandWords, read: ExportTotals & { hasEnded: boolean }): void {
     if (read.hasEnded) throw this.#damaged('bytes follow its end');
     const text = encodeRequest(command);

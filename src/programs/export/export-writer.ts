@@ -95,7 +95,7 @@ export class ExportWriter implements CopyTarget {
     keepAtExit(this.#temporaryPath);
   }
 
-  /** Moves the file into place. Unless replacing, uses a hard link (where supported), which cannot overwrite a file. */
+  /** Moves the temporary file into place. If overwriting is forbidden, tries a hard link, which never overwrites. */
   async #publish(): Promise<void> {
     const path = this.label;
     if (!this.#options.replaces) {

@@ -88,7 +88,8 @@ export class RedisServer implements Responder {
 
   /** Returns the fields of INFO, or an empty map if the ACL user is not allowed to run it. */
   async info(): Promise<ReadonlyMap<string, string>> {
-    // Send DBSIZE first: a leto node answers it only once it knows the leader and log start time that INFO reports.
+    // INFO is incomplete until a leto node knows the leader and the log's start time. Send DBSIZE first, because the
+    // node answers it only once it knows both.
     const replies = await this.askAll([['DBSIZE'], ['INFO']]);
     return infoFields(replies[1]);
   }

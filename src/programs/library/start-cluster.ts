@@ -7,7 +7,7 @@ import { toLibraryError } from './library-words.js';
 import { addOpenCluster, closeCluster, keepAliveDuring, placeOfCaller } from './open-clusters.js';
 import { checkOptions, type StartOptions } from './options.js';
 
-/** The minimum time that `startCluster` waits for the cluster to be ready. Slow elections extend it. */
+/** The timeout for a new cluster to become ready. A cluster with slow elections gets a longer timeout. */
 const readyMsMax = 30_000;
 /** The startup timeout is at least this many election timeouts, so that a slowed cluster has time to elect a leader. */
 const electionsMax = 5;
@@ -36,7 +36,7 @@ export async function startCluster(options: StartOptions = {}): Promise<Cluster>
   }
 }
 
-/** Waits until the cluster is ready. Closes it if that fails, or whenever the signal aborts, even later. */
+/** Waits until the cluster is ready, and closes it on failure. Aborting `signal` closes it even after startup. */
 async function untilReady(
   cluster: LocalCluster,
   options: StartOptions,

@@ -10,7 +10,7 @@ export type Audience =
       /** The number of different viewers that are connected. */
       readonly viewers: number;
     }
-  /** A student watching a presenter's lesson. `hasJoined`: the page has sent the name it uses in class polls. */
+  /** A student watching a presenter's lesson. `hasJoined` is true once their browser has registered for class polls. */
   | { readonly role: 'viewer'; readonly hasJoined: boolean };
 
 /** A request from a viewer. Viewers can neither change the cluster nor advance the lesson. */

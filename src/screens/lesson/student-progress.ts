@@ -1,4 +1,4 @@
-/** Tracks what the student has done in one step, and whether that is enough to start advancing the clock. */
+/** Tracks what the student has done in one lesson step, and whether that is enough to start the cluster's clock. */
 
 import type { ClusterView } from '../../core/control/index.js';
 import { shellCommandOf } from './actions.js';
@@ -37,7 +37,7 @@ export class StudentProgress {
     const written = isWaiting ? entriesIn(view) - this.#entries : 0;
     this.#entries = entriesIn(view);
     this.#count += actions.length > 0 ? this.#commands.size - known : Math.max(0, written);
-    // Receiving a reply is not an action by the student: it may answer a command from an earlier step.
+    // Do not count a Redis reply as student activity, because it may answer a command from an earlier lesson step.
     this.#hasActed ||= written > 0 || actions.some(({ reply }) => reply === null);
     return actions.length > 0 || written > 0;
   }
@@ -60,7 +60,7 @@ export class StudentProgress {
     return this.#commands.has(typedHere(shellCommandOf(action, view), view));
   }
 
-  /** Returns the lesson step's commands that the student has not run. Each one they ran excuses only one of them. */
+  /** Returns the suggested commands that the student has yet to run. Each command that was run is matched only once. */
   takeRest(actions: readonly Action[], view: ClusterView): readonly Action[] {
     return actions.filter(
       (action) => !this.#commands.delete(typedHere(shellCommandOf(action, view), view)),

@@ -1,6 +1,6 @@
 import type { DiskFault } from '../../core/control/index.js';
 
-/** The disk faults that the UIs offer, with their labels on the web page. Other delays need `leto-cluster disk`. */
+/** The disk faults that the UIs offer, with their labels on the web page. Only the CLI can set a custom delay. */
 export const diskChoices: readonly { readonly label: string; readonly fault: DiskFault }[] = [
   { label: 'Disk is fine', fault: { type: 'ok' } },
   { label: 'Disk is slow', fault: { type: 'slow', delayMs: 100 } },

@@ -48,7 +48,7 @@ export class EntryCommands {
   #isBusy = false;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
-  /** `known` caches the fetched commands under "<index> <term>". The caller must clear it when it switches clusters. */
+  /** `known` is the cache of fetched commands, keyed by "<index> <term>". Clear it when switching clusters. */
   constructor(known: Map<string, string>, ask: Ask, onLearned: () => void) {
     this.#known = known;
     this.#ask = ask;

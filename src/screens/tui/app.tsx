@@ -100,7 +100,6 @@ export function App(props: AppProps): ReactNode {
   );
 }
 
-/** True for quit and suspend, the only keys that stay enabled while the terminal is too small for the UI. */
 function worksWhenSmall(key: string): boolean {
   const action = actionOf(key, 'cluster', 'terminal');
   return action === 'quit' || action === 'suspend';

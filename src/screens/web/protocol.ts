@@ -8,7 +8,7 @@ import type { Answers, ClusterView, Question, Telemetry } from '../../core/contr
 import type { DeskRequest, DeskState } from '../lesson/index.js';
 import type { LineReply } from '../picture/index.js';
 
-/** The only protocol version that the server accepts. It serves the page too, so only a stale tab can have another. */
+/** The only protocol version that the server accepts. Only a stale browser tab can have a different version. */
 export const pageProtocolVersion = 1;
 
 /** The first message that a page sends. The token comes from its URL fragment. */

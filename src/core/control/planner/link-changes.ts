@@ -64,7 +64,7 @@ function allLinks({ nodes, links }: ClusterView): FaultyLink[] {
   );
 }
 
-/** Returns a function that tells, for any link, what a user's action sets on it, such as `{ cut: true }`. */
+/** Returns a function that maps each network link to the fault settings that the user's action gives it. */
 function faultChangeFor(
   view: ClusterView,
   intent: LinkIntent,

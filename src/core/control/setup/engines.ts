@@ -1,4 +1,4 @@
-/** The cluster backends (engines), our Raft or a real Redis with Sentinel, and the options that each accepts. */
+/** Lists the options that each cluster backend (engine) accepts. The backends are our Raft and Redis Sentinel. */
 
 import { badOption } from '../../base/index.js';
 
@@ -7,7 +7,7 @@ export const engineNames = ['raft', 'sentinel'] as const;
 /** `raft` is our own. `sentinel` is a real Redis or Valkey master with replicas and Sentinels. */
 export type EngineName = (typeof engineNames)[number];
 
-/** The options allowed for a real Redis with Sentinel. That backend shows no values, so `hideValues` always holds. */
+/** The options allowed with Redis Sentinel. `hideValues` is among them because that backend never shows values. */
 const sentinelOptions = [
   'engine',
   'name',

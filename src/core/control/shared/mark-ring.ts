@@ -27,7 +27,7 @@ const markKinds = [
   'received',
   /** Log entries `from` through `to` were synced to this node's disk. */
   'synced',
-  /** The node learned in `term` that a range of entries is committed. A leader lists their holders in `nodes`. */
+  /** The node learned in `term` that entries are committed. On a leader, `nodes` says which nodes store them. */
   'committed',
   'applied',
   /** Entries `from` through `to` were removed from the log without being committed. */
@@ -54,9 +54,12 @@ export interface Mark {
   readonly to: number;
   /** When the recorded event happened, in milliseconds on a clock that all threads share. */
   readonly atMs: number;
-  /** The term of the log entries in this record; for kind `committed`, the node's term. 0 if the kind needs none. */
+  /** The term of the recorded log entries, or 0 if unused. A `committed` record has the node's own term instead. */
   readonly term: number;
-  /** The voters (for kind `proposed`) or the nodes storing the entries (`committed`), as a bit set. Bit 0 is n1. */
+  /**
+   * A bit set of nodes, in which bit 0 is n1. A `proposed` record lists the voters, and a `committed` record lists the
+   * nodes that store the entries.
+   */
   readonly nodes: number;
 }
 

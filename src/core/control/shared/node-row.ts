@@ -45,7 +45,7 @@ export interface NumberedRow {
   readonly numbers: readonly number[];
 }
 
-/** A node reports the first log index of at most this many of the latest terms in its log (`NodeRow.logTerms`). */
+/** The maximum length of `NodeRow.logTerms`, which says where each of the latest terms starts in a node's log. */
 export const termRunsMax = 32;
 
 const roles: readonly NodeRow['role'][] = [
@@ -56,7 +56,7 @@ const roles: readonly NodeRow['role'][] = [
   'learner',
 ];
 
-/** A node's encoded Raft state has this many fixed fields, followed by a (first index, term) pair per log term. */
+/** The number of fixed fields in an encoded Raft state. A (first index, term) pair follows for each term in the log. */
 const fixedCount = 14;
 const runCountAt = 13;
 export const rowNumbersMax = fixedCount + 2 * termRunsMax;

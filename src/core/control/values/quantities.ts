@@ -61,7 +61,7 @@ function exact(value: number): number {
   return Number(value.toPrecision(exactDigits));
 }
 
-/** Adds an error hint to a parser: for an ambiguous number such as `1,500`, it suggests `1500` or `1.500`. */
+/** Wraps a parser so that its error for an ambiguous number such as `1,500` suggests `1500` or `1.500`. */
 function quantity<T>(kind: ValueKind<T>): ValueKind<T> {
   const explainComma = (word: string) => {
     if (!/\d,\d/.test(tidied(word))) return null;

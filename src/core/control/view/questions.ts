@@ -19,12 +19,12 @@ export type Question =
     }
   /** The node's text log, oldest line first. Also available for a dead node. */
   | { readonly type: 'lines'; readonly node: string }
-  /** What happened to the log entry at `index`, as known to `node` (an id or `leader`), or to all nodes if null. */
+  /** Asks what happened to the log entry at `index`. `node` is a node id, `leader`, or null to ask all nodes. */
   | { readonly type: 'why'; readonly node: string | null; readonly index: number }
   /** The first `max` keys with this prefix, in order, with their values on this node. */
   | { readonly type: 'keys'; readonly node: string; readonly prefix: string; readonly max: number };
 
-/** A query that needs a running node. Text logs (`lines`) and entry histories (`why`) outlive the node's thread. */
+/** A query that only a running node can answer. The `lines` and `why` queries also work for a dead node. */
 export type NodeQuestion = Exclude<Question, { readonly type: 'lines' | 'why' }>;
 export type NodeAnswer = Answers[NodeQuestion['type']];
 

@@ -36,7 +36,7 @@ export class StateMachine {
   readonly sessions: Sessions;
   /** Reassembles a large command that is split over several log entries. */
   readonly parts: CommandParts;
-  /** The supported versions of the command limits and costs. The one in use is replicated, as `keyspace.rules`. */
+  /** Each version of the command limits and costs that this node supports. The cluster uses `keyspace.rules`. */
   readonly ruleSets: readonly RuleSet[];
   /** The name of the command being estimated or applied, for the error message if it throws. Not replicated. */
   commandName: string | null = null;
@@ -129,7 +129,8 @@ export class StateMachine {
     const { keyspace, sessions } = this;
     const { rules, logTimeMs, scripts } = keyspace;
     const { runCount } = scripts;
-    // Only a transaction needs the script cache saved for rollback. An interrupted EVAL has not changed it yet.
+    // If the script is aborted as too slow, the script cache must be rolled back. Only a transaction needs a copy for
+    // that, because a single EVAL changes the cache only after its script has finished.
     const restoreScripts = command.spec.group === 'scripting' ? null : scripts.save();
     const expired: Session[] = [];
     if (metadata.logTimeMs > logTimeMs) sessions.expire(metadata.logTimeMs, expired);
@@ -147,7 +148,7 @@ export class StateMachine {
     return null;
   }
 
-  /** Calls `run`. If its scripts exceed `stepsMax` Lua steps or another limit, undoes its writes and returns null. */
+  /** Calls `run`, but undoes its writes and returns null if a Lua script exceeds a limit, such as `stepsMax` steps. */
   #onTrial(stepsMax: number, run: () => Reply): Reply | null {
     const { keyspace } = this;
     keyspace.trialEndSteps = keyspace.scripts.spentSteps + stepsMax;
@@ -238,7 +239,10 @@ export class StateMachine {
     );
   }
 
-  /** Calls read-only `look` under the newest command limits. It changes no state, so nodes need not agree on them. */
+  /**
+   * Calls `look` under the newest command limits that this node supports. Other nodes may use different limits, so
+   * `look` must not change the replicated state.
+   */
   #byLatestRules<T>(look: () => T): T {
     const { keyspace } = this;
     const { rules } = keyspace;
@@ -282,7 +286,7 @@ export class StateMachine {
     );
     const use = scriptUseOf(command, findCommand, commands);
     const mayRunToLimit = use === 'unlimited' || (wasLong && use === 'tried');
-    // Assume the newest version of the script limits, because this command's own entry may upgrade the cluster to it.
+    // Assume the newest script limits, because the log entry that carries this command may also activate them.
     const scriptUs = mayRunToLimit ? longestScriptUs(this.ruleSets.at(-1) as RuleSet) : 0;
     return Math.min(visits, 2 * this.keyspace.rules.visitsMax) + scriptUs;
   }

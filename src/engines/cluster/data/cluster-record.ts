@@ -23,7 +23,10 @@ const recordKind = {
   code: 'LETO_DATA_UNWRITABLE',
 } as const;
 
-/** The content of cluster.json. `nodes` and `former` are stable across versions, so any build can delete the data. */
+/**
+ * The content of cluster.json. Every format version keeps the fields `nodes` and `former`, so that any release can find
+ * the nodes' data in order to delete it.
+ */
 export interface ClusterRecord {
   readonly formatVersion: number;
   readonly clusterId: string;

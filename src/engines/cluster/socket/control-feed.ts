@@ -45,7 +45,7 @@ export class ControlFeed {
     );
   }
 
-  /** Streams changes of the cluster's state in batches. The delay also lets the initial state be sent first. */
+  /** Streams changes of the cluster's state in delayed batches, so the caller has time to send the initial state. */
   streamChanges(cluster: HostedCluster): void {
     let batch: Telemetry[] = [];
     let timer: NodeJS.Timeout | null = null;
@@ -71,7 +71,7 @@ export class ControlFeed {
     if (this.#socket.destroyed) stop();
   }
 
-  /** Sends a notification, or disconnects the client if it has too many unread. Never throws if it has left. */
+  /** Sends a notification, or disconnects a client that has fallen too far behind. A closed socket is not an error. */
   #send<T>({ method }: NotificationType<T>, params: T, count: number): void {
     this.#unread += count;
     if (this.#unread > unreadMax) this.#socket.destroy();

@@ -32,7 +32,7 @@ export class Stepper {
     return this.force([step.node], { type: 'timer' }, before);
   }
 
-  /** Makes the nodes `ids` handle `event`. Resolves with all nodes' states once the messages it causes have arrived. */
+  /** Makes the given nodes handle `event`. Returns all nodes' states once the resulting messages have arrived. */
   async force(
     ids: readonly NodeId[],
     event: ForcedEvent,

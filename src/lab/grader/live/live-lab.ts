@@ -35,7 +35,7 @@ const refreshMs = 100;
 
 export class LiveLab implements HostedCluster {
   readonly isTemporary = true;
-  /** Every running cluster registers a data folder. This one stays empty: students' nodes have in-memory disks. */
+  /** An empty folder. Every running cluster must register a data folder, but students' nodes keep data in memory. */
   readonly dataDir: string;
   readonly #plan: LivePlan;
   readonly #news = new EventEmitter<{ change: [Telemetry]; lines: [string, readonly string[]] }>();
@@ -66,7 +66,7 @@ export class LiveLab implements HostedCluster {
     }
   }
 
-  /** A sentence for each guarantee that the student's nodes have broken, describing its first breach, in order. */
+  /** Describes the first violation of each Raft guarantee by the student's nodes, oldest first. */
   get harms(): readonly string[] {
     return this.#run.harms;
   }

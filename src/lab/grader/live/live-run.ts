@@ -28,9 +28,9 @@ import { LiveLinks } from './live-links.js';
 import { LiveRequests, type Routes } from './live-requests.js';
 
 interface StepOptions {
-  /** Called when a node has handled a client request, to record the client id that its reply will carry. */
+  /** Called once a node has handled a client request, so the caller can note the client id and match the reply. */
   readonly onSent?: (turn: LabTurn) => void;
-  /** Whether the UIs show a killed node as killed or stopped. The lab implements `stop` as a kill too. */
+  /** The state that the UIs show for a node after a kill. It is `stopped` if the kill implements a user's `stop`. */
   readonly end?: 'killed' | 'stopped';
 }
 
@@ -87,7 +87,10 @@ export class LiveRun implements Routes {
     this.#requests.add(asked, answer);
   }
 
-  /** Advances time up to `untilMs`. For fairness, runs at most one client request and one message or timer. */
+  /**
+   * Advances time toward `untilMs`. Each call handles at most one client request and one message or timer, so that
+   * neither kind of work can starve the other.
+   */
   *advance(untilMs: number): LabTask<void> {
     const stepAtMs = this.#dueStep()?.atMs ?? untilMs;
     this.#cluster.passTimeTo(Math.min(untilMs, stepAtMs));
@@ -173,7 +176,7 @@ export class LiveRun implements Routes {
  */
 const entriesMax = 2 * liveLimits.logEntriesMax;
 
-/** Fails a node whose log grows without bound. Client requests are refused long before they could cause that. */
+/** Wraps `task` so that a node is reported as faulty if its log grows beyond `entriesMax` entries. */
 function* withBoundedLogs<Result>(task: LabTask<Result>): LabTask<Result> {
   let next = task.next();
   while (!next.done) next = task.next(bounded(next.value.dest, yield next.value));

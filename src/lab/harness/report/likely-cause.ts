@@ -9,7 +9,10 @@ import { serverRules } from './rules/server-rules.js';
 
 const paperRules = [...serverRules, ...electionRules, ...followerRules, ...leaderRules];
 
-/** Finds the first step that broke a Raft rule. Matches replies by object identity, so `records` must not be a copy. */
+/**
+ * Finds the first step of a test run that broke a Raft rule. Pass the original `records`, not a copy, because replies
+ * are matched by object identity.
+ */
 export function likelyCause(records: readonly StepRecord[], harm: Harm): LikelyCause | null {
   const rules = paperRules.filter(
     ({ isForProgress }) => !isForProgress || harm.guarantee === 'progress',

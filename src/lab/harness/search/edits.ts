@@ -29,7 +29,10 @@ export const withoutEffects: Edit = (draft, at) => {
   return [{ ...draft, steps: draft.steps.filter(({ id }) => !gone.has(id)) }];
 };
 
-/** Removes step `at` with each later step in turn. Some only go in pairs, like timeouts that keep terms equal. */
+/**
+ * Returns one candidate trace for each way of removing step `at` together with a later step. Some steps can only be
+ * removed in pairs, such as two timeouts that keep two nodes' terms equal.
+ */
 export const withoutPair: Edit = (draft, at) => {
   if (draft.steps.length > pairedStepsMax) return [];
   const rest = replaced(draft, at, 1);
@@ -60,7 +63,7 @@ export const withReplyMerged: Edit = (draft, at) => {
   ];
 };
 
-/** Shortens a trace: joins back-to-back deliveries of a request and its reply, and drops unused message duplicates. */
+/** Shortens a test's steps by merging adjacent request and reply deliveries, and by dropping unused message copies. */
 export function tidied(draft: Draft, from: number): Draft {
   const steps = draft.steps.map((drafted, at): DraftStep => {
     const { step } = drafted;

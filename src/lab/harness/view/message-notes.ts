@@ -11,7 +11,7 @@ import type { Envelope, PeerBody } from '../cluster/protocol.js';
 
 /** A message summary lists the terms of at most this many entries. */
 const entryTermsMax = 8;
-/** Message rates are measured over a window of `rateMs`, with at most `countedMax` messages per node. */
+/** Message rates are computed from the last `rateMs`, counting at most `countedMax` messages per node. */
 const rateMs = 1000;
 const countedMax = 2000;
 

@@ -97,7 +97,7 @@ function clusterAfter(
   return { view, cluster };
 }
 
-/** Returns the in-flight messages that `later` steps deliver or drop, in that order. A minimized run ignores most. */
+/** Returns only the in-flight messages that `later` steps deliver or drop, in the order of those steps. */
 function takenBy(later: readonly StepRecord[], held: readonly HeldEvent[]): HeldEvent[] {
   const numbers = [...new Set(later.map(({ message }) => message?.number))];
   return numbers.flatMap((number) =>

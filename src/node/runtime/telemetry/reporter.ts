@@ -46,7 +46,7 @@ export class Reporter {
     this.#timer = null;
   }
 
-  /** Sets whether someone watches the cluster. If so, even a change of only the election timer is reported. */
+  /** Sets whether a user is watching the cluster. While one is, changes to the election timer are also reported. */
   watch(isWatched: boolean): void {
     this.#isWatched = isWatched;
     if (isWatched) this.reportSoon();

@@ -48,7 +48,7 @@ export class ClientState implements NodeClient {
   lastCommand = '';
   /** The CLIENT NO-EVICT and CLIENT NO-TOUCH flags. They have no effect beyond appearing in CLIENT LIST. */
   readonly switches = { noEvict: false, noTouch: false };
-  /** When the client was last active, from `performance.now()`, so changes to the system clock do not affect it. */
+  /** When the client was last active, on the monotonic clock (`performance.now()`). */
   lastActiveMs: number;
   /**
    * The session id and serial that RAFT SESSION set to deduplicate the next command (dissertation 6.3), or null.
@@ -125,7 +125,6 @@ export class ClientState implements NodeClient {
     this.watch = new Watch();
   }
 
-  /** Returns and clears the id and serial number that RAFT SESSION set to deduplicate the client's next command. */
   takeSession(): SessionSerial | 'refused' | null {
     const { session } = this;
     this.session = null;

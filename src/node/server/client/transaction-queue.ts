@@ -21,7 +21,7 @@ const tooLong = errorReply('ERR the transaction is too long; send EXEC sooner');
 
 export const queuedReply: Reply = { type: 'simple', text: 'QUEUED' };
 
-/** A command queued by MULTI: a data command for the state machine, or a callback for one such as PING. */
+/** A command queued after MULTI. Commands that bypass the state machine, such as PING, are queued as callbacks. */
 type Step = { readonly command: Command } | { readonly run: () => Reply };
 
 export class Watch {
@@ -112,7 +112,6 @@ export class TransactionQueue {
     });
   }
 
-  /** The queued commands that the state machine runs, in order. Commands such as PING are left out. */
   get commands(): readonly Command[] {
     return this.#steps.flatMap((step) => ('command' in step ? [step.command] : []));
   }

@@ -123,7 +123,7 @@ function checkPathLength(location: string): void {
   );
 }
 
-/** Detects a file held by another program on Windows. Matches only the prefix, as the rest is localized. */
+/** True if a LevelDB error means that another program holds a file. Windows localizes all but the message's prefix. */
 function isFileHeld(error: unknown): boolean {
   return /^IO error: (RenameFile|LockFile) /.test(thrownMessage((error as Error).cause));
 }

@@ -119,7 +119,10 @@ export function checkMetaVersion(location: string, bytes: Uint8Array): void {
     throw dataOfNewerVersion(location, found, formatVersion);
 }
 
-/** Verifies the metadata's checksum. It comes last in all format versions, so damage never passes for a new format. */
+/**
+ * Verifies the metadata's checksum. Every format version ends with this checksum, so a damaged version byte can be told
+ * apart from a newer format.
+ */
 function isWhole(bytes: Uint8Array): boolean {
   const end = bytes.length - checksumBytes;
   return end > 0 && new ByteReader(bytes.subarray(end)).uint32() === crc32c(bytes, 0, end);

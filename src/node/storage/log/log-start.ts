@@ -9,11 +9,11 @@ import { firstSegment } from './segment-file.js';
 /** The start of the log on disk. It advances when a snapshot compacts the log. */
 export interface LogStart {
   readonly segment: number;
-  /** The number and checksum of the last log record before the first log file that is kept (`segment`). */
+  /** The number and checksum of the log record that precedes `segment`, the oldest log file still in use. */
   readonly previous: ChainEnd;
   /** The term and vote at the last log compaction. Later log records may change them. */
   readonly hardState: HardState;
-  /** Entries in records up to this number are ignored, because a snapshot from the leader replaced them. */
+  /** The number of the last on-disk log record whose entries are ignored because a leader's snapshot replaced them. */
   readonly discardedUpTo: number;
 }
 

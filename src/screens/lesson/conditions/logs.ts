@@ -28,7 +28,7 @@ export const logForms: ConditionForms = {
     })),
 };
 
-/** Logs that end with the same index and term are equal (Log Matching). Dead nodes' logs are compared too. */
+/** Checks that all logs, even on dead nodes, are equal. By Log Matching, the last index and term are enough. */
 function readEqualLogs({ view }: LessonScene): Finding {
   const ends = new Map<string, string[]>();
   for (const { id, report } of view.nodes) {

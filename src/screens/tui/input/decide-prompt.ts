@@ -164,7 +164,6 @@ function withText(ui: UiState, prompt: TextPrompt, text: string): UiDecision {
   );
 }
 
-/** Returns the UI state change that applies a filter while it is being typed. Empty for other prompts. */
 function filterChange({ type }: TextPrompt, text: string): Partial<UiState> {
   return type === 'filter' || type === 'prefix' ? { [type]: text } : {};
 }

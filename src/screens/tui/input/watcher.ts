@@ -5,12 +5,11 @@ import type { UiState } from '../scene.js';
 import { decide } from './decide.js';
 import { refuse, type UiDecision } from './ui-decision.js';
 
-/** Returns the UI's response to a key press in read-only mode, which refuses keys that would change the cluster. */
 export function decideAsWatcher(key: string, ui: UiState, view: ClusterView): UiDecision {
   return asWatcher(decide(key, ui, view), ui);
 }
 
-/** Replaces a decision that would change the cluster with a refusal. `ui` is the state before the decision. */
+/** Refuses user input whose effect (`decision`) would change the cluster. `ui` is the UI state before that input. */
 export function asWatcher(decision: UiDecision, ui: UiState): UiDecision {
   if (!changesCluster(decision)) return decision;
   return refuse({ ...ui, prompt: null }, 'you are watching: this terminal changes nothing');

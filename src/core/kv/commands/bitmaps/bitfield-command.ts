@@ -102,7 +102,6 @@ function writeField(store: Store, key: ByteString, field: Field, value: bigint):
   writeBytes(store, key, position, String.fromCharCode(...bytes));
 }
 
-/** Applies the OVERFLOW mode to a value. Returns null if the value overflows the field in FAIL mode. */
 function fit(value: bigint, { isSigned, width }: Field, overflow: Overflow): bigint | null {
   const range = 1n << BigInt(width);
   const [min, max] = isSigned ? [-range / 2n, range / 2n - 1n] : [0n, range - 1n];

@@ -57,7 +57,7 @@ export function bordersOf({ step, row, column }: Cell) {
   };
 }
 
-/** The fallback geohash for a sorted set score that is not a valid one, such as an infinity stored by ZADD. */
+/** The geohash used for a sorted set score that is out of range, such as an infinity stored by ZADD. */
 const noPlace = 2 ** 63;
 
 /** Decodes a score to the coordinates of the center of its cell. */

@@ -113,7 +113,7 @@ function checkHash(args: readonly ByteString[]): Reply | null {
   return args[0]?.length === shaDigits ? checkKeyCount(args) : noScript;
 }
 
-/** Runs a script, then caches it. A slow run may be aborted and redone (trial.ts), and must leave no trace. */
+/** Runs a script and only then caches it, so that a run aborted as too slow (trial.ts) leaves the cache unchanged. */
 function runAndCache(
   runner: ScriptRunner,
   script: Script,

@@ -29,7 +29,6 @@ import { setCommand } from './set-command.js';
 const write = { kind: 'write', group: 'string', growsMemory: true, keys: oneKey } as const;
 const read = { kind: 'read', group: 'string', growsMemory: false, keys: oneKey } as const;
 
-/** Returns a bulk reply for a string, and null for a missing key or any other type, as MGET requires. */
 function valueReply(value: Value | undefined): Reply {
   const text = textOf(value);
   return text === undefined ? nullReply : bulkReply(text);

@@ -6,7 +6,7 @@ import type { LabNodeState, LabTurn } from '../../cluster/state.js';
 import { isSameLabEntry, labCommandText } from '../../judge/entries.js';
 import { onInput, type PaperRule, termInLog } from './rule.js';
 
-/** A leader counts as stuck after this many rejections of one prevLogIndex. Late replies can cause a few anyway. */
+/** A leader counts as stuck after this many rejections of one prevLogIndex. A few are normal when replies are late. */
 const refusalsMax = 20;
 
 function appendRequests({ sent }: LabTurn): (AppendEntriesBody & { readonly dest: string })[] {

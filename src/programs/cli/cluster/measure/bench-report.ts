@@ -53,7 +53,7 @@ export function benchText(report: BenchReport, before: BenchReport | null): stri
   ].join('\n');
 }
 
-/** Returns two table columns: the throughput of the baseline results `others`, and ours as a ratio of it. */
+/** Returns two table columns: a baseline's throughput (from `others`), and our throughput divided by the baseline's. */
 function comparison(title: string, ratioTitle: string, others: readonly CellResult[]): Column[] {
   const rateOf = (cell: BenchCell) => others.find((other) => isSameLoad(cell, other))?.opsPerSecond;
   return [

@@ -37,7 +37,7 @@ export function wantsPage({ web, webHost, open }: WebFlags): boolean {
   return web !== undefined || webHost !== undefined || open === true;
 }
 
-/** Parses the optional port of `--web`. The error's hint is for `lesson --web election`, where a name lands here. */
+/** Parses the optional port of `--web`. The error has a hint, as `lesson --web NAME` mistakes NAME for the port. */
 function readWebPort(text: string): number {
   try {
     return readPort(text);
@@ -46,7 +46,6 @@ function readWebPort(text: string): number {
   }
 }
 
-/** Pairs a cluster with a Redis client for its nodes, as both the page and the terminal UI need it. */
 export function withClient(cluster: ClusterHandle, access: ClientAccess): PageBackend {
   return { cluster, sendCommand: (line) => sendCommandToNode(cluster, line, access) };
 }

@@ -12,7 +12,7 @@ import { needsRedis } from '../../../../screens/lesson/index.js';
 import { printError } from '../../shell/output.js';
 import { findLesson, readWorldLessonTexts } from '../lesson/lesson-files.js';
 
-/** The limit on `--lesson` files, because every visitor of the page downloads and parses all of them. */
+/** The maximum number of `--lesson` files. Every visitor to the web page must download and parse all of them. */
 export const ownLessonsMax = 200;
 
 interface OwnLesson {

@@ -15,7 +15,6 @@ interface HelpProps {
   readonly onClose: () => void;
 }
 
-/** Returns the keyboard shortcuts available for this cluster or replay, grouped into the help dialog's sections. */
 function sectionsOf(view: Supporting, isReplay: boolean): KeysProps[] {
   const all = keyBindings('cluster', 'page', view);
   const topics = Object.entries(keyTopicTitles).map(([topic, title]) => ({

@@ -8,7 +8,7 @@ interface LinkBase {
 
 const loopback = /^(?:127(?:\.\d+){3}|0\.0\.0\.0|\[::1?\]|(?:.+\.)?localhost\.?)$/;
 
-/** Returns the URL for copied links: the page's `own`, or the published `baseUrl`, if any, when `own` is local. */
+/** Returns the base of copied links. Prefers the published `baseUrl` only if the page's `own` URL is local. */
 export function linkBaseOf(own: string, baseUrl: string | null): LinkBase {
   const url = new URL(baseUrl !== null && isLocal(new URL(own)) ? baseUrl : own);
   url.hash = '';

@@ -1,4 +1,4 @@
-/** Shows a recording instead of the live cluster: a file dropped on the page, or the page's own run when rewinding. */
+/** Replays a recording in place of the live cluster, when the user drops a file on the page or rewinds time. */
 
 import { useCallback, useEffect, useRef, useState } from 'react';
 import { decodeText, textFormOf } from '../../../../core/base/index.js';

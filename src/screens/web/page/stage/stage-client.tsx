@@ -7,7 +7,7 @@ import { type Box, grown, sharesIn, towards } from './geometry.js';
 import type { StageLayout } from './stage-layout.js';
 import { ArrowHead } from './stage-links.js';
 
-/** While time runs, a repeated client request is drawn as pending only after this long, to avoid constant flicker. */
+/** The delay before a repeated client request is drawn as pending, to avoid flicker. Ignored while time is stopped. */
 const patienceMs = 900;
 
 interface StageClientProps {

@@ -150,7 +150,7 @@ interface LanesProps {
   readonly arrows: readonly { readonly note: MessageNote; readonly end: Point | null }[];
 }
 
-/** While time is stopped, draws an arrow on each link with a message, showing its direction and how far it gets. */
+/** Draws an arrow along each message's path while time is stopped. The arrow ends early if the message is lost. */
 function Lanes({ layout, arrows }: LanesProps): ReactNode {
   const byLink = new Map(arrows.map((arrow) => [`${arrow.note.from} ${arrow.note.to}`, arrow]));
   return (

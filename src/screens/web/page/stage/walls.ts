@@ -49,7 +49,7 @@ export function healIntents({ links }: ClusterView, pairs: readonly NodePair[]):
   return isEverything ? [{ type: 'heal' }] : pairs.map((between) => ({ type: 'heal', between }));
 }
 
-/** Returns the actions that reconnect an isolated node. Other isolated nodes stay isolated, unless all are. */
+/** Returns the actions that reconnect a node to the peers that are not isolated, or to every peer if all are. */
 export function reconnectIntents(view: ClusterView, node: NodeView['id']): Intent[] {
   const others = view.nodes.map(({ id }) => id).filter((id) => id !== node);
   const connected = others.filter((id) => !isIsolated(view, id));
@@ -79,7 +79,7 @@ export function wallPieces(layout: StageLayout, pairs: readonly NodePair[]): Seg
   });
 }
 
-/** Returns the line that best separates a partition's two sides. Null for more sides, or if it would touch a node. */
+/** Returns the straight line that best divides a two-way network partition, or null if none fits between the nodes. */
 function straightWall(
   { places, reach, size }: StageLayout,
   pairs: readonly NodePair[],
