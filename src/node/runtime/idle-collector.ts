@@ -12,7 +12,7 @@ const checkIntervalMs = 5000;
 const idleUtilizationMax = 0.1;
 /** A heap that has grown by less than this since the last collection is left alone. */
 const grownBytesMin = 16 * 1024 * 1024;
-/** V8 begins an incremental collection when the memory outside its heap has grown by 64 MiB. */
+/** Allocating this much forces an incremental collection, which V8 begins when off-heap memory grows by 64 MiB. */
 const pressureBytes = 65 * 1024 * 1024;
 
 /** Watches the heap of this thread until it is stopped. */

@@ -90,8 +90,8 @@ export function levelDbMissing(error: unknown): LetoError {
 }
 
 /**
- * Makes the error for a lock attempt that failed without showing whether the lock is held. The cause is often outside
- * the data folder, such as a full temporary folder.
+ * Returns the error for when we cannot find out whether another process is using a data folder. That check also
+ * writes to the system's temporary folder, so the message names both places.
  */
 export function lockUnknown(location: string, error: unknown): LetoError {
   const known = toDataError(location, error);

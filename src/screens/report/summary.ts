@@ -21,7 +21,7 @@ export interface RunSummary extends RoleHistory {
   readonly durationMs: number;
   /** The leader's id during each interval of time, or null while there was no leader. */
   readonly leaders: readonly Interval<string | null>[];
-  /** The history of each log index at which some node discarded an entry, as last seen in the recording. */
+  /** For each log index at which a node discarded an entry: who proposed the entry, and why it was lost. */
   readonly dropped: readonly Biography[];
   readonly missed: Missed;
 }
