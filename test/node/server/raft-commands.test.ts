@@ -169,6 +169,9 @@ test('a node reads only a few chunks at a time for backups', async (t) => {
   const node = await startLeader(t);
   const client = await node.connect(t);
   assert.equal(await client.ask('snapshot'), '+OK');
+  // A connection that runs out of time yields, and the first reads would then finish before the last command.
+  const nowMs = performance.now();
+  t.mock.method(performance, 'now', () => nowMs);
   client.send(...Array.from({ length: 6 }, () => 'raft chunk 1 0'));
   const replies: Value[] = [];
   for (let at = 0; at < 6; at += 1) replies.push(await client.value());
