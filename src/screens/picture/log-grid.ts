@@ -55,6 +55,8 @@ interface LogRoom {
   readonly narrow: number;
   /** How many columns fit if each cell also shows a command. */
   readonly wide: number;
+  /** True to fold older entries rather than hide the commands, as long as the logs agree. */
+  readonly prefersCommands?: boolean;
 }
 
 /** A log up to this long (as in the Raft paper) is shown entry by entry, even if the commands must be hidden. */
@@ -114,7 +116,8 @@ function columnsOf(
     ...drops.slice(-1).flatMap(({ from, to }) => [from - 1, to]),
     ...reports.map(({ commitIndex }) => commitIndex + 1),
   ];
-  const least = end <= wholeColumnsMax ? end : foldedColumnsMin;
+  const usual = end <= wholeColumnsMax ? end : foldedColumnsMin;
+  const least = room.prefersCommands && divergence === null ? 0 : usual;
   const count = Math.min(
     room.narrow,
     Math.max(least, room.wide, columnsAround(needed, end).length),

@@ -1,6 +1,6 @@
 /**
  * The root component of the terminal UI. It subscribes to the cluster view and the UI state, passes input to Controls,
- * and draws the panels where arrange.ts places them.
+ * and draws the screen that layout/compose.ts puts together.
  */
 
 import { Box } from 'ink';
@@ -8,24 +8,17 @@ import { type ReactNode, useCallback, useEffect, useSyncExternalStore } from 're
 import type { ClusterView } from '../../core/control/index.js';
 import { actionOf } from '../../core/control/index.js';
 import { wrap } from '../picture/index.js';
+import { statusLines } from './bars/status-line.js';
 import type { ExternalStore } from './external-store.js';
 import type { Controls } from './input/controls.js';
-import { arrange, type Band, gapColumns, isPanelShown, showsSelection } from './layout/arrange.js';
-import {
-  columnsMin,
-  isTooSmall,
-  rowsFor,
-  rowsForGuide,
-  rowsMin,
-  type Size,
-} from './layout/layout.js';
-import { type Guide, guideLines, noGuide } from './panels/guide.js';
+import { type Composition, compose, frameOf, marginColumns } from './layout/compose.js';
+import { columnsMin, isTooSmall, rowsMin, type Size } from './layout/layout.js';
+import { type Guide, type GuideText, mentionsProgress, noGuide } from './panels/guide.js';
 import { logLayoutOf } from './panels/log-panel.js';
-import type { PanelProps } from './panels/panel.js';
-import { statusLines } from './panels/status-line.js';
-import type { Scene } from './scene.js';
+import type { Scene, ShownName } from './scene.js';
 import { isMouse, type TerminalInput } from './terminal/input-parser.js';
 import type { Line, Paint } from './terminal/paint.js';
+import { Framed, frameColumns, frameRows } from './text/frame.js';
 import { Lines, PaintContext } from './text/lines.js';
 import type { Playback, TuiOptions } from './tui-options.js';
 
@@ -43,61 +36,68 @@ interface AppProps {
   readonly version: string;
   readonly now: () => Pick<Scene, 'nowMs'>;
   readonly playback?: Playback | undefined;
+  readonly isWatcher?: boolean | undefined;
   readonly guide?: Guide | undefined;
   readonly currentStep?: TuiOptions['currentStep'] | undefined;
 }
 
 export function App(props: AppProps): ReactNode {
-  const { view, size, controls, input, paint, version, now } = props;
-  const ui = useExternalStore(controls);
-  const playback = props.playback?.statusText();
+  const { controls, input } = props;
   const guideText = useExternalStore(props.guide ?? noGuide);
-  const step = props.currentStep?.();
-  useEffect(() => step && controls.beginStep(), [controls, step]);
-  const scene: Scene = {
-    view: useExternalStore(view),
-    ui,
-    version,
-    ...now(),
-    playback,
-    isGuided: props.guide !== undefined,
-    look: step?.look ?? null,
-    hiddenOrder: guideText?.hiddenOrder,
-  };
-  const { columns, rows } = useExternalStore(size);
-  const isScreenTooSmall = isTooSmall({ columns, rows });
-  const guide = isScreenTooSmall || ui.isHelpOpen ? [] : guideLines(guideText, { columns, rows });
-  const guideRows = props.guide && !ui.isHelpOpen ? rowsForGuide(guide.length, rows) : 0;
-  const bands = isScreenTooSmall ? [] : arrange(scene, { columns, rows: rows - guideRows });
-  const isInspecting = isPanelShown(bands, 'inspector');
+  const size = useExternalStore(props.size);
+  const given = useScene(props, guideText);
+  const screen = isTooSmall(size) ? null : compose(given, guideText, size);
+  const scene = screen?.scene ?? given;
+  const { ui, shown } = scene;
+  const isInspecting = shown.includes('inspector');
   useEffect(() => controls.inspect(isInspecting), [controls, isInspecting]);
-  const isMarkShown = ui.isHelpOpen || showsSelection(bands);
-  useEffect(() => controls.showMark(isMarkShown), [controls, isMarkShown]);
+  useEffect(() => {
+    controls.showMark(ui.isHelpOpen || shown.some((name) => selectionPanels.includes(name)));
+    controls.readLog(
+      shown.includes('log') ? logLayoutOf(scene, size.columns - frameColumns).grid : null,
+    );
+    controls.expireNote();
+  });
   useEffect(() =>
-    controls.readLog(isPanelShown(bands, 'log') ? logLayoutOf(scene, columns).grid : null),
-  );
-  useEffect(() =>
-    input.subscribe((given) => {
-      if (given.type === 'paste') controls.paste(given.text);
-      if (isMouse(given)) controls.point(given, scene, bands);
-      if (given.type === 'burst' && !isScreenTooSmall) controls.pressTogether(given.keys);
-      if (given.type !== 'keys') return;
-      const isAccepted = (key: string) => !isScreenTooSmall || ui.prompt || worksWhenSmall(key);
-      controls.press(given.keys.filter(isAccepted));
+    input.subscribe((event) => {
+      if (event.type === 'paste') controls.paste(event.text);
+      if (isMouse(event) && screen) {
+        controls.point({ ...event, row: event.row - screen.title.length }, scene, screen.bands);
+      }
+      if (event.type === 'burst' && screen) controls.pressTogether(event.keys);
+      if (event.type !== 'keys') return;
+      controls.press(event.keys.filter((key) => screen || ui.prompt || worksWhenSmall(key)));
     }),
   );
   return (
-    <PaintContext value={paint}>
-      <Box flexDirection="column" width={columns} height={rowsFor({ columns, rows })}>
-        {isScreenTooSmall ? (
-          <TooSmall scene={scene} columns={columns} rows={rows} />
-        ) : (
-          bands.map((band, at) => <Stacks key={String(at)} band={band} scene={scene} />)
-        )}
-        {guide.length > 0 && <Lines lines={guide} columns={columns} rows={guide.length} />}
+    <PaintContext value={props.paint}>
+      <Box flexDirection="column" width={size.columns} height={size.rows}>
+        {screen ? <Screen screen={screen} {...size} /> : <TooSmall scene={scene} {...size} />}
       </Box>
     </PaintContext>
   );
+}
+
+/** The panels that show which node is selected. */
+const selectionPanels: readonly ShownName[] = ['nodes', 'log', 'keys', 'links', 'inspector'];
+
+function useScene(props: AppProps, guideText: GuideText | null): Scene {
+  const { controls, playback } = props;
+  const step = props.currentStep?.();
+  useEffect(() => step && controls.beginStep(), [controls, step]);
+  return {
+    view: useExternalStore(props.view),
+    ui: useExternalStore(controls),
+    version: props.version,
+    ...props.now(),
+    shown: [],
+    isReadOnly: props.isWatcher === true || playback !== undefined,
+    playback: playback?.statusText(),
+    isGuided: props.guide !== undefined,
+    look: step?.look ?? null,
+    isProgressAsked: guideText !== null && mentionsProgress(guideText),
+    hiddenOrder: guideText?.hiddenOrder,
+  };
 }
 
 function worksWhenSmall(key: string): boolean {
@@ -105,26 +105,43 @@ function worksWhenSmall(key: string): boolean {
   return action === 'quit' || action === 'suspend';
 }
 
-function Stacks({ band, scene }: { readonly band: Band; readonly scene: Scene }): ReactNode {
-  return (
-    <Box columnGap={gapColumns}>
-      {band.map(({ columns, panels }) => (
-        <Box key={panels[0]?.panel.name ?? ''} flexDirection="column" width={columns}>
-          {panels.map(({ panel: { name, Show }, rows }) => (
-            <Show key={name} scene={scene} columns={columns} rows={rows} />
-          ))}
-        </Box>
-      ))}
+function Screen({ screen, columns }: Size & { readonly screen: Composition }): ReactNode {
+  const { title, bands, status, guide, keys } = screen;
+  const bar = (lines: readonly Line[]) => (
+    <Box marginX={marginColumns} flexShrink={0}>
+      <Lines lines={lines} columns={columns - 2 * marginColumns} rows={lines.length} />
     </Box>
+  );
+  return (
+    <>
+      {bar(title)}
+      <Box flexDirection="column" flexGrow={1}>
+        {bands.map((band, row) => (
+          <Box key={String(row)}>
+            {band.map((placed, at) => (
+              <Framed
+                key={String(at)}
+                frame={frameOf(screen, placed)}
+                columns={placed.columns}
+                rows={placed.rows}
+              />
+            ))}
+          </Box>
+        ))}
+      </Box>
+      {bar(status)}
+      {guide && <Framed frame={guide} columns={columns} rows={guide.lines.length + frameRows} />}
+      {bar([keys])}
+    </>
   );
 }
 
 /** Replaces the UI in a terminal that is too small. Shows the minimum size, and any open prompt. */
-function TooSmall({ scene, columns, rows }: PanelProps): ReactNode {
+function TooSmall({ scene, columns, rows }: Size & { readonly scene: Scene }): ReactNode {
   const needed = `leto-cluster needs a terminal of at least ${columnsMin}x${rowsMin}`;
   const text = `${needed}; this one is ${columns}x${rows}`;
-  const prompt = scene.ui.prompt ? statusLines(scene, columns, 1) : [];
-  const lines = wrap(text, columns, Math.max(1, rows - 1 - prompt.length));
+  const prompt = scene.ui.prompt ? statusLines(scene, columns) : [];
+  const lines = wrap(text, columns, Math.max(1, rows - prompt.length));
   const all = [...lines.map((line): Line => [{ text: line }]), ...prompt];
   return <Lines lines={all} columns={columns} rows={all.length} />;
 }

@@ -4,6 +4,7 @@ import { assert } from '../../core/base/index.js';
 import { endingSignals } from '../../node/platform/index.js';
 import { App } from './app.js';
 import { Controls } from './input/controls.js';
+import { hasUnicode, inAscii } from './terminal/ascii.js';
 import { attributesQuery, backgroundQuery, type TerminalInput } from './terminal/input-parser.js';
 import { paintFor, paintPlain } from './terminal/paint.js';
 import { acquireScreen, FrameStream, renderOn, restoreScreen } from './terminal/screen.js';
@@ -66,16 +67,18 @@ async function runUntilQuit(
   const { cluster, stdout, colour, version, playback } = options;
   const quit = () => ink.unmount();
   const controls = new Controls(options, { redraw: () => frames.redraw(), suspend, quit });
+  const paint = colour ? paintFor(stdout.getColorDepth(), theme) : paintPlain;
   const app = (
     <App
       view={playback ? new ThrottledView(cluster, frameMs) : new ThrottledView(cluster)}
       size={new TerminalSize(stdout)}
       controls={controls}
       input={reader}
-      paint={colour ? paintFor(stdout.getColorDepth(), theme) : paintPlain}
+      paint={hasUnicode(process.env, process.platform) ? paint : inAscii(paint)}
       version={version}
       now={() => ({ nowMs: cluster.nowMs() })}
       playback={playback}
+      isWatcher={options.isWatcher}
       guide={options.guide}
       currentStep={options.currentStep}
     />

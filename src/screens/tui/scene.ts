@@ -8,6 +8,7 @@ import {
   type NodeView,
   type Supporting,
 } from '../../core/control/index.js';
+import { noWrites, type WriteTally } from '../picture/index.js';
 
 /** All the data that the panels need to render one frame. */
 export interface Scene {
@@ -16,12 +17,18 @@ export interface Scene {
   readonly version: string;
   /** The current time, on the same clock as each node's `startedAtMs`. */
   readonly nowMs: number;
+  /** The panels on the screen. Empty until they have been arranged. */
+  readonly shown: readonly ShownName[];
+  /** True if this terminal cannot change the cluster: in a replay, and with `attach --watch`. */
+  readonly isReadOnly?: boolean;
   /** The playback position of a recording, such as `REPLAY 0:34 / 2:10`. Absent for a live cluster. */
   readonly playback?: string | undefined;
   /** True while the lesson pane is shown. Its key bindings take precedence over those of the panels. */
   readonly isGuided?: boolean;
   /** The panel that the current lesson step is about. Null or absent means the log panel. */
   readonly look?: GuideLook | null;
+  /** True while a lesson speaks of nextIndex or matchIndex. */
+  readonly isProgressAsked?: boolean;
   /** Hides the answered client requests up to this sequence number, which a lesson sent only to set itself up. */
   readonly hiddenOrder?: number | undefined;
 }
@@ -41,8 +48,16 @@ export const panelNames = [
 
 export type PanelName = (typeof panelNames)[number];
 
+/** All panels, including those that cannot have the focus. */
+export type ShownName = PanelName | 'timeline' | 'keys' | 'history' | 'help';
+
+/** True for the panels in which the up and down keys select a node, instead of scrolling. */
+export function hasNodeRows(name: PanelName): boolean {
+  return name === 'nodes' || name === 'log' || name === 'links';
+}
+
 /** True if the cluster supports what the panel shows. Hiding a panel does not renumber the panel shortcut keys. */
-export function hasPanel(view: Supporting, name: PanelName): boolean {
+export function hasPanel(view: Supporting, name: ShownName): boolean {
   if (name === 'links') return isSupported(view, 'messages') || isSupported(view, 'heal');
   return (name !== 'log' && name !== 'messages') || isSupported(view, name);
 }
@@ -58,8 +73,8 @@ export interface UiState {
   readonly selected: NodeId | null;
   /** The panel that has the keyboard focus, and so receives scrolling and selection keys. */
   readonly focus: PanelName;
-  /** The bottom panel on a small terminal: the most recently focused one, other than the nodes and log panels. */
-  readonly lower: PanelName;
+  /** The events and the panels that the user has opened, latest first. The latest ones that fit are shown. */
+  readonly opened: readonly PanelName[];
   /** The panel that the user chose instead of the one that the lesson step shows. Reset at the next step. */
   readonly picked: PanelName | null;
   /** True while the focused panel fills the screen. */
@@ -67,7 +82,7 @@ export interface UiState {
   readonly isHelpOpen: boolean;
   /** The number of help lines scrolled off the top. */
   readonly helpTop: number;
-  /** The message in the status line, which reports the result of the user's last action. */
+  /** The message in the status line, such as why the user's last action failed. */
   readonly note: StatusNote | null;
   /** The open menu, confirmation dialog or text input. Null when there is none. */
   readonly prompt: Prompt | null;
@@ -91,7 +106,9 @@ export interface UiState {
   readonly history: readonly string[];
   /** The selected node's keys and log output, for the inspector panel. Null until the node has answered. */
   readonly inspection: Inspection | null;
-  readonly backgroundWrites: BackgroundWrites;
+  /** True while the background writer is on. */
+  readonly isWriting: boolean;
+  readonly writes: WriteTally;
   /** The speed of the cluster's clock before the user stopped it, which is restored on resume. */
   readonly speedBefore: number;
 }
@@ -164,17 +181,11 @@ export interface Inspection {
   readonly prefix: string;
 }
 
-export interface BackgroundWrites {
-  readonly isOn: boolean;
-  readonly acknowledged: number;
-  readonly failed: number;
-}
-
 export const initialUi: UiState = {
   quitMode: 'stop',
   selected: null,
   focus: 'nodes',
-  lower: 'events',
+  opened: ['events'],
   picked: null,
   isZoomed: false,
   isHelpOpen: false,
@@ -191,7 +202,8 @@ export const initialUi: UiState = {
   transcript: [],
   history: [],
   inspection: null,
-  backgroundWrites: { isOn: false, acknowledged: 0, failed: 0 },
+  isWriting: false,
+  writes: noWrites,
   speedBefore: 1,
 };
 
@@ -203,14 +215,14 @@ export function selectedNode({ nodes }: ClusterView, { selected }: UiState): Nod
   return nodes.find(({ id }) => id === selected) ?? nodes[0] ?? null;
 }
 
-/** Returns the index of the selected node in `view.nodes`. */
-export function selectedAt({ view, ui }: Scene): number {
+/** Returns the node that the restart key acts on: the selected one, unless it is alive and another is dead. */
+export function nodeToRestart(view: ClusterView, ui: UiState): NodeView | null {
   const selected = selectedNode(view, ui);
-  return selected ? view.nodes.indexOf(selected) : 0;
+  return [selected, ...view.nodes].find((node) => node?.state === 'dead') ?? selected;
 }
 
-/** Returns how many keys the cluster holds, excluding the key used by the UI's background writes. */
-export function keysWritten({ backgroundWrites }: UiState, { nodes }: ClusterView): number {
+/** Returns how many keys the cluster holds, excluding the keys of the UI's background writes. */
+export function keysWritten({ writes }: UiState, { nodes }: ClusterView): number {
   const keys = Math.max(0, ...nodes.map(({ report }) => report?.keys ?? 0));
-  return Math.max(0, keys - (backgroundWrites.acknowledged > 0 ? 1 : 0));
+  return Math.max(0, keys - writes.keys);
 }

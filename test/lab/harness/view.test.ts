@@ -44,7 +44,7 @@ import { helpLines } from '../../../src/screens/tui/panels/help.js';
 import { inspectorLines } from '../../../src/screens/tui/panels/inspector-panel.js';
 import { logLines } from '../../../src/screens/tui/panels/log-panel.js';
 import { messageLines } from '../../../src/screens/tui/panels/messages-panel.js';
-import { nodeLines } from '../../../src/screens/tui/panels/nodes-panel.js';
+import { nodeLines } from '../../../src/screens/tui/panels/node-table.js';
 import { clusterButtons } from '../../../src/screens/web/page/input/cluster-buttons.js';
 import { nodeButtons } from '../../../src/screens/web/page/input/node-buttons.js';
 import { logTableLayout } from '../../../src/screens/web/page/panels/log-table-layout.js';

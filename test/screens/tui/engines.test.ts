@@ -3,12 +3,12 @@ import { test } from 'node:test';
 import { type ClusterView, toStatus, verbCompletions } from '../../../src/core/control/index.js';
 import { withExactNames } from '../../../src/core/control/planner/targets.js';
 import { statusTable } from '../../../src/programs/cli/cluster/verbs/status-table.js';
+import { hintsOf } from '../../../src/screens/tui/bars/key-line.js';
+import { titleLines } from '../../../src/screens/tui/bars/title-line.js';
 import { arrange } from '../../../src/screens/tui/layout/arrange.js';
 import { helpLines } from '../../../src/screens/tui/panels/help.js';
-import { hintsOf } from '../../../src/screens/tui/panels/hint-line.js';
 import { inspectorLines } from '../../../src/screens/tui/panels/inspector-panel.js';
-import { nodeLines } from '../../../src/screens/tui/panels/nodes-panel.js';
-import { titleLines } from '../../../src/screens/tui/panels/title-line.js';
+import { nodeLines } from '../../../src/screens/tui/panels/node-table.js';
 import { change, healthy } from './fixtures.js';
 import { cutLink, nowMs, sceneOf, textOf } from './panel-fixtures.js';
 

@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { keyBindings } from '../../../src/core/control/index.js';
+import { hintsOf } from '../../../src/screens/tui/bars/key-line.js';
+import { statusLines } from '../../../src/screens/tui/bars/status-line.js';
+import { titleLines } from '../../../src/screens/tui/bars/title-line.js';
 import { eventLines } from '../../../src/screens/tui/panels/events-panel.js';
 import { helpLines, isKeyOfPanel } from '../../../src/screens/tui/panels/help.js';
-import { hintsOf } from '../../../src/screens/tui/panels/hint-line.js';
-import { nodeLines } from '../../../src/screens/tui/panels/nodes-panel.js';
-import { statusLines } from '../../../src/screens/tui/panels/status-line.js';
-import { titleLines } from '../../../src/screens/tui/panels/title-line.js';
+import { nodeLines } from '../../../src/screens/tui/panels/node-table.js';
 import { initialUi, panelNames, type Scene, type UiState } from '../../../src/screens/tui/scene.js';
 import { type Line, paintPlain } from '../../../src/screens/tui/terminal/paint.js';
 import { change, crash, healthy, makeEvent, makeReport } from './fixtures.js';

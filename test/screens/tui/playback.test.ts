@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { keyBindings } from '../../../src/core/control/index.js';
+import { hintsOf } from '../../../src/screens/tui/bars/key-line.js';
+import { titleLines } from '../../../src/screens/tui/bars/title-line.js';
 import { decideInPlayback, isViewOnly } from '../../../src/screens/tui/input/playback.js';
 import { helpLines } from '../../../src/screens/tui/panels/help.js';
-import { hintsOf } from '../../../src/screens/tui/panels/hint-line.js';
-import { titleLines } from '../../../src/screens/tui/panels/title-line.js';
 import { initialUi, type Scene, type UiState } from '../../../src/screens/tui/scene.js';
 import type { Line } from '../../../src/screens/tui/terminal/paint.js';
 import type { Playback } from '../../../src/screens/tui/tui-options.js';

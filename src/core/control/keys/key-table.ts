@@ -37,7 +37,7 @@ export interface KeyBinding<Action extends string = string> {
   readonly only?: KeyScreen;
   /** The text in the terminal's help: 25 columns at most. */
   readonly help: string;
-  /** The text in the terminal's hint line, beginning with the key. */
+  /** The text in the terminal's line of keys during a replay or for held events, beginning with the key. */
   readonly hint?: string;
   /** A longer description of the key, shown instead of `help` on the web page and in the manual. */
   readonly detail?: string;
@@ -48,11 +48,11 @@ export interface KeyBinding<Action extends string = string> {
 const keyTable = {
   cluster: [
     { keys: ['↑', 'k'], action: 'up', topic: 'selection', help: 'select or scroll up', detail: 'select the previous node' },
-    { keys: ['↓', 'j'], action: 'down', topic: 'selection', help: 'select or scroll down', hint: '↑↓ select', detail: 'select the next node' },
-    { keys: ['x'], action: 'kill', needs: 'kill', topic: 'nodes', help: 'kill the selected node', hint: 'x kill', detail: 'kill the selected node, even in the middle of a write' },
-    { keys: ['r'], action: 'restart', needs: 'restart', topic: 'nodes', help: 'restart the selected node', hint: 'r restart', detail: 'restart the selected node on the same data' },
-    { keys: ['L'], action: 'killLeader', needs: 'kill', topic: 'nodes', help: 'kill the leader', hint: 'L kill leader', detail: 'kill the leader, and select it' },
-    { keys: ['p'], action: 'pauseOrResume', needs: 'pause', topic: 'nodes', help: 'pause or resume the node', hint: 'p pause', detail: 'freeze the node like a long garbage collection, or resume it' },
+    { keys: ['↓', 'j'], action: 'down', topic: 'selection', help: 'select or scroll down', detail: 'select the next node' },
+    { keys: ['x'], action: 'kill', needs: 'kill', topic: 'nodes', help: 'kill the selected node', detail: 'kill the selected node, even in the middle of a write' },
+    { keys: ['r'], action: 'restart', needs: 'restart', topic: 'nodes', help: 'restart the selected node', detail: 'restart the selected node on the same data' },
+    { keys: ['L'], action: 'killLeader', needs: 'kill', topic: 'nodes', help: 'kill the leader', detail: 'kill the leader, and select it' },
+    { keys: ['p'], action: 'pauseOrResume', needs: 'pause', topic: 'nodes', help: 'pause or resume the node', detail: 'freeze the node like a long garbage collection, or resume it' },
     { keys: ['t'], action: 'transfer', needs: 'transfer', topic: 'nodes', help: 'transfer leadership to it', detail: 'transfer leadership to the node' },
     { keys: ['s'], action: 'snapshot', needs: 'snapshot', topic: 'nodes', help: 'make it take a snapshot', detail: 'make the node take a snapshot and compact its log' },
     { keys: ['e'], action: 'timeout', needs: 'timeout', topic: 'nodes', help: 'expire its election timer', detail: "make the node's election timer expire now" },
@@ -61,39 +61,39 @@ const keyTable = {
     { keys: ['V'], action: 'promote', needs: 'promote', topic: 'nodes', help: 'promote learner to voter', detail: 'promote the selected learner to a voter' },
     { keys: ['d'], action: 'remove', needs: 'remove', topic: 'nodes', only: 'terminal', help: 'remove node (asks first)', detail: 'remove the node from the cluster, after a confirmation' },
     { keys: ['D'], action: 'disk', needs: 'disk', topic: 'nodes', only: 'terminal', help: 'set or clear a disk fault' },
-    { keys: ['c'], action: 'cut', needs: 'cut', topic: 'links', only: 'terminal', help: 'cut or heal one link', hint: 'c cut' },
+    { keys: ['c'], action: 'cut', needs: 'cut', topic: 'links', only: 'terminal', help: 'cut or heal one link' },
     { keys: ['C'], action: 'cutOneWay', needs: 'cut', topic: 'links', only: 'terminal', help: 'cut one direction', detail: 'cut or heal one direction of a link' },
-    { keys: ['P'], action: 'partition', needs: 'partition', topic: 'links', only: 'terminal', help: 'partition by groups', hint: 'P partition', detail: 'partition the cluster into the groups that you type' },
+    { keys: ['P'], action: 'partition', needs: 'partition', topic: 'links', only: 'terminal', help: 'partition by groups', detail: 'partition the cluster into the groups that you type' },
     { keys: ['l'], action: 'link', needs: 'link', topic: 'links', only: 'terminal', help: 'lose or delay messages', detail: 'make a link lose or delay messages' },
-    { keys: ['i'], action: 'isolate', needs: 'isolate', topic: 'links', help: 'isolate from all others', hint: 'i isolate', detail: 'cut all links of the selected node' },
-    { keys: ['h'], action: 'heal', needs: 'heal', topic: 'links', help: 'heal all links', hint: 'h heal' },
-    { keys: ['u'], action: 'undo', needs: 'undo', topic: 'links', help: 'undo the last fault', hint: 'u undo' },
-    { keys: ['1', '2', '3', '4', '5', '6', '7'], action: 'jump', topic: 'screen', only: 'terminal', help: 'go to that panel' },
-    { keys: ['Tab'], action: 'nextPanel', topic: 'screen', only: 'terminal', help: 'go to the next panel', hint: 'Tab next' },
+    { keys: ['i'], action: 'isolate', needs: 'isolate', topic: 'links', help: 'isolate from all others', detail: 'cut all links of the selected node' },
+    { keys: ['h'], action: 'heal', needs: 'heal', topic: 'links', help: 'heal all links' },
+    { keys: ['u'], action: 'undo', needs: 'undo', topic: 'links', help: 'undo the last fault' },
+    { keys: ['1', '2', '3', '4', '5', '6', '7'], action: 'jump', topic: 'screen', only: 'terminal', help: 'open that panel', detail: 'open a panel: 1 nodes, 2 logs, 3 links, 4 messages, 5 all events, 6 inspector, 7 client' },
+    { keys: ['Tab'], action: 'nextPanel', topic: 'screen', only: 'terminal', help: 'go to the next panel' },
     { keys: ['Shift-Tab'], action: 'previousPanel', topic: 'screen', only: 'terminal', help: 'go to the previous panel' },
-    { keys: ['+', '_'], action: 'zoom', topic: 'screen', only: 'terminal', help: 'zoom this panel in or out', hint: '+ zoom' },
-    { keys: ['space'], action: 'stopTime', needs: 'speed', topic: 'time', help: 'stop or resume time', hint: 'space stop time' },
+    { keys: ['+', '_'], action: 'zoom', topic: 'screen', only: 'terminal', help: 'zoom this panel in or out' },
+    { keys: ['space'], action: 'stopTime', needs: 'speed', topic: 'time', help: 'stop or resume time' },
     { keys: ['n'], action: 'step', needs: 'step', topic: 'time', help: 'run the next held event', detail: 'run the next held event while time is stopped' },
     { keys: ['['], action: 'slower', needs: 'speed', topic: 'time', help: 'slow time down' },
     { keys: [']'], action: 'faster', needs: 'speed', topic: 'time', help: 'speed time up' },
     { keys: ['T'], action: 'align', needs: 'align', topic: 'time', help: 'align election timers', detail: 'make all election timers expire together, to split the vote' },
     { keys: ['R'], action: 'record', needs: 'record', topic: 'screen', help: 'start or stop recording' },
-    { keys: ['w'], action: 'backgroundWrites', needs: 'backgroundWrites', topic: 'clients', help: 'background writes on/off', hint: 'w write', detail: 'start or stop background writes to the leader' },
-    { keys: [':'], action: 'command', topic: 'clients', help: 'a verb or Redis command', hint: ': command', detail: 'type a Redis command, or a verb such as kill leader' },
+    { keys: ['w'], action: 'backgroundWrites', needs: 'backgroundWrites', topic: 'clients', help: 'background writes on/off', detail: 'start or stop background writes to the leader' },
+    { keys: [':'], action: 'command', topic: 'clients', help: 'a verb or Redis command', detail: 'type a Redis command, or a verb such as kill leader' },
     { keys: ['>'], action: 'nodeCommand', needs: 'getAndSet', topic: 'clients', help: 'any command to the node', detail: 'type a command for the selected node' },
     { keys: ['Enter'], action: 'explain', needs: 'why', topic: 'log', only: 'terminal', help: 'explain the chosen entry', detail: 'show the history of the chosen entry, or of the last one that was dropped' },
-    { keys: ['←'], action: 'left', needs: 'log', topic: 'log', only: 'terminal', help: 'choose an earlier entry' },
-    { keys: ['→'], action: 'right', needs: 'log', topic: 'log', only: 'terminal', help: 'choose a later entry' },
+    { keys: ['←'], action: 'left', topic: 'selection', only: 'terminal', help: 'previous node or entry', detail: 'select the previous node; in the logs, an earlier entry' },
+    { keys: ['→'], action: 'right', topic: 'selection', only: 'terminal', help: 'next node or entry', detail: 'select the next node; in the logs, a later entry' },
     { keys: ['/'], action: 'filter', topic: 'scrolling', only: 'terminal', help: 'filter (inspector: keys)', detail: 'filter the events; in the inspector, filter the keys by prefix' },
     { keys: ['PageUp'], action: 'pageUp', topic: 'scrolling', only: 'terminal', help: 'scroll up by ten' },
     { keys: ['PageDown'], action: 'pageDown', topic: 'scrolling', only: 'terminal', help: 'scroll down by ten' },
     { keys: ['g', 'Home'], action: 'oldest', topic: 'scrolling', only: 'terminal', help: 'go to the oldest' },
     { keys: ['G', 'End'], action: 'newest', topic: 'scrolling', only: 'terminal', help: 'go to the newest' },
-    { keys: ['?'], action: 'help', topic: 'screen', help: 'open or close this help', hint: '? help', detail: 'open or close the help' },
-    { keys: ['Esc'], action: 'back', topic: 'screen', help: 'close help, zoom, filter', detail: 'close what is open' },
+    { keys: ['?'], action: 'help', topic: 'screen', help: 'open or close this help', detail: 'open or close the help' },
+    { keys: ['Esc'], action: 'back', topic: 'screen', help: 'go back, or close a panel', detail: 'close what is open' },
     { keys: ['Ctrl-L'], action: 'redraw', topic: 'screen', only: 'terminal', help: 'redraw the screen' },
     { keys: ['Ctrl-Z'], action: 'suspend', topic: 'screen', only: 'terminal', help: 'back to the shell; fg', detail: 'suspend the program and return to the shell; fg resumes it (not on Windows)' },
-    { keys: ['q', 'Ctrl-C'], action: 'quit', topic: 'screen', only: 'terminal', help: 'quit', hint: 'q quit' },
+    { keys: ['q', 'Ctrl-C'], action: 'quit', topic: 'screen', only: 'terminal', help: 'quit' },
   ],
   /** The shortcuts that are active while a recording is played back. */
   replay: [
@@ -152,14 +152,8 @@ export function keyBindings<Mode extends KeyMode>(
 }
 
 function reworded<B extends KeyBinding>(binding: B, view: Supporting): B {
-  const { help, hint, detail = help } = binding;
-  const inWords = (text: string) => inEngineWords(view, text);
-  return {
-    ...binding,
-    help: inWords(help),
-    detail: inWords(detail),
-    ...(hint && { hint: inWords(hint) }),
-  };
+  const { help, detail = help } = binding;
+  return { ...binding, help: inEngineWords(view, help), detail: inEngineWords(view, detail) };
 }
 
 /** Maps the key names that terminals and browsers report to the names used in `keyTable`. */

@@ -1,7 +1,4 @@
-/** Short status labels for the active faults: link faults and everything in `ArmedFaults`. */
-
-import type { NodeId } from '../../raft/index.js';
-import { diffLinks, type FaultyLink } from '../events/link-fault.js';
+import { diffLinks } from '../events/link-fault.js';
 import { clockText } from './clock-text.js';
 import type { ClusterView } from './view.js';
 
@@ -28,20 +25,4 @@ function countText(count: number, fault: string): string[] {
 
 function isDelay({ delayMs, jitterMs }: { delayMs: number; jitterMs: number }): boolean {
   return delayMs + jitterMs > 0;
-}
-
-/** Returns the faults of one node's disk and links, as in "lying disk" and "2 cut". */
-export function nodeFaultTexts({ links, faults }: ClusterView, id: NodeId): string[] {
-  const disk = faults.disks.find(({ node }) => node === id);
-  const ends = links.filter(({ from, to }) => from === id || to === id);
-  const peersWith = (isSo: (link: FaultyLink) => boolean, fault: string): string[] => {
-    const peers = new Set(ends.filter(isSo).map(({ from, to }) => (from === id ? to : from)));
-    return peers.size === 0 ? [] : [`${peers.size} ${fault}`];
-  };
-  return [
-    ...(disk ? [`${disk.type} disk`] : []),
-    ...peersWith(({ cut }) => cut, 'cut'),
-    ...peersWith(({ cut, drop }) => !cut && drop > 0, 'lossy'),
-    ...peersWith((link) => !link.cut && isDelay(link), 'delayed'),
-  ];
 }

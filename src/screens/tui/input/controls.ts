@@ -6,6 +6,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { toErrorData } from '../../../core/base/index.js';
 import {
+  type Act,
   type ClientLine,
   type ClusterHandle,
   commandLineOf,
@@ -61,18 +62,21 @@ export class Controls implements ExternalStore<UiState> {
   readonly #logReader: LogReader;
   #ui: UiState;
   #isMarkShown = true;
+  /** The last action on the cluster at the time when the status note was written. */
+  #actOfNote: Act | null;
 
   constructor(options: ControlOptions, terminal: Terminal) {
     this.#options = options;
     const { quitMode, greeting } = options;
     const note = greeting === undefined ? null : { text: greeting, isFailure: false };
     this.#ui = { ...initialUi, quitMode, note };
+    this.#actOfNote = this.#view().lastAct;
     this.#terminal = terminal;
     this.#backgroundWriter = new BackgroundWriter({
       view: () => this.#view(),
       send: (node, words) =>
         options.sendCommand(readClientLine(words.join(' '), node, this.#view())),
-      onWritten: (outcome) => this.#countBackgroundWrite(outcome),
+      onChange: (writes) => this.#show({ ...this.#ui, writes }),
     });
     const ask: ClusterHandle['ask'] = (question) => options.cluster.ask(question);
     this.#historyReader = new HistoryReader(ask, (result) => {
@@ -98,6 +102,7 @@ export class Controls implements ExternalStore<UiState> {
 
   press(keys: readonly string[]): void {
     for (const key of keys) {
+      if (this.#ui.note?.isFailure) this.#setNote(null);
       if (!this.#isForGuide(key)) this.#perform(this.#decide(key));
     }
   }
@@ -151,8 +156,16 @@ export class Controls implements ExternalStore<UiState> {
     this.#perform({ type: 'update', ui: { ...followGuide(this.#ui), note: null } });
   }
 
+  /** Clears the status note once a later action, perhaps from another terminal, may have made it untrue. */
+  expireNote(): void {
+    const { lastAct } = this.#view();
+    // A lesson stops and steps time by itself, several times a second.
+    const isLessonClock = this.#options.guide && /^(speed|step|run)/.test(lastAct?.verb ?? '');
+    if (this.#ui.note && lastAct !== this.#actOfNote && !isLessonClock) this.#setNote(null);
+  }
+
   stop(): void {
-    this.#backgroundWriter.setRunning(false);
+    this.#backgroundWriter.stop();
     this.#inspector.watch(null);
     this.#historyReader.watch(null);
     this.#logReader.stop();
@@ -173,7 +186,7 @@ export class Controls implements ExternalStore<UiState> {
     if (decision.type === 'dispatch') void this.#dispatch(decision.intent);
     else if (decision.type === 'sendCommand') void this.#sendCommand(decision.line);
     else if (decision.type !== 'update') this.#terminal[decision.type]();
-    this.#backgroundWriter.setRunning(this.#ui.backgroundWrites.isOn);
+    this.#backgroundWriter.setRunning(this.#ui.isWriting);
     this.#historyReader.watch(this.#ui.entryHistory && this.#ui.entry);
   }
 
@@ -182,10 +195,11 @@ export class Controls implements ExternalStore<UiState> {
     const command = isSupported(view, 'shell')
       ? commandLineOf(intent, view.cluster)
       : verbLineOf(intent);
-    this.#setNote({ text: `running: ${command}`, isFailure: false });
+    const note = { text: `running: ${command}`, isFailure: false };
+    this.#setNote(note);
     try {
       await this.#options.cluster.dispatch(intent);
-      this.#setNote({ text: `you did: ${command}`, isFailure: false });
+      if (this.#ui.note === note) this.#setNote(null);
     } catch (error) {
       this.#setNote({ text: `failed: ${command}: ${toErrorData(error).message}`, isFailure: true });
     }
@@ -214,26 +228,19 @@ export class Controls implements ExternalStore<UiState> {
     }
   }
 
-  #countBackgroundWrite(change: 'acknowledged' | 'failed'): void {
-    const { backgroundWrites } = this.#ui;
-    this.#show({
-      ...this.#ui,
-      backgroundWrites: { ...backgroundWrites, [change]: backgroundWrites[change] + 1 },
-    });
-  }
-
   #inspectionTarget() {
     const node = selectedNode(this.#view(), this.#ui);
     return node && { node: node.id, prefix: this.#ui.prefix };
   }
 
-  #setNote(note: StatusNote): void {
+  #setNote(note: StatusNote | null): void {
     this.#show({ ...this.#ui, note });
   }
 
   #show(ui: UiState): void {
     if (ui === this.#ui) return;
     const isOtherNode = ui.selected !== this.#ui.selected || ui.prefix !== this.#ui.prefix;
+    if (ui.note !== this.#ui.note) this.#actOfNote = this.#view().lastAct;
     this.#ui = ui;
     if (isOtherNode) void this.#inspector.refresh();
     for (const listener of this.#listeners) listener();

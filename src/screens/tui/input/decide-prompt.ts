@@ -1,6 +1,6 @@
 /**
  * Decides how the UI responds to a key while a prompt is open: a choice, a confirmation or a typed
- * text. status-line.tsx draws the prompt.
+ * text. status-line.ts draws the prompt.
  */
 
 import {

@@ -16,9 +16,16 @@ import {
   unsupportedText,
 } from '../../../core/control/index.js';
 import { diskChoices } from '../../picture/index.js';
-import { focusOn, focusOnNext } from '../layout/focus.js';
+import { closePanel, focusOn, focusOnNext, openPanel } from '../layout/focus.js';
 import { openEntryHistory, scrollBy } from '../layout/scroll.js';
-import { hasPanel, panelNames, selectedNode, type UiState } from '../scene.js';
+import {
+  hasNodeRows,
+  hasPanel,
+  nodeToRestart,
+  panelNames,
+  selectedNode,
+  type UiState,
+} from '../scene.js';
 import { decideHeld } from './decide-held.js';
 import { decidePrompt, emptyPrompt } from './decide-prompt.js';
 import { quit } from './quit.js';
@@ -50,7 +57,8 @@ export function actsOnSelected(key: string, { prompt, isHelpOpen }: UiState): bo
 /** Handles the keys that act the same way in the terminal UI and on the web page. */
 function decideDirect(action: DirectAction, ui: UiState, view: ClusterView): UiDecision {
   const speedBefore = view.speed > 0 ? view.speed : ui.speedBefore;
-  const outcome = keyOutcomeOf(action, { view, node: selectedNode(view, ui), speedBefore });
+  const node = action === 'restart' ? nodeToRestart(view, ui) : selectedNode(view, ui);
+  const outcome = keyOutcomeOf(action, { view, node, speedBefore });
   if (!outcome) return updateUi(ui, {});
   if (outcome.type === 'refuse') return refuse(ui, outcome.why);
   const { intent, selects: selected = ui.selected } = outcome;
@@ -64,8 +72,8 @@ const pageLines = 10;
 const decisions: Readonly<Record<Exclude<KeyAction, DirectAction>, Decide>> = {
   up: (ui, view) => move(ui, view, -1),
   down: (ui, view) => move(ui, view, 1),
-  left: (ui, view) => updateUi(scrollBy(ui, view, 1), {}),
-  right: (ui, view) => updateUi(scrollBy(ui, view, -1), {}),
+  left: (ui, view) => moveSideways(ui, view, -1),
+  right: (ui, view) => moveSideways(ui, view, 1),
   pageUp: (ui, view) => updateUi(scrollBy(ui, view, pageLines), {}),
   pageDown: (ui, view) => updateUi(scrollBy(ui, view, -pageLines), {}),
   oldest: (ui, view) => updateUi(scrollBy(ui, view, Number.POSITIVE_INFINITY), {}),
@@ -80,7 +88,7 @@ const decisions: Readonly<Record<Exclude<KeyAction, DirectAction>, Decide>> = {
   partition: (ui) => updateUi(ui, { prompt: { ...emptyPrompt, type: 'partition' } }),
   link: askForPeer('link'),
   disk: onSelectedNode(askForFault),
-  backgroundWrites: toggleBackgroundWrites,
+  backgroundWrites: (ui) => updateUi(ui, { isWriting: !ui.isWriting }),
   explain: (ui, view) => updateUi(openEntryHistory(ui, view), {}),
   command: (ui) => updateUi(ui, { prompt: { ...emptyPrompt, type: 'command' } }),
   nodeCommand: (ui) =>
@@ -107,7 +115,7 @@ const decisionsInHelp: Partial<Record<KeyAction, Decide>> = {
 function jump(ui: UiState, view: ClusterView, key: string): UiDecision {
   const name = panelNames[Number(key) - 1] ?? ui.focus;
   if (!hasPanel(view, name)) return refuse(ui, unsupportedText(`the ${name} panel`, view));
-  return updateUi(focusOn(ui, name), {});
+  return updateUi(focusOn(openPanel(ui, name), name), {});
 }
 
 /** Applies `decideOn` to the selected node. Does nothing in a cluster without nodes. */
@@ -126,9 +134,12 @@ function move(ui: UiState, view: ClusterView, step: 1 | -1): UiDecision {
     return updateUi(ui, {
       entryHistory: { ...entryHistory, top: Math.max(0, entryHistory.top + step) },
     });
-  const hasNodeRows = ui.focus === 'nodes' || ui.focus === 'links' || ui.focus === 'log';
-  if (!hasNodeRows) return updateUi(scrollBy(ui, view, -step), {});
+  if (!hasNodeRows(ui.focus)) return updateUi(scrollBy(ui, view, -step), {});
   return updateUi(ui, { selected: neighbour(ui, view, step) });
+}
+
+function moveSideways(ui: UiState, view: ClusterView, step: 1 | -1): UiDecision {
+  return ui.focus === 'nodes' ? move(ui, view, step) : updateUi(scrollBy(ui, view, -step), {});
 }
 
 /** Returns the next node without wrapping, so that a key held down stops at the end of the list. */
@@ -151,13 +162,6 @@ function askForFault(ui: UiState, { id }: NodeView): UiDecision {
   return updateUi(ui, { prompt: { type: 'disk', node: id, options, at: 0 } });
 }
 
-function toggleBackgroundWrites(ui: UiState): UiDecision {
-  const backgroundWrites = ui.backgroundWrites.isOn
-    ? { ...ui.backgroundWrites, isOn: false }
-    : { isOn: true, acknowledged: 0, failed: 0 };
-  return updateUi(ui, { backgroundWrites });
-}
-
 function askForFilter(ui: UiState): UiDecision {
   const isInspector = ui.focus === 'inspector';
   const text = isInspector ? ui.prefix : ui.filter;
@@ -173,5 +177,6 @@ function goBack(ui: UiState): Partial<UiState> {
   if (ui.scroll[ui.focus]) return { scroll: { ...ui.scroll, [ui.focus]: 0 } };
   if (ui.focus === 'inspector' && ui.prefix !== '') return { prefix: '' };
   if (ui.focus === 'events' && ui.filter !== '') return { filter: '' };
+  if (ui.focus === 'nodes') return { ...closePanel(ui), picked: null };
   return { focus: 'nodes', picked: null };
 }

@@ -28,6 +28,8 @@ export class HistoryReader {
     const result = await this.#entryHistoryOf(index);
     if (index !== this.#index) return;
     this.#onRead(result);
+    // After a move to another entry and back, two questions about this one may have been under way.
+    if (this.#timer) clearTimeout(this.#timer);
     this.#timer = setTimeout(() => void this.#askAbout(index), askEveryMs).unref();
   }
 

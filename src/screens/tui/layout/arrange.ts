@@ -1,214 +1,106 @@
-/**
- * Decides which panels are visible at a terminal size and where. layout.ts distributes the rows;
- * app.tsx draws the result.
- */
+/** Decides which panels are visible at a terminal size, and where. */
 
-import { clientLines } from '../panels/client-panel.js';
-import { lessonTitle } from '../panels/lesson-lines.js';
+import type { ClusterView } from '../../../core/control/index.js';
+import { cardRows, nodeCard } from '../panels/node-card.js';
 import type { Panel } from '../panels/panel.js';
-import {
-  helpPanel,
-  hintLine,
-  historyPanel,
-  panels,
-  statusLine,
-  titleLine,
-} from '../panels/panels.js';
-import { hasPanel, type PanelName, type Scene } from '../scene.js';
-import { lessonPanels, type PlacedPanel } from './arrange-lesson.js';
-import { allocateRows, type RowDemand, rowsFor, type Size } from './layout.js';
+import { panels } from '../panels/panels.js';
+import type { Scene, ShownName } from '../scene.js';
+import { frameRows } from '../text/frame.js';
+import { allocateRows, evenShares, type Size } from './layout.js';
+import { listRows, lowerPanels, parts, rowRequests } from './row-requests.js';
 
-/** Panels stacked vertically. */
-export interface PanelStack {
-  readonly columns: number;
-  readonly panels: readonly PlacedPanel[];
-}
-
-/** A horizontal strip of the screen, with panel stacks side by side. A screen is a vertical list of bands. */
-export type Band = readonly PanelStack[];
-
-/** The minimum terminal size at which all panels are shown. */
-const wideSize: Size = { columns: 110, rows: 32 };
-
-const all = Number.POSITIVE_INFINITY;
-
-/** Returns the visible panels, from top to bottom, with their sizes. */
-export function arrange(scene: Scene, size: Size): readonly Band[] {
-  const rows = rowsFor(size);
-  const { isHelpOpen, isZoomed, focus, entryHistory } = scene.ui;
-  if (isHelpOpen) return oneStack(scene, size, [wholeScreen(helpPanel)]);
-  if (entryHistory && isZoomed) return oneStack(scene, size, [wholeScreen(historyPanel)]);
-  if (entryHistory) return oneStack(scene, size, historyPanels(scene, size));
-  if (isZoomed) return oneStack(scene, size, [wholeScreen(panels[focus])]);
-  if (scene.isGuided) return [[{ columns: size.columns, panels: lessonPanels(scene, rows) }]];
-  const isWide = size.columns >= wideSize.columns && size.rows >= wideSize.rows;
-  return isWide
-    ? wideScreen(scene, { ...size, rows })
-    : oneStack(scene, size, lowerPanels(scene, size));
-}
-
-export function isPanelShown(bands: readonly Band[], name: Panel['name']): boolean {
-  return bands.flat().some((stack) => stack.panels.some(({ panel }) => panel.name === name));
-}
-
-/** True when a panel shows which node is selected. */
-export function showsSelection(bands: readonly Band[]): boolean {
-  const marking = ['nodes', 'log', 'keys', 'links', 'inspector'] as const;
-  return marking.some((name) => isPanelShown(bands, name));
-}
-
-interface PanelDemand extends RowDemand {
+export interface PlacedPanel extends Size {
+  readonly name: ShownName;
   readonly panel: Panel;
 }
 
-function demandOf(panel: Panel, scene: Scene, columns: number): PanelDemand {
-  return { panel, priority: panel.priority, heights: panel.heights(scene, columns) };
-}
+/** A horizontal strip of the screen, with panels of equal height side by side. */
+export type Band = readonly PlacedPanel[];
 
-/** Returns a layout request that gives one panel all the free rows of the terminal. */
-function wholeScreen(panel: Panel): PanelDemand {
-  return { panel, priority: 4, heights: [1, all] };
-}
+const lowerColumnsMin = 58;
 
-function oneStack(scene: Scene, size: Size, demands: readonly PanelDemand[]): Band[] {
+/** Returns the bands that fill `size`, from top to bottom. */
+export function arrange(scene: Scene, size: Size): Band[] {
+  const { view, ui } = scene;
   const { columns } = size;
-  const demand = (panel: Panel) => demandOf(panel, scene, columns);
-  const whole = [
-    demand(scene.isGuided ? lessonTitle : titleLine),
-    ...demands,
-    demand(statusLine),
-    demand(hintLine),
-  ];
-  return [[stackOf(whole, columns, rowsFor(size))]];
-}
-
-function stackOf(demands: readonly PanelDemand[], columns: number, rows: number): PanelStack {
-  const shares = allocateRows(rows, demands);
-  const placed = demands.map(({ panel }, at) => ({ panel, rows: shares[at] ?? 0 }));
-  return { columns, panels: placed.filter((one) => one.rows > 0) };
-}
-
-/** On a small terminal, the bottom panel gets this many rows before the Raft log panel gets any. */
-const lowerRowsPreferred = 6;
-
-/** The minimum height at which the events panel is shown below the client panel. */
-const eventRowsMin = 3;
-
-/**
- * Returns the bottom panel for a small terminal, normally the user's choice (`ui.lower`). While the cluster's clock is
- * stopped, the messages panel is shown instead, unless the chosen panel has the focus or is the client panel.
- */
-function lowerPanel({ view, ui }: Scene): PanelName {
-  const { focus, lower } = ui;
-  return view.speed === 0 && focus !== lower && lower !== 'client' ? 'messages' : lower;
-}
-
-function lowerPanels(scene: Scene, size: Size): PanelDemand[] {
-  const { focus } = scene.ui;
-  const lower = lowerPanel(scene);
-  const nodes = demandOf(panels.nodes, scene, size.columns);
-  const below = (name: PanelName): PanelDemand => ({
-    panel: panels[name],
-    priority: 2,
-    heights: [1, lowerRowsPreferred, all],
+  if (size.rows <= frameRows) return [];
+  if (ui.isHelpOpen) return [bandOf(['help'], size)];
+  if (ui.isZoomed) return [bandOf([ui.entryHistory ? 'history' : ui.focus], size)];
+  const grid = cardGrid(view, columns);
+  const tableRows = view.nodes.length + frameRows;
+  const cardHeights = grid ? [grid.bands * grid.rows, grid.bands * (grid.rows + 1)] : [];
+  const nodeRows =
+    grid?.bands === 1 ? cardHeights : [tableRows, ...cardHeights].sort((a, b) => a - b);
+  const lower = lowerPanels(scene);
+  const perBand = Math.floor(columns / lowerColumnsMin);
+  const heights = allocateRows(
+    size.rows,
+    rowRequests(scene, nodeRows, Math.ceil(lower.length / perBand)),
+  );
+  const spare = [...heights.values()].reduce((left, rows) => left - rows, size.rows);
+  const shown = parts.filter((part) => heights.has(part));
+  return shown.flatMap((part) => {
+    const rows = (heights.get(part) ?? 0) + (part === shown.at(-1) ? spare : 0);
+    if (part === 'lower') return lowerBands(lower, perBand, { columns, rows });
+    if (part === 'nodes' && grid && rows >= grid.bands * grid.rows)
+      return cardBands(view, grid, { columns, rows });
+    return [bandOf([part], { columns, rows })];
   });
-  const heights = [0, ...panels.log.heights(scene, size.columns)];
-  const log: PanelDemand = { panel: panels.log, priority: 1, heights };
-  const lowest = lower === 'client' ? clientAndEvents(scene, size) : [below(lower)];
-  const demands = [nodes, log, ...lowest];
-  const isLogHidden = !isPanelShown(oneStack(scene, size, demands), 'log');
-  return focus === 'log' && isLogHidden ? [nodes, below('log')] : demands;
 }
 
-/** Lays out the client panel, with the events panel below it if there is room for both. */
-function clientAndEvents(scene: Scene, { columns }: Size): PanelDemand[] {
-  const rows = clientLines(scene, columns, Number.POSITIVE_INFINITY).length;
-  const heights = [1, Math.min(lowerRowsPreferred, rows), rows];
-  return [
-    { panel: panels.client, priority: 2, heights },
-    { panel: panels.events, priority: 0, heights: [0, eventRowsMin, all] },
-  ];
+function bandOf(names: readonly ShownName[], { columns, rows }: Size): Band {
+  const widths = evenShares(columns, names.length);
+  return names.map((name, at) => ({ name, panel: panels[name], columns: widths[at] ?? 0, rows }));
 }
 
-/**
- * The heights that the panel showing a log entry's history takes, one per layout round, while rows remain. 18 is
- * repeated so that the panel stops growing for one round, in which the nodes panel gets its rows.
- */
-const historyHeights = [6, 9, 12, 15, 18, 18, all];
-
-function historyPanels(scene: Scene, { columns }: Size): PanelDemand[] {
-  const nodes = demandOf(panels.nodes, scene, columns);
-  const late = historyHeights.slice(2).map(() => 0);
-  return [
-    { ...nodes, priority: 1, heights: [...late, Math.max(0, ...nodes.heights)] },
-    demandOf(panels.log, scene, columns),
-    { panel: historyPanel, priority: historyPanel.priority, heights: historyHeights },
-  ];
+/** Tiles as many panels as fit. They keep a fixed order, so that a change of focus does not move them. */
+function lowerBands(
+  wanted: readonly ShownName[],
+  perBand: number,
+  { columns, rows }: Size,
+): Band[] {
+  const bandsMax = Math.max(1, Math.floor(rows / listRows.usual));
+  const order = Object.keys(panels);
+  const names = wanted
+    .slice(0, bandsMax * perBand)
+    .sort((a, b) => order.indexOf(a) - order.indexOf(b));
+  return evenShares(rows, Math.ceil(names.length / perBand)).map((height, at) =>
+    bandOf(names.slice(at * perBand, (at + 1) * perBand), { columns, rows: height }),
+  );
 }
 
-const left: readonly PanelName[] = ['links', 'events'];
-const right: readonly PanelName[] = ['messages', 'inspector', 'client'];
-
-/** The possible heights, smallest first, of the two columns of panels in the lower part of a wide terminal. */
-const bodyHeights = [3, 9, 15, 20, all];
-
-function wideScreen(scene: Scene, { columns, rows }: Size): Band[] {
-  const top = [titleLine, panels.nodes].map((panel) => demandOf(panel, scene, columns));
-  const bottom = [statusLine, hintLine].map((panel) => demandOf(panel, scene, columns));
-  const [lowest = 0, ...better] = panels.log.heights(scene, columns);
-  const log: PanelDemand = {
-    panel: panels.log,
-    priority: 2,
-    heights: [...bodyHeights.slice(better.length).map(() => lowest), ...better],
-  };
-  const body: RowDemand = { priority: 1, heights: bodyHeights };
-  const shares = allocateRows(rows, [...top, log, body, ...bottom]);
-  const share = (demand: PanelDemand, at: number): PlacedPanel => ({
-    panel: demand.panel,
-    rows: shares[at] ?? 0,
-  });
-  const upper = [...top, log].map(share);
-  const lower = bottom.map((demand, at) => share(demand, at + upper.length + 1));
-  return [
-    [{ columns, panels: upper.filter((one) => one.rows > 0) }],
-    twoColumns(scene, columns, shares[upper.length] ?? 0),
-    [{ columns, panels: lower.filter((one) => one.rows > 0) }],
-  ];
+interface CardGrid {
+  readonly bands: number;
+  readonly perBand: number;
+  /** The least height of one card. */
+  readonly rows: number;
 }
 
-export const gapColumns = 1;
+/** A card is never wider than in a cluster of this size. */
+const cardsPerBandMin = 3;
+/** In a narrower terminal, two bands of cards are harder to read than the table. */
+const twoBandsColumnsMin = 100;
 
-function twoColumns(scene: Scene, columns: number, rows: number): Band {
-  const leftColumns = Math.floor((columns - gapColumns) / 2);
-  const rightColumns = columns - gapColumns - leftColumns;
-  return [column(scene, left, leftColumns, rows), column(scene, right, rightColumns, rows)];
+function cardGrid(view: ClusterView, columns: number): CardGrid | null {
+  if (view.nodes.length === 0) return null;
+  for (const bands of columns >= twoBandsColumnsMin ? [1, 2] : [1]) {
+    const perBand = Math.max(cardsPerBandMin, Math.ceil(view.nodes.length / bands));
+    const rows = cardRows(view, Math.floor(columns / perBand));
+    if (rows !== null) return { bands, perBand, rows };
+  }
+  return null;
 }
 
-/** The height limit of a panel that does not fill its column. The lower limit applies while time is stopped. */
-const columnRowsMax = 8;
-const stoppedTimeRowsMax = 3;
-
-/**
- * Lays out one column of the wide screen. One panel grows to fill the spare rows: the most recently focused, or by
- * default the events panel (left column) or the first panel (right column).
- */
-function column(
-  scene: Scene,
-  names: readonly PanelName[],
-  columns: number,
-  rows: number,
-): PanelStack {
-  const { lower } = scene.ui;
-  const isTimeStopped = names === right && scene.view.speed === 0;
-  const offered = names.filter((name) => hasPanel(scene.view, name));
-  const usual = names === left ? 'events' : offered[0];
-  const growingPanel = names.includes(lower) && lower !== 'links' ? lower : usual;
-  const demands = offered.map((name): PanelDemand => {
-    const panel = panels[name];
-    const max = isTimeStopped && name !== lower ? stoppedTimeRowsMax : columnRowsMax;
-    const best = Math.min(max, Math.max(1, ...panel.heights(scene, columns)));
-    const heights = [Math.min(3, best), best, name === growingPanel ? all : best];
-    return { panel, priority: name === lower ? 2 : 1, heights };
-  });
-  return stackOf(demands, columns, rows);
+function cardBands(view: ClusterView, { bands, perBand }: CardGrid, size: Size): Band[] {
+  const widths = evenShares(size.columns, perBand);
+  return evenShares(size.rows, bands).map((rows, band) =>
+    view.nodes.slice(band * perBand, (band + 1) * perBand).map((node, at) => {
+      return {
+        name: 'nodes',
+        panel: nodeCard(node, widths[0] ?? 0),
+        columns: widths[at] ?? 0,
+        rows,
+      };
+    }),
+  );
 }

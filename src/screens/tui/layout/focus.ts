@@ -1,14 +1,10 @@
 import type { Supporting } from '../../../core/control/index.js';
 import { hasPanel, type PanelName, panelNames, type UiState } from '../scene.js';
 
-/**
- * Focuses a panel. A small terminal shows the nodes panel, the log panel and one more below them, so focusing any other
- * panel puts it there. An open history of a log entry closes when the log panel loses the focus.
- */
+/** Focuses a panel, which is shown for as long as it has the focus. An entry's history closes when the logs lose it. */
 export function focusOn(ui: UiState, focus: PanelName): UiState {
-  const lower = focus === 'nodes' || focus === 'log' ? ui.lower : focus;
   const entryHistory = focus === 'log' ? ui.entryHistory : null;
-  return { ...ui, focus, lower, entryHistory, picked: focus === 'nodes' ? ui.picked : focus };
+  return { ...ui, focus, entryHistory, picked: focus === 'nodes' ? ui.picked : focus };
 }
 
 /** Resets the user's choice of panel, zoom and scrolling, so that a running lesson controls what the screen shows. */
@@ -16,11 +12,28 @@ export function followGuide(ui: UiState): UiState {
   return { ...focusOn(ui, 'nodes'), picked: null, isZoomed: false, entry: null, scroll: {} };
 }
 
-/** Shows `lower` as the bottom panel. If it replaces the focused panel, the focus moves to the nodes panel. */
-export function showBelow(ui: UiState, lower: PanelName): UiState {
-  const isKept = ui.focus === 'log' || ui.focus === lower;
-  const isZoomed = ui.isZoomed && ui.focus === lower;
-  return { ...ui, lower, focus: isKept ? ui.focus : 'nodes', isZoomed, entryHistory: null };
+/** Opens a panel below the logs, where it remains until the user closes it. */
+export function openPanel(ui: UiState, name: PanelName): UiState {
+  if (name === 'nodes' || name === 'log') return ui;
+  return { ...ui, opened: [name, ...ui.opened.filter((other) => other !== name)] };
+}
+
+/** Closes the panel that was opened last. The events always remain. */
+export function closePanel(ui: UiState): UiState {
+  const latest = ui.opened.find((name) => name !== 'events');
+  return { ...ui, opened: ui.opened.filter((name) => name !== latest) };
+}
+
+/** Opens a panel without focusing it. A focused panel that could take its place gives the focus to the nodes. */
+export function showBelow(ui: UiState, name: PanelName): UiState {
+  const isKept = ui.focus === 'log' || ui.focus === name;
+  const isZoomed = ui.isZoomed && ui.focus === name;
+  return {
+    ...openPanel(ui, name),
+    focus: isKept ? ui.focus : 'nodes',
+    isZoomed,
+    entryHistory: null,
+  };
 }
 
 /** Focuses the next or previous panel, wrapping around. */

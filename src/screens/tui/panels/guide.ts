@@ -4,11 +4,12 @@
  */
 
 import { keyOf } from '../../../core/control/index.js';
-import { cut, widthOf, wrap } from '../../picture/index.js';
+import { widthOf, wrap } from '../../picture/index.js';
 import type { ExternalStore } from '../external-store.js';
-import { rowsFor, type Size } from '../layout/layout.js';
-import type { Line } from '../terminal/paint.js';
-import { headLine, tintTerms } from '../text/format.js';
+import type { Size } from '../layout/layout.js';
+import { type Line, paintPlain } from '../terminal/paint.js';
+import { strong, tintTerms } from '../text/format.js';
+import { type Frame, frameColumns, frameRows } from '../text/frame.js';
 
 export interface GuideText {
   readonly heading: string;
@@ -44,26 +45,31 @@ export const noGuide: Guide = {
   press: () => false,
 };
 
-/** The minimum number of rows left for the panels, however long the lesson text is. */
-const panelRowsMin = 7;
-/** The height normally reserved for the panels above the lesson text. It is enough to show five nodes' logs. */
-const panelRowsUsual = 12;
-/** The usual height of the lesson pane. Shorter text is padded, so that the panels above do not move. */
+/** The rows that stay outside the lesson's frame, however long its text is. */
+const otherRowsMin = 8;
+/** The rows that normally stay outside the lesson's frame. They are enough for three cards and their logs. */
+const otherRowsUsual = 13;
+/** The usual height of the lesson's frame. Shorter text is padded, so that the panels above do not move. */
 const usualRows = 11;
-/** The rows taken by the heading and the line of key hints. */
-const frameRows = 2;
 /** The minimum rows of lesson text per page, not counting the paragraphs that repeat on every page. */
 const pageRowsMin = 2;
+/** Longer lines of prose are hard to follow. */
+const textColumnsMax = 120;
+
+export interface GuidePage extends Frame {
+  readonly keys: readonly string[];
+}
 
 /** Renders the lesson pane for the given terminal size. Text that is too long is split into pages. */
-export function guideLines(text: GuideText | null, size: Size): readonly Line[] {
-  if (text === null) return [];
+export function guidePage(text: GuideText, size: Size): GuidePage {
   const linesOf = (paragraphs: readonly GuideParagraph[]) =>
-    paragraphs.flatMap((one) => paragraphLines(one, size.columns));
+    paragraphs.flatMap((one) =>
+      paragraphLines(one, Math.min(textColumnsMax, size.columns - frameColumns)),
+    );
   const [body, pinned] = [linesOf(text.paragraphs), linesOf(text.pinned)];
-  const rowsMax = Math.max(1, rowsFor(size) - panelRowsMin - frameRows);
+  const rowsMax = Math.max(1, size.rows - otherRowsMin - frameRows);
   const rowsNeeded = pinned.length + Math.min(body.length, pageRowsMin);
-  const rowsUsual = Math.max(usualRows, rowsFor(size) - panelRowsUsual) - frameRows;
+  const rowsUsual = Math.max(usualRows, size.rows - otherRowsUsual) - frameRows;
   const rows = Math.min(rowsMax, Math.max(rowsNeeded, rowsUsual));
   const textPages =
     rowsNeeded > rows || body.length === 0
@@ -72,14 +78,21 @@ export function guideLines(text: GuideText | null, size: Size): readonly Line[] 
   const pages = [...textPages, ...pagesOf(linesOf(text.evidence), rows)];
   const at = text.page % Math.max(1, pages.length);
   const shown = pages[at] ?? [];
-  const restingRows = Math.min(usualRows, Math.floor((rowsMax + frameRows) / 2)) - frameRows;
+  const restingRows = Math.min(usualRows - frameRows, rowsMax);
   const height = Math.max(restingRows, textPages[0]?.length ?? 0, shown.length);
   const turn = pages.length > 1 ? [turnHint(at + 1, textPages.length, pages.length)] : [];
-  return [
-    headLine(text.heading, size.columns),
-    ...Array.from({ length: height }, (_, row) => shown[row] ?? []),
-    keyLine(text.keys.toSpliced(1, 0, ...turn), size.columns),
-  ];
+  return {
+    title: [strong(text.heading)],
+    lines: Array.from({ length: height }, (_, row) => shown[row] ?? []),
+    keys: text.keys.toSpliced(1, 0, ...turn),
+  };
+}
+
+/** True if the text speaks of nextIndex or matchIndex, which the log panel then shows. */
+export function mentionsProgress({ paragraphs, pinned }: GuideText): boolean {
+  return [...paragraphs, ...pinned].some(({ spans }) =>
+    /(next|match)Index/.test(paintPlain(spans)),
+  );
 }
 
 function turnHint(next: number, textPages: number, pages: number): string {
@@ -110,22 +123,5 @@ function spansBetween(spans: Line, start: number, end: number): Line {
     const text = span.text.slice(Math.max(0, start - offset), Math.max(0, end - offset));
     offset += span.text.length;
     return span.tone === undefined ? tintTerms(text) : [{ ...span, text }];
-  });
-}
-
-const keyGap = '  ';
-const hintColumnsMin = 12;
-
-/** Renders the key hints. If they do not fit, the longest hint, which may contain a step title, is truncated. */
-function keyLine(keys: readonly string[], columns: number): Line {
-  const excess = widthOf(keys.join(keyGap)) - columns;
-  const longest = Math.max(...keys.map(widthOf));
-  const hintColumns = Math.max(hintColumnsMin, longest - Math.max(0, excess));
-  return keys.flatMap((hint, at): Line => {
-    const [key = '', ...words] = cut(hint, hintColumns).split(' ');
-    return [
-      { text: `${at === 0 ? '' : keyGap}${key}`, tone: 'strong' },
-      { text: ` ${words.join(' ')}` },
-    ];
   });
 }

@@ -32,7 +32,7 @@ export function factLines(
   return facts.flatMap(([name, fact]) => {
     const texts = wrap(oneLine(fact), columns - width, factLinesMax);
     return texts.map((text, at): Line => {
-      const first = { text: (at === 0 ? name : '').padEnd(width), tone: 'strong' } as const;
+      const first = { text: (at === 0 ? name : '').padEnd(width), tone: 'quiet' } as const;
       return name === errorName
         ? [first, { text, tone: 'alert' }]
         : [first, ...(!isOutdated(node) ? tintTerms(text) : [{ text, tone: 'quiet' } as const])];

@@ -1,4 +1,6 @@
 import type { Line } from '../terminal/paint.js';
+import { quiet } from '../text/format.js';
+import type { Frame } from '../text/frame.js';
 
 /** Returns the visible part of a list that is scrolled up `back` items from its end, at one item per row. */
 export function visibleItems<T>(items: readonly T[], rows: number, back: number): T[] {
@@ -21,16 +23,20 @@ export function visibleWholeItems<T>(
   return lines;
 }
 
-/** Returns the node rows that fit, including the selected node. A last line counts any rows left out. */
-export function visibleNodeRows(lines: readonly Line[], selectedAt: number, rows: number): Line[] {
-  if (lines.length <= rows) return [...lines];
-  const count = Math.max(0, rows - 1);
-  const from = Math.max(0, Math.min(selectedAt - count + 1, lines.length - count));
-  const text = `  and ${lines.length - count} more nodes; + zooms`;
-  return [...lines.slice(from, from + count), [{ text, tone: 'quiet' } as const]].slice(0, rows);
-}
-
 /** Returns the heading suffix for a scrolled panel, for example `, 3 lines back`. */
 export function scrollLabel(back: number, unit: string): string {
   return back > 0 ? `, ${back} ${unit} back` : '';
+}
+
+/** Returns the visible part of a text that is scrolled down by `top` lines, with a label if more follows. */
+export function scrolledLines(
+  lines: readonly Line[],
+  top: number,
+  rows: number,
+): Omit<Frame, 'title'> {
+  const end = Math.min(top + rows, lines.length);
+  return {
+    lines: lines.slice(Math.max(0, end - rows), end),
+    bottomRight: end < lines.length ? [quiet('↓ for more')] : [],
+  };
 }

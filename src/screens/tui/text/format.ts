@@ -7,17 +7,13 @@ import {
   type NodeView,
   type Supporting,
 } from '../../../core/control/index.js';
-import { cut, phaseGlyphs, phaseOf, phaseText, widthOf } from '../../picture/index.js';
+import { cut, phaseText, widthOf } from '../../picture/index.js';
 import type { Line, Span } from '../terminal/paint.js';
 
 export const noValue = '-';
 
 export function stateWord(state: NodeState): string {
   return state === 'running' ? state : phaseText(state);
-}
-
-export function nodeGlyph(node: NodeView): string {
-  return phaseGlyphs[phaseOf(node)];
 }
 
 /** Returns the help screen's legend of the symbols that stand for Raft roles. */
@@ -62,12 +58,6 @@ export function cutLine(line: Line, columns: number): Line {
   return spans;
 }
 
-/** Highlights a line up to the right edge. */
-export function asSelectedLine(line: Line, columns: number): Line {
-  const rest = { text: ' '.repeat(Math.max(0, columns - lengthOf(line))) };
-  return [...line, rest].map((span) => ({ ...span, isHighlighted: true }));
-}
-
 /** Colours each `term 5` or `epoch 5` in a sentence with the colour of that term. */
 export function tintTerms(text: string): Line {
   return text.split(/(\b(?:term|epoch) \d+)/).map((part): Span => {
@@ -82,6 +72,37 @@ export function headLine(heading: string, columns: number): Line {
   const left = Math.max(0, columns - widthOf(text));
   return [
     { text, tone: 'strong' },
-    { text: ` ${'─'.repeat(left)}`.slice(0, left), tone: 'quiet' },
+    { text: ` ${'─'.repeat(left)}`.slice(0, left), tone: 'faint' },
   ];
+}
+
+export function quiet(text: string): Span {
+  return { text, tone: 'quiet' };
+}
+
+export function strong(text: string): Span {
+  return { text, tone: 'strong' };
+}
+
+export function alert(text: string): Span {
+  return { text, tone: 'alert' };
+}
+
+/** Joins two parts with the spaces that make them `columns` wide. With one part empty, it aligns the other. */
+export function spread(left: Line, right: Line, columns: number): Line {
+  const gap = Math.max(0, columns - lengthOf(left) - lengthOf(right));
+  return [...left, { text: ' '.repeat(gap) }, ...right];
+}
+
+/** Returns the first of several wordings that fits, or else the last one, cut. */
+export function firstThatFits(lines: readonly Line[], columns: number): Line {
+  return lines.find((line) => lengthOf(line) <= columns) ?? cutLine(lines.at(-1) ?? [], columns);
+}
+
+/** Renders hints such as `x kill`, in which the first word is the key. */
+export function keyHints(hints: readonly string[]): Line {
+  return hints.flatMap((hint, at) => {
+    const [key = '', ...words] = hint.split(' ');
+    return [{ text: at === 0 ? '' : '  ' }, strong(key), quiet(` ${words.join(' ')}`)];
+  });
 }

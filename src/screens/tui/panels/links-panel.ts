@@ -1,6 +1,5 @@
 /** The panel of links between nodes: message rates and injected faults, by direction. */
 
-import type { ReactNode } from 'react';
 import {
   type ClusterView,
   describeLink,
@@ -11,56 +10,43 @@ import {
   type NodeView,
 } from '../../../core/control/index.js';
 import { cut, wrap } from '../../picture/index.js';
-import { type Scene, selectedAt, selectedNode } from '../scene.js';
+import type { Scene } from '../scene.js';
 import type { Line, Span } from '../terminal/paint.js';
-import { nodeGlyph, noValue } from '../text/format.js';
-import { Lines } from '../text/lines.js';
+import { noValue, quiet, strong } from '../text/format.js';
+import type { Frame } from '../text/frame.js';
 import { shortNumber } from '../text/quantities.js';
-import type { Panel, PanelProps } from './panel.js';
-import { panelHead } from './panel-head.js';
-import { pickNode } from './pick-node.js';
-import { visibleNodeRows } from './visible-items.js';
+import { nodeWithGlyph, pickNode, visibleNodeRows } from './node-rows.js';
+import type { Panel } from './panel.js';
 
 export const linksPanel: Panel = {
-  name: 'links',
-  title: 'links',
-  priority: 1,
-  heights: ({ view }) => {
-    const matrix = 2 + view.nodes.length;
-    const faults = faultsToDescribe(view).length;
-    return view.nodes.length < 2 ? [] : [1, matrix, matrix + faults];
-  },
-  Show: LinksPanel,
+  draw,
   pick: (scene, { columns, rows, row }) =>
-    pickNode(scene.view, linkLines(scene, columns, rows), row),
+    pickNode(scene.view, draw(scene, columns, rows).lines[row]),
 };
-
-function LinksPanel({ scene, columns, rows }: PanelProps): ReactNode {
-  return <Lines lines={linkLines(scene, columns, rows)} columns={columns} rows={rows} />;
-}
 
 /**
  * Renders the links panel: a matrix with a row per sender and a column per receiver, whose cells show the message rate
  * and any injected fault. Descriptions of the faults follow if there is room.
  */
-export function linkLines(scene: Scene, columns: number, rows: number): Line[] {
+function draw(scene: Scene, columns: number, rows: number): Frame {
   const faults = diffLinks([], scene.view.links);
-  const head = panelHead(
-    scene.ui,
-    'links',
-    `links${isSupported(scene.view, 'messages') ? ', messages per second' : ''}: ${faultSummary(faults)}`,
-    columns,
-  );
-  const matrix = matrixLines(scene, columns, rows - 1);
+  const matrix = matrixLines(scene, columns, rows);
   const descriptions = faultsToDescribe(scene.view).flatMap((fault) =>
     wrap(describeLink(fault), columns - descriptionIndent.length, linesPerFaultMax),
   );
-  const room = Math.max(0, rows - 1 - matrix.length);
+  const room = Math.max(0, rows - matrix.length);
   const text = descriptions.slice(0, room).map((line, at): Line => {
     const isCutShort = at === room - 1 && descriptions.length > room;
     return [{ text: cut(descriptionIndent + line + (isCutShort ? ' …' : ''), columns) }];
   });
-  return [head, ...matrix, ...text].slice(0, rows);
+  return {
+    title: [
+      strong('Links'),
+      quiet(isSupported(scene.view, 'messages') ? ', messages per second' : ''),
+    ],
+    topRight: [quiet(faultSummary(faults))],
+    lines: [...matrix, ...text].slice(0, rows),
+  };
 }
 
 /** Returns the link faults to spell out below the table of links. Cuts are omitted: the table shows them in full. */
@@ -90,9 +76,8 @@ interface LinkCell {
 }
 
 function matrixLines(scene: Scene, columns: number, rows: number): Line[] {
-  const { view, ui } = scene;
+  const { view } = scene;
   const { nodes } = view;
-  const selected = selectedNode(view, ui);
   const idColumns = Math.max(0, ...nodes.map(({ id }) => id.length));
   const indent = idColumns + 5;
   const width = Math.min(
@@ -101,13 +86,12 @@ function matrixLines(scene: Scene, columns: number, rows: number): Line[] {
   );
   const to = width > idColumns + toWord.length ? toWord : '';
   const titles = nodes.map(({ id }) => cut(to + id, width - 1).padEnd(width)).join('');
-  const titleRow: Line = [{ text: '  from'.padEnd(indent) + titles, tone: 'quiet' }];
+  const titleRow: Line = [{ text: ' from'.padEnd(indent) + titles, tone: 'quiet' }];
   const body = nodes.map((from): Line => {
-    const label = `${from === selected ? '>' : ' '} ${from.id.padEnd(idColumns)} ${nodeGlyph(from)} `;
     const cells = nodes.map((to) => cellOf(linkBetween(view, from, to), width));
-    return [{ text: label, isHighlighted: from === selected }, ...cells];
+    return [...nodeWithGlyph(scene, from), { text: '  ' }, ...cells];
   });
-  return [titleRow, ...visibleNodeRows(body, selectedAt(scene), rows - 1)];
+  return [titleRow, ...visibleNodeRows(scene, body, rows - 1)];
 }
 
 const toWord = 'to ';

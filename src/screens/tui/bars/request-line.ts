@@ -1,65 +1,18 @@
-/** The terminal UI's fixed-height title, request and status lines for lessons. They hide that time is stopped. */
+/** The line above a lesson's text: the latest client request and, if there is room, the messages in flight. */
 
-import {
-  armedFaultTexts,
-  describeLeader,
-  isSupported,
-  type RequestNote,
-  serviceOf,
-  toStatus,
-} from '../../../core/control/index.js';
+import { isSupported, type RequestNote } from '../../../core/control/index.js';
 import { cut, messageWords, withRequestsAfter } from '../../picture/index.js';
 import type { Scene } from '../scene.js';
 import type { Line, Span } from '../terminal/paint.js';
-import { cutLine, lengthOf, oneLine, tintTerms } from '../text/format.js';
-import { Lines } from '../text/lines.js';
-import { hintsOf } from './hint-line.js';
-import type { Panel } from './panel.js';
-import { statusLines } from './status-line.js';
+import { cutLine, lengthOf, oneLine, quiet, spread, strong } from '../text/format.js';
 
-function linePanel(name: Panel['name'], lines: NonNullable<Panel['lines']>): Panel {
-  return {
-    name,
-    title: name,
-    priority: 5,
-    heights: () => [1],
-    Show: ({ scene, columns, rows }) => (
-      <Lines lines={lines(scene, columns, rows)} columns={columns} rows={rows} />
-    ),
-  };
-}
-
-/** The title line: the leader, the active faults and, if there is room, whether the cluster is serving clients. */
-export const lessonTitle = linePanel('title', ({ view, nowMs }, columns) => {
-  const status = toStatus(view, nowMs);
-  const faults = armedFaultTexts(view, nowMs).map((text) => `  ${text}`);
-  const facts: Line = [
-    ...tintTerms(describeLeader(status, view)),
-    { text: faults.join(''), tone: 'alert' },
-  ];
-  const { isServing, text } = serviceOf({ ...status, speed: 1 }, view);
-  const service: Span = { text: `  ${text}`, tone: isServing ? 'quiet' : 'alert' };
-  const all = [...facts, service];
-  return [lengthOf(all) <= columns ? all : cutLine(facts, columns)];
-});
-
-/** The bottom lines: the open prompt or the last status message, then the key hints if a row is left. */
-export const footLines = linePanel('status', (scene, columns, rows) => {
-  const status = statusLines(scene, columns, rows);
-  const blanks = Array.from({ length: Math.max(0, rows - 1 - status.length) }, () => []);
-  return [...status, ...blanks, hintsOf(scene, columns)].slice(0, rows);
-});
-
-/** One line with the latest client request and, if there is room, the messages in flight. */
-export const requestLine = linePanel('request', (scene, columns) => {
+export function requestLine(scene: Scene, columns: number): Line {
   const messages = messagesText(scene);
   const client = clientSpans(scene, columns);
   const room = columns - lengthOf(client) - messageGap;
-  if (messages === '' || room < messageColumnsMin) return [client];
-  const shown = cut(messages, room);
-  const gap = ' '.repeat(columns - lengthOf(client) - shown.length);
-  return [[...client, { text: gap }, { text: shown, tone: 'strong' }]];
-});
+  if (messages === '' || room < messageColumnsMin) return client;
+  return spread(client, [strong(cut(messages, room))], columns);
+}
 
 const messageGap = 3;
 const messageColumnsMin = 12;
@@ -88,9 +41,9 @@ function clientSpans(scene: Scene, columns: number): Line {
   const requests = requestsIn(scene);
   const last = requests.at(-1);
   const waiting = requests.findLast(({ note }) => note.state === 'waiting');
-  const label: Span = { text: '  client', tone: 'strong' };
+  const label: Span = quiet('client');
   if (!isSupported(scene.view, 'messages')) return cutLine(typedSpans(scene, label), columns);
-  if (!last) return cutLine([label, { text: '  no request yet', tone: 'quiet' }], columns);
+  if (!last) return [];
   const older = waiting && waiting !== last ? requestSpans(waiting) : [];
   const both = [label, ...older, ...requestSpans(last)];
   return cutLine(lengthOf(both) <= columns ? both : [label, ...requestSpans(last)], columns);
@@ -124,7 +77,7 @@ function requestSpans({ node, note: { command, state, reply } }: SentRequest): L
   const isBad = state === 'refused' || state === 'uncertain';
   const outcome: Span =
     state === 'waiting'
-      ? { text: 'waiting …', isHighlighted: true }
+      ? { text: 'waiting …', tone: 'strong', fill: 'soft' }
       : { text: oneLine(reply), tone: isBad ? 'alert' : 'strong' };
   return [{ text: `  ${node}> ${oneLine(command)} → ` }, outcome];
 }

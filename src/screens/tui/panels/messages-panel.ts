@@ -1,31 +1,19 @@
 /** The panel of messages between nodes. While time is stopped, it also lists pending messages and timers. */
 
-import type { ReactNode } from 'react';
 import { type HeldEvent, heldName, type MessageNote } from '../../../core/control/index.js';
 import { cut, wrap } from '../../picture/index.js';
 import { hasHeldCursor, heldCursor } from '../input/decide-held.js';
 import type { Scene, UiState } from '../scene.js';
 import type { Line } from '../terminal/paint.js';
-import { asSelectedLine, headLine, oneLine, tintTerms } from '../text/format.js';
-import { Lines } from '../text/lines.js';
+import { headLine, oneLine, quiet, strong, tintTerms } from '../text/format.js';
+import type { Frame } from '../text/frame.js';
 import { shortNumber } from '../text/quantities.js';
+import { selectionMark } from './node-rows.js';
 import { type NoteRun, noteRuns } from './note-runs.js';
-import type { Panel, PanelCell, PanelProps } from './panel.js';
-import { panelHead } from './panel-head.js';
+import type { Panel, PanelCell } from './panel.js';
 import { scrollLabel, visibleWholeItems } from './visible-items.js';
 
-export const messagesPanel: Panel = {
-  name: 'messages',
-  title: 'messages',
-  priority: 1,
-  heights: ({ view }) => [view.speed === 0 ? 3 : 1, 6, Number.POSITIVE_INFINITY],
-  Show: MessagesPanel,
-  pick: pickHeld,
-};
-
-function MessagesPanel({ scene, columns, rows }: PanelProps): ReactNode {
-  return <Lines lines={messageLines(scene, columns, rows)} columns={columns} rows={rows} />;
-}
+export const messagesPanel: Panel = { draw, pick: pickHeld };
 
 /** The fraction of rows for pending messages and timers while time is stopped. Past messages get the rest. */
 const heldShare = 0.6;
@@ -42,7 +30,7 @@ const perSecondReadableMax = 20;
  * Renders the messages panel, newest at the bottom. Under heavy traffic, repeats collapse into a count. While the
  * cluster's clock is stopped, the pending messages and timers are listed on top, the next one first.
  */
-export function messageLines(scene: Scene, columns: number, rows: number): Line[] {
+function draw(scene: Scene, columns: number, rows: number): Frame {
   const { view, ui } = scene;
   const back = ui.scroll.messages ?? 0;
   const perSecond = view.rates.reduce((sum, rate) => sum + rate.perSecond, 0);
@@ -50,17 +38,19 @@ export function messageLines(scene: Scene, columns: number, rows: number): Line[
   // pending messages unless the user has focused this panel.
   const isPlain = scene.isGuided === true && ui.focus !== 'messages';
   const isCounted = isPlain || perSecond > perSecondReadableMax;
-  const heading = headText(perSecond, view.notes.length, isCounted) + scrollLabel(back, 'messages');
-  const head = panelHead(ui, 'messages', isPlain ? 'messages' : `messages: ${heading}`, columns);
-  const held = view.speed === 0 && !isPlain ? heldLines(scene, columns, heldRows(rows - 1)) : [];
-  const hasRule = held.length > 0 && rows - 1 - held.length > 1;
+  const held = view.speed === 0 && !isPlain ? heldLines(scene, columns, heldRows(rows)) : [];
+  const hasRule = held.length > 0 && rows - held.length > 1;
   const rule = hasRule ? [headLine('already sent', columns)] : [];
-  const rowsLeft = Math.max(0, rows - 1 - held.length - rule.length);
+  const rowsLeft = Math.max(0, rows - held.length - rule.length);
   const linesMax = Math.min(linesPerMessageMax, rowsLeft);
   const feed = isCounted
     ? noteRuns(view.notes).map((run) => runLines(run, columns, linesMax))
     : view.notes.map((note) => noteLines(note, '', columns, linesMax));
-  return [head, ...held, ...rule, ...visibleWholeItems(feed, rowsLeft, back)].slice(0, rows);
+  return {
+    title: [strong(`Messages${scrollLabel(back, 'messages')}`)],
+    topRight: isPlain ? [] : [quiet(headText(perSecond, view.notes.length, isCounted))],
+    lines: [...held, ...rule, ...visibleWholeItems(feed, rowsLeft, back)].slice(0, rows),
+  };
 }
 
 function headText(perSecond: number, notes: number, isCounted: boolean): string {
@@ -111,13 +101,9 @@ function heldLines({ view, ui }: Scene, columns: number, rows: number): Line[] {
   const { from, count } = heldRange(held.length, cursor ?? 0, rows);
   const shown = held.slice(from, from + count);
   const lines = shown.map((event, at): Line => {
-    const isChosen = from + at === cursor;
-    const label = (isChosen ? '> ' : '  ') + (from + at === 0 ? 'next  ' : '      ');
-    const line: Line = [
-      { text: label, tone: 'strong' },
-      ...heldLine(event, columns - label.length),
-    ];
-    return isChosen ? asSelectedLine(line, columns) : line;
+    const mark = from + at === cursor ? selectionMark : { text: ' ' };
+    const label = from + at === 0 ? ' next  ' : '       ';
+    return [mark, strong(label), ...heldLine(event, columns - 1 - label.length)];
   });
   const hidden = held.length - shown.length;
   const more: Line[] = hidden > 0 && !isTight ? [[{ text: `        and ${hidden} more` }]] : [];
@@ -131,13 +117,13 @@ function heldRange(held: number, cursor: number, rows: number): { from: number; 
   return { from: Math.max(0, cursor - count + 1), count };
 }
 
-/** The panel row of the first pending message or timer, below the heading and the "time is stopped" line. */
-const firstHeldRow = 2;
+/** The panel row of the first pending message or timer, below the "time is stopped" line. */
+const firstHeldRow = 1;
 
 function pickHeld({ view, ui, isGuided }: Scene, { row, rows }: PanelCell): Partial<UiState> {
   if (isGuided && ui.focus !== 'messages') return {};
   const cursor = hasHeldCursor(ui, view) ? heldCursor(ui, view) : 0;
-  const { from, count } = heldRange(view.held.length, cursor, heldRows(rows - 1));
+  const { from, count } = heldRange(view.held.length, cursor, heldRows(rows));
   const at = row - firstHeldRow;
   const event = at >= 0 && at < count ? view.held[from + at] : undefined;
   return event ? { heldEvent: heldName(event) } : {};

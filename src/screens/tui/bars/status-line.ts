@@ -1,8 +1,7 @@
-/** The status line near the bottom of the screen: the open prompt, or the result of the user's last action. */
+/** The status line near the bottom of the screen: the open prompt, or a message that cannot wait. */
 
-import type { ReactNode } from 'react';
 import { unreachable } from '../../../core/base/index.js';
-import { type ClusterView, namesNode, typedVerb } from '../../../core/control/index.js';
+import { type ClusterView, isOutdated, namesNode, typedVerb } from '../../../core/control/index.js';
 import { cutStart, pluralize, wrap } from '../../picture/index.js';
 import { completionsOf } from '../input/complete.js';
 import { isForNode } from '../input/decide-command.js';
@@ -12,35 +11,34 @@ import {
   keysWritten,
   type Prompt,
   type Scene,
+  type StatusNote,
   selectedNode,
   type UiState,
 } from '../scene.js';
 import type { Line, Span } from '../terminal/paint.js';
-import { oneLine } from '../text/format.js';
-import { Lines } from '../text/lines.js';
-import type { Panel, PanelProps } from './panel.js';
+import { alert, oneLine, quiet, strong } from '../text/format.js';
 
 const linesMax = 3;
 
-export const statusLine: Panel = {
-  name: 'status',
-  title: 'status',
-  priority: 3,
-  heights: (scene, columns) => [1, Math.max(1, statusLines(scene, columns, linesMax).length)],
-  Show: StatusLine,
-};
-
-function StatusLine({ scene, columns, rows }: PanelProps): ReactNode {
-  return <Lines lines={statusLines(scene, columns, rows)} columns={columns} rows={rows} />;
+/** Returns the open prompt, or else the latest note, or else why a node has crashed. Empty if there is none of them. */
+export function statusLines(scene: Scene, columns: number): Line[] {
+  const { prompt } = scene.ui;
+  if (prompt) return [promptLine(scene, prompt, columns)];
+  const note = scene.ui.note ?? errorNote(scene);
+  if (!note) return [];
+  return wrap(oneLine(note.text), columns, linesMax).map((text) => [
+    note.isFailure ? alert(text) : { text },
+  ]);
 }
 
-/** Returns the open prompt, or the result of the last action when there is no prompt. */
-export function statusLines(scene: Scene, columns: number, rows: number): Line[] {
-  const { note, prompt } = scene.ui;
-  if (prompt) return [promptLine(scene, prompt, columns)];
-  if (!note) return [];
-  const lines = wrap(oneLine(note.text), columns, rows);
-  return lines.map((text) => [note.isFailure ? { text, tone: 'alert' } : { text, tone: 'strong' }]);
+function errorNote({ view, ui }: Scene): StatusNote | null {
+  const failed = view.nodes.filter((node) => isOutdated(node) && node.error !== null);
+  const node = failed.find(({ id }) => id === ui.selected) ?? failed[0];
+  if (!node) return null;
+  return {
+    text: `${node.id} ${node.state === 'dead' ? 'crashed' : 'is unreachable'}: ${node.error}`,
+    isFailure: true,
+  };
 }
 
 function promptLine({ view, ui }: Scene, prompt: Prompt, columns: number): Line {
@@ -97,7 +95,7 @@ function partitionLine({ nodes }: ClusterView, text: string, columns: number): L
   return [...typedLine('groups: ', text, columns), { text: `  ${hint}`, tone: 'quiet' }];
 }
 
-const cursor: Span = { text: '_', isHighlighted: true };
+const cursor: Span = { text: '_', tone: 'accent' };
 
 /** Renders a label, the typed text and the cursor. Long text is truncated at the start. */
 function typedLine(label: string, text: string, columns: number): Line {
@@ -110,9 +108,7 @@ function choiceLine(question: string, prompt: ChoicePrompt): Line {
   const options = prompt.options.map((option, at): Span => {
     const key = digitOf(prompt, option, at);
     const label = option.endsWith(key) ? option : `${key} ${option}`;
-    return at === prompt.at
-      ? { text: ` [${label}]`, isHighlighted: true }
-      : { text: `  ${label} ` };
+    return at === prompt.at ? strong(` [${label}]`) : quiet(`  ${label} `);
   });
   return [{ text: question, tone: 'strong' }, ...options];
 }

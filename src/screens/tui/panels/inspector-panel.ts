@@ -3,45 +3,32 @@
  * input/inspector.ts fetches its keys and log output.
  */
 
-import type { ReactNode } from 'react';
 import { isSupported, type NodeView, type Supporting } from '../../../core/control/index.js';
 import { cut, pluralize } from '../../picture/index.js';
 import { type Inspection, type Scene, selectedNode } from '../scene.js';
 import type { Line } from '../terminal/paint.js';
-import { cutLine, headLine, lengthOf, oneLine } from '../text/format.js';
-import { Lines } from '../text/lines.js';
+import { cutLine, headLine, lengthOf, oneLine, strong } from '../text/format.js';
+import type { Frame } from '../text/frame.js';
 import { factLines } from './inspector-facts.js';
-import type { Panel, PanelProps } from './panel.js';
-import { panelHead } from './panel-head.js';
+import type { Panel } from './panel.js';
 import { scrollLabel, visibleItems } from './visible-items.js';
 
-export const inspectorPanel: Panel = {
-  name: 'inspector',
-  title: 'inspector',
-  priority: 1,
-  heights: () => [1, 8, Number.POSITIVE_INFINITY],
-  Show: InspectorPanel,
-};
-
-function InspectorPanel({ scene, columns, rows }: PanelProps): ReactNode {
-  return <Lines lines={inspectorLines(scene, columns, rows)} columns={columns} rows={rows} />;
-}
+export const inspectorPanel: Panel = { draw };
 
 /** The minimum width at which a node's keys are shown beside its state instead of below it. */
 const columnsForTwo = 100;
 
 /** Renders the inspector panel: the selected node's state, its keys and its latest log output. */
-export function inspectorLines(scene: Scene, columns: number, rows: number): Line[] {
+function draw(scene: Scene, columns: number, rows: number): Frame {
   const { view, ui } = scene;
   const node = selectedNode(view, ui);
   const back = ui.scroll.inspector ?? 0;
-  const heading = `inspector: ${node?.id ?? 'no node'}${scrollLabel(back, 'lines')}`;
-  const head = panelHead(ui, 'inspector', heading, columns);
-  if (!node || rows < 2) return [head].slice(0, rows);
+  const title = [strong(`Inspector: ${node?.id ?? 'no node'}${scrollLabel(back, 'lines')}`)];
+  if (!node) return { title, lines: [] };
   const inspection = ui.inspection?.node === node.id ? ui.inspection : null;
   const inspected = { view, node, inspection, back, nowMs: scene.nowMs };
   const arrange = columns < columnsForTwo || !isSupported(view, 'keys') ? stacked : sideBySide;
-  return [head, ...arrange(inspected, columns, rows - 1)].slice(0, rows);
+  return { title, lines: arrange(inspected, columns, rows).slice(0, rows) };
 }
 
 interface InspectedNode {
@@ -102,7 +89,7 @@ function sideBySide(inspected: InspectedNode, columns: number, rows: number): Li
   const both = Array.from({ length: upper }, (_, at): Line => {
     const left = cutLine(facts[at] ?? [], width);
     const rest = ' '.repeat(width - lengthOf(left));
-    return [...left, { text: rest }, { text: gap, tone: 'quiet' }, ...(keys[at] ?? [])];
+    return [...left, { text: rest }, { text: gap, tone: 'faint' }, ...(keys[at] ?? [])];
   });
   return [...both, ...ownLogLines(inspected, columns, rows - upper)];
 }

@@ -1,6 +1,5 @@
-/** The panel that lists cluster events, such as elections and crashes. event-runs.ts groups repeated events. */
+/** The panel of cluster events, such as elections and crashes: a summary, or the full list while it has the focus. */
 
-import type { ReactNode } from 'react';
 import type { ClusterEvent } from '../../../core/control/index.js';
 import {
   type EventRun,
@@ -10,12 +9,12 @@ import {
   timeOfDay,
   wrap,
 } from '../../picture/index.js';
-import type { Scene, UiState } from '../scene.js';
+import { hasPanel, type PanelName, panelNames, type Scene, type UiState } from '../scene.js';
 import type { Line, Tone } from '../terminal/paint.js';
-import { oneLine, tintTerms } from '../text/format.js';
-import { Lines } from '../text/lines.js';
-import type { Panel, PanelProps } from './panel.js';
-import { panelHead } from './panel-head.js';
+import { keyHints, oneLine, quiet, strong, tintTerms } from '../text/format.js';
+import type { Frame } from '../text/frame.js';
+import { episodeLines } from './episode-lines.js';
+import type { Panel } from './panel.js';
 
 const linesPerEventMax = 3;
 
@@ -25,25 +24,33 @@ const tones: Partial<Record<ClusterEvent['event'], Tone>> = {
   killed: 'alert',
 };
 
-export const eventsPanel: Panel = {
-  name: 'events',
-  title: 'events',
-  priority: 2,
-  heights: () => [1, 3, Number.POSITIVE_INFINITY],
-  Show: EventsPanel,
-};
+export const eventsPanel: Panel = { draw };
 
-function EventsPanel({ scene, columns, rows }: PanelProps): ReactNode {
-  return <Lines lines={eventLines(scene, columns, rows)} columns={columns} rows={rows} />;
+function draw(scene: Scene, columns: number, rows: number): Frame {
+  const { view, ui, look, shown } = scene;
+  if (ui.focus === 'events' || ui.filter !== '' || look === 'events') {
+    return { title: [strong(headText(ui))], lines: eventLines(scene, columns, rows) };
+  }
+  const closed = panelNames.filter(
+    (name) => name === 'events' || (!shown.includes(name) && hasPanel(view, name)),
+  );
+  const hintsOf = (names: readonly PanelName[]) =>
+    keyHints(names.map((name) => `${panelNames.indexOf(name) + 1} ${linkTexts[name] ?? name}`));
+  const few = closed.filter((name) => name in linkTexts);
+  return {
+    title: [strong('Events')],
+    // In a lesson, the digits may choose an answer instead.
+    topRight: scene.isGuided ? [] : hintsOf(columns >= allLinksColumnsMin ? closed : few),
+    lines: episodeLines(scene, columns, rows),
+  };
 }
 
-/**
- * Renders the events panel: the events that match the user's filter, newest at the bottom. With only one row, it shows
- * the newest event and no heading.
- */
-export function eventLines({ view, ui }: Scene, columns: number, rows: number): Line[] {
-  const head = rows > 1 ? [panelHead(ui, 'events', headText(ui), columns)] : [];
-  const linesMax = rows - head.length;
+/** The frame names the keys of the closed panels. A narrow one names only these. */
+const linkTexts: Partial<Record<PanelName, string>> = { log: 'logs', events: 'all events' };
+const allLinksColumnsMin = 100;
+
+/** Renders the events that match the user's filter, newest at the bottom. */
+function eventLines({ view, ui }: Scene, columns: number, linesMax: number): Line[] {
   const runs = eventRuns(view.events, ui.filter).sort(
     (a, b) => placeOfRun(a).order - placeOfRun(b).order,
   );
@@ -58,7 +65,7 @@ export function eventLines({ view, ui }: Scene, columns: number, rows: number): 
     if (lines.length + added.length > linesMax) break;
     lines.unshift(...added);
   }
-  return [...head, ...lines];
+  return lines;
 }
 
 /** Returns how many events fill the panel when it is scrolled to the top. A group of repeats counts as one. */
@@ -74,15 +81,15 @@ function countFittingRuns(runs: readonly EventRun[], columns: number, linesMax: 
 function headText({ filter, scroll }: UiState): string {
   const back = scroll.events ?? 0;
   const filtered = filter === '' ? '' : ` matching ${oneLine(filter)}`;
-  return `events${filtered}${back > 0 ? `, ${back} back` : ''}`;
+  return `All events${filtered}${back > 0 ? `, ${back} back` : ''}`;
 }
 
 function runLines(run: EventRun, columns: number, linesMax: number): Line[] {
-  const time = `${timeOfDay(placeOfRun(run).at)} `;
+  const time = `${timeOfDay(placeOfRun(run).at)}  `;
   const tone = tones[run.first.event];
   const text = wrap(textOf(run), columns - time.length, linesMax);
   return text.map((line, at) => {
-    const prefix = { text: at === 0 ? time : ' '.repeat(time.length) };
+    const prefix = quiet(at === 0 ? time : ' '.repeat(time.length));
     return [prefix, ...(tone ? [{ text: line, tone }] : tintTerms(line))];
   });
 }

@@ -1,38 +1,28 @@
 /** The panel below the log that shows what happened to one entry. core/control/why builds that history. */
 
-import type { ReactNode } from 'react';
 import type { Biography, EntryBiography } from '../../../core/control/index.js';
 import { timeOfDay, wrap } from '../../picture/index.js';
 import type { Scene } from '../scene.js';
 import type { Line } from '../terminal/paint.js';
-import { headLine, oneLine, tintTerms } from '../text/format.js';
-import { Lines } from '../text/lines.js';
-import type { Panel, PanelProps } from './panel.js';
+import { oneLine, strong, tintTerms } from '../text/format.js';
+import type { Frame } from '../text/frame.js';
+import type { Panel } from './panel.js';
+import { scrolledLines } from './visible-items.js';
 
-export const historyPanel: Panel = {
-  name: 'history',
-  title: 'entry history',
-  priority: 3,
-  heights: () => [6, Number.POSITIVE_INFINITY],
-  Show: HistoryPanel,
-};
-
-function HistoryPanel({ scene, columns, rows }: PanelProps): ReactNode {
-  return <Lines lines={historyLines(scene, columns, rows)} columns={columns} rows={rows} />;
-}
+export const historyPanel: Panel = { draw };
 
 /** The maximum number of lines per sentence. The rest is truncated. */
 const linesPerTextMax = 6;
 
 /** Returns the lines of the panel at its current scroll position. */
-function historyLines({ ui }: Scene, columns: number, rows: number): Line[] {
+function draw({ ui }: Scene, columns: number, rows: number): Frame {
   const { entry, entryHistory } = ui;
   const result = entryHistory?.result;
   const lines = result ? linesOf(result, columns) : [[{ text: 'asking the nodes ...' }]];
-  const top = Math.min(entryHistory?.top ?? 0, Math.max(0, lines.length - rows + 1));
-  const more = lines.length - top > rows - 1 ? ', ↓ for more' : '';
-  const head = headLine(`why entry ${entry}${more}`, columns);
-  return [head, ...lines.slice(top, top + rows - 1)];
+  return {
+    title: [strong(`History of entry ${entry}`)],
+    ...scrolledLines(lines, entryHistory?.top ?? 0, rows),
+  };
 }
 
 function linesOf({ entries, note }: Biography, columns: number): Line[] {

@@ -1,6 +1,5 @@
 /** The help: the keys of the focused panel, all other keys, and a legend. */
 
-import type { ReactNode } from 'react';
 import {
   isSupported,
   type KeyBinding,
@@ -11,24 +10,15 @@ import {
 import { isViewOnly } from '../input/playback.js';
 import type { PanelName, QuitMode, Scene } from '../scene.js';
 import type { Line } from '../terminal/paint.js';
-import { glyphLegend, headLine } from '../text/format.js';
-import { Lines } from '../text/lines.js';
-import type { Panel, PanelProps } from './panel.js';
+import { glyphLegend, quiet, strong } from '../text/format.js';
+import type { Frame } from '../text/frame.js';
+import type { Panel } from './panel.js';
+import { scrolledLines } from './visible-items.js';
 
-export const helpPanel: Panel = {
-  name: 'help',
-  title: 'help',
-  priority: 4,
-  heights: () => [1, Number.POSITIVE_INFINITY],
-  Show: Help,
-};
-
-function Help({ scene, columns, rows }: PanelProps): ReactNode {
-  return <Lines lines={helpLines(scene, columns, rows)} columns={columns} rows={rows} />;
-}
+export const helpPanel: Panel = { draw };
 
 const panelDescriptions: Readonly<Record<PanelName, string>> = {
-  nodes: 'what each node reports; heartbeats refill the bar of its election timer',
+  nodes: 'what each node reports; heartbeats refill its election timer',
   log: 'one row per node, one cell per entry, coloured by term',
   links: 'faults and messages per second of each link, by direction',
   messages: 'messages between nodes; held events while time is stopped',
@@ -49,7 +39,7 @@ function descriptionOf(panel: PanelName, view: Supporting): string {
 }
 
 /** Returns `rows` lines of the help, scrolled down by `helpTop`. */
-export function helpLines(scene: Scene, columns: number, rows: number): Line[] {
+function draw(scene: Scene, columns: number, rows: number): Frame {
   const { view, ui, playback } = scene;
   const keys =
     playback === undefined
@@ -60,9 +50,11 @@ export function helpLines(scene: Scene, columns: number, rows: number): Line[] {
         ]
       : keysInPlayback(view, columns);
   const lines = [...keys, ...legend(view, playback === undefined ? quitTexts[ui.quitMode] : '')];
-  const top = Math.min(ui.helpTop, Math.max(0, lines.length - rows + 1));
-  const more = lines.length - top > rows - 1 ? ', ↓ for more' : '';
-  return [headLine(`help${more}`, columns), ...lines.slice(top, top + rows - 1)];
+  return {
+    title: [strong('Help')],
+    topRight: [quiet(`leto-cluster ${scene.version}`)],
+    ...scrolledLines(lines, ui.helpTop, rows),
+  };
 }
 
 const scrolling: readonly PanelName[] = ['log', 'messages', 'events', 'inspector', 'client'];
@@ -153,7 +145,7 @@ const legend = (view: Supporting, quit: string): readonly Line[] => [
 ];
 
 const raftTerms = [
-  'last, commit, applied: lastLogIndex, commitIndex, lastApplied',
+  'last, commit: lastLogIndex, commitIndex',
   'nextIndex: next entry to send; matchIndex: last known match',
 ];
 const redisTerms = [

@@ -1,36 +1,25 @@
 /** The panel of commands sent to nodes and their replies, as redis-cli shows them. */
 
-import type { ReactNode } from 'react';
 import { cut, wrap } from '../../picture/index.js';
 import { type ClientExchange, type Scene, selectedNode } from '../scene.js';
 import type { Line } from '../terminal/paint.js';
-import { oneLine } from '../text/format.js';
-import { Lines } from '../text/lines.js';
-import type { Panel, PanelProps } from './panel.js';
-import { panelHead } from './panel-head.js';
+import { oneLine, strong } from '../text/format.js';
+import type { Frame } from '../text/frame.js';
+import type { Panel } from './panel.js';
 import { scrollLabel, visibleItems } from './visible-items.js';
 
-export const clientPanel: Panel = {
-  name: 'client',
-  title: 'client',
-  priority: 1,
-  heights: ({ ui }) => (ui.transcript.length === 0 ? [1, 2] : [1, 5, Number.POSITIVE_INFINITY]),
-  Show: ClientPanel,
-};
+export const clientPanel: Panel = { draw };
 
-function ClientPanel({ scene, columns, rows }: PanelProps): ReactNode {
-  return <Lines lines={clientLines(scene, columns, rows)} columns={columns} rows={rows} />;
-}
-
-export function clientLines({ view, ui }: Scene, columns: number, rows: number): Line[] {
+function draw({ view, ui }: Scene, columns: number, rows: number): Frame {
   const back = ui.scroll.client ?? 0;
-  const head = panelHead(ui, 'client', `client${scrollLabel(back, 'lines')}`, columns);
   const node = selectedNode(view, ui)?.id ?? 'a node';
   const usage = cut(`: sends a command to ${node}, for example :set a 1`, columns);
   const hint: Line[] = [[{ text: usage, tone: 'quiet' }]];
   const lines = ui.transcript.flatMap((exchange) => exchangeLines(exchange, columns));
-  const body = lines.length > 0 ? visibleItems(lines, rows - 1, back) : hint;
-  return [head, ...body].slice(0, rows);
+  return {
+    title: [strong(`Client${scrollLabel(back, 'lines')}`)],
+    lines: visibleItems(lines.length > 0 ? lines : hint, rows, back),
+  };
 }
 
 /** The maximum number of lines shown per reply. The rest appear as "and N more lines". */

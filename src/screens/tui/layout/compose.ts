@@ -1,0 +1,76 @@
+/** Puts one whole screen together: the title, the panels, a lesson's text, the status line and the keys. */
+
+import { commandLineFor, isSupported } from '../../../core/control/index.js';
+import { keyLine, lessonKeyLine } from '../bars/key-line.js';
+import { requestLine } from '../bars/request-line.js';
+import { statusLines } from '../bars/status-line.js';
+import { suggestionLine, suggestionOf } from '../bars/suggestion.js';
+import { titleLines } from '../bars/title-line.js';
+import { type GuideText, guidePage } from '../panels/guide.js';
+import { tallyLine } from '../panels/timeline-panel.js';
+import type { Scene } from '../scene.js';
+import type { Line } from '../terminal/paint.js';
+import { oneLine, quiet } from '../text/format.js';
+import { type Frame, frameColumns, frameRows } from '../text/frame.js';
+import { arrange, type Band, type PlacedPanel } from './arrange.js';
+import type { Size } from './layout.js';
+
+/** The blank columns on each side of the lines that have no frame. */
+export const marginColumns = 1;
+
+export interface Composition {
+  /** The given scene, with the panels that found room. */
+  readonly scene: Scene;
+  readonly title: readonly Line[];
+  readonly bands: readonly Band[];
+  readonly status: readonly Line[];
+  readonly guide: Frame | null;
+  readonly keys: Line;
+}
+
+export function compose(given: Scene, guideText: GuideText | null, size: Size): Composition {
+  const { ui, isGuided } = given;
+  const columns = size.columns - 2 * marginColumns;
+  const guide = guideText && !ui.isHelpOpen ? guidePage(guideText, size) : null;
+  const urgent = statusLines(given, columns);
+  const suggestion = urgent.length === 0 ? suggestionOf(given) : null;
+  const usual = suggestion
+    ? suggestionLine(given, suggestion, columns)
+    : isGuided
+      ? requestLine(given, columns)
+      : [];
+  const status = urgent.length > 0 ? urgent : [usual];
+  const title = titleLines(given, columns);
+  const rowsTaken = title.length + status.length + (guide ? guide.lines.length + frameRows : 0) + 1;
+  const bands = arrange(given, { ...size, rows: size.rows - rowsTaken });
+  const scene = { ...given, shown: bands.flat().map(({ name }) => name) };
+  const keys =
+    guide && !ui.prompt
+      ? lessonKeyLine(scene, guide.keys, columns)
+      : keyLine(scene, suggestion?.action, columns);
+  return { scene, title, bands, status, guide, keys };
+}
+
+/** Draws a panel, and adds to its frame what depends on the rest of the screen. */
+export function frameOf({ scene, bands }: Composition, placed: PlacedPanel): Frame {
+  const { name, panel, columns, rows } = placed;
+  const frame = panel.draw(scene, columns - frameColumns, rows - frameRows);
+  // The nodes have the focus most of the time, and their selection mark is accent enough.
+  const hasFocus = name === scene.ui.focus && name !== 'nodes';
+  const isLowest = placed === bands.at(-1)?.[0] && !frame.border && name !== 'help';
+  return {
+    ...(isLowest && footerOf(scene)),
+    ...frame,
+    ...(hasFocus && { border: { shape: 'double', tone: 'accent' } }),
+  };
+}
+
+/** The lowest frame shows the last action as a command, and the background writes if the timeline is hidden. */
+function footerOf(scene: Scene): Partial<Frame> {
+  const { view, shown, isGuided } = scene;
+  const bottomLeft = shown.includes('timeline') ? [] : tallyLine(scene);
+  if (!view.lastAct || isGuided) return { bottomLeft };
+  const verb = oneLine(view.lastAct.verb);
+  const command = isSupported(view, 'shell') ? commandLineFor(view.cluster, verb) : verb;
+  return { bottomLeft, bottomRight: [quiet(`last action: ${command}`)] };
+}

@@ -1,0 +1,54 @@
+/** The table of nodes, which takes the place of their cards where those do not fit. */
+
+import type { NodeView } from '../../../core/control/index.js';
+import type { Scene } from '../scene.js';
+import type { Line, Span } from '../terminal/paint.js';
+import { lengthOf, portOf, quiet, spread } from '../text/format.js';
+import type { Frame } from '../text/frame.js';
+import { nodeWithRole, pickNode, roleHeading, visibleNodeRows } from './node-rows.js';
+import { activityLine, faultLine, indexesOf, isUrgent } from './node-summary.js';
+import type { Panel } from './panel.js';
+
+export const nodeTable: Panel = {
+  draw,
+  pick: (scene, { columns, rows, row }) =>
+    pickNode(scene.view, draw(scene, columns, rows).lines[row]),
+};
+
+const activityColumnsMax = 22;
+const gap = { text: '  ' };
+
+function draw(scene: Scene, columns: number, rows: number): Frame {
+  const { view } = scene;
+  const cells = view.nodes.map((node): [string, Span][] => [
+    ...indexesOf(view, node),
+    ['port', quiet(portOf(node))],
+  ]);
+  const labels = cells[0]?.map(([label]) => label) ?? [];
+  const widths = labels.map((label, at) =>
+    Math.max(label.length, ...cells.map((row) => row[at]?.[1].text.length ?? 0)),
+  );
+  const aligned = (spans: Line) =>
+    spans.flatMap((span, at) => [gap, ...spread([], [span], widths[at] ?? 0)]);
+  const lines = view.nodes.map((node, at) => {
+    const facts = [
+      ...nodeWithRole(scene, node),
+      ...aligned(cells[at]?.map(([, value]) => value) ?? []),
+      gap,
+    ];
+    return [...facts, ...remarks(scene, node, columns - lengthOf(facts))];
+  });
+  return {
+    title: [...roleHeading(scene, 'Nodes'), ...aligned(labels.map(quiet))],
+    lines: visibleNodeRows(scene, lines, rows),
+  };
+}
+
+function remarks(scene: Scene, node: NodeView, columns: number): Line {
+  const width = Math.min(columns, activityColumnsMax);
+  const activity = activityLine(scene, node, width);
+  const faults = faultLine(scene.view, node, columns);
+  const both = [...spread(activity, [], width), gap, ...faults];
+  if (lengthOf(both) <= columns) return both;
+  return faults.length === 0 || isUrgent(node) ? activity : faults;
+}

@@ -1,0 +1,80 @@
+/** The panel that shows who led when, with the gap of each failover, and the rate of writes below. */
+
+import { inEngineWords } from '../../../core/control/index.js';
+import { type LeaderTimeline, leaderTimeline, tallyText } from '../../picture/index.js';
+import type { Scene } from '../scene.js';
+import type { Line, Span } from '../terminal/paint.js';
+import { alert, quiet, strong } from '../text/format.js';
+import type { Frame } from '../text/frame.js';
+import { shortNumber } from '../text/quantities.js';
+import type { Panel } from './panel.js';
+
+export const timelinePanel: Panel = { draw };
+
+const labelColumns = 'leader '.length;
+
+function draw(scene: Scene, columns: number, rows: number): Frame {
+  const { view, ui, nowMs } = scene;
+  const { spanMs, runs, rates, perSecond } = leaderTimeline(
+    view,
+    nowMs,
+    columns - labelColumns,
+    ui.writes,
+  );
+  const label = (text: string) => quiet(text.padEnd(labelColumns));
+  const isLeaderless = runs.flatMap((run) => Array<boolean>(run.columns).fill(!run.leader));
+  const chart = rateLines(rates, isLeaderless, rows - 1);
+  return {
+    title: [strong(`Last ${spanMs / 1000} seconds`)],
+    topRight: perSecond > 0 ? [quiet(`${shortNumber(perSecond)} writes/s`)] : [],
+    lines: [
+      [label(inEngineWords(view, 'leader')), ...runs.flatMap((run) => runSpans(scene, run))],
+      ...chart.map((line, at) => [label(at === chart.length - 1 ? 'writes' : ''), ...line]),
+    ],
+    bottomRight: tallyLine(scene),
+  };
+}
+
+/** Renders what became of the background writes. Empty before the first one. */
+export function tallyLine({ ui: { writes } }: Scene): Line {
+  const text = tallyText(writes);
+  return [writes.lost > 0 ? alert(text) : { text }];
+}
+
+function runSpans(
+  { view }: Scene,
+  { columns, leader, isUnknown }: LeaderTimeline['runs'][number],
+): Line {
+  if (isUnknown) return [{ text: ' '.repeat(columns) }];
+  const fitting = (texts: string[]) => texts.find(({ length }) => length < columns) ?? '';
+  if (!leader) return [alert(fitting([inEngineWords(view, '░ no leader ')]).padEnd(columns, '░'))];
+  const { id, term } = leader;
+  const text = fitting([` ${id}, ${inEngineWords(view, 'term')} ${term} `, ` ${id} `, id]);
+  return [
+    { text, term, tone: 'strong', fill: 'soft' },
+    { text: '━'.repeat(columns - text.length), term, fill: 'soft', standsForFill: true },
+  ];
+}
+
+const blocks = ' ▁▂▃▄▅▆▇█';
+const levelsPerRow = blocks.length - 1;
+/** The rate at the top of the chart is at least this, so that a trickle of writes does not fill it. */
+const scaleMin = 8;
+
+/** Draws the rates as a bar chart. It ends a little below the top, to stay apart from the leaders' bar. */
+function rateLines(
+  rates: LeaderTimeline['rates'],
+  isLeaderless: readonly boolean[],
+  rows: number,
+): Line[] {
+  const scale = Math.max(scaleMin, ...rates.map((rate) => rate ?? 0));
+  return Array.from({ length: rows }, (_, row) => {
+    const levelsBelow = (rows - 1 - row) * levelsPerRow;
+    return rates.map((rate, at): Span => {
+      if (rate === 0 && levelsBelow === 0)
+        return { text: '_', tone: isLeaderless[at] ? 'alert' : 'faint' };
+      const levels = Math.ceil(((rate ?? 0) / scale) * (rows - 0.25) * levelsPerRow) - levelsBelow;
+      return { text: blocks.charAt(Math.max(0, Math.min(levels, levelsPerRow))), tone: 'faint' };
+    });
+  });
+}

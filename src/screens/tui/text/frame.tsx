@@ -1,0 +1,88 @@
+/** The titled frame around a panel or a node's card. */
+
+import { Box } from 'ink';
+import { type ReactNode, use, useMemo } from 'react';
+import type { Line, Span } from '../terminal/paint.js';
+import { cutLine, lengthOf } from './format.js';
+import { Lines, PaintContext } from './lines.js';
+
+export interface Frame {
+  /** The labels on the top edge. If both do not fit, the right one is left out. */
+  readonly title: Line;
+  readonly topRight?: Line;
+  /** The labels on the bottom edge. If both do not fit, the right one is left out. */
+  readonly bottomLeft?: Line;
+  readonly bottomRight?: Line;
+  readonly border?: Border;
+  readonly lines: readonly Line[];
+}
+
+export interface Border extends Pick<Span, 'tone' | 'term'> {
+  readonly shape: keyof typeof shapes;
+}
+
+const shapes = {
+  thin: { top: '╭─╮', side: '│', bottom: '╰─╯' },
+  heavy: { top: '┏━┓', side: '┃', bottom: '┗━┛' },
+  double: { top: '╔═╗', side: '║', bottom: '╚═╝' },
+  dashed: { top: '╭╌╮', side: '╎', bottom: '╰╌╯' },
+};
+
+/** The rows and columns that a frame takes from its content, including one column of padding on each side. */
+export const frameRows = 2;
+export const frameColumns = 4;
+
+interface FramedProps {
+  readonly frame: Frame;
+  readonly columns: number;
+  readonly rows: number;
+}
+
+const noBorder = {
+  topLeft: '',
+  top: '',
+  topRight: '',
+  bottomLeft: '',
+  bottom: '',
+  bottomRight: '',
+};
+
+/** ink's borders cannot carry labels, so ink draws the sides, and the top and bottom edges are lines of text. */
+export function Framed({ frame, columns, rows }: FramedProps): ReactNode {
+  const { shape, ...style }: Border = frame.border ?? { shape: 'thin', tone: 'faint' };
+  const side = use(PaintContext)([{ text: shapes[shape].side, ...style }]);
+  const sides = useMemo(() => ({ ...noBorder, left: side, right: side }), [side]);
+  const edge = (end: 'top' | 'bottom', left: Line = [], right: Line = []) => (
+    <Lines
+      lines={[edgeLine({ text: shapes[shape][end], ...style }, left, right, columns)]}
+      columns={columns}
+      rows={1}
+    />
+  );
+  return (
+    <Box flexDirection="column" width={columns} flexShrink={0}>
+      {edge('top', frame.title, frame.topRight)}
+      <Box borderStyle={sides} borderTop={false} borderBottom={false} paddingX={1}>
+        <Lines lines={frame.lines} columns={columns - frameColumns} rows={rows - frameRows} />
+      </Box>
+      {edge('bottom', frame.bottomLeft, frame.bottomRight)}
+    </Box>
+  );
+}
+
+/** Draws an edge whose labels line up with the content. The text of `edge` is a corner, a rule and a corner. */
+function edgeLine(edge: Span, left: Line, right: Line, columns: number): Line {
+  const [first = '', rule = '', last = ''] = edge.text;
+  const padded = (label: Line): Line =>
+    lengthOf(label) === 0 ? [] : [{ text: ' ' }, ...label, { text: ' ' }];
+  const start = padded(cutLine(left, columns - frameColumns));
+  const free = columns - first.length - last.length - lengthOf(start);
+  const end = lengthOf(padded(right)) <= free ? padded(right) : [];
+  return [
+    { ...edge, text: first },
+    ...start,
+    { ...edge, text: rule.repeat(free - lengthOf(end)) },
+    ...end,
+    { ...edge, text: last },
+  ];
+}
