@@ -1,6 +1,6 @@
 /**
- * CSS for the figures that the web page and the HTML report share. Each of those defines `--ink`, `--quiet`, `--alert`
- * and `--panel`. Shapes without a Raft term, such as legend samples, are grey.
+ * CSS for the figures that the web page and the HTML report share. Each of those defines `--ink`, `--quiet` and
+ * `--panel`. Shapes without a Raft term, such as legend samples, are grey.
  */
 export const figureStyle = `
 .figure { --term: var(--quiet); margin: 6px 0 0; }

@@ -73,11 +73,3 @@ export function namesDrawing(
 export function roundToTenth(value: number): number {
   return Math.round(value * 10) / 10;
 }
-
-/** Terms cycle through this many colours. */
-const termColours = 6;
-
-/** Returns the value of `data-term`, by which style sheets find the colour of a term. */
-export function termColour(term: number | undefined): number | undefined {
-  return term ? term % termColours : undefined;
-}

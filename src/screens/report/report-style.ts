@@ -3,10 +3,10 @@
 export const reportStyle = `
 :root {
   color-scheme: light dark;
-  --panel: #ffffff; --ink: #1d1d1f; --quiet: #5f6368; --rule: #d5d8dc; --alert: #b3261e;
+  --panel: #ffffff; --ink: #1d1d1f; --quiet: #5f6368; --rule: #d5d8dc;
 }
 @media screen and (prefers-color-scheme: dark) {
-  :root { --panel: #17191c; --ink: #e8eaed; --quiet: #a3a8ae; --rule: #3c4043; --alert: #ffa198; }
+  :root { --panel: #17191c; --ink: #e8eaed; --quiet: #a3a8ae; --rule: #3c4043; }
 }
 @media print {
   :root { color-scheme: light; --light: initial; --dark: ; }

@@ -1,16 +1,24 @@
 /** Lines of styled text, and their escape sequences for a terminal. */
 
-import { type Palette, paletteFor, type Theme } from './theme.js';
+import { termColour, widthOf } from '../../picture/index.js';
+import { type Colours, coloursFor, type Hue, type Theme } from './theme.js';
 
-/** A text style. Styles only add emphasis: all information must also be readable in plain text. */
-export type Tone = 'strong' | 'quiet' | 'alert';
+/**
+ * A text style. Styles only add emphasis: all information must also be readable in plain text.
+ * `strong` is bold, `quiet` is for labels, `faint` for frames and empty tracks, and `accent` for focus and selection.
+ */
+export type Tone = 'strong' | 'quiet' | 'faint' | 'alert' | 'good' | 'accent';
 
-/** A styled piece of a line. If `term` is set, the text gets the colour assigned to that Raft term. */
+/** A styled piece of a line. */
 export interface Span {
   readonly text: string;
   readonly tone?: Tone;
+  /** Gives the text the colour of this Raft term, unless it has a tone other than `strong`. */
   readonly term?: number;
-  readonly isHighlighted?: boolean;
+  /** A background in the colour of the alert or the term. A soft one needs 256 colours, and `quiet` dims it. */
+  readonly fill?: 'soft' | 'solid';
+  /** The text, such as a bracket, only substitutes for the fill, and becomes spaces where that can be drawn. */
+  readonly standsForFill?: boolean;
 }
 
 export type Line = readonly Span[];
@@ -22,26 +30,32 @@ export const paintPlain: Paint = (line) => line.map(({ text }) => text).join('')
 /** Returns the painter for a terminal. `depth` is `stdout.getColorDepth()`, in bits per pixel. */
 export function paintFor(depth: number, theme: Theme): Paint {
   if (depth < 4) return paintPlain;
-  const palette = paletteFor(theme, depth);
-  return (line) => paintLine(line, palette);
+  const colours = coloursFor(theme, depth);
+  return (line) => paintLine(line, colours);
 }
 
-/** The ANSI escape (SGR) parameters that set font weight, colour and highlight. */
-type Style = readonly [weight: string, colour: string, highlight: string];
+/** The ANSI escape (SGR) parameters that set font weight, colours and inverse video. */
+type Style = readonly [weight: string, colour: string, background: string, inverse: string];
 
-const plainStyle: Style = ['22', '39', '27'];
+const plainStyle: Style = ['22', '39', '49', '27'];
+const [normal, ownColour, ownBackground, notInverse] = plainStyle;
+const bold = '1';
+const inverse = '7';
 
 /**
  * Converts a styled line to terminal text, with escape sequences only where the style changes. ink's parsing time is
  * quadratic in a line's length, including escape sequences, and a row of the log panel has a hundred styled spans.
  */
-function paintLine(line: Line, palette: Palette): string {
+function paintLine(line: Line, colours: Colours): string {
   let painted = '';
   let current = plainStyle;
   for (const span of line) {
     if (span.text === '') continue;
-    const style = styleOf(span, palette);
-    painted += transition(current, style) + span.text;
+    const filled = fillStyle(span, colours);
+    const text = filled && span.standsForFill ? ' '.repeat(widthOf(span.text)) : span.text;
+    const wanted = filled ?? textStyle(span, colours);
+    const style = text.trim() === '' ? blankStyle(wanted, current) : wanted;
+    painted += transition(current, style) + text;
     current = style;
   }
   return painted + transition(current, plainStyle);
@@ -52,13 +66,35 @@ function transition(from: Style, to: Style): string {
   return changes.length === 0 ? '' : `\x1b[${changes.join(';')}m`;
 }
 
-function styleOf({ tone, term, isHighlighted }: Span, palette: Palette): Style {
-  const [normal, ownColour, unhighlighted] = plainStyle;
-  const colour = tone === 'alert' || tone === 'quiet' ? palette[tone] : termColour(term, palette);
-  const isBold = tone === 'strong' || tone === 'alert';
-  return [isBold ? '1' : normal, colour || ownColour, isHighlighted ? '7' : unhighlighted];
+/** Spaces show only their background, so they keep the current weight and colour, which saves escape sequences. */
+function blankStyle(wanted: Style, [weight, colour]: Style): Style {
+  const [, , background, video] = wanted;
+  return video === inverse ? wanted : [weight, colour, background, video];
 }
 
-function termColour(term: number | undefined, { terms }: Palette): string {
-  return term ? (terms[term % terms.length] ?? '') : '';
+function textStyle(span: Span, colours: Colours): Style {
+  const { tone } = span;
+  const hasHue = !tone || tone === 'strong' || tone === 'alert';
+  const colour = hasHue ? hueOf(span, colours).text : colours.tones[tone];
+  // Without a colour of its own, the accent would look like any other text.
+  const isBold = tone === 'strong' || (tone === 'accent' && !colour);
+  return [isBold ? bold : normal, colour ?? ownColour, ownBackground, notInverse];
+}
+
+/** Returns null if the span has no fill, or one that the terminal cannot draw. */
+function fillStyle(span: Span, colours: Colours): Style | null {
+  const { tone, fill } = span;
+  if (!fill) return null;
+  const hue = hueOf(span, colours);
+  if (fill === 'solid') return [bold, hue.text ?? ownColour, ownBackground, inverse];
+  const shades = tone === 'quiet' ? hue.dim : hue.soft;
+  if (!shades) return null;
+  const [background, tinted] = shades;
+  const colour = tone === 'strong' || tone === 'quiet' ? tinted : colours.onSoft;
+  return [tone === 'strong' ? bold : normal, colour ?? ownColour, background, notInverse];
+}
+
+function hueOf({ tone, term }: Span, { terms, alert, neutral }: Colours): Hue {
+  if (tone === 'alert') return alert;
+  return terms[termColour(term) ?? -1] ?? neutral;
 }

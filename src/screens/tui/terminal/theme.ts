@@ -1,45 +1,123 @@
-/** The colours of the screen, for a dark and for a light background. paint.ts uses them. */
+/** The colours of the screen, for a dark and for a light background, at each colour depth. paint.ts uses them. */
+
+import { palettes } from '../../picture/index.js';
 
 /** `mono` has no colours, only bold and inverse text, as for a projector or a printout. */
 export type Theme = 'light' | 'dark' | 'mono';
 
-/** Colours as SGR parameters. `38;5;n` selects from the 256-colour palette, which is the same in all terminals. */
-export interface Palette {
-  readonly terms: readonly string[];
-  readonly alert: string;
-  readonly quiet: string;
+/** The shades of one colour, as SGR parameters. Where one is missing, the terminal's own colour is used. */
+export interface Hue {
+  readonly text?: string;
+  /** A muted background, and the text of this hue that is legible on it. */
+  readonly soft?: readonly [background: string, text: string];
+  /** Like `soft`, but closer to the terminal's background. */
+  readonly dim?: readonly [background: string, text: string];
 }
 
-const none: Palette = { terms: [''], alert: '', quiet: '' };
+export interface Colours {
+  /** Indexed by `termColour`. */
+  readonly terms: readonly Hue[];
+  readonly alert: Hue;
+  /** The fills of text that has no term. */
+  readonly neutral: Hue;
+  /** Ordinary text on a soft fill, where the terminal's own foreground may be too weak. */
+  readonly onSoft?: string;
+  readonly tones: Readonly<Partial<Record<'quiet' | 'faint' | 'good' | 'accent', string>>>;
+}
 
-/**
- * The six colours for Raft terms were found by a search: each has a contrast ratio of at least 4.5, and they differ as
- * much as possible from each other, from alerts and from plain text, including for colour-blind users.
- */
-const palettes256: Readonly<Record<Theme, Palette>> = {
+/** Returns a theme's colours. `depth` is `stdout.getColorDepth()`, in bits. */
+export function coloursFor(theme: Theme, depth: number): Colours {
+  if (theme === 'mono') return { terms: [], alert: {}, neutral: {}, tones: {} };
+  if (depth < 8) return colours16[theme];
+  return depth < 24 ? colours256[theme] : trueColours(theme);
+}
+
+/** xterm's 16 colours. Few are legible on white, so there three of them take turns. */
+const colours16: Readonly<Record<'dark' | 'light', Colours>> = {
   dark: {
-    terms: ['38;5;48', '38;5;133', '38;5;154', '38;5;33', '38;5;219', '38;5;101'],
-    alert: '38;5;202',
-    quiet: '38;5;246',
+    terms: ['97', '94', '33', '36', '95', '92'].map((text) => ({ text })),
+    alert: { text: '91' },
+    neutral: {},
+    tones: { quiet: '90', faint: '90', good: '32' },
   },
   light: {
-    terms: ['38;5;21', '38;5;163', '38;5;18', '38;5;128', '38;5;59', '38;5;53'],
-    alert: '38;5;160',
-    quiet: '38;5;242',
+    terms: ['30', '34', '35', '30', '34', '35'].map((text) => ({ text })),
+    alert: { text: '31' },
+    neutral: {},
+    tones: { faint: '90', good: '32' },
   },
-  mono: none,
 };
 
-/** Palettes for terminals with xterm's 16 colours, few of which are readable on a white background. */
-const palettes16: Readonly<Record<Theme, Palette>> = {
-  dark: { terms: ['36', '33', '32', '95', '97'], alert: '91', quiet: '90' },
-  light: { terms: ['34', '35', ''], alert: '31', quiet: '' },
-  mono: none,
+/** The palette's hues among the 256 indexed colours. The nearest matches would be too alike for colour-blind users. */
+const colours256: Readonly<Record<'dark' | 'light', Colours>> = {
+  dark: {
+    terms: [
+      indexedHue(218, [53, 218], [235, 175]),
+      indexedHue(75, [24, 153], [235, 110]),
+      indexedHue(221, [58, 221], [235, 137]),
+      indexedHue(79, [23, 122], [235, 73]),
+      indexedHue(141, [60, 225], [235, 140]),
+      indexedHue(149, [22, 149], [235, 107]),
+    ],
+    alert: indexedHue(203, [52, 210], [235, 174]),
+    neutral: { soft: ['48;5;238', '38;5;254'], dim: ['48;5;235', '38;5;246'] },
+    onSoft: '38;5;254',
+    tones: { quiet: '38;5;246', faint: '38;5;240', good: '38;5;71', accent: '38;5;251' },
+  },
+  light: {
+    terms: [
+      indexedHue(90, [225, 90], [255, 96]),
+      indexedHue(26, [153, 19], [255, 25]),
+      indexedHue(94, [223, 58], [255, 94]),
+      indexedHue(23, [152, 23], [255, 23]),
+      indexedHue(56, [189, 56], [255, 60]),
+      indexedHue(28, [193, 22], [255, 58]),
+    ],
+    alert: indexedHue(161, [224, 124], [255, 95]),
+    neutral: { soft: ['48;5;253', '38;5;234'], dim: ['48;5;255', '38;5;241'] },
+    onSoft: '38;5;234',
+    tones: { quiet: '38;5;242', faint: '38;5;249', good: '38;5;28', accent: '38;5;239' },
+  },
 };
 
-/** Returns the theme's 16-colour or 256-colour palette. `depth` is `stdout.getColorDepth()`, in bits. */
-export function paletteFor(theme: Theme, depth: number): Palette {
-  return (depth < 8 ? palettes16 : palettes256)[theme];
+type IndexedFill = readonly [background: number, text: number];
+
+function indexedHue(text: number, soft: IndexedFill, dim: IndexedFill): Hue {
+  const fill = ([back, front]: IndexedFill) => [`48;5;${back}`, `38;5;${front}`] as const;
+  return { text: `38;5;${text}`, soft: fill(soft), dim: fill(dim) };
+}
+
+/** Fills are a share of a colour on `ground`. The text on a dim fill is mixed with `grey`. */
+const tints = {
+  dark: { ground: '#0c0e12', grey: '#909090', softShare: 0.26, dimShare: 0.15 },
+  light: { ground: '#ffffff', grey: '#686868', softShare: 0.16, dimShare: 0.07 },
+} as const;
+
+/** The greys remain indexed colours, whose escape sequences are shorter. */
+function trueColours(theme: 'dark' | 'light'): Colours {
+  const { ground, grey, softShare, dimShare } = tints[theme];
+  const hueOf = (colour: string): Hue => {
+    const text = `38;2;${channelsOf(colour).join(';')}`;
+    return {
+      text,
+      soft: [`48;2;${mix(colour, ground, softShare)}`, text],
+      dim: [`48;2;${mix(colour, ground, dimShare)}`, `38;2;${mix(colour, grey, dimShare)}`],
+    };
+  };
+  const { terms, alert } = palettes[theme];
+  return { ...colours256[theme], terms: terms.map(hueOf), alert: hueOf(alert) };
+}
+
+/** Mixes `share` of a colour into `base`, and returns `red;green;blue`. */
+function mix(colour: string, base: string, share: number): string {
+  const baseChannels = channelsOf(base);
+  return channelsOf(colour)
+    .map((value, at) => Math.round(value * share + (baseChannels[at] ?? 0) * (1 - share)))
+    .join(';');
+}
+
+function channelsOf(hexColour: string): number[] {
+  return [...Buffer.from(hexColour.slice(1), 'hex')];
 }
 
 /** A background colour: red, green and blue, from 0 to 1. */

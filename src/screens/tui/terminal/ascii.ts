@@ -1,0 +1,54 @@
+/** Draws the screen in ASCII, for terminals that cannot show its symbols. */
+
+import type { Paint } from './paint.js';
+
+/** Each ASCII character, and the symbols that it replaces. No two roles or states of a node share one. */
+const symbolsByAscii: Readonly<Record<string, string>> = {
+  '*': '★•◆',
+  o: '●',
+  O: '○◇∅',
+  '^': '▲↑',
+  A: '△',
+  '"': '‖',
+  x: '✗×',
+  '/': '✂',
+  '\\': '╲',
+  '!': '≠',
+  '~': '…≈',
+  '@': '↻◍',
+  '<': '←',
+  '>': '→⇒▸▶',
+  v: '↓',
+  '+': '╭╮╰╯✓✚',
+  '|': '│▏▎▍▐▌',
+  ':': '╎░',
+  '%': '▒',
+  _: '▁',
+  '.': '·╌▂',
+  '-': '─–—−▃▄',
+  '=': '━▅▆',
+  '#': '┏┓┗┛┃■▇█▋▊▉',
+};
+
+const asciiBySymbol: ReadonlyMap<string, string> = new Map(
+  Object.entries(symbolsByAscii).flatMap(([ascii, symbols]) =>
+    [...symbols].map((symbol) => [symbol, ascii] as const),
+  ),
+);
+
+/** Returns a painter that replaces each of the screen's symbols by one ASCII character. Other text is unchanged. */
+export function inAscii(paint: Paint): Paint {
+  return (line) =>
+    paint(line).replace(/\P{ASCII}/gu, (symbol) => asciiBySymbol.get(symbol) ?? symbol);
+}
+
+/** The Linux console, whose fonts lack most symbols, and terminals that predate Unicode. */
+const asciiTerminals = /^(linux|vt\d+|ansi|cons25|dumb)(-|$)/;
+
+/** Returns whether the terminal can show Unicode. Containers often set no locale, although their terminal can. */
+export function hasUnicode(env: NodeJS.ProcessEnv, platform: NodeJS.Platform): boolean {
+  if (platform === 'win32') return true;
+  if (asciiTerminals.test(env.TERM ?? '')) return false;
+  const locale = env.LC_ALL || env.LC_CTYPE || env.LANG;
+  return !locale || /utf-?8/i.test(locale);
+}
