@@ -1,13 +1,16 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { paintFor, paintPlain } from '../../../src/screens/tui/terminal/paint.js';
+import { renderToString } from 'ink';
+import { createElement } from 'react';
+import { type Line, paintFor, paintPlain } from '../../../src/screens/tui/terminal/paint.js';
+import { Lines, PaintContext } from '../../../src/screens/tui/text/lines.js';
 
 test('plain text stays plain on any terminal', () => {
   for (const depth of [1, 4, 8, 24]) assert.equal(paintFor(depth, 'dark')([{ text: 'a' }]), 'a');
 });
 
 test('without colours there is no escape sequence', () => {
-  const line = [{ text: 'a', tone: 'alert', term: 3, isHighlighted: true }, { text: 'b' }] as const;
+  const line = [{ text: 'a', tone: 'alert', term: 3, fill: 'solid' }, { text: 'b' }] as const;
   assert.equal(paintPlain(line), 'ab');
   assert.equal(paintFor(1, 'dark')(line), 'ab');
 });
@@ -24,24 +27,72 @@ test('term 0 has no colour', () => {
   assert.equal(paintFor(8, 'dark')([{ text: 'term', term: 0 }]), 'term');
 });
 
-test('styles combine, and end with their span', () => {
-  const chosen = { text: 'a', tone: 'strong', term: 4, isHighlighted: true } as const;
-  assert.equal(paintFor(8, 'dark')([chosen, { text: 'b' }]), '\x1b[1;38;5;219;7ma\x1b[22;39;27mb');
-  assert.equal(paintFor(4, 'dark')([{ text: 'a', tone: 'alert' }]), '\x1b[1;91ma\x1b[22;39m');
-  assert.equal(paintFor(8, 'dark')([{ text: 'a', tone: 'quiet' }]), '\x1b[38;5;246ma\x1b[39m');
+const paint = paintFor(8, 'dark');
+
+test('strong text keeps the colour of its term, and other tones replace it', () => {
+  assert.equal(
+    paint([{ text: 'a', tone: 'strong', term: 1 }, { text: 'b' }]),
+    '\x1b[1;38;5;75ma\x1b[22;39mb',
+  );
+  assert.equal(paint([{ text: 'a', tone: 'alert', term: 1 }]), '\x1b[38;5;203ma\x1b[39m');
+  assert.equal(paint([{ text: 'a', tone: 'quiet', term: 1 }]), '\x1b[38;5;246ma\x1b[39m');
 });
 
-test('a style that the next span keeps is not written again', () => {
-  const cell = [
-    { text: '▐', term: 4 },
-    { text: '4', term: 4, isHighlighted: true },
-    { text: '▌', term: 4 },
-  ];
-  assert.equal(paintFor(8, 'dark')(cell), '\x1b[38;5;219m▐\x1b[7m4\x1b[27m▌\x1b[39m');
+test('a style is not written again after a space', () => {
+  const word = { text: 'a', term: 1 };
+  assert.equal(paint([word, { text: ' ' }, word]), '\x1b[38;5;75ma a\x1b[39m');
 });
 
-test('without colours text is still bold or inverse', () => {
-  const chosen = { text: 'a', tone: 'alert', term: 4, isHighlighted: true } as const;
-  assert.equal(paintFor(8, 'mono')([chosen]), '\x1b[1;7ma\x1b[22;27m');
-  assert.equal(paintFor(8, 'mono')([{ text: 'a', term: 4 }]), 'a');
+const cell: Line = [
+  { text: '[', term: 1, fill: 'soft', standsForFill: true },
+  { text: '1', term: 1, fill: 'soft', tone: 'strong' },
+  { text: 'x', term: 1, fill: 'soft' },
+  { text: ']', term: 1, fill: 'soft', standsForFill: true },
+];
+
+test('the text that stands for a soft fill appears only where the fill cannot be drawn', () => {
+  assert.equal(paint(cell), '\x1b[48;5;24m \x1b[1;38;5;153m1\x1b[22;38;5;254mx \x1b[39;49m');
+  assert.equal(paintFor(4, 'dark')(cell), '\x1b[94m[\x1b[1m1\x1b[22mx]\x1b[39m');
+  assert.equal(paintFor(24, 'mono')(cell), '[\x1b[1m1\x1b[22mx]');
+  assert.equal(paintPlain(cell), '[1x]');
+});
+
+test('a quiet soft fill is dimmer', () => {
+  assert.equal(
+    paint([{ text: 'a', term: 1, fill: 'soft', tone: 'quiet' }]),
+    '\x1b[38;5;110;48;5;235ma\x1b[39;49m',
+  );
+});
+
+const badge: Line = [
+  { text: '[', term: 1, fill: 'solid', standsForFill: true },
+  { text: 'a', term: 1, fill: 'solid' },
+];
+
+test('a solid fill is bold and inverse, even without colours', () => {
+  assert.equal(paint(badge), '\x1b[1;38;5;75;7m a\x1b[22;39;27m');
+  assert.equal(paintFor(8, 'mono')(badge), '\x1b[1;7m a\x1b[22;27m');
+});
+
+/** Returns each character with the weight, colour, background and inversion that a terminal would give it. */
+function styledCharacters(painted: string): string[] {
+  const kinds = [/^(1|22)$/, /^[39]\d/, /^4\d/, /^2?7$/];
+  const style = ['22', '39', '49', '27'];
+  return painted.split('\x1b[').flatMap((piece) => {
+    const end = piece.indexOf('m');
+    for (const [code] of piece.slice(0, end).matchAll(/[34]8;(5;\d+|2(;\d+){3})|\d+/g)) {
+      style[kinds.findIndex((kind) => kind.test(code))] = code;
+    }
+    return [...piece.slice(end + 1)].map((character) => `${character} ${style}`);
+  });
+}
+
+test('ink keeps every style at every depth, also a fill at the end of a line', () => {
+  const line: Line = [...badge, { text: '─', tone: 'faint' }, ...cell, { text: ' ' }, ...cell];
+  const lines = createElement(Lines, { lines: [line], columns: 40, rows: 1 });
+  for (const depth of [4, 8, 24]) {
+    const value = paintFor(depth, 'dark');
+    const drawn = renderToString(createElement(PaintContext, { value }, lines));
+    assert.deepEqual(styledCharacters(drawn), styledCharacters(value(line)));
+  }
 });

@@ -32,16 +32,16 @@ export function coloursFor(theme: Theme, depth: number): Colours {
   return depth < 24 ? colours256[theme] : trueColours(theme);
 }
 
-/** xterm's 16 colours. Few are legible on white, so there three of them take turns. */
+/** xterm's 16 colours. Yellow, cyan and green are illegible on white, where black and a second blue replace them. */
 const colours16: Readonly<Record<'dark' | 'light', Colours>> = {
   dark: {
-    terms: ['97', '94', '33', '36', '95', '92'].map((text) => ({ text })),
+    terms: ['97', '94', '33', '36', '95', '32'].map((text) => ({ text })),
     alert: { text: '91' },
     neutral: {},
     tones: { quiet: '90', faint: '90', good: '32' },
   },
   light: {
-    terms: ['30', '34', '35', '30', '34', '35'].map((text) => ({ text })),
+    terms: ['35', '34', '30', '94', '35', '30'].map((text) => ({ text })),
     alert: { text: '31' },
     neutral: {},
     tones: { faint: '90', good: '32' },
@@ -57,7 +57,7 @@ const colours256: Readonly<Record<'dark' | 'light', Colours>> = {
       indexedHue(221, [58, 221], [235, 137]),
       indexedHue(79, [23, 122], [235, 73]),
       indexedHue(141, [60, 225], [235, 140]),
-      indexedHue(149, [22, 149], [235, 107]),
+      indexedHue(192, [22, 192], [235, 107]),
     ],
     alert: indexedHue(203, [52, 210], [235, 174]),
     neutral: { soft: ['48;5;238', '38;5;254'], dim: ['48;5;235', '38;5;246'] },
@@ -73,7 +73,7 @@ const colours256: Readonly<Record<'dark' | 'light', Colours>> = {
       indexedHue(56, [189, 56], [255, 60]),
       indexedHue(28, [193, 22], [255, 58]),
     ],
-    alert: indexedHue(161, [224, 124], [255, 95]),
+    alert: indexedHue(88, [224, 124], [255, 95]),
     neutral: { soft: ['48;5;253', '38;5;234'], dim: ['48;5;255', '38;5;241'] },
     onSoft: '38;5;234',
     tones: { quiet: '38;5;242', faint: '38;5;249', good: '38;5;28', accent: '38;5;239' },
@@ -89,23 +89,28 @@ function indexedHue(text: number, soft: IndexedFill, dim: IndexedFill): Hue {
 
 /** Fills are a share of a colour on `ground`. The text on a dim fill is mixed with `grey`. */
 const tints = {
-  dark: { ground: '#0c0e12', grey: '#909090', softShare: 0.26, dimShare: 0.15 },
-  light: { ground: '#ffffff', grey: '#686868', softShare: 0.16, dimShare: 0.07 },
+  dark: { ground: '#080c12', grey: '#909090', softShare: 0.28, dimShare: 0.15 },
+  light: { ground: '#ffffff', grey: '#686868', softShare: 0.3, dimShare: 0.13 },
 } as const;
 
 /** The greys remain indexed colours, whose escape sequences are shorter. */
 function trueColours(theme: 'dark' | 'light'): Colours {
   const { ground, grey, softShare, dimShare } = tints[theme];
-  const hueOf = (colour: string): Hue => {
+  const hueOf = (colour: string, bright = colour): Hue => {
     const text = `38;2;${channelsOf(colour).join(';')}`;
     return {
       text,
-      soft: [`48;2;${mix(colour, ground, softShare)}`, text],
-      dim: [`48;2;${mix(colour, ground, dimShare)}`, `38;2;${mix(colour, grey, dimShare)}`],
+      soft: [`48;2;${mix(bright, ground, softShare)}`, text],
+      dim: [`48;2;${mix(bright, ground, dimShare)}`, `38;2;${mix(colour, grey, dimShare)}`],
     };
   };
   const { terms, alert } = palettes[theme];
-  return { ...colours256[theme], terms: terms.map(hueOf), alert: hueOf(alert) };
+  // Both themes mix their fills from the bright colours, because tints of the deep ones look muddy.
+  return {
+    ...colours256[theme],
+    terms: terms.map((colour, at) => hueOf(colour, palettes.dark.terms[at])),
+    alert: hueOf(alert, palettes.dark.alert),
+  };
 }
 
 /** Mixes `share` of a colour into `base`, and returns `red;green;blue`. */

@@ -1,0 +1,52 @@
+import assert from 'node:assert/strict';
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { fileURLToPath } from 'node:url';
+import { packageFile } from '../../../src/node/platform/index.js';
+import { phaseGlyphs } from '../../../src/screens/picture/index.js';
+import { hasUnicode, inAscii } from '../../../src/screens/tui/terminal/ascii.js';
+import { paintFor, paintPlain } from '../../../src/screens/tui/terminal/paint.js';
+
+const asAscii = (text: string) => inAscii(paintPlain)([{ text }]);
+
+test('every symbol that the terminal UI can show becomes one ASCII character', () => {
+  const screens = ['tui', 'picture', 'lesson'].map((name) => `src/screens/${name}`);
+  for (const folder of [...screens, 'src/core/control', 'lessons']) {
+    const path = fileURLToPath(packageFile(folder));
+    const files = readdirSync(path, { recursive: true, encoding: 'utf8' });
+    for (const file of files.filter((name) => /\.(tsx?|md)$/.test(name))) {
+      for (const [symbol] of readFileSync(join(path, file), 'utf8').matchAll(/\P{ASCII}/gu)) {
+        assert.match(asAscii(symbol), /^[!-~]$/, `add ${symbol} of ${file} to ascii.ts`);
+      }
+    }
+  }
+});
+
+test('roles remain distinct in ASCII', () => {
+  const glyphs = Object.values(phaseGlyphs);
+  assert.equal(new Set(glyphs.map(asAscii)).size, glyphs.length);
+});
+
+test('letters and colours are unchanged in ASCII', () => {
+  const paint = paintFor(24, 'dark');
+  assert.equal(
+    inAscii(paint)([{ text: '★ Zoë 東京', term: 1 }]),
+    paint([{ text: '* Zoë 東京', term: 1 }]),
+  );
+});
+
+test('a terminal has Unicode unless its locale or its type rules that out', () => {
+  for (const [expected, env] of [
+    [true, {}],
+    [true, { LC_ALL: '', LANG: 'de_DE.utf8@euro', TERM: 'vte-256color' }],
+    [true, { LC_CTYPE: 'UTF-8', LANG: 'C' }],
+    [false, { LC_ALL: 'C', LC_CTYPE: 'C.UTF-8' }],
+    [false, { LANG: 'en_US.ISO-8859-1' }],
+    [false, { LANG: 'C.UTF-8', TERM: 'linux' }],
+    [false, { TERM: 'vt100-am' }],
+  ] as const) {
+    assert.equal(hasUnicode(env, 'linux'), expected, JSON.stringify(env));
+    assert.equal(hasUnicode(env, 'win32'), true);
+  }
+});
