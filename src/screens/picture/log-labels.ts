@@ -18,17 +18,21 @@ type Form = (command: string) => string;
 const longCharsMax = 24;
 const shortCharsMax = 12;
 
+/** Matches a background write up to its serial number. The 41st is labelled `w#41`, however much room there is. */
+const backgroundWrite = /^(SADD|SET) trickle:[\da-f]{8}\S* /;
+
 const isMemberChange = (command: string) => /^[+-]\w/.test(command);
 
 /** Returns a command's label, without the session prefix and "(forwarded)" suffix that `leto-cluster why` shows. */
 function longForm(command: string): string {
-  return cutTo(command.replace(/^session .*? #\d+: | \(forwarded\)$/g, ''), longCharsMax);
+  const bare = command.replace(/^session .*? #\d+: | \(forwarded\)$/g, '');
+  return cutTo(bare.replace(backgroundWrite, 'w#'), longCharsMax);
 }
 
 /** Returns a command's label with its session id and serial number, if they fit, so that retries can be recognized. */
 function numberedForm(command: string): string {
   const numbered = command.replace(/^session | \(forwarded\)$/g, '');
-  return numbered.length <= longCharsMax ? numbered : longForm(command);
+  return numbered !== command && numbered.length <= longCharsMax ? numbered : longForm(command);
 }
 
 /** `SET x 3` becomes `x=3`, and `+n4 voter` becomes `+n4`. */

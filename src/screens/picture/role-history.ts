@@ -75,7 +75,7 @@ function standingsIn(
 }
 
 /** Makes event times non-decreasing. Each thread stamps its own events, so they can be slightly out of order. */
-function inTime(events: readonly ClusterEvent[]): RoleHistory['events'] {
+export function inTime(events: readonly ClusterEvent[]): RoleHistory['events'] {
   let t = 0;
   return events.map((event) => {
     t = Math.max(t, Date.parse(event.at));
@@ -83,14 +83,15 @@ function inTime(events: readonly ClusterEvent[]): RoleHistory['events'] {
   });
 }
 
-function changeLinks(faulty: Set<string>, change: ClusterEvent): void {
+/** Applies an event to a set of faulty links, each written as "<from> <to>". */
+export function changeLinks(faulty: Set<string>, change: ClusterEvent, isFaulty = isFaultyChange): void {
   const { event, node, from, to, oneWay } = change;
   if (event === 'removed') {
     for (const link of faulty) if (link.split(' ').includes(node ?? '')) faulty.delete(link);
   }
   if (event !== 'linkChanged') return;
   for (const link of oneWay ? [`${from} ${to}`] : [`${from} ${to}`, `${to} ${from}`]) {
-    if (isFaultyChange(change)) faulty.add(link);
+    if (isFaulty(change)) faulty.add(link);
     else faulty.delete(link);
   }
 }

@@ -9,7 +9,7 @@ import {
   leaderOf,
   type NodeView,
 } from '../../../../core/control/index.js';
-import { BackgroundWriter } from '../../../picture/index.js';
+import { writeSteadily } from '../../../picture/index.js';
 import type { ShownCluster } from '../sources/shown-cluster.js';
 import { decideKey, type KeyDecision } from './decide-key.js';
 import { type Actions, useActions } from './use-actions.js';
@@ -95,11 +95,8 @@ function latestLeader(view: ClusterView): NodeView | null {
 /** While `isOn`, runs a client that writes to the cluster steadily, so that there is traffic to watch. */
 function useWrites(cluster: ShownCluster, isOn: boolean): void {
   useEffect(() => {
-    const writer = new BackgroundWriter({
-      view: () => cluster.state().view,
-      send: (node, words) => cluster.send(node, words.join(' ')),
-    });
-    writer.setRunning(isOn);
-    return () => writer.setRunning(false);
+    if (!isOn) return;
+    let count = 0;
+    return writeSteadily(() => cluster.state().view, ({ id }) => cluster.send(id, `SET trickle ${++count}`));
   }, [cluster, isOn]);
 }

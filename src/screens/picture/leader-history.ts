@@ -1,0 +1,68 @@
+/** Follows a cluster's leadership: who was able to lead, and when. */
+
+import type { ClusterEvent, ClusterView, NodeReport } from '../../core/control/index.js';
+import { changeLinks, inTime } from './role-history.js';
+import { reportedTerm } from './log-facts.js';
+import { Standings } from './standing.js';
+
+export interface Leader {
+  readonly id: string;
+  readonly term: number;
+}
+
+export interface LeaderChange {
+  readonly t: number;
+  readonly leader: Leader | null;
+}
+
+/** Appends a change, unless it changes nothing. With `isElected`, a gap parts two leaders even if none was observed. */
+export function addChange(changes: LeaderChange[], { t, leader }: LeaderChange, isElected: boolean): void {
+  const last = changes.at(-1);
+  if (last && last.leader?.id === leader?.id && last.leader?.term === leader?.term) return;
+  if (isElected && last?.leader && leader) changes.push({ t, leader: null });
+  changes.push({ t, leader });
+}
+
+const isCut = ({ cut, loss }: ClusterEvent) => cut === true || loss === 1;
+
+/** Returns the changes since the first known leader. One that is paused or reaches no majority counts as none. */
+export function leaderChangesIn({ events, nodes }: ClusterView): LeaderChange[] {
+  const changes: LeaderChange[] = [];
+  const standings = new Standings();
+  const cuts = new Set<string>();
+  let latest: Leader | null = null;
+  const started = new Set(events.flatMap(({ event, node }) => (event === 'started' && node) || []));
+  let voters = new Set(nodes.map(({ id }) => id).filter((id) => !started.has(id)));
+  const isServing = ({ id }: Leader) => {
+    const reached = [...voters].filter((peer) => {
+      const isDown = ['dead', 'paused'].includes(standings.of(peer)?.phase ?? '');
+      return !isDown && !cuts.has(`${id} ${peer}`) && !cuts.has(`${peer} ${id}`);
+    });
+    return standings.of(id)?.phase === 'leader' && reached.length > voters.size / 2;
+  };
+  for (const { t, event } of inTime(events)) {
+    const id = event.node;
+    standings.take(event);
+    changeLinks(cuts, event, isCut);
+    if (id && event.event === 'started') voters.add(id);
+    if (event.voters && id === latest?.id) voters = new Set(event.voters);
+    const standing = id && standings.of(id);
+    if (standing && standing.phase === 'leader' && standing.term >= (latest?.term ?? 0)) {
+      latest = { id, term: standing.term };
+    }
+    if (latest) addChange(changes, { t, leader: isServing(latest) ? latest : null }, true);
+  }
+  return changes;
+}
+
+/** True once a leader has applied all entries of earlier terms. Until then, its commitIndex and its keys may lag. */
+export function isCaughtUp(report: NodeReport): boolean {
+  const { lastApplied, termStartIndex, lastLogIndex, term } = report;
+  return lastApplied >= (termStartIndex ?? lastLogIndex) || reportedTerm(report, lastApplied) === term;
+}
+
+/** True if the events of two successive views do not overlap, as when a lesson has replaced the cluster. */
+export function isAnotherCluster(before: ClusterView['events'], after: ClusterView['events']): boolean {
+  const [last, first] = [before.at(-1), after[0]];
+  return last !== undefined && (first === undefined || first.at > last.at);
+}
