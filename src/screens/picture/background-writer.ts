@@ -4,9 +4,15 @@
  */
 
 import { thrownMessage } from '../../core/base/index.js';
-import { type ClusterHandle, type ClusterView, isSupported, leaderOf, type NodeView } from '../../core/control/index.js';
-import type { LineReply } from './reply-lines.js';
+import {
+  type ClusterHandle,
+  type ClusterView,
+  isSupported,
+  leaderOf,
+  type NodeView,
+} from '../../core/control/index.js';
 import { isAnotherCluster, isCaughtUp } from './leader-history.js';
+import type { LineReply } from './reply-lines.js';
 import { writeEveryMs, writeSteadily } from './steady-writer.js';
 import { noWrites, WriteLedger, type WriteTally } from './write-tally.js';
 
@@ -49,7 +55,12 @@ export class BackgroundWriter {
   setRunning(isOn: boolean): void {
     if (isOn === (this.#stopWriting !== null)) return;
     this.#stopWriting?.();
-    this.#stopWriting = isOn ? writeSteadily(() => this.#look(), (leader) => this.#write(leader)) : null;
+    this.#stopWriting = isOn
+      ? writeSteadily(
+          () => this.#look(),
+          (leader) => this.#write(leader),
+        )
+      : null;
     this.#checkTimer ??= setInterval(() => void this.#check(), writeEveryMs);
     this.#failingFromMs = Date.now() + overdueMs;
   }
@@ -95,7 +106,8 @@ export class BackgroundWriter {
     const isAcknowledged = ledger.holders.has(serial);
     if (isAcknowledged) this.#fresh.set(serial, Date.now());
     // A former leader's late reply says nothing about whether writes succeed now.
-    if (reader === this.#reader) this.#failingFromMs = isAcknowledged ? Date.now() + this.#patienceMs : 0;
+    if (reader === this.#reader)
+      this.#failingFromMs = isAcknowledged ? Date.now() + this.#patienceMs : 0;
     void this.#check();
   }
 
@@ -134,9 +146,11 @@ export class BackgroundWriter {
     for (let from = 0; from < due.length; from += batchMax) {
       const serials = due.slice(from, from + batchMax);
       const found = await this.#find(leader, serials);
-      if (!found || !this.#look() || reader !== this.#reader || ledger !== this.#ledger) return false;
+      if (!found || !this.#look() || reader !== this.#reader || ledger !== this.#ledger)
+        return false;
       // No failover explains a write that is gone from a leader that had it. A client has run DEL or FLUSHALL.
-      const isDeleted = (serial: number) => !found.has(serial) && ledger.holders.get(serial) === reader.leadership;
+      const isDeleted = (serial: number) =>
+        !found.has(serial) && ledger.holders.get(serial) === reader.leadership;
       if (this.#hasSets && serials.some(isDeleted)) this.#ledger = new WriteLedger();
       for (const serial of serials) ledger.markRead(serial, reader.leadership, found.has(serial));
     }
@@ -146,7 +160,11 @@ export class BackgroundWriter {
   /** Returns the writes that a node has, among at least `serials`. Null if it refuses to answer. */
   async #find(node: NodeView['id'], serials: readonly number[]): Promise<Set<number> | null> {
     if (this.#hasSets) {
-      const { isFailure, lines } = await this.#cluster.send(node, ['SMISMEMBER', this.#key, ...serials.map(String)]);
+      const { isFailure, lines } = await this.#cluster.send(node, [
+        'SMISMEMBER',
+        this.#key,
+        ...serials.map(String),
+      ]);
       return isFailure ? null : new Set(serials.filter((_, at) => lines[at]?.endsWith(' 1')));
     }
     const found = new Set<number>();

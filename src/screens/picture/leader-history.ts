@@ -1,8 +1,8 @@
 /** Follows a cluster's leadership: who was able to lead, and when. */
 
 import type { ClusterEvent, ClusterView, NodeReport } from '../../core/control/index.js';
-import { changeLinks, inTime } from './role-history.js';
 import { reportedTerm } from './log-facts.js';
+import { changeLinks, inTime } from './role-history.js';
 import { Standings } from './standing.js';
 
 export interface Leader {
@@ -16,21 +16,25 @@ export interface LeaderChange {
 }
 
 /** Appends a change, unless it changes nothing. With `isElected`, a gap parts two leaders even if none was observed. */
-export function addChange(changes: LeaderChange[], { t, leader }: LeaderChange, isElected: boolean): void {
+export function addChange(
+  changes: LeaderChange[],
+  { t, leader }: LeaderChange,
+  isElected: boolean,
+): void {
   const last = changes.at(-1);
   if (last && last.leader?.id === leader?.id && last.leader?.term === leader?.term) return;
   if (isElected && last?.leader && leader) changes.push({ t, leader: null });
   changes.push({ t, leader });
 }
 
-const isCut = ({ cut, loss }: ClusterEvent) => cut === true || loss === 1;
+const isCut = ({ cut, drop }: ClusterEvent) => cut === true || drop === 1;
 
 /** Returns the changes since the first known leader. One that is paused or reaches no majority counts as none. */
 export function leaderChangesIn({ events, nodes }: ClusterView): LeaderChange[] {
   const changes: LeaderChange[] = [];
   const standings = new Standings();
   const cuts = new Set<string>();
-  let latest: Leader | null = null;
+  let latest = null as Leader | null;
   const started = new Set(events.flatMap(({ event, node }) => (event === 'started' && node) || []));
   let voters = new Set(nodes.map(({ id }) => id).filter((id) => !started.has(id)));
   const isServing = ({ id }: Leader) => {
@@ -46,23 +50,30 @@ export function leaderChangesIn({ events, nodes }: ClusterView): LeaderChange[] 
     changeLinks(cuts, event, isCut);
     if (id && event.event === 'started') voters.add(id);
     if (event.voters && id === latest?.id) voters = new Set(event.voters);
-    const standing = id && standings.of(id);
-    if (standing && standing.phase === 'leader' && standing.term >= (latest?.term ?? 0)) {
-      latest = { id, term: standing.term };
-    }
+    latest = laterLeader(latest, id ?? '', standings);
     if (latest) addChange(changes, { t, leader: isServing(latest) ? latest : null }, true);
   }
   return changes;
 }
 
+function laterLeader(latest: Leader | null, id: string, standings: Standings): Leader | null {
+  const { phase, term = 0 } = standings.of(id) ?? {};
+  return phase === 'leader' && term >= (latest?.term ?? 0) ? { id, term } : latest;
+}
+
 /** True once a leader has applied all entries of earlier terms. Until then, its commitIndex and its keys may lag. */
 export function isCaughtUp(report: NodeReport): boolean {
   const { lastApplied, termStartIndex, lastLogIndex, term } = report;
-  return lastApplied >= (termStartIndex ?? lastLogIndex) || reportedTerm(report, lastApplied) === term;
+  return (
+    lastApplied >= (termStartIndex ?? lastLogIndex) || reportedTerm(report, lastApplied) === term
+  );
 }
 
 /** True if the events of two successive views do not overlap, as when a lesson has replaced the cluster. */
-export function isAnotherCluster(before: ClusterView['events'], after: ClusterView['events']): boolean {
+export function isAnotherCluster(
+  before: ClusterView['events'],
+  after: ClusterView['events'],
+): boolean {
   const [last, first] = [before.at(-1), after[0]];
   return last !== undefined && (first === undefined || first.at > last.at);
 }

@@ -4,7 +4,14 @@
  */
 
 import { type ClusterView, isSupported, leaderOf } from '../../core/control/index.js';
-import { addChange, isAnotherCluster, isCaughtUp, type Leader, type LeaderChange, leaderChangesIn } from './leader-history.js';
+import {
+  addChange,
+  isAnotherCluster,
+  isCaughtUp,
+  type Leader,
+  type LeaderChange,
+  leaderChangesIn,
+} from './leader-history.js';
 import { inTime } from './role-history.js';
 import { holdMs, WriteRates } from './write-rates.js';
 import type { WriteTally } from './write-tally.js';
@@ -43,7 +50,12 @@ export class TimelineSampler {
   /** How far the dates of events are ahead of the cluster's monotonic clock, which stops while the machine sleeps. */
   #aheadMs = 0;
 
-  leaderTimeline(view: ClusterView, nowMs: number, columns: number, tally: WriteTally): LeaderTimeline {
+  leaderTimeline(
+    view: ClusterView,
+    nowMs: number,
+    columns: number,
+    tally: WriteTally,
+  ): LeaderTimeline {
     this.#advance(view, nowMs);
     const leader = leaderOf(view);
     const seen = leader?.report ? { id: leader.id, term: leader.report.term } : null;
@@ -75,7 +87,8 @@ export class TimelineSampler {
     const skipped = internalIndexes(view);
     // Events fill in the time that was not watched: before attaching, or when a replay skips ahead.
     for (const { t, event } of this.#nowMs - rates.readAtMs > holdMs ? inTime(view.events) : []) {
-      if (event.event === 'entryCommitted' && t > rates.readAtMs) rates.record(t, event.index ?? 0, skipped);
+      if (event.event === 'entryCommitted' && t > rates.readAtMs)
+        rates.record(t, event.index ?? 0, skipped);
     }
     const report = leaderOf(view)?.report;
     if (report && isCaughtUp(report)) rates.record(this.#nowMs, report.commitIndex, skipped);
@@ -88,10 +101,17 @@ function internalIndexes(view: ClusterView): number[] {
   const leader = leaderOf(view);
   const terms = (leader ? [leader] : view.nodes).flatMap(({ report }) => report?.logTerms ?? []);
   const changes = view.events.filter(({ event }) => event === 'configurationChanged');
-  return [...new Set([...terms.map(({ from }) => from), ...changes.map(({ index }) => index ?? 0)])];
+  return [
+    ...new Set([...terms.map(({ from }) => from), ...changes.map(({ index }) => index ?? 0)]),
+  ];
 }
 
-function layOut(changes: readonly LeaderChange[], writes: WriteRates, nowMs: number, columns: number): LeaderTimeline {
+function layOut(
+  changes: readonly LeaderChange[],
+  writes: WriteRates,
+  nowMs: number,
+  columns: number,
+): LeaderTimeline {
   const spanMs = shorterSpansMs.find((ms) => ms >= nowMs - (changes[0]?.t ?? nowMs)) ?? spanMsMax;
   // Columns begin at fixed times, so that the picture scrolls as a whole and no run changes its width.
   const columnMs = spanMs / columns;
@@ -103,7 +123,12 @@ function layOut(changes: readonly LeaderChange[], writes: WriteRates, nowMs: num
     if (end === 0) break;
     // A run that is shorter than a column takes one from the run before it.
     const start = Math.max(0, Math.min(end - 1, Math.floor(t / columnMs) - first));
-    runs.unshift({ columns: end - start, leader, isUnknown: false, durationMs: Math.max(0, endMs - t) });
+    runs.unshift({
+      columns: end - start,
+      leader,
+      isUnknown: false,
+      durationMs: Math.max(0, endMs - t),
+    });
     for (let at = start; at < end; at++) {
       const fromMs = (first + at) * columnMs;
       rates[at] = leader ? writes.during(fromMs, fromMs + columnMs, t) : 0;

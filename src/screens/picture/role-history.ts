@@ -84,7 +84,11 @@ export function inTime(events: readonly ClusterEvent[]): RoleHistory['events'] {
 }
 
 /** Applies an event to a set of faulty links, each written as "<from> <to>". */
-export function changeLinks(faulty: Set<string>, change: ClusterEvent, isFaulty = isFaultyChange): void {
+export function changeLinks(
+  faulty: Set<string>,
+  change: ClusterEvent,
+  isFaulty = isFaultyChange,
+): void {
   const { event, node, from, to, oneWay } = change;
   if (event === 'removed') {
     for (const link of faulty) if (link.split(' ').includes(node ?? '')) faulty.delete(link);

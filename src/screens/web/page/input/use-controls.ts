@@ -97,6 +97,9 @@ function useWrites(cluster: ShownCluster, isOn: boolean): void {
   useEffect(() => {
     if (!isOn) return;
     let count = 0;
-    return writeSteadily(() => cluster.state().view, ({ id }) => cluster.send(id, `SET trickle ${++count}`));
+    return writeSteadily(
+      () => cluster.state().view,
+      ({ id }) => cluster.send(id, `SET trickle ${++count}`),
+    );
   }, [cluster, isOn]);
 }
