@@ -62,9 +62,10 @@ export class TimelineSampler {
     const hasRaft = isSupported(view, 'raft');
     addChange(this.#sampled, { t: this.#nowMs, leader: seen }, hasRaft);
     this.#sampled = this.#sampled.slice(-changesMax);
+    const changes = this.#derived.length > 0 ? this.#derived : this.#sampled;
+    this.#rates.breaksMs = changes.map(({ t }) => t);
     if (hasRaft) this.#countCommits(view);
     else this.#rates.record(this.#nowMs, tally.acknowledged, []);
-    const changes = this.#derived.length > 0 ? this.#derived : this.#sampled;
     return layOut(changes, this.#rates, this.#nowMs, columns);
   }
 

@@ -18,6 +18,8 @@ export class WriteRates {
   #points: Point[] = [];
   /** The time of the latest reading. */
   readAtMs = Number.NEGATIVE_INFINITY;
+  /** When the leader changed. An average that reached back across a failover would understate the rate. */
+  breaksMs: readonly number[] = [];
 
   /** Records the counter's value at `t`. `skipped` are values that stand for no write, such as a no-op's index. */
   record(t: number, count: number, skipped: readonly number[]): void {
@@ -43,8 +45,9 @@ export class WriteRates {
 
   #rateAt(t: number, latestWrites: number): number {
     let [fromMs, writes, pending] = [t, 0, latestWrites];
+    const sinceMs = this.breaksMs.findLast((ms) => ms <= t) ?? 0;
     for (const point of this.#points.toReversed()) {
-      if (fromMs - point.t > holdMs || t - fromMs >= windowMs) break;
+      if (point.t < sinceMs || fromMs - point.t > holdMs || t - fromMs >= windowMs) break;
       writes += pending;
       fromMs = point.t;
       pending = point.rate === null ? 0 : point.writes;

@@ -1,0 +1,124 @@
+/** The background writer and the timeline on real clusters. */
+
+import assert from 'node:assert/strict';
+import { join } from 'node:path';
+import { type TestContext, test } from 'node:test';
+import {
+  type ClusterHandle,
+  leaderOf,
+  planCluster,
+  readClientLine,
+} from '../../../src/core/control/index.js';
+import { LocalCluster } from '../../../src/engines/cluster/index.js';
+import { LiveLab } from '../../../src/lab/grader/live/live-lab.js';
+import { sendCommandToNode } from '../../../src/programs/cli/cluster/verbs/send-command-to-node.js';
+import { BackgroundWriter, noWrites, TimelineSampler } from '../../../src/screens/picture/index.js';
+import { skip } from '../../engines/sentinel/engine.js';
+import { until } from '../../helpers/leto.js';
+import { clusterPorts } from '../../helpers/ports.js';
+import { Program } from '../../helpers/program.js';
+import { atEnd, endWithTest, temporaryFolder } from '../../helpers/resources.js';
+import { steadyTimeouts } from '../../helpers/timing.js';
+
+async function start(t: TestContext, engine: 'raft' | 'sentinel' | 'lab'): Promise<ClusterHandle> {
+  if (engine !== 'lab')
+    return endWithTest(t, LocalCluster.start({ ...steadyTimeouts, engine, port: 0 }));
+  const folder = temporaryFolder(t);
+  await Program.create(t).run('lab', 'init', folder, '--solution');
+  const lab = new LiveLab(
+    [process.execPath, join(folder, 'raft.mjs')],
+    planCluster(await clusterPorts()),
+    folder,
+  );
+  atEnd(t, () => lab.close());
+  assert.equal(await lab.start(), null);
+  void lab.keepRunning();
+  return lab;
+}
+
+const sendTo = (cluster: ClusterHandle, node: string, line: string) =>
+  sendCommandToNode(cluster, readClientLine(line, node, cluster.view()), {});
+
+/** Starts a writer, and separately notes each acknowledged write. Replies are held back until `held` resolves. */
+function write(t: TestContext, cluster: ClusterHandle) {
+  const state = {
+    cluster,
+    tally: noWrites,
+    held: Promise.resolve(),
+    written: [] as (readonly string[])[],
+  };
+  const writer = new BackgroundWriter({
+    view: () => state.cluster.view(),
+    ask: (question) => state.cluster.ask(question),
+    send: async (node, words) => {
+      const { held } = state;
+      const reply = await sendTo(state.cluster, node, words.join(' '));
+      if (!reply.isFailure && words[0] !== 'SMISMEMBER') state.written.push(words);
+      await held;
+      return reply;
+    },
+    onChange: (tally) => {
+      state.tally = tally;
+    },
+  });
+  atEnd(t, () => writer.stop());
+  writer.setRunning(true);
+  const untilMore = (count: number) => {
+    const goal = state.tally.acknowledged + count;
+    return until(() => state.tally.acknowledged >= goal);
+  };
+  return { state, writer, untilMore };
+}
+
+for (const engine of ['raft', 'sentinel', 'lab'] as const) {
+  const isRedis = engine === 'sentinel';
+  test(`on ${engine}, the tally has exactly the writes that an isolated leader lost`, {
+    skip: isRedis && skip,
+  }, async (t) => {
+    const cluster = await start(t, engine);
+    const { state, writer, untilMore } = write(t, cluster);
+    const sampler = new TimelineSampler();
+    const draw = () => sampler.leaderTimeline(cluster.view(), cluster.nowMs(), 70, state.tally);
+    atEnd(t, cluster.watch(draw));
+    await untilMore(10);
+    const [old] = await cluster.dispatch({ type: 'isolate', target: 'leader' });
+    let release = () => {};
+    state.held = new Promise((resolve) => {
+      release = resolve;
+    });
+    await until(() => (leaderOf(cluster.view())?.id ?? old) !== old);
+    state.held = Promise.resolve();
+    await untilMore(10);
+    // The old leader's last replies arrive only after the new leader has been read.
+    release();
+    writer.setRunning(false);
+    await until(
+      () => state.tally.acknowledged === state.written.length && state.tally.unread === 0,
+    );
+    const { runs } = draw();
+    let missing = 0;
+    for (const [name, key, serial] of state.written) {
+      const { lines } = await sendTo(
+        cluster,
+        'leader',
+        name === 'SET' ? `GET ${key}` : `SISMEMBER ${key} ${serial}`,
+      );
+      if (![`"${serial}"`, '(integer) 1'].includes(lines.join())) missing += 1;
+    }
+    assert.equal(state.tally.lost, missing);
+    assert.equal(missing > 0, isRedis);
+    // An isolated master keeps accepting writes, so Redis has no gap.
+    assert.equal(runs.at(-2)?.leader?.id, isRedis ? old : undefined);
+  });
+}
+
+test('the tally starts again when another cluster takes the place of the first', async (t) => {
+  const first = await endWithTest(t, LocalCluster.start({ nodes: 1, port: 0 }));
+  const { state, untilMore } = write(t, first);
+  await untilMore(5);
+  await first.close();
+  state.cluster = await start(t, 'raft');
+  await until(() => state.tally.acknowledged < 5);
+  await untilMore(2);
+  assert.equal(state.tally.lost, 0);
+});

@@ -1,0 +1,92 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { type ClusterView, leaderOf } from '../../../src/core/control/index.js';
+import { createWorld } from '../../../src/engines/world/index.js';
+import {
+  type LeaderTimeline,
+  noWrites,
+  TimelineSampler,
+} from '../../../src/screens/picture/index.js';
+
+const columns = 70;
+const draw = (view: ClusterView, nowMs: number, sampler = new TimelineSampler()) =>
+  sampler.leaderTimeline(view, nowMs, columns, noWrites);
+const shapeOf = ({ runs }: LeaderTimeline) =>
+  runs.map(({ leader, isUnknown }) => (isUnknown ? '?' : leader ? 'L' : '_')).join('');
+
+/** `run` writes five times a second, and draws frames at a pace that is out of step with the writes. */
+function start(shown = (view: ClusterView) => view) {
+  const world = createWorld({ nodes: 3, seed: 1 });
+  const sampler = new TimelineSampler();
+  world.advance(1000);
+  const frame = () => draw(shown(world.view), world.nowMs, sampler);
+  const run = (ms: number, isWriting = true) => {
+    for (let passed = 0; passed < ms; passed += 40) {
+      if (isWriting && world.nowMs % 200 < 40 && leaderOf(world.view))
+        world.request('leader', 'INCR x');
+      world.advance(40);
+      if (passed % 120 === 0)
+        assert.equal(
+          frame().runs.reduce((sum, one) => sum + one.columns, 0),
+          columns,
+        );
+    }
+    return frame();
+  };
+  return { world, sampler, run };
+}
+
+for (const type of ['kill', 'pause', 'isolate'] as const) {
+  test(`the gap after ${type} leader lasts from the fault to the election, and has no writes`, () => {
+    const { world, run } = start();
+    run(4000);
+    const faultMs = world.nowMs;
+    world.act({ type, target: 'leader' });
+    const timeline = run(4000);
+    const elected = world.view.events.findLast(({ event }) => event === 'becameLeader');
+    const [gap, next] = timeline.runs.slice(-2);
+    assert.equal(shapeOf(timeline), '?L_L');
+    assert.equal(gap?.durationMs, Date.parse(elected?.at ?? '') - faultMs);
+    assert.equal(timeline.rates.at(-1 - (next?.columns ?? 0)), 0);
+    assert.ok(timeline.rates.slice(-15).every((rate) => rate === 5));
+  });
+}
+
+test('a short gap keeps its column as the span grows, and a no-op is no write', () => {
+  const { world, run } = start();
+  assert.equal(run(2000, false).spanMs, 10_000);
+  world.act({ type: 'transfer', target: leaderOf(world.view)?.id === 'n1' ? 'n2' : 'n1' });
+  const timeline = run(70_000, false);
+  assert.deepEqual([timeline.spanMs, shapeOf(timeline)], [120_000, '?L_L']);
+  assert.ok(timeline.rates.every((rate) => !rate));
+});
+
+test('steady writes look steady: live, after a late attach, after seeking, and without old events', () => {
+  const { world, sampler, run } = start();
+  run(8000);
+  const { view, nowMs } = world;
+  const timelines = [
+    run(20_000),
+    draw(world.view, world.nowMs),
+    draw(view, nowMs, sampler),
+    draw(world.view, world.nowMs, sampler),
+    draw({ ...world.view, events: world.view.events.slice(-25) }, world.nowMs),
+  ];
+  for (const { rates } of timelines) assert.deepEqual(new Set(rates.slice(-35)), new Set([5]));
+  assert.equal(run(2000, false).perSecond, 0);
+});
+
+test('without events, leaders and rates come from the views', () => {
+  const { world, run } = start((view) => ({ ...view, events: [] }));
+  run(3000);
+  world.act({ type: 'isolate', target: 'leader' });
+  const timeline = run(5000);
+  assert.deepEqual([shapeOf(timeline), timeline.perSecond], ['?L_L', 5]);
+});
+
+test('dates that are ahead of the clock, as after the machine has slept, leave the runs in place', () => {
+  const { world, run } = start();
+  const { runs } = run(5000);
+  const slept = draw(world.view, world.nowMs - 3000);
+  assert.ok((slept.runs[1]?.durationMs ?? 0) >= (runs[1]?.durationMs ?? 0) - 1200);
+});
