@@ -43,6 +43,10 @@ const display: readonly Row[] = [
     'Selects the light or dark theme if the terminal does not report its background colour. `0;15` means a light ' +
       'background, `15;0` a dark one.',
   ],
+  [
+    ['LC_ALL', 'LC_CTYPE', 'LANG'],
+    'If the first of these that is set does not name UTF-8, the terminal UI draws in ASCII.',
+  ],
   [['TZ'], 'The time zone of the times shown with events.'],
   [
     ['BROWSER'],

@@ -142,7 +142,7 @@ export class BackgroundWriter {
   /** Reads all unread writes from the leader. Returns false if it was interrupted. */
   async #readBack(leader: NodeView['id']): Promise<boolean> {
     const [ledger, reader] = [this.#ledger, this.#reader];
-    const due = [...(ledger.witness === null ? [] : [ledger.witness]), ...ledger.unread];
+    const due = [...(ledger.lastFound === null ? [] : [ledger.lastFound]), ...ledger.unread];
     for (let from = 0; from < due.length; from += batchMax) {
       const serials = due.slice(from, from + batchMax);
       const found = await this.#find(leader, serials);

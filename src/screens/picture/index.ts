@@ -3,10 +3,12 @@
 export { BackgroundWriter } from './background-writer.js';
 export { diskChoices } from './disk-choices.js';
 export { commandsIn, EntryCommands } from './entry-commands.js';
+export { type Episode, type EpisodeLine, episodesOf } from './episodes.js';
 export { isFaultOrLoss } from './event-marks.js';
 export { type EventRun, eventRuns, placeOfRun, runWords } from './event-runs.js';
 export { cut, cutStart, widthOf, wrap, wrapIndented } from './fit-text.js';
 export { type Interval, IntervalBuilder } from './intervals.js';
+export { type LeaderTimeline, TimelineSampler } from './leader-timeline.js';
 export { checkLinkLength, damagedLinkError, fieldsOfLink, linkLimits } from './link-fields.js';
 export type { IndexRange } from './log-columns.js';
 export { termDigitsOf } from './log-facts.js';
@@ -22,6 +24,8 @@ export {
 export { type CommandOf, logLabels } from './log-labels.js';
 export { fieldRows, type MessageKind, messageTitle, messageWords } from './message-words.js';
 export { type NodePhase, phaseGlyphs, phaseOf, phaseText } from './node-phase.js';
+export { palettes, termColour } from './palette.js';
+export { partitionOf } from './partition.js';
 export { pluralize } from './pluralize.js';
 export { asReplayed, controlReplay, type ReplayControls } from './replay.js';
 export {
@@ -36,6 +40,8 @@ export { roleTimeline } from './role-timeline.js';
 export { withRequestsAfter } from './shown-requests.js';
 export { spaceTimeFigure } from './space-time.js';
 export { isSameStanding, type Standing } from './standing.js';
-export { type Drawing, type Figure, type SvgPart, termColour } from './svg-part.js';
+export { writeSteadily } from './steady-writer.js';
+export type { Drawing, Figure, SvgPart } from './svg-part.js';
 export { termStyle } from './term-style.js';
 export { timeOfDay } from './time-of-day.js';
+export { noWrites, tallyText, type WriteTally } from './write-tally.js';

@@ -45,7 +45,7 @@ export class WriteLedger {
   readonly unread = new Set<number>();
   readonly lost = new Set<number>();
   /** The write that was last found. Reading it again reveals whether a client has deleted the writer's key. */
-  witness: number | null = null;
+  lastFound: number | null = null;
 
   acknowledge(serial: number, leadership: string): void {
     this.holders.set(serial, leadership);
@@ -54,7 +54,7 @@ export class WriteLedger {
 
   markAllUnread(): void {
     for (const serial of this.holders.keys()) this.unread.add(serial);
-    this.witness = null;
+    this.lastFound = null;
   }
 
   markRead(serial: number, leadership: string, isFound: boolean): void {
@@ -62,7 +62,7 @@ export class WriteLedger {
     if (isFound) {
       this.lost.delete(serial);
       this.holders.set(serial, leadership);
-      this.witness = serial;
+      this.lastFound = serial;
     } else this.lost.add(serial);
   }
 }

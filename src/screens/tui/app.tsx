@@ -4,10 +4,10 @@
  */
 
 import { Box } from 'ink';
-import { type ReactNode, useCallback, useEffect, useSyncExternalStore } from 'react';
+import { type ReactNode, useCallback, useEffect, useState, useSyncExternalStore } from 'react';
 import type { ClusterView } from '../../core/control/index.js';
 import { actionOf } from '../../core/control/index.js';
-import { wrap } from '../picture/index.js';
+import { TimelineSampler, wrap } from '../picture/index.js';
 import { statusLines } from './bars/status-line.js';
 import type { ExternalStore } from './external-store.js';
 import type { Controls } from './input/controls.js';
@@ -15,6 +15,7 @@ import { type Composition, compose, frameOf, marginColumns } from './layout/comp
 import { columnsMin, isTooSmall, rowsMin, type Size } from './layout/layout.js';
 import { type Guide, type GuideText, mentionsProgress, noGuide } from './panels/guide.js';
 import { logLayoutOf } from './panels/log-panel.js';
+import { timelineColumns } from './panels/timeline-panel.js';
 import type { Scene, ShownName } from './scene.js';
 import { isMouse, type TerminalInput } from './terminal/input-parser.js';
 import type { Line, Paint } from './terminal/paint.js';
@@ -45,7 +46,7 @@ export function App(props: AppProps): ReactNode {
   const { controls, input } = props;
   const guideText = useExternalStore(props.guide ?? noGuide);
   const size = useExternalStore(props.size);
-  const given = useScene(props, guideText);
+  const given = useScene(props, guideText, size);
   const screen = isTooSmall(size) ? null : compose(given, guideText, size);
   const scene = screen?.scene ?? given;
   const { ui, shown } = scene;
@@ -81,15 +82,20 @@ export function App(props: AppProps): ReactNode {
 /** The panels that show which node is selected. */
 const selectionPanels: readonly ShownName[] = ['nodes', 'log', 'keys', 'links', 'inspector'];
 
-function useScene(props: AppProps, guideText: GuideText | null): Scene {
+function useScene(props: AppProps, guideText: GuideText | null, { columns }: Size): Scene {
   const { controls, playback } = props;
   const step = props.currentStep?.();
   useEffect(() => step && controls.beginStep(), [controls, step]);
+  const view = useExternalStore(props.view);
+  const ui = useExternalStore(controls);
+  const { nowMs } = props.now();
+  const [sampler] = useState(() => new TimelineSampler());
   return {
-    view: useExternalStore(props.view),
-    ui: useExternalStore(controls),
+    view,
+    ui,
     version: props.version,
-    ...props.now(),
+    nowMs,
+    timeline: sampler.leaderTimeline(view, nowMs, timelineColumns(columns), ui.writes),
     shown: [],
     isReadOnly: props.isWatcher === true || playback !== undefined,
     playback: playback?.statusText(),

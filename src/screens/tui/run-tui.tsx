@@ -67,6 +67,7 @@ async function runUntilQuit(
   const { cluster, stdout, colour, version, playback } = options;
   const quit = () => ink.unmount();
   const controls = new Controls(options, { redraw: () => frames.redraw(), suspend, quit });
+  const { TERM, LC_ALL, LC_CTYPE, LANG } = process.env;
   const paint = colour ? paintFor(stdout.getColorDepth(), theme) : paintPlain;
   const app = (
     <App
@@ -74,7 +75,9 @@ async function runUntilQuit(
       size={new TerminalSize(stdout)}
       controls={controls}
       input={reader}
-      paint={hasUnicode(process.env, process.platform) ? paint : inAscii(paint)}
+      paint={
+        hasUnicode({ TERM, LC_ALL, LC_CTYPE, LANG }, process.platform) ? paint : inAscii(paint)
+      }
       version={version}
       now={() => ({ nowMs: cluster.nowMs() })}
       playback={playback}

@@ -8,7 +8,7 @@ import {
   type NodeView,
   type Supporting,
 } from '../../core/control/index.js';
-import { noWrites, type WriteTally } from '../picture/index.js';
+import { type LeaderTimeline, noWrites, type WriteTally } from '../picture/index.js';
 
 /** All the data that the panels need to render one frame. */
 export interface Scene {
@@ -17,6 +17,7 @@ export interface Scene {
   readonly version: string;
   /** The current time, on the same clock as each node's `startedAtMs`. */
   readonly nowMs: number;
+  readonly timeline: LeaderTimeline;
   /** The panels on the screen. Empty until they have been arranged. */
   readonly shown: readonly ShownName[];
   /** True if this terminal cannot change the cluster: in a replay, and with `attach --watch`. */

@@ -1,7 +1,6 @@
 /** Throttles updates of the cluster view for rendering: fast while the cluster is changing, slow while it is idle. */
 
 import type { ClusterHandle, ClusterView, NodeView } from '../../core/control/index.js';
-import { isActShown } from './bars/title-line.js';
 import type { ExternalStore } from './external-store.js';
 
 /** The minimum interval between frames. A cluster may change a thousand times a second. */
@@ -66,8 +65,7 @@ export class ThrottledView implements ExternalStore<ClusterView> {
 
   /** True while the title bar needs timed redraws: it shows the recording time, or briefly the user's last action. */
   #hasClock(): boolean {
-    const { lastAct, faults } = this.#view;
-    return faults.recording !== null || isActShown(lastAct, this.#cluster.nowMs());
+    return true;
   }
 }
 

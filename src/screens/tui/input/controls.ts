@@ -72,13 +72,14 @@ export class Controls implements ExternalStore<UiState> {
     this.#ui = { ...initialUi, quitMode, note };
     this.#actOfNote = this.#view().lastAct;
     this.#terminal = terminal;
+    const ask: ClusterHandle['ask'] = (question) => options.cluster.ask(question);
     this.#backgroundWriter = new BackgroundWriter({
       view: () => this.#view(),
       send: (node, words) =>
         options.sendCommand(readClientLine(words.join(' '), node, this.#view())),
+      ask,
       onChange: (writes) => this.#show({ ...this.#ui, writes }),
     });
-    const ask: ClusterHandle['ask'] = (question) => options.cluster.ask(question);
     this.#historyReader = new HistoryReader(ask, (result) => {
       const { entryHistory } = this.#ui;
       if (entryHistory) this.#show({ ...this.#ui, entryHistory: { ...entryHistory, result } });

@@ -131,9 +131,9 @@ function indexLabels(
     const { from } = column;
     const isCursor = from === cursor && !isFold(column);
     const isDivergence = from === grid.divergence && !isFold(column);
-    const index = isFold(column) ? '…' : `${isDivergence ? '≠' : ''}${from}`;
-    const text = isCursor ? `[${index}]` : index;
-    const start = Math.max(left, (starts[at] ?? 0) + (isCursor || isDivergence ? 1 : 2));
+    const index = isFold(column) ? '' : String(from);
+    const label = markedIndex(index, isCursor, isDivergence);
+    const start = Math.max(left, (starts[at] ?? 0) + 2 - label.text.indexOf(index));
     const isAfterFold = isFold(grid.columns[at - 1] ?? column);
     const rank = [
       isCursor,
@@ -142,8 +142,7 @@ function indexLabels(
       !isFold(column),
       true,
     ].indexOf(true);
-    const style = isDivergence ? alert : isCursor ? strong : quiet;
-    return { rank, label: { ...style(text), start } };
+    return { rank, label: { ...label, start } };
   });
   const endOf = ({ start, text }: IndexLabel) => start + text.length;
   const labels: IndexLabel[] = [];
@@ -154,6 +153,11 @@ function indexLabels(
     if (isFree && endOf(label) <= right) labels.push(label);
   }
   return labels.sort((a, b) => a.start - b.start);
+}
+
+function markedIndex(index: string, isCursor: boolean, isDivergence: boolean): Span {
+  if (isDivergence) return alert(isCursor ? `[≠${index}]` : `≠${index}`);
+  return isCursor ? strong(`[${index}]`) : quiet(index);
 }
 
 function nodeLine(

@@ -1,11 +1,11 @@
 /** The panel that shows who led when, with the gap of each failover, and the rate of writes below. */
 
 import { inEngineWords } from '../../../core/control/index.js';
-import { type LeaderTimeline, leaderTimeline, tallyText } from '../../picture/index.js';
+import { type LeaderTimeline, tallyText } from '../../picture/index.js';
 import type { Scene } from '../scene.js';
 import type { Line, Span } from '../terminal/paint.js';
 import { alert, quiet, strong } from '../text/format.js';
-import type { Frame } from '../text/frame.js';
+import { type Frame, frameColumns } from '../text/frame.js';
 import { shortNumber } from '../text/quantities.js';
 import type { Panel } from './panel.js';
 
@@ -13,14 +13,14 @@ export const timelinePanel: Panel = { draw };
 
 const labelColumns = 'leader '.length;
 
-function draw(scene: Scene, columns: number, rows: number): Frame {
-  const { view, ui, nowMs } = scene;
-  const { spanMs, runs, rates, perSecond } = leaderTimeline(
-    view,
-    nowMs,
-    columns - labelColumns,
-    ui.writes,
-  );
+/** Returns how many columns of time fit into a panel that is `columns` wide with its frame. */
+export function timelineColumns(columns: number): number {
+  return Math.max(1, columns - frameColumns - labelColumns);
+}
+
+function draw(scene: Scene, _columns: number, rows: number): Frame {
+  const { view, timeline } = scene;
+  const { spanMs, runs, rates, perSecond } = timeline;
   const label = (text: string) => quiet(text.padEnd(labelColumns));
   const isLeaderless = runs.flatMap((run) => Array<boolean>(run.columns).fill(!run.leader));
   const chart = rateLines(rates, isLeaderless, rows - 1);
