@@ -1,42 +1,47 @@
 /** Sorts a cluster's events into episodes: decides which are causes, and to which cause each effect belongs. */
 
-import { type ClusterEvent, type ClusterView, isSupported } from '../../core/control/index.js';
+import {
+  type ClusterEvent,
+  type ClusterView,
+  isSupported,
+  nodeId,
+} from '../../core/control/index.js';
 import {
   causeSentence,
+  type Events,
   effectSentence,
   recoverySentence,
   type Sentence,
   sentence,
 } from './episode-words.js';
+import { isFaultOrLoss } from './event-marks.js';
 import { PastCluster } from './past-cluster.js';
-
-interface DraftLine {
-  readonly events: readonly [ClusterEvent, ...ClusterEvent[]];
-  readonly words: Sentence;
-}
 
 export interface Draft {
   readonly cause: ClusterEvent;
   /** At most one line for each topic, so that more nodes and repeats add no lines. */
-  readonly lines: Map<string, DraftLine>;
+  readonly lines: Map<string, { readonly events: Events; readonly words: Sentence }>;
+  /** The leader's term at the cause. */
+  readonly term: number;
   readonly nodes: Set<unknown>;
   /** The cluster's time at the latest line. */
   clockMs: number;
 }
 
 /** Events of one type that are this close count as one action, such as `kill all`. */
-const actionGapMsMax = 100;
+const actionGapMsMax = 250;
 /** After this much of the cluster's time without a new line, only a lost leader still explains an event. */
 const effectGapMsMax = 3000;
-/** The same for observed nodes. Sentinel can take more than ten seconds to demote an old master. */
-const observationGapMsMax = 15_000;
+/** The same for slow effects: a node loads its data, or Sentinel demotes an old master. */
+const slowGapMsMax = 15_000;
 /** A commit this soon after an election is taken for the term's first. */
 const firstCommitMsMax = 100;
 
 const causes =
-  /^(started|restarted|killed|stopped|crashed|paused|resumed|removed|(link|disk)Changed|transferStarted)$/;
+  /^(started|restarted|killed|stopped|crashed|paused|resumed|(link|disk)Changed|transferStarted)$/;
 const asides = /^(warned|snapshotTaken|timersAligned|recording)/;
-const repairs = /^(truncated|snapshotInstalled|followerLostEntries|transferFailed)$/;
+const losses =
+  /^(steppedDown|clientAnswered|truncated|snapshotInstalled|followerLostEntries|transferFailed)$/;
 /** The causes that can lead to an election although the leader reaches a majority. */
 const disturbances = /^((link|disk)Changed|transferStarted|resumed|became(Pre)?Candidate)$/;
 
@@ -65,6 +70,7 @@ export class EpisodeBuilder {
   /** An election whose winner has not committed anything yet. */
   #victory: { draft: Draft; since: ClusterEvent | undefined; event: ClusterEvent } | null = null;
   #clockMs = 0;
+  #isAligned = false;
 
   constructor(view: ClusterView, isOwn: boolean) {
     this.#past = new PastCluster(view);
@@ -74,12 +80,20 @@ export class EpisodeBuilder {
     for (const [at, event] of view.events.entries()) {
       this.#clockMs += speed * msBetween(view.events[at - 1] ?? event, event);
       speed = event.speed ?? speed;
-      const isForced = event.reason?.type === 'timerForced';
-      if (causes.test(event.event) || asides.test(event.event) || isForced) this.#takeCause(event);
+      if (this.#isCause(event)) this.#takeCause(event);
       if (event.event === 'observed') this.#takeObservation(event);
       else if (event.voters) this.#takeMembers(event);
       else this.#takeEffect(event);
     }
+  }
+
+  #isCause({ event, node, reason }: ClusterEvent): boolean {
+    // Aligned timers expire when the leader is lost, without a further action.
+    if (reason?.type === 'timerForced') return !(this.#isAligned && this.#outage);
+    if (event === 'removed') return this.#recent(node)?.cause.event !== event;
+    // Removing a node also stops it.
+    if (event === 'stopped' && node) return this.#past.members.includes(node);
+    return causes.test(event) || asides.test(event);
   }
 
   #takeCause(event: ClusterEvent): void {
@@ -88,51 +102,68 @@ export class EpisodeBuilder {
     const hadLeader = past.reachesMajority(leader);
     const hadMajority = past.voters.some((id) => past.reachesMajority(id));
     past.take(event);
-    const isFormerMember = event.node !== null && !past.members.includes(event.node);
-    if (isFormerMember && ['stopped', 'killed'].includes(event.event)) return;
-    const last = this.drafts.at(-1);
-    const earlier = last?.lines.get('cause')?.events;
-    const isSame = last && earlier && isSameAction(earlier, event, term === 0);
-    const draft = isSame ? last : this.#open(event);
-    const events = isSame ? ([...earlier, event] as const) : ([event] as const);
     const role = leader && event.node === leader ? `the leader of term ${term}` : '';
-    draft.lines.set('cause', { events, words: causeSentence(events, past, role, this.#isOwn) });
+    const draft = this.#addCause(event, role);
+    this.#isAligned ||= event.event === 'timersAligned';
     if (isAside(draft)) return;
     for (const id of [event.node, event.from, event.to, event.target]) if (id) draft.nodes.add(id);
     if (past.reachesMajority(past.leader)) this.#outage = null;
     else if (hadLeader) {
-      this.#outage = { draft, since: this.#victory ? undefined : event };
+      // Writes had stopped before, if the leader was new or a rival was already campaigning.
+      this.#outage = { draft, since: this.#victory || this.#outage ? undefined : event };
       this.#deposals.set(leader, draft);
-    } else if (!hadMajority || event.event === 'started' || event.reason?.type === 'timerForced') {
+    } else if (!hadMajority || /^(started|became)/.test(event.event)) {
       this.#outage = { ...this.#outage, draft };
     }
   }
 
+  #addCause(event: ClusterEvent, role: string): Draft {
+    const last = this.drafts.at(-1);
+    const earlier = !last?.lines.has('becameLeader') && last?.lines.get('cause')?.events;
+    const isSame = last && earlier && isSameAction(earlier, event, this.#past.term === 0);
+    const draft = isSame ? last : this.#open(event);
+    const events: Events = isSame ? [...earlier, event] : [event];
+    this.#set(draft, events, causeSentence(events, this.#past, role, this.#isOwn), 'cause');
+    return draft;
+  }
+
   #takeEffect(event: ClusterEvent): void {
     const { event: type, node, term, reason, candidate } = event;
-    if (reason?.type === 'logUpToDate')
+    if (reason?.type === 'logUpToDate') {
       this.#termStarts.set(`${candidate} ${term}`, reason.candidateLastLogIndex + 1);
-    else if (type === 'becamePreCandidate') this.#campaigns.set(node, event);
+    } else if (type === 'becamePreCandidate') this.#campaigns.set(node, event);
     else if (type === 'becameCandidate') this.#takeCandidate(event);
     else if (type === 'electionFailed') this.#takeDefeat(event);
     else if (type === 'becameLeader') this.#takeVictory(event);
     else if (type === 'entryCommitted') this.#takeCommit(event);
-    else if (repairs.test(type))
-      this.#add(this.#recent(event.follower ?? node) ?? this.#open(event), event);
-    else if (type === 'steppedDown' && node === this.#past.leader)
-      this.#add(this.#election(event), event);
-    else if (type === 'steppedDown' || type === 'clientAnswered') {
-      const deposal = this.#past.reachesMajority(node) ? undefined : this.#deposals.get(node);
-      this.#add(deposal ?? this.#recent(node) ?? this.#open(event), event);
-    } else if (type === 'preVoteRefused') {
-      const draft = this.#recent(candidate);
-      if (draft?.cause.reason?.type === 'timerForced') this.#add(draft, event);
-    } else if (type === 'becameFollower' && event.leader) {
-      const draft = this.#recent(node);
-      const isSameTerm = (draft?.lines.get(type)?.events[0].term ?? term) === term;
-      if (draft && isSameTerm && !draft.lines.has('becameLeader')) this.#add(draft, event);
-    }
+    else if (type === 'becameFollower') this.#takeFollower(event);
+    else if (type === 'preVoteRefused') this.#takeRefusal(event);
+    else if (losses.test(type)) this.#takeLoss(event);
     this.#past.take(event);
+  }
+
+  #takeLoss(event: ClusterEvent): void {
+    const { event: type, node, follower } = event;
+    const isCutOff = !this.#past.reachesMajority(node) && /steppedDown|clientAnswered/.test(type);
+    const deposal = isCutOff ? this.#deposals.get(node) : undefined;
+    if (type !== 'steppedDown' || node !== this.#past.leader) {
+      this.#add(deposal ?? this.#recent(follower ?? node) ?? this.#open(event), event);
+    } else if (event.reason?.type === 'removed') {
+      this.#takeCause({ ...event, event: 'removed' });
+    } else this.#add(this.#election(event), event);
+  }
+
+  #takeRefusal(event: ClusterEvent): void {
+    const draft = this.#recent(event.candidate);
+    const isForced = draft?.cause === this.#campaigns.get(event.candidate);
+    if (draft && isForced && !this.#outage) this.#add(draft, event);
+  }
+
+  /** Whom a node follows is worth a line only when it has just come back. */
+  #takeFollower(event: ClusterEvent): void {
+    const draft = event.leader && this.#recent(event.node, slowGapMsMax);
+    if (!draft || isFaultOrLoss(draft.cause) || draft.lines.has('becameLeader')) return;
+    if (event.term === draft.term) this.#add(draft, event);
   }
 
   #takeCandidate(event: ClusterEvent): void {
@@ -160,11 +191,16 @@ export class EpisodeBuilder {
   #takeVictory(event: ClusterEvent): void {
     const draft = this.#election(event);
     const campaign = this.#campaigns.get(event.node);
-    if (campaign && campaign.term === event.term && campaign.order > draft.cause.order) {
-      if (draft.lines.get(campaign.event)?.events[0] !== draft.cause) this.#set(draft, [campaign]);
+    const firstOf = (topic: string) => draft.lines.get(topic)?.events[0];
+    if (firstOf('electionFailed')?.term === event.term) draft.lines.delete('electionFailed');
+    // One line leads up to the victory: a split vote, or else the winner's candidacy.
+    if (firstOf('becameCandidate') !== draft.cause) {
+      draft.lines.delete('becameCandidate');
+      const isNews = campaign && campaign.order > draft.cause.order;
+      if (isNews && campaign.term === event.term && !firstOf('electionFailed'))
+        this.#set(draft, [campaign]);
     }
-    if (draft.lines.get('electionFailed')?.events[0].term === event.term)
-      draft.lines.delete('electionFailed');
+    this.#isAligned = false;
     this.#add(draft, event);
     const since = draft.cause.event === 'transferStarted' ? draft.cause : this.#outage?.since;
     this.#victory = { draft, since, event };
@@ -184,18 +220,17 @@ export class EpisodeBuilder {
   }
 
   #takeMembers(event: ClusterEvent): void {
-    const { voters, learners, term } = this.#past;
+    const { learners, members } = this.#past;
     this.#past.take(event);
-    if (term === 0) return;
-    const voter = this.#past.voters.find((id) => !voters.includes(id));
-    const id = voter ?? this.#past.learners.find((one) => !learners.includes(one));
+    const promoted = this.#past.voters.find((id) => learners.includes(id));
+    const id = promoted ?? this.#past.learners.find((one) => !members.includes(one));
     if (!id) return;
-    const recent = this.#recent(id);
-    const draft = recent?.cause.event === 'started' ? recent : this.#open(event);
-    const change = voter
-      ? `was promoted, and is one of ${event.voters?.length} voters`
-      : 'joined as a learner, without a vote';
-    this.#set(draft, [event], sentence('outcome', `${id} ${change}`));
+    // Adding a node also promotes it, once it has caught up.
+    const draft = this.#recent(id);
+    if (draft?.cause.event === 'started') {
+      const change = promoted ? 'became a voter' : 'joined as a learner, without a vote';
+      this.#set(draft, [event], sentence('outcome', `${id} ${change}`));
+    } else if (promoted) this.#addCause({ ...event, node: nodeId(id) }, '');
   }
 
   /** Redis and remote nodes are only observed, so their events are sentences without fields. */
@@ -207,13 +242,12 @@ export class EpisodeBuilder {
     const [, master] = /no reply from the master (\w+)/.exec(text) ?? [];
     const isCause = node === null || /reachable|restarted|joined|left|snapshot/.test(text);
     const topics = [...(last?.lines.keys() ?? [])].join();
-    // A failover that no missing reply preceded, or a second one, has another cause.
-    const isNew = /promoted/.test(text)
-      ? !/\+sdown/.test(topics) || /promoted/.test(topics)
-      : /is the leader/.test(text) && /is the leader/.test(topics);
+    if (/is the leader/.test(topics) && / follows /.test(text)) return;
     const isRelated =
-      master && !topics.includes(topic) ? last?.nodes.has(master) : !isCause && !isNew;
-    const isRecent = last && this.#clockMs - last.clockMs <= observationGapMsMax;
+      master && !topics.includes(topic)
+        ? last?.nodes.has(master)
+        : !isCause && !isOtherFailover(text, topics);
+    const isRecent = last && this.#clockMs - last.clockMs <= slowGapMsMax;
     const draft = isRecent && isRelated ? last : this.#open(event);
     if (!draft.lines.has(topic)) this.#set(draft, [event], effectSentence([event]), topic);
   }
@@ -227,13 +261,14 @@ export class EpisodeBuilder {
     return this.#outage.draft;
   }
 
-  #recent(id: unknown): Draft | undefined {
+  #recent(id: unknown, gapMsMax = effectGapMsMax): Draft | undefined {
     const draft = this.drafts.findLast(({ nodes }) => nodes.has(id));
-    return draft && this.#clockMs - draft.clockMs <= effectGapMsMax ? draft : undefined;
+    return draft && this.#clockMs - draft.clockMs <= gapMsMax ? draft : undefined;
   }
 
   #open(cause: ClusterEvent): Draft {
-    const draft = { cause, lines: new Map(), nodes: new Set(), clockMs: this.#clockMs };
+    const { term } = this.#past;
+    const draft = { cause, term, lines: new Map(), nodes: new Set(), clockMs: this.#clockMs };
     this.drafts.push(draft);
     return draft;
   }
@@ -246,7 +281,7 @@ export class EpisodeBuilder {
 
   #set(
     draft: Draft,
-    events: DraftLine['events'],
+    events: Events,
     words = effectSentence(events),
     topic: string = events[0].event,
   ): void {
@@ -255,11 +290,7 @@ export class EpisodeBuilder {
   }
 }
 
-function isSameAction(
-  earlier: DraftLine['events'],
-  event: ClusterEvent,
-  isStart: boolean,
-): boolean {
+function isSameAction(earlier: Events, event: ClusterEvent, isStart: boolean): boolean {
   const last = earlier.at(-1) ?? earlier[0];
   if (last.event !== event.event || last.fault !== event.fault) return false;
   if (['crashed', 'warned'].includes(event.event)) return last.text === event.text;
@@ -268,4 +299,10 @@ function isSameAction(
   const isRepeat = earlier.some((one) => subjectOf(one) === subjectOf(event));
   const isAlike = !event.target && !event.node === !last.node;
   return isAlike && !isRepeat && msBetween(last, event) <= actionGapMsMax;
+}
+
+/** True if an observed failover is the episode's second, or if Sentinel began it although the master replied. */
+function isOtherFailover(text: string, topics: string): boolean {
+  if (/promoted/.test(text)) return /promoted/.test(topics) || !/\+sdown/.test(topics);
+  return /is the leader/.test(topics) && /is the leader|candidate/.test(text);
 }

@@ -1,10 +1,12 @@
 /** The sentences of episodes. They are shorter than an event's own text, which is the fallback. */
 
 import { joinNames } from '../../core/base/index.js';
-import { type ClusterEvent, describeLink } from '../../core/control/index.js';
+import { type ClusterEvent, describeLink, isEndOfCluster } from '../../core/control/index.js';
 import { isFaultOrLoss } from './event-marks.js';
 import { groupsApart } from './partition.js';
 import type { PastCluster } from './past-cluster.js';
+
+export type Events = readonly [ClusterEvent, ...ClusterEvent[]];
 
 export interface Sentence {
   readonly text: string;
@@ -19,85 +21,79 @@ export const importances = { detail: 1, step: 2, result: 3, alert: 4, outcome: 5
 
 /** Longer lists of nodes are counted, so that a sentence fits a narrow terminal. */
 const namesMax = 5;
+const diskVerbs: Record<string, string> = { ok: 'repaired', slow: 'slowed', full: 'filled' };
 
 export function sentence(rank: keyof typeof importances, rest: string, emphasis = ''): Sentence {
   const text = `${emphasis}${rest}`.replace(/\.?$/, '.');
   return { text, emphasis, isAlert: rank === 'alert', importance: importances[rank] };
 }
 
-export function namesOf(ids: readonly (string | null)[]): string {
+function namesOf(ids: readonly (string | null)[]): string {
   const names = [...new Set(ids)].map(String).sort();
   return names.length > namesMax ? `${names.length} nodes` : joinNames(names);
 }
 
-/** The parts of "You killed n1, the leader" and of "n1 was killed, the leader". */
+/** The parts of both "You cut n1 off" and "n1 was cut off". */
 type Action = readonly [verb: string, object: string, rest?: string];
 
 /** Describes the events of one action. `role` describes its first node, if that was the leader. */
 export function causeSentence(
-  events: readonly [ClusterEvent, ...ClusterEvent[]],
+  events: Events,
   past: PastCluster,
   role: string,
   isOwn: boolean,
 ): Sentence {
   const action = actionOf(events, past);
   if (!action) return effectSentence(events);
-  const [verb, object, rest] = action;
-  const hasRole = role !== '' && rest === undefined && events.length === 1;
-  if (isOwn)
-    return sentence('cause', hasRole ? `, ${role}` : (rest ?? ''), `You ${verb} ${object}`);
+  const [verb, object, detail] = action;
+  const apposition = isOwn ? `, ${role}` : ` while it was ${role}`;
+  const rest = detail ?? (role && events.length === 1 ? apposition : '');
   const was = /s$| and /.test(object) ? 'were' : 'was';
   const subject = object.replace(/^[at]/, (letter) => letter.toUpperCase());
-  return sentence(
-    'cause',
-    hasRole ? ` while it was ${role}` : (rest ?? ''),
-    `${subject} ${was} ${verb}`,
-  );
+  return sentence('cause', rest, isOwn ? `You ${verb} ${object}` : `${subject} ${was} ${verb}`);
 }
 
-function actionOf(
-  events: readonly [ClusterEvent, ...ClusterEvent[]],
-  past: PastCluster,
-): Action | null {
-  const [{ event, node, target, fault, file, reason, text }] = events;
+function actionOf(events: Events, past: PastCluster): Action | undefined {
+  const [{ event, node, target, fault = 'ok', file, reason, text }] = events;
+  if (event === 'linkChanged') return linkAction(events, past);
+  if (isEndOfCluster(events[0])) return ['stopped', 'the cluster'];
   const isAll = events.length > 2 && events.length === past.members.length;
   const names = isAll ? `all ${events.length} nodes` : namesOf(events.map((one) => one.node));
-  // In the lab, the event also says what the node had not persisted.
-  const [, loss] = events.length === 1 ? text.split(' was killed, and') : [];
-  if (['killed', 'stopped', 'paused'].includes(event) && node) {
-    return loss ? [event, names, `; it${loss}`] : [event, names];
-  }
-  if (['restarted', 'resumed', 'removed'].includes(event)) return [event, names, ''];
-  if (event === 'started')
-    return past.term > 0 ? ['added', names] : ['started', names.replace('all ', '')];
-  if (event === 'linkChanged') return linkAction(events, past);
-  if (event === 'transferStarted') return ['asked', names, ` to hand its leadership to ${target}`];
-  if (event === 'timersAligned')
-    return ['aligned', 'the election timers', ', to split the next vote'];
-  if (event === 'recordingStarted') return ['started', 'a recording', `: ${file}`];
-  if (event === 'recordingStopped') return ['saved', 'the recording', `: ${file}`];
   if (reason?.type === 'timerForced') return ['forced', names, ' to time out'];
-  if (event !== 'diskChanged') return null;
+  // In the lab, a kill also says what the node had not persisted.
+  const [, loss] = text.split(' was killed, and');
   const disks = events.length > 1 ? `${events.length} disks` : `${node}'s disk`;
-  if (fault === 'lying') return ['made', disks, ' unsafe: a kill loses its new writes'];
-  const verbs = { ok: 'repaired', slow: 'slowed', full: 'filled', failing: 'damaged' };
-  return [verbs[fault ?? 'ok'], disks, text.replace(/^[^:]*/, '')];
+  const harm = fault === 'lying' ? ': a kill loses its new writes' : text.replace(/^[^:]*/, '');
+  const actions: Partial<Record<ClusterEvent['event'], Action>> = {
+    started: past.term > 0 ? ['added', names] : [event, names.replace('all ', '')],
+    killed: loss ? [event, names, `; ${node}${loss}`] : [event, names],
+    stopped: [event, names],
+    paused: [event, names],
+    removed: [event, names],
+    restarted: [event, names, ''],
+    resumed: [event, names, ''],
+    configurationChanged: ['promoted', names, ' to a voter'],
+    transferStarted: ['asked', names, ` to hand its leadership to ${target}`],
+    diskChanged: [diskVerbs[fault] ?? 'damaged', disks, harm],
+    timersAligned: ['aligned', 'the election timers', ', to split the next vote'],
+    recordingStarted: ['started', 'a recording', `: ${file}`],
+    recordingStopped: ['saved', 'the recording', `: ${file}`],
+  };
+  return actions[event];
 }
 
-function linkAction(events: readonly [ClusterEvent, ...ClusterEvent[]], past: PastCluster): Action {
+function linkAction(events: Events, past: PastCluster): Action {
   const [first] = events;
-  const groups = events.some(({ cut }) => cut) && groupsApart(past.members, past.cuts);
+  const isCut = events.some(({ cut }) => cut);
+  const groups = isCut && groupsApart(past.members, past.cuts);
   if (groups) {
     const [few = [], many = [], third] = groups.toSorted((a, b) => a.length - b.length);
     if (third)
       return ['split', 'the network', `: ${groups.map((ids) => ids.join(' ')).join(' | ')}`];
     return ['cut', namesOf(few), ` off from ${namesOf(many).replace(/^\d/, 'the other $&')}`];
   }
-  const verb = events.every(({ cut }) => cut)
-    ? 'cut'
-    : events.some(isFaultOrLoss)
-      ? 'changed'
-      : 'healed';
+  const fallback = events.some(isFaultOrLoss) ? 'changed' : 'healed';
+  const verb = events.every(({ cut }) => cut) ? 'cut' : fallback;
   if (events.length > 1) return [verb, `${events.length} links`];
   const link = `the link ${first.oneWay ? `from ${first.from} to ` : `${first.from}-`}${first.to}`;
   const fault = describeLink(first).replace(/^.*? (?=drops|adds)/, ': it ');
@@ -105,59 +101,42 @@ function linkAction(events: readonly [ClusterEvent, ...ClusterEvent[]], past: Pa
 }
 
 /** Describes events of one type, such as the same step on several nodes. */
-export function effectSentence(events: readonly [ClusterEvent, ...ClusterEvent[]]): Sentence {
-  const { event, node, term, reason, leader, from, to, index, text } = events.at(-1) ?? events[0];
-  const names = namesOf(events.map((one) => one.node));
-  const [brief = text] = text.split(': ');
+export function effectSentence(events: Events): Sentence {
+  const [{ event, node, term, reason, leader, text }] = events;
   if (reason?.type === 'majority') {
     const votes =
       reason.granted.length > 1 ? `the votes of ${namesOf(reason.granted)}` : 'its own vote';
     return sentence('result', ` term ${term} with ${votes}`, `${node} won`);
   }
-  if (reason?.type === 'noMajority')
-    return sentence('step', `${node} stepped down, because it heard no majority`);
-  if (event === 'steppedDown') return sentence('detail', brief);
-  if (event === 'becameCandidate') {
-    const why =
-      reason?.type === 'electionTimeout' && reason.timeoutMs > 0 ? 'heard no leader, and ' : '';
-    return sentence('step', `${node} ${why}became a candidate in term ${term}`);
-  }
-  if (event === 'electionFailed')
-    return sentence('result', `${names} split the vote of term ${term}`);
-  if (event === 'becameFollower') {
-    return sentence(
+  const names = namesOf(events.map((one) => one.node));
+  const [brief = text] = text.split(': ');
+  const isOne = events.length === 1;
+  const hasWaited = reason?.type === 'electionTimeout' && reason.timeoutMs > 0;
+  const why = hasWaited ? 'heard no leader, and ' : '';
+  const byReasonOrType: Record<string, Parameters<typeof sentence>> = {
+    noMajority: ['step', `${node} stepped down, because it heard no majority`],
+    conflict: ['alert', `${isOne ? brief : `${names} dropped entries`}: the leader's log wins`],
+    leaderAlive: ['result', `${node} refused its PreVote, because the leader was alive`],
+    steppedDown: ['detail', brief],
+    becameCandidate: ['step', `${node} ${why}became a candidate in term ${term}`],
+    electionFailed: ['step', `${names} split the vote of term ${term}`],
+    becameFollower: [
       'result',
       `${names} follow${names === node ? 's' : ''} ${leader} in term ${term}`,
-    );
-  }
-  if (reason?.type === 'leaderAlive')
-    return sentence('result', `${names} refused to vote: the leader was alive`);
-  if (event === 'snapshotTaken')
-    return sentence(
-      'detail',
-      `${names} took a snapshot${events.length > 1 ? '' : ` at index ${index}`}`,
-    );
-  if (event === 'snapshotInstalled')
-    return sentence('step', `${names} installed a snapshot from the leader`);
-  if (event === 'clientAnswered')
-    return sentence(
-      'alert',
-      events.length > 1 ? `${names} answered UNCERTAIN to several writes` : brief,
-    );
-  if (reason?.type === 'conflict') {
-    const range = from === to ? `entry ${from}` : `entries ${from} to ${to}`;
-    const isSame = events.every((one) => one.from === from && one.to === to);
-    return sentence(
-      'alert',
-      `${names} dropped ${isSame ? range : 'entries'}: the leader's log wins`,
-    );
-  }
-  if (event === 'followerLostEntries')
-    return sentence('alert', `${brief}, whose disk lost entries`);
-  const isAlert =
-    ['crashed', 'warned', 'truncated'].includes(event) || /discards|unreachable/.test(text);
-  const plain = event === 'observed' ? text.replace(/ \([^(]*\)$/, '') : text;
-  return sentence(isAlert ? 'alert' : 'result', plain.replace(/^cluster/, 'The cluster'));
+    ],
+    snapshotTaken: ['detail', isOne ? brief : `${names} took snapshots`],
+    snapshotInstalled: ['step', `${names} installed a snapshot from the leader`],
+    clientAnswered: ['alert', isOne ? brief : `${names} answered UNCERTAIN to several writes`],
+    followerLostEntries: ['alert', `${brief}, whose disk lost entries`],
+    observed: [observedRank(text), text.replace(/ \(([+-]|Flushing).*\)$/, '')],
+  };
+  const rank = ['crashed', 'warned', 'truncated'].includes(event) ? 'alert' : 'result';
+  return sentence(...(byReasonOrType[reason?.type ?? ''] ?? byReasonOrType[event] ?? [rank, text]));
+}
+
+function observedRank(text: string): keyof typeof importances {
+  if (/discards|unreachable/.test(text)) return 'alert';
+  return /promoted|is the leader/.test(text) ? 'outcome' : 'step';
 }
 
 export function recoverySentence(afterMs: number | null): Sentence {

@@ -90,15 +90,20 @@ function presentOutcome({ cause, lines }: Draft, view: ClusterView): Sentence | 
   );
   const alive = voters.filter(({ state }) => state === 'running' || state === 'starting');
   const reachedBy = (node: NodeView) => alive.filter(({ id }) => !isLinkCut(view, node.id, id));
+  const noun = voters.length < view.nodes.length ? 'voter' : 'node';
   const share = (count: number) =>
-    `${count} of ${voters.length} ${voters.length < view.nodes.length ? 'voters' : 'nodes'} ${count === 1 ? 'is' : 'are'}`;
+    `${count} of ${voters.length} ${noun}s ${count === 1 ? 'is' : 'are'}`;
   const most = Math.max(0, ...alive.map((node) => reachedBy(node).length));
   if (2 * most <= voters.length && cause.event !== 'started') {
-    const why = most > 0 ? `${share(most)} no majority` : 'no voter is running';
+    const why = most > 0 ? `${share(most)} no majority` : `no ${noun} is running`;
     return { ...sentence('outcome', `Writes have stopped: ${why}`), isAlert: true };
   }
-  if (!leader || view.speed === 0 || !isFaultOrLoss(cause) || lines.has('becameLeader'))
-    return null;
+  const isFault = isFaultOrLoss(cause) || cause.event === 'stopped';
+  if (!leader || view.speed === 0 || !isFault || lines.has('becameLeader')) return null;
+  // A leader accepts no writes while it hands over, and a higher term is about to depose it.
+  const step = view.events.findLast(({ event }) => /^(transfer|becameLeader)/.test(event));
+  const isRival = ({ report }: NodeView) => (report?.term ?? 0) > (leader.report?.term ?? 0);
+  if (step?.event === 'transferStarted' || reachedBy(leader).some(isRival)) return null;
   const healthy = reachedBy(leader).filter(
     ({ id, report }) =>
       report?.leader === leader.id &&
@@ -107,6 +112,7 @@ function presentOutcome({ cause, lines }: Draft, view: ClusterView): Sentence | 
         [from, to].every((end) => end === id || end === leader.id),
       ),
   );
-  if (!healthy.includes(leader) || 2 * healthy.length <= voters.length) return null;
+  if (healthy.length < 2 || !healthy.includes(leader) || 2 * healthy.length <= voters.length)
+    return null;
   return sentence('outcome', `Writes go on: ${share(healthy.length)} a majority`);
 }

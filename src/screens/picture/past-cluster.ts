@@ -1,6 +1,7 @@
 /** Reconstructs, event by event, who led a cluster and which nodes could reach each other. */
 
 import type { ClusterEvent, ClusterView } from '../../core/control/index.js';
+import { nodesNamedIn } from './standing.js';
 
 export class PastCluster {
   /** The leader of `term`, until it dies or steps down. */
@@ -13,10 +14,16 @@ export class PastCluster {
   readonly cuts = new Set<string>();
   readonly #down = new Set<string>();
 
-  /** The present members stand in for the earlier ones until an event names those. */
-  constructor({ nodes }: ClusterView) {
-    this.learners = nodes.filter(({ report }) => report?.voter === false).map(({ id }) => id);
-    this.voters = nodes.map(({ id }) => id).filter((id) => !this.learners.includes(id));
+  /** No event lists the first members. They are all nodes but those that started after a leader was known. */
+  constructor({ nodes, events }: ClusterView) {
+    const ledFrom = events.find(isByLeader)?.order ?? Number.POSITIVE_INFINITY;
+    const present = nodes.map(({ id }) => id);
+    const ids = nodesNamedIn(present, events).filter((id) => {
+      const first = events.find(({ node }) => node === id);
+      return first?.event !== 'started' || first.order < ledFrom;
+    });
+    this.voters = ids.filter((id) => nodes.find((one) => one.id === id)?.report?.voter ?? true);
+    this.learners = ids.filter((id) => !this.voters.includes(id));
   }
 
   get members(): string[] {
@@ -30,25 +37,26 @@ export class PastCluster {
     return 2 * reached.length > this.voters.length;
   }
 
-  take({ event, node, term = 0, from, to, cut, oneWay, voters, learners }: ClusterEvent): void {
-    if (event === 'linkChanged') {
-      const directions = oneWay ? [`${from} ${to}`] : [`${from} ${to}`, `${to} ${from}`];
-      for (const direction of directions) this.cuts[cut ? 'add' : 'delete'](direction);
-    }
+  take(change: ClusterEvent): void {
+    const { event, node, term = 0, voters, learners } = change;
+    if (event === 'linkChanged' || event === 'removed') this.#takeLinks(change);
     if (node === null) return;
-    if (event === 'removed') {
-      for (const direction of this.cuts) if (direction.includes(node)) this.cuts.delete(direction);
-    }
-    const isDeath = ['killed', 'crashed', 'stopped'].includes(event);
+    const isDeath = ['killed', 'crashed', 'stopped', 'removed'].includes(event);
     if (isDeath || event === 'paused') this.#down.add(node);
     if (['started', 'restarted', 'resumed'].includes(event)) this.#down.delete(node);
     if (node === this.leader && (isDeath || event === 'steppedDown')) this.leader = null;
-    if (['becameLeader', 'entryCommitted'].includes(event) && term > this.term) {
-      [this.leader, this.term] = [node, term];
-    }
+    if (isByLeader(change) && term > this.term) [this.leader, this.term] = [node, term];
     // Followers repeat old configurations while they catch up.
-    if (voters && learners && (node === this.leader || this.term === 0)) {
-      [this.voters, this.learners] = [voters, learners];
-    }
+    if (voters && node === this.leader) [this.voters, this.learners] = [voters, learners ?? []];
   }
+
+  #takeLinks({ node, from, to, cut, oneWay }: ClusterEvent): void {
+    const directions = oneWay ? [`${from} ${to}`] : [`${from} ${to}`, `${to} ${from}`];
+    const changed = node ? [...this.cuts].filter((one) => one.includes(node)) : directions;
+    for (const direction of changed) this.cuts[cut ? 'add' : 'delete'](direction);
+  }
+}
+
+function isByLeader({ event }: ClusterEvent): boolean {
+  return event === 'becameLeader' || event === 'entryCommitted';
 }

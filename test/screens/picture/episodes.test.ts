@@ -1,0 +1,202 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { LetoError } from '../../../src/core/base/index.js';
+import {
+  type ClusterView,
+  leaderOf,
+  nodeId,
+  parseVerbLine,
+  toClusterEvent,
+} from '../../../src/core/control/index.js';
+import { createWorld, type World } from '../../../src/engines/world/index.js';
+import { episodesOf, partitionOf } from '../../../src/screens/picture/index.js';
+import { fc } from '../../helpers/fast-check.js';
+
+/** Returns a world in which n1 led before the verbs, each of which was given two seconds. */
+function after(verbs: string, options: Parameters<typeof createWorld>[0] = {}): World {
+  const world = createWorld({ seed: 1, ...options });
+  world.advance(2000);
+  if (leaderOf(world.view)?.id !== 'n1') act(world, 'transfer n1');
+  for (const verb of verbs.split('; ').filter(Boolean)) act(world, verb);
+  return world;
+}
+
+function act(world: World, verb: string, ms = 2000): void {
+  if (verb === 'write') world.request('n1', 'SET lamp on');
+  else world.act(parseVerbLine(verb));
+  world.advance(ms);
+}
+
+function texts(view: ClusterView, isOwn = true): string[] {
+  return episodesOf(view, isOwn).map(({ lines }) => lines.map(({ text }) => text).join(' '));
+}
+
+function latest(view: ClusterView, isOwn = true): string {
+  return texts(view, isOwn).at(-1) ?? '';
+}
+
+const expected: Record<string, RegExp> = {
+  'kill n1': /^You killed n1, the leader of term \d\. .* won .* again, after [\d.]+ m?s\.$/,
+  'kill n2': /^You killed n2\. Writes go on: 2 of 3 nodes are a majority\.$/,
+  'kill n2; kill n3': /stepped down.* Writes have stopped: 1 of 3 nodes is no majority\.$/,
+  'kill all': /^You killed all 3 nodes\. Writes have stopped: no node is running\.$/,
+  'kill all; restart all': /^You restarted all 3 nodes\. .* again, after 2\.\d s\.$/,
+  'kill n1; undo': /^You restarted n1\. n1 follows n\d in term \d, and has caught up\.$/,
+  'pause n1; resume n1': /^You resumed n1\. n1 stepped down.* has caught up\.$/,
+  'isolate n1': /^You cut n1 off from n2 and n3\. .* Writes succeed again/,
+  'partition n1 n2 n3': /^You split the network: n1 \| n2 \| n3\. .* Writes have stopped/,
+  'cut n2 n3': /^You cut the link n2-n3\. Writes go on/,
+  'link n1 n2 --delay 20': /^You changed the link n1-n2: it adds 20 ms of delay\./,
+  'transfer n2': /^You asked n1 to hand its leadership to n2\. .* n2 won/,
+  'timeout n2': /^You forced n2 to time out\. n\d refused its PreVote/,
+  'align; kill n1': /^You killed n1.* n2 and n3 split the vote of term \d\. n\d won/,
+  add: /^You added n4\. .*n4 became a voter/,
+  'add --learner; write; promote n4': /^You promoted n4 to a voter\.$/,
+  'remove n2': /^You removed n2\.$/,
+  'remove n1': /^You removed n1, the leader .* won/,
+  'snapshot all': /^n1, n2 and n3 took snapshots\.$/,
+  'disk n2 full; write': /^n2 crashed: .* Writes go on/,
+};
+
+for (const [verbs, pattern] of Object.entries(expected)) {
+  test(`the last episode describes "${verbs}"`, () => {
+    assert.match(latest(after(verbs).view), pattern);
+  });
+}
+
+test('a failover is four short lines, whatever the number of nodes and the reader', () => {
+  for (const nodes of [3, 5, 9]) {
+    const { view } = after('kill n1', { nodes });
+    const fits = episodesOf(view, true)
+      .at(-1)
+      ?.lines.map(({ text }) => text.length <= 64);
+    assert.deepEqual(fits, [true, true, true, true]);
+    assert.match(latest(view, false), /^n1 was killed while it was the leader/);
+  }
+});
+
+test('uncertain writes and dropped entries belong to the cut and the heal', () => {
+  const world = after('');
+  act(world, 'isolate n1', 0);
+  act(world, 'write');
+  assert.match(latest(world.view), /^You cut n1 .* n1 answered UNCERTAIN/);
+  act(world, 'heal');
+  assert.match(latest(world.view), /^You healed 2 links\. .*n1 dropped entry/);
+});
+
+test('endless campaigns, evicted commits and new members change no earlier episode', () => {
+  for (const preVote of [true, false]) {
+    const world = after('isolate n2', { preVote });
+    const before = texts(world.view);
+    world.advance(20_000);
+    assert.deepEqual(texts(world.view), before);
+    for (const verb of ['write', 'heal', 'add', 'remove n3']) act(world, verb);
+    assert.equal(texts(world.view)[before.length - 1], 'You cut n2 off from n1 and n3.');
+  }
+  const world = after('kill n1');
+  const { length } = world.view.events;
+  world.request('leader', 'SET lamp on');
+  world.advance(100);
+  const events = world.view.events.filter(
+    ({ event }, at) => at >= length || event !== 'entryCommitted',
+  );
+  assert.doesNotMatch(latest({ ...world.view, events }), /after/);
+});
+
+test('an election is not blamed on an unrelated action', () => {
+  const world = after('kill n5', { nodes: 5 });
+  act(world, 'kill n1', 10);
+  act(world, 'snapshot n2');
+  assert.match(texts(world.view).at(-2) ?? '', /^You killed n1.* won/);
+  const events = world.view.events.filter(({ event, node }) => event !== 'killed' || node !== 'n1');
+  assert.match(latest({ ...world.view, events }), /^n\d heard no leader.* Writes succeed again\.$/);
+});
+
+test('without guarantees or reasons, nothing is claimed about writes or votes', () => {
+  const { view } = after('kill n1');
+  const events = view.events.map(({ reason, ...event }) => event);
+  const text = latest({ ...view, events, supports: ['raft', 'messages'] });
+  assert.match(text, /^You killed n1.* won the election/);
+  assert.doesNotMatch(text, /Writes|heard no leader/);
+});
+
+test('what several Sentinels observe is said once', () => {
+  const { view } = after('kill n1');
+  const kills = view.events.filter(({ event }) => event === 'killed');
+  const seen = ['n2', 'n3'].map((id, order) => {
+    const message = `${id}'s Sentinel gets no reply from the master n1 (+sdown)`;
+    const place = { at: kills[0]?.at ?? '', node: nodeId(id), order };
+    return toClusterEvent(place, { type: 'observed', reason: { type: 'observation', message } });
+  });
+  assert.deepEqual(texts({ ...view, events: [...kills, ...seen], supports: [] }), [
+    "You killed n1. n2's Sentinel gets no reply from the master n1.",
+  ]);
+});
+
+test('only a clean split is a partition', () => {
+  assert.deepEqual(partitionOf(after('isolate n2').view), [['n1', 'n3'], ['n2']]);
+  for (const verbs of ['', 'cut n1 n2', 'cut n1 n2; cut n1 n3 --one-way']) {
+    assert.equal(partitionOf(after(verbs).view), null);
+  }
+});
+
+function checkClaims(world: World): void {
+  const { view } = world;
+  const all = texts(view).join('\n');
+  assert.doesNotMatch(all, /undefined|null|NaN|^$/m);
+  const wins = view.events.filter(({ event }) => event === 'becameLeader');
+  assert.deepEqual(
+    all.match(/n\d won term \d+/g)?.sort(),
+    wins.map(({ node, term }) => `${node} won term ${term}`).sort(),
+  );
+  for (const [, term] of all.matchAll(/split the vote of term (\d+)/g)) {
+    assert.ok(!wins.some((win) => win.term === Number(term)), all);
+  }
+  const leader = leaderOf(view);
+  for (const [, id] of all.matchAll(/(n\d) follows n\d in term \d+, and has caught up/g)) {
+    const { report } = view.nodes.find((node) => node.id === id) ?? {};
+    assert.equal(report?.lastLogTerm, leader?.report?.term, all);
+  }
+  const [, claim] = /Writes (go on|have stopped)/.exec(all) ?? [];
+  if (!claim) return;
+  const request = leader && world.request(leader.id, 'SET lamp on');
+  world.advance(100);
+  assert.equal(request?.reply?.type === 'simple', claim === 'go on', all);
+}
+
+test('after random actions, the claims agree with the state of the world', () => {
+  const verbs = [
+    'kill',
+    'restart',
+    'pause',
+    'resume',
+    'isolate',
+    'timeout',
+    'transfer',
+    'cut n1',
+    'remove',
+  ];
+  const targeted = verbs.flatMap((verb) => ['n2', 'n3', 'leader'].map((id) => `${verb} ${id}`));
+  const verb = fc.oneof(
+    fc.constantFrom(...targeted),
+    fc.constantFrom('heal', 'undo', 'restart all', 'align', 'write', 'add'),
+  );
+  const steps = fc.array(fc.tuple(verb, fc.constantFrom(0, 30, 400, 1500)), { minLength: 8 });
+  const options = fc.record({
+    seed: fc.nat(1000),
+    nodes: fc.constantFrom(3, 5),
+    preVote: fc.boolean(),
+  });
+  const property = fc.property(options, steps, (chosen, actions) => {
+    const world = after('', chosen);
+    for (const [line, ms] of actions) {
+      try {
+        act(world, line, ms);
+      } catch (error) {
+        if (!(error instanceof LetoError)) throw error;
+      }
+      checkClaims(world);
+    }
+  });
+  fc.assert(property, { numRuns: 15 });
+});
