@@ -30,7 +30,7 @@ const places: Readonly<Record<string, string>> = {
   lessons: 'teaching/lessons',
 };
 
-const image = /\.(png|svg)$/;
+const image = /\.(gif|png|svg)$/;
 
 /** Returns where the site shows a file or folder of the project, without an extension for pages. */
 export function placeOf(file: string): string {
