@@ -1,4 +1,4 @@
-/** Installs the packages of `test` or `tools/site`, and shows them to the compiled code: `node tools/install.mjs test`. */
+/** Installs the packages of `test` or of a tool, and shows them to the compiled code: `node tools/install.mjs test`. */
 
 import { existsSync, mkdirSync, symlinkSync } from 'node:fs';
 import { rm } from 'node:fs/promises';

@@ -61,6 +61,16 @@ const tools = {
     purpose: 'try the package in the same way on this system',
     steps: [...build, 'dist/test/product/windows/run-windows.js --native'],
   },
+  pictures: {
+    purpose: 'retake the pictures of the terminal UI; needs tmux and Chromium',
+    steps: [
+      ...buildWithTestPackages,
+      'tools/install.mjs tools/pictures',
+      // The tests lack the renderer's packages, and so cannot check its types.
+      'node_modules/@typescript/native/bin/tsc --project tools/pictures',
+      'dist/tools/pictures/run-pictures.js',
+    ],
+  },
   site: {
     purpose: 'build the documentation site in dist/site/html',
     steps: [

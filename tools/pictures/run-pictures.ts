@@ -1,0 +1,52 @@
+/** Retakes the pictures of the terminal UI in docs/images: `npm run tool -- pictures [terminal.gif ...]`. */
+
+import { writeFileSync } from 'node:fs';
+import { type Ending, Endings } from '../../test/helpers/resources.js';
+import { missing } from '../../test/helpers/tools.js';
+import { Recorder, type Scene } from './recorder.js';
+import { render } from './render.js';
+import { scenes } from './scenes.js';
+
+const pictureBytesMax = 1_000_000;
+
+function sceneOf(name: string): Scene {
+  const scene = scenes.find(({ file }) => file === name);
+  if (scene) return scene;
+  const known = scenes.map(({ file }) => file).join(', ');
+  throw new Error(`There is no picture "${name}". Choose from ${known}.`);
+}
+
+async function withCleanup<T>(work: (t: Ending) => Promise<T>): Promise<T> {
+  const endings = new Endings();
+  try {
+    return await work(endings);
+  } finally {
+    await endings.run();
+  }
+}
+
+async function retake(scene: Scene): Promise<void> {
+  const frames = await withCleanup((t) => Recorder.record(t, scene));
+  const picture = await withCleanup((t) => render(t, scene, frames));
+  const file = `docs/images/${scene.file}`;
+  if (picture.length > pictureBytesMax) {
+    throw new Error(
+      `${file} would have ${picture.length} bytes, and the limit is ${pictureBytesMax}. ` +
+        'Shorten the scene, or lower fontSize in tools/pictures/render.ts.',
+    );
+  }
+  writeFileSync(file, picture);
+  process.stdout.write(`${file}: ${Math.round(picture.length / 1000)} kB\n`);
+}
+
+try {
+  const absent = ['tmux', 'chromium'].filter(missing);
+  if (absent.length > 0) {
+    throw new Error(`Install ${absent.join(' and ')}. On Debian: apt install ${absent.join(' ')}`);
+  }
+  const names = process.argv.slice(2);
+  for (const scene of names.length > 0 ? names.map(sceneOf) : scenes) await retake(scene);
+} catch (error) {
+  process.stderr.write(`${error instanceof Error ? error.message : error}\n`);
+  process.exitCode = 1;
+}
