@@ -109,8 +109,10 @@ export class EpisodeBuilder {
     for (const id of [event.node, event.from, event.to, event.target]) if (id) draft.nodes.add(id);
     if (past.reachesMajority(past.leader)) this.#outage = null;
     else if (hadLeader) {
+      // A partition cuts its links at once, although each has an event of its own.
+      const start = event.event === 'linkChanged' ? draft.cause : event;
       // Writes had stopped before, if the leader was new or a rival was already campaigning.
-      this.#outage = { draft, since: this.#victory || this.#outage ? undefined : event };
+      this.#outage = { draft, since: this.#victory || this.#outage ? undefined : start };
       this.#deposals.set(leader, draft);
     } else if (!hadMajority || /^(started|became)/.test(event.event)) {
       this.#outage = { ...this.#outage, draft };

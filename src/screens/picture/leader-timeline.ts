@@ -17,7 +17,7 @@ import { holdMs, WriteRates } from './write-rates.js';
 import type { WriteTally } from './write-tally.js';
 
 const spanMsMax = 120_000;
-const shorterSpansMs = [10_000, 30_000, 60_000];
+const shorterSpansMs = [10_000, 20_000, 30_000, 60_000];
 const changesMax = 500;
 /** Clocks of different threads and processes may disagree by this much without having been set. */
 const jitterMsMax = 250;
@@ -25,15 +25,11 @@ const jitterMsMax = 250;
 interface LeaderRun {
   readonly columns: number;
   readonly leader: Leader | null;
-  /** True for the time before the history begins. */
-  readonly isUnknown: boolean;
-  /** The whole duration, including any part that is out of view. 0 if unknown, or too short to be measured. */
-  readonly durationMs: number;
 }
 
 export interface LeaderTimeline {
   readonly spanMs: number;
-  /** Oldest first. They fill all columns, and end now. */
+  /** Oldest first. They end now, and fill all columns once the history is long enough. */
   readonly runs: readonly LeaderRun[];
   /** The writes per second in each column. Null where unknown. */
   readonly rates: readonly (number | null)[];
@@ -119,25 +115,19 @@ function layOut(
   const first = Math.floor(nowMs / columnMs) - columns + 1;
   const runs: LeaderRun[] = [];
   const rates = new Array<number | null>(columns).fill(null);
-  let [end, endMs] = [columns, nowMs];
+  let end = columns;
   for (const { t, leader } of changes.toReversed()) {
     if (end === 0) break;
     // A run that is shorter than a column takes one from the run before it.
     const start = Math.max(0, Math.min(end - 1, Math.floor(t / columnMs) - first));
-    runs.unshift({
-      columns: end - start,
-      leader,
-      isUnknown: false,
-      durationMs: Math.max(0, endMs - t),
-    });
+    runs.unshift({ columns: end - start, leader });
     for (let at = start; at < end; at++) {
       const fromMs = (first + at) * columnMs;
       rates[at] = leader ? writes.during(fromMs, fromMs + columnMs, t) : 0;
     }
-    [end, endMs] = [start, t];
+    end = start;
   }
-  if (end > 0) runs.unshift({ columns: end, leader: null, isUnknown: true, durationMs: 0 });
   const latest = changes.at(-1);
   const perSecond = (latest?.leader && writes.during(nowMs, nowMs, latest.t)) ?? 0;
-  return { spanMs, runs, rates, perSecond };
+  return { spanMs, runs, rates: rates.slice(end), perSecond };
 }

@@ -49,6 +49,8 @@ const keyTable = {
   cluster: [
     { keys: ['↑', 'k'], action: 'up', topic: 'selection', help: 'select or scroll up', detail: 'select the previous node' },
     { keys: ['↓', 'j'], action: 'down', topic: 'selection', help: 'select or scroll down', detail: 'select the next node' },
+    { keys: ['←'], action: 'left', topic: 'selection', only: 'terminal', help: 'previous node or entry', detail: 'select the previous node; in the logs, an earlier entry' },
+    { keys: ['→'], action: 'right', topic: 'selection', only: 'terminal', help: 'next node or entry', detail: 'select the next node; in the logs, a later entry' },
     { keys: ['x'], action: 'kill', needs: 'kill', topic: 'nodes', help: 'kill the selected node', detail: 'kill the selected node, even in the middle of a write' },
     { keys: ['r'], action: 'restart', needs: 'restart', topic: 'nodes', help: 'restart the selected node', detail: 'restart the selected node on the same data' },
     { keys: ['L'], action: 'killLeader', needs: 'kill', topic: 'nodes', help: 'kill the leader', detail: 'kill the leader, and select it' },
@@ -82,8 +84,6 @@ const keyTable = {
     { keys: [':'], action: 'command', topic: 'clients', help: 'a verb or Redis command', detail: 'type a Redis command, or a verb such as kill leader' },
     { keys: ['>'], action: 'nodeCommand', needs: 'getAndSet', topic: 'clients', help: 'any command to the node', detail: 'type a command for the selected node' },
     { keys: ['Enter'], action: 'explain', needs: 'why', topic: 'log', only: 'terminal', help: 'explain the chosen entry', detail: 'show the history of the chosen entry, or of the last one that was dropped' },
-    { keys: ['←'], action: 'left', topic: 'selection', only: 'terminal', help: 'previous node or entry', detail: 'select the previous node; in the logs, an earlier entry' },
-    { keys: ['→'], action: 'right', topic: 'selection', only: 'terminal', help: 'next node or entry', detail: 'select the next node; in the logs, a later entry' },
     { keys: ['/'], action: 'filter', topic: 'scrolling', only: 'terminal', help: 'filter (inspector: keys)', detail: 'filter the events; in the inspector, filter the keys by prefix' },
     { keys: ['PageUp'], action: 'pageUp', topic: 'scrolling', only: 'terminal', help: 'scroll up by ten' },
     { keys: ['PageDown'], action: 'pageDown', topic: 'scrolling', only: 'terminal', help: 'scroll down by ten' },

@@ -25,7 +25,7 @@ const lessonHintColumnsMin = 12;
 export function keyLine(scene: Scene, suggested: KeyAction | undefined, columns: number): Line {
   const taken = suggested && keyOf(suggested, 'cluster');
   const hints = withUniqueKeys(hintsOf(scene)).filter((hint) => keyIn(hint) !== taken);
-  return withAsManyAsFit([], hints.slice(0, -2), hints.slice(-2), columns);
+  return withAsManyAsFit(hints.slice(0, -2), hints.slice(-2), columns);
 }
 
 /** Returns a lesson's own hints, then others that fit. Its longest hint, which may hold a step's title, may be cut. */
@@ -37,21 +37,11 @@ export function lessonKeyLine(scene: Scene, own: readonly string[], columns: num
     ['command', 'command'],
     ['nextPanel', 'other panel'],
   ]);
-  return withAsManyAsFit(
-    own.map((hint) => cut(hint, hintColumns)),
-    others,
-    [],
-    columns,
-  );
+  return withAsManyAsFit([...own.map((hint) => cut(hint, hintColumns)), ...others], [], columns);
 }
 
-function withAsManyAsFit(
-  first: string[],
-  optional: string[],
-  last: string[],
-  columns: number,
-): Line {
-  const lineOf = (count: number) => keyHints([...first, ...optional.slice(0, count), ...last]);
+function withAsManyAsFit(optional: string[], last: string[], columns: number): Line {
+  const lineOf = (count: number) => keyHints([...optional.slice(0, count), ...last]);
   let count = hintsMax - last.length;
   while (count > 0 && lengthOf(lineOf(count)) > columns) count -= 1;
   return lineOf(count);
@@ -79,6 +69,10 @@ function hintsOf(scene: Scene): readonly string[] {
     ];
   return [
     ...(hasHeldCursor(ui, view) && !scene.isReadOnly ? hintsOfMode('held', view) : []),
+    ...offered(scene, [
+      ['step', 'step', view.speed === 0],
+      ['stopTime', 'resume', view.speed === 0],
+    ]),
     ...panelHints(scene),
     ...(playback === undefined ? clusterHints(scene) : hintsOfMode('replay', view)),
     ...offered(scene, [
@@ -109,14 +103,12 @@ function clusterHints(scene: Scene): string[] {
   const { view, ui } = scene;
   const state = selectedNode(view, ui)?.state;
   const urgent = offered(scene, [
-    ['step', 'step', view.speed === 0],
-    ['stopTime', 'resume', view.speed === 0],
     ['heal', 'heal', view.links.length > 0],
     ['restart', 'restart', view.nodes.some((node) => node.state === 'dead')],
     ['killLeader', 'kill leader', leaderOf(view) !== null],
+    ['kill', 'kill', state !== 'dead'],
   ]);
   const usual = offered(scene, [
-    ['kill', 'kill', state !== 'dead'],
     ['backgroundWrites', ui.isWriting ? 'stop writes' : 'write'],
     ['command', 'command'],
     ['pauseOrResume', state === 'paused' ? 'resume' : 'pause', state !== 'dead'],

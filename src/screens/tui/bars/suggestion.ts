@@ -64,7 +64,7 @@ function* experiments({ view, ui }: Scene): Generator<Suggestion> {
   if (view.nodes.length < 3) yield { action: 'add', purpose: 'add a node' };
   else if (latest('killed') < 0) yield kill;
   else if (latest('linkChanged') < 0)
-    yield { action: 'isolate', purpose: `isolate ${leader}`, node: leader };
+    yield { action: 'isolate', purpose: inEngineWords(view, 'isolate the leader'), node: leader };
   yield { action: 'command', purpose: 'type a command, such as get greeting' };
 }
 

@@ -7,7 +7,7 @@ import { panels } from '../panels/panels.js';
 import type { Scene, ShownName } from '../scene.js';
 import { frameRows } from '../text/frame.js';
 import { allocateRows, evenShares, type Size } from './layout.js';
-import { listRows, lowerPanels, parts, rowRequests } from './row-requests.js';
+import { lowerPanels, parts, rowRequests, rowsNeeded } from './row-requests.js';
 
 export interface PlacedPanel extends Size {
   readonly name: ShownName;
@@ -28,21 +28,20 @@ export function arrange(scene: Scene, size: Size): Band[] {
   if (ui.isZoomed) return [bandOf([ui.entryHistory ? 'history' : ui.focus], size)];
   const grid = cardGrid(view, columns);
   const tableRows = view.nodes.length + frameRows;
-  const cardHeights = grid ? [grid.bands * grid.rows, grid.bands * (grid.rows + 1)] : [];
+  const cardHeights = grid?.heights.map((rows) => grid.bands * rows) ?? [];
   const nodeRows =
     grid?.bands === 1 ? cardHeights : [tableRows, ...cardHeights].sort((a, b) => a - b);
   const lower = lowerPanels(scene);
-  const perBand = Math.floor(columns / lowerColumnsMin);
   const heights = allocateRows(
     size.rows,
-    rowRequests(scene, nodeRows, Math.ceil(lower.length / perBand)),
+    rowRequests(scene, nodeRows, heightOf(tiled(scene, lower, columns))),
   );
   const spare = [...heights.values()].reduce((left, rows) => left - rows, size.rows);
   const shown = parts.filter((part) => heights.has(part));
   return shown.flatMap((part) => {
     const rows = (heights.get(part) ?? 0) + (part === shown.at(-1) ? spare : 0);
-    if (part === 'lower') return lowerBands(lower, perBand, { columns, rows });
-    if (part === 'nodes' && grid && rows >= grid.bands * grid.rows)
+    if (part === 'lower') return lowerBands(scene, lower, { columns, rows });
+    if (part === 'nodes' && grid && rows >= Math.min(...cardHeights))
       return cardBands(view, grid, { columns, rows });
     return [bandOf([part], { columns, rows })];
   });
@@ -53,27 +52,40 @@ function bandOf(names: readonly ShownName[], { columns, rows }: Size): Band {
   return names.map((name, at) => ({ name, panel: panels[name], columns: widths[at] ?? 0, rows }));
 }
 
-/** Tiles as many panels as fit. They keep a fixed order, so that a change of focus does not move them. */
-function lowerBands(
-  wanted: readonly ShownName[],
-  perBand: number,
-  { columns, rows }: Size,
-): Band[] {
-  const bandsMax = Math.max(1, Math.floor(rows / listRows.usual));
-  const order = Object.keys(panels);
-  const names = wanted
-    .slice(0, bandsMax * perBand)
-    .sort((a, b) => order.indexOf(a) - order.indexOf(b));
-  return evenShares(rows, Math.ceil(names.length / perBand)).map((height, at) =>
-    bandOf(names.slice(at * perBand, (at + 1) * perBand), { columns, rows: height }),
+/** Tiles the most important of the lower panels, as many as get the rows that they need. */
+function lowerBands(scene: Scene, wanted: readonly ShownName[], size: Size): Band[] {
+  const tiles = tiled(scene, wanted, size.columns);
+  const spare = size.rows - heightOf(tiles);
+  if (spare < 0 && tiles.length > 1) return lowerBands(scene, wanted.slice(0, -1), size);
+  const shares = evenShares(spare, tiles.length);
+  return tiles.map((band, at) =>
+    band.map((placed) => ({ ...placed, rows: placed.rows + (shares[at] ?? 0) })),
   );
+}
+
+/** Puts panels into bands at their least height. They keep a fixed order, so a change of focus does not move them. */
+function tiled(scene: Scene, wanted: readonly ShownName[], columns: number): Band[] {
+  const perBand = Math.floor(columns / lowerColumnsMin);
+  const order = Object.keys(panels);
+  const sorted = wanted.toSorted((a, b) => order.indexOf(a) - order.indexOf(b));
+  return Array.from({ length: Math.ceil(sorted.length / perBand) }, (_, at) => {
+    const names = sorted.slice(at * perBand, (at + 1) * perBand);
+    return bandOf(names, {
+      columns,
+      rows: Math.max(...names.map((name) => rowsNeeded(scene, name))),
+    });
+  });
+}
+
+function heightOf(bands: readonly Band[]): number {
+  return bands.reduce((sum, [first]) => sum + (first?.rows ?? 0), 0);
 }
 
 interface CardGrid {
   readonly bands: number;
   readonly perBand: number;
-  /** The least height of one card. */
-  readonly rows: number;
+  /** The heights that one card can use, smallest first. */
+  readonly heights: readonly number[];
 }
 
 /** A card is never wider than in a cluster of this size. */
@@ -85,8 +97,8 @@ function cardGrid(view: ClusterView, columns: number): CardGrid | null {
   if (view.nodes.length === 0) return null;
   for (const bands of columns >= twoBandsColumnsMin ? [1, 2] : [1]) {
     const perBand = Math.max(cardsPerBandMin, Math.ceil(view.nodes.length / bands));
-    const rows = cardRows(view, Math.floor(columns / perBand));
-    if (rows !== null) return { bands, perBand, rows };
+    const heights = cardRows(view, Math.floor(columns / perBand));
+    if (heights.length > 0) return { bands, perBand, heights };
   }
   return null;
 }

@@ -17,6 +17,8 @@ import type { Size } from './layout.js';
 
 /** The blank columns on each side of the lines that have no frame. */
 export const marginColumns = 1;
+/** In a lower terminal, a zoomed panel also takes the room of a lesson's text. */
+const zoomBesideGuideRowsMin = 24;
 
 export interface Composition {
   /** The given scene, with the panels that found room. */
@@ -31,7 +33,8 @@ export interface Composition {
 export function compose(given: Scene, guideText: GuideText | null, size: Size): Composition {
   const { ui, isGuided } = given;
   const columns = size.columns - 2 * marginColumns;
-  const guide = guideText && !ui.isHelpOpen ? guidePage(guideText, size) : null;
+  const isCovered = ui.isHelpOpen || (ui.isZoomed && size.rows < zoomBesideGuideRowsMin);
+  const guide = guideText && !isCovered ? guidePage(guideText, size) : null;
   const urgent = statusLines(given, columns);
   const suggestion = urgent.length === 0 ? suggestionOf(given) : null;
   const usual = suggestion
@@ -61,7 +64,7 @@ export function frameOf({ scene, bands }: Composition, placed: PlacedPanel): Fra
   return {
     ...(isLowest && footerOf(scene)),
     ...frame,
-    ...(hasFocus && { border: { shape: 'double', tone: 'accent' } }),
+    ...(hasFocus && { border: { shape: 'focused', tone: 'accent' } }),
   };
 }
 

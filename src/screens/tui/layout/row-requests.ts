@@ -10,7 +10,7 @@ export const parts = ['nodes', 'log', 'keys', 'timeline', 'lower'] as const;
 type Request = RowRequest<(typeof parts)[number]>;
 
 /** The heights of a panel that shows a list, such as the events, including its frame. */
-export const listRows = { min: 3, short: 4, usual: 6, tall: 9 };
+const listRows = { min: 3, short: 4, usual: 6, tall: 9 };
 const timelineRows = { leadersOnly: 3, usual: 4, tall: 5 };
 
 const panelOfLook: Readonly<Record<GuideLook, ShownName>> = {
@@ -44,23 +44,34 @@ export function lowerPanels(scene: Scene): ShownName[] {
   return [...wanted].filter((name) => hasPanel(view, name) && !parts.some((part) => part === name));
 }
 
+/** Returns the height below which a lower panel does not share the room with a less important one. */
+export function rowsNeeded(scene: Scene, name: ShownName): number {
+  const { view, ui } = scene;
+  if (name === 'links') return frameRows + 1 + view.nodes.length;
+  if (name === 'client') {
+    const replyRows = ui.transcript.at(-1)?.reply.length ?? 0;
+    return Math.min(listRows.tall, listRows.short + Math.max(1, replyRows));
+  }
+  return name === 'events' && subjectOf(scene) !== name ? listRows.short : listRows.tall;
+}
+
 /**
  * Returns the requests for rows, most important first. `nodeRows` are the heights at which all nodes can be shown,
- * smallest first, and `lowerBands` is how many bands the lower panels need.
+ * smallest first, and `lowerRows` is what all the lower panels need.
  */
 export function rowRequests(
   scene: Scene,
   nodeRows: readonly number[],
-  lowerBands: number,
+  lowerRows: number,
 ): Request[] {
   const { view, ui, isGuided } = scene;
   const subject = subjectOf(scene);
   const tableRows = view.nodes.length + frameRows;
-  const [nodesMin = 0, ...nodesMore] = nodeRows;
+  const [nodesMin = 0, nodesUsual = 0, ...nodesMore] = nodeRows;
   const when = (applies: boolean, ...requests: Request[]) => (applies ? requests : []);
   const isTable = subject === 'log' || subject === 'keys';
   const isListAsked = lowerPanels(scene).some((name) => name === subject || name !== 'events');
-  const askedRows = subject === 'links' ? tableRows + 1 : listRows.tall;
+  const askedRows = rowsNeeded(scene, lowerPanels(scene)[0] ?? 'events');
   const all: Request[] = [
     ...when(ui.entryHistory !== null, ['lower', listRows.usual, listRows.min]),
     ...(isTable
@@ -72,15 +83,16 @@ export function rowRequests(
     ...when(isListAsked, ['lower', askedRows, listRows.min]),
     ...when(isListAsked || isGuided === true, ['log', tableRows]),
     ...when(isGuided === true, ['log', tableRows + 1]),
-    ...when(isListAsked, ['lower', lowerBands * listRows.tall, listRows.min]),
+    ...when(isListAsked, ['lower', lowerRows, listRows.min]),
     ['lower', isGuided ? listRows.short : listRows.min],
     ['timeline', timelineRows.usual, timelineRows.leadersOnly],
     ['log', tableRows],
     ['lower', listRows.usual, listRows.short],
     ['log', tableRows + 1],
-    ...nodesMore.map((rows): Request => ['nodes', rows]),
+    ['nodes', nodesUsual],
     ['lower', listRows.tall, listRows.short],
     ['timeline', timelineRows.tall],
+    ...nodesMore.map((rows): Request => ['nodes', rows]),
   ];
   const hasTimeline = !isGuided && !ui.entryHistory;
   return all.filter(

@@ -69,7 +69,8 @@ export function logLayoutOf(scene: Scene, columns: number): LogLayout {
   const countOf = (each: number) => Math.max(1, Math.floor(width / each));
   const room = {
     narrow: countOf(cell),
-    wide: countOf(cell + usualChars),
+    // The fold at the start and the blank column at the end have no command, and together take the room of one cell.
+    wide: countOf(cell + usualChars) + 1,
     prefersCommands: !scene.isGuided,
   };
   const grid = logGrid(view, room, ui.entry);
@@ -122,7 +123,7 @@ interface IndexLabel extends Span {
 
 /** Lays out the log index labels between the columns `left` and `right`. Omits less important ones that do not fit. */
 function indexLabels(
-  { grid, starts }: LogLayout,
+  { grid, starts, numbers }: LogLayout,
   cursor: number | null,
   left: number,
   right: number,
@@ -131,17 +132,12 @@ function indexLabels(
     const { from } = column;
     const isCursor = from === cursor && !isFold(column);
     const isDivergence = from === grid.divergence && !isFold(column);
-    const index = isFold(column) ? '' : String(from);
+    const isUnused = numbers.length === 0 && grid.rows.every((row) => isBlank(row, at));
+    const index = isFold(column) || isUnused ? '' : String(from);
     const label = markedIndex(index, isCursor, isDivergence);
     const start = Math.max(left, (starts[at] ?? 0) + 2 - label.text.indexOf(index));
     const isAfterFold = isFold(grid.columns[at - 1] ?? column);
-    const rank = [
-      isCursor,
-      isDivergence,
-      isAfterFold && !isFold(column),
-      !isFold(column),
-      true,
-    ].indexOf(true);
+    const rank = [isCursor, isDivergence, isAfterFold, true].indexOf(true);
     return { rank, label: { ...label, start } };
   });
   const endOf = ({ start, text }: IndexLabel) => start + text.length;
@@ -150,9 +146,13 @@ function indexLabels(
     const isFree = labels.every(
       (other) => endOf(other) < label.start || endOf(label) < other.start,
     );
-    if (isFree && endOf(label) <= right) labels.push(label);
+    if (label.text !== '' && isFree && endOf(label) <= right) labels.push(label);
   }
   return labels.sort((a, b) => a.start - b.start);
+}
+
+function isBlank({ cells, marks }: LogRow, at: number): boolean {
+  return cells[at]?.type === 'missing' && !marks[at]?.includes('dropped');
 }
 
 function markedIndex(index: string, isCursor: boolean, isDivergence: boolean): Span {
@@ -180,7 +180,9 @@ function nodeLine(
       command + ' '.repeat(room - widthOf(command)),
     );
     const toned =
-      node.state === 'running' ? spans : spans.map((span) => ({ ...span, ...quiet(span.text) }));
+      node.state === 'running' && term !== '…'
+        ? spans
+        : spans.map((span) => ({ ...span, ...quiet(span.text) }));
     return [gapOf(marksAt(at - 1), marksAt(at)), ...toned];
   });
   return [...rowStart(scene, node), { text: ' ' }, ...body];
@@ -226,17 +228,18 @@ function withNumbers(
 
 /** Explains the two kinds of cell, and each rarer symbol while it is on the screen. */
 function legendOf({ rows, drops }: LogGrid, columns: number): Line {
-  const sample = (isCommitted: boolean) =>
-    cellSpans(
-      { type: 'held', lastIndex: 0, term: null, isCommitted, isInSnapshot: false },
-      '',
-      'term',
-    ).map((span) => ({ ...span, ...quiet(span.text) }));
   const hasSnapshot = rows.some(({ node }) => node.report?.snapshotIndex);
   const rare = [
     quiet(hasSnapshot ? '▒ in snapshot  ' : ''),
     ...(drops.length > 0 ? [alert(glyphs.dropped), quiet(' entry dropped  ')] : []),
   ];
-  const usual = [...sample(true), quiet(' committed  '), ...sample(false), quiet(' not yet')];
+  const filled = { tone: 'quiet', fill: 'soft' } as const;
+  const edge = (text: string): Span => ({ ...filled, text, standsForFill: true });
+  const usual = [
+    edge('['),
+    { ...filled, text: 'committed' },
+    edge(']'),
+    quiet(' (not known to be)'),
+  ];
   return firstThatFits([[...rare, ...usual], rare], columns);
 }

@@ -7,8 +7,8 @@ import {
   type NodeView,
 } from '../../../core/control/index.js';
 import { type Scene, selectedNode } from '../scene.js';
-import { type Line, paintPlain } from '../terminal/paint.js';
-import { cutLine, firstThatFits, lengthOf, portOf, quiet, spread, strong } from '../text/format.js';
+import type { Line } from '../terminal/paint.js';
+import { firstThatFits, lengthOf, portOf, quiet, spread, strong } from '../text/format.js';
 import { type Border, type Frame, frameColumns, frameRows } from '../text/frame.js';
 import { selectionMark } from './node-rows.js';
 import {
@@ -26,13 +26,17 @@ import type { Panel } from './panel.js';
 /** The least room inside a card with two facts on a line, and inside one with a single fact on each. */
 const wide = { columns: 20, rows: 3 };
 const narrow = { columns: 12, rows: 4 };
+/** The rows that a card gains in a larger terminal. */
+const extraCardRows = { roomy: 1, tall: 3 };
 
-/** Returns the height of a card that is `columns` wide, both with the frame. Null if its numbers would be cut. */
-export function cardRows(view: ClusterView, columns: number): number | null {
+/** Returns the heights that a card `columns` wide can use, all with the frame. Empty if its numbers would be cut. */
+export function cardRows(view: ClusterView, columns: number): number[] {
   const inner = columns - frameColumns;
-  if (isWide(view, inner)) return wide.rows + frameRows;
+  const { roomy, tall } = extraCardRows;
+  if (isWide(view, inner)) return [0, roomy, tall].map((extra) => wide.rows + frameRows + extra);
   const lengths = view.nodes.flatMap((node) => indexLines(view, node).map(lengthOf));
-  return inner >= Math.max(narrow.columns, ...lengths) ? narrow.rows + frameRows : null;
+  if (inner < Math.max(narrow.columns, ...lengths)) return [];
+  return [0, roomy].map((extra) => narrow.rows + frameRows + extra);
 }
 
 function isWide(view: ClusterView, columns: number): boolean {
@@ -76,25 +80,31 @@ type Body = Omit<Frame, 'title'>;
 function wideBody(scene: Scene, node: NodeView, columns: number, rows: number): Body {
   const { view } = scene;
   const [last = [], commit = []] = indexLines(view, node);
+  const faults = faultLine(view, node, columns);
+  const lines = [
+    ...roleLines(view, node, columns, rows >= wide.rows + extraCardRows.tall),
+    spread(last, commit, columns),
+    activityLine(scene, node, columns),
+  ];
+  if (rows === wide.rows) return { lines, bottomLeft: faults };
+  return { lines: [...lines, faults.length > 0 ? faults : voteLine(view, node, columns)] };
+}
+
+/** Renders the role and the term. The leader's fill the card's width, and three rows of a tall card. */
+function roleLines(view: ClusterView, node: NodeView, columns: number, isTall: boolean): Line[] {
   const term = termSpan(node, inEngineWords(view, ' term '));
-  const role = cutLine([roleSpan(view, node)], columns - term.text.length);
-  const head = spread(role, [term], columns);
-  return {
-    lines: [
-      isLeading(view, node) ? [{ ...role[0], text: paintPlain(head) }] : head,
-      spread(last, commit, columns),
-      ...(rows > wide.rows ? [voteLine(view, node, columns)] : []),
-      activityLine(scene, node, columns),
-    ],
-    bottomLeft: faultLine(view, node, columns),
-  };
+  const role = roleSpan(view, node, columns - term.text.length);
+  const badge = ` ${role.text.trimEnd().padEnd(columns - 2 - term.text.length)}${term.text} `;
+  const line = role.fill ? [{ ...role, text: badge }] : spread([role], [term], columns);
+  const margin = [{ ...role, text: ' '.repeat(columns) }];
+  return isTall ? [margin, line, margin] : [line];
 }
 
 function voteLine(view: ClusterView, { report }: NodeView, columns: number): Line {
   if (!report || !isSupported(view, 'raft')) return [];
   const vote = [quiet(report.votedFor ? `voted for ${report.votedFor}` : 'has not voted')];
   return firstThatFits(
-    [spread(vote, [quiet(` applied ${report.lastApplied}`)], columns), vote],
+    [spread(vote, [quiet(`  applied ${report.lastApplied}`)], columns), vote],
     columns,
   );
 }

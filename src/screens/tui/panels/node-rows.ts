@@ -31,7 +31,7 @@ export function nodeWithGlyph(scene: Scene, node: NodeView): Line {
 
 /** Renders a node's name, role and term, in columns that `roleHeading` labels. */
 export function nodeWithRole(scene: Scene, node: NodeView): Line {
-  const role = roleSpan(scene.view, node, roleColumns - 1);
+  const role = roleSpan(scene.view, node, roleColumns);
   return [...nodeName(scene, node), ...spread([role], [termSpan(node)], roleColumns + termColumns)];
 }
 

@@ -3,6 +3,7 @@
 import {
   type ClusterView,
   type FaultyLink,
+  inEngineWords,
   isIsolated,
   isOutdated,
   isSupported,
@@ -11,7 +12,7 @@ import {
   leaderOf,
   type NodeView,
 } from '../../../core/control/index.js';
-import { phaseGlyphs, phaseOf, phaseText, pluralize } from '../../picture/index.js';
+import { cut, partitionOf, phaseGlyphs, phaseOf, pluralize } from '../../picture/index.js';
 import { nodeToRestart, type Scene, selectedNode } from '../scene.js';
 import type { Line, Span } from '../terminal/paint.js';
 import { bar } from '../text/bar.js';
@@ -27,20 +28,19 @@ export function isLeading(view: ClusterView, node: NodeView): boolean {
   return phaseOf(node) === 'leader' && node.report?.term === leaderOf(view)?.report?.term;
 }
 
-/** Renders a node's role or state. The leader's is a badge, which is padded to `badgeColumns`. */
-export function roleSpan(view: ClusterView, node: NodeView, badgeColumns = 0): Span {
+/** Renders a node's role or state within `columns`. The leader's is a badge that fills them. */
+export function roleSpan(view: ClusterView, node: NodeView, columns: number): Span {
   const phase = phaseOf(node);
-  const text = phaseText(phase, view);
-  if (isLeading(view, node)) {
-    return {
-      text: text.toUpperCase().padEnd(badgeColumns),
-      term: node.report?.term ?? 0,
-      fill: 'solid',
-    };
-  }
-  if (phase === 'leader') return { text: text.replace(' ', ' old ') };
-  if (phase === 'dead' && node.error !== null) return alert(`${phaseGlyphs.dead} CRASHED`);
-  if (isDown(node)) return alert(text.toUpperCase());
+  const labelOf = (name: string) => {
+    const whole = `${phaseGlyphs[phase]} ${name}`;
+    return whole.length <= columns ? whole : cut(name, columns);
+  };
+  const name = phase === 'dead' && node.error !== null ? 'crashed' : inEngineWords(view, phase);
+  const loud = labelOf(name.toUpperCase());
+  if (isLeading(view, node))
+    return { ...termSpan(node), text: loud.padEnd(columns), fill: 'solid' };
+  if (isDown(node)) return alert(loud);
+  const text = labelOf(phase === 'leader' ? `old ${name}` : name);
   return phase === 'candidate' ? strong(text) : { text };
 }
 
@@ -166,8 +166,11 @@ export function faultLine(view: ClusterView, { id }: NodeView, columns: number):
     ),
   ];
   if (faults.length === 0) return [];
+  // Red on both sides of a partition would hide which side is in trouble.
+  const side = partitionOf(view)?.find((group) => group.includes(id)) ?? [];
+  const style = faults.length === 1 && side.length > view.nodes.length / 2 ? quiet : alert;
   const lineOf = (brevity: number) => [
-    alert(faults.map((texts) => texts[brevity] ?? texts[0]).join(', ')),
+    style(faults.map((texts) => texts[brevity] ?? texts[0]).join(', ')),
   ];
   return firstThatFits([0, 1, 2].map(lineOf), columns);
 }

@@ -41,11 +41,7 @@ export function tallyLine({ ui: { writes } }: Scene): Line {
   return [writes.lost > 0 ? alert(text) : { text }];
 }
 
-function runSpans(
-  { view }: Scene,
-  { columns, leader, isUnknown }: LeaderTimeline['runs'][number],
-): Line {
-  if (isUnknown) return [{ text: ' '.repeat(columns) }];
+function runSpans({ view }: Scene, { columns, leader }: LeaderTimeline['runs'][number]): Line {
   const fitting = (texts: string[]) => texts.find(({ length }) => length < columns) ?? '';
   if (!leader) return [alert(fitting([inEngineWords(view, '░ no leader ')]).padEnd(columns, '░'))];
   const { id, term } = leader;

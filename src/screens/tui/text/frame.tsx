@@ -24,7 +24,7 @@ export interface Border extends Pick<Span, 'tone' | 'term'> {
 const shapes = {
   thin: { top: '╭─╮', side: '│', bottom: '╰─╯' },
   heavy: { top: '┏━┓', side: '┃', bottom: '┗━┛' },
-  double: { top: '╔═╗', side: '║', bottom: '╚═╝' },
+  focused: { top: '▶─╮', side: '│', bottom: '╰─╯' },
   dashed: { top: '╭╌╮', side: '╎', bottom: '╰╌╯' },
 };
 
@@ -62,7 +62,8 @@ export function Framed({ frame, columns, rows }: FramedProps): ReactNode {
   return (
     <Box flexDirection="column" width={columns} flexShrink={0}>
       {edge('top', frame.title, frame.topRight)}
-      <Box borderStyle={sides} borderTop={false} borderBottom={false} paddingX={1}>
+      {/* When only borderStyle changes, ink forgets which borders are off. The key makes it a new box. */}
+      <Box key={side} borderStyle={sides} borderTop={false} borderBottom={false} paddingX={1}>
         <Lines lines={frame.lines} columns={columns - frameColumns} rows={rows - frameRows} />
       </Box>
       {edge('bottom', frame.bottomLeft, frame.bottomRight)}
