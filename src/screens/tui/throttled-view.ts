@@ -2,6 +2,7 @@
 
 import type { ClusterHandle, ClusterView, NodeView } from '../../core/control/index.js';
 import type { ExternalStore } from './external-store.js';
+import { isActShown } from './panels/title-line.js';
 
 /** The minimum interval between frames. A cluster may change a thousand times a second. */
 export const frameMs = 100;
@@ -65,7 +66,8 @@ export class ThrottledView implements ExternalStore<ClusterView> {
 
   /** True while the title bar needs timed redraws: it shows the recording time, or briefly the user's last action. */
   #hasClock(): boolean {
-    return true;
+    const { lastAct, faults } = this.#view;
+    return faults.recording !== null || isActShown(lastAct, this.#cluster.nowMs());
   }
 }
 
