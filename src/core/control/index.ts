@@ -179,7 +179,7 @@ export { AlignmentTrigger, canReachPeers } from './view/alignment-trigger.js';
 export { type ArmedFaults, disksWith, noArmedFaults } from './view/armed-faults.js';
 export type { ClientSide, RequestNote, RequestSample, StoreSample } from './view/client-side.js';
 export { clockText } from './view/clock-text.js';
-export type { ClusterHandle, HostedCluster } from './view/cluster-handle.js';
+export type { ClusterHandle, HostedCluster, WatchLevel } from './view/cluster-handle.js';
 export { isCutFrom, isIsolated, isLinkCut } from './view/cut-links.js';
 export { armedFaultTexts } from './view/fault-texts.js';
 export { entryHistoryInView } from './view/history-in-view.js';

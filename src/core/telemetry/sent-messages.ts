@@ -38,6 +38,14 @@ export class SentMessages {
     byPeer?.set(message.to, (byPeer.get(message.to) ?? 0) + 1);
   }
 
+  /** After a long interval, keeps only the latest message to each peer, and bases the rates on that interval alone. */
+  thinOut(): void {
+    const count = this.#counts.at(-1);
+    if (!count?.byPeer.size) return;
+    this.#latest = this.#latest.slice(-count.byPeer.size);
+    this.#counts = [count];
+  }
+
   get hasUnreported(): boolean {
     return this.#latest.length > 0;
   }

@@ -11,6 +11,7 @@ import type {
   Question,
   StateLookup,
   Telemetry,
+  WatchLevel,
 } from '../../core/control/index.js';
 import type { Board } from './watch/board.js';
 
@@ -33,7 +34,7 @@ export interface ClusterEngine {
   /** Waits until `board` reflects all earlier `carryOut` calls. Engines that update it at once omit this method. */
   settle?(): Promise<void>;
   /** Subscribes to telemetry, some of which is collected only while subscribed. Returns the unsubscribe function. */
-  watch?(listener: (telemetry: Telemetry) => void): () => void;
+  watch?(listener: (telemetry: Telemetry) => void, level?: WatchLevel): () => void;
   /** Subscribes to a node's log output, if the engine has it. Returns a function that unsubscribes. */
   onLines?(node: NodeId, listener: (lines: readonly string[]) => void): () => void;
   /** Advances the stopped clock by at most `ms`. Omitted if the engine cannot stop time. */

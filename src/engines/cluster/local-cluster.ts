@@ -23,6 +23,7 @@ import {
   type Status,
   type Telemetry,
   toStatus,
+  type WatchLevel,
 } from '../../core/control/index.js';
 import { packageFile } from '../../node/platform/index.js';
 import { allDone } from './all-done.js';
@@ -187,8 +188,12 @@ export class LocalCluster extends ClusterVerbs implements HostedCluster {
    * Calls `listener` with each change of the view. Nodes report their messages only while at least
    * one listener watches. Returns a function that unsubscribes.
    */
-  watch(listener: (telemetry: Telemetry) => void): () => void {
-    return this.#engine.watch?.(listener) ?? this.#engine.board.onTelemetry(listener);
+  watch(
+    listener: (telemetry: Telemetry) => void,
+    _onReplaced?: () => void,
+    level?: WatchLevel,
+  ): () => void {
+    return this.#engine.watch?.(listener, level) ?? this.#engine.board.onTelemetry(listener);
   }
 
   /**

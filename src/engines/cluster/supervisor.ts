@@ -28,6 +28,7 @@ import {
   type Question,
   resolveNode,
   type Telemetry,
+  type WatchLevel,
 } from '../../core/control/index.js';
 import { allDone } from './all-done.js';
 import { type ClusterFolder, openClusterFolder } from './data/cluster-folder.js';
@@ -329,8 +330,8 @@ class Supervisor implements ClusterEngine {
   }
 
   /** Subscribes to view changes and to reports of Raft messages. Returns a function that unsubscribes. */
-  watch(listener: (telemetry: Telemetry) => void): () => void {
-    return this.#watchers.add(listener);
+  watch(listener: (telemetry: Telemetry) => void, level?: WatchLevel): () => void {
+    return this.#watchers.add(listener, level);
   }
 
   onLines(node: NodeId, listener: (lines: readonly string[]) => void): () => void {

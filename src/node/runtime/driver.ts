@@ -24,10 +24,14 @@ import type {
 import { ClockReader } from './clock-reader.js';
 import { type DriverRequest, GatheredRequests } from './gathered-requests.js';
 import type { HeldMessages } from './held-messages.js';
+import { RestDetector } from './rest-detector.js';
 
 /** Performs the I/O that the replica asks for. Inputs that a handler produces are processed in the next batch. */
 export interface EffectHandlers {
-  /** Called after a batch of inputs but before the resulting I/O, so that observers see the new state first. */
+  /**
+   * Called after a batch of inputs but before the resulting I/O, so that observers see the new state first. It is not
+   * called while the node is at rest, as there is no new state.
+   */
   turnTaken(effects: Effects): void;
   persist(persist: Persist, onPersisted: () => void): void;
   send(messages: readonly Message[]): void;
@@ -35,7 +39,7 @@ export interface EffectHandlers {
   answerAdmin(answers: readonly AdminAnswer[]): void;
   readChunk(request: ChunkRequest, onRead: (chunk: SnapshotChunk | null) => void): void;
   /** Called once all the disk writes, messages and replies resulting from a batch of inputs have been issued. */
-  turnEnded(): void;
+  turnEnded(isAtRest: boolean): void;
 }
 
 /** How long the node may process client requests before it yields, so that heartbeats are not delayed. */
@@ -81,6 +85,7 @@ export class Driver {
   /** The virtual time at which `#timer` fires, unless the speed changes. */
   #timerDueMs = Number.POSITIVE_INFINITY;
   readonly #clockReader: ClockReader;
+  readonly #rest: RestDetector;
 
   constructor(
     replica: Replica,
@@ -94,6 +99,7 @@ export class Driver {
     this.#effectHandlers = effectHandlers;
     this.#held = held;
     this.#clockReader = new ClockReader(clock, Date.now, trustsClock);
+    this.#rest = new RestDetector(replica.raftState);
   }
 
   start(): void {
@@ -112,11 +118,24 @@ export class Driver {
   }
 
   request(request: DriverRequest): void {
+    this.#rest.interrupt();
     this.#requests.add(request);
   }
 
   admin(request: AdminRequest): void {
     this.#push({ type: 'admin', request });
+  }
+
+  /** Handles a peer's message, synchronously unless the node is busy. Must be called as `promptly` is. */
+  receive(message: Message): void {
+    if (!this.#rest.isAtRest || !this.#rest.isRoutine(message) || !this.#maybeBeginRestingTurn()) {
+      this.promptly(() => this.message(message));
+      return;
+    }
+    this.#replica.handle({ type: 'message', message });
+    // A routine reply leaves a leader nothing to do before its next heartbeat, unless it confirms a read.
+    const { leadership, outbox, readResults, events } = this.#replica.raftState;
+    if (!leadership || outbox.length + readResults.length + events.length > 0) this.#endTurn();
   }
 
   message(message: Message): void {
@@ -149,11 +168,14 @@ export class Driver {
 
   /** Passes a message on to the replica without holding it, even while the clock is stopped. */
   deliver(message: Message): void {
-    this.#push({ type: 'message', message });
+    if (!this.#rest.isRoutine(message)) this.#rest.interrupt();
+    this.#inbox.add({ type: 'message', message });
+    this.#takeTurnSoon();
   }
 
   /** Must be called after the clock has changed. Delivers held messages once time runs again. */
   clockChanged(): void {
+    this.#rest.interrupt();
     if (this.#timer) clearTimeout(this.#timer);
     this.#timer = null;
     if (this.#clock.isStopped) return;
@@ -172,6 +194,7 @@ export class Driver {
    */
   electionTimeout(): void {
     this.#clock.countChange();
+    this.#rest.interrupt();
     this.#inbox.add({ type: 'electionTimeout' });
     this.#takeTurn();
   }
@@ -219,7 +242,20 @@ export class Driver {
 
   #onTimer(): void {
     this.#timer = null;
-    this.#takeTurnSoon();
+    if (this.#rest.isAtRest && this.#maybeBeginRestingTurn()) {
+      this.#replica.handle({ type: 'tick' });
+      this.#endTurn();
+    } else {
+      this.#takeTurnSoon();
+    }
+  }
+
+  /** Gives the replica the time. Returns false if other inputs may be waiting, as after a stall, and must come first. */
+  #maybeBeginRestingTurn(): boolean {
+    if (!this.#isRunning || this.#isTurnDue || this.#clock.speed !== 1) return false;
+    if (this.#held.count > 0) return false;
+    this.#clockReader.update(this.#replica);
+    return !this.#rest.isLate;
   }
 
   /**
@@ -233,6 +269,7 @@ export class Driver {
   }
 
   #push(input: Input): void {
+    this.#rest.interrupt();
     this.#inbox.add(input);
     this.#takeTurnSoon();
   }
@@ -253,13 +290,24 @@ export class Driver {
     while (this.#inbox.length > 0) this.#replica.handle(this.#inbox.take() as Input);
     this.#maybeTick();
     if (this.#requests.isDue) this.#handleRequests();
+    // In slow motion, watchers follow every heartbeat.
+    if (this.#clock.speed !== 1) this.#rest.interrupt();
+    this.#endTurn();
+  }
+
+  #endTurn(): void {
     const effects = this.#replica.takeEffects();
+    this.#rest.turnTaken(effects);
+    const { isAtRest } = this.#rest;
+    if (!isAtRest) this.#effectHandlers.turnTaken(effects);
     this.#carryOut(effects);
-    this.#effectHandlers.turnEnded();
+    this.#effectHandlers.turnEnded(isAtRest);
     if (effects.hasMore || this.#requests.isDue) this.#takeTurnSoon();
     if (this.#onIdle.length > 0 && this.#isIdle)
       for (const onIdle of this.#onIdle.splice(0)) onIdle();
-    this.#setTimer();
+    // At rest, only the random election timeout can move a deadline ahead of a running timer.
+    const isEarlier = this.#replica.raftState.electionDeadlineMs < this.#timerDueMs;
+    if (!isAtRest || !this.#timer || isEarlier) this.#setTimer();
   }
 
   get #isIdle(): boolean {
@@ -291,7 +339,6 @@ export class Driver {
 
   #carryOut(effects: Effects): void {
     const { persist, messages, answers, adminAnswers, chunkRequests } = effects;
-    this.#effectHandlers.turnTaken(effects);
     // Send before persisting. Followers need a round trip as well as a disk write, so they should start first.
     if (messages.length > 0) this.#effectHandlers.send(messages);
     if (persist) {

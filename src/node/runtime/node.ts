@@ -223,7 +223,7 @@ export class Node {
         // A rejection is ignored here because DiskClient reports the disk failure itself, which stops the node.
         disk.readSnapshotChunk(snapshotIndex, number).then(onRead, () => {});
       },
-      turnEnded: () => this.#turnEnded(),
+      turnEnded: (isAtRest) => this.#turnEnded(isAtRest),
     };
     return new Driver(this.#replica, this.#clock, held, handlers, this.#settings.trustClocks);
   }
@@ -266,7 +266,7 @@ export class Node {
           return;
         }
         this.#telemetry.messageReceived(message);
-        this.#driver.promptly(() => this.#driver.message(message));
+        this.#driver.receive(message);
       },
       onPeerLost: (peer) => this.#driver.peerLost(peer),
       onPeerHello: (peer, address, ruleSetMax) => {
@@ -305,6 +305,7 @@ export class Node {
       case 'peerAddress':
         this.#clients.addresses.set(message.peer, message.resp);
         if (message.http) this.#http?.addresses.set(message.peer, message.http);
+        this.#network?.checkHealthSoon();
         this.#network?.link(message);
         break;
       case 'linkFaults':
@@ -325,7 +326,7 @@ export class Node {
         void this.#answer(message);
         break;
       case 'watch':
-        this.#telemetry.watch(message.isWatched);
+        this.#telemetry.watch(message.level);
         break;
       default:
         unreachable(message);
@@ -413,8 +414,10 @@ export class Node {
     if (events.some(({ type }) => type === 'steppedDown')) this.#clients.leadershipLost();
   }
 
-  #turnEnded(): void {
-    this.#clients.turnEnded();
+  #turnEnded(isAtRest: boolean): void {
+    this.#clients.turnEnded(isAtRest);
+    if (isAtRest) return;
+    this.#network?.checkHealthSoon();
     this.#telemetry.turnEnded(this.#replica.raftState);
     if (this.#clock.isStopped && this.#network) {
       const timed = { replica: this.#replica, transport: this.#network.transport };

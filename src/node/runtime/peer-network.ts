@@ -29,6 +29,7 @@ import {
   TcpTransport,
   type Transport,
 } from '../transport/index.js';
+import { AdaptiveTimer } from './adaptive-timer.js';
 import { type ClientAddresses, MemberLinks } from './member-links.js';
 import { comparisonIntervalMs, StateComparison } from './state-comparison.js';
 import { toTcpOptions } from './tcp-options.js';
@@ -61,7 +62,12 @@ interface PeerNetworkOptions {
   onPeerHello(peer: NodeId, address: string | null, ruleSetMax: number | null): void;
 }
 
-export interface PeerNetwork {
+export interface PeerNetwork extends PeerLinks {
+  /** Must be called when the leader, the members or their addresses may have changed. */
+  checkHealthSoon(): void;
+}
+
+interface PeerLinks {
   readonly transport: FaultyTransport;
   /** Null when peers are connected by MessagePorts. */
   readonly raftPort: number | null;
@@ -95,15 +101,19 @@ export async function openPeerNetwork(options: PeerNetworkOptions): Promise<Peer
     () => network.transport.sendAside(comparison.reports(network.knowsDigests)),
     comparisonIntervalMs,
   );
-  const healthTimer = setInterval(
-    () => clients.checkHealth(network.isLinkedToOlder),
-    healthCheckIntervalMs,
-  );
+  const healthTimer = new AdaptiveTimer(healthCheckIntervalMs, (isIdle) => {
+    // While all is well on an idle node, there are no Sentinel events to look for.
+    if (isIdle) clients.health.check(network.isLinkedToOlder);
+    else clients.checkHealth(network.isLinkedToOlder);
+    if (!clients.health.isSettled) healthTimer.wake();
+  });
+  healthTimer.start();
   return {
     ...network,
+    checkHealthSoon: () => healthTimer.wake(),
     close: () => {
       clearInterval(timer);
-      clearInterval(healthTimer);
+      healthTimer.stop();
       return network.close();
     },
   };
@@ -111,7 +121,7 @@ export async function openPeerNetwork(options: PeerNetworkOptions): Promise<Peer
 
 type OnMessage = TcpHandlers['onMessage'];
 
-function openPorts(options: PeerNetworkOptions, onMessage: OnMessage): PeerNetwork {
+function openPorts(options: PeerNetworkOptions, onMessage: OnMessage): PeerLinks {
   const ports = new PortTransport(options.settings.id, {
     onMessage,
     onPeerLost: (peer) => handlePeerLost(options, transport, peer),
@@ -132,7 +142,7 @@ function openPorts(options: PeerNetworkOptions, onMessage: OnMessage): PeerNetwo
   };
 }
 
-async function openTcp(options: PeerNetworkOptions, onMessage: OnMessage): Promise<PeerNetwork> {
+async function openTcp(options: PeerNetworkOptions, onMessage: OnMessage): Promise<PeerLinks> {
   const { settings, replica, telemetry, clientPorts, clientAddresses, historyClaim } = options;
   // Peers may connect as soon as the port is open, before `listen` has returned.
   let links: MemberLinks | null = null;

@@ -53,6 +53,9 @@ export class StateComparison {
     for (const peer of this.#heard.keys())
       if (!isMember(raftState.configuration, peer)) this.#forget(peer);
     if (!this.#heard.has(from)) return;
+    // The usual case in an idle cluster: the peer has the same state right now.
+    const { lastApplied } = raftState;
+    if (digests.get(lastApplied) === own.get(lastApplied) && !this.#differing.has(from)) return;
     const newestFirst = [...own].reverse();
     this.#heard.set(raftState.id, own);
     this.#checkMajority(newestFirst);

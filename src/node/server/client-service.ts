@@ -95,6 +95,8 @@ export class ClientService implements NodeContext, ConnectionHandlers {
   #latestSenderId = 0;
   #nextWarningMs = 0;
   #hasCaughtUp = false;
+  /** True if a client has been connected at any time since the latest `turnEnded`. */
+  #hadClients = false;
 
   constructor(options: ClientServiceOptions) {
     this.#options = options;
@@ -149,7 +151,10 @@ export class ClientService implements NodeContext, ConnectionHandlers {
   }
 
   /** Wakes blocked clients and publishes pending events. Call after the replica has processed each batch of inputs. */
-  turnEnded(): void {
+  turnEnded(isAtRest = false): void {
+    // At rest the replica is unchanged, so only a client can have left something to do.
+    if (isAtRest && !this.#hadClients) return;
+    this.#hadClients = this.connections.size > 0;
     if (this.health.followLeader()) this.#publishSentinelEvents();
     this.statistics.slowLog.settle();
     this.waitingClients.turnEnded();
@@ -244,6 +249,7 @@ export class ClientService implements NodeContext, ConnectionHandlers {
       this.clientMemory,
     );
     this.connections.add(connection);
+    this.#hadClients = true;
     this.#options.observer.observe({
       type: 'clientConnected',
       client: id,

@@ -111,8 +111,8 @@ test('a change of the election timer alone is reported only while observed', (t)
   mock.timers.tick(1000);
   assert.equal(posts.length, 1);
   reporter.watch(true);
-  mock.timers.tick(100);
+  reporter.report();
   node.report = waiting(200);
-  mock.timers.tick(100);
+  reporter.report();
   assert.deepEqual(posts.slice(1), [reported(waiting(300)), reported(waiting(200))]);
 });

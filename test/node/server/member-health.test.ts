@@ -16,8 +16,8 @@ function pass(node: TestNode, ms: number, alive: readonly NodeId[], linked?: rea
   const term = replica.raftState.currentTerm;
   clock.onAdvance = () => {};
   node.driver.stop();
-  for (let passed = 0; passed < ms; passed += healthCheckIntervalMs) {
-    clock.advance(healthCheckIntervalMs);
+  for (let passed = 0; passed < ms; passed += healthCheckIntervalMs.busy) {
+    clock.advance(healthCheckIntervalMs.busy);
     for (const from of alive)
       service.health.heard({ type: 'Digests', from, to, term, digests: new Map() });
     service.checkHealth((peer) => linked?.includes(peer) ?? false);
@@ -48,9 +48,9 @@ test('a follower finds out that another is silent, says so in every reply, and t
   const client = await follower.connect(t);
   const ask = async (line: string) => JSON.stringify(await client.ask(line));
   const { downAfterMs } = follower.service.health;
-  pass(follower, downAfterMs - healthCheckIntervalMs, [n1]);
+  pass(follower, downAfterMs - healthCheckIntervalMs.busy, [n1]);
   assert.deepEqual(await events(), []);
-  pass(follower, healthCheckIntervalMs, [n1]);
+  pass(follower, healthCheckIntervalMs.busy, [n1]);
   const texts = ['slave n3 n3 @ mymaster n1', 'sentinel n3 @ mymaster n1'];
   assert.deepEqual(await events(), [`+sdown ${texts[0]}`, `+sdown ${texts[1]}`]);
   const [[, , ...offered] = []] = (await client.ask('cluster slots')) as unknown[][][];
@@ -67,7 +67,7 @@ test('a follower finds out that another is silent, says so in every reply, and t
   assert.match(await ask('sentinel replicas x'), /"flags","slave".*"s_down,slave,disconnected"/);
   assert.match(await ask('sentinel sentinels x'), /"flags","sentinel".*"s_down,sentinel,disc/);
   assert.match(await ask('sentinel ckquorum x'), /OK 2 usable/);
-  pass(follower, healthCheckIntervalMs, [n1, n3]);
+  pass(follower, healthCheckIntervalMs.busy, [n1, n3]);
   assert.deepEqual(await events(), [`-sdown ${texts[0]}`, `-sdown ${texts[1]}`]);
   assert.doesNotMatch(await ask('cluster nodes'), /fail/);
 });
@@ -92,7 +92,7 @@ test('a follower trusts its connection to a member of an earlier release', async
   assert.equal(health.isDown(n3), false);
   pass(follower, health.downAfterMs, [n1], [n1]);
   assert.equal(health.isDown(n3), true);
-  pass(follower, healthCheckIntervalMs, [n1], [n1, n3]);
+  pass(follower, healthCheckIntervalMs.busy, [n1], [n1, n3]);
   assert.equal(health.isDown(n3), false);
 });
 
@@ -193,4 +193,20 @@ test('the master is listed under the chosen name, that of the cluster, and mymas
   const masters = (await (await leader.connect(t)).ask('sentinel masters')) as string[][];
   const names = masters.map(([, name]) => name);
   assert.deepEqual(names, ['shop', 'test', 'mymaster']);
+});
+
+test('rare checks count silence in full, and end before a member can be down', async (t) => {
+  const { nodes } = await startElected(t, moved);
+  const [, follower] = nodes;
+  const { health } = follower.service;
+  pass(follower, healthCheckIntervalMs.busy, [n1, n3]);
+  assert.ok(health.isSettled);
+  let silentMs = health.silentMs(n3);
+  while (health.isSettled) {
+    follower.clock.advance(healthCheckIntervalMs.idle);
+    health.check(() => false);
+    silentMs += healthCheckIntervalMs.idle;
+    assert.equal(health.silentMs(n3), silentMs);
+  }
+  assert.ok(!health.isDown(n3));
 });

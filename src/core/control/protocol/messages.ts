@@ -11,6 +11,7 @@ import type { TrafficReport } from '../events/message-note.js';
 import type { Address } from '../setup/node-settings.js';
 import type { NodeReport } from '../shared/node-report.js';
 import type { ClientSide } from '../view/client-side.js';
+import type { WatchLevel } from '../view/cluster-handle.js';
 import type { NodeAnswer, NodeQuestion } from '../view/questions.js';
 import type { ForcedEvent, StepReport } from './step-report.js';
 
@@ -49,7 +50,7 @@ export type ToNode<Port> =
   /** Queries the node's log or keys. The reply is `questionAnswered` with the same number. */
   | { readonly type: 'question'; readonly number: number; readonly question: NodeQuestion }
   /** Says whether a UI or other watcher is attached. If so, the node also reports its messages and election timer. */
-  | { readonly type: 'watch'; readonly isWatched: boolean }
+  | { readonly type: 'watch'; readonly level: WatchLevel }
   /**
    * Shuts the node down gracefully. With `handsOver`, a leader first transfers leadership, and in-flight requests are
    * answered. With `keepsData`, a node with a long log takes a snapshot to speed up its next start.

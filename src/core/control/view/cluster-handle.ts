@@ -9,6 +9,12 @@ import type { AnswerTo, Question } from './questions.js';
 import type { Status } from './status.js';
 import type { ClusterView, Telemetry } from './view.js';
 
+/**
+ * What watchers need to see promptly. With `changes`, nodes that only exchange heartbeats may report just once a second.
+ * Animating messages or election timers takes `heartbeats`.
+ */
+export type WatchLevel = 'none' | 'changes' | 'heartbeats';
+
 export interface ClusterHandle {
   /** Returns the cluster's current state for display. It is the same object until something changes. */
   view(): ClusterView;
@@ -17,8 +23,13 @@ export interface ClusterHandle {
   /**
    * Calls `listener` with each change of the view, possibly thousands of times a second, and `onReplaced` when the whole
    * view is replaced, as when a lesson starts a new cluster. Returns a function that unsubscribes both.
+   * The default `level` is `heartbeats`.
    */
-  watch(listener: (change: Telemetry) => void, onReplaced?: () => void): () => void;
+  watch(
+    listener: (change: Telemetry) => void,
+    onReplaced?: () => void,
+    level?: WatchLevel,
+  ): () => void;
   /** Runs a user action such as `kill`, and resolves with the affected nodes. Errors are fit to show the user. */
   dispatch(intent: Intent): Promise<readonly string[]>;
   ask<Q extends Question>(question: Q): Promise<AnswerTo<Q>>;

@@ -3,40 +3,53 @@
  * there is at least one, so that an unwatched cluster has no reporting overhead.
  */
 
-import type { NodeId, Telemetry, TrafficReport } from '../../../core/control/index.js';
+import type { NodeId, Telemetry, TrafficReport, WatchLevel } from '../../../core/control/index.js';
 import type { NodeHandle } from '../threads/node-handle.js';
 import type { Board } from './board.js';
 
 export class Watchers {
   readonly #board: Board;
   readonly #nodes: ReadonlyMap<NodeId, NodeHandle>;
-  #count = 0;
+  readonly #counts = { none: 0, changes: 0, heartbeats: 0 };
 
   constructor(board: Board, nodes: ReadonlyMap<NodeId, NodeHandle>) {
     this.#board = board;
     this.#nodes = nodes;
+    board.onEvent(() => this.#wakeNodes());
+  }
+
+  get #level(): WatchLevel {
+    if (this.#counts.heartbeats > 0) return 'heartbeats';
+    return this.#counts.changes > 0 ? 'changes' : 'none';
+  }
+
+  /** Makes nodes at rest report promptly again. They cannot tell at once that a peer was paused, for example. */
+  #wakeNodes(): void {
+    if (this.#level !== 'changes') return;
+    for (const node of this.#nodes.values())
+      if (this.#board.node(node.id)?.state === 'running') this.sendTo(node);
   }
 
   /** Adds a watcher. Returns a function that removes it. */
-  add(listener: (telemetry: Telemetry) => void): () => void {
+  add(listener: (telemetry: Telemetry) => void, level: WatchLevel = 'heartbeats'): () => void {
     const stop = this.#board.onTelemetry(listener);
-    this.#changeCount(1);
+    this.#changeCount(level, 1);
     let isOver = false;
     return () => {
       if (isOver) return;
       isOver = true;
       stop();
-      this.#changeCount(-1);
+      this.#changeCount(level, -1);
     };
   }
 
-  /** Tells a newly started node to report the Raft messages it sends, if anyone is watching the cluster. */
+  /** Tells a node to report the Raft messages it sends, if anyone is watching the cluster. */
   sendTo(node: NodeHandle): void {
-    if (this.#count > 0) node.post({ type: 'watch', isWatched: true });
+    if (this.#level !== 'none') node.post({ type: 'watch', level: this.#level });
   }
 
   handleTraffic(from: NodeId, report: TrafficReport): void {
-    if (this.#count > 0) this.#board.publish({ type: 'traffic', from, report });
+    if (this.#level !== 'none') this.#board.publish({ type: 'traffic', from, report });
   }
 
   /** Clears the message rates of a node that is paused or dead. */
@@ -47,14 +60,14 @@ export class Watchers {
     this.#board.publish({ type: 'traffic', from, report });
   }
 
-  #changeCount(by: 1 | -1): void {
-    const wasWatched = this.#count > 0;
-    this.#count += by;
-    const isWatched = this.#count > 0;
-    if (isWatched === wasWatched) return;
+  #changeCount(of: WatchLevel, by: 1 | -1): void {
+    const before = this.#level;
+    this.#counts[of] += by;
+    const level = this.#level;
+    if (level === before) return;
     for (const node of this.#nodes.values()) {
-      node.post({ type: 'watch', isWatched });
-      if (!isWatched) this.clearTraffic(node.id);
+      node.post({ type: 'watch', level });
+      if (level === 'none') this.clearTraffic(node.id);
     }
   }
 }

@@ -5,7 +5,6 @@ import type { Answer, Replica, Request } from '../../../core/replica/index.js';
 import { ClientNews } from '../../../core/telemetry/index.js';
 import { eventNowMs } from '../real-time.js';
 
-const reportIntervalMs = 100;
 /** Requests are ordered by timestamp. This increment keeps the timestamps distinct within one clock tick. */
 const orderStepMs = 0.001;
 
@@ -13,7 +12,6 @@ export class ClientWatch {
   readonly #post: (message: FromNode) => void;
   readonly #replica: Replica;
   readonly #hideValues: boolean;
-  #timer: NodeJS.Timeout | null = null;
   #news: ClientNews | null = null;
   #lastOrder = 0;
   #isQuiet = true;
@@ -29,8 +27,7 @@ export class ClientWatch {
     this.stop();
     if (isWatched) {
       this.#news = new ClientNews(this.#replica, () => this.#takeOrder(), this.#hideValues);
-      this.#timer = setInterval(() => this.#report(), reportIntervalMs);
-      this.#report();
+      this.report();
     } else {
       // Clear the reported requests and keys, so that the next UI to attach does not show stale ones.
       this.#post({ type: 'clientSide', change: { requests: null, store: null } });
@@ -38,8 +35,6 @@ export class ClientWatch {
   }
 
   stop(): void {
-    if (this.#timer) clearInterval(this.#timer);
-    this.#timer = null;
     this.#news = null;
   }
 
@@ -47,7 +42,7 @@ export class ClientWatch {
   requestSubmitted(request: Request): void {
     if (!this.#news) return;
     this.#news.requests.add(request);
-    if (this.#isQuiet) this.#report();
+    if (this.#isQuiet) this.report();
   }
 
   /** Records how client requests ended, for display. Must be called after the clients have been answered. */
@@ -67,7 +62,7 @@ export class ClientWatch {
     return this.#lastOrder;
   }
 
-  #report(): void {
+  report(): void {
     const change = this.#news?.take();
     this.#isQuiet = !change?.requests;
     if (change) this.#post({ type: 'clientSide', change });

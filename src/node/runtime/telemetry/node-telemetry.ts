@@ -9,18 +9,24 @@ import type {
   FromNode,
   MessageCounts,
   NodeReport,
+  WatchLevel,
 } from '../../../core/control/index.js';
 import type { Message, NodeId, RaftState } from '../../../core/raft/index.js';
 import type { Effects } from '../../../core/replica/index.js';
 import { NodeNews, SyncTimes } from '../../../core/telemetry/index.js';
 import type { NodeActivity, NodeObserver, RaftCounters } from '../../server/index.js';
 import { isOfRaft, type Transport } from '../../transport/index.js';
+import { AdaptiveTimer } from '../adaptive-timer.js';
 import { eventNowMs } from '../real-time.js';
+import { isHeartbeatOrReply } from '../rest-detector.js';
 import type { ClientWatch } from './client-watch.js';
 import { HeldNotice } from './held-notice.js';
 import { RaftChanges } from './raft-changes.js';
 import { Reporter } from './reporter.js';
 import { Traffic } from './traffic.js';
+
+/** How often a watched node reports, in real time. */
+const watchIntervalMs = { busy: 100, idle: 1000 } as const;
 
 export class NodeTelemetry implements NodeObserver, RaftCounters {
   readonly #reporter: Reporter;
@@ -33,6 +39,10 @@ export class NodeTelemetry implements NodeObserver, RaftCounters {
   readonly #linkCounts = new LinkCounts();
   readonly #news = new NodeNews(() => performance.now());
   readonly #syncTimes = new SyncTimes();
+  readonly #watchTimer = new AdaptiveTimer(watchIntervalMs, (isIdle) =>
+    this.#reportToWatchers(isIdle),
+  );
+  #watchLevel: WatchLevel = 'none';
 
   constructor(
     post: (message: FromNode) => void,
@@ -80,26 +90,47 @@ export class NodeTelemetry implements NodeObserver, RaftCounters {
 
   stop(): void {
     this.#reporter.stop();
+    this.#watchTimer.stop();
     this.heldNotice.stop();
     this.#traffic.watch(false);
     this.clientWatch.stop();
   }
 
   /** Turns the reporting of messages, requests, keys and election timers on or off. */
-  watch(isWatched: boolean): void {
+  watch(level: WatchLevel): void {
+    const isWatched = level !== 'none';
+    this.#watchLevel = level;
+    this.#reportSoon();
+    if (isWatched) this.#watchTimer.start();
+    else this.#watchTimer.stop();
     this.#traffic.watch(isWatched);
     this.clientWatch.watch(isWatched);
     this.#reporter.watch(isWatched);
   }
 
-  /** Schedules a status report if the Raft state has changed. Must be called after each batch of inputs. */
+  #reportSoon(): void {
+    if (this.#watchLevel === 'none') this.#reporter.reportSoon();
+    else if (this.#watchTimer.isIdle) this.#traffic.thinOut();
+    this.#watchTimer.wake();
+  }
+
+  #reportToWatchers(isIdle: boolean): void {
+    if (isIdle) this.#traffic.thinOut();
+    this.#traffic.report();
+    this.clientWatch.report();
+    this.#reporter.report();
+    if (this.#watchLevel === 'heartbeats') this.#watchTimer.wake();
+  }
+
+  /** Schedules a status report if the Raft state has changed. Must be called after each turn, except at rest. */
   turnEnded(raft: Readonly<RaftState>): void {
-    if (this.#reporter.isReportDue) return;
+    if (this.#watchLevel !== 'none' || this.#reporter.isReportDue) return;
     if (this.#raftChanges.take(raft)) this.#reporter.reportSoon();
   }
 
   /** Reports the events that a batch of inputs caused. Call it before sending the resulting messages and replies. */
   turnTaken(raft: Readonly<RaftState>, effects: Pick<Effects, 'events' | 'uncertain'>): void {
+    if (this.#watchLevel !== 'none') this.#reportSoon();
     this.#reporter.reportEvents(this.#news.take(raft, effects));
   }
 
@@ -109,7 +140,7 @@ export class NodeTelemetry implements NodeObserver, RaftCounters {
 
   /** Reports a connect, disconnect or command, and schedules a status update, as the client count may have changed. */
   observe(activity: NodeActivity): void {
-    this.#reporter.reportSoon();
+    this.#reportSoon();
     this.#observer?.observe(activity);
   }
 
@@ -124,6 +155,8 @@ export class NodeTelemetry implements NodeObserver, RaftCounters {
 
   /** Records a message that was sent, or lost by a link fault. */
   messageSent(message: Message, isLost: boolean): void {
+    // A delayed message can leave long after the turn that sent it.
+    if (this.#watchLevel !== 'none' && (isLost || !isHeartbeatOrReply(message))) this.#reportSoon();
     this.#traffic.note(message, isLost);
   }
 
@@ -133,7 +166,7 @@ export class NodeTelemetry implements NodeObserver, RaftCounters {
     return () => {
       const ms = performance.now() - startMs;
       this.#syncTimes.add(ms);
-      this.#reporter.reportSoon();
+      this.#reportSoon();
       onSynced(ms);
     };
   }

@@ -36,8 +36,7 @@ export class Reporter {
 
   start(): void {
     this.#isRunning = true;
-    this.#report();
-    if (this.#isWatched) this.reportSoon();
+    this.report();
   }
 
   stop(): void {
@@ -49,7 +48,6 @@ export class Reporter {
   /** Sets whether a user is watching the cluster. While one is, changes to the election timer are also reported. */
   watch(isWatched: boolean): void {
     this.#isWatched = isWatched;
-    if (isWatched) this.reportSoon();
   }
 
   /** True while a report is scheduled. It will include every change made before it is sent. */
@@ -67,16 +65,16 @@ export class Reporter {
     if (events.length === 0) return;
     const order = this.#counters.takeEvents(events.length);
     this.#post({ type: 'events', events, order, atMs: this.#nowMs() });
-    this.#report();
+    this.report();
   }
 
   #endInterval(): void {
     this.#timer = null;
-    this.#report();
-    if (this.#isWatched) this.reportSoon();
+    this.report();
   }
 
-  #report(): void {
+  /** Sends the node's state now, if that has changed. */
+  report(): void {
     const report = this.#takeReport();
     const text = JSON.stringify(this.#isWatched ? report : { ...report, electionTimer: null });
     if (text === this.#lastReportText) return;

@@ -8,11 +8,8 @@ import type { TrafficReport } from '../../../core/control/index.js';
 import type { Message } from '../../../core/raft/index.js';
 import { SentMessages } from '../../../core/telemetry/index.js';
 
-const reportIntervalMs = 100;
-
 export class Traffic {
   readonly #post: (report: TrafficReport) => void;
-  #timer: NodeJS.Timeout | null = null;
   #sent: SentMessages | null = null;
 
   constructor(post: (report: TrafficReport) => void) {
@@ -20,9 +17,7 @@ export class Traffic {
   }
 
   watch(isWatched: boolean): void {
-    if (isWatched === (this.#timer !== null)) return;
-    if (this.#timer) clearInterval(this.#timer);
-    this.#timer = isWatched ? setInterval(() => this.#report(), reportIntervalMs) : null;
+    if (isWatched === (this.#sent !== null)) return;
     this.#sent = isWatched ? new SentMessages(performance.now()) : null;
   }
 
@@ -31,7 +26,12 @@ export class Traffic {
     this.#sent?.add(message, isLost);
   }
 
-  #report(): void {
+  /** Keeps only a sample of the heartbeats that a node at rest has sent since its latest report. */
+  thinOut(): void {
+    this.#sent?.thinOut();
+  }
+
+  report(): void {
     const report = this.#sent?.takeReport(performance.now());
     if (report) this.#post(report);
   }

@@ -11,8 +11,8 @@ import type { ClusterClock, NodeSettings } from '../../../core/control/index.js'
 import { isMember, type NodeId, peersOf, type RaftState } from '../../../core/raft/index.js';
 import type { PeerMessage } from '../../transport/index.js';
 
-/** How often `check` must be called, in real time. */
-export const healthCheckIntervalMs = 100;
+/** How often `check` must be called, in real time. The idle interval is enough while `isSettled`. */
+export const healthCheckIntervalMs = { busy: 100, idle: 1000 } as const;
 /** Members send a message every 500 ms. One that is silent for an election timeout plus this long counts as down. */
 const silenceGraceMs = 1500;
 
@@ -64,6 +64,13 @@ export class MemberHealth {
     return this.#raft.leaderId === null && this.#leaderlessMs >= this.#electionTimeoutMsMin;
   }
 
+  /** True when there is a leader, and no member can have been silent for too long within the idle interval. */
+  get isSettled(): boolean {
+    for (const { silentMs } of this.#peers.values())
+      if (silentMs + healthCheckIntervalMs.idle >= this.downAfterMs) return false;
+    return this.#raft.leaderId !== null;
+  }
+
   isDown(id: NodeId): boolean {
     return this.silentMs(id) >= this.downAfterMs;
   }
@@ -111,7 +118,8 @@ export class MemberHealth {
    */
   check(isLinkedToOlder: (peer: NodeId) => boolean): void {
     const { nowMs } = this.#clock;
-    const passedMs = Math.min(nowMs - this.#checkedAtMs, healthCheckIntervalMs);
+    const { busy, idle } = healthCheckIntervalMs;
+    const passedMs = Math.min(nowMs - this.#checkedAtMs, this.isSettled ? idle : busy);
     this.#checkedAtMs = nowMs;
     const { configuration, id: self, leaderId, leadership } = this.#raft;
     if (leaderId === null) this.#leaderlessMs += passedMs;
@@ -119,7 +127,8 @@ export class MemberHealth {
     for (const id of peersOf(configuration, self)) {
       const peer = this.#peerOf(id);
       const hasLink = isLinkedToOlder(id);
-      if (leadership || !hasLink) peer.silentMs += passedMs;
+      const unheardMs = Math.min(passedMs, Math.max(busy, nowMs - peer.heardAtMs));
+      if (leadership || !hasLink) peer.silentMs += unheardMs;
       else if (!peer.wasLinked) peer.silentMs = 0;
       peer.wasLinked = hasLink && !peer.isLost;
       peer.isLost = false;

@@ -1,0 +1,62 @@
+/** Tests how often a node wakes up to report to its watchers. */
+
+import assert from 'node:assert/strict';
+import { type TestContext, test } from 'node:test';
+import { ClusterCounters, type WatchLevel } from '../../../src/core/control/index.js';
+import { busyTicksMax } from '../../../src/node/runtime/adaptive-timer.js';
+import { ClientWatch } from '../../../src/node/runtime/telemetry/client-watch.js';
+import { NodeTelemetry } from '../../../src/node/runtime/telemetry/node-telemetry.js';
+import { report } from '../../core/control/fixtures.js';
+import { vote } from '../transport/messages.js';
+import { drive } from './driven-node.js';
+
+/** Returns the telemetry of a node to which nothing has happened for a while. */
+function watchIdle(t: TestContext, level: WatchLevel) {
+  const { replica, driver } = drive(t);
+  driver.stop();
+  t.mock.timers.enable({ apis: ['setTimeout'] });
+  const takeReport = t.mock.fn(() => report({}));
+  const clientWatch = new ClientWatch(() => {}, replica, false);
+  const telemetry = new NodeTelemetry(
+    () => {},
+    takeReport,
+    undefined,
+    new ClusterCounters(),
+    clientWatch,
+  );
+  const wakeUpsIn = (ms: number) => {
+    takeReport.mock.resetCalls();
+    for (let passed = 0; passed < ms; passed += 10) t.mock.timers.tick(10);
+    return takeReport.mock.callCount();
+  };
+  telemetry.start();
+  telemetry.watch(level);
+  wakeUpsIn(100 * busyTicksMax);
+  return { telemetry, replica, wakeUpsIn };
+}
+
+for (const [level, count] of [
+  ['none', 0],
+  ['changes', 10],
+  ['heartbeats', 100],
+] as const) {
+  test(`at the level "${level}", an idle node wakes up ${count} times in ten seconds`, (t) => {
+    const { telemetry, wakeUpsIn } = watchIdle(t, level);
+    assert.equal(wakeUpsIn(10_000), count);
+    telemetry.stop();
+    assert.equal(wakeUpsIn(10_000), 0);
+  });
+}
+
+test('a turn, a client, a lost message or the supervisor brings back the full rate', (t) => {
+  const { telemetry, replica, wakeUpsIn } = watchIdle(t, 'changes');
+  for (const happen of [
+    () => telemetry.turnTaken(replica.raftState, { events: [], uncertain: [] }),
+    () => telemetry.observe({ type: 'clientDisconnected', client: 1 }),
+    () => telemetry.messageSent(vote(1), true),
+    () => telemetry.watch('changes'),
+  ]) {
+    happen();
+    assert.deepEqual([50, 1900, 3000].map(wakeUpsIn), [1, 19, 3]);
+  }
+});
