@@ -2,7 +2,6 @@
 
 import type { ClusterHandle, ClusterView, NodeView } from '../../core/control/index.js';
 import type { ExternalStore } from './external-store.js';
-import { isActShown } from './panels/title-line.js';
 
 /** The minimum interval between frames. A cluster may change a thousand times a second. */
 export const frameMs = 100;
@@ -37,20 +36,16 @@ export class ThrottledView implements ExternalStore<ClusterView> {
       timer = setTimeout(show, ms);
     };
     const show = () => {
-      timer = null;
-      isSoon = false;
+      schedule(this.#restFrameMs);
       const view = this.#cluster.view();
-      // Copy an unchanged view to force a re-render, because displayed times may still have advanced.
+      // Copy an unchanged view to force a re-render, because the timeline and the clocks still move.
       this.#view = view === this.#view ? { ...view } : view;
       listener();
-      if (this.#hasClock()) schedule(this.#restFrameMs);
     };
     const onChange = () => {
-      if (isSoon) return;
-      if (this.#isLively()) schedule(frameMs);
-      else if (!timer) schedule(this.#restFrameMs);
+      if (!isSoon && this.#isLively()) schedule(frameMs);
     };
-    const unsubscribe = this.#cluster.watch(onChange, onChange);
+    const unsubscribe = this.#cluster.watch(onChange, onChange, 'changes');
     schedule(frameMs);
     return () => {
       unsubscribe();
@@ -62,12 +57,6 @@ export class ThrottledView implements ExternalStore<ClusterView> {
     const nowMs = performance.now();
     if (!isAtRest(this.#view, this.#cluster.view())) this.#livelyUntilMs = nowMs + livelyMs;
     return nowMs < this.#livelyUntilMs;
-  }
-
-  /** True while the title bar needs timed redraws: it shows the recording time, or briefly the user's last action. */
-  #hasClock(): boolean {
-    const { lastAct, faults } = this.#view;
-    return faults.recording !== null || isActShown(lastAct, this.#cluster.nowMs());
   }
 }
 

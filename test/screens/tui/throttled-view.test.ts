@@ -22,10 +22,6 @@ class FakeTimer {
     context.after(() => mock.restoreAll());
   }
 
-  get isRunning(): boolean {
-    return this.#due !== null;
-  }
-
   elapse(): void {
     const due = this.#due;
     this.#due = null;
@@ -66,10 +62,15 @@ test('each frame has its own interval', (context) => {
   }
 });
 
-test('no timer runs while nothing changes', (context) => {
-  const { timer, listener } = follow(context);
-  assert.equal(timer.isRunning, false);
-  assert.equal(listener.mock.callCount(), 0);
+test('frames continue at the resting rate while nothing is reported', (context) => {
+  const { timer, view, listener } = follow(context);
+  for (let frame = 1; frame <= 3; frame += 1) {
+    const before = view.current();
+    assert.equal(timer.ms, restFrameMs);
+    timer.elapse();
+    assert.equal(listener.mock.callCount(), frame);
+    assert.notEqual(view.current(), before);
+  }
 });
 
 test('a change between the first look and the subscription is not missed', (context) => {
@@ -114,14 +115,4 @@ test('an election timer that runs down is shown as it does', (context) => {
   const report = makeReport({ electionTimer: { leftMs: 100, timeoutMs: 400 } });
   cluster.become(change(healthy(), 'n2', { report }));
   assert.equal(timer.ms, frameMs);
-});
-
-test('a running recording moves the clock of a cluster that stands still', (context) => {
-  const { timer, cluster, listener } = follow(context);
-  const recording = { file: '/run.jsonl', startedAtMs: 0 };
-  cluster.become({ ...healthy(), faults: { ...healthy().faults, recording } });
-  timer.elapse();
-  assert.ok(timer.isRunning);
-  timer.elapse();
-  assert.equal(listener.mock.callCount(), 2);
 });
