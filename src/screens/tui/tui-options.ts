@@ -16,6 +16,8 @@ export interface TuiOptions {
   readonly cluster: ClusterHandle;
   /** Sends a Redis command that the user typed to the chosen node. If it rejects, the error is shown as the reply. */
   readonly sendCommand: (line: ClientLine) => Promise<LineReply>;
+  /** Sends the background writer's commands, if `sendCommand` would take them for the user's. */
+  readonly sendInBackground?: TuiOptions['sendCommand'];
   readonly quitMode: QuitMode;
   readonly stdin: NodeJS.ReadStream;
   /**

@@ -1,5 +1,5 @@
 /**
- * The keyboard shortcuts of the terminal UI and the web page. Key handling, hints, help and docs/reference/keys.md are
+ * The keyboard shortcuts of the terminal UI and the web page. Key handling, help and docs/reference/keys.md are
  * all derived from this table. key-intents.ts maps the keys to intents.
  */
 

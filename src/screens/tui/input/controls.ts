@@ -43,7 +43,14 @@ import { asWatcher, decideAsWatcher } from './watcher.js';
 
 type ControlOptions = Pick<
   TuiOptions,
-  'cluster' | 'sendCommand' | 'quitMode' | 'playback' | 'guide' | 'isWatcher' | 'greeting'
+  | 'cluster'
+  | 'sendCommand'
+  | 'sendInBackground'
+  | 'quitMode'
+  | 'playback'
+  | 'guide'
+  | 'isWatcher'
+  | 'greeting'
 >;
 
 interface Terminal {
@@ -67,7 +74,7 @@ export class Controls implements ExternalStore<UiState> {
 
   constructor(options: ControlOptions, terminal: Terminal) {
     this.#options = options;
-    const { quitMode, greeting } = options;
+    const { quitMode, greeting, sendInBackground = options.sendCommand } = options;
     const note = greeting === undefined ? null : { text: greeting, isFailure: false };
     this.#ui = { ...initialUi, quitMode, note };
     this.#actOfNote = this.#view().lastAct;
@@ -75,8 +82,7 @@ export class Controls implements ExternalStore<UiState> {
     const ask: ClusterHandle['ask'] = (question) => options.cluster.ask(question);
     this.#backgroundWriter = new BackgroundWriter({
       view: () => this.#view(),
-      send: (node, words) =>
-        options.sendCommand(readClientLine(words.join(' '), node, this.#view())),
+      send: (node, words) => sendInBackground(readClientLine(words.join(' '), node, this.#view())),
       ask,
       onChange: (writes) => this.#show({ ...this.#ui, writes }),
     });

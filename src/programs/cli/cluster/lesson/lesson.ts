@@ -21,7 +21,7 @@ import { print, printError, printJson } from '../../shell/output.js';
 import { OutputFile } from '../../shell/output-file.js';
 import { ProcessShutdown } from '../../shell/process-shutdown.js';
 import { screenOptions } from '../show/screen-options.js';
-import { type WebFlags, wantsPage } from '../show/web-page.js';
+import { type WebFlags, wantsPage, withClient } from '../show/web-page.js';
 import { ConsoleLessonUi } from './console-lesson-ui.js';
 import { toLessonCluster } from './lesson-cluster.js';
 import { findLesson, readLessons } from './lesson-files.js';
@@ -211,6 +211,7 @@ async function showLesson(
   await runTui({
     cluster: host,
     sendCommand: (line) => host.sendCommand(line),
+    sendInBackground: (line) => withClient(host.cluster, {}).sendCommand(line),
     quitMode: 'stop',
     ...screenOptions({ mouse: true }, { color: colour }),
     guide,
