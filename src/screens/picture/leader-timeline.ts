@@ -103,13 +103,21 @@ function internalIndexes(view: ClusterView): number[] {
   ];
 }
 
+/** Returns the shortest span that shows the recent failovers, and a little of the time before them. */
+function spanOf(changes: readonly LeaderChange[], nowMs: number): number {
+  const firstLeader = changes.findIndex(({ leader }) => leader !== null);
+  const oldest = changes.slice(firstLeader + 1).find(({ t }) => nowMs - t < spanMsMax);
+  const ageMs = nowMs - (oldest?.t ?? nowMs);
+  return shorterSpansMs.find((ms) => ageMs <= ms * 0.9) ?? spanMsMax;
+}
+
 function layOut(
   changes: readonly LeaderChange[],
   writes: WriteRates,
   nowMs: number,
   columns: number,
 ): LeaderTimeline {
-  const spanMs = shorterSpansMs.find((ms) => ms >= nowMs - (changes[0]?.t ?? nowMs)) ?? spanMsMax;
+  const spanMs = spanOf(changes, nowMs);
   // Columns begin at fixed times, so that the picture scrolls as a whole and no run changes its width.
   const columnMs = spanMs / columns;
   const first = Math.floor(nowMs / columnMs) - columns + 1;

@@ -3,7 +3,6 @@
  * and draws the screen that layout/compose.ts puts together.
  */
 
-import { Box } from 'ink';
 import { type ReactNode, useCallback, useEffect, useState, useSyncExternalStore } from 'react';
 import type { ClusterView } from '../../core/control/index.js';
 import { actionOf } from '../../core/control/index.js';
@@ -11,15 +10,16 @@ import { TimelineSampler, wrap } from '../picture/index.js';
 import { statusLines } from './bars/status-line.js';
 import type { ExternalStore } from './external-store.js';
 import type { Controls } from './input/controls.js';
-import { type Composition, compose, frameOf, marginColumns } from './layout/compose.js';
+import { compose, drawn } from './layout/compose.js';
 import { columnsMin, isTooSmall, rowsMin, type Size } from './layout/layout.js';
 import { type Guide, type GuideText, mentionsProgress, noGuide } from './panels/guide.js';
 import { logLayoutOf } from './panels/log-panel.js';
 import { timelineColumns } from './panels/timeline-panel.js';
 import type { Scene, ShownName } from './scene.js';
+import { ScreenView } from './screen-view.js';
 import { isMouse, type TerminalInput } from './terminal/input-parser.js';
 import type { Line, Paint } from './terminal/paint.js';
-import { Framed, frameColumns, frameRows } from './text/frame.js';
+import { frameColumns } from './text/frame.js';
 import { Lines, PaintContext } from './text/lines.js';
 import type { Playback, TuiOptions } from './tui-options.js';
 
@@ -72,9 +72,7 @@ export function App(props: AppProps): ReactNode {
   );
   return (
     <PaintContext value={props.paint}>
-      <Box flexDirection="column" width={size.columns} height={size.rows}>
-        {screen ? <Screen screen={screen} {...size} /> : <TooSmall scene={scene} {...size} />}
-      </Box>
+      {screen ? <ScreenView {...drawn(screen)} {...size} /> : <TooSmall scene={scene} {...size} />}
     </PaintContext>
   );
 }
@@ -109,37 +107,6 @@ function useScene(props: AppProps, guideText: GuideText | null, { columns }: Siz
 function worksWhenSmall(key: string): boolean {
   const action = actionOf(key, 'cluster', 'terminal');
   return action === 'quit' || action === 'suspend';
-}
-
-function Screen({ screen, columns }: Size & { readonly screen: Composition }): ReactNode {
-  const { title, bands, status, guide, keys } = screen;
-  const bar = (lines: readonly Line[]) => (
-    <Box marginX={marginColumns} flexShrink={0}>
-      <Lines lines={lines} columns={columns - 2 * marginColumns} rows={lines.length} />
-    </Box>
-  );
-  return (
-    <>
-      {bar(title)}
-      <Box flexDirection="column" flexGrow={1}>
-        {bands.map((band, row) => (
-          <Box key={String(row)}>
-            {band.map((placed, at) => (
-              <Framed
-                key={String(at)}
-                frame={frameOf(screen, placed)}
-                columns={placed.columns}
-                rows={placed.rows}
-              />
-            ))}
-          </Box>
-        ))}
-      </Box>
-      {bar(status)}
-      {guide && <Framed frame={guide} columns={columns} rows={guide.lines.length + frameRows} />}
-      {bar([keys])}
-    </>
-  );
 }
 
 /** Replaces the UI in a terminal that is too small. Shows the minimum size, and any open prompt. */

@@ -20,7 +20,7 @@ export const marginColumns = 1;
 /** In a lower terminal, a zoomed panel also takes the room of a lesson's text. */
 const zoomBesideGuideRowsMin = 24;
 
-export interface Composition {
+interface Composition {
   /** The given scene, with the panels that found room. */
   readonly scene: Scene;
   readonly title: readonly Line[];
@@ -54,8 +54,25 @@ export function compose(given: Scene, guideText: GuideText | null, size: Size): 
   return { scene, title, bands, status, guide, keys };
 }
 
+/** A screen as plain data: all that is visible, and nothing else. */
+export interface DrawnScreen extends Omit<Composition, 'scene' | 'bands'> {
+  readonly bands: readonly (readonly (Size & { readonly frame: Frame })[])[];
+}
+
+export function drawn(composition: Composition): DrawnScreen {
+  const { title, status, guide, keys } = composition;
+  const bands = composition.bands.map((band) =>
+    band.map((placed) => ({
+      frame: frameOf(composition, placed),
+      columns: placed.columns,
+      rows: placed.rows,
+    })),
+  );
+  return { title, bands, status, guide, keys };
+}
+
 /** Draws a panel, and adds to its frame what depends on the rest of the screen. */
-export function frameOf({ scene, bands }: Composition, placed: PlacedPanel): Frame {
+function frameOf({ scene, bands }: Composition, placed: PlacedPanel): Frame {
   const { name, panel, columns, rows } = placed;
   const frame = panel.draw(scene, columns - frameColumns, rows - frameRows);
   // The nodes have the focus most of the time, and their selection mark is accent enough.

@@ -90,8 +90,10 @@ export function activityLine(scene: Scene, node: NodeView, columns: number): Lin
   }
   if (!report.electionTimer) return report.leader ? [quiet(`follows ${report.leader}`)] : [];
   const { leftMs, timeoutMs } = report.electionTimer;
+  // At full speed, heartbeats refill the timer many times between two frames, and its top third would only flicker.
+  const shownMs = view.speed >= 1 && leftMs > (timeoutMs * 2) / 3 ? timeoutMs : leftMs;
   const label = 'timer ';
-  return [quiet(label), ...bar(leftMs, timeoutMs, Math.max(0, columns - label.length))];
+  return [quiet(label), ...bar(shownMs, timeoutMs, Math.max(0, columns - label.length))];
 }
 
 /** True if a node's activity matters more than its faults, where there is room for only one of them. */
