@@ -30,7 +30,7 @@ const textCharsMax = 54;
 /** Returns a line such as `42 writes acknowledged, all read back; 3 uncertain`. Empty before the first write. */
 export function tallyText({ acknowledged, uncertain, lost, unread }: WriteTally): string {
   if (acknowledged === 0) return uncertain > 0 ? `${pluralize(uncertain, 'write')} uncertain` : '';
-  const read = unread > 0 ? `checking ${unread}` : 'all read back';
+  const read = unread > 0 ? `${unread} not read yet` : 'all read back';
   const verdict = lost > 0 ? `${lost} LOST` : read;
   const doubt = uncertain > 0 ? `; ${uncertain} uncertain` : '';
   const text = `${pluralize(acknowledged, 'write')} acknowledged, ${verdict}${doubt}`;

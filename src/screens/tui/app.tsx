@@ -3,7 +3,14 @@
  * and draws the screen that layout/compose.ts puts together.
  */
 
-import { type ReactNode, useCallback, useEffect, useState, useSyncExternalStore } from 'react';
+import {
+  type ReactNode,
+  useCallback,
+  useEffect,
+  useMemo,
+  useState,
+  useSyncExternalStore,
+} from 'react';
 import type { ClusterView } from '../../core/control/index.js';
 import { actionOf } from '../../core/control/index.js';
 import { TimelineSampler, wrap } from '../picture/index.js';
@@ -81,12 +88,13 @@ export function App(props: AppProps): ReactNode {
 const selectionPanels: readonly ShownName[] = ['nodes', 'log', 'keys', 'links', 'inspector'];
 
 function useScene(props: AppProps, guideText: GuideText | null, { columns }: Size): Scene {
-  const { controls, playback } = props;
+  const { controls, playback, now } = props;
   const step = props.currentStep?.();
   useEffect(() => step && controls.beginStep(), [controls, step]);
-  const view = useExternalStore(props.view);
+  const latest = useExternalStore(props.view);
+  // The view is throttled, so the clock is read with it. After a seek in a replay, they would otherwise disagree.
+  const { view, nowMs } = useMemo(() => ({ view: latest, ...now() }), [latest, now]);
   const ui = useExternalStore(controls);
-  const { nowMs } = props.now();
   const [sampler] = useState(() => new TimelineSampler());
   return {
     view,

@@ -97,7 +97,7 @@ const keyTable = {
   ],
   /** The shortcuts that are active while a recording is played back. */
   replay: [
-    { keys: ['space'], action: 'playOrPause', help: 'pause or resume', hint: 'space pause' },
+    { keys: ['space'], action: 'playOrPause', help: 'pause or resume', hint: 'space play/pause' },
     { keys: ['n'], action: 'nextEvent', help: 'go to the next event', hint: 'n next event' },
     { keys: ['←', ','], action: 'backSecond', help: 'back one second', hint: '←→ second' },
     { keys: ['→', '.'], action: 'forwardSecond', help: 'forward one second' },

@@ -76,7 +76,7 @@ function hintsOf(scene: Scene): readonly string[] {
     ...panelHints(scene),
     ...(playback === undefined ? clusterHints(scene) : hintsOfMode('replay', view)),
     ...offered(scene, [
-      ['explain', 'why it vanished', view.dropped.length > 0],
+      ['explain', 'last dropped entry', view.dropped.length > 0],
       ['nextPanel', 'next panel'],
       ['help', 'help'],
       ['quit', 'quit'],

@@ -6,6 +6,7 @@ import { cutStart, pluralize, wrap } from '../../picture/index.js';
 import { completionsOf } from '../input/complete.js';
 import { isForNode } from '../input/decide-command.js';
 import { digitOf, groupsOf } from '../input/decide-prompt.js';
+import { needsDiskRepair } from '../panels/node-summary.js';
 import {
   type ChoicePrompt,
   keysWritten,
@@ -32,7 +33,9 @@ export function statusLines(scene: Scene, columns: number): Line[] {
 }
 
 function errorNote({ view, ui }: Scene): StatusNote | null {
-  const failed = view.nodes.filter((node) => isOutdated(node) && node.error !== null);
+  const failed = view.nodes.filter(
+    (node) => isOutdated(node) && node.error !== null && !needsDiskRepair(view, node),
+  );
   const node = failed.find(({ id }) => id === ui.selected) ?? failed[0];
   if (!node) return null;
   return {

@@ -29,7 +29,8 @@ export function suggestionOf(scene: Scene): Suggestion | null {
 }
 
 function* repairs({ view, ui }: Scene): Generator<Suggestion> {
-  if (view.speed === 0) yield { action: 'step', purpose: 'run the next message or timer' };
+  if (view.speed === 0 && view.held.length > 0)
+    yield { action: 'step', purpose: 'run the next message or timer' };
   for (const { node } of view.faults.disks)
     yield { action: 'disk', purpose: `repair ${node}'s disk`, node };
   const dead = nodeToRestart(view, ui);
@@ -43,6 +44,7 @@ function* repairs({ view, ui }: Scene): Generator<Suggestion> {
   const paused = [selectedNode(view, ui), ...view.nodes].find((node) => node?.state === 'paused');
   if (paused) yield { action: 'pauseOrResume', purpose: `resume ${paused.id}`, node: paused.id };
   if (view.links.length > 0) yield { action: 'heal', purpose: 'heal the network' };
+  if (view.speed === 0) yield { action: 'stopTime', purpose: 'let time run again' };
 }
 
 function* experiments({ view, ui }: Scene): Generator<Suggestion> {
@@ -65,7 +67,9 @@ function* experiments({ view, ui }: Scene): Generator<Suggestion> {
   else if (latest('killed') < 0) yield kill;
   else if (latest('linkChanged') < 0)
     yield { action: 'isolate', purpose: inEngineWords(view, 'isolate the leader'), node: leader };
-  yield { action: 'command', purpose: 'type a command, such as get greeting' };
+  if (ui.history.length === 0)
+    yield { action: 'command', purpose: `type a command, such as ${leader}> set x 1` };
+  if (view.nodes.length >= 3) yield kill;
 }
 
 export function suggestionLine(

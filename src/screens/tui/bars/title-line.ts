@@ -10,7 +10,7 @@ import {
   speedText,
   toStatus,
 } from '../../../core/control/index.js';
-import { asReplayed, cut, partitionOf, wrap } from '../../picture/index.js';
+import { asReplayed, cut, partitionOf, pluralize, wrap } from '../../picture/index.js';
 import type { Scene } from '../scene.js';
 import type { Line } from '../terminal/paint.js';
 import { alert, lengthOf, oneLine, quiet, spread, strong, tintTerms } from '../text/format.js';
@@ -20,28 +20,33 @@ const nameColumnsMax = 24;
 const harmLinesMax = 3;
 
 export function titleLines(scene: Scene, columns: number): Line[] {
-  const { view, playback } = scene;
-  const state = joined([leaderLine(scene), serviceLine(scene)]);
-  const shown = playback === undefined ? view : asReplayed(view);
-  // The cards name the faults of links and disks too, so a short title leaves those out. A lesson may have no cards.
-  const uncarded = { ...shown, links: [], faults: { ...shown.faults, disks: [] } };
-  const least = faultsLine(scene.isGuided ? shown : uncarded, scene);
-  const all = faultsLine(shown, scene);
-  const position = playback === undefined ? [] : [strong(playback)];
-  const program = view.cluster === 'default' ? 'leto-cluster' : cut(view.cluster, nameColumnsMax);
-  const name = playback === undefined ? [quiet(program)] : position;
+  return [...stateLines(scene, columns), ...harmLines(scene.view.faults.harm, columns)];
+}
+
+/** Leaves out the least important parts until one line is enough, because a second line moves the whole screen. */
+function stateLines(scene: Scene, columns: number): Line[] {
+  const { playback, isReadOnly, isGuided } = scene;
+  const view = playback === undefined ? scene.view : asReplayed(scene.view);
+  const service = serviceLine(scene);
+  const state = joined([leaderLine(scene), service]);
+  const brief = joined([leaderLine(scene), service.slice(0, 1)]);
+  const allFaults = faultsLine(view, scene);
+  // The cards name the faults of links and disks too, but a lesson may have no cards.
+  const fewFaults = isGuided
+    ? allFaults
+    : faultsLine({ ...view, links: [], faults: { ...view.faults, disks: [] } }, scene);
+  const mode = isReadOnly ? [strong(playback ?? 'watching')] : [];
+  const name = view.cluster === 'default' ? 'leto-cluster' : cut(view.cluster, nameColumnsMax);
+  const lineOf = (left: readonly Line[], right: Line) =>
+    spread(joined(left), right.length > 0 ? [gap, ...right] : [], columns);
   const line = [
-    [all, name],
-    [all, position],
-    [least, name],
-    [least, position],
-  ]
-    .map(([faults = [], right = []]) =>
-      spread(joined([state, faults]), right.length > 0 ? [gap, ...right] : [], columns),
-    )
-    .find((one) => lengthOf(one) <= columns);
-  const overflow = [state, joined([position, least])].filter((one) => lengthOf(one) > 0);
-  return [...(line ? [line] : overflow), ...harmLines(view.faults.harm, columns)];
+    lineOf([state, allFaults], isReadOnly ? mode : [quiet(name)]),
+    lineOf([state, allFaults], mode),
+    lineOf([brief, allFaults], mode),
+    lineOf([state, fewFaults], mode),
+    lineOf([brief, fewFaults], mode),
+  ].find((one) => lengthOf(one) <= columns);
+  return line ? [line] : [state, joined([mode, fewFaults])].filter((one) => lengthOf(one) > 0);
 }
 
 function joined(parts: readonly Line[]): Line {
@@ -61,24 +66,25 @@ function serviceLine({ view, ui, nowMs, isGuided }: Scene): Line {
   const speed = isGuided ? 1 : view.speed;
   const { isServing, text } = serviceOf({ ...toStatus(view, nowMs), speed }, view);
   if (speed === 0) return [strong(`‖ ${text}`)];
-  const isObserved = ui.isWriting && leaderOf(view) !== null;
-  if (!isServing && (isSupported(view, 'guarantees') || !isObserved)) return [alert(`✗ ${text}`)];
-  if (isObserved && ui.writes.isFailing) return [alert('✗ writes fail')];
-  const verdict = isObserved
-    ? 'writes succeed'
-    : text.startsWith('serving')
-      ? 'accepts writes'
-      : '';
-  const reach = text.replace('serving, ', '');
-  return verdict === ''
-    ? [quiet(reach)]
-    : [{ text: `✓ ${verdict}`, tone: 'good' }, quiet(`, ${reach}`)];
+  const hasLearners = view.nodes.some(({ report }) => report?.voter === false);
+  const reach = text.replace('serving, ', '').replace(/nodes$/, hasLearners ? 'voters' : 'nodes');
+  const good = (verdict: string): Line => [
+    { text: `✓ ${verdict}`, tone: 'good' },
+    quiet(`, ${reach}`),
+  ];
+  if (!isServing && isSupported(view, 'guarantees')) return [alert(`✗ ${text}`)];
+  if (ui.isWriting && !leaderOf(view)) return [alert('✗ writes fail')];
+  if (ui.isWriting)
+    return ui.writes.isFailing ? [alert('✗ writes wait or fail')] : good('writes succeed');
+  // Without Raft's guarantees, or a view of the links, only a write can show whether writes succeed.
+  return text.startsWith('serving') ? good('accepts writes') : [quiet(reach)];
 }
 
-function faultsLine(view: ClusterView, { nowMs, isGuided }: Scene): Line {
+function faultsLine(view: ClusterView, { ui, nowMs, isGuided }: Scene): Line {
   const groups = partitionOf(view)?.map((group) => group.join(' '));
   const links = view.links.filter((link) => !(groups && link.cut));
   const texts = [
+    ...(ui.writes.lost > 0 ? [`${pluralize(ui.writes.lost, 'write')} LOST`] : []),
     ...(groups ? [`✂ ${groups.join(' | ')}`] : []),
     ...armedFaultTexts({ ...view, links }, nowMs),
     ...(isGuided || view.speed === 0 || view.speed === 1 ? [] : [speedText(view.speed)]),

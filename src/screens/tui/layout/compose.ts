@@ -6,7 +6,7 @@ import { requestLine } from '../bars/request-line.js';
 import { statusLines } from '../bars/status-line.js';
 import { suggestionLine, suggestionOf } from '../bars/suggestion.js';
 import { titleLines } from '../bars/title-line.js';
-import { type GuideText, guidePage } from '../panels/guide.js';
+import { type GuideText, guidePage, preparing } from '../panels/guide.js';
 import { tallyLine } from '../panels/timeline-panel.js';
 import type { Scene } from '../scene.js';
 import type { Line } from '../terminal/paint.js';
@@ -34,7 +34,7 @@ export function compose(given: Scene, guideText: GuideText | null, size: Size): 
   const { ui, isGuided } = given;
   const columns = size.columns - 2 * marginColumns;
   const isCovered = ui.isHelpOpen || (ui.isZoomed && size.rows < zoomBesideGuideRowsMin);
-  const guide = guideText && !isCovered ? guidePage(guideText, size) : null;
+  const guide = isGuided && !isCovered ? guidePage(guideText ?? preparing, size) : null;
   const urgent = statusLines(given, columns);
   const suggestion = urgent.length === 0 ? suggestionOf(given) : null;
   const usual = suggestion

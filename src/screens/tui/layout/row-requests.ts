@@ -50,7 +50,7 @@ export function rowsNeeded(scene: Scene, name: ShownName): number {
   if (name === 'links') return frameRows + 1 + view.nodes.length;
   if (name === 'client') {
     const replyRows = ui.transcript.at(-1)?.reply.length ?? 0;
-    return Math.min(listRows.tall, listRows.short + Math.max(1, replyRows));
+    return Math.min(listRows.tall, listRows.min + Math.max(1, replyRows));
   }
   return name === 'events' && subjectOf(scene) !== name ? listRows.short : listRows.tall;
 }

@@ -14,6 +14,7 @@ import { alert, oneLine, quiet, strong, tintTerms } from '../text/format.js';
 const timeColumns = '12:34:56'.length;
 const gap = '  ';
 const rowsPerLineMax = 3;
+const linesKeptMin = 2;
 
 /** Shows the latest episode, shortened if necessary, below as many earlier ones as fit. Those are dimmed. */
 export function episodeLines(
@@ -34,11 +35,16 @@ export function episodeLines(
 
 function linesThatFit({ at, lines }: Episode, columns: number, rows: number): Line[] {
   const kept = new Map<EpisodeLine, Line[]>();
+  const important = lines
+    .toSorted((a, b) => b.importance - a.importance)
+    .slice(0, Math.max(0, rows));
+  // A long line, such as the reason for a crash, may push out details, but not the cause and the outcome.
   let left = rows;
-  for (const line of lines.toSorted((a, b) => b.importance - a.importance)) {
+  for (const [rank, line] of important.entries()) {
     if (left <= 0) break;
+    const reserved = Math.max(0, Math.min(important.length, linesKeptMin) - rank - 1);
     const time = line === lines[0] ? timeOfDay(at) : delayText(line.afterMs);
-    const wrapped = wrapLine(line, time, columns, Math.min(left, rowsPerLineMax));
+    const wrapped = wrapLine(line, time, columns, Math.min(left - reserved, rowsPerLineMax));
     kept.set(line, wrapped);
     left -= wrapped.length;
   }

@@ -35,7 +35,7 @@ function draw(scene: Scene, columns: number, rows: number): Frame {
     (name) => name === 'events' || (!shown.includes(name) && hasPanel(view, name)),
   );
   const hintsOf = (names: readonly PanelName[]) =>
-    keyHints(names.map((name) => `${panelNames.indexOf(name) + 1} ${linkTexts[name] ?? name}`));
+    keyHints(names.map((name) => `[${panelNames.indexOf(name) + 1}] ${linkTexts[name] ?? name}`));
   const few = closed.filter((name) => name in linkTexts);
   return {
     title: [strong('Events')],

@@ -45,6 +45,16 @@ export const noGuide: Guide = {
   press: () => false,
 };
 
+/** Holds the place of a lesson's text while the lesson sets its cluster up. */
+export const preparing: GuideText = {
+  heading: 'Preparing the lesson …',
+  paragraphs: [],
+  pinned: [],
+  evidence: [],
+  page: 0,
+  keys: [`${keyOf('leave', 'lesson')} leave`],
+};
+
 /** The rows that stay outside the lesson's frame, however long its text is. */
 const otherRowsMin = 8;
 /** The rows that normally stay outside the lesson's frame. They are enough for three cards and their logs. */
@@ -78,7 +88,7 @@ export function guidePage(text: GuideText, size: Size): GuidePage {
   const pages = [...textPages, ...pagesOf(linesOf(text.evidence), rows)];
   const at = text.page % Math.max(1, pages.length);
   const shown = pages[at] ?? [];
-  const restingRows = Math.min(usualRows - frameRows, rowsMax);
+  const restingRows = Math.max(1, Math.min(usualRows, size.rows - otherRowsUsual) - frameRows);
   const height = Math.max(restingRows, textPages[0]?.length ?? 0, shown.length);
   const turn = pages.length > 1 ? [turnHint(at + 1, textPages.length, pages.length)] : [];
   return {

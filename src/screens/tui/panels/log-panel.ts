@@ -92,8 +92,9 @@ function draw(scene: Scene, columns: number, rows: number): Frame {
   const bottomRight = legendOf(grid, columns);
   // Without a row to spare, the indexes move into the frame's top edge.
   if (rows <= body.length) {
+    const edge = indexLine(scene, layout, title, columns);
     return {
-      title: indexLine(scene, layout, title, columns),
+      title: firstThatFits([[...edge, quiet(' ← index')], edge], columns),
       lines: visibleNodeRows(scene, body, rows),
       bottomRight,
     };
@@ -228,18 +229,15 @@ function withNumbers(
 
 /** Explains the two kinds of cell, and each rarer symbol while it is on the screen. */
 function legendOf({ rows, drops }: LogGrid, columns: number): Line {
-  const hasSnapshot = rows.some(({ node }) => node.report?.snapshotIndex);
+  const hasSnapshot = rows
+    .flatMap(({ cells }) => cells)
+    .some((cell) => (cell.type === 'held' ? cell.isInSnapshot : cell.type === 'compacted'));
   const rare = [
     quiet(hasSnapshot ? '▒ in snapshot  ' : ''),
     ...(drops.length > 0 ? [alert(glyphs.dropped), quiet(' entry dropped  ')] : []),
   ];
   const filled = { tone: 'quiet', fill: 'soft' } as const;
   const edge = (text: string): Span => ({ ...filled, text, standsForFill: true });
-  const usual = [
-    edge('['),
-    { ...filled, text: 'committed' },
-    edge(']'),
-    quiet(' (not known to be)'),
-  ];
+  const usual = [edge('['), { ...filled, text: 'committed' }, edge(']'), quiet(' (maybe not)')];
   return firstThatFits([[...rare, ...usual], rare], columns);
 }

@@ -10,10 +10,10 @@ import { type Scene, selectedNode } from '../scene.js';
 import type { Line } from '../terminal/paint.js';
 import { firstThatFits, lengthOf, portOf, quiet, spread, strong } from '../text/format.js';
 import { type Border, type Frame, frameColumns, frameRows } from '../text/frame.js';
+import { faultLine } from './node-faults.js';
 import { selectionMark } from './node-rows.js';
 import {
   activityLine,
-  faultLine,
   indexesOf,
   isDown,
   isLeading,
@@ -102,7 +102,7 @@ function roleLines(view: ClusterView, node: NodeView, columns: number, isTall: b
 
 function voteLine(view: ClusterView, { report }: NodeView, columns: number): Line {
   if (!report || !isSupported(view, 'raft')) return [];
-  const vote = [quiet(report.votedFor ? `voted for ${report.votedFor}` : 'has not voted')];
+  const vote = [quiet(report.votedFor ? `vote ${report.votedFor}` : 'no vote')];
   return firstThatFits(
     [spread(vote, [quiet(`  applied ${report.lastApplied}`)], columns), vote],
     columns,

@@ -2,17 +2,16 @@
 
 import {
   type ClusterView,
-  type FaultyLink,
   inEngineWords,
-  isIsolated,
   isOutdated,
   isSupported,
   keyOf,
   keyRefusal,
   leaderOf,
+  type NodeReport,
   type NodeView,
 } from '../../../core/control/index.js';
-import { cut, partitionOf, phaseGlyphs, phaseOf, pluralize } from '../../picture/index.js';
+import { cut, phaseGlyphs, phaseOf, pluralize } from '../../picture/index.js';
 import { nodeToRestart, type Scene, selectedNode } from '../scene.js';
 import type { Line, Span } from '../terminal/paint.js';
 import { bar } from '../text/bar.js';
@@ -74,20 +73,9 @@ export function activityLine(scene: Scene, node: NodeView, columns: number): Lin
   if (isDown(node)) return firstThatFits(recoveryHints(scene, node), columns);
   if (!report) return [];
   if (report.role === 'leader') return firstThatFits(electionTexts(view, node), columns);
-  if (report.votes) {
-    const { granted, needed } = report.votes;
-    const dots = '●'.repeat(granted).padEnd(needed, '○');
-    const label = quiet(report.role === 'candidate' ? 'votes ' : 'PreVotes ');
-    const count = { text: `${granted} of ${needed}` };
-    return firstThatFits(
-      [
-        [label, strong(`${dots} `), count],
-        [label, count],
-        [label, strong(dots)],
-      ],
-      columns,
-    );
-  }
+  if (report.votes)
+    return firstThatFits(voteTexts(report.votes, report.role !== 'candidate'), columns);
+  if (awaitsResult(view, report)) return [{ text: `voted for ${report.votedFor}` }];
   if (!report.electionTimer) return report.leader ? [quiet(`follows ${report.leader}`)] : [];
   const { leftMs, timeoutMs } = report.electionTimer;
   // At full speed, heartbeats refill the timer many times between two frames, and its top third would only flicker.
@@ -101,22 +89,47 @@ export function isUrgent(node: NodeView): boolean {
   return isDown(node) || node.report?.role === 'candidate';
 }
 
-function recoveryHints({ view, ui, isReadOnly }: Scene, node: NodeView): Line[] {
-  const isPaused = node.state === 'paused';
-  const action = isPaused ? 'pauseOrResume' : 'restart';
-  if (isReadOnly || keyRefusal(action, view) !== null) return [];
+/** True for a node that an injected disk fault has crashed, and would crash again after a restart. */
+export function needsDiskRepair({ faults }: ClusterView, { id, error }: NodeView): boolean {
+  return error !== null && faults.disks.some(({ node }) => node === id);
+}
+
+const recoveries = {
+  restart: ['restarts it', 'restarts'],
+  pauseOrResume: ['resumes it', 'resumes'],
+  disk: ['repairs its disk', 'repairs'],
+};
+
+function recoveryHints({ view, ui, isReadOnly, isGuided }: Scene, node: NodeView): Line[] {
+  const whenDead = needsDiskRepair(view, node) ? 'disk' : 'restart';
+  const action = node.state === 'paused' ? 'pauseOrResume' : whenDead;
+  // A lesson's next step may need the node to stay down.
+  if (isReadOnly || isGuided || keyRefusal(action, view) !== null) return [];
   const key = strong(keyOf(action, 'cluster'));
-  const effect = isPaused ? ' resumes' : ' restarts';
-  const target = isPaused ? selectedNode(view, ui) : nodeToRestart(view, ui);
-  if (node === target)
-    return [
-      [key, quiet(`${effect} it`)],
-      [key, quiet(effect)],
-    ];
-  return [
-    [quiet('select it, then '), key],
-    [quiet('select, '), key],
+  const target = action === 'restart' ? nodeToRestart(view, ui) : selectedNode(view, ui);
+  if (node === target) return recoveries[action].map((effect) => [key, quiet(` ${effect}`)]);
+  return ['select it, then ', 'select, '].map((text) => [quiet(text), key]);
+}
+
+function voteTexts(
+  { granted, needed }: NonNullable<NodeReport['votes']>,
+  isPreVote: boolean,
+): Line[] {
+  const dots = [
+    quiet(isPreVote ? 'PreVotes ' : 'votes '),
+    strong('●'.repeat(granted).padEnd(needed, '○')),
   ];
+  return [[...dots, quiet(` needs ${needed}`)], dots];
+}
+
+/** True for a follower that has voted for a node that still campaigns, or whose victory it has yet to hear of. */
+function awaitsResult({ nodes }: ClusterView, { leader, votedFor, term }: NodeReport): boolean {
+  const chosen = nodes.find(({ id }) => id === votedFor);
+  return (
+    leader === null &&
+    chosen?.report?.term === term &&
+    ['candidate', 'leader'].includes(phaseOf(chosen))
+  );
 }
 
 function electionTexts(view: ClusterView, node: NodeView): Line[] {
@@ -129,50 +142,4 @@ function electionTexts(view: ClusterView, node: NodeView): Line[] {
     [quiet('elected by '), { text: granted.join(' ') }],
     [quiet(`won ${pluralize(granted.length, 'vote')}`)],
   ];
-}
-
-/** Names the faults of a node's disk and links, as fully as `columns` allows. */
-export function faultLine(view: ClusterView, { id }: NodeView, columns: number): Line {
-  const peersWith = (hasFault: (link: FaultyLink) => boolean) => {
-    const links = view.links.filter((link) => hasFault(link) && [link.from, link.to].includes(id));
-    return [...new Set(links.map(({ from, to }) => (from === id ? to : from)))].sort();
-  };
-  const wordings = (peers: readonly string[], fault: string, to: string) =>
-    peers.length === 0
-      ? []
-      : [
-          [
-            `${fault} ${to} ${peers.join(' ')}`,
-            `${fault.replace(' cut', '')} ${peers.join(' ')}`,
-            fault,
-          ],
-        ];
-  const faults = [
-    ...view.faults.disks.filter(({ node }) => node === id).map(({ type }) => [`${type} disk`]),
-    ...(isIsolated(view, id)
-      ? [['✂ isolated']]
-      : wordings(
-          peersWith(({ cut }) => cut),
-          '✂ cut',
-          'from',
-        )),
-    ...wordings(
-      peersWith(({ cut, drop }) => !cut && drop > 0),
-      'lossy',
-      'to',
-    ),
-    ...wordings(
-      peersWith((link) => !link.cut && link.delayMs + link.jitterMs > 0),
-      'slow',
-      'to',
-    ),
-  ];
-  if (faults.length === 0) return [];
-  // Red on both sides of a partition would hide which side is in trouble.
-  const side = partitionOf(view)?.find((group) => group.includes(id)) ?? [];
-  const style = faults.length === 1 && side.length > view.nodes.length / 2 ? quiet : alert;
-  const lineOf = (brevity: number) => [
-    style(faults.map((texts) => texts[brevity] ?? texts[0]).join(', ')),
-  ];
-  return firstThatFits([0, 1, 2].map(lineOf), columns);
 }

@@ -5,8 +5,9 @@ import type { Scene } from '../scene.js';
 import type { Line, Span } from '../terminal/paint.js';
 import { lengthOf, portOf, quiet, spread } from '../text/format.js';
 import type { Frame } from '../text/frame.js';
+import { faultLine } from './node-faults.js';
 import { nodeWithRole, pickNode, roleHeading, visibleNodeRows } from './node-rows.js';
-import { activityLine, faultLine, indexesOf, isUrgent } from './node-summary.js';
+import { activityLine, indexesOf, isUrgent } from './node-summary.js';
 import type { Panel } from './panel.js';
 
 export const nodeTable: Panel = {

@@ -1,0 +1,66 @@
+/** Names the faults of a node's disk and links. */
+
+import {
+  type ClusterView,
+  type FaultyLink,
+  isCutFrom,
+  isIsolated,
+  type NodeView,
+} from '../../../core/control/index.js';
+import { partitionOf } from '../../picture/index.js';
+import type { Line } from '../terminal/paint.js';
+import { alert, firstThatFits, quiet } from '../text/format.js';
+
+/** The wordings of one fault, from the longest to the shortest. */
+type Wordings = readonly [string, string?, string?];
+
+/** Names the faults as fully as `columns` allows. Empty if there are none. */
+export function faultLine(view: ClusterView, { id }: NodeView, columns: number): Line {
+  const faults = faultsOf(view, id);
+  if (faults.length === 0) return [];
+  // Red on both sides of a partition would hide which side is in trouble.
+  const style = faults.length === 1 && isWithMajority(view, id) ? quiet : alert;
+  const textOf = (brevity: number) => faults.map((texts) => texts[brevity] ?? texts[0]).join(', ');
+  return firstThatFits(
+    [0, 1, 2].map((brevity) => [style(textOf(brevity))]),
+    columns,
+  );
+}
+
+function faultsOf(view: ClusterView, id: NodeView['id']): Wordings[] {
+  const links = view.links.filter(({ from, to }) => from === id || to === id);
+  const withPeers = (
+    faulty: readonly FaultyLink[],
+    long: string,
+    short: string,
+    alone = short,
+  ): Wordings[] => {
+    const peers = [...new Set(faulty.map(({ from, to }) => (from === id ? to : from)))]
+      .sort()
+      .join(' ');
+    return peers === '' ? [] : [[`${long} ${peers}`, `${short} ${peers}`, alone]];
+  };
+  const cuts = links.filter(({ cut, from, to }) => cut && isCutFrom(view, to, from));
+  const oneWay = links.filter((link) => link.cut && !cuts.includes(link));
+  const lossy = links.filter(({ cut, drop }) => !cut && drop > 0);
+  const slow = links.filter(({ cut, delayMs, jitterMs }) => !cut && delayMs + jitterMs > 0);
+  const disks = view.faults.disks.filter(({ node }) => node === id);
+  return [
+    ...disks.map(({ type }): Wordings => [`${type} disk`]),
+    ...(isIsolated(view, id)
+      ? [['✂ isolated'] as const]
+      : withPeers(cuts, '✂ cut from', '✂', '✂ cut')),
+    ...oneWay.map(({ from, to }): Wordings => [`✂ ${from}→${to}`]),
+    ...withPeers(lossy, 'lossy to', 'lossy'),
+    ...withPeers(slow, 'slow to', 'slow'),
+  ];
+}
+
+function isWithMajority(view: ClusterView, id: string): boolean {
+  const side = partitionOf(view)?.find((group) => group.includes(id)) ?? [];
+  const voters = view.nodes.filter(({ report }) => report?.voter !== false);
+  return (
+    voters.filter((node) => node.state === 'running' && side.includes(node.id)).length >
+    voters.length / 2
+  );
+}
