@@ -91,17 +91,20 @@ function useScene(props: AppProps, guideText: GuideText | null, { columns }: Siz
   const { controls, playback, now } = props;
   const step = props.currentStep?.();
   useEffect(() => step && controls.beginStep(), [controls, step]);
-  const latest = useExternalStore(props.view);
-  // The view is throttled, so the clock is read with it. After a seek in a replay, they would otherwise disagree.
-  const { view, nowMs } = useMemo(() => ({ view: latest, ...now() }), [latest, now]);
+  const view = useExternalStore(props.view);
   const ui = useExternalStore(controls);
   const [sampler] = useState(() => new TimelineSampler());
+  // The view is throttled. Sampled at every key press, an old view would meet the new clock after a seek in a replay.
+  const timeline = useMemo(
+    () => sampler.leaderTimeline(view, now().nowMs, timelineColumns(columns), ui.writes),
+    [sampler, view, now, columns, ui.writes],
+  );
   return {
     view,
     ui,
     version: props.version,
-    nowMs,
-    timeline: sampler.leaderTimeline(view, nowMs, timelineColumns(columns), ui.writes),
+    ...now(),
+    timeline,
     shown: [],
     isReadOnly: props.isWatcher === true || playback !== undefined,
     playback: playback?.statusText(),

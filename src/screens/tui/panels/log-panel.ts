@@ -236,8 +236,7 @@ function legendOf({ rows, drops }: LogGrid, columns: number): Line {
     quiet(hasSnapshot ? '▒ in snapshot  ' : ''),
     ...(drops.length > 0 ? [alert(glyphs.dropped), quiet(' entry dropped  ')] : []),
   ];
-  const filled = { tone: 'quiet', fill: 'soft' } as const;
-  const edge = (text: string): Span => ({ ...filled, text, standsForFill: true });
-  const usual = [edge('['), { ...filled, text: 'committed' }, edge(']'), quiet(' (maybe not)')];
+  const filled: Span = { text: '[ ]', fill: 'soft', standsForFill: true };
+  const usual = [filled, quiet(' committed  '), { text: '( )' }, quiet(' maybe not yet')];
   return firstThatFits([[...rare, ...usual], rare], columns);
 }
