@@ -37,7 +37,7 @@ export class Recorder {
   private constructor(t: Ending, { columns, rows }: Scene) {
     this.#program = Program.create(t);
     const { NO_COLOR, NODE_DISABLE_COLORS, ...env } = this.#program.env;
-    const display = { FORCE_COLOR: '3', COLORTERM: 'truecolor', LC_ALL: 'C.UTF-8' };
+    const display = { FORCE_COLOR: '3', COLORTERM: 'truecolor' };
     this.#terminal = new Terminal(t, columns, rows, { ...env, ...display, COLORFGBG: '15;0' });
   }
 

@@ -8,6 +8,7 @@ import { Program, programFile } from '../../helpers/program.js';
 import { fileEnding } from '../../helpers/resources.js';
 import { steadyFlags } from '../../helpers/timing.js';
 import { missing } from '../../helpers/tools.js';
+import { allServing, card, selected } from './screen-patterns.js';
 import { Terminal } from './terminal.js';
 
 const options = { skip: missing('tmux'), timeout: 120_000 };
@@ -25,10 +26,10 @@ test('attach shows a cluster of another process, and leaves it running', options
   const port = String(await reservePorts(3));
   assert.equal((await program.run('up', '-d', '-p', port, ...steadyFlags)).code, 0);
   const terminal = attach(t);
-  await terminal.shows(/serving, 3 of 3 nodes/);
-  await terminal.shows(/> n1/);
+  await terminal.shows(allServing);
+  await terminal.shows(selected('n1'));
   assert.equal((await program.run('kill', 'n2')).code, 0);
-  await terminal.shows(/n2 +✗ dead/);
+  await terminal.shows(card('n2', '✗ DEAD'));
   terminal.keys('q');
   const left = await terminal.shows(/ended with 0/);
   assert.match(left, /left default, which keeps running; stop it with: leto-cluster down/);
@@ -39,7 +40,7 @@ test('attach shows a cluster of another process, and leaves it running', options
   );
 
   terminal.keys(`clear; ${process.execPath} ${programFile} attach; echo ended with $?`, 'Enter');
-  await terminal.shows(/n2 +✗ dead/);
+  await terminal.shows(card('n2', '✗ DEAD'));
   assert.equal((await program.run('down')).code, 0);
   assert.match(await terminal.shows(/ended with 0/), /cluster default has ended/);
 });

@@ -46,18 +46,18 @@ test(
       for (const id of minority) {
         await cockpit.select(id);
         for (const other of others.slice(1)) {
-          await cockpit.isSeen(new RegExp(`you did: .* cut ${id} ${other}`), 'c', other.slice(1));
+          await cockpit.does(`cut ${id} ${other}`, 'c', other.slice(1));
         }
       }
-      await cockpit.isSeen(/ {2}writing/, 'w');
+      await cockpit.isSeen(/w stop writes/, 'w');
       await cockpit.until(() => isAhead(leader) || reportOf(leader)?.role !== 'leader');
       const isCut = isAhead(leader);
-      await cockpit.isSeen(/^leto-cluster (?!.*writing)/, 'w');
-      if (!isCut) await cockpit.isSeen(/links, messages per second: no faults/, 'h');
+      await cockpit.isSeen(/w write /, 'w');
+      if (!isCut) await cockpit.does('heal', 'h');
       return isCut;
     });
     for (const speed of ['0.2', '0.5', '1']) {
-      await cockpit.isSeen(new RegExp(`you did: leto-cluster speed ${speed}\n`), ']');
+      await cockpit.does(`speed ${speed}`, ']');
     }
     const [deposed = ''] = minority;
     await cockpit.until(() => !minority.includes(cockpit.leader()) && cockpit.leader() !== '');
@@ -65,7 +65,7 @@ test(
     await cockpit.isSeen(new RegExp(`${deposed} dropped entr`), 'h');
     await cockpit.untilReady();
     assert.ok(cockpit.terminal.colouredScreen().includes('\x1b['));
-    await cockpit.isSeen(/5 events ─/, 'Escape');
+    await cockpit.isSeen(/All events ─/, 'Escape');
   },
 );
 
@@ -80,18 +80,20 @@ test('an election can be stepped through, message by message', options, async ()
     await cockpit.isSeen(/time is stopped: n runs the first/, '1', 'Space');
     await cockpit.until(({ held }) => held.length > 0);
     if (cockpit.leader() !== '') return true;
-    await cockpit.isSeen(/you did: leto-cluster speed 1/, 'Space');
+    await cockpit.does('speed 1', 'Space');
     return false;
   });
   const term = termOf(cockpit.view());
-  await cockpit.isSeen(/you did: leto-cluster kill leader/, 'L');
+  await cockpit.does('kill leader', 'L');
   await cockpit.until(() => cockpit.leader() === '');
   await stepTo('PreVote');
   await stepTo('RequestVote');
   while (cockpit.leader() === '') await step();
   assert.ok(termOf(cockpit.view()) > term);
-  await cockpit.isSeen(new RegExp(`★ leader +${cockpit.leader()}`));
-  await cockpit.isSeen(/you did: leto-cluster speed 1/, 'Space');
+  await cockpit.isSeen(
+    new RegExp(`^ leader ${cockpit.leader()} in term .*┏ ▸?${cockpit.leader()} `, 's'),
+  );
+  await cockpit.does('speed 1', 'Space');
 });
 
 /** Steps, and waits for the effect. */

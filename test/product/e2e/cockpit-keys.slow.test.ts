@@ -10,6 +10,7 @@ import { Program } from '../../helpers/program.js';
 import { fileEnding } from '../../helpers/resources.js';
 import { missing } from '../../helpers/tools.js';
 import { Cockpit } from './cockpit.js';
+import { card, lastAction, noPrompt, selected } from './screen-patterns.js';
 
 const options = { skip: missing('tmux'), timeout: 240_000 };
 
@@ -34,25 +35,20 @@ const happened = (event: string, id: string | null) =>
 
 test('arrows and j, k select a node', options, async () => {
   await cockpit.select('n1');
-  await cockpit.isSeen(/^> n2/m, 'j');
-  await cockpit.isSeen(/^> n3/m, 'Down');
-  await cockpit.isSeen(/^> n2/m, 'Up');
-  await cockpit.isSeen(/^> n1/m, 'k');
-});
-
-test('w writes to the leader until it is pressed again', options, async () => {
-  await cockpit.untilReady();
-  await cockpit.isSeen(/ {2}writing [2-9]/, 'w');
-  await cockpit.isSeen(/ {2}wrote ([2-9]|\d\d)/, 'w');
-  await cockpit.until(({ nodes }) => nodes.every(({ report }) => report?.keys === 1));
+  await cockpit.isSeen(selected('n2'), 'j');
+  await cockpit.isSeen(selected('n3'), 'Down');
+  await cockpit.isSeen(selected('n2'), 'Up');
+  await cockpit.isSeen(selected('n1'), 'k');
+  await cockpit.isSeen(selected('n2'), 'Right');
+  await cockpit.isSeen(selected('n1'), 'Left');
 });
 
 test('x kills, r restarts the selected node, and only when it is dead', options, async () => {
   const id = follower();
   await cockpit.select(id);
-  await cockpit.isSeen(new RegExp(`you did: leto-cluster kill ${id}`), 'x');
+  await cockpit.does(`kill ${id}`, 'x');
   await cockpit.until(() => state(id) === 'dead');
-  await cockpit.isSeen(new RegExp(`you did: leto-cluster restart ${id}`), 'r');
+  await cockpit.does(`restart ${id}`, 'r');
   await cockpit.until(() => state(id) === 'running');
   await cockpit.isSeen(new RegExp(`${id} is running: only a dead node`), 'r');
 });
@@ -60,10 +56,10 @@ test('x kills, r restarts the selected node, and only when it is dead', options,
 test('p pauses the selected node and resumes it', options, async () => {
   const id = follower();
   await cockpit.select(id);
-  await cockpit.isSeen(new RegExp(`you did: leto-cluster pause ${id}`), 'p');
+  await cockpit.does(`pause ${id}`, 'p');
   await cockpit.until(() => state(id) === 'paused');
-  await cockpit.isSeen(new RegExp(`> ${id} +‖ paused`));
-  await cockpit.isSeen(new RegExp(`you did: leto-cluster resume ${id}`), 'p');
+  await cockpit.isSeen(card(id, '‖ PAUSED'));
+  await cockpit.does(`resume ${id}`, 'p');
   await cockpit.until(() => state(id) === 'running');
 });
 
@@ -74,9 +70,9 @@ test(
     await cockpit.untilReady();
     const id = follower();
     await cockpit.select(id);
-    await cockpit.does('transfer', ['t']);
+    await cockpit.doesWhenReady(`transfer ${id}`, 't');
     await cockpit.until(() => cockpit.leader() === id);
-    await cockpit.does('snapshot', ['s']);
+    await cockpit.doesWhenReady(`snapshot ${id}`, 's');
     await cockpit.until(() => (node(id)?.report?.snapshotIndex ?? 0) > 0);
   },
 );
@@ -85,24 +81,24 @@ test('c cuts and heals a link, i isolates a node, h heals all links', options, a
   await cockpit.select('n1');
   const cuts = (count: number) => cockpit.until(({ links }) => links.length === count);
   await cockpit.isSeen(/cut or heal link n1 to: \[n2\] +n3/, 'c');
-  await cockpit.isSeen(/you did: leto-cluster cut n1 n3/, '3');
+  await cockpit.does('cut n1 n3', '3');
   await cuts(2);
   await cockpit.isSeen(/link n1 to: \[n2\] +n3/, 'c');
   await cockpit.isSeen(/link n1 to: +n2 +\[n3\]/, 'Right');
   await cockpit.isSeen(/link n1 to: \[n2\] +n3/, 'Left');
-  await cockpit.isSeen(/you did: leto-cluster heal n1 n3/, 'Right', 'Enter');
+  await cockpit.does('heal n1 n3', 'Right', 'Enter');
   await cuts(0);
-  await cockpit.isSeen(/you did: leto-cluster isolate n1/, 'i');
+  await cockpit.does('isolate n1', 'i');
   await cuts(4);
-  await cockpit.isSeen(/you did: leto-cluster heal$/m, 'h');
+  await cockpit.does('heal', 'h');
   await cuts(0);
 });
 
 test('D breaks and repairs a disk', options, async () => {
   await cockpit.isSeen(/set the disk of n1 to: \[1 ok\] +2 slow/, 'D');
-  await cockpit.isSeen(/you did: leto-cluster disk n1 slow 100/, '2');
+  await cockpit.does('disk n1 slow 100', '2');
   await cockpit.until(() => happened('diskChanged', 'n1'));
-  await cockpit.isSeen(/you did: leto-cluster disk n1 ok/, 'D', '1');
+  await cockpit.does('disk n1 ok', 'D', '1');
 });
 
 test(
@@ -119,36 +115,38 @@ test(
       ['n3', 'n2'],
     ] as const;
     await cockpit.isSeen(/groups: 12 3_ +n1,n2 \| n3/, 'P', '12 3');
-    await cockpit.isSeen(/you did: leto-cluster partition n1,n2 n3/, 'Enter');
-    await cockpit.isSeen(/2 links cut/);
+    await cockpit.does('partition n1,n2 n3', 'Enter');
+    await cockpit.isSeen(/✂ n1 n2 \| n3/);
     await links(both);
-    await cockpit.isSeen(/you did: leto-cluster heal/, 'h');
+    await cockpit.does('heal', 'h');
     await links([]);
-    await cockpit.isSeen(/you did: leto-cluster undo/, 'u');
+    await cockpit.does('undo.*', 'u');
     await links(both);
-    await cockpit.isSeen(/you did: leto-cluster heal/, 'h');
+    await cockpit.does('heal', 'h');
     await cockpit.select('n1');
     await cockpit.isSeen(/lose what n1 sends to: \[n2\] +n3/, 'C');
-    await cockpit.isSeen(/you did: leto-cluster cut n1 n3 --one-way/, '3');
+    await cockpit.does('cut n1 n3 --one-way', '3');
     await links([['n1', 'n3']]);
-    await cockpit.isSeen(/you did: leto-cluster undo/, 'u');
+    await cockpit.does('undo.*', 'u');
     await links([]);
     await cockpit.isSeen(/the link n1 to n2: \[1 healthy\]/, 'l', '2');
-    await cockpit.isSeen(/you did: leto-cluster link n1 n2 --drop 0\.3/, '2');
+    await cockpit.does('link n1 n2 --drop 0.3', '2');
     await cockpit.isSeen(/2 links? lossy|1 link lossy/);
-    await cockpit.isSeen(/you did: leto-cluster undo/, 'u');
+    await cockpit.does('undo.*', 'u');
     await links([]);
+    // The line can be typed into a shell, where `undo` takes no arguments.
+    assert.match(cockpit.terminal.screen(), lastAction('undo'));
   },
 );
 
 test('e makes one election timer expire, and R starts and stops a recording', options, async () => {
   await cockpit.untilReady();
   await cockpit.select(follower());
-  await cockpit.does('timeout', ['e']);
+  await cockpit.doesWhenReady('timeout n\\d', 'e');
   await cockpit.isSeen(/REC 0:0[1-9]/, 'R');
   await cockpit.until(({ faults }) => faults.recording !== null);
   const { file = '' } = cockpit.view().faults.recording ?? {};
-  await cockpit.isSeen(/you did: leto-cluster record --stop/, 'R');
+  await cockpit.does('record --stop', 'R');
   await cockpit.until(({ faults }) => faults.recording === null);
   assert.ok(statSync(file).size > 0);
   rmSync(file);
@@ -157,7 +155,7 @@ test('e makes one election timer expire, and R starts and stops a recording', op
 /** Runs one held event, and resolves when another event is held in its place. */
 async function step(): Promise<void> {
   const before = JSON.stringify(cockpit.view().held);
-  await cockpit.isSeen(/you did: leto-cluster step/, 'n');
+  await cockpit.does('step', 'n');
   await cockpit.until(({ held }) => JSON.stringify(held) !== before);
 }
 
@@ -166,12 +164,13 @@ async function step(): Promise<void> {
  * may run before the key arrives.
  */
 async function actOnMessage(key: string, verb: string): Promise<void> {
-  const done = `you did: leto-cluster ${verb} `;
   await retryUntil('a key met a timer instead of a message', async () => {
     do await step();
     while (cockpit.view().held[0]?.type !== 'message');
-    const answer = new RegExp(`${done}|failed: leto-cluster ${verb}|this is a timer`);
-    return (await cockpit.isSeen(answer, key)).includes(done);
+    if (await cockpit.tries(`${verb} \\w+`, key)) return true;
+    // Any key clears the refusal, which the next step would take for its own.
+    await cockpit.isSeen(/Next: press n/, '4');
+    return false;
   });
 }
 
@@ -180,32 +179,32 @@ test('while time is stopped a held event is chosen, delayed, lost and run', opti
   await cockpit.isSeen(/time is stopped: n runs the first of these/, '4', 'Space');
   await actOnMessage('b', 'delay');
   await actOnMessage('BSpace', 'lose');
-  await cockpit.isSeen(/you did: leto-cluster run \w+/, 'Enter');
-  await cockpit.isSeen(/you did: leto-cluster speed 1/, 'Space');
-  cockpit.press('1');
+  await cockpit.does('run \\w+', 'Enter');
+  await cockpit.does('speed 1', 'Space');
+  await cockpit.isSeen(/^(?!.* Messages )/s, '1', 'Escape');
 });
 
 test('[ and ] change the speed, space stops time, n steps', options, async () => {
   const speed = (wanted: number) => cockpit.until((view) => view.speed === wanted);
-  await cockpit.isSeen(/you did: leto-cluster speed 0\.5/, '[');
+  await cockpit.does('speed 0.5', '[');
   await speed(0.5);
-  await cockpit.isSeen(/you did: leto-cluster speed 1/, ']');
+  await cockpit.does('speed 1', ']');
   await speed(1);
   await cockpit.isSeen(/time is stopped: n runs the first of these/, 'Space');
   await speed(0);
   await cockpit.until(({ held }) => held.length > 0);
   await step();
-  await cockpit.isSeen(/you did: leto-cluster speed 1/, 'Space');
+  await cockpit.does('speed 1', 'Space');
   await speed(1);
 });
 
 test('T aligns the election timers, and L kills the leader', options, async () => {
-  await cockpit.does('align', ['T']);
+  await cockpit.doesWhenReady('align', 'T');
   await cockpit.until(() => happened('timersAligned', null));
-  await cockpit.does('kill leader', ['L']);
+  await cockpit.doesWhenReady('kill leader', 'L');
   await cockpit.until(({ nodes }) => nodes.some(({ state }) => state === 'dead'));
   await cockpit.until(() => cockpit.leader() !== '');
-  await cockpit.isSeen(/you did: leto-cluster restart/, 'r');
+  await cockpit.does('restart n\\d', 'r');
   await cockpit.untilReady();
 });
 
@@ -213,22 +212,24 @@ test(
   'a adds a voter, d removes it after a question; A adds a learner, V promotes it',
   options,
   async () => {
-    await cockpit.does('add', ['a']);
+    await cockpit.doesWhenReady('add', 'a');
     const isVoter = () => node('n4')?.report?.voter;
     await cockpit.until(() => isVoter() === true);
     await cockpit.select('n4');
     await cockpit.isSeen(/remove n4 from the cluster\?/, 'd');
-    await cockpit.isSeen(/select .* kill/, 'x');
+    await cockpit.isSeen(noPrompt, 'x');
     assert.equal(state('n4'), 'running');
-    await cockpit.does('remove n4', ['d', 'y']);
+    await cockpit.isSeen(/\(y\/N\)/, 'd');
+    await cockpit.doesWhenReady('remove n4', 'y');
     await cockpit.until(() => node('n4') === undefined);
-    await cockpit.does('add --learner', ['A']);
+    await cockpit.doesWhenReady('add --learner', 'A');
     await cockpit.until(() => isVoter() === false);
     await cockpit.select('n4');
-    await cockpit.does('promote n4', ['V']);
+    await cockpit.doesWhenReady('promote n4', 'V');
     await cockpit.until(() => isVoter() === true);
     await cockpit.select('n4');
-    await cockpit.does('remove n4', ['d', 'y']);
+    await cockpit.isSeen(/\(y\/N\)/, 'd');
+    await cockpit.doesWhenReady('remove n4', 'y');
     await cockpit.until(({ nodes }) => nodes.length === 3);
   },
 );
@@ -236,51 +237,78 @@ test(
 test(': sends a command to the selected node, arrows recall the last one', options, async () => {
   await cockpit.untilReady();
   await cockpit.select(cockpit.leader());
-  const written = await cockpit.isSeen(/n\d> set a "b c"\n(OK|✗)/, ':', 'set a "b c"', 'Enter');
-  assert.match(written, /\nOK/);
+  const written = await cockpit.isSeen(
+    /n\d> set a "b c" +│\n│ (OK|✗)/,
+    ':',
+    'set a "b c"',
+    'Enter',
+  );
+  assert.match(written, /\n│ OK/);
   await cockpit.isSeen(/> set a "b c"_/, ':', 'Up');
   await cockpit.isSeen(/> get a_/, 'C-u', 'get a');
-  assert.match(await cockpit.isSeen(/> get a\n("b c"|✗)/, 'Enter'), /> get a\n"b c"/);
+  assert.match(await cockpit.isSeen(/> get a +│\n│ ("b c"|✗)/, 'Enter'), /> get a +│\n│ "b c"/);
+});
+
+test('space shows the held events, also right after a command', options, async () => {
+  await cockpit.does('speed 0', 'Space');
+  const screen = cockpit.terminal.screen();
+  await cockpit.does('speed 1', 'Space');
+  assert.match(screen, /╭ Messages /);
 });
 
 test(': takes verbs with completion, and > sends any word to the node', options, async () => {
   const id = follower();
   await cockpit.isSeen(/leto-cluster pause _ n1 n2 n3 leader/, ':', 'pa', 'Tab', 'u', 'Tab');
-  await cockpit.isSeen(new RegExp(`you did: leto-cluster pause ${id}`), id, 'Enter');
+  await cockpit.does(`pause ${id}`, id, 'Enter');
   await cockpit.until(() => state(id) === 'paused');
-  await cockpit.isSeen(/you did: leto-cluster resume all/, ':', 'resume all', 'Enter');
-  await cockpit.isSeen(/> ping\nPONG/, '>', 'ping', 'Enter');
+  await cockpit.does('resume all', ':', 'resume all', 'Enter');
+  await cockpit.isSeen(/> ping +│\n│ PONG/, '>', 'ping', 'Enter');
   await cockpit.isSeen(/in any panel:/, ':', 'help', 'Enter');
-  await cockpit.isSeen(/▶1 id[\s\S]* 7 client/, 'Escape');
+  await cockpit.isSeen(/LEADER[\s\S]*╭ Client /, 'Escape');
 });
+
+test('w writes to the leader until it is pressed again', options, async () => {
+  await cockpit.untilReady();
+  await cockpit.isSeen(/writes succeed[\s\S]* \d+ writes acknowledged/, 'w');
+  await cockpit.isSeen(/^.*accepts writes[\s\S]* \d+ writes acknowledged, all read back/, 'w');
+  // The writer has one key, and the other is `a`.
+  await cockpit.until(({ nodes }) => nodes.every(({ report }) => report?.keys === 2));
+});
+
+/** Returns a pattern for a whole screen on which the panel with this digit has the focus. */
+function focused(digit: number): RegExp {
+  const title = ['Logs', 'Links', 'Messages', 'All events', 'Inspector', 'Client'][digit - 2];
+  // While the nodes have the focus, no frame is marked.
+  const panels = title ? `.*▶ ${title}.*` : '[^▶]*▸n\\d [^▶]*';
+  return new RegExp(`^[^\\n]* in term ${panels}${noPrompt.source}`, 's');
+}
 
 test(
   'digits, Tab and Shift-Tab move between panels, + and _ zoom, Esc goes back',
   options,
   async () => {
-    const panels = ['id', 'log', 'links', 'messages', 'events', 'inspector', 'client'];
-    const head = (at: number) => new RegExp(`▶${at + 1} ${panels[at]}`);
-    for (const at of [6, 5, 4, 3, 2, 1, 0]) await cockpit.isSeen(head(at), String(at + 1));
-    await cockpit.isSeen(head(6), 'BTab');
-    await cockpit.isSeen(head(0), 'Tab');
-    await cockpit.isSeen(head(1), 'Tab');
-    const alone = /^.* in term .*\n▶2 log/;
+    for (const digit of [7, 6, 5, 4, 3, 2, 1]) await cockpit.isSeen(focused(digit), String(digit));
+    await cockpit.isSeen(focused(7), 'BTab');
+    await cockpit.isSeen(focused(1), 'Tab');
+    await cockpit.isSeen(focused(2), 'Tab');
+    const alone = /^.* in term .*\n▶ Logs/;
     await cockpit.isSeen(alone, '+');
-    await cockpit.isSeen(/1 id .*\n[\s\S]*▶2 log/, '_');
+    await cockpit.isSeen(/LEADER[\s\S]*▶ Logs/, '_');
     await cockpit.isSeen(alone, '+');
-    await cockpit.isSeen(/1 id .*\n[\s\S]*▶2 log/, 'Escape');
+    await cockpit.isSeen(/LEADER[\s\S]*▶ Logs/, 'Escape');
   },
 );
 
 test('/ filters events by words, and keys in the inspector by prefix', options, async () => {
   await cockpit.isSeen(/events matching killed[\s\S]*n\d was killed/, '5', '/', 'killed');
-  const screen = await cockpit.isSeen(/x kill/, 'Enter');
+  const screen = await cockpit.isSeen(noPrompt, 'Enter');
   assert.doesNotMatch(screen, /is a candidate/);
-  await cockpit.isSeen(/▶5 events ─/, 'Escape');
+  await cockpit.isSeen(/▶ All events ─/, 'Escape');
   await cockpit.isSeen(/2 keys ─[\s\S]*a = /, '6', '+');
   await cockpit.isSeen(/1 key with prefix tri/, '/', 'tri', 'Enter');
-  await cockpit.isSeen(/▶6 inspector: n/, 'Escape');
-  await cockpit.isSeen(/2 keys ─/, 'Escape');
+  await cockpit.isSeen(/LEADER[\s\S]*▶ Inspector: n/, 'Escape');
+  const unfiltered = await cockpit.isSeen(/^(?!.*with prefix).*▶ Inspector/s, 'Escape');
+  assert.match(unfiltered, /2 keys ─/);
 });
 
 test('the scroll keys reach the oldest entries, and the newest again', options, async () => {
@@ -292,11 +320,11 @@ test('the scroll keys reach the oldest entries, and the newest again', options, 
   await cockpit.isSeen(/events, 11 back/, 'PageUp');
   await cockpit.isSeen(/events, 1 back/, 'PageDown');
   await cockpit.isSeen(oldest, 'g');
-  await cockpit.isSeen(/▶5 events ─/, 'G');
+  await cockpit.isSeen(/▶ All events ─/, 'G');
   await cockpit.isSeen(oldest, 'Home');
-  await cockpit.isSeen(/▶5 events ─/, 'End');
-  await cockpit.isSeen(/2 log.*\[\d+\]/, '2', 'Left');
-  await cockpit.isSeen(/▶2 log [^[\n]*\n/, 'Escape');
+  await cockpit.isSeen(/▶ All events ─/, 'End');
+  await cockpit.isSeen(/(Logs|index) .*\[\d+\]/, '2', 'Left');
+  await cockpit.isSeen(/▶ Logs (─+╮\n│ index)?[ \d]+[^[\n]*\n/, 'Escape');
 });
 
 test('? shows the keys of the focused panel', options, async () => {
@@ -310,7 +338,7 @@ test('? shows the keys of the focused panel', options, async () => {
     'client',
   ].entries()) {
     await cockpit.isSeen(new RegExp(`${panel}: `), String(at + 1), '?');
-    await cockpit.isSeen(new RegExp(`▶${at + 1} `), at % 2 === 0 ? '?' : 'Escape');
+    await cockpit.isSeen(focused(at + 1), at % 2 === 0 ? '?' : 'Escape');
   }
 });
 
@@ -330,18 +358,15 @@ test(
     ] as const) {
       cockpit.terminal.resize(columns, rows);
       // The program learns of the new size a moment later.
-      await cockpit.terminal.shows(new RegExp(`^(.*\\n){${rows - 2}}.*q quit`));
-      // The name of the cluster is cut when the term or a count has more digits.
-      for (const digit of ['7', '6', '5', '4', '3', '2', '1']) {
-        const screen = await cockpit.isSeen(
-          new RegExp(`^.* in term .*▶${digit} .*q quit`, 's'),
-          digit,
-        );
-        assert.equal(screen.split('\n')[rows - 1], '', screen);
+      await cockpit.terminal.shows(new RegExp(`^(.*\\n){${rows - 1}}.*q quit`));
+      for (const digit of [7, 6, 5, 4, 3, 2, 1]) {
+        const screen = await cockpit.isSeen(focused(digit), String(digit));
+        assert.match(screen.split('\n')[rows - 1] ?? '', noPrompt, screen);
       }
     }
     const screen = cockpit.terminal.screen();
-    for (const digit of '1234567') assert.match(screen, new RegExp(`[▶ ]${digit} (id|[a-z]+)`));
+    for (const title of ['Logs', 'Links', 'Messages', 'Events', 'Inspector', 'Client'])
+      assert.match(screen, new RegExp(`╭ ${title}`));
     assert.ok(!cockpit.terminal.colouredScreen().includes('\x1b['));
   },
 );

@@ -10,6 +10,7 @@ import { reservePorts } from '../../helpers/ports.js';
 import { type Program, programFile } from '../../helpers/program.js';
 import { type Ending, endWithTest } from '../../helpers/resources.js';
 import { steadyFlags } from '../../helpers/timing.js';
+import { allServing, lastAction, selected } from './screen-patterns.js';
 import { Terminal } from './terminal.js';
 
 interface CockpitOptions {
@@ -21,6 +22,8 @@ interface CockpitOptions {
   /** The flags for the timing of the cluster; `steadyFlags` by default. */
   readonly timing?: readonly string[];
 }
+
+const refusal = /^ (failed: leto-cluster|this is a timer)/m;
 
 export class Cockpit {
   readonly terminal: Terminal;
@@ -40,7 +43,7 @@ export class Cockpit {
     const port = await reservePorts(nodes + 1);
     const command = `${process.execPath} ${programFile} up -n ${nodes} -p ${port} ${timing.join(' ')}`;
     terminal.keys(`${command} 2>${program.home}/stderr; echo ended with $?`, 'Enter');
-    await terminal.shows(/serving, (\d) of \1 nodes/);
+    await terminal.shows(allServing);
     process.env.LETO_CLUSTER_HOME = program.env.LETO_CLUSTER_HOME;
     const client = await endWithTest(t, ControlClient.connect('default'));
     return new Cockpit(terminal, await client.watch());
@@ -77,21 +80,29 @@ export class Cockpit {
   async select(id: string): Promise<void> {
     const at = this.view().nodes.findIndex((node) => node.id === id);
     this.press('1', ...Array.from({ length: 9 }, () => 'k'));
-    await this.isSeen(new RegExp(`^> ${id} `, 'm'), ...Array.from({ length: at }, () => 'j'));
+    await this.isSeen(selected(id), ...Array.from({ length: at }, () => 'j'));
   }
 
-  /** Presses keys once the cluster is ready, and checks that their command succeeds. */
-  async does(command: string, keys: readonly string[]): Promise<void> {
+  /** Presses keys, and resolves with whether their action succeeded. `verb` is a pattern, as for `lastAction`. */
+  async tries(verb: string, ...keys: string[]): Promise<boolean> {
+    const before = this.view().lastAct;
+    const outcome = new RegExp(`${lastAction(verb).source}|${refusal.source}`, 'm');
+    this.press(...keys);
+    for (;;) {
+      if (refusal.test(await this.terminal.shows(outcome))) return false;
+      // The screen alone cannot distinguish an action from an equal one before it.
+      if (this.view().lastAct !== before) return true;
+      await turn();
+    }
+  }
+
+  /** Presses keys, and checks that their action succeeds. */
+  async does(verb: string, ...keys: string[]): Promise<void> {
+    if (!(await this.tries(verb, ...keys))) assert.fail(this.terminal.screen());
+  }
+
+  async doesWhenReady(verb: string, ...keys: string[]): Promise<void> {
     await this.untilReady();
-    // Clears the message line, so that an earlier command is not taken for this one.
-    await this.isSeen(/time is running; press space to stop it/, 'n');
-    // A confirmation that arrives together with its key would count as pasted.
-    const isConfirmed = keys.at(-1) === 'y';
-    if (isConfirmed) await this.isSeen(/\(y\/N\)/, ...keys.slice(0, -1));
-    const screen = await this.isSeen(
-      new RegExp(`^(you did|failed): leto-cluster ${command}`, 'm'),
-      ...(isConfirmed ? ['y'] : keys),
-    );
-    assert.match(screen, /^you did/m);
+    await this.does(verb, ...keys);
   }
 }

@@ -67,17 +67,17 @@ test(
     const [shown = ''] =
       /:n\d> set a 1; get a/.exec(await terminal.shows(/> set a 1; get a/)) ?? [];
     terminal.keys(shown, 'Enter');
-    await terminal.shows(/set a 1; get a → OK; "1"[\s\S]*^Enter next: Count/m);
+    await terminal.shows(/set a 1; get a → OK; "1"[\s\S]*^ Enter next: Count/m);
     terminal.keys('Enter');
     await terminal.shows(/2\/3 Count /);
     const { stderr } = await program.run('send', 'leader', 'incr', 'b');
     const [, advised = ''] = /type: leto-cluster (.+)/.exec(stderr) ?? [];
     assert.equal((await program.run(...advised.split(' '))).stdout, '(integer) 1\n');
-    await terminal.shows(/b = 1[\s\S]*^Enter next: Kill/m);
+    await terminal.shows(/b = 1[\s\S]*^ Enter next: Kill/m);
     terminal.keys('Enter');
     await terminal.shows(/3\/3 Kill /);
     terminal.keys('Down', 'x');
-    await terminal.shows(/^> n2 ✗ dead[\s\S]*^It is gone/m);
+    await terminal.shows(/▸n2 +✗[\s\S]*^│ It is gone/m);
     terminal.keys('B');
     await terminal.shows(/2\/3 Count [\s\S]*> incr b/);
     terminal.keys('q');
@@ -98,9 +98,9 @@ test(
     await terminal.shows(/ended with 2/);
     assert.equal(readFileSync(report, 'utf8'), 'old');
     run(terminal, `${lesson} --port 0 --auto --pace 1h`);
-    await terminal.shows(/^space /m);
+    await terminal.shows(/^ space /m);
     terminal.keys('Space');
-    await terminal.shows(/^space next: Count/m);
+    await terminal.shows(/^ space next: Count/m);
     terminal.keys('q');
     await terminal.shows(/ended with 1/);
   },

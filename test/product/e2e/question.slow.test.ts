@@ -78,11 +78,11 @@ test('on the screen one key tells the same to someone who has just come', {
   const env = { ...program.env, TERM: 'xterm-256color' };
   const terminal = new Terminal(t, 80, 24, env);
   terminal.keys(`${process.execPath} ${programFile} attach`, 'Enter');
-  await terminal.shows(/Enter why it vanished/);
+  await terminal.shows(/press Enter to see why an entry was dropped/);
   terminal.keys('Enter');
   const screen = await terminal.shows(/was dropped: SET k v/);
   for (const fact of [/only n1 held it/, /answered UNCERTAIN/, /dissertation 3\.5/])
     assert.match(screen, fact);
   terminal.keys('Escape');
-  await terminal.shows(/5 events/);
+  await terminal.shows(/╭ Events /);
 });

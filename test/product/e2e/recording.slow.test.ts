@@ -152,7 +152,7 @@ test('replay plays a recording in the terminal', {
   terminal.keys('x');
   await terminal.shows(/this is a recording; it cannot be changed/);
   terminal.keys('G');
-  await terminal.shows(/✗ dead/);
+  await terminal.shows(/✗ DEAD/);
   terminal.keys('q');
   await terminal.shows(/ended with 0/);
 });

@@ -13,6 +13,7 @@ import { Program, programFile } from '../../helpers/program.js';
 import { endWithTest, fileEnding } from '../../helpers/resources.js';
 import { steadyFlags } from '../../helpers/timing.js';
 import { missing } from '../../helpers/tools.js';
+import { allServing, card, lastAction, noPrompt, selected } from './screen-patterns.js';
 import { Terminal } from './terminal.js';
 
 const skip = missing('tmux');
@@ -42,59 +43,91 @@ async function open(t: TestContext, columns: number, rows: number): Promise<Term
   const port = await reservePorts(3);
   const flags = ['-p', port, ...steadyFlags].join(' ');
   terminal.keys(`${process.execPath} ${programFile} up ${flags}; echo ended with $?`, 'Enter');
-  await terminal.shows(/serving, (\d) of \1 nodes/);
+  await terminal.shows(allServing);
   return terminal;
+}
+
+/** Resolves when more than `count` writes are acknowledged, and all of them were read back. */
+async function readBackBeyond(terminal: Terminal, count: number): Promise<void> {
+  for (;;) {
+    const shown = acknowledgedOn(await terminal.shows(/acknowledged, all read back/));
+    if (shown > count) return;
+    await turn();
+  }
+}
+
+function acknowledgedOn(screen: string): number {
+  return Number(/(\d+) writes? acknowledged/.exec(screen)?.[1]);
 }
 
 test('the terminal UI works in a real terminal, driven by its keys', options, async (t) => {
   const terminal = await open(t, 80, 24);
   const leader = (await status()).leader ?? '';
 
+  terminal.keys('w');
+  await readBackBeyond(terminal, 0);
   terminal.keys('L');
-  await terminal.shows(/you did: leto-cluster kill leader/);
+  await terminal.shows(lastAction('kill leader'));
   assert.equal((await node(leader))?.state, 'dead');
-  await terminal.shows(/★ leader .*\n/);
+  const replaced = await terminal.shows(/★ LEADER/);
+  await readBackBeyond(terminal, acknowledgedOn(replaced));
+  terminal.keys('w');
+  await terminal.shows(/accepts writes, 2 of 3/);
 
   terminal.keys('r');
-  await terminal.shows(new RegExp(`you did: leto-cluster restart ${leader}`));
-  await terminal.shows(new RegExp(`> ${leader} +● follower`));
+  await terminal.shows(lastAction(`restart ${leader}`));
+  assert.match(await terminal.shows(card(leader, '● follower')), selected(leader));
   const lastIndexes = async () => (await status()).nodes.map(({ lastLogIndex }) => lastLogIndex);
   while (new Set(await lastIndexes()).size > 1);
 
   terminal.keys('k', 'k', 'k');
-  await terminal.shows(/> n1/);
+  await terminal.shows(selected('n1'));
   terminal.keys('j');
-  await terminal.shows(/> n2/);
+  await terminal.shows(selected('n2'));
   terminal.keys('Down');
-  await terminal.shows(/> n3/);
+  await terminal.shows(selected('n3'));
   terminal.keys('x');
-  await terminal.shows(/you did: leto-cluster kill n3/);
+  await terminal.shows(lastAction('kill n3'));
   assert.equal((await node('n3'))?.state, 'dead');
 
   terminal.keys('?');
   await terminal.shows(/in any panel:/);
   terminal.keys('Escape');
-  await terminal.shows(/▶1 id /);
+  await terminal.shows(noPrompt);
 
   terminal.resize(59, 14);
   await terminal.shows(/at least 60x15/);
   terminal.resize(60, 15);
-  await terminal.shows(/> n3/);
+  await terminal.shows(selected('n3'));
 
   terminal.keys('q');
   const restored = await terminal.shows(/ended with 0/);
-  assert.doesNotMatch(restored, /▶1 id /);
+  assert.doesNotMatch(restored, /[╭│]|q quit/);
   assert.equal((await program.run('status')).code, 3);
 });
 
 test(
-  '`down` in another process ends the terminal UI and restores the screen',
+  'verbs from another terminal leave no stale line, and `down` restores the screen',
   options,
   async (t) => {
     const terminal = await open(t, 120, 40);
+    const id = (await status()).leader === 'n1' ? 'n2' : 'n1';
+    if (id === 'n2') terminal.keys('j');
+    terminal.keys('r');
+    await terminal.shows(new RegExp(`${id} is running: only a dead node`));
+    assert.equal((await program.run('kill', id)).code, 0);
+    const killed = await terminal.shows(
+      new RegExp(`2 of 3 nodes.*kill ${id} .*press r to restart ${id}`, 's'),
+    );
+    assert.match(killed, /✗ DEAD/);
+    assert.doesNotMatch(killed, /is running|x kill/);
+    assert.equal((await program.run('restart', id)).code, 0);
+    await terminal.shows(lastAction(`restart ${id}`));
+    assert.doesNotMatch(await terminal.shows(allServing), /✗|DEAD|\br (to )?restart|is running/);
+
     assert.equal((await program.run('down')).code, 0);
     const restored = await terminal.shows(/ended with 0/);
-    assert.doesNotMatch(restored, /▶1 id /);
+    assert.doesNotMatch(restored, /[╭│]|q quit/);
   },
 );
 
@@ -120,7 +153,7 @@ test('a pasted shell session changes nothing, in a prompt neither', options, asy
   terminal.paste(shellSession);
   await terminal.shows(/n1> \$ leto-cluster kill leader_/);
   terminal.keys('Escape');
-  await terminal.shows(/x kill/);
+  await terminal.shows(noPrompt);
   const after = await status();
   assert.deepEqual([after.leader, after.term], [before.leader, before.term]);
   assert.deepEqual(
@@ -136,7 +169,7 @@ test('q asks before temporary data with keys in them are deleted', options, asyn
   const { leader } = await status();
   terminal.keys(...Array.from({ length: Number(leader?.slice(1)) - 1 }, () => 'j'));
   terminal.keys(':', 'set a 1', 'Enter');
-  await terminal.shows(/> set a 1\nOK/);
+  await terminal.shows(/> set a 1 +│\n│ OK/);
   // Nodes report their keys a moment later.
   process.env.LETO_CLUSTER_HOME = program.env.LETO_CLUSTER_HOME;
   const client = await endWithTest(t, ControlClient.connect('default'));
@@ -145,7 +178,7 @@ test('q asks before temporary data with keys in them are deleted', options, asyn
   terminal.keys('q');
   await terminal.shows(/1 key will be lost \(y\/N\)/);
   terminal.keys('q');
-  await terminal.shows(/x kill/);
+  await terminal.shows(noPrompt);
   terminal.keys('q');
   await terminal.shows(/stop the cluster\?/);
   terminal.keys('y');
@@ -163,11 +196,11 @@ test(
       terminal.keys('echo shell $((6 * 7))', 'Enter');
       await terminal.shows(/shell 42/);
       terminal.keys('fg', 'Enter');
-      await terminal.shows(/▶1 id /);
+      await terminal.shows(noPrompt);
       terminal.keys('j');
-      await terminal.shows(/^> n2/m);
+      await terminal.shows(selected('n2'));
       terminal.keys('k');
-      await terminal.shows(/^> n1/m);
+      await terminal.shows(selected('n1'));
     }
     terminal.keys('q');
     await terminal.shows(/stopping default/);

@@ -9,6 +9,9 @@ import { atEnd, type Ending } from '../../helpers/resources.js';
 /** Each look at the screen starts a process, which takes CPU time from the program under test. */
 const lookIntervalMs = 25;
 
+/** In the host's locale, the terminal UI might draw in ASCII. */
+const utf8Locale = { LC_ALL: 'C.UTF-8' };
+
 export class Terminal {
   /** No name is used twice: a server that is still ending would take the new session with it. */
   readonly #server = `leto-test-${randomUUID()}`;
@@ -16,7 +19,7 @@ export class Terminal {
   constructor(t: Ending, columns: number, rows: number, env: NodeJS.ProcessEnv) {
     const size = ['-x', String(columns), '-y', String(rows)];
     const session = ['-f', '/dev/null', 'new-session', '-d', ...size, 'sh'];
-    execFileSync('tmux', ['-L', this.#server, ...session], { env });
+    execFileSync('tmux', ['-L', this.#server, ...session], { env: { ...env, ...utf8Locale } });
     atEnd(t, () => this.#tmux('kill-server'));
     // The server is a daemon, which would outlive a test that is killed.
     const wait = `while kill -0 ${process.pid} && tmux -L ${this.#server} has-session; do sleep 1; done`;

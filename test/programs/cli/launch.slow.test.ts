@@ -62,7 +62,7 @@ test('the terminal UI ignores the variables that its packages read', {
     ...{ DEBUG: '*', PISCINA_ENABLE_ASYNC_ATOMICS: '1' },
   });
   terminal.keys(`"${process.execPath}" "${programFile}" up -p 0; echo "exit $?"`, 'Enter');
-  assert.match(await terminal.shows(/serving, 3 of 3|exit \d/), /serving/);
+  assert.match(await terminal.shows(/accepts writes, 3 of 3|exit \d/), /accepts writes/);
   terminal.keys('q');
   const screen = await terminal.shows(/exit \d/);
   assert.match(screen, /exit 0/);
