@@ -9,6 +9,7 @@ import { keyBindings } from '../../src/core/control/index.js';
 import { reservePorts } from '../../test/helpers/ports.js';
 import { Program, programFile } from '../../test/helpers/program.js';
 import { Endings } from '../../test/helpers/resources.js';
+import { allServing, noPrompt } from '../../test/product/e2e/screen-patterns.js';
 import { Terminal } from '../../test/product/e2e/terminal.js';
 
 interface MonkeyOptions {
@@ -66,8 +67,11 @@ export async function runMonkey({ minutes, seed, onRest }: MonkeyOptions): Promi
   const terminal = new Terminal(endings, 80, 24, program.env);
   try {
     const port = await reservePorts(lastPort);
-    terminal.keys(`${process.execPath} ${programFile} up -p ${port}; echo ended with $?`, 'Enter');
-    await terminal.shows(/serving, (\d) of \1 nodes/);
+    const up = `${process.execPath} ${programFile} up -p ${port}`;
+    // Recordings go to the current folder. Ctrl-Z stops the whole subshell, and after a crash `cat` keeps the random
+    // keys from the shell.
+    terminal.keys(`(cd ${program.home}; ${up}; echo ended with $?; cat >/dev/null)`, 'Enter');
+    await terminal.shows(allServing);
     const pid = await pidOf(program);
     const rests: Rest[] = [];
     let keys = 0;
@@ -77,9 +81,9 @@ export async function runMonkey({ minutes, seed, onRest }: MonkeyOptions): Promi
       const rest = { minute, keys, residentMiB: await residentMiBOf(pid) };
       rests.push(rest);
       onRest?.(rest);
+      await suspendAndResume(terminal);
     }
-    terminal.keys('q');
-    const screen = await terminal.shows(/ended with \d+/);
+    const screen = await quit(terminal);
     const isGone = !(await isAlive(pid));
     return { rests, screen, hasEndedWell: /ended with 0/.test(screen), isGone };
   } finally {
@@ -90,7 +94,7 @@ export async function runMonkey({ minutes, seed, onRest }: MonkeyOptions): Promi
 /** Presses keys for a minute; returns how many. */
 async function play(terminal: Terminal, prng: Prng): Promise<number> {
   const names = keyBindings('cluster', 'terminal')
-    .filter(({ action }) => action !== 'quit')
+    .filter(({ action }) => action !== 'quit' && action !== 'suspend')
     .flatMap((binding) => binding.keys)
     .map(tmuxName);
   const endMs = performance.now() + 60_000;
@@ -109,6 +113,22 @@ async function play(terminal: Terminal, prng: Prng): Promise<number> {
     await pause(prng.below(gapMsMax));
   }
   return count;
+}
+
+/** Ctrl-Z is not among the random keys, because the shell would run those that follow it. */
+async function suspendAndResume(terminal: Terminal): Promise<void> {
+  terminal.keys('C-z');
+  await terminal.shows(/Stopped/);
+  terminal.keys('clear; fg', 'Enter');
+  await terminal.shows(noPrompt);
+}
+
+/** Resolves with the last screen. The program asks first if a typed command has written a key. */
+async function quit(terminal: Terminal): Promise<string> {
+  terminal.keys('q');
+  const screen = await terminal.shows(/stop the cluster\?|ended with \d+/);
+  if (screen.includes('stop the cluster?')) terminal.keys('y');
+  return terminal.shows(/ended with \d+/);
 }
 
 function tmuxName(key: string): string {
