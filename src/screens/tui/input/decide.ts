@@ -62,7 +62,9 @@ function decideDirect(action: DirectAction, ui: UiState, view: ClusterView): UiD
   if (!outcome) return updateUi(ui, {});
   if (outcome.type === 'refuse') return refuse(ui, outcome.why);
   const { intent, selects: selected = ui.selected } = outcome;
-  return dispatchIntent({ ...ui, selected, speedBefore }, intent);
+  // The reply to an earlier command must give way to the held events.
+  const next = action === 'stopTime' || action === 'step' ? openPanel(ui, 'events') : ui;
+  return dispatchIntent({ ...next, selected, speedBefore }, intent);
 }
 
 type Decide = (ui: UiState, view: ClusterView, key: string) => UiDecision;

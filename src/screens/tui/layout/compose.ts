@@ -90,7 +90,8 @@ function footerOf(scene: Scene): Partial<Frame> {
   const { view, shown, isGuided } = scene;
   const bottomLeft = shown.includes('timeline') ? [] : tallyLine(scene);
   if (!view.lastAct || isGuided) return { bottomLeft };
-  const verb = oneLine(view.lastAct.verb);
+  // The view also names what was undone, but the verb takes no arguments.
+  const verb = oneLine(view.lastAct.verb).replace(/^undo .*/, 'undo');
   const command = isSupported(view, 'shell') ? commandLineFor(view.cluster, verb) : verb;
   return { bottomLeft, bottomRight: [quiet(`last action: ${command}`)] };
 }

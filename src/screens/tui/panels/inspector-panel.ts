@@ -69,7 +69,7 @@ function stacked(inspected: InspectedNode, columns: number, rows: number): Line[
 }
 
 function factRowsMax(rows: number): number {
-  return rows - Math.min(rowsBelowFactsMin, Math.floor(rows * shareBelowFactsMin));
+  return rows - Math.min(rowsBelowFactsMin, Math.ceil(rows * shareBelowFactsMin));
 }
 
 const gap = ' │ ';
