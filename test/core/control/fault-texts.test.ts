@@ -1,10 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import {
-  armedFaultTexts,
-  type ClusterView,
-  nodeFaultTexts,
-} from '../../../src/core/control/index.js';
+import { armedFaultTexts, type ClusterView } from '../../../src/core/control/index.js';
 import { nodeId } from '../../../src/core/raft/index.js';
 import { clusterView, faultyLinksAfter } from './fixtures.js';
 
@@ -30,10 +26,4 @@ test('every fault that stays has a few words, and a link counts once for both di
     '1 link lossy',
     '1 link slow',
   ]);
-});
-
-test('the faults of one node are those of its disk and of its own links', () => {
-  assert.deepEqual(nodeFaultTexts(view, nodeId('n1')), ['1 cut']);
-  assert.deepEqual(nodeFaultTexts(view, nodeId('n2')), ['lying disk', '1 cut']);
-  assert.deepEqual(nodeFaultTexts(view, nodeId('n3')), ['2 cut']);
 });

@@ -20,12 +20,15 @@ function assertInertReport(recording: Recording): string {
   return page;
 }
 
-/** The screen is large enough for all panels. */
+/** Returns the first screen, and the one with the links, the messages, the inspector and all events open. */
 async function screenOf(view: ClusterView): Promise<string> {
   const shown = await show(view, { columns: 160, rows: 50 });
-  const screen = shown.screen();
+  const summary = shown.screen();
+  for (const key of '3465') shown.press(key);
+  await shown.sees('All events');
+  const screen = `${summary}\n${shown.screen()}`;
   shown.close();
-  assert.match(screen, /^leto-cluster /);
+  assert.match(screen, /q quit$/);
   assertNoControls(screen);
   return screen;
 }

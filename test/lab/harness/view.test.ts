@@ -39,16 +39,16 @@ import {
 } from '../../../src/screens/picture/index.js';
 import { decide } from '../../../src/screens/tui/input/decide.js';
 import { decideCommand } from '../../../src/screens/tui/input/decide-command.js';
-import { eventLines } from '../../../src/screens/tui/panels/events-panel.js';
-import { helpLines } from '../../../src/screens/tui/panels/help.js';
-import { inspectorLines } from '../../../src/screens/tui/panels/inspector-panel.js';
-import { logLines } from '../../../src/screens/tui/panels/log-panel.js';
-import { messageLines } from '../../../src/screens/tui/panels/messages-panel.js';
-import { nodeLines } from '../../../src/screens/tui/panels/node-table.js';
+import { eventsPanel } from '../../../src/screens/tui/panels/events-panel.js';
+import { helpPanel } from '../../../src/screens/tui/panels/help.js';
+import { inspectorPanel } from '../../../src/screens/tui/panels/inspector-panel.js';
+import { logPanel } from '../../../src/screens/tui/panels/log-panel.js';
+import { messagesPanel } from '../../../src/screens/tui/panels/messages-panel.js';
+import { nodeTable } from '../../../src/screens/tui/panels/node-table.js';
 import { clusterButtons } from '../../../src/screens/web/page/input/cluster-buttons.js';
 import { nodeButtons } from '../../../src/screens/web/page/input/node-buttons.js';
 import { logTableLayout } from '../../../src/screens/web/page/panels/log-table-layout.js';
-import { checkFits, sceneOf, textOf } from '../../screens/tui/panel-fixtures.js';
+import { checkFits, linesOf, sceneOf, textOf } from '../../screens/tui/panel-fixtures.js';
 import { askVote, electWith, runSteps, sendAppend, setAt, timeoutAt } from './short-steps.js';
 
 function watch(steps: readonly LabStep[], NodeClass: LabNodeClass = PaperRaft) {
@@ -129,8 +129,12 @@ test('intents become steps, or the errors of a cluster', () => {
 test('both screens hide or refuse what a view does not support', () => {
   const { view } = watch(firstWrite);
   const scene = sceneOf(view);
-  const shown = [nodeLines(scene, 200, 1), helpLines(scene, 80, 60), logLines(scene, 80, 5)];
-  const text = textOf([...shown.flat(), ...inspectorLines(scene, 80, 24)]);
+  const shown = [
+    linesOf(nodeTable, scene, 200, 4),
+    linesOf(helpPanel, scene, 80, 60),
+    linesOf(logPanel, scene, 80, 5),
+  ];
+  const text = textOf([...shown.flat(), ...linesOf(inspectorPanel, scene, 80, 24)]);
   assert.doesNotMatch(`${text}`, /snapshot|learner|disk|recording|session|clients|folder/);
   const refusals = [decide('D', scene.ui, view), decideCommand('add', scene.ui, view)];
   assert.deepEqual(
@@ -196,9 +200,10 @@ function checkLog(view: ClusterView, { id, log, commitIndex, isRunning }: LabNod
 }
 
 function checkScreens(view: ClusterView): void {
-  for (const draw of [logLines, eventLines, messageLines, inspectorLines]) {
-    checkFits(draw(sceneOf(view), 80, 12), 80, 12);
+  for (const panel of [logPanel, eventsPanel, messagesPanel, inspectorPanel]) {
+    checkFits(linesOf(panel, sceneOf(view), 80, 12), 80, 12);
   }
+  checkFits(linesOf(eventsPanel, sceneOf(view, { focus: 'events' }), 80, 12), 80, 12);
   const { columnWidths } = logTableLayout(view, 20, null, commandsIn(view, new Map()));
   assert.ok(columnWidths.every((width) => width > 0));
   const figure = spaceTimeFigure(['n1', 'n2', 'n3'], view.events, {

@@ -16,7 +16,7 @@ import {
   renderLessonReport,
   runLesson,
 } from '../../../src/screens/lesson/index.js';
-import { guideLines } from '../../../src/screens/tui/panels/guide.js';
+import { guidePage } from '../../../src/screens/tui/panels/guide.js';
 import { paintPlain } from '../../../src/screens/tui/terminal/paint.js';
 import { clusterView } from '../../core/control/fixtures.js';
 import { turn } from '../../helpers/load.js';
@@ -148,10 +148,14 @@ test('a lesson has a limited number of voters, who can still change their votes'
 
 test('the terminal takes digits only while a question is open, and Enter does not skip the answer', () => {
   const guide = new LessonGuide(clusterView, null);
-  const lines = () => guideLines(guide.current(), { columns: 80, rows: 24 }).map(paintPlain);
+  const lines = () => {
+    const text = guide.current();
+    assert.ok(text);
+    return guidePage(text, { columns: 80, rows: 24 }).lines.map(paintPlain);
+  };
   guide.emit(step);
   assert.deepEqual([guide.press('5'), guide.press('3')], [false, true]);
-  assert.equal(lines().length, 11);
+  assert.equal(lines().length, 9);
   assert.ok(lines().includes('▶ 3) C (your choice)'));
   guide.press('Enter');
   assert.equal(guide.takeRequest(), 'go');
@@ -162,9 +166,9 @@ test('the terminal takes digits only while a question is open, and Enter does no
   assert.match(lines().join('\n'), /Time runs/);
   guide.emit(evidence);
   assert.equal(guide.takeRequest(), null);
-  assert.deepEqual(lines().slice(2, 5), ['✓ 2) B (right)', '✗ 3) C (your choice)', 'An election.']);
+  assert.deepEqual(lines().slice(1, 4), ['✓ 2) B (right)', '✗ 3) C (your choice)', 'An election.']);
   guide.press('M');
-  assert.equal(lines()[1], '= n2 leads');
+  assert.equal(lines()[0], '= n2 leads');
 });
 
 test('in plain text a number predicts and plays the step', async (t) => {

@@ -12,7 +12,7 @@ const columns = 70;
 const draw = (view: ClusterView, nowMs: number, sampler = new TimelineSampler()) =>
   sampler.leaderTimeline(view, nowMs, columns, noWrites);
 const shapeOf = ({ runs }: LeaderTimeline) =>
-  runs.map(({ leader, isUnknown }) => (isUnknown ? '?' : leader ? 'L' : '_')).join('');
+  runs.map(({ leader }) => (leader ? 'L' : '_')).join('');
 
 /** `run` writes five times a second, and draws frames at a pace that is out of step with the writes. */
 function start(shown = (view: ClusterView) => view) {
@@ -25,11 +25,13 @@ function start(shown = (view: ClusterView) => view) {
       if (isWriting && world.nowMs % 200 < 40 && leaderOf(world.view))
         world.request('leader', 'INCR x');
       world.advance(40);
-      if (passed % 120 === 0)
-        assert.equal(
-          frame().runs.reduce((sum, one) => sum + one.columns, 0),
-          columns,
-        );
+      if (passed % 120 !== 0) continue;
+      const { runs, rates } = frame();
+      assert.equal(
+        runs.reduce((sum, one) => sum + one.columns, 0),
+        rates.length,
+      );
+      assert.ok(rates.length <= columns);
     }
     return frame();
   };
@@ -45,8 +47,9 @@ for (const type of ['kill', 'pause', 'isolate'] as const) {
     const timeline = run(4000);
     const elected = world.view.events.findLast(({ event }) => event === 'becameLeader');
     const [gap, next] = timeline.runs.slice(-2);
-    assert.equal(shapeOf(timeline), '?L_L');
-    assert.equal(gap?.durationMs, Date.parse(elected?.at ?? '') - faultMs);
+    assert.equal(shapeOf(timeline), 'L_L');
+    const gapMs = Date.parse(elected?.at ?? '') - faultMs;
+    assert.ok(gap && Math.abs(gap.columns - (gapMs / timeline.spanMs) * columns) <= 1);
     assert.equal(timeline.rates.at(-1 - (next?.columns ?? 0)), 0);
     assert.ok(timeline.rates.slice(-15).every((rate) => rate === 5));
   });
@@ -57,7 +60,7 @@ test('a short gap keeps its column as the span grows, and a no-op is no write', 
   assert.equal(run(2000, false).spanMs, 10_000);
   world.act({ type: 'transfer', target: leaderOf(world.view)?.id === 'n1' ? 'n2' : 'n1' });
   const timeline = run(70_000, false);
-  assert.deepEqual([timeline.spanMs, shapeOf(timeline)], [120_000, '?L_L']);
+  assert.deepEqual([timeline.spanMs, shapeOf(timeline)], [120_000, 'L_L']);
   assert.ok(timeline.rates.every((rate) => !rate));
 });
 
@@ -81,12 +84,14 @@ test('without events, leaders and rates come from the views', () => {
   run(3000);
   world.act({ type: 'isolate', target: 'leader' });
   const timeline = run(5000);
-  assert.deepEqual([shapeOf(timeline), timeline.perSecond], ['?L_L', 5]);
+  assert.deepEqual([shapeOf(timeline), timeline.perSecond], ['L_L', 5]);
 });
 
 test('dates that are ahead of the clock, as after the machine has slept, leave the runs in place', () => {
   const { world, run } = start();
-  const { runs } = run(5000);
+  const awake = run(5000);
   const slept = draw(world.view, world.nowMs - 3000);
-  assert.ok((slept.runs[1]?.durationMs ?? 0) >= (runs[1]?.durationMs ?? 0) - 1200);
+  const ledMs = ({ runs, spanMs }: LeaderTimeline) =>
+    ((runs.at(-1)?.columns ?? 0) * spanMs) / columns;
+  assert.ok(ledMs(slept) >= ledMs(awake) - 1200);
 });

@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { LetoError } from '../../../src/core/base/errors.js';
 import type { Question } from '../../../src/core/control/index.js';
 import { columnsMin, rowsMin } from '../../../src/screens/tui/layout/layout.js';
-import { paintFor } from '../../../src/screens/tui/terminal/paint.js';
+import { paintFor, paintPlain } from '../../../src/screens/tui/terminal/paint.js';
 import {
   change,
   crash,
@@ -29,58 +29,58 @@ async function after(shown: Shown, keys: string, seen: string): Promise<string> 
 }
 
 for (const [keys, seen] of [
-  ['j', '> n2'],
-  [down, '> n2'],
-  ['jj', '> n3'],
-  ['jjjjj', '> n3'],
-  ['jjk', '> n2'],
-  [`${down}${down}${up}`, '> n2'],
+  ['j', '▸n2'],
+  [down, '▸n2'],
+  ['\x1b[C\x1b[C\x1b[D', '▸n2'],
+  ['jj', '▸n3'],
+  ['jjjjj', '▸n3'],
+  ['jjk', '▸n2'],
+  [`${down}${down}${up}`, '▸n2'],
 ] as const) {
   test(`the keys ${JSON.stringify(keys)} move the selection to ${seen}`, async () => {
     const shown = await show(healthy(), usual);
     const screen = await after(shown, keys, seen);
-    const nodes = screen.split('\n').slice(2, 5);
-    assert.equal(nodes.filter((line) => line.startsWith('> ')).length, 1);
+    assert.deepEqual(screen.split('\n')[1]?.match(/▸n./g), [seen]);
     shown.close();
   });
 }
 
 test('k on the first node stays there', async () => {
   const shown = await show(healthy(), usual);
-  await after(shown, 'kj', '> n2');
-  await after(shown, 'kkk', '> n1');
+  await after(shown, 'kj', '▸n2');
+  await after(shown, 'kkk', '▸n1');
   shown.close();
 });
 
 test('x kills the selected node and shows the command line that does the same', async () => {
   const shown = await show(healthy(), usual);
-  await after(shown, 'jx', 'you did: leto-cluster kill n2');
+  await after(shown, 'jx', 'last action: leto-cluster kill n2');
   assert.deepEqual(shown.cluster.intents, [{ type: 'kill', target: 'n2' }]);
   shown.close();
 });
 
 test('the command line names the cluster unless it is the default one', async () => {
   const shown = await show({ ...healthy(), cluster: 'lab' }, usual);
-  await after(shown, 'x', 'you did: leto-cluster --name lab kill n1');
+  await after(shown, 'x', 'last action: leto-cluster --name lab kill n1');
   shown.close();
 });
 
 test('L kills the leader, whatever is selected', async () => {
   const shown = await show(healthy(), usual);
-  await after(shown, 'jL', 'you did: leto-cluster kill leader');
+  await after(shown, 'jL', 'last action: leto-cluster kill leader');
   assert.deepEqual(shown.cluster.intents, [{ type: 'kill', target: 'leader' }]);
   shown.close();
 });
 
 test('r restarts the selected node when it is dead', async () => {
   const shown = await show(deadLeader(), usual);
-  await after(shown, 'r', 'you did: leto-cluster restart n1');
+  await after(shown, 'r', 'last action: leto-cluster restart n1');
   assert.deepEqual(shown.cluster.intents, [{ type: 'restart', target: 'n1' }]);
   shown.close();
 });
 
 test('r says why it does not restart a running node', async () => {
-  const shown = await show(deadLeader(), usual);
+  const shown = await show(healthy(), usual);
   await after(shown, 'jr', 'n2 is running: only a dead node can be restarted');
   assert.deepEqual(shown.cluster.intents, []);
   shown.close();
@@ -95,7 +95,7 @@ test('an action is shown while it runs', async () => {
     });
   await after(shown, 'x', 'running: leto-cluster kill n1');
   finish();
-  await shown.sees('you did: leto-cluster kill n1');
+  await shown.sees('last action: leto-cluster kill n1');
   shown.close();
 });
 
@@ -104,23 +104,23 @@ test('a failed action shows its reason over as many lines as needed', async () =
   const why = 'there is no leader now; name a node, or try again';
   shown.cluster.answer = () => Promise.reject(new LetoError('LETO_NO_SUCH_NODE', why));
   const screen = await after(shown, 'L', 'failed: ');
-  assert.match(screen, /^failed: leto-cluster kill leader: there is no leader now;\nname a/m);
+  assert.match(screen, /^ failed: leto-cluster kill leader: there is no leader now;\n name a/m);
   shown.close();
 });
 
 test('a failure differs from a success in text and colour', async () => {
   const shown = await show(deadLeader(), usual, paintFor(8, 'dark'));
-  await after(shown, 'x', '\n\x1b[1myou did: leto-cluster kill n1');
+  await after(shown, 'x', 'last action: leto-cluster kill n1');
   shown.cluster.answer = () => Promise.reject(new LetoError('LETO_NODE_STATE', 'n1 is dead'));
-  await after(shown, 'x', '\n\x1b[1m\x1b[38;5;202mfailed: leto-cluster kill n1: n1 is dead');
+  await after(shown, 'x', '\x1b[38;5;203mfailed: leto-cluster kill n1: n1 is dead');
   shown.close();
 });
 
-test('a table that is too wide for the terminal is cut', async () => {
+test('indexes that are too long for cards are whole in the table', async () => {
   const report = makeReport({ lastLogIndex: 123_456_789_012_345 as never });
   const shown = await show(change(healthy(), 'n2', { report }), { columns: 60, rows: 15 });
   const line = shown.screen().split('\n')[3] ?? '';
-  assert.match(line, /n2 .*123456789012345.*…$/);
+  assert.match(line, /n2 .*123456789012345 +1206 +:5380 .*│$/);
   assert.equal(line.length, 60);
   shown.close();
 });
@@ -129,7 +129,7 @@ test('? opens the help, and ? or Esc closes it', async () => {
   const shown = await show(healthy(), usual);
   for (const closing of ['?', esc]) {
     await after(shown, '?', 'kill the selected');
-    await after(shown, closing, 'events ─');
+    await after(shown, closing, 'Events ─');
   }
   shown.close();
 });
@@ -140,7 +140,7 @@ const unknownKey = '\x1b[15~';
 test('no node is killed or selected while the help hides the nodes', async () => {
   const shown = await show(healthy(), usual);
   await after(shown, '?', 'kill the selected');
-  await after(shown, [...'xLrj?'].join(unknownKey), '> n1');
+  await after(shown, [...'xLrj?'].join(unknownKey), '▸n1');
   assert.deepEqual(shown.cluster.intents, []);
   shown.close();
 });
@@ -180,7 +180,7 @@ test('Ctrl-L asks for the screen to be drawn again', async () => {
 test('a paste changes nothing, and the message line says how to paste a command', async () => {
   const shown = await show(healthy(), usual);
   for (const paste of ['\x1b[200~x\r\x1b[201~', 'x'.repeat(40)]) {
-    await after(shown, 'j', '> n2');
+    await after(shown, 'j', '▸n2');
     await after(shown, paste, 'to paste a command, press : first');
   }
   assert.deepEqual(shown.cluster.intents, []);
@@ -189,7 +189,7 @@ test('a paste changes nothing, and the message line says how to paste a command'
 
 test('a terminal that is too small shows the required size, and the cluster once it grows', async () => {
   const shown = await show(healthy(), { columns: columnsMin, rows: rowsMin });
-  assert.match(shown.screen(), /> n1/);
+  assert.match(shown.screen(), /▸n1/);
   for (const [columns, rows] of [
     [columnsMin - 1, rowsMin],
     [columnsMin, rowsMin - 1],
@@ -199,7 +199,7 @@ test('a terminal that is too small shows the required size, and the cluster once
     const words = shown.screen().replaceAll('\n', ' ');
     assert.match(words, /^leto-cluster needs a terminal of at least 60x15; this one is /);
     shown.resize(columnsMin, rowsMin);
-    await shown.sees('> n1');
+    await shown.sees('▸n1');
   }
   shown.close();
 });
@@ -210,7 +210,7 @@ test('keys do not act on nodes while the terminal is too small to show them', as
   await shown.sees('20x5');
   shown.press('jxLr?');
   shown.resize(80, 24);
-  await shown.sees('> n1');
+  await shown.sees('▸n1');
   assert.deepEqual(shown.cluster.intents, []);
   shown.close();
 });
@@ -218,9 +218,9 @@ test('keys do not act on nodes while the terminal is too small to show them', as
 test('changes of the view are shown', async () => {
   const shown = await show(healthy(), usual);
   shown.cluster.become(withEvents(shown.cluster.view(), makeEvent(30, 'n2', 'killed')));
-  await shown.sees('03:04:30 n2 was killed');
+  await shown.sees('03:04:30  You killed n2');
   shown.cluster.become(change(shown.cluster.view(), 'n2', { state: 'dead' }));
-  await shown.sees('n2  ✗ dead');
+  await shown.sees('✗ DEAD');
   shown.close();
 });
 
@@ -230,23 +230,23 @@ test('nothing is drawn when nothing has changed', async () => {
   shown.cluster.become(shown.cluster.view());
   shown.press('k'.repeat(3));
   shown.cluster.become(withEvents(shown.cluster.view(), makeEvent(30, 'n2', 'killed')));
-  await shown.sees('n2 was killed');
+  await shown.sees('You killed n2');
   assert.ok(shown.frames() - frames <= 2, `${shown.frames() - frames} frames`);
   shown.close();
 });
 
 test('when the selected node leaves, the first is selected', async () => {
   const shown = await show(healthy(), usual);
-  await after(shown, 'jj', '> n3');
+  await after(shown, 'jj', '▸n3');
   shown.cluster.become({ ...healthy(2), events: [] });
-  await shown.sees('> n1');
+  await shown.sees('▸n1');
   shown.close();
 });
 
 test('the reason for a crash is shown in full when there is room', async () => {
   const shown = await show(crash(), usual);
   const words = shown.screen().replace(/\n */g, ' ');
-  assert.match(words, /✗ dead +crashed: the disk of n3 .* Free some space, and restart it/);
+  assert.match(words, /✗ CRASHED .* n3 crashed: the disk of n3 .* Free some space, and restart it/);
   shown.close();
 });
 
@@ -256,14 +256,14 @@ test('y removes a node, and any other key cancels', async () => {
   await after(shown, 'n', 'x kill');
   assert.deepEqual(shown.cluster.intents, []);
   await after(shown, 'd', 'remove n2 from the cluster?');
-  await after(shown, 'y', 'you did: leto-cluster remove n2');
+  await after(shown, 'y', 'last action: leto-cluster remove n2');
   shown.close();
 });
 
 test('c and a number cut a link and show the command line that does the same', async () => {
   const shown = await show(healthy(), usual);
   await after(shown, 'c', 'cut or heal link n1 to: [n2]  n3');
-  await after(shown, '3', 'you did: leto-cluster cut n1 n3');
+  await after(shown, '3', 'last action: leto-cluster cut n1 n3');
   shown.close();
 });
 
@@ -271,15 +271,15 @@ test('a typed command is sent to the selected node and its reply shown', async (
   const shown = await show(healthy(), usual);
   shown.cluster.reply = async () => ({ lines: ['"b c"'], isFailure: false });
   await after(shown, 'j:set a "b', 'n2> set a "b');
-  await after(shown, ' c"\r', '"b c"\n');
-  assert.match(shown.screen(), / 7 client/);
+  await after(shown, ' c"\r', '│ "b c" ');
+  assert.match(shown.screen(), /╭ Client/);
   assert.deepEqual(shown.cluster.commands, [['n2', ['set', 'a', 'b c']]]);
   shown.close();
 });
 
 test('no key acts on the selected node while no panel marks it', async () => {
   const shown = await show(healthy(), usual);
-  await after(shown, '5+', '▶5 events');
+  await after(shown, '5+', '▶ All events');
   await after(shown, 'x', 'the selected node is out of view');
   assert.deepEqual(shown.cluster.intents, []);
   shown.close();
@@ -320,22 +320,26 @@ test('a paste does not answer a question', async () => {
   shown.close();
 });
 
-test('w starts and stops counted background writes to the leader', async () => {
+test('w starts and stops background writes to the leader, which are read back and counted', async (t) => {
   const shown = await show(healthy(), usual);
-  await after(shown, 'w', 'writing 2');
-  shown.cluster.reply = async () => ({ lines: ['(error) no'], isFailure: true });
-  await shown.sees('failed 1');
-  await after(shown, 'w', 'wrote');
-  assert.deepEqual(shown.cluster.commands.slice(0, 2), [
-    ['n1', ['SET', 'trickle', '1']],
-    ['n1', ['SET', 'trickle', '2']],
-  ]);
-  shown.close();
+  t.after(shown.close);
+  shown.cluster.reply = async ({ commands: [words = []] }) => ({
+    lines: words.slice(2).map(() => '(integer) 1'),
+    isFailure: false,
+  });
+  assert.match(await after(shown, 'jw', 'acknowledged, all read back'), /w stop writes/);
+  shown.cluster.reply = async () => ({ lines: ['(error) UNCERTAIN'], isFailure: true });
+  await shown.sees(' uncertain');
+  await shown.sees('✗ writes fail');
+  assert.match(await after(shown, 'w', 'accepts writes'), /acknowledged/);
+  assert.match(await after(shown, '5+', 'All events'), /╰ \d+ writes? acknowledged/);
+  const sent = shown.cluster.commands.map(([node, [name]]) => `${node} ${name}`);
+  assert.deepEqual([...new Set(sent)], ['n1 SADD', 'n1 SMISMEMBER']);
 });
 
-test('without a leader every background write fails', async () => {
+test('without a leader no background write is sent', async () => {
   const shown = await show(deadLeader(), usual);
-  await after(shown, 'w', 'writing 0 failed 1');
+  assert.match(await after(shown, 'w', 'w stop writes'), /^ no leader.*✗/);
   assert.deepEqual(shown.cluster.commands, []);
   shown.close();
 });
@@ -357,8 +361,29 @@ test('the inspector polls the selected node while it is visible', async () => {
 
 test('a panel zooms to the whole screen and back', async () => {
   const shown = await show(healthy(), usual);
-  const zoomed = await after(shown, '5+', '▶5 events');
-  assert.doesNotMatch(zoomed, /1 id/);
-  await after(shown, esc, ' 1 id');
+  const zoomed = await after(shown, '5+', '▶ All events');
+  assert.doesNotMatch(zoomed, /LEADER/);
+  await after(shown, esc, 'LEADER');
+  shown.close();
+});
+
+test('a verb from another terminal ends a greeting or a refusal, and other changes do not', async () => {
+  const shown = await show(healthy(), usual, paintPlain, { greeting: 'Welcome' });
+  shown.cluster.become(withEvents(healthy(), makeEvent(30, 'n2', 'killed')));
+  await shown.sees('killed n2');
+  assert.match(shown.screen(), /Welcome/);
+  await shown.cluster.dispatch({ type: 'heal' });
+  await shown.sees('Next: ');
+  await after(shown, 'r', 'n1 is running');
+  shown.cluster.become(change(shown.cluster.view(), 'n1', { state: 'dead' }));
+  await shown.cluster.dispatch({ type: 'kill', target: 'n1' });
+  await shown.sees('Next: press r to restart n1');
+  shown.close();
+});
+
+test('a watcher is offered no way to restart a node, nor said to have killed it', async () => {
+  const shown = await show(deadLeader(), usual, paintPlain, { isWatcher: true });
+  assert.match(shown.screen(), /DEAD/);
+  assert.doesNotMatch(shown.screen(), /restart|Next:|You /);
   shown.close();
 });

@@ -1,88 +1,97 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { arrange, type Band, isPanelShown } from '../../../src/screens/tui/layout/arrange.js';
+import { decide } from '../../../src/screens/tui/input/decide.js';
+import { compose } from '../../../src/screens/tui/layout/compose.js';
 import type { Size } from '../../../src/screens/tui/layout/layout.js';
-import {
-  initialUi,
-  type PanelName,
-  panelNames,
-  type Scene,
-  type UiState,
-} from '../../../src/screens/tui/scene.js';
+import { initialUi, panelNames, type Scene } from '../../../src/screens/tui/scene.js';
+import { frameRows } from '../../../src/screens/tui/text/frame.js';
 import { crash, healthy } from './fixtures.js';
+import { sceneOf } from './panel-fixtures.js';
 
-function sceneOf(view: Scene['view'], ui: Partial<UiState> = {}): Scene {
-  return {
-    view,
-    ui: { ...initialUi, ...ui },
-    version: '1.2.3',
-    nowMs: 0,
-  };
-}
-
-function rowsOf(bands: readonly Band[]): number {
-  const heights = bands.map((band) =>
-    band.map(({ panels }) => panels.reduce((sum, { rows }) => sum + rows, 0)),
-  );
-  return heights.reduce((sum, stacks) => sum + Math.max(...stacks), 0);
-}
-
-function columnsOf(band: Band): number {
-  return band.reduce((sum, { columns }) => sum + columns, band.length - 1);
-}
-
-const namesOf = (bands: readonly Band[]) =>
-  bands.flat().flatMap(({ panels }) => panels.map(({ panel }) => panel.name));
-
-const sizes: readonly Size[] = [60, 80, 109, 110, 120, 200].flatMap((columns) =>
+const small = { columns: 80, rows: 24 };
+const wide = { columns: 120, rows: 40 };
+const sizes: readonly Size[] = [60, 80, 99, 100, 116, 200].flatMap((columns) =>
   [15, 16, 20, 24, 31, 32, 40, 60].map((rows) => ({ columns, rows })),
 );
 const views = [healthy(1), healthy(), healthy(9), crash()];
-const focused = (name: PanelName): Partial<UiState> =>
-  name === 'nodes' || name === 'log' ? { focus: name } : { focus: name, lower: name };
+const sumOf = (numbers: readonly number[]) => numbers.reduce((sum, one) => sum + one, 0);
+
+/** Returns the names of the panels that are shown after the keys. */
+function shownAfter(keys: readonly string[], size: Size, view = healthy()): string {
+  let ui = initialUi;
+  for (const key of keys) {
+    const decision = decide(key, ui, view);
+    assert.ok('ui' in decision);
+    ui = decision.ui;
+  }
+  return [...new Set(compose(sceneOf(view, ui), null, size).scene.shown)].join(' ');
+}
+
+function checkBands(scene: Scene, size: Size): void {
+  const { title, bands, status } = compose(scene, null, size);
+  const label = `${size.columns}x${size.rows}, ${scene.view.nodes.length} nodes`;
+  const heights = bands.map(([first]) => first?.rows ?? 0);
+  assert.equal(title.length + sumOf(heights) + status.length + 1, size.rows, label);
+  assert.ok(Math.min(...heights) > frameRows, label);
+  for (const band of bands)
+    assert.ok(sumOf(band.map(({ columns }) => columns)) <= size.columns, label);
+  const names = bands.flat().map(({ name }) => name);
+  assert.ok(names.includes(scene.ui.focus), label);
+  const others = names.filter((name) => name !== 'nodes');
+  assert.equal(others.length, new Set(others).size, label);
+}
 
 for (const focus of panelNames) {
   test(`the panel ${focus} is shown exactly once when it has the focus, at any size`, () => {
+    const opened = ['client', 'links', 'inspector', 'messages', 'events'] as const;
     for (const size of sizes) {
       for (const view of views) {
-        for (const isZoomed of [false, true]) {
-          const bands = arrange(sceneOf(view, { ...focused(focus), isZoomed }), size);
-          const label = `${size.columns}x${size.rows}, ${view.nodes.length} nodes`;
-          assert.ok(rowsOf(bands) <= size.rows - 1, label);
-          for (const band of bands) assert.ok(columnsOf(band) <= size.columns, label);
-          assert.ok(isPanelShown(bands, focus), label);
-          assert.equal(namesOf(bands).length, new Set(namesOf(bands)).size, label);
-          assert.ok(namesOf(bands).includes('status') && namesOf(bands).includes('hint'), label);
-        }
+        for (const ui of [{}, { isZoomed: true }, { opened }])
+          checkBands(sceneOf(view, { ...ui, focus }), size);
       }
     }
   });
 }
 
-test('a wide terminal shows all panels, whichever has the focus', () => {
-  for (const focus of panelNames) {
-    const bands = arrange(sceneOf(healthy(), focused(focus)), { columns: 120, rows: 40 });
-    for (const name of panelNames) assert.ok(isPanelShown(bands, name), `${name} beside ${focus}`);
+test('a larger terminal gets no more panels than one of 80x24', () => {
+  for (const size of [small, wide, { columns: 300, rows: 100 }]) {
+    assert.equal(shownAfter([], size), 'nodes log timeline events');
   }
 });
 
-test('an 80x24 terminal shows nodes, log and the panel that last had the focus', () => {
-  const ui = { focus: 'nodes', lower: 'links' } as const;
-  const bands = arrange(sceneOf(healthy(), ui), { columns: 80, rows: 24 });
-  assert.deepEqual(namesOf(bands), ['title', 'nodes', 'log', 'links', 'status', 'hint']);
+test('a digit opens a panel, which remains without the focus until Esc closes it', () => {
+  assert.equal(shownAfter(['3', 'Esc'], wide), 'nodes log timeline links events');
+  assert.match(shownAfter(['3', '1'], small), /^nodes log .*links/);
+  assert.match(shownAfter(['3', '6', '1'], wide), /links events inspector$/);
+  assert.match(shownAfter(['3', '6', '1', 'Esc'], wide), /links events$/);
+  assert.equal(shownAfter(['3', 'Esc', 'Esc', 'Esc'], wide), 'nodes log timeline events');
+});
+
+test('Tab leaves no panel open behind it', () => {
+  assert.match(shownAfter(['Tab', 'Tab'], wide), /links/);
+  assert.equal(
+    shownAfter(
+      panelNames.map(() => 'Tab'),
+      wide,
+    ),
+    'nodes log timeline events',
+  );
+});
+
+test('a command opens the client, and stopped time the messages, at any size', () => {
+  for (const size of sizes) {
+    assert.match(shownAfter([...':ping', 'Enter'], size), /client/);
+    assert.match(shownAfter([], size, { ...healthy(), speed: 0 }), /messages/);
+  }
 });
 
 test('on the smallest terminal the log is below the nodes when it has the focus', () => {
   const size = { columns: 60, rows: 15 };
-  const names = (focus: PanelName) => namesOf(arrange(sceneOf(healthy(), { focus }), size));
-  assert.deepEqual(names('nodes'), ['title', 'nodes', 'events', 'status', 'hint']);
-  assert.deepEqual(names('log'), ['title', 'nodes', 'log', 'status', 'hint']);
+  assert.equal(shownAfter([], size), 'nodes timeline events');
+  assert.equal(shownAfter(['2'], size), 'nodes log');
 });
 
 test('a zoomed panel or the help fills the screen', () => {
-  const size = { columns: 120, rows: 40 };
-  const zoomed = arrange(sceneOf(healthy(), { focus: 'links', isZoomed: true }), size);
-  assert.deepEqual(namesOf(zoomed), ['title', 'links', 'status', 'hint']);
-  const help = arrange(sceneOf(healthy(), { isHelpOpen: true }), size);
-  assert.deepEqual(namesOf(help), ['title', 'help', 'status', 'hint']);
+  assert.equal(shownAfter(['3', '+'], wide), 'links');
+  assert.equal(shownAfter(['?'], wide), 'help');
 });

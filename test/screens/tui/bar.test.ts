@@ -1,13 +1,14 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { paintPlain } from '../../../src/screens/tui/terminal/paint.js';
 import { bar } from '../../../src/screens/tui/text/bar.js';
 
-test('a bar is filled by what is left, in eighths of a cell', () => {
-  assert.equal(bar(400, 400, 4), '████');
-  assert.equal(bar(200, 400, 4), '██··');
-  assert.equal(bar(150, 400, 4), '█▌··');
-  assert.equal(bar(13, 400, 4), '▏···');
-  assert.equal(bar(0, 400, 4), '····');
+test('a bar is filled by what is left, and is empty only when nothing is', () => {
+  assert.equal(paintPlain(bar(400, 400, 4)), '━━━━');
+  assert.equal(paintPlain(bar(200, 400, 4)), '━━──');
+  assert.equal(paintPlain(bar(150, 400, 4)), '━━──');
+  assert.equal(paintPlain(bar(13, 400, 4)), '━───');
+  assert.equal(paintPlain(bar(0, 400, 4)), '────');
 });
 
 test('a bar keeps its width for any values', () => {
@@ -17,6 +18,6 @@ test('a bar keeps its width for any values', () => {
     [0, 0],
     [99.9, 100],
   ] as const) {
-    assert.equal(bar(left, total, 7).length, 7);
+    assert.equal(paintPlain(bar(left, total, 7)).length, 7);
   }
 });

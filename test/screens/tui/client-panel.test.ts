@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { clientLines } from '../../../src/screens/tui/panels/client-panel.js';
+import { clientPanel } from '../../../src/screens/tui/panels/client-panel.js';
 import type { ClientExchange } from '../../../src/screens/tui/scene.js';
 import { healthy } from './fixtures.js';
-import { checkPictures, sceneOf, textOf } from './panel-fixtures.js';
+import { checkPictures, linesOf, sceneOf, textOf } from './panel-fixtures.js';
 
 function exchange(
   node: string,
@@ -23,37 +23,40 @@ const transcript = [
 
 test('commands and replies are shown as redis-cli does, failures with a mark', () => {
   const scene = sceneOf(healthy(), { transcript, focus: 'client' });
-  checkPictures('client', clientLines, scene, 10);
+  checkPictures('client', clientPanel, scene, 10);
 });
 
 test('the newest exchange is at the bottom, and scrolling shows older ones', () => {
   assert.equal(
-    textOf(clientLines(sceneOf(healthy(), { transcript: transcript.slice(0, 3) }), 60, 2)).split(
-      '\n',
-    )[1],
+    textOf(
+      linesOf(clientPanel, sceneOf(healthy(), { transcript: transcript.slice(0, 3) }), 60, 2),
+    ).split('\n')[1],
     '✗ (error) not leader, leader is n1 at 127.0.0.1:5379',
   );
   const scene = sceneOf(healthy(), { transcript, scroll: { client: 6 } });
   assert.match(
-    textOf(clientLines(scene, 60, 3)),
-    /6 lines back ─+\n2\) 1\) "nested"\n {3}2\) "array"$/,
+    textOf(linesOf(clientPanel, scene, 60, 3)),
+    /6 lines back\n2\) 1\) "nested"\n {3}2\) "array"$/,
   );
 });
 
 test('before the first command there is a hint on how to send one', () => {
-  assert.match(textOf(clientLines(sceneOf(healthy()), 60, 3)), /\n: sends a command to n1/);
+  assert.match(
+    textOf(linesOf(clientPanel, sceneOf(healthy()), 60, 3)),
+    /\n: sends a command to n1/,
+  );
 });
 
 test('a long reply shows its beginning and counts the missing lines', () => {
   const reply = Array.from({ length: 1000 }, (_, at) => `${at + 1}) "x"`);
   const scene = sceneOf(healthy(), { transcript: [exchange('n1', 'keys *', reply)] });
-  assert.match(textOf(clientLines(scene, 60, 3)), /\n200\) "x"\nand 800 more lines$/);
+  assert.match(textOf(linesOf(clientPanel, scene, 60, 3)), /\n200\) "x"\nand 800 more lines$/);
 });
 
 test('control characters in commands and replies do not corrupt the screen', () => {
   const evil = exchange('n1', 'get \x1b[2J', ['"\x1b[2J\x07"'], true);
   const [, command, reply] = textOf(
-    clientLines(sceneOf(healthy(), { transcript: [evil] }), 60, 3),
+    linesOf(clientPanel, sceneOf(healthy(), { transcript: [evil] }), 60, 3),
   ).split('\n');
   assert.equal(command, 'n1> get [2J');
   assert.equal(reply, '✗ " [2J "');

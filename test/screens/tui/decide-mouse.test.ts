@@ -7,7 +7,8 @@ import { arrange } from '../../../src/screens/tui/layout/arrange.js';
 import type { Size } from '../../../src/screens/tui/layout/layout.js';
 import { initialUi, type UiState } from '../../../src/screens/tui/scene.js';
 import type { MouseInput } from '../../../src/screens/tui/terminal/input-parser.js';
-import { crash, healthy } from './fixtures.js';
+import { healthy } from './fixtures.js';
+import { type Shown, show } from './harness.js';
 import { noteOf, sceneOf, timerOf } from './panel-fixtures.js';
 
 const small = { columns: 80, rows: 24 };
@@ -33,37 +34,52 @@ function uiAfter(
 
 const click = (column: number, row: number): MouseInput => ({ type: 'click', column, row });
 
-test('a click on the row of a node selects it, in each panel that has such rows', () => {
-  assert.equal(uiAfter(click(10, 3)).selected, 'n2');
-  const { focus, selected } = uiAfter(click(40, 8));
-  assert.deepEqual([focus, selected], ['log', 'n3']);
-  assert.equal(uiAfter(click(3, 1)).selected, null);
+/** Clicks the first character of `text`, where it is drawn. */
+function clickOn(shown: Shown, text: string): void {
+  const lines = shown.screen().split('\n');
+  const row = lines.findIndex((line) => line.includes(text));
+  assert.ok(row >= 0, shown.screen());
+  shown.press(`\x1b[<0;${(lines[row]?.indexOf(text) ?? 0) + 1};${row + 1}M`);
+}
+
+test('a click anywhere on a card selects its node, up to the corners', () => {
+  const clicks = [click(25, 0), click(26, 0), click(52, 4), click(53, 2), click(30, -1)];
+  assert.deepEqual(
+    clicks.map((one) => uiAfter(one).selected),
+    ['n1', 'n2', 'n2', 'n3', null],
+  );
+  assert.equal(uiAfter(click(70, 2), { view: healthy(1) }).selected, null);
 });
 
-test('a click on a cell of the log puts the cursor on its entry', () => {
-  const first = uiAfter(click(8, 6)).entry ?? 0;
-  assert.equal(uiAfter(click(11, 7)).entry, first + 1);
-  assert.equal(uiAfter(click(3, 7)).entry, null);
-});
-
-test('the lines with the reason of a crash belong to their node', () => {
-  const options = { size: wide, view: crash() };
-  for (const [row, id] of [
-    [4, 'n3'],
-    [5, 'n3'],
-    [6, 'n4'],
-  ] as const) {
-    assert.equal(uiAfter(click(5, row), options).selected, id);
+test('a click selects a node in the table, in a second band of cards, and in the links', async () => {
+  for (const size of [small, wide]) {
+    const shown = await show(healthy(9), size);
+    clickOn(shown, ':5385');
+    await shown.sees('▸n7');
+    shown.press('3+');
+    await shown.sees('▶ Links');
+    clickOn(shown, 'n4 ●');
+    await shown.sees('▸n4');
+    assert.deepEqual(shown.cluster.intents, []);
+    shown.close();
   }
 });
 
+test('a click in the logs selects the node of its row and the entry of its column', async () => {
+  const shown = await show(healthy(), small);
+  clickOn(shown, '1204');
+  await shown.sees('[1204]');
+  clickOn(shown, 'n3 ●');
+  await shown.sees('▸n3');
+  assert.match(shown.screen(), /▶ Logs.*\[1204\]/s);
+  shown.close();
+});
+
 test('a click finds panels side by side', () => {
-  const scene = sceneOf(healthy());
-  const [top = []] = arrange(scene, wide);
-  const rows = top[0]?.panels.reduce((sum, panel) => sum + panel.rows, 0) ?? 0;
-  assert.equal(uiAfter(click(5, rows), { size: wide }).focus, 'links');
-  assert.equal(uiAfter(click(100, rows), { size: wide }).focus, 'messages');
-  assert.equal(uiAfter(click(5, 500), { size: wide }).focus, 'nodes');
+  const options = { size: wide, ui: { opened: ['links', 'events'] } } as const;
+  assert.equal(uiAfter(click(59, 38), options).focus, 'links');
+  assert.equal(uiAfter(click(60, 38), options).focus, 'events');
+  assert.equal(uiAfter(click(5, 500), options).focus, 'nodes');
 });
 
 test('a click chooses a held event', () => {
@@ -74,13 +90,13 @@ test('a click chooses a held event', () => {
   ];
   const view = { ...healthy(), speed: 0, held };
   const ui = { focus: 'messages', isZoomed: true } as const;
-  assert.equal(uiAfter(click(5, 3), { view, ui }).heldEvent, '7');
-  assert.equal(uiAfter(click(5, 4), { view, ui }).heldEvent, 'n3');
-  assert.equal(uiAfter(click(5, 5), { view, ui }).heldEvent, null);
+  assert.equal(uiAfter(click(5, 2), { view, ui }).heldEvent, '7');
+  assert.equal(uiAfter(click(5, 3), { view, ui }).heldEvent, 'n3');
+  assert.equal(uiAfter(click(5, 4), { view, ui }).heldEvent, null);
 });
 
 test('the wheel scrolls the panel under the pointer, and leaves the selection of nodes alone', () => {
-  const up = { type: 'wheelUp', column: 5, row: 15 } as const;
+  const up = { type: 'wheelUp', column: 5, row: 21 } as const;
   assert.deepEqual(uiAfter(up).scroll, { events: 3 });
   assert.deepEqual(
     uiAfter({ ...up, type: 'wheelDown' }, { ui: { scroll: { events: 4 } } }).scroll,

@@ -3,6 +3,7 @@ import { test } from 'node:test';
 import type { ClusterView, Intent } from '../../../src/core/control/index.js';
 import { keyBindings } from '../../../src/core/control/index.js';
 import { nodeId } from '../../../src/core/raft/index.js';
+import { noWrites } from '../../../src/screens/picture/index.js';
 import { decide } from '../../../src/screens/tui/input/decide.js';
 import type { UiDecision } from '../../../src/screens/tui/input/ui-decision.js';
 import {
@@ -222,7 +223,7 @@ test('digits jump to panels, and Tab cycles through them', () => {
     assert.equal(ui.focus, panel);
   }
   assert.equal(uiAfter(['Shift-Tab']).focus, 'client');
-  assert.equal(uiAfter(['3', '1']).lower, 'links');
+  assert.equal(uiAfter(['3', '1']).opened[0], 'links');
 });
 
 test('arrows select a node in the nodes panel and scroll in others, within bounds', () => {
@@ -310,7 +311,7 @@ test('a command goes to the selected node, and its reply comes into view', () =>
   const decision = press([':', ' ', 'g', 'e', 't', ' ', 'x', 'Enter'], { selected: n2 });
   assert.ok(decision.type === 'sendCommand');
   assert.equal(decision.line.text, 'n2> get x');
-  assert.equal(decision.ui.lower, 'client');
+  assert.equal(decision.ui.opened[0], 'client');
   assert.equal(decision.ui.prompt, null);
 });
 
@@ -350,8 +351,8 @@ test('q asks before it deletes what was written, and only y confirms it', () => 
 test('q does not ask when nothing would be lost', () => {
   const report = makeReport({ keys: 1 });
   const view = { ...healthy(1), nodes: [makeNode(1, { report })] };
-  const backgroundWrites = { isOn: false, acknowledged: 9, failed: 0 };
-  assert.equal(press(['q'], { quitMode: 'delete', backgroundWrites }, view).type, 'quit');
+  const writes = { ...noWrites, acknowledged: 9, keys: 1 };
+  assert.equal(press(['q'], { quitMode: 'delete', writes }, view).type, 'quit');
   assert.equal(press(['q'], { quitMode: 'delete' }, view).type, 'update');
   for (const quitMode of ['stop', 'detach'] as const) {
     assert.equal(press(['q'], { quitMode }).type, 'quit');
@@ -372,14 +373,10 @@ test('typed text has a maximum length', () => {
   assert.equal(prompt && 'text' in prompt && prompt.text.length, 4096);
 });
 
-test('w toggles background writes and resets their counts', () => {
-  const on = uiAfter(['w'], { backgroundWrites: { isOn: false, acknowledged: 5, failed: 1 } });
-  assert.deepEqual(on.backgroundWrites, { isOn: true, acknowledged: 0, failed: 0 });
-  const writes = { isOn: true, acknowledged: 7, failed: 2 };
-  assert.deepEqual(uiAfter(['w'], { backgroundWrites: writes }).backgroundWrites, {
-    ...writes,
-    isOn: false,
-  });
+test('w toggles background writes and keeps their tally', () => {
+  const writes = { ...noWrites, acknowledged: 5 };
+  assert.deepEqual(uiAfter(['w'], { writes }), { ...initialUi, writes, isWriting: true });
+  assert.deepEqual(uiAfter(['w', 'w'], { writes }), { ...initialUi, writes });
 });
 
 test('while the help is open only its own keys, redraw, suspend and quit work', () => {
@@ -393,4 +390,10 @@ test('while the help is open only its own keys, redraw, suspend and quit work', 
   assert.equal(uiAfter(['?', 'k']).helpTop, 0);
   assert.equal(uiAfter(['?', '?']).isHelpOpen, false);
   assert.equal(uiAfter(['?', 'Esc']).isHelpOpen, false);
+});
+
+test('r restarts a dead node even while a running one is selected', () => {
+  const view = change(change(healthy(), 'n2', { state: 'dead' }), 'n3', { state: 'dead' });
+  assert.deepEqual(intentAfter(['r'], {}, view), { type: 'restart', target: 'n2' });
+  assert.deepEqual(intentAfter(['r'], { selected: n3 }, view), { type: 'restart', target: 'n3' });
 });

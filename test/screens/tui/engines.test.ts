@@ -3,17 +3,23 @@ import { test } from 'node:test';
 import { type ClusterView, toStatus, verbCompletions } from '../../../src/core/control/index.js';
 import { withExactNames } from '../../../src/core/control/planner/targets.js';
 import { statusTable } from '../../../src/programs/cli/cluster/verbs/status-table.js';
-import { hintsOf } from '../../../src/screens/tui/bars/key-line.js';
+import { keyLine } from '../../../src/screens/tui/bars/key-line.js';
 import { titleLines } from '../../../src/screens/tui/bars/title-line.js';
 import { arrange } from '../../../src/screens/tui/layout/arrange.js';
-import { helpLines } from '../../../src/screens/tui/panels/help.js';
-import { inspectorLines } from '../../../src/screens/tui/panels/inspector-panel.js';
-import { nodeLines } from '../../../src/screens/tui/panels/node-table.js';
-import { change, healthy } from './fixtures.js';
-import { cutLink, nowMs, sceneOf, textOf } from './panel-fixtures.js';
+import { helpPanel } from '../../../src/screens/tui/panels/help.js';
+import { inspectorPanel } from '../../../src/screens/tui/panels/inspector-panel.js';
+import { nodeCard } from '../../../src/screens/tui/panels/node-card.js';
+import { nodeTable } from '../../../src/screens/tui/panels/node-table.js';
+import { change, healthy, makeReport } from './fixtures.js';
+import { cutLink, linesOf, nowMs, sceneOf, textOf } from './panel-fixtures.js';
 
 const redis: ClusterView = {
   ...healthy(),
+  nodes: healthy().nodes.map((node) => ({
+    ...node,
+    report: makeReport({ ...node.report, electionTimer: null }),
+  })),
+  events: [],
   supports: ['kill', 'transfer', 'isolate', 'heal', 'lines'],
 };
 const remote: ClusterView = { ...healthy(), supports: ['raft', 'guarantees', 'log', 'transfer'] };
@@ -22,10 +28,11 @@ function screenTexts(view: ClusterView): string {
   const scene = sceneOf(view);
   return textOf([
     ...titleLines(scene, 200),
-    ...nodeLines(scene, 200, 1),
-    ...inspectorLines(scene, 200, 20),
-    ...helpLines(scene, 200, 60),
-    hintsOf(scene, 200),
+    ...linesOf(nodeTable, scene, 200, 4),
+    ...view.nodes.flatMap((node) => linesOf(nodeCard(node, 44), scene, 40, 7)),
+    ...linesOf(inspectorPanel, scene, 200, 20),
+    ...linesOf(helpPanel, scene, 200, 60),
+    keyLine(scene, undefined, 200),
   ]);
 }
 
@@ -66,7 +73,7 @@ test('panels without content are left out, also in a lesson', () => {
   ]) {
     for (const isGuided of [false, true]) {
       const bands = arrange({ ...sceneOf(redis), isGuided }, size);
-      const names = bands.flat().flatMap(({ panels }) => panels.map(({ panel }) => panel.name));
+      const names = bands.flat().map(({ name }) => name);
       assert.ok(names.includes('nodes') && names.includes('events'), names.join());
       assert.ok(!names.includes('log') && !names.includes('messages'), names.join());
     }
@@ -75,6 +82,6 @@ test('panels without content are left out, also in a lesson', () => {
 
 test('an unreachable leader is not called dead, nor its cluster leaderless', () => {
   const text = screenTexts(change(remote, 'n1', { state: 'unreachable', error: 'no reply' }));
-  assert.match(text, /leader n1 \(unreachable\) in term 2 {2}2 of 3 nodes reachable/);
+  assert.match(text, /leader n1 \(unreachable\) in term 2 +✗ 2 of 3 nodes reachable/);
   assert.doesNotMatch(text, /dead|crashed|quorum|writes/);
 });

@@ -2,27 +2,29 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { ClusterEvent } from '../../../src/core/control/index.js';
 import { eventRuns } from '../../../src/screens/picture/index.js';
-import { eventLines } from '../../../src/screens/tui/panels/events-panel.js';
+import { eventsPanel } from '../../../src/screens/tui/panels/events-panel.js';
 import { healthy, makeEvent } from './fixtures.js';
-import { cutLink, sceneOf, textOf } from './panel-fixtures.js';
+import { cutLink, linesOf, sceneOf, textOf } from './panel-fixtures.js';
 
 const asks = (second: number, node: string) =>
   makeEvent(second, node, 'becamePreCandidate', { term: 2 });
 const cutEvent = (second: number, from: string, to: string) =>
   makeEvent(second, null, 'linkChanged', { ...cutLink(from, to), oneWay: false });
 
-function linesOf(events: readonly ClusterEvent[]): string[] {
-  return textOf(eventLines(sceneOf({ ...healthy(), events }), 140, 9))
+function listOf(events: readonly ClusterEvent[]): string[] {
+  return textOf(
+    linesOf(eventsPanel, sceneOf({ ...healthy(), events }, { focus: 'events' }), 140, 9),
+  )
     .split('\n')
     .slice(1);
 }
 
 test('repeated events of two nodes are one line each, with their count and latest time', () => {
   const events = [1, 2, 3].flatMap((second) => [asks(second, 'n1'), asks(second, 'n2')]);
-  assert.deepEqual(linesOf([...events, makeEvent(4, 'n3', 'killed')]), [
-    '03:04:01 n1 asks for PreVotes for term 2: it heard no leader for 431 ms ×3, latest 03:04:03',
-    '03:04:01 n2 asks for PreVotes for term 2: it heard no leader for 431 ms ×3, latest 03:04:03',
-    '03:04:04 n3 was killed',
+  assert.deepEqual(listOf([...events, makeEvent(4, 'n3', 'killed')]), [
+    '03:04:01  n1 asks for PreVotes for term 2: it heard no leader for 431 ms ×3, latest 03:04:03',
+    '03:04:01  n2 asks for PreVotes for term 2: it heard no leader for 431 ms ×3, latest 03:04:03',
+    '03:04:04  n3 was killed',
   ]);
 });
 
@@ -42,10 +44,10 @@ test('links that change alike are one event until something else happens', () =>
     asks(2, 'n1'),
     cutEvent(3, 'n2', 'n3'),
   ];
-  assert.deepEqual(linesOf(events), [
-    '03:04:01 the link between n1 and n2 is cut; same for 1 more link',
-    '03:04:02 n1 asks for PreVotes for term 2: it heard no leader for 431 ms',
-    '03:04:03 the link between n2 and n3 is cut',
+  assert.deepEqual(listOf(events), [
+    '03:04:01  the link between n1 and n2 is cut; same for 1 more link',
+    '03:04:02  n1 asks for PreVotes for term 2: it heard no leader for 431 ms',
+    '03:04:03  the link between n2 and n3 is cut',
   ]);
 });
 
@@ -57,9 +59,9 @@ const failed = (node: string, granted: string[], term = 3) =>
 
 test('candidates that split the votes of a term are one event, which has all their votes', () => {
   const events = [failed('n1', ['n1', 'n4']), asks(2, 'n1'), failed('n2', ['n2'])];
-  assert.deepEqual(linesOf(events), [
-    '03:04:02 term 3 ended without a leader: n1 got 2 votes, n2 got 1 vote',
-    '03:04:02 n1 asks for PreVotes for term 2: it heard no leader for 431 ms',
+  assert.deepEqual(listOf(events), [
+    '03:04:02  term 3 ended without a leader: n1 got 2 votes, n2 got 1 vote',
+    '03:04:02  n1 asks for PreVotes for term 2: it heard no leader for 431 ms',
   ]);
 });
 
@@ -71,8 +73,11 @@ test('candidates of a term that another node won stay apart', () => {
 test('scrolling reaches the oldest event, even if long ones follow it', () => {
   const long = makeEvent(2, 'n3', 'paused');
   const events = [makeEvent(1, 'n1', 'resumed'), long, makeEvent(3, 'n2', 'killed')];
-  const scene = sceneOf({ ...healthy(), events }, { scroll: { events: 99 } });
-  assert.match(textOf(eventLines(scene, 60, 4)), /\n03:04:01 n1 resumed\n03:04:02 n3 is paused/);
+  const scene = sceneOf({ ...healthy(), events }, { focus: 'events', scroll: { events: 99 } });
+  assert.match(
+    textOf(linesOf(eventsPanel, scene, 60, 4)),
+    /\n03:04:01 {2}n1 resumed\n03:04:02 {2}n3 is paused/,
+  );
 });
 
 test('only events that match the filter are counted', () => {
@@ -90,13 +95,9 @@ test('commits are one event, which stands at the time of the last and says that 
     makeEvent(index, 'n1', 'entryCommitted', { index, term: 1 }),
   );
   assert.ok(first && second);
-  const [killed = '', line = '', ...others] = linesOf([
-    first,
-    makeEvent(3, 'n2', 'killed'),
-    second,
-  ]);
-  assert.match(killed, /^03:04:03 n2 was killed/);
-  assert.match(line, /^03:04:04 n1 committed entry 4 of term 1, after earlier ones/);
+  const [killed = '', line = '', ...others] = listOf([first, makeEvent(3, 'n2', 'killed'), second]);
+  assert.match(killed, /^03:04:03 {2}n2 was killed/);
+  assert.match(line, /^03:04:04 {2}n1 committed entry 4 of term 1, after earlier ones/);
   assert.deepEqual(others, []);
 });
 
@@ -123,7 +124,7 @@ test('a filter also finds what is otherwise left out', () => {
 test('nodes that adopt the same configuration are one event', () => {
   const adopts = (node: string, index: number) =>
     makeEvent(1, node, 'configurationChanged', { index, voters: ['n1', 'n2'], learners: [] });
-  const [shared, next] = linesOf([adopts('n1', 4), adopts('n2', 4), adopts('n1', 5)]);
+  const [shared, next] = listOf([adopts('n1', 4), adopts('n2', 4), adopts('n1', 5)]);
   assert.match(shared ?? '', /n1 now uses .* index 4; same for 1 more node: voters n1, n2$/);
   assert.match(next ?? '', /index 5: voters n1, n2$/);
 });

@@ -48,11 +48,9 @@ export class FakeTerminal {
     this.stdout.emit('resize');
   }
 
-  /** Returns what the user sees, with its colours and without the last row, which stays free. */
+  /** Returns what the user sees, with its colours. */
   screen(): string {
-    return Array.from({ length: this.stdout.rows - 1 }, (_, row) => this.#lines[row] ?? '').join(
-      '\n',
-    );
+    return Array.from({ length: this.stdout.rows }, (_, row) => this.#lines[row] ?? '').join('\n');
   }
 
   /** Follows the sequences with which the UI clears the screen and replaces a row. */

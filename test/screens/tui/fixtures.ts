@@ -12,6 +12,7 @@ import {
   noArmedFaults,
   type Question,
   type Telemetry,
+  verbLineOf,
 } from '../../../src/core/control/index.js';
 import { type LogIndex, nodeId, type Term } from '../../../src/core/raft/index.js';
 import type { TuiOptions } from '../../../src/screens/tui/index.js';
@@ -62,7 +63,7 @@ export function makeNode(number: number, change: Partial<NodeView> = {}): NodeVi
     raftPort: null,
     httpPort: null,
     dataDir: `/data/n${number}`,
-    startedAtMs: 0,
+    startedAtMs: Date.UTC(2026, 0, 2, 3, 4, 1),
     report: makeReport(),
     ...change,
   };
@@ -116,7 +117,8 @@ export function healthy(nodes = 3): ClusterView {
     links: [],
     faults: noArmedFaults,
     lastAct: null,
-    events: start,
+    // Summaries are cached by this array, so views must not share it.
+    events: [...start],
     notes: [],
     rates: [],
     held: [],
@@ -222,6 +224,7 @@ export class FakeCluster implements ClusterHandle {
   readonly dispatch = async (intent: Intent) => {
     this.intents.push(intent);
     await this.answer();
+    this.report({ type: 'act', act: { verb: verbLineOf(intent), nodes: [], atMs: 0 } });
     return [];
   };
 

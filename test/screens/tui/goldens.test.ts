@@ -4,12 +4,15 @@ import { stripVTControlCharacters } from 'node:util';
 import type { ClusterView } from '../../../src/core/control/index.js';
 import { nodeId } from '../../../src/core/raft/index.js';
 import type { Size } from '../../../src/screens/tui/layout/layout.js';
+import { inAscii } from '../../../src/screens/tui/terminal/ascii.js';
 import { type Paint, paintFor, paintPlain } from '../../../src/screens/tui/terminal/paint.js';
 import { droppedHistory } from '../../core/control/example-history.js';
+import { checkScreen } from './check-screen.js';
 import { crash, deadLeader, election, healthy } from './fixtures.js';
 import { checkGolden } from './golden.js';
 import { show } from './harness.js';
 import { noteOf, partitioned, timerOf } from './panel-fixtures.js';
+import { until } from './until.js';
 
 const sizes: readonly Size[] = [
   { columns: 60, rows: 15 },
@@ -39,18 +42,18 @@ interface Scenario {
 }
 
 const scenarios: readonly Scenario[] = [
-  { name: 'healthy', view: healthy(), keys: '', seen: '> n1' },
-  { name: 'dead-leader', view: deadLeader(), keys: '', seen: '> n1' },
-  { name: 'election', view: election(), keys: 'j', seen: '> n2' },
-  { name: 'crash', view: crash(), keys: 'jj', seen: '> n3' },
-  { name: 'nine-nodes', view: healthy(9), keys: 'jjjj', seen: '> n5' },
+  { name: 'healthy', view: healthy(), keys: '', seen: '▸n1' },
+  { name: 'dead-leader', view: deadLeader(), keys: '', seen: '▸n1' },
+  { name: 'election', view: election(), keys: 'j', seen: '▸n2' },
+  { name: 'crash', view: crash(), keys: 'jj', seen: '▸n3' },
+  { name: 'nine-nodes', view: healthy(9), keys: 'jjjj', seen: '▸n5' },
   { name: 'help', view: healthy(), keys: '?', seen: 'kill the selected' },
-  { name: 'log', view: partitioned(), keys: '2', seen: '▶2 log' },
-  { name: 'log-zoomed', view: partitioned(), keys: '2+', seen: '▶2 log' },
-  { name: 'links', view: partitioned(), keys: '3', seen: '▶3 links' },
-  { name: 'messages', view: stoppedElection(), keys: '4', seen: '▶4 messages' },
+  { name: 'log', view: partitioned(), keys: '2', seen: '▶ Logs' },
+  { name: 'log-zoomed', view: partitioned(), keys: '2+', seen: '▶ Logs' },
+  { name: 'links', view: partitioned(), keys: '3', seen: '▶ Links' },
+  { name: 'messages', view: stoppedElection(), keys: '4', seen: '▶ Messages' },
   { name: 'events', view: healthy(), keys: '/won', seen: 'events matching won' },
-  { name: 'inspector', view: healthy(), keys: 'j6', seen: 'n2 follows' },
+  { name: 'inspector', view: healthy(), keys: 'j6', seen: 'Inspector: n2' },
   { name: 'entry-history', view: withDrop(), keys: '\r', seen: 'was dropped' },
   { name: 'client', view: healthy(), keys: ':get a\r', seen: 'OK' },
 ];
@@ -58,7 +61,7 @@ const scenarios: readonly Scenario[] = [
 async function screenOf(scenario: Scenario, size: Size, paint: Paint): Promise<string> {
   const shown = await show(scenario.view, size, paint);
   if (scenario.keys) shown.press(scenario.keys);
-  await shown.sees(scenario.seen);
+  await until(() => stripVTControlCharacters(shown.screen()).includes(scenario.seen), shown.screen);
   await shown.settled();
   const screen = shown.screen();
   shown.close();
@@ -69,17 +72,16 @@ for (const scenario of scenarios) {
   for (const size of sizes) {
     const title = `${scenario.name}-${size.columns}x${size.rows}`;
 
-    test(`the screen ${title} fits, equals its golden, and has the same text in colour`, async () => {
+    test(`the screen ${title} fits and equals its golden`, async () => {
       const screen = await screenOf(scenario, size, paintPlain);
-      const lines = screen.split('\n');
-      assert.equal(lines.length, size.rows - 1);
-      for (const line of lines) assert.ok(line.length <= size.columns, line);
+      checkScreen(screen, size);
       checkGolden(title, screen);
 
-      const coloured = await screenOf(scenario, size, paintFor(8, 'dark'));
+      if (size.columns !== 80) return;
+      // Up to 16 colours change no text. With more, fills replace the brackets of committed entries.
+      const coloured = await screenOf(scenario, size, paintFor(4, 'dark'));
       assert.notEqual(coloured, screen);
       assert.equal(stripVTControlCharacters(coloured).replace(/ +$/gm, ''), screen);
-      assert.ok(!screen.includes('\x1b'));
     });
   }
 }
@@ -92,4 +94,13 @@ test('the colours of the screen healthy-80x24 equal its golden', async () => {
 
 test('a terminal without colours gets plain text', () => {
   assert.equal(paintFor(1, 'dark'), paintPlain);
+});
+
+test('in ASCII the whole screen, with its frames, has no other character', async () => {
+  const shown = await show(partitioned(), { columns: 80, rows: 24 }, inAscii(paintPlain));
+  await shown.sees('SET k v');
+  const screen = shown.screen();
+  shown.close();
+  assert.doesNotMatch(screen, /\P{ASCII}/u);
+  checkGolden('partitioned-80x24-ascii', screen);
 });

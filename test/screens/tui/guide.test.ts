@@ -6,7 +6,7 @@ import { Controls } from '../../../src/screens/tui/input/controls.js';
 import {
   type Guide,
   type GuideText,
-  guideLines,
+  guidePage,
   noGuide,
 } from '../../../src/screens/tui/panels/guide.js';
 import { paintPlain } from '../../../src/screens/tui/terminal/paint.js';
@@ -22,20 +22,21 @@ const text: GuideText = {
   keys: ['Enter do it', 'H hint'],
 };
 
-const shown = (columns: number, rows: number, guide = text) =>
-  guideLines(guide, { columns, rows }).map(paintPlain);
+function shown(columns: number, rows: number, guide = text): string[] {
+  const { title, lines, keys } = guidePage(guide, { columns, rows });
+  return [...[title, ...lines].map(paintPlain), keys.join('  ')];
+}
 
 test('a guide has a heading, its paragraphs and its keys, and keeps its height', () => {
-  const lines = shown(20, 40);
+  const lines = shown(24, 40);
   assert.deepEqual(lines.slice(0, 4), [
-    'A lesson  1/5 ──────',
+    'A lesson  1/5',
     'Kill the leader, and',
     'see who follows.',
     'Who?',
   ]);
   assert.equal(lines.at(-1), 'Enter do it  H hint');
   assert.equal(lines.length, 11);
-  assert.deepEqual(guideLines(null, { columns: 80, rows: 24 }), []);
 });
 
 test('a long text on a small screen leaves room for the panels, and is read in pages', () => {
@@ -43,7 +44,10 @@ test('a long text on a small screen leaves room for the panels, and is read in p
   const lines = shown(60, 15, long);
   assert.equal(lines.length, 7);
   assert.deepEqual(lines.slice(-2), ['Who?', 'Enter do it  M more…  H hint']);
-  assert.deepEqual(shown(60, 15, { ...long, page: 1 }).slice(2, 4), ['end', 'Who?']);
+  assert.deepEqual(shown(60, 15, { ...long, page: 1 }).slice(2, 4), [
+    `${'word '.repeat(5)}end`,
+    'Who?',
+  ]);
 });
 
 test('the keys of a guide go before those of the panels, except in the log and in a prompt', () => {

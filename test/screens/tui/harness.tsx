@@ -17,12 +17,10 @@ import { TerminalSize } from '../../../src/screens/tui/terminal/terminal-size.js
 import type { TuiOptions } from '../../../src/screens/tui/tui-options.js';
 import { FakeTerminal } from './fake-terminal.js';
 import { FakeCluster } from './fixtures.js';
+import { nowMs } from './panel-fixtures.js';
 import { until } from './until.js';
 
 process.env.TZ = 'UTC';
-
-/** The current time, and so the uptime of the nodes in the fixtures, which started at 0. */
-const fixedNowMs = 83_000;
 
 export interface Shown {
   readonly cluster: FakeCluster;
@@ -45,7 +43,7 @@ export async function show(
   view: ClusterView,
   { columns, rows }: Size,
   paint: Paint = paintPlain,
-  lesson: Pick<TuiOptions, 'guide' | 'currentStep'> = {},
+  options: Pick<TuiOptions, 'guide' | 'currentStep' | 'isWatcher' | 'greeting'> = {},
 ): Promise<Shown> {
   const cluster = new FakeCluster(view);
   let framesWritten = 0;
@@ -64,7 +62,7 @@ export async function show(
 
       sendCommand: cluster.sendCommand,
       quitMode: 'stop',
-      ...lesson,
+      ...options,
     },
     {
       redraw: () => {
@@ -88,8 +86,8 @@ export async function show(
       input={reader}
       paint={paint}
       version="1.2.3"
-      {...lesson}
-      now={() => ({ nowMs: fixedNowMs })}
+      {...options}
+      now={() => ({ nowMs })}
     />,
   );
   const screen = () => terminal.screen();
@@ -104,7 +102,7 @@ export async function show(
     settled: async () => {
       const isSettled = () => {
         const ui = controls.current();
-        const isShown = / 6 inspector: |▶6/.test(screen());
+        const isShown = screen().includes('Inspector: ');
         return !isShown || ui.inspection?.node === selectedNode(cluster.view(), ui)?.id;
       };
       await until(isSettled, screen);

@@ -1,10 +1,18 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { nodeId } from '../../../src/core/raft/index.js';
-import { inspectorLines } from '../../../src/screens/tui/panels/inspector-panel.js';
+import { inspectorPanel } from '../../../src/screens/tui/panels/inspector-panel.js';
 import type { Inspection } from '../../../src/screens/tui/scene.js';
 import { change, crash, healthy, makeReport } from './fixtures.js';
-import { checkFits, checkPictures, nowMs, partitioned, sceneOf, textOf } from './panel-fixtures.js';
+import {
+  checkFits,
+  checkPictures,
+  linesOf,
+  nowMs,
+  partitioned,
+  sceneOf,
+  textOf,
+} from './panel-fixtures.js';
 
 const inspection: Inspection = {
   node: nodeId('n2'),
@@ -27,19 +35,19 @@ const selected = nodeId('n2');
 
 test('a leader shows its peers, its keys and its log lines', () => {
   const scene = sceneOf(partitioned(), { selected, inspection, focus: 'inspector' });
-  checkPictures('inspector-leader', inspectorLines, scene, 22);
+  checkPictures('inspector-leader', inspectorPanel, scene, 22);
 });
 
 test('facts, keys and log lines share scarce rows', () => {
   const scene = sceneOf(partitioned(), { selected, inspection });
-  checkPictures('inspector-low', inspectorLines, scene, 11);
+  checkPictures('inspector-low', inspectorPanel, scene, 11);
 });
 
 test('with very few rows, log lines are shown, or keys while the user searches them', () => {
   const textWith = (prefix: string) => {
     const filtered = { ...inspection, prefix };
     return textOf(
-      inspectorLines(sceneOf(partitioned(), { selected, inspection: filtered }), 80, 8),
+      linesOf(inspectorPanel, sceneOf(partitioned(), { selected, inspection: filtered }), 80, 8),
     );
   };
   assert.match(textWith(''), /logs n2/);
@@ -50,7 +58,7 @@ test('with very few rows, log lines are shown, or keys while the user searches t
 
 test('a dead node shows why it died and its last report', () => {
   const scene = sceneOf(crash(), { selected: nodeId('n3') });
-  checkPictures('inspector-dead', inspectorLines, scene, 16);
+  checkPictures('inspector-dead', inspectorPanel, scene, 16);
 });
 
 test('a follower shows its election timer and its sync latency', () => {
@@ -59,7 +67,7 @@ test('a follower shows its election timer and its sync latency', () => {
     syncMsP99: 1.25,
   });
   const view = change(healthy(), 'n2', { report, startedAtMs: nowMs - 3_725_000, raftPort: 15380 });
-  const text = textOf(inspectorLines(sceneOf(view, { selected }), 80, 20));
+  const text = textOf(linesOf(inspectorPanel, sceneOf(view, { selected }), 80, 20));
   assert.match(text, /^state {4}running, ● follower, up 1 h 2 min$/m);
   assert.match(text, /^ports {4}RESP 127\.0\.0\.1:5380, Raft 15380, HTTP -$/m);
   assert.match(text, /^election term 2, voted for n1, leader n1$/m);
@@ -73,19 +81,24 @@ test('a follower shows its election timer and its sync latency', () => {
 
 test("the answers of another node are not shown as this node's", () => {
   const scene = sceneOf(healthy(), { selected: nodeId('n1'), inspection });
-  assert.doesNotMatch(textOf(inspectorLines(scene, 80, 30)), /user:|in the node's own words/);
+  assert.doesNotMatch(
+    textOf(linesOf(inspectorPanel, scene, 80, 30)),
+    /user:|in the node's own words/,
+  );
 });
 
 test('no keys differ from unknown keys', () => {
   const none = { ...inspection, keys: { count: 0, pairs: [] } };
-  const text = textOf(inspectorLines(sceneOf(healthy(), { selected, inspection: none }), 80, 30));
+  const text = textOf(
+    linesOf(inspectorPanel, sceneOf(healthy(), { selected, inspection: none }), 80, 30),
+  );
   assert.match(text, /^0 keys with prefix user: ─+\nnone\n/m);
 });
 
 test('log lines scroll back line by line', () => {
   const scene = sceneOf(healthy(), { selected, inspection, scroll: { inspector: 3 } });
-  const text = textOf(inspectorLines(scene, 80, 20));
-  assert.match(text, /^ 6 inspector: n2, 3 lines back /);
+  const text = textOf(linesOf(inspectorPanel, scene, 80, 20));
+  assert.match(text, /^Inspector: n2, 3 lines back\n/);
   assert.match(text, /, line 16$/);
 });
 
@@ -97,13 +110,18 @@ test('control characters in keys, values and log lines do not corrupt the screen
     inspection: { node: selected, lines: [evil], keys, prefix: evil },
   });
   for (const columns of [60, 120]) {
-    const lines = inspectorLines(scene, columns, 20);
+    const lines = linesOf(inspectorPanel, scene, columns, 20);
     checkFits(lines, columns, 20);
     assert.match(textOf(lines), /a \[2Jb = a \[2Jb/);
   }
 });
 
 test('a cluster without nodes has nothing to inspect', () => {
-  const text = textOf(inspectorLines(sceneOf({ ...healthy(), nodes: [] }), 60, 5));
-  assert.match(text, /^ 6 inspector: no node ─+$/);
+  const text = textOf(linesOf(inspectorPanel, sceneOf({ ...healthy(), nodes: [] }), 60, 5));
+  assert.match(text, /^Inspector: no node$/);
+});
+
+test('the four rows of the smallest terminal have a log line below their heading', () => {
+  const scene = sceneOf(healthy(), { selected, inspection: { ...inspection, prefix: '' } });
+  assert.match(textOf(inspectorPanel.draw(scene, 56, 4).lines), /log lines.*\n2026/);
 });

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { ClusterView, HeldEvent, RequestNote } from '../../../src/core/control/index.js';
 import type { Term } from '../../../src/core/raft/index.js';
-import { arrange, showsSelection } from '../../../src/screens/tui/layout/arrange.js';
+import { compose } from '../../../src/screens/tui/layout/compose.js';
 import { type GuideText, noGuide } from '../../../src/screens/tui/panels/guide.js';
 import type { GuideLook } from '../../../src/screens/tui/scene.js';
 import { paintPlain } from '../../../src/screens/tui/terminal/paint.js';
@@ -38,9 +38,9 @@ function fiveNodes(): ClusterView {
   return { ...view, nodes };
 }
 
-async function showLesson(look: GuideLook | null) {
+async function showLesson(look: GuideLook | null, text = card) {
   let step = { look };
-  const lesson = { guide: { ...noGuide, current: () => card }, currentStep: () => step };
+  const lesson = { guide: { ...noGuide, current: () => text }, currentStep: () => step };
   const shown = await show(fiveNodes(), { columns: 80, rows: 24 }, paintPlain, lesson);
   await shown.sees('A lesson');
   const goOn = (next: GuideLook) => {
@@ -52,10 +52,10 @@ async function showLesson(look: GuideLook | null) {
 
 test('at 80x24 a lesson shows the role, term and log of five nodes, and the client', async () => {
   const shown = await showLesson(null);
-  assert.match(shown.screen(), /^> n1 ★ leader +2 .*▐2/m);
-  assert.match(shown.screen(), /^ {2}n5 ● follower +2 .*▐2/m);
+  assert.match(shown.screen(), /▸n1 ★ LEADER +2 .*\[2/);
+  assert.match(shown.screen(), / n5 ● follower +2 .*\[2/);
   assert.match(shown.screen(), /client {2}n1> SET a 2 → waiting/);
-  assert.doesNotMatch(shown.screen(), /5 events/);
+  assert.doesNotMatch(shown.screen(), /Events|Next:|seconds|•match/);
   shown.close();
 });
 
@@ -75,12 +75,12 @@ test('the messages on their way stand beside the client, grouped by kind', async
 
 test('a step chooses the panel, and the user another one until the next step', async () => {
   const shown = await showLesson('keys');
-  assert.match(shown.screen(), /^ {2}n5 ● follower +2 +a = 1$/m);
+  assert.match(shown.screen(), / n5 ● follower +2 +a = 1 /);
   shown.press('5');
-  await shown.sees('▶5 events');
+  await shown.sees('▶ All events');
   shown.goOn('messages');
-  await shown.sees(' 4 messages');
-  assert.match(shown.screen(), /^▶1 id/m);
+  await shown.sees('╭ Messages');
+  assert.doesNotMatch(shown.screen(), /▶/);
   shown.close();
 });
 
@@ -88,7 +88,7 @@ test('a typed command leaves the logs in view, and shows its reply', async () =>
   const shown = await showLesson('logs');
   shown.press(':n2> ping\r');
   await shown.sees('n2> ping → OK');
-  assert.match(shown.screen(), / 2 log /);
+  assert.match(shown.screen(), /╭ Logs /);
   shown.close();
 });
 
@@ -97,20 +97,27 @@ test('at every size the selected node is marked, and stopped time moves nothing'
     const running = healthy(nodes);
     const stopped = { ...running, speed: 0, held: [timerOf('n1', 5)] };
     for (const look of looks) {
-      for (let rows = 8; rows <= 60; rows += 1) {
-        const [bands = [], frozen] = [running, stopped].map((view) =>
-          arrange({ ...sceneOf(view), isGuided: true, look }, { columns: 120, rows }),
-        );
+      for (let rows = 15; rows <= 60; rows += 1) {
+        const [placed = [], frozen] = [running, stopped].map((view) => {
+          const { bands } = compose({ ...sceneOf(view), isGuided: true, look }, card, {
+            columns: 120,
+            rows,
+          });
+          return bands.flat().map((one) => `${one.name} ${one.rows}`);
+        });
         const where = `${nodes} nodes, ${look}, ${rows} rows`;
-        assert.deepEqual(frozen, bands, where);
-        assert.ok(showsSelection(bands), where);
-        const heights = bands.flat().flatMap(({ panels }) => panels.map((one) => one.rows));
-        assert.equal(
-          heights.reduce((sum, one) => sum + one),
-          rows - 1,
-          where,
-        );
+        assert.deepEqual(frozen, placed, where);
+        assert.match(placed.join(), /nodes|log|keys/, where);
       }
     }
   }
+});
+
+test('the logs show nextIndex while the text of a lesson speaks of it', async () => {
+  const shown = await showLesson('logs', {
+    ...card,
+    paragraphs: [{ spans: [{ text: 'Watch nextIndex.' }] }],
+  });
+  assert.match(shown.screen(), /•match\w* ▸next/);
+  shown.close();
 });

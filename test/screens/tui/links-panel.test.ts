@@ -1,10 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { linkLines, linksPanel } from '../../../src/screens/tui/panels/links-panel.js';
+import { linksPanel } from '../../../src/screens/tui/panels/links-panel.js';
 import { change, healthy } from './fixtures.js';
 import {
   checkPictures,
   cutLink,
+  linesOf,
   linkOf,
   partitioned,
   rateOf,
@@ -27,25 +28,25 @@ const faults = [
 ];
 
 test('a network without faults shows rates and no descriptions', () => {
-  checkPictures('links-whole', linkLines, sceneOf({ ...healthy(), rates }), 6);
+  checkPictures('links-whole', linksPanel, sceneOf({ ...healthy(), rates }), 6);
 });
 
 test('each fault is shown in its cell and in words', () => {
   const scene = sceneOf({ ...healthy(), rates, links: faults }, { focus: 'links' });
-  checkPictures('links-faults', linkLines, scene, 11);
+  checkPictures('links-faults', linksPanel, scene, 11);
 });
 
 test('the matrix of nine nodes has room for faults', () => {
-  checkPictures('links-nine', linkLines, sceneOf({ ...healthy(9), rates, links: faults }), 13);
+  checkPictures('links-nine', linksPanel, sceneOf({ ...healthy(9), rates, links: faults }), 13);
 });
 
 test('a link cut in both directions counts once', () => {
-  checkPictures('links-partitioned', linkLines, sceneOf({ ...partitioned(), rates }), 11);
+  checkPictures('links-partitioned', linksPanel, sceneOf({ ...partitioned(), rates }), 11);
 });
 
 test('descriptions that do not fit are indicated by …', () => {
   const scene = sceneOf({ ...healthy(), rates, links: faults });
-  const lines = textOf(linkLines(scene, 80, 7)).split('\n');
+  const lines = textOf(linesOf(linksPanel, scene, 80, 7)).split('\n');
   assert.deepEqual(lines.slice(-2), [
     '  the link from n1 to n2 drops 30% of messages and adds 100 to 150 ms of delay',
     '  the link from n2 to n3 adds 100 ms of delay …',
@@ -54,15 +55,15 @@ test('descriptions that do not fit are indicated by …', () => {
 
 test('a paused node shows no rates, whatever it sent last', () => {
   const view = change(healthy(), 'n2', { state: 'paused' });
-  const [, , , row] = textOf(linkLines(sceneOf({ ...view, rates }), 80, 6)).split('\n');
-  assert.match(row ?? '', /^ {2}n2 ‖ - +╲ +-$/);
+  const [, , , row] = textOf(linesOf(linksPanel, sceneOf({ ...view, rates }), 80, 6)).split('\n');
+  assert.match(row ?? '', /^ n2 ‖ +- +╲ +-$/);
 });
 
 test('before the first messages no rate is known', () => {
-  const [, , row] = textOf(linkLines(sceneOf(healthy()), 80, 6)).split('\n');
-  assert.match(row ?? '', /^> n1 ★ ╲ +- +-$/);
+  const [, , row] = textOf(linesOf(linksPanel, sceneOf(healthy()), 80, 6)).split('\n');
+  assert.match(row ?? '', /^▸n1 ★ +╲ +- +-$/);
 });
 
 test('the only node of a cluster has no links', () => {
-  assert.deepEqual(linksPanel.heights(sceneOf(healthy(1)), 80), []);
+  assert.match(textOf(linesOf(linksPanel, sceneOf(healthy(1)), 80, 6)), /▸n1 ★ +╲$/);
 });

@@ -1,9 +1,17 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { messageLines } from '../../../src/screens/tui/panels/messages-panel.js';
+import { messagesPanel } from '../../../src/screens/tui/panels/messages-panel.js';
 import { noteRuns } from '../../../src/screens/tui/panels/note-runs.js';
 import { healthy } from './fixtures.js';
-import { checkPictures, noteOf, rateOf, sceneOf, textOf, timerOf } from './panel-fixtures.js';
+import {
+  checkPictures,
+  linesOf,
+  noteOf,
+  rateOf,
+  sceneOf,
+  textOf,
+  timerOf,
+} from './panel-fixtures.js';
 
 const append = noteOf('n1', 'n2', 'AppendEntries', 'prev 12 (term 3), 2 entries, commit 11');
 const notes = [
@@ -23,12 +31,12 @@ const rounds = Array.from({ length: 40 }, () => round).flat();
 
 test('messages are shown one by one, the newest at the bottom', () => {
   const scene = sceneOf({ ...healthy(), notes, rates: [rateOf('n1', 'n2', 3)] });
-  checkPictures('messages-few', messageLines, scene, 9);
+  checkPictures('messages-few', messagesPanel, scene, 9);
 });
 
 test('when there are many, heartbeats are counted and new messages listed', () => {
   const view = { ...healthy(), notes: [...rounds, ...notes], rates: [rateOf('n1', 'n2', 840)] };
-  checkPictures('messages-many', messageLines, sceneOf(view), 14);
+  checkPictures('messages-many', messagesPanel, sceneOf(view), 14);
 });
 
 test('while time is stopped, held events are on top', () => {
@@ -38,12 +46,14 @@ test('while time is stopped, held events are on top', () => {
     timerOf('n3', 1300),
   ];
   const scene = sceneOf({ ...healthy(), speed: 0, notes, held }, { focus: 'messages' });
-  checkPictures('messages-held', messageLines, scene, 12);
+  checkPictures('messages-held', messagesPanel, scene, 12);
 });
 
 test('held events that do not fit are counted', () => {
   const held = Array.from({ length: 20 }, (_, at) => timerOf('n2', at));
-  const lines = textOf(messageLines(sceneOf({ ...healthy(), speed: 0, held }), 80, 6)).split('\n');
+  const lines = textOf(
+    linesOf(messagesPanel, sceneOf({ ...healthy(), speed: 0, held }), 80, 6),
+  ).split('\n');
   assert.deepEqual(lines.slice(1), [
     'time is stopped: n runs the first of these',
     '  next  n2  timer expires in 0 ms',
@@ -55,7 +65,9 @@ test('held events that do not fit are counted', () => {
 
 test('the next held event is shown also where there is room for nothing else', () => {
   const held = Array.from({ length: 9 }, (_, at) => timerOf('n2', at));
-  const lines = textOf(messageLines(sceneOf({ ...healthy(), speed: 0, held }), 80, 3)).split('\n');
+  const lines = textOf(
+    linesOf(messagesPanel, sceneOf({ ...healthy(), speed: 0, held }), 80, 3),
+  ).split('\n');
   assert.deepEqual(lines.slice(1), [
     'time is stopped: n runs the first of 9',
     '  next  n2  timer expires in 0 ms',
@@ -63,21 +75,21 @@ test('the next held event is shown also where there is room for nothing else', (
 });
 
 test('without held events the panel says so', () => {
-  const lines = textOf(messageLines(sceneOf({ ...healthy(), speed: 0 }), 80, 9));
+  const lines = textOf(linesOf(messagesPanel, sceneOf({ ...healthy(), speed: 0 }), 80, 9));
   assert.match(lines, /time is stopped: nothing is held/);
 });
 
 test('scrolling back shows older messages, and the heading says how far', () => {
   const scene = sceneOf({ ...healthy(), notes }, { scroll: { messages: 2 } });
-  const lines = textOf(messageLines(scene, 120, 3)).split('\n');
-  assert.match(lines[0] ?? '', /^ 4 messages: 0 per second, 2 messages back/);
+  const lines = textOf(linesOf(messagesPanel, scene, 120, 3)).split('\n');
+  assert.match(lines[0] ?? '', /^Messages, 2 messages back ─ 0 per second/);
   assert.match(lines[1] ?? '', /AppendEntries .* 2 entries/);
   assert.match(lines[2] ?? '', /✂ lost/);
 });
 
 test('control characters in details do not corrupt the screen', () => {
   const evil = noteOf('n1', 'n2', 'AppendEntries', 'a\n\x1b[2Jb');
-  const lines = textOf(messageLines(sceneOf({ ...healthy(), notes: [evil] }), 80, 3));
+  const lines = textOf(linesOf(messagesPanel, sceneOf({ ...healthy(), notes: [evil] }), 80, 3));
   assert.match(lines, /term 4 {2}a \[2Jb$/);
 });
 

@@ -12,9 +12,11 @@ import {
   type PeerReport,
 } from '../../../src/core/control/index.js';
 import { type LogIndex, nodeId, type Term } from '../../../src/core/raft/index.js';
+import type { Panel } from '../../../src/screens/tui/panels/panel.js';
 import { initialUi, type Scene, type UiState } from '../../../src/screens/tui/scene.js';
 import { type Line, paintPlain } from '../../../src/screens/tui/terminal/paint.js';
-import { lengthOf } from '../../../src/screens/tui/text/format.js';
+import { cutLine, lengthOf } from '../../../src/screens/tui/text/format.js';
+import type { Frame } from '../../../src/screens/tui/text/frame.js';
 import { makeNode, makeReport } from './fixtures.js';
 import { checkGolden } from './golden.js';
 
@@ -27,20 +29,41 @@ export function sceneOf(view: ClusterView, ui: Partial<UiState> = {}): Scene {
     ui: { ...initialUi, ...ui },
     version: '1.2.3',
     nowMs,
+    timeline: { spanMs: 10_000, runs: [], rates: [], perSecond: 0 },
+    shown: ['nodes'],
   };
 }
 
-type Draw = (scene: Scene, columns: number, rows: number) => Line[];
+/** Returns the labels of a panel's top edge as one line, and then its content. `rows` includes that line. */
+export function linesOf(panel: Panel, scene: Scene, columns: number, rows: number): Line[] {
+  const { title, topRight = [], lines } = panel.draw(scene, columns, rows - 1);
+  return [
+    cutLine([...title, ...(lengthOf(topRight) > 0 ? [{ text: ' ─ ' }, ...topRight] : [])], columns),
+    ...lines,
+  ];
+}
+
+/** Returns all the text of a frame: its labels on top, its content, and its labels below. */
+export function frameText({
+  title,
+  topRight = [],
+  lines,
+  bottomLeft = [],
+  bottomRight = [],
+}: Frame): string {
+  const edge = (...labels: Line[]) => labels.map(paintPlain).filter(Boolean).join(' ─ ');
+  return [edge(title, topRight), textOf(lines), edge(bottomLeft, bottomRight)].join('\n').trimEnd();
+}
 
 export const textOf = (lines: readonly Line[]) =>
   lines.map((line) => paintPlain(line).trimEnd()).join('\n');
 
-/** Compares the panel with its golden at three widths. Trailing blanks are not kept. */
-export function checkPictures(name: string, draw: Draw, scene: Scene, rows: number): void {
+/** Compares the panel with its golden at three widths. `rows` includes its top edge. */
+export function checkPictures(name: string, panel: Panel, scene: Scene, rows: number): void {
   const pictures = [60, 80, 120].map((columns) => {
-    const lines = draw(scene, columns, rows);
-    checkFits(lines, columns, rows);
-    return `${columns}x${rows}\n${textOf(lines)}`;
+    const frame = panel.draw(scene, columns, rows - 1);
+    checkFits(frame.lines, columns, rows - 1);
+    return `${columns}x${rows}\n${frameText(frame)}`;
   });
   checkGolden(name, pictures.join('\n\n'));
 }

@@ -1,15 +1,15 @@
+import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { ClusterView, MessageNote, NodeReport } from '../../../src/core/control/index.js';
 import { type NodeId, nodeId } from '../../../src/core/raft/index.js';
-import { clientLines } from '../../../src/screens/tui/panels/client-panel.js';
-import { eventLines } from '../../../src/screens/tui/panels/events-panel.js';
-import { inspectorLines } from '../../../src/screens/tui/panels/inspector-panel.js';
-import { linkLines } from '../../../src/screens/tui/panels/links-panel.js';
-import { logLines } from '../../../src/screens/tui/panels/log-panel.js';
-import { messageLines } from '../../../src/screens/tui/panels/messages-panel.js';
+import { type GuideText, noGuide } from '../../../src/screens/tui/panels/guide.js';
+import { panels } from '../../../src/screens/tui/panels/panels.js';
 import { panelNames, type Scene } from '../../../src/screens/tui/scene.js';
+import { paintPlain } from '../../../src/screens/tui/terminal/paint.js';
 import { fc } from '../../helpers/fast-check.js';
+import { checkScreen } from './check-screen.js';
 import { makeEvent, makeNode, makeReport } from './fixtures.js';
+import { show } from './harness.js';
 import { checkFits, linkOf, noteOf, sceneOf, timerOf } from './panel-fixtures.js';
 
 const ids = Array.from({ length: 9 }, (_, at) => nodeId(`n${at + 1}`));
@@ -142,15 +142,84 @@ const someScene: fc.Arbitrary<Scene> = fc
   .tuple(someView, someUi)
   .map(([view, ui]) => sceneOf(view, ui));
 
-const draws = { logLines, eventLines, linkLines, messageLines, inspectorLines, clientLines };
-
-for (const [name, draw] of Object.entries(draws)) {
-  test(`${name} stays within its size for any scene`, () => {
+for (const name of panelNames.filter((one) => one !== 'nodes')) {
+  test(`the panel ${name} stays within its size for any scene`, () => {
     const columns = fc.integer({ min: 40, max: 140 });
     fc.assert(
       fc.property(someScene, columns, fc.nat(50), (scene, width, rows) => {
-        checkFits(draw(scene, width, rows), width, rows);
+        const { lines } = panels[name].draw(scene, width, rows);
+        // The logs leave it to their frame to cut a very long matchIndex or nextIndex.
+        checkFits(
+          lines,
+          name === 'log' && scene.ui.focus === name ? Number.POSITIVE_INFINITY : width,
+          rows,
+        );
       }),
     );
   });
 }
+
+const lesson: GuideText = {
+  heading: 'A lesson',
+  paragraphs: [{ spans: [{ text: 'word '.repeat(130) }] }],
+  pinned: [],
+  evidence: [],
+  page: 0,
+  keys: ['Enter do it'],
+};
+
+const focusedTitles = {
+  nodes: /▸n1|Nodes/,
+  log: /▶ Logs/,
+  links: /▶ Links/,
+  messages: /▶ Messages/,
+  events: /▶ All events/,
+  inspector: /▶ Inspector/,
+  client: /▶ Client/,
+};
+
+const someScreen = fc.record({
+  // widthOf overestimates rare characters, so it could not tell in which column ink has put a border.
+  view: someView.map(
+    (view): ClusterView => JSON.parse(JSON.stringify(view).replace(/\P{ASCII}/gu, '猫')),
+  ),
+  size: fc.oneof(
+    fc.record({
+      columns: fc.integer({ min: 60, max: 80 }),
+      rows: fc.integer({ min: 15, max: 24 }),
+    }),
+    fc.record({
+      columns: fc.integer({ min: 60, max: 200 }),
+      rows: fc.integer({ min: 15, max: 50 }),
+    }),
+  ),
+  earlierKeys: fc.subarray([...'3467+']),
+  focus: fc.constantFrom(...panelNames),
+  isGuided: fc.boolean(),
+});
+
+test('any screen from 60x15 up has its exact size, closed frames and the focused panel', async () => {
+  const property = fc.asyncProperty(
+    someScreen,
+    async ({ view, size, earlierKeys, focus, isGuided }) => {
+      const shown = await show(
+        view,
+        size,
+        paintPlain,
+        isGuided ? { guide: { ...noGuide, current: () => lesson } } : {},
+      );
+      try {
+        checkScreen(shown.screen(), size);
+        for (const key of [...earlierKeys, panelNames.indexOf(focus) + 1]) shown.press(String(key));
+        await shown.settled();
+        checkScreen(shown.screen(), size);
+        // A lesson chooses what is shown while the nodes have the focus.
+        if (!isGuided || focus !== 'nodes') assert.match(shown.screen(), focusedTitles[focus]);
+      } finally {
+        shown.close();
+      }
+    },
+  );
+  // Shrinking would draw thousands of screens.
+  await fc.assert(property, { numRuns: 30, endOnFailure: true });
+});

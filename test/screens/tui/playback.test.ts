@@ -1,14 +1,15 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { keyBindings } from '../../../src/core/control/index.js';
-import { hintsOf } from '../../../src/screens/tui/bars/key-line.js';
+import { keyLine } from '../../../src/screens/tui/bars/key-line.js';
 import { titleLines } from '../../../src/screens/tui/bars/title-line.js';
 import { decideInPlayback, isViewOnly } from '../../../src/screens/tui/input/playback.js';
-import { helpLines } from '../../../src/screens/tui/panels/help.js';
+import { helpPanel } from '../../../src/screens/tui/panels/help.js';
 import { initialUi, type Scene, type UiState } from '../../../src/screens/tui/scene.js';
 import type { Line } from '../../../src/screens/tui/terminal/paint.js';
 import type { Playback } from '../../../src/screens/tui/tui-options.js';
 import { healthy } from './fixtures.js';
+import { linesOf, sceneOf } from './panel-fixtures.js';
 
 /** Records the calls that it gets. */
 class FakePlayback implements Playback {
@@ -76,7 +77,7 @@ test('every key that would act on a cluster says that this is a recording', () =
     assert.ok(decision.type === 'update', key);
     assert.match(decision.ui.note?.text ?? '', /this is a recording/, key);
     assert.equal(decision.ui.prompt, null);
-    assert.equal(decision.ui.backgroundWrites.isOn, false);
+    assert.equal(decision.ui.isWriting, false);
   }
 });
 
@@ -98,19 +99,17 @@ test('keys typed into a prompt do not control the playback', () => {
 
 test('title, hints and help show that this is a recording', () => {
   const scene: Scene = {
-    view: healthy(),
-    ui: initialUi,
-    version: '1.2.3',
-    nowMs: 0,
+    ...sceneOf(healthy()),
+    isReadOnly: true,
     playback: 'REPLAY 0:34 / 2:10',
   };
   const textOf = (line: Line) => line.map(({ text }) => text).join('');
   assert.match(
     textOf(titleLines(scene, 100)[0] ?? []),
-    /^leto-cluster default {2}REPLAY 0:34 \/ 2:10 {2}leader n1 in term 2/,
+    /^leader n1 in term 2 .* REPLAY 0:34 \/ 2:10$/,
   );
-  assert.match(textOf(hintsOf(scene, 80)), /space pause .*n next event .*q quit/);
-  const help = helpLines(scene, 80, 24).map(textOf).join('\n');
+  assert.match(textOf(keyLine(scene, undefined, 80)), /space pause .*n next event .*q quit/);
+  const help = linesOf(helpPanel, scene, 80, 24).map(textOf).join('\n');
   assert.match(help, /back one second/);
   assert.doesNotMatch(help, /kill|running/);
 });

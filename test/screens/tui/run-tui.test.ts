@@ -113,10 +113,10 @@ test('only changes of the screen are written', async () => {
   const running = await start();
   running.terminal.take();
   running.cluster.become(withEvents(healthy(), makeEvent(20, 'n2', 'killed')));
-  await running.sees('n2 was killed');
-  assert.ok(!running.terminal.written.includes('n1 won the election'));
+  await running.sees('You killed n2');
+  assert.ok(!running.terminal.written.includes('LEADER'));
   running.terminal.press('\x0c');
-  await running.sees('n1 won the election');
+  await running.sees('LEADER');
   running.terminal.press('q');
   await running.ended;
 });
@@ -126,7 +126,7 @@ test('the whole screen is redrawn after a resize', async () => {
   running.terminal.take();
   running.terminal.resize(60, 15);
   await running.sees('\x1b[2J');
-  await running.sees('default  leader n1');
+  await running.sees('leader n1');
   running.terminal.resize(30, 5);
   await running.sees('30x5');
   running.terminal.press('q');

@@ -51,9 +51,9 @@ type Node = ClusterView['nodes'][number];
 function inTerminal(key: string, view: ClusterView, { id }: Node) {
   const decision = decide(key, { ...initialUi, selected: id }, view);
   assert.ok('ui' in decision);
-  const { selected, note, backgroundWrites, isHelpOpen } = decision.ui;
+  const { selected, note, isWriting, isHelpOpen } = decision.ui;
   const intent = decision.type === 'dispatch' ? decision.intent : null;
-  return { intent, selected, why: note?.text, isWriting: backgroundWrites.isOn, isHelpOpen };
+  return { intent, selected, why: note?.text, isWriting, isHelpOpen };
 }
 
 function onPage(key: string, view: ClusterView, node: Node) {

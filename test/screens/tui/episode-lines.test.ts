@@ -1,0 +1,51 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { createWorld } from '../../../src/engines/world/index.js';
+import { episodeLines } from '../../../src/screens/tui/panels/episode-lines.js';
+import { eventsPanel } from '../../../src/screens/tui/panels/events-panel.js';
+import type { Scene } from '../../../src/screens/tui/scene.js';
+import { checkFits, frameText, sceneOf, textOf } from './panel-fixtures.js';
+
+function afterFailover(): Scene {
+  const world = createWorld({ nodes: 3, seed: 1 });
+  world.advance(2000);
+  world.act({ type: 'kill', target: 'leader' });
+  world.advance(2000);
+  return sceneOf(world.view);
+}
+
+test('a summary has the action, what followed with the time since then, and the outcome', () => {
+  const lines = episodeLines(afterFailover(), 100, 20);
+  const gap = lines.findLastIndex(({ length }) => length === 0);
+  assert.match(
+    textOf(lines.slice(gap + 1)),
+    /^[\d:]{8} {2}You killed n\d.*\n \+\d+ ms .*term 2.*Writes .* \d+ ms/s,
+  );
+  assert.deepEqual(
+    [
+      ...new Set(
+        lines
+          .slice(0, gap)
+          .flat()
+          .map(({ tone }) => tone),
+      ),
+    ],
+    ['quiet'],
+  );
+});
+
+test('a summary that is short of rows keeps the action and the outcome', () => {
+  const scene = afterFailover();
+  assert.match(textOf(episodeLines(scene, 100, 2)), /You killed.*\n.*Writes/);
+  for (let rows = 0; rows < 12; rows += 1) checkFits(episodeLines(scene, 56, rows), 56, rows);
+});
+
+test('the summary names the key of the full list, which the focus or a lesson shows instead', () => {
+  const scene = afterFailover();
+  const textWith = (change: Partial<Scene>) =>
+    frameText(eventsPanel.draw({ ...scene, ...change }, 76, 30));
+  assert.match(textWith({}), /^Events .*5 all events/);
+  assert.match(textWith({ ui: { ...scene.ui, focus: 'events' } }), /^All events\n.*was killed/s);
+  assert.match(textWith({ isGuided: true, look: 'events' }), /^All events\n/);
+  assert.doesNotMatch(textWith({ isGuided: true }), /You |5 all/);
+});

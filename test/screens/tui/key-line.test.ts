@@ -1,0 +1,113 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import type { ClusterView } from '../../../src/core/control/index.js';
+import { nodeId } from '../../../src/core/raft/index.js';
+import { decideAsWatcher } from '../../../src/screens/tui/input/watcher.js';
+import { compose } from '../../../src/screens/tui/layout/compose.js';
+import { panels } from '../../../src/screens/tui/panels/panels.js';
+import { panelNames, type Scene, type UiState } from '../../../src/screens/tui/scene.js';
+import { paintPlain } from '../../../src/screens/tui/terminal/paint.js';
+import { change, deadLeader, election, healthy, makeEvent, withEvents } from './fixtures.js';
+import { cutLink, frameText, partitioned, sceneOf, textOf, timerOf } from './panel-fixtures.js';
+
+const stopped = { ...healthy(), speed: 0, held: [timerOf('n2', 5)] };
+const paused = change(healthy(), 'n2', { state: 'paused' });
+const dropped = { ...healthy(), dropped: [{}] as never };
+const scenes = [
+  healthy(1),
+  healthy(),
+  deadLeader(),
+  election(),
+  partitioned(),
+  stopped,
+  paused,
+  dropped,
+].flatMap((view) =>
+  panelNames.flatMap((focus) =>
+    [false, true].map((isWriting) => sceneOf(view, { focus, isWriting })),
+  ),
+);
+
+function bottomOf(scene: Scene, columns = 80) {
+  const { status, keys } = compose(scene, null, { columns, rows: 24 });
+  const hints = paintPlain(keys);
+  return {
+    suggestion: textOf(status),
+    hints,
+    keys: hints.split('  ').map((hint) => hint.split(' ')[0] ?? ''),
+  };
+}
+
+const suggested = (view: ClusterView, ui: Partial<UiState> = {}) =>
+  bottomOf(sceneOf(view, ui)).suggestion;
+
+test('the hints fit any width, end with help and quit, and name no key twice', () => {
+  for (const scene of scenes) {
+    for (const columns of [60, 80, 200]) {
+      const { suggestion, hints, keys } = bottomOf(scene, columns);
+      assert.ok(hints.length <= columns - 2, hints);
+      assert.match(hints, /\? help {2}q quit$/);
+      const all = [...keys, /press (\S+)/.exec(suggestion)?.[1]];
+      assert.equal(new Set(all).size, all.length, `${suggestion}\n${hints}`);
+    }
+  }
+});
+
+test('while time is stopped, the keys that step and resume come first', () => {
+  const { suggestion, hints } = bottomOf(sceneOf(stopped), 60);
+  assert.match(suggestion, /press n /);
+  assert.match(hints, /^space resume/);
+});
+
+test('the hints say that Enter explains why an entry vanished', () => {
+  assert.match(bottomOf(sceneOf(dropped)).hints, /Enter why it vanished/);
+  assert.doesNotMatch(bottomOf(sceneOf(healthy()), 200).hints, /Enter/);
+});
+
+test('the suggestions lead from writing to a failover, a partition and a command', () => {
+  const ui = { isWriting: true };
+  const killed = withEvents(healthy(), makeEvent(9, 'n2', 'killed'));
+  assert.equal(suggested(healthy()), 'Next: press w to start writing.');
+  assert.match(suggested(healthy(1), ui), /press a to add a node/);
+  assert.match(suggested(healthy(), ui), /press L to kill the leader/);
+  assert.match(suggested(killed, ui), /: press i to isolate the leader/);
+  assert.match(suggested(withEvents(killed, makeEvent(9, null, 'linkChanged')), ui), /press : /);
+});
+
+test('a repair is suggested before any experiment, and nothing during an election', () => {
+  assert.equal(suggested(deadLeader()), 'Next: press r to restart n1.');
+  assert.match(suggested(partitioned()), /restart n4, and watch it catch up/);
+  assert.equal(suggested(paused), 'Next: select n2 and press p to resume n2.');
+  assert.equal(suggested(paused, { selected: nodeId('n2') }), 'Next: press p to resume n2.');
+  assert.match(suggested({ ...healthy(), links: [cutLink('n1', 'n2')] }), /press h to heal/);
+  assert.equal(suggested(election()), '');
+});
+
+test('no key is offered that the cluster does not support', () => {
+  const { suggestion, hints } = bottomOf(
+    sceneOf({ ...partitioned(), supports: ['raft', 'transfer'] }),
+    200,
+  );
+  assert.match(hints, /t transfer/);
+  assert.doesNotMatch(suggestion + hints, /kill|restart|heal|writ|pause/);
+});
+
+test('a watcher and a replay get no suggestion, and no hint for a key that acts', () => {
+  for (const scene of scenes.filter(({ ui }) => !ui.isWriting)) {
+    const watching = bottomOf({ ...scene, isReadOnly: true }, 200);
+    const replaying = bottomOf({ ...scene, isReadOnly: true, playback: 'REPLAY' }, 200);
+    assert.equal(watching.suggestion + replaying.suggestion, '');
+    assert.doesNotMatch(replaying.hints, /kill|restart|heal|write|command|step|lose/);
+    for (const key of watching.keys) {
+      const decision = decideAsWatcher(key.replace('space', ' '), scene.ui, scene.view);
+      assert.ok(!('ui' in decision && decision.ui.note), `${key} of ${watching.hints}`);
+    }
+  }
+});
+
+for (const name of ['messages', 'client'] as const) {
+  test(`the panel ${name} offers no key that acts in a read-only terminal`, () => {
+    const frame = panels[name].draw({ ...sceneOf(stopped), isReadOnly: true }, 76, 9);
+    assert.doesNotMatch(frameText(frame), /n runs|: sends/);
+  });
+}
