@@ -5,6 +5,7 @@ import { test } from 'node:test';
 import { type ClusterView, toStatus } from '../../../src/core/control/index.js';
 import type { Recording } from '../../../src/engines/recording/index.js';
 import { reportPage, summarize } from '../../../src/screens/report/index.js';
+import { paintPlain } from '../../../src/screens/tui/terminal/paint.js';
 import { assertNoControls, hostile } from '../../helpers/hostile-text.js';
 import { Program } from '../../helpers/program.js';
 import { show } from '../../screens/tui/harness.js';
@@ -20,13 +21,10 @@ function assertInertReport(recording: Recording): string {
   return page;
 }
 
-/** Returns the first screen, and the one with the links, the messages, the inspector and all events open. */
-async function screenOf(view: ClusterView): Promise<string> {
-  const shown = await show(view, { columns: 160, rows: 50 });
-  const summary = shown.screen();
-  for (const key of '3465') shown.press(key);
-  await shown.sees('All events');
-  const screen = `${summary}\n${shown.screen()}`;
+/** The screen is large enough for all the panels that `keys` open. Without 5, it summarises the events. */
+async function screenOf(view: ClusterView, keys = '346'): Promise<string> {
+  const shown = await show(view, { columns: 160, rows: 50 }, paintPlain, { keys: [...keys] });
+  const screen = shown.screen();
   shown.close();
   assert.match(screen, /q quit$/);
   assertNoControls(screen);
@@ -38,7 +36,8 @@ test('text in every field stays text in the report and in the terminal UI', asyn
   assert.ok(recording);
   assert.match(assertInertReport(recording), /MARK/);
   const screens: string[] = [];
-  for (const { view } of recording.moments()) screens.push(await screenOf(view));
+  for (const { view } of recording.moments())
+    screens.push(await screenOf(view), await screenOf(view, '5+'));
   assert.match(screens.join(), /MARK/);
 });
 

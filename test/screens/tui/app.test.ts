@@ -38,7 +38,7 @@ for (const [keys, seen] of [
   [`${down}${down}${up}`, '▸n2'],
 ] as const) {
   test(`the keys ${JSON.stringify(keys)} move the selection to ${seen}`, async () => {
-    const shown = await show(healthy(), usual);
+    const shown = await show(healthy(), { columns: columnsMin, rows: rowsMin });
     const screen = await after(shown, keys, seen);
     assert.deepEqual(screen.split('\n')[1]?.match(/▸n./g), [seen]);
     shown.close();

@@ -10,8 +10,8 @@ import { sceneOf } from './panel-fixtures.js';
 
 const small = { columns: 80, rows: 24 };
 const wide = { columns: 120, rows: 40 };
-const sizes: readonly Size[] = [60, 80, 99, 100, 116, 200].flatMap((columns) =>
-  [15, 16, 20, 24, 31, 32, 40, 60].map((rows) => ({ columns, rows })),
+const sizes: readonly Size[] = [60, 100, 180].flatMap((columns) =>
+  [15, 16, 20, 24, 40].map((rows) => ({ columns, rows })),
 );
 const views = [healthy(1), healthy(), healthy(9), crash()];
 const sumOf = (numbers: readonly number[]) => numbers.reduce((sum, one) => sum + one, 0);

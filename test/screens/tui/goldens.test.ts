@@ -58,9 +58,12 @@ const scenarios: readonly Scenario[] = [
   { name: 'client', view: healthy(), keys: ':get a\r', seen: 'OK' },
 ];
 
+/** In a large terminal, these would only repeat what the other goldens show. */
+const onlySmall = ['dead-leader', 'log-zoomed', 'log', 'events', 'client', 'messages'];
+
 async function screenOf(scenario: Scenario, size: Size, paint: Paint): Promise<string> {
-  const shown = await show(scenario.view, size, paint);
-  if (scenario.keys) shown.press(scenario.keys);
+  const keys = [...scenario.keys].map((key) => key.replace('\r', 'Enter'));
+  const shown = await show(scenario.view, size, paint, { keys });
   await until(() => stripVTControlCharacters(shown.screen()).includes(scenario.seen), shown.screen);
   await shown.settled();
   const screen = shown.screen();
@@ -69,7 +72,7 @@ async function screenOf(scenario: Scenario, size: Size, paint: Paint): Promise<s
 }
 
 for (const scenario of scenarios) {
-  for (const size of sizes) {
+  for (const size of onlySmall.includes(scenario.name) ? sizes.slice(0, -1) : sizes) {
     const title = `${scenario.name}-${size.columns}x${size.rows}`;
 
     test(`the screen ${title} fits and equals its golden`, async () => {
@@ -77,7 +80,7 @@ for (const scenario of scenarios) {
       checkScreen(screen, size);
       checkGolden(title, screen);
 
-      if (size.columns !== 80) return;
+      if (size.columns !== 60) return;
       // Up to 16 colours change no text. With more, fills replace the brackets of committed entries.
       const coloured = await screenOf(scenario, size, paintFor(4, 'dark'));
       assert.notEqual(coloured, screen);

@@ -38,12 +38,17 @@ export interface Shown {
   readonly close: () => void;
 }
 
+interface ShowOptions extends Pick<TuiOptions, 'guide' | 'currentStep' | 'isWatcher' | 'greeting'> {
+  /** The names of keys to press before the first frame, which saves drawing one. */
+  readonly keys?: readonly string[];
+}
+
 /** Renders the whole UI as on a terminal of the given size. */
 export async function show(
   view: ClusterView,
   { columns, rows }: Size,
   paint: Paint = paintPlain,
-  options: Pick<TuiOptions, 'guide' | 'currentStep' | 'isWatcher' | 'greeting'> = {},
+  { keys = [], ...options }: ShowOptions = {},
 ): Promise<Shown> {
   const cluster = new FakeCluster(view);
   let framesWritten = 0;
@@ -76,6 +81,7 @@ export async function show(
       },
     },
   );
+  controls.press(keys);
   const reader = new TerminalReader(stdin);
   const ink = renderOn(
     frames,

@@ -202,16 +202,10 @@ test('any screen from 60x15 up has its exact size, closed frames and the focused
   const property = fc.asyncProperty(
     someScreen,
     async ({ view, size, earlierKeys, focus, isGuided }) => {
-      const shown = await show(
-        view,
-        size,
-        paintPlain,
-        isGuided ? { guide: { ...noGuide, current: () => lesson } } : {},
-      );
+      const keys = [...earlierKeys, String(panelNames.indexOf(focus) + 1)];
+      const guide = { ...noGuide, current: () => lesson };
+      const shown = await show(view, size, paintPlain, { keys, ...(isGuided && { guide }) });
       try {
-        checkScreen(shown.screen(), size);
-        for (const key of [...earlierKeys, panelNames.indexOf(focus) + 1]) shown.press(String(key));
-        await shown.settled();
         checkScreen(shown.screen(), size);
         // A lesson chooses what is shown while the nodes have the focus.
         if (!isGuided || focus !== 'nodes') assert.match(shown.screen(), focusedTitles[focus]);
