@@ -31,8 +31,7 @@ and \`:\` takes the [verbs](verbs.md) in both.
 
 ## A running cluster
 
-In the terminal, \`↑\` and \`↓\` scroll the panels that have no row per node, and \`r\` restarts the first dead node if the
-selected one is alive. A terminal attached with \`--watch\`,
+In the terminal, \`↑\` and \`↓\` scroll the panels that have no row per node. A terminal attached with \`--watch\`,
 and a page that may only watch, accept no key that changes the cluster.
 
 ${topicSections()}

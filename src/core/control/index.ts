@@ -41,6 +41,7 @@ export {
   type KeyContext,
   type KeyOutcome,
   keyOutcomeOf,
+  nodeToRestart,
 } from './keys/key-intents.js';
 export {
   actionOf,

@@ -11,7 +11,7 @@ export { type Interval, IntervalBuilder } from './intervals.js';
 export { type LeaderTimeline, TimelineSampler } from './leader-timeline.js';
 export { checkLinkLength, damagedLinkError, fieldsOfLink, linkLimits } from './link-fields.js';
 export type { IndexRange } from './log-columns.js';
-export { termDigitsOf } from './log-facts.js';
+export { dropsOf, termDigitsOf } from './log-facts.js';
 export {
   isFold,
   isInRange,

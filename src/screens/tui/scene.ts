@@ -216,12 +216,6 @@ export function selectedNode({ nodes }: ClusterView, { selected }: UiState): Nod
   return nodes.find(({ id }) => id === selected) ?? nodes[0] ?? null;
 }
 
-/** Returns the node that the restart key acts on: the selected one, unless it is alive and another is dead. */
-export function nodeToRestart(view: ClusterView, ui: UiState): NodeView | null {
-  const selected = selectedNode(view, ui);
-  return [selected, ...view.nodes].find((node) => node?.state === 'dead') ?? selected;
-}
-
 /** Returns how many keys the cluster holds, excluding the keys of the UI's background writes. */
 export function keysWritten({ writes }: UiState, { nodes }: ClusterView): number {
   const keys = Math.max(0, ...nodes.map(({ report }) => report?.keys ?? 0));

@@ -63,7 +63,7 @@ test('all writes are read from a new leader, also after writing has stopped', as
   await run(1000, false);
   cluster.refusesReads = true;
   cluster.world.act({ type: 'kill', target: 'leader' });
-  assert.equal(tallyText(await run(3000, false)), '150 writes acknowledged, checking 150');
+  assert.equal(tallyText(await run(3000, false)), '150 writes acknowledged, 150 not read yet');
   cluster.refusesReads = false;
   assert.equal(tallyText(await run(1000, false)), '150 writes acknowledged, all read back');
 });

@@ -95,3 +95,8 @@ test('dates that are ahead of the clock, as after the machine has slept, leave t
     ((runs.at(-1)?.columns ?? 0) * spanMs) / columns;
   assert.ok(ledMs(slept) >= ledMs(awake) - 1200);
 });
+
+test('without a failover the timeline comes to rest, so that an idle screen needs no redraw', () => {
+  const { run } = start();
+  assert.deepEqual(run(15_000, false), run(20_000, false));
+});

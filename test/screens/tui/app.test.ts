@@ -330,7 +330,7 @@ test('w starts and stops background writes to the leader, which are read back an
   assert.match(await after(shown, 'jw', 'acknowledged, all read back'), /w stop writes/);
   shown.cluster.reply = async () => ({ lines: ['(error) UNCERTAIN'], isFailure: true });
   await shown.sees(' uncertain');
-  await shown.sees('✗ writes fail');
+  await shown.sees('✗ writes wait or fail');
   assert.match(await after(shown, 'w', 'accepts writes'), /acknowledged/);
   assert.match(await after(shown, '5+', 'All events'), /╰ \d+ writes? acknowledged/);
   const sent = shown.cluster.commands.map(([node, [name]]) => `${node} ${name}`);

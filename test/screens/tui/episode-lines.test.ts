@@ -44,8 +44,8 @@ test('the summary names the key of the full list, which the focus or a lesson sh
   const scene = afterFailover();
   const textWith = (change: Partial<Scene>) =>
     frameText(eventsPanel.draw({ ...scene, ...change }, 76, 30));
-  assert.match(textWith({}), /^Events .*5 all events/);
+  assert.match(textWith({}), /^Events .*\[5\] all events/);
   assert.match(textWith({ ui: { ...scene.ui, focus: 'events' } }), /^All events\n.*was killed/s);
   assert.match(textWith({ isGuided: true, look: 'events' }), /^All events\n/);
-  assert.doesNotMatch(textWith({ isGuided: true }), /You |5 all/);
+  assert.doesNotMatch(textWith({ isGuided: true }), /You |all events/);
 });

@@ -42,9 +42,9 @@ test('a guide has a heading, its paragraphs and its keys, and keeps its height',
 test('a long text on a small screen leaves room for the panels, and is read in pages', () => {
   const long = { ...text, paragraphs: [{ spans: [{ text: `${'word '.repeat(60)}end` }] }] };
   const lines = shown(60, 15, long);
-  assert.equal(lines.length, 7);
+  assert.equal(lines.length, 6);
   assert.deepEqual(lines.slice(-2), ['Who?', 'Enter do it  M more…  H hint']);
-  assert.deepEqual(shown(60, 15, { ...long, page: 1 }).slice(2, 4), [
+  assert.deepEqual(shown(60, 15, { ...long, page: 1 }).slice(3, 5), [
     `${'word '.repeat(5)}end`,
     'Who?',
   ]);

@@ -12,7 +12,7 @@ import { cutLink, frameText, partitioned, sceneOf, textOf, timerOf } from './pan
 
 const stopped = { ...healthy(), speed: 0, held: [timerOf('n2', 5)] };
 const paused = change(healthy(), 'n2', { state: 'paused' });
-const dropped = { ...healthy(), dropped: [{}] as never };
+const dropped = withEvents(healthy(), makeEvent(9, 'n2', 'truncated', { from: 5, to: 5 }));
 const scenes = [
   healthy(1),
   healthy(),
@@ -60,7 +60,8 @@ test('while time is stopped, the keys that step and resume come first', () => {
 });
 
 test('the hints say that Enter explains why an entry vanished', () => {
-  assert.match(bottomOf(sceneOf(dropped)).hints, /Enter why it vanished/);
+  assert.match(suggested(dropped), /press Enter to see why/);
+  assert.match(bottomOf({ ...sceneOf(dropped), isReadOnly: true }).hints, /Enter why it vanished/);
   assert.doesNotMatch(bottomOf(sceneOf(healthy()), 200).hints, /Enter/);
 });
 
@@ -111,3 +112,10 @@ for (const name of ['messages', 'client'] as const) {
     assert.doesNotMatch(frameText(frame), /n runs|: sends/);
   });
 }
+
+test('a suggestion that could achieve nothing gives way to one that can', () => {
+  assert.match(suggested({ ...deadLeader(), speed: 0 }), /press r /);
+  const crashed = change(healthy(), 'n1', { state: 'dead', error: 'no space' });
+  const disks = [{ node: nodeId('n1'), type: 'full' as const }];
+  assert.match(suggested({ ...crashed, faults: { ...crashed.faults, disks } }), /press D /);
+});

@@ -73,7 +73,7 @@ test('nextIndex and matchIndex appear only with the focus, or when a lesson asks
 
 test('a cluster without nodes shows a heading and a legend, and zero rows show nothing', () => {
   const scene = sceneOf({ ...healthy(), nodes: [] });
-  assert.match(frameText(logPanel.draw(scene, 80, 5)), /^Logs\nindex\n\[committed\]/);
+  assert.match(frameText(logPanel.draw(scene, 80, 5)), /^Logs\nindex\n\[ \] committed/);
   assert.deepEqual(logPanel.draw(scene, 80, 0).lines, []);
 });
 

@@ -4,13 +4,13 @@ import type { ClusterView } from '../../../src/core/control/index.js';
 import { nodeId } from '../../../src/core/raft/index.js';
 import { compose } from '../../../src/screens/tui/layout/compose.js';
 import type { Size } from '../../../src/screens/tui/layout/layout.js';
-import { faultLine } from '../../../src/screens/tui/panels/node-summary.js';
+import { faultLine } from '../../../src/screens/tui/panels/node-faults.js';
 import { nodeTable } from '../../../src/screens/tui/panels/node-table.js';
 import type { Scene } from '../../../src/screens/tui/scene.js';
 import { paintPlain } from '../../../src/screens/tui/terminal/paint.js';
 import { cutLine } from '../../../src/screens/tui/text/format.js';
 import { type Frame, frameColumns, frameRows } from '../../../src/screens/tui/text/frame.js';
-import { change, crash, election, healthy, makeNode } from './fixtures.js';
+import { change, crash, election, healthy, makeNode, makeReport } from './fixtures.js';
 import { show } from './harness.js';
 import { cutLink, frameText, linkOf, partitioned, sceneOf } from './panel-fixtures.js';
 
@@ -105,8 +105,8 @@ test('a running follower shows its timer, and a candidate its votes', () => {
     );
   }
   const [, n2 = '', n3 = ''] = textsOf(sceneOf(election()));
-  assert.match(n2, /votes ●○ 1 of 2/);
-  assert.match(n3, /PreVotes ●○ 1 of 2/);
+  assert.match(n2, /votes ●○ needs 2/);
+  assert.match(n3, /PreVotes ●○ needs 2/);
 });
 
 test('selecting a node changes only the title of its card', () => {
@@ -126,6 +126,7 @@ test('a dead or paused node names the key that brings it back, and whether to se
   assert.deepEqual(hintsAt('n4'), ['r restarts', 'p resumes', 'select, r']);
   assert.deepEqual(hintsAt('n5'), ['select, r', 'select, p', 'r restarts']);
   assert.deepEqual(hintsOf({ ...sceneOf(view), isReadOnly: true }), []);
+  assert.deepEqual(hintsOf({ ...sceneOf(view, { picked: 'nodes' }), isGuided: true }), []);
   assert.deepEqual(hintsOf(sceneOf({ ...view, supports: ['raft'] })), []);
 });
 
@@ -135,16 +136,29 @@ test('the faults of a node are those of its disk and of its own links', () => {
   const view = { ...healthy(4), links, faults: { ...healthy().faults, disks } };
   assert.deepEqual(
     view.nodes.map((node) => paintPlain(faultLine(view, node, 80))),
-    [
-      'lying disk, ✂ cut from n2',
-      '✂ cut from n1, lossy to n3, slow to n3',
-      'lossy to n2, slow to n2',
-      '',
-    ],
+    ['lying disk, ✂ n1→n2', '✂ n1→n2, lossy to n3, slow to n3', 'lossy to n2, slow to n2', ''],
   );
   for (const size of sizes) {
     for (const count of [3, 5, 9]) {
       assert.match(textsOf(sceneOf(withFaults(healthy(count))), size)[0] ?? '', /lying disk/);
     }
   }
+});
+
+test('in a partition, only a side with a running majority is spared the red', () => {
+  const links = ['n2', 'n3'].flatMap((id) => [cutLink('n1', id), cutLink(id, 'n1')]);
+  const parted = { ...healthy(), links };
+  const faultsOf = (view: ClusterView) => view.nodes.flatMap((node) => faultLine(view, node, 80));
+  assert.deepEqual(faultsOf(parted).slice(0, 2), [
+    { text: '✂ isolated', tone: 'alert' },
+    { text: '✂ cut from n1', tone: 'quiet' },
+  ]);
+  assert.equal(faultsOf(change(parted, 'n3', { state: 'dead' }))[1]?.tone, 'alert');
+});
+
+test('a follower shows its vote while the election is open', () => {
+  const term = election().nodes[1]?.report?.term;
+  assert.ok(term);
+  const report = makeReport({ role: 'follower', term, leader: null, votedFor: nodeId('n2') });
+  assert.match(textsOf(sceneOf(change(election(), 'n3', { report })))[2] ?? '', /voted for n2/);
 });

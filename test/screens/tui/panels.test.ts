@@ -100,7 +100,7 @@ test('the title shows a speed other than 1, and whether the background writes su
   assert.match(titleAt(0), / time is stopped: writes wait /);
   assert.match(titleAt(1, { isWriting: true }), /✓ writes succeed/);
   const writes = { ...initialUi.writes, isFailing: true };
-  assert.match(titleAt(1, { isWriting: true, writes }), /✗ writes fail/);
+  assert.match(titleAt(1, { isWriting: true, writes }), /✗ writes wait or fail/);
 });
 
 test('a prompt shows its options, the chosen one in brackets', () => {
@@ -147,3 +147,10 @@ for (const focus of panelNames) {
     assert.doesNotMatch(pageAt(999), /for more/);
   });
 }
+
+test('the title keeps to one line in a paused replay, and names lost writes', () => {
+  const replay = { ...sceneOf(healthy()), isReadOnly: true, playback: 'REPLAY 0:05 / 0:06 paused' };
+  assert.match(textOf(titleLines(replay, 78)).join('\n'), /^leader n1 .* paused$/);
+  const lost = sceneOf(healthy(), { writes: { ...initialUi.writes, lost: 9 } });
+  assert.match(textOf(titleLines(lost, 58)).join('\n'), /^leader n1 .*9 writes LOST/);
+});

@@ -108,7 +108,7 @@ test('title, hints and help show that this is a recording', () => {
     textOf(titleLines(scene, 100)[0] ?? []),
     /^leader n1 in term 2 .* REPLAY 0:34 \/ 2:10$/,
   );
-  assert.match(textOf(keyLine(scene, undefined, 80)), /space pause .*n next event .*q quit/);
+  assert.match(textOf(keyLine(scene, undefined, 80)), /space play\/pause .*n next event .*q quit/);
   const help = linesOf(helpPanel, scene, 80, 24).map(textOf).join('\n');
   assert.match(help, /back one second/);
   assert.doesNotMatch(help, /kill|running/);

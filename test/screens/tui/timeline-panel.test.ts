@@ -26,7 +26,7 @@ test('a failover is a gap between two leaders, above a gap in the writes', () =>
   const rates = [null, ...Array<number>(13).fill(8), 0, 0, 1, 4, 4, 4, 4];
   const frame = draw({ runs, rates, perSecond: 4 }, 2, { ...noWrites, acknowledged: 42 });
   assert.deepEqual(frameText(frame).split('\n'), [
-    'Last 10 seconds ─ 4 writes/s',
+    'Last 10 seconds ─ writes: 4/s',
     'leader  n1, term 1 ━━░░ n2 ━',
     'writes  ▆▆▆▆▆▆▆▆▆▆▆▆▆__▁▃▃▃▃',
     '42 writes acknowledged, all read back',
@@ -49,7 +49,7 @@ test('the tally counts unread, uncertain and lost writes apart, and only a loss 
     tallyLine(sceneOf(healthy(), { writes: { ...noWrites, ...writes } }));
   assert.equal(paintPlain(lineOf({})), '');
   assert.deepEqual(lineOf({ acknowledged: 9, unread: 4, uncertain: 1 }), [
-    { text: '9 writes acknowledged, checking 4; 1 uncertain' },
+    { text: '9 writes acknowledged, 4 not read yet; 1 uncertain' },
   ]);
   assert.deepEqual(lineOf({ acknowledged: 9, lost: 2 }), [
     { text: '9 writes acknowledged, 2 LOST', tone: 'alert' },

@@ -79,8 +79,15 @@ function killLeader({ view }: KeyContext): KeyOutcome {
   return act({ type: 'kill', target: 'leader' }, leaderOf(view)?.id);
 }
 
-function restart({ id, state }: NodeView): KeyOutcome {
-  if (state === 'dead') return act({ type: 'restart', target: id }, id);
+/** Returns the node that the restart key acts on: the selected one if it is dead, or else the first dead one. */
+export function nodeToRestart({ nodes }: ClusterView, selected: NodeView | null): NodeView | null {
+  return [selected, ...nodes].find((node) => node?.state === 'dead') ?? null;
+}
+
+function restart(selected: NodeView, view: ClusterView): KeyOutcome {
+  const dead = nodeToRestart(view, selected);
+  if (dead) return act({ type: 'restart', target: dead.id }, dead.id);
+  const { id, state } = selected;
   const way = `${keyOf('kill', 'cluster')} kills it`;
   return refuse(`${id} is ${state}: only a dead node can be restarted; ${way}`);
 }

@@ -52,7 +52,7 @@ const keyTable = {
     { keys: ['←'], action: 'left', topic: 'selection', only: 'terminal', help: 'previous node or entry', detail: 'select the previous node; in the logs, an earlier entry' },
     { keys: ['→'], action: 'right', topic: 'selection', only: 'terminal', help: 'next node or entry', detail: 'select the next node; in the logs, a later entry' },
     { keys: ['x'], action: 'kill', needs: 'kill', topic: 'nodes', help: 'kill the selected node', detail: 'kill the selected node, even in the middle of a write' },
-    { keys: ['r'], action: 'restart', needs: 'restart', topic: 'nodes', help: 'restart the selected node', detail: 'restart the selected node on the same data' },
+    { keys: ['r'], action: 'restart', needs: 'restart', topic: 'nodes', help: 'restart a dead node', detail: 'restart the selected node on the same data, or else the first dead one' },
     { keys: ['L'], action: 'killLeader', needs: 'kill', topic: 'nodes', help: 'kill the leader', detail: 'kill the leader, and select it' },
     { keys: ['p'], action: 'pauseOrResume', needs: 'pause', topic: 'nodes', help: 'pause or resume the node', detail: 'freeze the node like a long garbage collection, or resume it' },
     { keys: ['t'], action: 'transfer', needs: 'transfer', topic: 'nodes', help: 'transfer leadership to it', detail: 'transfer leadership to the node' },

@@ -10,7 +10,7 @@ import {
   leaderOf,
   type Supporting,
 } from '../../../core/control/index.js';
-import { cut, widthOf } from '../../picture/index.js';
+import { cut, dropsOf, widthOf } from '../../picture/index.js';
 import { hasHeldCursor } from '../input/decide-held.js';
 import { isViewOnly } from '../input/playback.js';
 import { hasNodeRows, type Prompt, type Scene, selectedNode } from '../scene.js';
@@ -74,9 +74,11 @@ function hintsOf(scene: Scene): readonly string[] {
       ['stopTime', 'resume', view.speed === 0],
     ]),
     ...panelHints(scene),
+    ...offered(scene, [
+      ['explain', 'why it vanished', dropsOf(view).length > 0 && !ui.entryHistory],
+    ]),
     ...(playback === undefined ? clusterHints(scene) : hintsOfMode('replay', view)),
     ...offered(scene, [
-      ['explain', 'last dropped entry', view.dropped.length > 0],
       ['nextPanel', 'next panel'],
       ['help', 'help'],
       ['quit', 'quit'],

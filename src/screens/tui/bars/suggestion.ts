@@ -7,8 +7,10 @@ import {
   keyOf,
   keyRefusal,
   leaderOf,
+  nodeToRestart,
 } from '../../../core/control/index.js';
-import { nodeToRestart, type Scene, selectedNode } from '../scene.js';
+import { dropsOf } from '../../picture/index.js';
+import { type Scene, selectedNode } from '../scene.js';
 import type { Line } from '../terminal/paint.js';
 import { firstThatFits, quiet, strong } from '../text/format.js';
 
@@ -33,8 +35,8 @@ function* repairs({ view, ui }: Scene): Generator<Suggestion> {
     yield { action: 'step', purpose: 'run the next message or timer' };
   for (const { node } of view.faults.disks)
     yield { action: 'disk', purpose: `repair ${node}'s disk`, node };
-  const dead = nodeToRestart(view, ui);
-  if (dead?.state === 'dead') {
+  const dead = nodeToRestart(view, selectedNode(view, ui));
+  if (dead) {
     yield {
       action: 'restart',
       purpose: `restart ${dead.id}`,
@@ -50,9 +52,8 @@ function* repairs({ view, ui }: Scene): Generator<Suggestion> {
 function* experiments({ view, ui }: Scene): Generator<Suggestion> {
   const leader = leaderOf(view)?.id;
   if (!leader) return;
-  const latest = (type: ClusterEvent['event']) =>
-    view.events.findLastIndex(({ event }) => event === type);
-  if (latest('truncated') > latest('becameLeader') && ui.entry === null) {
+  const hasSeen = (type: ClusterEvent['event']) => view.events.some(({ event }) => event === type);
+  if (dropsOf(view).length > 0 && ui.entry === null) {
     yield { action: 'explain', purpose: 'see why an entry was dropped' };
   }
   const kill: Suggestion = {
@@ -64,8 +65,8 @@ function* experiments({ view, ui }: Scene): Generator<Suggestion> {
   if (!ui.isWriting && ui.writes.acknowledged === 0)
     yield { action: 'backgroundWrites', purpose: 'start writing' };
   if (view.nodes.length < 3) yield { action: 'add', purpose: 'add a node' };
-  else if (latest('killed') < 0) yield kill;
-  else if (latest('linkChanged') < 0)
+  else if (!hasSeen('killed')) yield kill;
+  else if (!hasSeen('linkChanged'))
     yield { action: 'isolate', purpose: inEngineWords(view, 'isolate the leader'), node: leader };
   if (ui.history.length === 0)
     yield { action: 'command', purpose: `type a command, such as ${leader}> set x 1` };

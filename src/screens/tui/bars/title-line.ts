@@ -25,16 +25,17 @@ export function titleLines(scene: Scene, columns: number): Line[] {
 
 /** Leaves out the least important parts until one line is enough, because a second line moves the whole screen. */
 function stateLines(scene: Scene, columns: number): Line[] {
-  const { playback, isReadOnly, isGuided } = scene;
+  const { ui, playback, isReadOnly, isGuided } = scene;
   const view = playback === undefined ? scene.view : asReplayed(scene.view);
   const service = serviceLine(scene);
   const state = joined([leaderLine(scene), service]);
   const brief = joined([leaderLine(scene), service.slice(0, 1)]);
   const allFaults = faultsLine(view, scene);
-  // The cards name the faults of links and disks too, but a lesson may have no cards.
-  const fewFaults = isGuided
-    ? allFaults
-    : faultsLine({ ...view, links: [], faults: { ...view.faults, disks: [] } }, scene);
+  // The cards name the faults of links and disks too, but a lesson or another panel may take their room.
+  const fewFaults =
+    isGuided || ui.isZoomed || ui.focus === 'log'
+      ? allFaults
+      : faultsLine({ ...view, links: [], faults: { ...view.faults, disks: [] } }, scene);
   const mode = isReadOnly ? [strong(playback ?? 'watching')] : [];
   const name = view.cluster === 'default' ? 'leto-cluster' : cut(view.cluster, nameColumnsMax);
   const lineOf = (left: readonly Line[], right: Line) =>

@@ -18,14 +18,7 @@ import {
 import { diskChoices } from '../../picture/index.js';
 import { closePanel, focusOn, focusOnNext, openPanel } from '../layout/focus.js';
 import { openEntryHistory, scrollBy } from '../layout/scroll.js';
-import {
-  hasNodeRows,
-  hasPanel,
-  nodeToRestart,
-  panelNames,
-  selectedNode,
-  type UiState,
-} from '../scene.js';
+import { hasNodeRows, hasPanel, panelNames, selectedNode, type UiState } from '../scene.js';
 import { decideHeld } from './decide-held.js';
 import { decidePrompt, emptyPrompt } from './decide-prompt.js';
 import { quit } from './quit.js';
@@ -57,7 +50,7 @@ export function actsOnSelected(key: string, { prompt, isHelpOpen }: UiState): bo
 /** Handles the keys that act the same way in the terminal UI and on the web page. */
 function decideDirect(action: DirectAction, ui: UiState, view: ClusterView): UiDecision {
   const speedBefore = view.speed > 0 ? view.speed : ui.speedBefore;
-  const node = action === 'restart' ? nodeToRestart(view, ui) : selectedNode(view, ui);
+  const node = selectedNode(view, ui);
   const outcome = keyOutcomeOf(action, { view, node, speedBefore });
   if (!outcome) return updateUi(ui, {});
   if (outcome.type === 'refuse') return refuse(ui, outcome.why);

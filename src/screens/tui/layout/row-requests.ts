@@ -76,7 +76,7 @@ export function rowRequests(
     ...when(ui.entryHistory !== null, ['lower', listRows.usual, listRows.min]),
     ...(isTable
       ? [[subject, tableRows, listRows.min] as const]
-      : when(isListAsked, ['lower', listRows.short])),
+      : when(isListAsked, ['lower', isGuided ? listRows.min : listRows.short])),
     ...when(ui.entryHistory !== null, ['lower', 2 * listRows.usual, listRows.min]),
     // The logs and the keys can show the nodes' roles themselves, so the nodes are not squeezed in beside them.
     ['nodes', nodesMin, isTable ? nodesMin : listRows.min],

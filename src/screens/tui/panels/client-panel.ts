@@ -10,7 +10,7 @@ import { scrollLabel, visibleItems } from './visible-items.js';
 
 export const clientPanel: Panel = { draw };
 
-function draw({ view, ui }: Scene, columns: number, rows: number): Frame {
+function draw({ view, ui, isReadOnly }: Scene, columns: number, rows: number): Frame {
   const back = ui.scroll.client ?? 0;
   const node = selectedNode(view, ui)?.id ?? 'a node';
   const usage = cut(`: sends a command to ${node}, for example :set a 1`, columns);
@@ -18,7 +18,7 @@ function draw({ view, ui }: Scene, columns: number, rows: number): Frame {
   const lines = ui.transcript.flatMap((exchange) => exchangeLines(exchange, columns));
   return {
     title: [strong(`Client${scrollLabel(back, 'lines')}`)],
-    lines: visibleItems(lines.length > 0 ? lines : hint, rows, back),
+    lines: visibleItems(lines.length > 0 || isReadOnly ? lines : hint, rows, back),
   };
 }
 

@@ -56,7 +56,7 @@ export const preparing: GuideText = {
 };
 
 /** The rows that stay outside the lesson's frame, however long its text is. */
-const otherRowsMin = 8;
+const otherRowsMin = 9;
 /** The rows that normally stay outside the lesson's frame. They are enough for three cards and their logs. */
 const otherRowsUsual = 13;
 /** The usual height of the lesson's frame. Shorter text is padded, so that the panels above do not move. */

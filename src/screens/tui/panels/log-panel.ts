@@ -143,11 +143,11 @@ function indexLabels(
   });
   const endOf = ({ start, text }: IndexLabel) => start + text.length;
   const labels: IndexLabel[] = [];
-  for (const { label } of all.sort((a, b) => a.rank - b.rank)) {
+  for (const { label } of all.reverse().sort((a, b) => a.rank - b.rank)) {
     const isFree = labels.every(
       (other) => endOf(other) < label.start || endOf(label) < other.start,
     );
-    if (label.text !== '' && isFree && endOf(label) <= right) labels.push(label);
+    if (label.text !== '' && isFree && endOf(label) < right) labels.push(label);
   }
   return labels.sort((a, b) => a.start - b.start);
 }

@@ -89,13 +89,14 @@ function textOf({ type, term, details, isLost }: MessageNote, columns: number): 
 }
 
 /** Renders the messages and timers that wait while time is stopped, in the order in which stepping runs them. */
-function heldLines({ view, ui }: Scene, columns: number, rows: number): Line[] {
+function heldLines({ view, ui, isReadOnly }: Scene, columns: number, rows: number): Line[] {
   const { held } = view;
   if (rows < 1) return [];
   // With room for only one pending message or timer, show it instead of an "and N more" line.
   const isTight = rows < 3 && held.length > 1;
   const these = isTight ? held.length : 'these';
-  const hint = held.length === 0 ? 'nothing is held' : `n runs the first of ${these}`;
+  const some = isReadOnly ? `${these} are held` : `n runs the first of ${these}`;
+  const hint = held.length === 0 ? 'nothing is held' : some;
   const title: Line = [{ text: cut(`time is stopped: ${hint}`, columns), tone: 'strong' }];
   const cursor = hasHeldCursor(ui, view) ? heldCursor(ui, view) : null;
   const { from, count } = heldRange(held.length, cursor ?? 0, rows);

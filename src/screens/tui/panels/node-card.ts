@@ -32,6 +32,7 @@ const extraCardRows = { roomy: 1, tall: 3 };
 /** Returns the heights that a card `columns` wide can use, all with the frame. Empty if its numbers would be cut. */
 export function cardRows(view: ClusterView, columns: number): number[] {
   const inner = columns - frameColumns;
+  if (view.nodes.some((node) => `▸${node.id}  ${portOf(node)}`.length > inner)) return [];
   const { roomy, tall } = extraCardRows;
   if (isWide(view, inner)) return [0, roomy, tall].map((extra) => wide.rows + frameRows + extra);
   const lengths = view.nodes.flatMap((node) => indexLines(view, node).map(lengthOf));

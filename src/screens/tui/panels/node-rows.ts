@@ -24,7 +24,8 @@ function nodeName({ view, ui }: Scene, node: NodeView): Line {
 
 /** Renders a node's name and the symbol of its role. */
 export function nodeWithGlyph(scene: Scene, node: NodeView): Line {
-  const text = phaseGlyphs[phaseOf(node)];
+  const isDeposed = phaseOf(node) === 'leader' && !isLeading(scene.view, node);
+  const text = isDeposed ? '☆' : phaseGlyphs[phaseOf(node)];
   const running = isLeading(scene.view, node) ? { ...termSpan(node), text } : quiet(text);
   return [...nodeName(scene, node), isDown(node) ? alert(text) : running];
 }

@@ -10,9 +10,10 @@ import {
   leaderOf,
   type NodeReport,
   type NodeView,
+  nodeToRestart,
 } from '../../../core/control/index.js';
 import { cut, phaseGlyphs, phaseOf, pluralize } from '../../picture/index.js';
-import { nodeToRestart, type Scene, selectedNode } from '../scene.js';
+import { type Scene, selectedNode } from '../scene.js';
 import type { Line, Span } from '../terminal/paint.js';
 import { bar } from '../text/bar.js';
 import { alert, firstThatFits, noValue, quiet, strong } from '../text/format.js';
@@ -106,7 +107,8 @@ function recoveryHints({ view, ui, isReadOnly, isGuided }: Scene, node: NodeView
   // A lesson's next step may need the node to stay down.
   if (isReadOnly || isGuided || keyRefusal(action, view) !== null) return [];
   const key = strong(keyOf(action, 'cluster'));
-  const target = action === 'restart' ? nodeToRestart(view, ui) : selectedNode(view, ui);
+  const target =
+    action === 'restart' ? nodeToRestart(view, selectedNode(view, ui)) : selectedNode(view, ui);
   if (node === target) return recoveries[action].map((effect) => [key, quiet(` ${effect}`)]);
   return ['select it, then ', 'select, '].map((text) => [quiet(text), key]);
 }

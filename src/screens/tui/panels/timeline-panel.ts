@@ -26,7 +26,7 @@ function draw(scene: Scene, _columns: number, rows: number): Frame {
   const chart = rateLines(rates, isLeaderless, rows - 1);
   return {
     title: [strong(`Last ${spanMs / 1000} seconds`)],
-    topRight: perSecond > 0 ? [quiet(`${shortNumber(perSecond)} writes/s`)] : [],
+    topRight: perSecond > 0 ? [quiet(`writes: ${shortNumber(perSecond)}/s`)] : [],
     lines: [
       [label(inEngineWords(view, 'leader')), ...runs.flatMap((run) => runSpans(scene, run))],
       ...chart.map((line, at) => [label(at === chart.length - 1 ? 'writes' : ''), ...line]),

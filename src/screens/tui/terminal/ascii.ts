@@ -15,7 +15,7 @@ const symbolsByAscii: Readonly<Record<string, string>> = {
   '\\': '╲',
   '!': '≠',
   '~': '…≈',
-  '@': '↻◍',
+  '@': '↻◍☆',
   '<': '←',
   '>': '→⇒▸▶',
   v: '↓',
