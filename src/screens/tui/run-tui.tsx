@@ -67,7 +67,12 @@ async function runUntilQuit(
   const { cluster, stdout, colour, version, playback } = options;
   const quit = () => ink.unmount();
   const controls = new Controls(options, { redraw: () => frames.redraw(), suspend, quit });
-  const { TERM, LC_ALL, LC_CTYPE, LANG } = process.env;
+  const isUnicode = hasUnicode({
+    TERM: process.env.TERM,
+    LC_ALL: process.env.LC_ALL,
+    LC_CTYPE: process.env.LC_CTYPE,
+    LANG: process.env.LANG,
+  });
   const paint = colour ? paintFor(stdout.getColorDepth(), theme) : paintPlain;
   const app = (
     <App
@@ -75,9 +80,7 @@ async function runUntilQuit(
       size={new TerminalSize(stdout)}
       controls={controls}
       input={reader}
-      paint={
-        hasUnicode({ TERM, LC_ALL, LC_CTYPE, LANG }, process.platform) ? paint : inAscii(paint)
-      }
+      paint={isUnicode ? paint : inAscii(paint)}
       version={version}
       now={() => ({ nowMs: cluster.nowMs() })}
       playback={playback}

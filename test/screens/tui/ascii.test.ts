@@ -46,7 +46,6 @@ test('a terminal has Unicode unless its locale or its type rules that out', () =
     [false, { LANG: 'C.UTF-8', TERM: 'linux' }],
     [false, { TERM: 'vt100-am' }],
   ] as const) {
-    assert.equal(hasUnicode(env, 'linux'), expected, JSON.stringify(env));
-    assert.equal(hasUnicode(env, 'win32'), true);
+    assert.equal(hasUnicode(env), expected, JSON.stringify(env));
   }
 });

@@ -45,9 +45,8 @@ export function inAscii(paint: Paint): Paint {
 /** The Linux console, whose fonts lack most symbols, and terminals that predate Unicode. */
 const asciiTerminals = /^(linux|vt\d+|ansi|cons25|dumb)(-|$)/;
 
-/** Returns whether the terminal can show Unicode. Containers often set no locale, although their terminal can. */
-export function hasUnicode(env: NodeJS.ProcessEnv, platform: NodeJS.Platform): boolean {
-  if (platform === 'win32') return true;
+/** Returns whether the terminal can show Unicode. Windows and containers often set no locale, but can. */
+export function hasUnicode(env: NodeJS.ProcessEnv): boolean {
   if (asciiTerminals.test(env.TERM ?? '')) return false;
   const locale = env.LC_ALL || env.LC_CTYPE || env.LANG;
   return !locale || /utf-?8/i.test(locale);
