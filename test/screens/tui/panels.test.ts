@@ -154,3 +154,8 @@ test('the title keeps to one line in a paused replay, and names lost writes', ()
   const lost = sceneOf(healthy(), { writes: { ...initialUi.writes, lost: 9 } });
   assert.match(textOf(titleLines(lost, 58)).join('\n'), /^leader n1 .*9 writes LOST/);
 });
+
+test('stopped time does not hide a lost quorum', () => {
+  const view = change(change(healthy(), 'n2', { state: 'dead' }), 'n3', { state: 'dead' });
+  assert.match(textOf(titleLines(sceneOf({ ...view, speed: 0 }), 78)).join(), /no quorum/);
+});

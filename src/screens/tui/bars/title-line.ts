@@ -63,10 +63,13 @@ function leaderLine({ view, nowMs }: Scene): Line {
 
 /** Says whether writes succeed. What the background writer observes outranks what the links and roles suggest. */
 function serviceLine({ view, ui, nowMs, isGuided }: Scene): Line {
+  const status = toStatus(view, nowMs);
+  const { isServing, text } = serviceOf({ ...status, speed: 1 }, view);
   // A lesson stops and steps time by itself, several times a second.
-  const speed = isGuided ? 1 : view.speed;
-  const { isServing, text } = serviceOf({ ...toStatus(view, nowMs), speed }, view);
-  if (speed === 0) return [strong(`‖ ${text}`)];
+  if (view.speed === 0 && !isGuided) {
+    if (text.startsWith('no quorum')) return [alert('✗ no quorum, and time is stopped')];
+    return [strong(`‖ ${serviceOf(status, view).text}`)];
+  }
   const hasLearners = view.nodes.some(({ report }) => report?.voter === false);
   const reach = text.replace('serving, ', '').replace(/nodes$/, hasLearners ? 'voters' : 'nodes');
   const good = (verdict: string): Line => [
