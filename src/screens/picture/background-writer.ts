@@ -88,6 +88,8 @@ export class BackgroundWriter {
     else if (leadership !== this.#reader.leadership) {
       this.#reader = { leadership, isBusy: false, keys: 0 };
       this.#ledger.markAllUnread();
+      // The failures of the former leader say nothing about this one.
+      this.#failingFromMs = Date.now() + this.#patienceMs;
     }
     return view;
   }

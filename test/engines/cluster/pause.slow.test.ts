@@ -41,18 +41,6 @@ test('a change of members goes on at the next leader when its own is paused in t
   assert.deepEqual(await added, { nodes: ['n4'] });
 });
 
-test('a kill is dated when it happens, and not when a busy main thread notices the end', async () => {
-  await using cluster = await LocalCluster.start({ ...steadyTiming, port: 0, nodes: 1 });
-  await cluster.waitForReady();
-  const killing = cluster.kill('n1');
-  await new Promise((resolve) => setImmediate(resolve));
-  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 200);
-  const whileBusyMs = Date.now() - 100;
-  await killing;
-  const killed = cluster.view().events.find(({ event }) => event === 'killed');
-  assert.ok(Date.parse(killed?.at ?? '') < whileBusyMs);
-});
-
 const threadResources = ['MessagePort', 'Worker'];
 
 function threadResourceCount(): number {

@@ -26,7 +26,6 @@ import type {
   NodeSettings,
   ToNode,
 } from '../../../core/control/index.js';
-import { sharedNowMs } from '../watch/board.js';
 import { PendingRequests } from './pending-requests.js';
 
 /** How long a node may take to stop gracefully before it is killed. */
@@ -52,8 +51,8 @@ const questionsMax = 64;
 
 /** How a node's incarnation ended: on purpose, or with an error. */
 export type Death =
-  /** The kill's event sequence number and time are taken before the thread ends, which is noticed only later. */
-  | { readonly type: 'killed'; readonly order: number; readonly atMs: number }
+  /** `order` is the kill's cluster-wide event sequence number, assigned just before the node's thread ends. */
+  | { readonly type: 'killed'; readonly order: number }
   | { readonly type: 'stopped' }
   | { readonly type: 'crashed'; readonly error: ErrorData };
 
@@ -88,7 +87,7 @@ export class NodeLife {
   /** True from the moment at which the node serves clients. */
   #isRunning = false;
   #endError: ErrorData | null = null;
-  #killed: Death | null = null;
+  #killedOrder: number | null = null;
 
   constructor(
     { pool, worker, letProcessEnd, counters, rows, clock, ledger }: LifeResources,
@@ -190,7 +189,7 @@ export class NodeLife {
    */
   async kill(): Promise<void> {
     await this.#thread;
-    this.#killed ??= { type: 'killed', order: this.#counters.takeEvents(1), atMs: sharedNowMs() };
+    this.#killedOrder ??= this.#counters.takeEvents(1);
     this.#abort.abort();
     await this.death;
   }
@@ -306,7 +305,7 @@ export class NodeLife {
     this.#forgetThread();
     this.#control.close();
     for (const requests of [this.#adminRequests, this.#questions, this.#linkFaults]) requests.end();
-    if (this.#killed) return this.#killed;
+    if (this.#killedOrder !== null) return { type: 'killed', order: this.#killedOrder };
     if (failure === null) return { type: 'stopped' };
     return { type: 'crashed', error: this.#endError ?? toErrorData(failure) };
   }

@@ -109,7 +109,7 @@ export class NodeEventRouter implements NodeLifecycleHandlers {
     this.#listeners.board.threadEnded();
     this.#listeners.board.change(id, { state: 'dead', error: reason, startedAtMs: null });
     if (death.type === 'killed') {
-      this.record(id, { type: 'killed' }, this.#listeners.board.endOf(id, death.order), death.atMs);
+      this.record(id, { type: 'killed' }, this.#listeners.board.endOf(id, death.order));
     } else if (death.type === 'crashed') {
       this.record(id, { type: 'crashed', reason: { type: 'error', ...death.error } });
     } else {
@@ -120,9 +120,9 @@ export class NodeEventRouter implements NodeLifecycleHandlers {
   }
 
   /** Publishes a lifecycle event, such as `killed`, and adds a line about it to the node's log output. */
-  record(id: NodeId, lifeEvent: LifeEvent, order?: number, atMs?: number): void {
+  record(id: NodeId, lifeEvent: LifeEvent, order?: number): void {
     const { board, lines } = this.#listeners;
-    board.record(id, lifeEvent, order, atMs);
+    board.record(id, lifeEvent, order);
     lines.add(id, [`${new Date().toISOString()} ${describeEvent(id, lifeEvent)}`]);
   }
 
