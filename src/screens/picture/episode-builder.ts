@@ -71,6 +71,17 @@ export class EpisodeBuilder {
   #victory: { draft: Draft; since: ClusterEvent | undefined; event: ClusterEvent } | null = null;
   #clockMs = 0;
   #isAligned = false;
+  readonly #electionHandlers: Partial<
+    Record<ClusterEvent['event'], (event: ClusterEvent) => void>
+  > = {
+    becamePreCandidate: (event) => this.#campaigns.set(event.node, event),
+    becameCandidate: (event) => this.#takeCandidate(event),
+    electionFailed: (event) => this.#takeDefeat(event),
+    becameLeader: (event) => this.#takeVictory(event),
+    entryCommitted: (event) => this.#takeCommit(event),
+    becameFollower: (event) => this.#takeFollower(event),
+    preVoteRefused: (event) => this.#takeRefusal(event),
+  };
 
   constructor(view: ClusterView, isOwn: boolean) {
     this.#past = new PastCluster(view);
@@ -130,17 +141,11 @@ export class EpisodeBuilder {
   }
 
   #takeEffect(event: ClusterEvent): void {
-    const { event: type, node, term, reason, candidate } = event;
+    const { event: type, term, reason, candidate } = event;
     if (reason?.type === 'logUpToDate') {
       this.#termStarts.set(`${candidate} ${term}`, reason.candidateLastLogIndex + 1);
-    } else if (type === 'becamePreCandidate') this.#campaigns.set(node, event);
-    else if (type === 'becameCandidate') this.#takeCandidate(event);
-    else if (type === 'electionFailed') this.#takeDefeat(event);
-    else if (type === 'becameLeader') this.#takeVictory(event);
-    else if (type === 'entryCommitted') this.#takeCommit(event);
-    else if (type === 'becameFollower') this.#takeFollower(event);
-    else if (type === 'preVoteRefused') this.#takeRefusal(event);
-    else if (losses.test(type)) this.#takeLoss(event);
+    } else if (losses.test(type)) this.#takeLoss(event);
+    else this.#electionHandlers[type]?.(event);
     this.#past.take(event);
   }
 

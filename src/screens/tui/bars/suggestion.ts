@@ -14,7 +14,7 @@ import { type Scene, selectedNode } from '../scene.js';
 import type { Line } from '../terminal/paint.js';
 import { firstThatFits, quiet, strong } from '../text/format.js';
 
-export interface Suggestion {
+interface Suggestion {
   readonly action: KeyAction;
   readonly purpose: string;
   /** What to look at afterwards. */

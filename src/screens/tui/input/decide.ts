@@ -172,6 +172,5 @@ function goBack(ui: UiState): Partial<UiState> {
   if (ui.scroll[ui.focus]) return { scroll: { ...ui.scroll, [ui.focus]: 0 } };
   if (ui.focus === 'inspector' && ui.prefix !== '') return { prefix: '' };
   if (ui.focus === 'events' && ui.filter !== '') return { filter: '' };
-  if (ui.focus === 'nodes') return { ...closePanel(ui), picked: null };
-  return { focus: 'nodes', picked: null };
+  return { ...(ui.focus === 'nodes' && closePanel(ui)), focus: 'nodes', picked: null };
 }

@@ -66,7 +66,7 @@ const pageRowsMin = 2;
 /** Longer lines of prose are hard to follow. */
 const textColumnsMax = 120;
 
-export interface GuidePage extends Frame {
+interface GuidePage extends Frame {
   readonly keys: readonly string[];
 }
 
