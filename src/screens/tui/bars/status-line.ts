@@ -1,4 +1,4 @@
-/** The status line near the bottom of the screen: the open prompt, or a message that cannot wait. */
+/** The status line near the bottom of the screen: the open prompt, an error, or the action under way. */
 
 import { unreachable } from '../../../core/base/index.js';
 import { type ClusterView, isOutdated, namesNode, typedVerb } from '../../../core/control/index.js';
