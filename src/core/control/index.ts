@@ -120,6 +120,7 @@ export {
   checkPair,
   clusterDefaults,
   isValidName,
+  type LessonOption,
   nodesMax,
   planCluster,
   raftPortOffset,

@@ -6,6 +6,7 @@ import {
   type ClusterOptions,
   engineNames,
   followerModes,
+  type LessonOption,
   type TlsSettings,
 } from '../../core/control/index.js';
 import { abortSignalOption, optionComplaint } from './option-checks.js';
@@ -59,10 +60,7 @@ const checks = {
   hideValues: flag,
   record: text,
   signal: abortSignalOption,
-} satisfies Record<
-  Exclude<keyof StartOptions, 'passwordAlias' | 'oneEntryPerMessage' | 'logTail' | 'trustClocks'>,
-  v.GenericSchema
->;
+} satisfies Record<Exclude<keyof StartOptions, 'passwordAlias' | LessonOption>, v.GenericSchema>;
 
 const schema = v.strictObject(v.entriesFromObjects([v.partial(v.object(checks))]), 'an object');
 

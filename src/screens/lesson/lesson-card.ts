@@ -6,6 +6,7 @@
 import { unreachable } from '../../core/base/index.js';
 import type { ClusterView } from '../../core/control/index.js';
 import { keyOf } from '../../core/control/index.js';
+import type { Direction } from '../picture/index.js';
 import type { Look } from './lesson.js';
 import type { LessonRequest } from './lesson-environment.js';
 import type { LessonEvent, LessonEventOf } from './lesson-events.js';
@@ -24,8 +25,12 @@ export interface LessonCard {
   readonly look: Look | null;
   /** The sequence number up to which client requests are hidden, because they came from the lesson's setup. */
   readonly hiddenOrder?: number;
-  /** The instructions, or the answer once the step is done, in the Markdown subset of prose.ts. */
+  /** What the picture shows. Null while the cluster is being prepared, and in a lesson that does not direct it. */
+  readonly direction?: Direction | null;
+  /** The step's instructions, in the Markdown subset of prose.ts. */
   readonly text: string;
+  /** The explanation of the step, once it is done. */
+  readonly answer: string;
   readonly question: string;
   readonly choices: readonly CardChoice[];
   /** True while the student can still pick or change an answer to the step's multiple-choice question. */
@@ -46,6 +51,8 @@ export interface CardChoice {
   readonly isChosen: boolean;
   /** Whether this choice is correct. Null until the answer is revealed, and in a poll, which has no right answer. */
   readonly isRight: boolean | null;
+  /** Why this choice is wrong. Empty until the answer is revealed. */
+  readonly rebuttal: string;
   /** How many viewers picked this choice. Null before any vote, and on viewers' pages until the answer is shown. */
   readonly votes: number | null;
 }
@@ -117,7 +124,7 @@ export function lessonCard(
     step: lesson && step ? `${step.number}/${lesson.steps} ${step.title}` : '',
     number: step?.number ?? 0,
     look: step?.look ?? null,
-    ...{ question: '', choices: [], isOpen: false, verdict: null },
+    ...{ question: '', answer: '', choices: [], isOpen: false, verdict: null },
     ...{ commands: [], news: [], evidence: [] },
   };
   const go: GoAction = (text) => ({ key: goKey, text, request: 'go' });
@@ -151,7 +158,7 @@ function stepBody(
   go: GoAction,
 ): CardBody {
   const { words: text, question } = step;
-  const asked = { text, question, choices: choicesOf(step, choosing, null) };
+  const asked = { text, question, choices: choicesOf(step, choosing) };
   const turn = since.findLast(({ type }) => type === 'playing' || type === 'trouble');
   if (turn?.type === 'playing') return { ...asked, phase: 'playing', actions: navigationActions };
   const { commands } = since.findLast((event) => event.type === 'commands') ?? step;
@@ -181,12 +188,13 @@ function goText(step: LessonEventOf<'step'>, { isOpen, chosen, votes }: Choosing
 function choicesOf(
   { choices }: LessonEventOf<'step'>,
   { chosen, votes }: Choosing,
-  correct: number | null,
+  { correct = null, rebuttals }: Partial<LessonEventOf<'evidence'>> = {},
 ): CardChoice[] {
   return choices.map((text, at) => ({
     text,
     isChosen: at === chosen,
     isRight: correct === null ? null : at === correct,
+    rebuttal: rebuttals?.[at] ?? '',
     votes: votes?.[at] ?? null,
   }));
 }
@@ -206,7 +214,7 @@ function newsIn(since: readonly LessonEvent[]): CardNews[] {
 }
 
 function answerBody(
-  { text, answer, correct, next }: LessonEventOf<'evidence'>,
+  { text, answer, correct, rebuttals, next }: LessonEventOf<'evidence'>,
   step: LessonEventOf<'step'> | undefined,
   choosing: Choosing,
   go: GoAction,
@@ -215,10 +223,10 @@ function answerBody(
   const isMarked = chosen !== null && correct !== null;
   return {
     phase: 'answered',
-    // If the lesson gives no explanation for a finished step, keep its instructions, which say what just happened.
-    text: answer === '' ? (step?.words ?? '') : answer,
+    text: step?.words ?? '',
+    answer,
     question: step?.question ?? '',
-    choices: step ? choicesOf(step, choosing, correct) : [],
+    choices: step ? choicesOf(step, choosing, { correct, rebuttals }) : [],
     verdict: isMarked ? verdictText(chosen === correct) : null,
     evidence: text === '' ? [] : [text],
     actions: [go(next === null ? 'finish' : `next: ${next}`), ...navigationActions],

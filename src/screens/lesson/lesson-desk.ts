@@ -26,6 +26,8 @@ export interface DeskState {
   readonly predictions: PredictionsByStep;
   /** True once the current lesson has ended and no longer watches its cluster. */
   readonly isOver: boolean;
+  /** True if the current lesson chooses what each step shows. Otherwise it has the whole dashboard. */
+  readonly isDirected?: boolean;
   /** The content of the lesson panel. Null when no lesson is open, and while its cluster is starting. */
   readonly card: LessonCard | null;
   /** The speaker notes for the current step. Sent only to the presenter, because they reveal the answer. */
@@ -233,6 +235,7 @@ export class LessonDesk {
       step: number,
       predictions: display.transcript.predictions.counted,
       isOver: isOver(visit),
+      isDirected: lesson.steps.some(({ cues }) => cues),
       card,
       notes,
       report: isOver(visit) ? renderLessonReport(display.events) : null,

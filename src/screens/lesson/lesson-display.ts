@@ -6,6 +6,7 @@
 import { LetoError } from '../../core/base/index.js';
 import type { ClusterView } from '../../core/control/index.js';
 import { keyOf } from '../../core/control/index.js';
+import { type Direction, stepStartOf } from '../picture/index.js';
 import { type LessonCard, lessonCard } from './lesson-card.js';
 import type { LessonRequest, LessonUi } from './lesson-environment.js';
 import type { LessonEvent, TimedLessonEvent } from './lesson-events.js';
@@ -31,6 +32,7 @@ export class LessonDisplay implements LessonUi {
   #request: LessonRequest | null = null;
   #card: LessonCard | null = null;
   #hiddenOrder = 0;
+  #direction: Direction | null = null;
 
   constructor(options: DisplayOptions) {
     this.#options = options;
@@ -58,22 +60,35 @@ export class LessonDisplay implements LessonUi {
     if (!card) return null;
     // Hide feedback in multiple-choice steps, because an unmet condition can give away the answer.
     const news = card.choices.length > 0 ? [] : card.news;
-    return { ...card, actions: [], news, hiddenOrder: this.#hiddenOrder };
+    return {
+      ...card,
+      actions: [],
+      news,
+      hiddenOrder: this.#hiddenOrder,
+      direction: this.#direction,
+    };
   }
 
   emit(event: LessonEvent): void {
     // A step has just finished. Discard any earlier "continue" (`go`), or it would skip the step's explanation.
     if (event.type === 'evidence' && this.#request === 'go') this.#request = null;
     this.#hideRequests(event);
+    if (event.type === 'playing' || event.type === 'did')
+      this.#direction &&= { ...this.#direction, moment: null };
     for (const added of this.transcript.add(event)) this.#options.onEvent?.(added);
     this.#options.pace?.follow(event);
+    this.changed();
+  }
+
+  direct(direction: Direction | null): void {
+    this.#direction = direction;
     this.changed();
   }
 
   #hideRequests(event: LessonEvent): void {
     if (event.type === 'newCluster') this.#hiddenOrder = 0;
     if (event.type === 'step' && event.isPrepared)
-      this.#hiddenOrder = latestOrderIn(this.#options.view());
+      this.#hiddenOrder = stepStartOf(this.#options.view()).requestOrder;
   }
 
   /** Stores a student's request for the lesson runner to poll. Ignores "continue" (`go`) while a step is running. */
@@ -119,14 +134,7 @@ export class LessonDisplay implements LessonUi {
       score: scoreOf(this.events),
     };
     const card = lessonCard(this.events, view(), goKey, choosing);
-    this.#card = card && { ...card, hiddenOrder: this.#hiddenOrder };
+    this.#card = card && { ...card, hiddenOrder: this.#hiddenOrder, direction: this.#direction };
     for (const listener of this.#listeners) listener();
   }
-}
-
-function latestOrderIn({ nodes }: ClusterView): number {
-  return Math.max(
-    0,
-    ...nodes.flatMap(({ requests }) => requests?.notes.map(({ order }) => order) ?? []),
-  );
 }

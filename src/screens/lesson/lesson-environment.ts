@@ -1,6 +1,7 @@
 /** The interfaces that the lesson runner depends on: the cluster and the user interface. */
 
 import type { ClusterHandle, NodeId } from '../../core/control/index.js';
+import type { Direction } from '../picture/index.js';
 import type { LessonSettings } from './lesson.js';
 import type { LessonEvent } from './lesson-events.js';
 import type { NodeContents } from './lesson-scene.js';
@@ -54,6 +55,8 @@ export interface LessonUi {
   /** True if the lesson waits for a `go` request after each step, leaving time to read the answer. */
   readonly pausesAfterSteps: boolean;
   emit(event: LessonEvent): void;
+  /** Sets what a UI with a picture shows. Null while the cluster is being prepared, which the class should not see. */
+  direct?(direction: Direction | null): void;
   /**
    * Returns the student's request since the last call, or null. An unattended run always returns `go`.
    * @throws {LetoError} when no further input can arrive

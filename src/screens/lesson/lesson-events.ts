@@ -67,6 +67,8 @@ export type LessonEvent =
       readonly answer: string;
       /** The index of the correct choice, or null if there is none. */
       readonly correct: number | null;
+      /** For each choice, the sentence that says why it is wrong. May be empty. */
+      readonly rebuttals: readonly string[];
       /** The title of the next step. Null after the last one. */
       readonly next: string | null;
     }

@@ -8,6 +8,7 @@ export const lessonLimits = {
   itemsMax: 100,
   choicesMin: 2,
   choicesMax: 5,
+  labelLengthMax: 40,
   /** The maximum length in characters of a heading, the text under it, or one item. */
   textLengthMax: 10_000,
   /** The maximum number of `remember` items in a lesson, and the maximum length of the name that each defines. */

@@ -3,20 +3,14 @@
  * knows nothing about any particular lesson.
  */
 
-import type { ClusterOptions, Intent, NodeId } from '../../core/control/index.js';
+import type { ClusterOptions, Intent, LessonOption, NodeId } from '../../core/control/index.js';
+import type { Direction, Target } from '../picture/index.js';
 import type { LessonScene } from './lesson-scene.js';
 
 /** How the cluster of a lesson is started. */
 export type LessonSettings = Pick<
   ClusterOptions,
-  | 'engine'
-  | 'nodes'
-  | 'preVote'
-  | 'checkQuorum'
-  | 'oneEntryPerMessage'
-  | 'logTail'
-  | 'trustClocks'
-  | 'speed'
+  'engine' | 'nodes' | 'preVote' | 'checkQuorum' | LessonOption | 'speed'
 >;
 
 export const tracks = ['core', 'advanced'] as const;
@@ -61,6 +55,12 @@ export interface Step {
   readonly choices: readonly string[];
   /** The zero-based index of the correct choice. Null if there are no choices, or the question is a poll. */
   readonly correct: number | null;
+  /** For each choice, the sentence that says why it is wrong. May be empty. */
+  readonly rebuttals: readonly string[];
+  /** What is shown before and after the step plays. Null in a lesson that always shows the whole dashboard. */
+  readonly cues: { readonly before: Cue; readonly after: Cue } | null;
+  /** The step's number in links of version 1, if the lesson has been renumbered since. */
+  readonly formerNumber: number | null;
   /** The UI panel that this lesson step is about, which stays visible on a small screen. Null for none. */
   readonly look: Look | null;
   /** True for a lesson step that is only read or discussed: it has no actions and no conditions to wait for. */
@@ -91,6 +91,17 @@ export interface Step {
   readonly show: readonly Condition[];
   /** Aliases for later lesson steps. `{ old: 'leader' }` makes `old` mean the node that leads as this step ends. */
   readonly remember: Readonly<Record<string, string>>;
+}
+
+/** A direction as the lesson file gives it, before words such as `leader` are resolved to nodes. */
+export interface Cue extends Pick<Direction, 'subject' | 'layers'> {
+  readonly pointers: readonly StepPointer[];
+}
+
+export interface StepPointer {
+  readonly target: Target;
+  readonly names: readonly string[];
+  readonly label: string;
 }
 
 /** A pure check of the cluster's state, which also describes what it found. */

@@ -16,7 +16,7 @@ import { matchName, nodesMax } from '../../core/control/index.js';
 import { parseCondition } from './conditions/parse-condition.js';
 import {
   type Action,
-  type Condition,
+  type Cue,
   type Lesson,
   type LessonSettings,
   looks,
@@ -36,20 +36,26 @@ import {
   type Expectation,
   parseActionLine,
 } from './parse-actions.js';
+import { parseLayers, parsePointer } from './parse-direction.js';
 import { parseClusterItem, parseNodesItem } from './parse-settings.js';
 import { expectedReply, replyCondition } from './replies.js';
 
 /** The latest version of the lesson file format. A file without a `version` item has version 1. */
-const lessonVersion = 2;
+const lessonVersion = 3;
 /** From this format version on, lessons keep the cluster's clock stopped and advance it themselves. */
 const controlledTimeVersion = 2;
+/** From this format version on, a lesson begins bare, and its steps say what is shown. */
+const directedVersion = 3;
 
-const headKeys = ['section', 'nodes', 'cluster', 'version', 'track'] as const;
+const headKeys = ['section', 'nodes', 'cluster', 'version', 'track', 'time'] as const;
+const cueKeys = ['reveal', 'hide', 'point', 'then reveal', 'then point'] as const;
 const stepKeys = [
   'question',
   'choice',
   'right choice',
+  'why not',
   'look',
+  ...cueKeys,
   'play',
   'nodes',
   'do',
@@ -63,12 +69,21 @@ const stepKeys = [
   'answer',
   'hint',
   'cluster',
+  'formerly',
 ] as const;
 type Key = (typeof headKeys)[number] | (typeof stepKeys)[number];
+
+/** A bullet that begins with one of these is a mistyped item. Older lessons may begin one with a key of version 3. */
+const reservedWords = [...headKeys, ...stepKeys].filter(
+  (key) => ![...cueKeys, 'time', 'why not', 'formerly'].includes(key),
+);
 
 /** The keys that a section may have more than once. */
 const repeatableKeys: readonly string[] = [
   'choice',
+  'why not',
+  'point',
+  'then point',
   'do',
   'repeat',
   'when',
@@ -112,10 +127,12 @@ class LessonParser {
   readonly #head: Section;
   readonly #sections: readonly Section[];
   #controlsTime = false;
+  /** What the previous step has left on the screen. Null in a lesson of an earlier version. */
+  #cue: Cue | null = null;
   readonly #names = new Set<string>(Object.keys(nouns));
 
   constructor(text: string) {
-    const { head, steps, mistakes } = readLessonDocument(text, [...headKeys, ...stepKeys]);
+    const { head, steps, mistakes } = readLessonDocument(text, reservedWords);
     this.#head = head;
     this.#sections = steps;
     this.mistakes = [...mistakes];
@@ -124,7 +141,10 @@ class LessonParser {
   checkVersion(file: string): void {
     const [item] = itemsWith(this.#head.items, 'version');
     if (!item?.value) return;
-    this.#controlsTime = Number(item.value) >= controlledTimeVersion;
+    const isRunning = this.#oneOf(this.#head.items, 'time', ['stopped', 'running']) === 'running';
+    this.#controlsTime = Number(item.value) >= controlledTimeVersion && !isRunning;
+    if (Number(item.value) >= directedVersion)
+      this.#cue = { subject: 'stage', layers: [], pointers: [] };
     if (/^[1-9]\d*$/.test(item.value)) checkFormatVersion(file, Number(item.value), lessonVersion);
     else
       this.#addMistake(item.line, `version is ${item.value}; write: - version: ${lessonVersion}`);
@@ -205,7 +225,8 @@ class LessonParser {
   #stepOf(section: Section, settings: LessonSettings): Step {
     const items = this.#itemsOf(section, stepKeys);
     if (section.text === '') this.#addMistake(section.line, 'say under the heading what to do');
-    const conditions = (key: Key) => itemsWith(items, key).flatMap((one) => this.#conditionOf(one));
+    const conditions = (key: Key) =>
+      this.#parseAll(items, key, (value) => parseCondition(value, this.#checkNode));
     const reply = textOf(items, 'reply');
     const until = conditions('until');
     const has = (...keys: readonly Key[]) => keys.some((key) => itemsWith(items, key).length > 0);
@@ -219,12 +240,14 @@ class LessonParser {
     const linesOf = (key: Key) => this.#actionLinesOf(items, key, reply);
     const [lines, repeated] = [linesOf('do'), linesOf('repeat')];
     const play = this.#playOf(items);
+    const look = this.#oneOf(items, 'look', looks);
     const step = {
       title: section.title,
       instructions: section.text,
       question: textOf(items, 'question'),
       ...choicesIn(items),
-      look: this.#oneOf(items, 'look', looks),
+      look,
+      formerNumber: this.#formerNumberIn(items),
       isDiscussion,
       isFrame: play !== null && play !== 'hidden' && !isDiscussion && !has('question', 'answer'),
       play,
@@ -238,6 +261,7 @@ class LessonParser {
       until: reply === '' ? until : [replyCondition(reply), ...until],
       show: conditions('show'),
       remember: this.#rememberedIn(items),
+      cues: this.#cuesOf(items, look),
       ...(has('cluster', 'nodes')
         ? { newCluster: { ...settings, ...this.#settingsOf(items) } }
         : {}),
@@ -247,11 +271,44 @@ class LessonParser {
     return step;
   }
 
+  #cuesOf(items: readonly Item[], look: Step['look']): Step['cues'] {
+    if (!this.#cue) {
+      for (const { key, line } of cueKeys.flatMap((key) => itemsWith(items, key)))
+        this.#addMistake(line, `${key} needs this under the title: - version: ${directedVersion}`);
+      return null;
+    }
+    const layersOf = (key: Key) => this.#parseAll(items, key, parseLayers).flat();
+    const pointersOf = (key: Key) =>
+      this.#parseAll(items, key, (value) => parsePointer(value, this.#checkNode));
+    const hidden = layersOf('hide');
+    const layers = [...this.#cue.layers, ...layersOf('reveal')].filter(
+      (one) => !hidden.includes(one),
+    );
+    const subject = (look ?? this.#cue.subject) === 'logs' ? 'logs' : 'stage';
+    const [pointers, later] = [pointersOf('point'), pointersOf('then point')];
+    this.#cue = {
+      subject,
+      layers: [...new Set([...layers, ...layersOf('then reveal')])],
+      pointers: later.length > 0 ? later : pointers,
+    };
+    return { before: { subject, layers, pointers }, after: this.#cue };
+  }
+
+  #formerNumberIn(items: readonly Item[]): number | null {
+    const [item] = itemsWith(items, 'formerly');
+    if (item && !/^[1-9]\d*$/.test(item.value))
+      this.#addMistake(item.line, 'write the number of a step, as in: - formerly: 3');
+    return item ? Number(item.value) : null;
+  }
+
   #playOf(items: readonly Item[]): Play | null {
     const [item] = itemsWith(items, 'play');
     if (!this.#controlsTime) {
       if (item)
-        this.#addMistake(item.line, `play needs this under the title: - version: ${lessonVersion}`);
+        this.#addMistake(
+          item.line,
+          `play needs stopped time, and this under the title: - version: ${lessonVersion}`,
+        );
       return null;
     }
     const actions = [...itemsWith(items, 'do'), ...itemsWith(items, 'repeat')];
@@ -267,6 +324,10 @@ class LessonParser {
   #checkChoices(items: readonly Item[]): void {
     const choices = choiceItems(items);
     const { choicesMin, choicesMax } = lessonLimits;
+    for (const [at, { key, line }] of items.entries()) {
+      if (key === 'why not' && items[at - 1]?.key !== 'choice')
+        this.#addMistake(line, 'put why not directly after the wrong choice that it is about');
+    }
     const [first] = choices;
     if (!first) return;
     if (choices.length < choicesMin || choices.length > choicesMax) {
@@ -299,13 +360,9 @@ class LessonParser {
       isDeferred: late !== '',
       ...(this.#controlsTime && late + reply !== '' ? { needsReply: true } : {}),
     };
-    return itemsWith(items, key).flatMap((one) =>
-      this.#try(one, () => parseActionLine(one.value, expectation, this.#checkNode)),
+    return this.#parseAll(items, key, (line) =>
+      parseActionLine(line, expectation, this.#checkNode),
     );
-  }
-
-  #conditionOf(item: Item): readonly Condition[] {
-    return this.#try(item, () => parseCondition(item.value, this.#checkNode));
   }
 
   /** Reads `- remember: old = leader`; later lines may then say `old`. */
@@ -336,16 +393,17 @@ class LessonParser {
   };
 
   #settingsOf(items: readonly Item[]): LessonSettings {
-    const read = (key: Key, parse: (value: string) => LessonSettings) =>
-      itemsWith(items, key).flatMap((item) => this.#try(item, () => parse(item.value)));
     const settings: LessonSettings = Object.assign(
       {},
-      ...read('nodes', parseNodesItem),
-      ...read('cluster', parseClusterItem),
+      ...this.#parseAll(items, 'nodes', parseNodesItem),
+      ...this.#parseAll(items, 'cluster', parseClusterItem),
     );
     if (settings.engine === 'sentinel' && this.#controlsTime) {
       const line = itemsWith(items, 'cluster')[0]?.line ?? 1;
-      this.#addMistake(line, "Redis's time cannot be stopped; leave out the item version");
+      this.#addMistake(
+        line,
+        "Redis's time cannot be stopped; write under the title: - time: running",
+      );
     }
     return settings;
   }
@@ -363,6 +421,10 @@ class LessonParser {
       seen.add(key);
     }
     return items.filter(({ key, value }) => known.includes(key) && value !== '');
+  }
+
+  #parseAll<T>(items: readonly Item[], key: Key, parse: (value: string) => T): readonly T[] {
+    return itemsWith(items, key).flatMap((item) => this.#try(item, () => parse(item.value)));
   }
 
   #try<T>({ line }: Item, parse: () => T): readonly T[] {
@@ -388,10 +450,13 @@ function choiceItems(items: readonly Item[]): readonly Item[] {
   return items.filter(({ key }) => key === 'choice' || key === 'right choice');
 }
 
-function choicesIn(items: readonly Item[]): Pick<Step, 'choices' | 'correct'> {
+function choicesIn(items: readonly Item[]): Pick<Step, 'choices' | 'correct' | 'rebuttals'> {
   const choices = choiceItems(items);
   const at = choices.findIndex(({ key }) => key === 'right choice');
-  return { choices: choices.map(({ value }) => value), correct: at < 0 ? null : at };
+  const rebuttals = choices
+    .map((choice) => items[items.indexOf(choice) + 1])
+    .map((next) => (next?.key === 'why not' ? next.value : ''));
+  return { choices: choices.map(({ value }) => value), rebuttals, correct: at < 0 ? null : at };
 }
 
 function textOf(items: readonly Item[], key: Key): string {

@@ -13,12 +13,14 @@ const clusterFlags: Readonly<Record<string, LessonSettings>> = {
     oneEntryPerMessage: false,
     logTail: true,
     trustClocks: false,
+    firstLeader: true,
   },
   '--no-pre-vote': { preVote: false },
   '--no-check-quorum': { checkQuorum: false },
   '--one-entry-per-message': { oneEntryPerMessage: true },
   '--no-log-tail': { logTail: false },
   '--trust-clocks': { trustClocks: true },
+  '--no-first-leader': { firstLeader: false },
   '--engine=sentinel': { engine: 'sentinel' },
 };
 

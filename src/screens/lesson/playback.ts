@@ -5,9 +5,9 @@
 
 import { LetoError, toErrorData } from '../../core/base/index.js';
 import type { ClusterView, HeldEvent } from '../../core/control/index.js';
+import { isRoutine } from '../picture/index.js';
 import type { Play } from './lesson.js';
 import type { LessonCluster } from './lesson-environment.js';
-import { isRoutine } from './message-kinds.js';
 
 /** A slow-motion lesson's pauses, in units of ~50 ms: for a state change, a timer countdown and routine messages. */
 const pauses = { news: 18, timer: 3, routine: 2 } as const;

@@ -6,7 +6,7 @@
 import { LetoError } from '../../core/base/index.js';
 import { type ClusterView, isSupported } from '../../core/control/index.js';
 import { ActionRunner } from './action-runner.js';
-import type { Lesson, Step } from './lesson.js';
+import type { Lesson, LessonSettings, Step } from './lesson.js';
 import type { LessonCluster, LessonRequest, LessonUi } from './lesson-environment.js';
 import type { LessonOutcome } from './lesson-events.js';
 import { StepPlayback, settle } from './playback.js';
@@ -57,7 +57,7 @@ class LessonRun {
     try {
       const first = (this.#options.firstStep ?? 1) - 1;
       if (first > 0) await this.#goBackTo(first);
-      else await this.#takeControl();
+      else await this.#takeControl(this.#lesson.settings);
       while (this.#at < steps.length) await this.#runCurrentStep();
       const isRaft = isSupported(this.#cluster.view(), 'guarantees');
       return { type: 'done', promises: isRaft ? this.#reader.checker.heldGuarantees() : [] };
@@ -82,6 +82,7 @@ class LessonRun {
   }
 
   async #prepare({ preparation }: Step): Promise<void> {
+    if (preparation.length > 0) this.#ui.direct?.(null);
     for (const hidden of preparation) await this.#runUnseen(hidden);
   }
 
@@ -115,6 +116,7 @@ class LessonRun {
   /** Starts a fresh cluster for the lesson step at index `at`. `target` is the step that the student will see next. */
   async #renew(at: number, target = at): Promise<void> {
     const { signal } = this.#options;
+    this.#ui.direct?.(null);
     this.#ui.emit({ type: 'newCluster', number: target + 1, isReplayed: at < target });
     const settings = this.#lesson.steps[at]?.newCluster ?? this.#lesson.settings;
     // Pending commands will fail when the old cluster stops, so hide their replies.
@@ -122,12 +124,13 @@ class LessonRun {
     await abortable(this.#cluster.renew(settings), signal);
     this.#clusterStart = at;
     this.#runner = new ActionRunner(this.#cluster, quietUi, signal);
-    await this.#takeControl();
+    await this.#takeControl(settings);
   }
 
-  async #takeControl(): Promise<void> {
+  async #takeControl({ firstLeader = true }: LessonSettings): Promise<void> {
     const { signal } = this.#options;
-    if (this.#lesson.controlsTime) await playFirstElection(this.#cluster, signal);
+    if (this.#lesson.controlsTime)
+      await (firstLeader ? playFirstElection(this.#cluster, signal) : settle(this.#cluster));
     this.#reader = new SceneReader(this.#cluster, signal);
   }
 

@@ -5,6 +5,7 @@
 
 import { LetoError, toErrorData } from '../../core/base/index.js';
 import { heldName } from '../../core/control/index.js';
+import { momentOf, type StepStart, stepStartOf } from '../picture/index.js';
 import type { ActionRunner } from './action-runner.js';
 import { shellCommandOf } from './actions.js';
 import type { Action, Finding, Step } from './lesson.js';
@@ -51,6 +52,7 @@ export class StepRun {
   #deadlineMs: number | null = null;
   #requested: LessonRequest | null = null;
   #shownCommands = '';
+  #start: StepStart | null = null;
   /** The first of the lesson step's conditions on the cluster that was unmet when last checked, or null. */
   #obstacle: Finding | null = null;
   #reportedObstacle: string | null = null;
@@ -87,8 +89,9 @@ export class StepRun {
     // those writes cannot time out, so they are left to finish later.
     else if (scene.view.speed > 0) await this.#awaitDeferred(deferred);
     const isSilent = isFrame || (isDiscussion && answer === '' && choices.length === 0);
-    if (!isSilent) this.#showEvidence(scene);
     this.#remember(scene);
+    this.#direct('after', { ...scene, memory: this.#reader.memory });
+    if (!isSilent) this.#showEvidence(scene);
     const isOver = isFrame ? this.#requested === 'go' : isSilent || !this.#ui.pausesAfterSteps;
     return isOver ? 'go' : this.#untilRequest();
   }
@@ -118,6 +121,7 @@ export class StepRun {
     this.#shownCommands = String(commands);
     // Discard any input from the student, such as "Continue", made before this step was shown.
     this.#ui.takeRequest();
+    this.#direct('before', scene);
     this.#ui.emit({
       ...{ type: 'step', number: this.#place.number, title, words, question, choices, look },
       commands,
@@ -126,6 +130,18 @@ export class StepRun {
       isDoneHere: this.#step.leavesNoTrace,
       isComplete: !this.#step.isDiscussion && this.#isComplete(await this.#read()),
     });
+  }
+
+  #direct(when: 'before' | 'after', scene: LessonScene): void {
+    const cue = this.#step.cues?.[when];
+    if (!cue) return;
+    const view = this.#reader.cluster.view();
+    const pointers = cue.pointers.map(({ target, names, label }) => {
+      return { ...target, nodes: names.flatMap((name) => idsCalled(scene, name)), label };
+    });
+    const moment = when === 'before' && this.#step.isFrame ? null : momentOf(view);
+    this.#start ??= stepStartOf(view);
+    this.#ui.direct?.({ ...cue, pointers, moment, start: this.#start });
   }
 
   async #untilPossible(): Promise<LessonScene> {
@@ -373,11 +389,11 @@ export class StepRun {
   }
 
   #showEvidence(scene: LessonScene): void {
-    const { until, show, answer, correct } = this.#step;
+    const { until, show, answer, correct, rebuttals } = this.#step;
     const texts = [...until, ...show].map((condition) => condition(scene).text);
     const by: DoneBy = this.#isPerformed ? 'program' : 'student';
     const text = [...new Set(texts)].join('; ');
-    this.#ui.emit({ type: 'evidence', by, text, answer, correct, ...this.#place });
+    this.#ui.emit({ type: 'evidence', by, text, answer, correct, rebuttals, ...this.#place });
   }
 
   /** Saves, for later lesson steps, the cluster's state and the names that this step gives to nodes. */

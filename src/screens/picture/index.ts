@@ -38,6 +38,18 @@ export {
 export { type RoleHistory, roleHistoryOf } from './role-history.js';
 export { roleTimeline } from './role-timeline.js';
 export { withRequestsAfter } from './shown-requests.js';
+export type { Comparison, Vote } from './slide/comparisons.js';
+export {
+  type Direction,
+  type Layer,
+  layers,
+  momentOf,
+  type StepStart,
+  stepStartOf,
+  type Target,
+} from './slide/direction.js';
+export { isRoutine, lessonKindOf, messageKinds, messagesInFlight } from './slide/message-kinds.js';
+export { type Slide, type SlideCell, type SlideRow, slideOf } from './slide/slide.js';
 export { spaceTimeFigure } from './space-time.js';
 export { isSameStanding, type Standing } from './standing.js';
 export { writeSteadily } from './steady-writer.js';

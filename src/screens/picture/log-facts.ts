@@ -53,7 +53,11 @@ export function divergenceOf({ nodes }: ClusterView): number | null {
  */
 export function dropsOf({ events }: ClusterView): LogDrop[] {
   const elected = events.findLastIndex(({ event }) => event === 'becameLeader');
-  return events.slice(elected + 1).flatMap(({ event, node, from, to, reason }) => {
+  return dropsIn(events.slice(elected + 1));
+}
+
+export function dropsIn(events: ClusterView['events']): LogDrop[] {
+  return events.flatMap(({ event, node, from, to, reason }) => {
     if (event !== 'truncated' || !node) return [];
     const terms = (reason?.type === 'conflict' && reason.droppedTerms) || [];
     return [{ node, from: Number(from), to: Number(to), terms }];

@@ -55,7 +55,7 @@ export const groups = {
   },
   screens: {
     picture: ['base', 'control'],
-    lesson: ['base', 'control'],
+    lesson: ['base', 'control', 'picture'],
     report: ['base', 'control', 'recording', 'picture'],
     tui: ['base', 'control', 'platform', 'picture'],
     web: ['base', 'control', 'platform', 'recording', 'world', 'picture', 'lesson'],

@@ -53,6 +53,8 @@ export interface ClusterOptions {
   readonly logTail?: boolean;
   /** @internal For lessons: a lease survives clock steps and forced timeouts, to show how lease reads can fail. */
   readonly trustClocks?: boolean;
+  /** @internal For lessons: with false, n1 waits for its election timer like the other nodes of a new cluster. */
+  readonly firstLeader?: boolean;
   readonly maxMemoryBytes?: number;
   /** Virtual milliseconds per real one: 0, or from 0.01 to 1. */
   readonly speed?: number;
@@ -101,6 +103,8 @@ export interface ClusterPlan {
   readonly logTail: boolean;
   /** @internal */
   readonly trustClocks: boolean;
+  /** @internal */
+  readonly firstLeader: boolean;
   readonly maxMemoryBytes: number;
   readonly speed: number;
   readonly password: string | null;
@@ -145,6 +149,7 @@ const allDefaults = {
   oneEntryPerMessage: false,
   logTail: true,
   trustClocks: false,
+  firstLeader: true,
 };
 
 /**
@@ -191,6 +196,7 @@ export function planCluster(options: ClusterOptions): ClusterPlan {
     oneEntryPerMessage: checkOneOf('one-entry-per-message', all.oneEntryPerMessage, [true, false]),
     logTail: checkOneOf('log-tail', all.logTail, [true, false]),
     trustClocks: checkOneOf('trust-clocks', all.trustClocks, [true, false]),
+    firstLeader: checkOneOf('first-leader', all.firstLeader, [true, false]),
     maxMemoryBytes: checkWholeNumber('max memory', all.maxMemoryBytes, 1, 2 ** 50),
     speed: all.speed,
     password: all.password,
@@ -309,3 +315,6 @@ function checkNoOverlap(
   if (first === 0 || otherFirst === 0 || Math.abs(first - otherFirst) >= count) return;
   throw badOption(`${name} ports from ${first} and ${other} ports from ${otherFirst} overlap`);
 }
+
+/** @internal The options that only a lesson file can set. */
+export type LessonOption = 'oneEntryPerMessage' | 'logTail' | 'trustClocks' | 'firstLeader';

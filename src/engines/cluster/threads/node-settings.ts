@@ -41,7 +41,7 @@ export function toNodeSettings(
     oneEntryPerMessage: plan.oneEntryPerMessage,
     logTail: plan.logTail,
     trustClocks: plan.trustClocks,
-    campaignsFirst: at === 0,
+    campaignsFirst: at === 0 && plan.firstLeader,
     maxMemoryBytes: plan.maxMemoryBytes,
     password: plan.password,
     passwordAlias: plan.passwordAlias,

@@ -4,9 +4,9 @@
  */
 
 import type { ClusterEvent, NodeReport, NodeView } from '../../../core/control/index.js';
+import { messageKinds } from '../../picture/index.js';
 import type { Condition, Finding } from '../lesson.js';
 import { type LessonScene, subjectOf } from '../lesson-scene.js';
-import { messageKinds } from '../message-kinds.js';
 import { nodesCalled } from '../nouns.js';
 
 /** Evaluates a condition against the cluster's state. `words` are the values of its placeholders, in order. */

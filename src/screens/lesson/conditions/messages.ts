@@ -1,15 +1,15 @@
 /** Lesson conditions about the messages that are held in flight while time is stopped. */
 
 import type { MessageNote } from '../../../core/control/index.js';
+import { lessonKindOf, messagesInFlight } from '../../picture/index.js';
 import type { Finding } from '../lesson.js';
 import type { LessonScene } from '../lesson-scene.js';
-import { lessonKindOf } from '../message-kinds.js';
 import { idsCalled } from '../nouns.js';
 import type { ConditionForms } from './condition-form.js';
 
 export const messageForms: ConditionForms = {
   'no message is on its way': (scene) => {
-    const [first] = waitingIn(scene);
+    const [first] = messagesInFlight(scene.view);
     return { holds: !first, text: first ? textOf(first.type, first) : 'no message is on its way' };
   },
   'a <message> is on its way': (scene, kind = '') => findMessage(scene, kind, () => true),
@@ -19,16 +19,12 @@ export const messageForms: ConditionForms = {
   },
 };
 
-function waitingIn({ view }: LessonScene): readonly MessageNote[] {
-  return view.held.flatMap((event) => (event.type === 'message' ? event.message : []));
-}
-
 function findMessage(
   scene: LessonScene,
   kind: string,
   fits: (message: MessageNote) => boolean,
 ): Finding {
-  const found = waitingIn(scene).find((one) => lessonKindOf(one) === kind && fits(one));
+  const found = messagesInFlight(scene.view).find((one) => lessonKindOf(one) === kind && fits(one));
   return { holds: !!found, text: found ? textOf(kind, found) : `no such ${kind} is on its way` };
 }
 

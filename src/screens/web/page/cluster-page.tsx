@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react';
 import { type ClusterView, isSupported, keyTip } from '../../../core/control/index.js';
-import { asReplayed, withRequestsAfter } from '../../picture/index.js';
+import { asReplayed, slideOf, withRequestsAfter } from '../../picture/index.js';
 import { type PageControls, useControls } from './input/use-controls.js';
 import { useLogsInView } from './input/use-logs-in-view.js';
 import { useStageInView } from './input/use-stage-in-view.js';
@@ -62,6 +62,7 @@ export function ClusterPage(props: ClusterProps): ReactNode {
       {lesson}
       <NodeStage
         view={withRequestsAfter(view, card?.hiddenOrder ?? 0)}
+        {...(card?.direction && { slide: slideOf(view, card.direction) })}
         selected={node?.id ?? null}
         onSelect={set.node}
         mayAct={mayAct}

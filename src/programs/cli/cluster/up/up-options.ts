@@ -8,6 +8,7 @@ import {
   engineNames,
   type FollowerMode,
   followerModes,
+  type LessonOption,
   nodesMax,
   raftPortOffset,
   sizeWarning,
@@ -213,10 +214,7 @@ export const flagsByOption = {
   hideValues: 'hideValues',
   record: 'record',
 } as const satisfies Record<
-  Exclude<
-    keyof ClusterOptions,
-    'name' | 'password' | 'passwordAlias' | 'oneEntryPerMessage' | 'logTail' | 'trustClocks' | 'tls'
-  >,
+  Exclude<keyof ClusterOptions, 'name' | 'password' | 'passwordAlias' | LessonOption | 'tls'>,
   keyof UpFlags
 >;
 

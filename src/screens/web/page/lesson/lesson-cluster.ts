@@ -103,13 +103,14 @@ export class SimulatedLessonCluster implements LessonCluster {
   async renew({
     trustClocks: _trustClocks,
     engine: _engine,
+    firstLeader = true,
     ...settings
   }: LessonSettings): Promise<void> {
     const world = createWorld({ ...settings, seed });
     this.#waiting.clear();
     // As in a real cluster, n1 is the first to campaign.
-    if (world.view.nodes.length > 1) world.act({ type: 'timeout', target: 'n1' });
-    world.advance(electionMs);
+    if (firstLeader && world.view.nodes.length > 1) world.act({ type: 'timeout', target: 'n1' });
+    if (firstLeader) world.advance(electionMs);
     this.#place.replaceWorld(world);
   }
 

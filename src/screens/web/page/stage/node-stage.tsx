@@ -2,6 +2,7 @@
 
 import { type ReactNode, useMemo, useRef } from 'react';
 import { type ClusterView, type Intent, isSupported } from '../../../../core/control/index.js';
+import type { Slide } from '../../../picture/index.js';
 import { useSize } from '../use-size.js';
 import { NodeLabel } from './node-label.js';
 import { PartitionLine } from './partition-line.js';
@@ -15,6 +16,8 @@ import { healIntents, type NodePair, separatedPairs, wallPieces } from './walls.
 
 interface NodeStageProps {
   readonly view: ClusterView;
+  /** What a lesson step shows and points at. Without it, everything is shown. */
+  readonly slide?: Slide;
   readonly selected: string | null;
   readonly onSelect: (id: string) => void;
   readonly timersRun: boolean;

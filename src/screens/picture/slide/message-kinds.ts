@@ -1,7 +1,7 @@
-/** Classifies Raft messages into the kinds that lesson conditions can name. */
+/** Classifies Raft messages into the kinds that lessons can name. */
 
-import { unreachable } from '../../core/base/index.js';
-import type { MessageNote } from '../../core/control/index.js';
+import { unreachable } from '../../../core/base/index.js';
+import type { ClusterView, MessageNote } from '../../../core/control/index.js';
 
 export const messageKinds = [
   'heartbeat',
@@ -44,4 +44,9 @@ export function lessonKindOf({ type, details }: MessageNote): (typeof messageKin
 export function isRoutine(message: MessageNote): boolean {
   const kind = lessonKindOf(message);
   return kind === 'heartbeat' || kind === 'acknowledgement';
+}
+
+/** Returns the messages that wait while time is stopped. */
+export function messagesInFlight({ held }: ClusterView): MessageNote[] {
+  return held.flatMap((event) => (event.type === 'message' ? event.message : []));
 }

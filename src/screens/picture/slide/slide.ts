@@ -1,0 +1,200 @@
+/**
+ * A slide is the picture of a lesson step, which the terminal UI and the page draw. The step's direction chooses what
+ * is shown and highlighted. Every node, cell and number comes from the cluster's view.
+ */
+
+import {
+  type ClusterView,
+  leaderOf,
+  type MessageNote,
+  type NodeId,
+  type NodeView,
+} from '../../../core/control/index.js';
+import { dropsIn, reportedTerm } from '../log-facts.js';
+import { isInRange } from '../log-grid.js';
+import {
+  type Comparison,
+  consistencyCheckOf,
+  type Vote,
+  voteCheckOf,
+  votesFor,
+} from './comparisons.js';
+import { type Direction, type Layer, momentOf, type Pointer, type StepStart } from './direction.js';
+import { lessonKindOf, messagesInFlight } from './message-kinds.js';
+
+/** A slide shows the latest entries of longer logs. */
+const columnsMax = 12;
+
+export type Emphasis = 'pointed' | 'plain' | 'dimmed';
+
+export interface Slide extends Pick<Direction, 'subject' | 'start'> {
+  readonly shows: (layer: Layer) => boolean;
+  /** False while the step plays, and after the student has changed the cluster. */
+  readonly isStill: boolean;
+  readonly indexes: readonly number[];
+  readonly rows: readonly SlideRow[];
+  readonly comparisons: readonly Comparison[];
+  /** The messages in flight to draw. A still slide has only those that it points at. */
+  readonly messages: readonly MessageNote[];
+  readonly isClientPointed: boolean;
+  /** `node` is null unless the label is about a single node or its log. */
+  readonly labels: readonly { readonly text: string; readonly node: NodeId | null }[];
+}
+
+export interface SlideRow {
+  readonly node: NodeView;
+  readonly emphasis: Emphasis;
+  /** One cell for each of the slide's indexes. */
+  readonly cells: readonly SlideCell[];
+  /** The entries that the node has lost since the step began. */
+  readonly deleted: readonly Entry[];
+  readonly votes: readonly Vote[];
+  /** The leader's nextIndex and matchIndex for this node, if revealed. `before` is null if the step did not change it. */
+  readonly progress: readonly { name: Layer; before: number | null; now: number }[];
+}
+
+interface Entry {
+  readonly index: number;
+  readonly term: number;
+}
+
+export interface SlideCell {
+  readonly index: number;
+  /** Null if the log has no such entry. */
+  readonly term: number | null;
+  /** True if a snapshot has replaced the entry. */
+  readonly isCompacted: boolean;
+  /** True if commits are revealed, and this node knows that the entry is committed. */
+  readonly isCommitted: boolean;
+  readonly emphasis: Emphasis;
+}
+
+export function slideOf(view: ClusterView, direction: Direction): Slide {
+  const { subject, layers, start } = direction;
+  const shows = (layer: Layer) => layers.includes(layer) || layer === subject;
+  const isStill = direction.moment === momentOf(view);
+  // Comparisons follow the cluster as it changes. The other pointers are about one moment.
+  const pointers = direction.pointers.filter(({ type }) => isStill || /check|vote/.test(type));
+  const last = Math.max(1, ...view.nodes.map(({ report }) => report?.lastLogIndex ?? 0));
+  const indexes = indexesUpTo(last);
+  const found = pointers.map((pointer) => find(view, pointer));
+  const isPointedAs = (type: Pointer['type'], id: NodeId) =>
+    pointers.some((one) => one.type === type && one.nodes.includes(id));
+  const involved = found.flatMap(({ nodes }) => nodes);
+  const cells = found.flatMap(({ cells }) => cells);
+  const rows = view.nodes.map((node): SlideRow => {
+    const { id, state, report } = node;
+    const isDimmed = involved.length > 0 && !involved.includes(id);
+    const isCampaigning = shows('votes') && state === 'running' && report?.role === 'candidate';
+    const cellAt = (index: number): SlideCell => ({
+      index,
+      term: reportedTerm(report, index),
+      isCompacted: index < (report?.firstLogIndex ?? 0),
+      isCommitted: shows('commits') && index <= (report?.commitIndex ?? 0),
+      emphasis: emphasisOf(
+        cells.some((cell) => cell.id === id && cell.index === index),
+        isDimmed || (cells.length > 0 && !isPointedAs('nodes', id)),
+      ),
+    });
+    return {
+      node,
+      emphasis: emphasisOf(isPointedAs('nodes', id), isDimmed),
+      cells: indexes.map(cellAt),
+      deleted: deletedFrom(view, node, start),
+      votes: isCampaigning || isPointedAs('vote', id) ? votesFor(view, node) : [],
+      progress: progressOf(view, id, start).filter(({ name }) => shows(name)),
+    };
+  });
+  const moving = shows('messages') ? messagesInFlight(view) : [];
+  return {
+    ...{ subject, start, shows, isStill, indexes, rows },
+    comparisons: found.flatMap(({ comparisons }) => comparisons),
+    messages: isStill ? found.flatMap(({ messages }) => messages) : moving,
+    isClientPointed: pointers.some(({ type }) => type === 'client'),
+    labels: isStill ? found.flatMap(({ label }) => label ?? []) : [],
+  };
+}
+
+function emphasisOf(isPointed: boolean, isDimmed: boolean): Emphasis {
+  if (isPointed) return 'pointed';
+  return isDimmed ? 'dimmed' : 'plain';
+}
+
+function indexesUpTo(last: number): number[] {
+  const length = Math.min(last, columnsMax);
+  return Array.from({ length }, (_, at) => last - length + 1 + at);
+}
+
+/** Finds what a pointer points at. If there is no such thing, its label is left out too. */
+function find(view: ClusterView, pointer: Pointer) {
+  const named = view.nodes.filter(({ id }) => pointer.nodes.includes(id));
+  const comparisons = named.flatMap((node) => {
+    if (pointer.type === 'check') return consistencyCheckOf(view, node) ?? [];
+    const voters = pointer.type === 'vote' ? view.nodes.filter((one) => one !== node) : [];
+    return voters.flatMap((voter) => voteCheckOf(view, node, voter) ?? []);
+  });
+  const messages = messagesInFlight(view).filter(
+    (one) =>
+      pointer.type === 'messages' &&
+      lessonKindOf(one) === pointer.kind &&
+      pointer.nodes.includes(one[pointer.end]),
+  );
+  const cells = [
+    ...named.flatMap((node) => pointedIn(node, pointer).map((index) => ({ id: node.id, index }))),
+    ...comparisons.map(({ from, sent }) => ({ id: from, index: sent.index })),
+    ...comparisons.map(({ to, index }) => ({ id: to, index })),
+  ];
+  const nodes = [
+    ...(pointer.type === 'nodes' ? named : cells).map(({ id }) => id),
+    ...messages.flatMap(({ from, to }) => [from, to]),
+  ];
+  const isFound = nodes.length > 0 || pointer.type === 'client';
+  const node = (new Set(nodes).size === 1 && nodes[0]) || null;
+  const label = isFound && pointer.label !== '' ? { text: pointer.label, node } : null;
+  return { nodes, cells, messages, comparisons, label };
+}
+
+function pointedIn({ report }: NodeView, pointer: Pointer): number[] {
+  const own = indexesUpTo(report?.lastLogIndex ?? 0);
+  if (pointer.type === 'last entry') return own.slice(-1);
+  return own.filter((index) => pointer.type === 'entries' && isInRange(index, pointer));
+}
+
+function deletedFrom(view: ClusterView, { id, report }: NodeView, start: StepStart): Entry[] {
+  if (!report) return [];
+  // A comparison with the earlier log also finds what a disk has lost, of which there is no event.
+  const before = start.reports[id] ?? null;
+  const earlier = indexesUpTo(before?.lastLogIndex ?? 0).flatMap((index) => {
+    const term = reportedTerm(before, index);
+    return term === null ? [] : { index, term };
+  });
+  // Only events show the entries that were both appended and deleted during the step.
+  const drops = dropsIn(
+    view.events.filter(({ node, order }) => node === id && order > start.eventOrder),
+  );
+  const passing = view.dropped.flatMap(({ index, entries }) =>
+    entries
+      .filter(({ term, heldBy }) => heldBy.includes(id) && term !== reportedTerm(before, index))
+      .filter(({ term }) => drops.some((one) => isInRange(index, one) && one.terms.includes(term)))
+      .map(({ term }) => ({ index, term })),
+  );
+  return [...earlier, ...passing]
+    .filter(
+      ({ index, term }) => index >= report.firstLogIndex && reportedTerm(report, index) !== term,
+    )
+    .sort((a, b) => a.index - b.index)
+    .slice(0, columnsMax);
+}
+
+function progressOf(view: ClusterView, id: NodeId, start: StepStart): SlideRow['progress'] {
+  const leader = leaderOf(view);
+  const [now, before] = [leader?.report, leader && start.reports[leader.id]].map((report) =>
+    report?.peers.find((peer) => peer.id === id),
+  );
+  if (!now) return [];
+  return (['nextIndex', 'matchIndex'] as const).map((name) => ({
+    name,
+    before: before && before[name] !== now[name] ? before[name] : null,
+    now: now[name],
+  }));
+}
