@@ -126,6 +126,7 @@ const keyTable = {
     { keys: ['B', 'PageUp'], action: 'back', help: 'go back one step', detail: 'go back one step, on a new cluster' },
     { keys: ['←'], action: 'back', only: 'page', help: 'the same, from a remote', detail: "the same as B, for a presenter's remote" },
     { keys: ['O'], action: 'repeat', help: 'repeat this step' },
+    { keys: ['v'], action: 'dashboard', help: 'dashboard on/off', detail: "show the whole dashboard, or return to the step's picture" },
     { keys: ['N'], action: 'notes', only: 'page', help: "presenter's notes", detail: "show or hide the presenter's notes" },
     { keys: ['q'], action: 'leave', help: 'leave the lesson' },
   ],

@@ -39,8 +39,9 @@ export class LessonGuide extends LessonDisplay implements Guide {
   press(key: string): boolean {
     const isPresenter = this.#isAuto && actionOf(key, 'cluster', 'terminal') === 'stopTime';
     const action = isPresenter ? 'go' : actionOf(key, 'lesson', 'terminal');
-    // Pass the `leave` key on to the terminal UI, because leaving the lesson means quitting the program.
-    if (action === null || action === 'leave' || action === 'notes') return false;
+    // The terminal UI chooses what to draw, and leaving the lesson means quitting it.
+    if (action === null || action === 'leave' || action === 'notes' || action === 'dashboard')
+      return false;
     if (action === 'predict') return this.predict(Number(key) - 1);
     if (action === 'more') this.#turnPage();
     else this.ask(action);
