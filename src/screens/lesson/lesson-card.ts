@@ -8,7 +8,7 @@ import type { ClusterView } from '../../core/control/index.js';
 import { keyOf } from '../../core/control/index.js';
 import type { Direction } from '../picture/index.js';
 import type { Look } from './lesson.js';
-import type { LessonRequest } from './lesson-environment.js';
+import type { Activity, LessonRequest } from './lesson-environment.js';
 import type { LessonEvent, LessonEventOf } from './lesson-events.js';
 import { corePathEndText } from './lesson-transcript.js';
 import { type Score, scoreText } from './predictions.js';
@@ -68,10 +68,12 @@ export interface CardAction {
   readonly text: string;
   /** What this control asks the lesson to do, such as `hint` or `back`. Null means leave the lesson. */
   readonly request: LessonRequest | null;
+  /** True for the moment in which a press is ignored, because it would be a stray one: see press-guard.ts. */
+  readonly isHeld?: boolean;
 }
 
 /** The state of a multiple-choice question as one person sees it: the presenter, or one of the viewers. */
-interface Choosing {
+export interface Choosing {
   readonly isOpen: boolean;
   readonly chosen: number | null;
   readonly votes: readonly number[] | null;
@@ -113,9 +115,9 @@ export function lessonCard(
   view: ClusterView,
   goKey: string,
   choosing = nothingChosen,
+  activity: Activity = 'waiting',
 ): LessonCard | null {
   const last = events.findLast(beginsCard);
-  if (!last) return null;
   // There is no `lesson` event if the cluster failed to start.
   const lesson = events.find((event) => event.type === 'lesson');
   const step = events.findLast((event) => event.type === 'step');
@@ -128,25 +130,26 @@ export function lessonCard(
     ...{ commands: [], news: [], evidence: [] },
   };
   const go: GoAction = (text) => ({ key: goKey, text, request: 'go' });
+  if (last?.type === 'newCluster' || (activity === 'preparing' && last?.type !== 'end')) {
+    const text = 'Setting up the cluster …';
+    return { ...blank, step: '', phase: 'starting', text, actions: [leaveAction] };
+  }
+  if (!last) return null;
   switch (last.type) {
     case 'step': {
       const since = events.slice(events.lastIndexOf(last) + 1);
-      return { ...blank, ...stepBody(last, since, view, choosing, go) };
+      const card = { ...blank, ...stepBody(last, since, view, choosing, go) };
+      if (activity !== 'playing') return card;
+      const actions = [go('finish the step'), ...navigationActions];
+      return { ...card, phase: 'playing', isOpen: false, commands: [], news: [], actions };
     }
     case 'evidence':
       return { ...blank, ...answerBody(last, step, choosing, go) };
     case 'end':
       return { ...blank, ...endBody(last, events, choosing, go) };
-    case 'newCluster':
-      return { ...blank, phase: 'starting', text: startText(last), actions: [leaveAction] };
     default:
       return unreachable(last);
   }
-}
-
-function startText({ number, isReplayed }: LessonEventOf<'newCluster'>): string {
-  const before = isReplayed ? ', and the steps before are done again' : '';
-  return `A new cluster starts for step ${number}${before} ...`;
 }
 
 /** Builds the lesson panel's content for an unfinished step: instructions, current commands and feedback so far. */
@@ -157,13 +160,11 @@ function stepBody(
   choosing: Choosing,
   go: GoAction,
 ): CardBody {
-  const { words: text, question } = step;
-  const asked = { text, question, choices: choicesOf(step, choosing) };
-  const turn = since.findLast(({ type }) => type === 'playing' || type === 'trouble');
-  if (turn?.type === 'playing') return { ...asked, phase: 'playing', actions: navigationActions };
   const { commands } = since.findLast((event) => event.type === 'commands') ?? step;
   return {
-    ...asked,
+    text: step.words,
+    question: step.question,
+    choices: choicesOf(step, choosing),
     phase: 'asking',
     isOpen: choosing.isOpen,
     commands: commands.map((command) => typedHere(command, view)),
@@ -171,7 +172,7 @@ function stepBody(
     news: newsIn(since.filter(({ type }) => type !== 'reply' || !step.isDiscussion)),
     actions: [
       go(goText(step, choosing)),
-      ...(step.isDiscussion ? [] : [askForHint]),
+      ...(step.hasHint && !step.isDiscussion ? [askForHint] : []),
       ...navigationActions,
     ],
   };

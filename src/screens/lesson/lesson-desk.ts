@@ -100,8 +100,8 @@ export class LessonDesk {
         this.#begin(this.#find(request.name), request.step, request.predictions);
         break;
       case 'ask':
-        if (this.#visit && isOver(this.#visit)) this.#beginNext();
-        else this.#visit?.display.ask(request.request);
+        this.#visit?.display.ask(request.request);
+        if (this.#state.isOver && this.#visit?.display.takeRequest() === 'go') this.#beginNext();
         break;
       case 'predict':
         this.#visit?.display.predict(request.choice);

@@ -7,12 +7,13 @@ import { LetoError } from '../../core/base/index.js';
 import type { ClusterView } from '../../core/control/index.js';
 import { keyOf } from '../../core/control/index.js';
 import { type Direction, stepStartOf } from '../picture/index.js';
-import { type LessonCard, lessonCard } from './lesson-card.js';
-import type { LessonRequest, LessonUi } from './lesson-environment.js';
+import { type CardAction, type Choosing, type LessonCard, lessonCard } from './lesson-card.js';
+import type { Activity, LessonRequest, LessonUi } from './lesson-environment.js';
 import type { LessonEvent, TimedLessonEvent } from './lesson-events.js';
 import type { LessonPace } from './lesson-pace.js';
 import { type Course, LessonTranscript } from './lesson-transcript.js';
 import { scoreOf } from './predictions.js';
+import { PressGuard } from './press-guard.js';
 
 interface DisplayOptions {
   readonly view: () => ClusterView;
@@ -29,6 +30,9 @@ export class LessonDisplay implements LessonUi {
   readonly transcript: LessonTranscript;
   readonly #options: DisplayOptions;
   readonly #listeners = new Set<() => void>();
+  readonly #guard = new PressGuard(() => this.changed());
+  isHurried = false;
+  #activity: Activity = 'waiting';
   #request: LessonRequest | null = null;
   #card: LessonCard | null = null;
   #hiddenOrder = 0;
@@ -51,7 +55,7 @@ export class LessonDisplay implements LessonUi {
   /** Returns the lesson panel's content for an audience member. `voter` is null until their browser sends its id. */
   viewerCard(voter: string | null): LessonCard | null {
     const { predictions, votes } = this.transcript;
-    const card = lessonCard(this.events, this.#options.view(), '', {
+    const card = this.#cardFor({
       isOpen: predictions.isOpen,
       chosen: votes.voteOf(voter ?? ''),
       votes: this.#card?.phase === 'answered' ? votes.tally : null,
@@ -60,13 +64,7 @@ export class LessonDisplay implements LessonUi {
     if (!card) return null;
     // Hide feedback in multiple-choice steps, because an unmet condition can give away the answer.
     const news = card.choices.length > 0 ? [] : card.news;
-    return {
-      ...card,
-      actions: [],
-      news,
-      hiddenOrder: this.#hiddenOrder,
-      direction: this.#direction,
-    };
+    return { ...card, actions: [], news };
   }
 
   emit(event: LessonEvent): void {
@@ -80,8 +78,15 @@ export class LessonDisplay implements LessonUi {
     this.changed();
   }
 
-  direct(direction: Direction | null): void {
+  direct(direction: Direction): void {
     this.#direction = direction;
+  }
+
+  setActivity(activity: Activity): void {
+    if (activity === 'preparing') this.#direction = null;
+    if (activity !== 'waiting') this.#request = null;
+    this.#activity = activity;
+    this.isHurried = false;
     this.changed();
   }
 
@@ -91,16 +96,20 @@ export class LessonDisplay implements LessonUi {
       this.#hiddenOrder = stepStartOf(this.#options.view()).requestOrder;
   }
 
-  /** Stores a student's request for the lesson runner to poll. Ignores "continue" (`go`) while a step is running. */
+  /** Stores a student's request for the lesson runner to poll. While a step plays, `go` only finishes it. */
   ask(request: LessonRequest): void {
-    if (request !== 'go' || this.#card?.phase !== 'playing') this.#request = request;
+    const phase = this.#card?.phase;
+    if (phase === 'starting') return;
+    if (request === 'go' && phase === 'playing') this.isHurried = true;
+    else if (request !== 'go' || this.#guard.admit()) this.#request = request;
   }
 
   /** Records the student's prediction. Returns false if the step has no such choice or has already run. */
   predict(choice: number): boolean {
-    const isTaken = this.transcript.predictions.choose(choice);
-    if (isTaken) this.changed();
-    return isTaken;
+    if (!this.transcript.predictions.choose(choice)) return false;
+    this.#guard.protect(null);
+    this.changed();
+    return true;
   }
 
   /** @throws {LetoError} LETO_NODE_STATE if voting is closed or full, LETO_BAD_OPTION for an unknown choice */
@@ -125,16 +134,27 @@ export class LessonDisplay implements LessonUi {
   }
 
   protected changed(): void {
-    const { view, goKey = keyOf('go', 'lesson') } = this.#options;
     const { isOpen, chosen } = this.transcript.predictions;
-    const choosing = {
-      isOpen,
-      chosen,
-      votes: this.transcript.votes.tally,
-      score: scoreOf(this.events),
-    };
-    const card = lessonCard(this.events, view(), goKey, choosing);
-    this.#card = card && { ...card, hiddenOrder: this.#hiddenOrder, direction: this.#direction };
+    const votes = this.transcript.votes.tally;
+    const card = this.#cardFor({ isOpen, chosen, votes, score: scoreOf(this.events) });
+    if (card && (card.phase !== this.#card?.phase || card.number !== this.#card.number))
+      this.#guard.protect(worthProtecting(card, this.#card));
+    const hold = (action: CardAction) =>
+      action.request === 'go' && !this.#guard.isReady ? { ...action, isHeld: true } : action;
+    this.#card = card && { ...card, actions: card.actions.map(hold) };
     for (const listener of this.#listeners) listener();
   }
+
+  #cardFor(choosing: Choosing): LessonCard | null {
+    const { view, goKey = keyOf('go', 'lesson') } = this.#options;
+    const card = lessonCard(this.events, view(), goKey, choosing, this.#activity);
+    return card && { ...card, hiddenOrder: this.#hiddenOrder, direction: this.#direction };
+  }
+}
+
+/** What a stray press would skip on a new card. Plain text is not protected, so that one can page through it. */
+function worthProtecting({ phase, question }: LessonCard, before: LessonCard | null) {
+  if (phase === 'playing' || phase === 'starting') return null;
+  if (phase === 'asking' && question !== '') return 'question';
+  return phase !== 'asking' || before?.phase === 'playing' ? 'result' : null;
 }

@@ -50,13 +50,19 @@ export interface StudentAction {
  */
 export type LessonRequest = 'go' | 'hint' | 'repeat' | 'back';
 
+/** What the runner is doing: hidden steps, playing the step that is shown, or waiting for the student. */
+export type Activity = 'preparing' | 'playing' | 'waiting';
+
 /** The user interface of a lesson: it receives the runner's events and supplies the student's requests. */
 export interface LessonUi {
   /** True if the lesson waits for a `go` request after each step, leaving time to read the answer. */
   readonly pausesAfterSteps: boolean;
+  /** True if the student wants the step that is playing to finish immediately. */
+  readonly isHurried?: boolean;
+  setActivity?(activity: Activity): void;
   emit(event: LessonEvent): void;
-  /** Sets what a UI with a picture shows. Null while the cluster is being prepared, which the class should not see. */
-  direct?(direction: Direction | null): void;
+  /** Sets what a UI with a picture shows from the next event or activity on. */
+  direct?(direction: Direction): void;
   /**
    * Returns the student's request since the last call, or null. An unattended run always returns `go`.
    * @throws {LetoError} when no further input can arrive

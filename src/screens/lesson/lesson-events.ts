@@ -28,6 +28,7 @@ export type LessonEvent =
       readonly isDiscussion: boolean;
       /** Present when hidden setup steps ran before this step. */
       readonly isPrepared?: true;
+      readonly hasHint?: true;
       readonly commands: readonly string[];
       /** True if the step's command must be run in the lesson's UI, because the lesson cannot detect it otherwise. */
       readonly isDoneHere: boolean;

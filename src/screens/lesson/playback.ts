@@ -39,11 +39,18 @@ export function settle(cluster: LessonCluster): Promise<void> {
   return cluster.passTime(diskMs);
 }
 
+interface Watcher {
+  /** Called once, when the playback first starts to advance the cluster's clock. */
+  readonly onBegin: () => void;
+  /** True if the remaining pauses of slow playback are to be skipped. */
+  readonly isHurried: () => boolean;
+}
+
 export class StepPlayback {
   readonly #cluster: LessonCluster;
   readonly #signal: AbortSignal;
-  readonly #onBegin: () => void;
-  #play: Play;
+  readonly #watcher: Watcher | undefined;
+  readonly #play: Play;
   #playMsMax = playMsMax;
   #hasBegun = false;
   #playedMs = 0;
@@ -54,12 +61,11 @@ export class StepPlayback {
   #pausesLeft = 0;
   #picture = '';
 
-  /** `onBegin` is called once, when this playback first starts to advance the cluster's clock. */
-  constructor(cluster: LessonCluster, play: Play, signal: AbortSignal, onBegin = () => {}) {
+  constructor(cluster: LessonCluster, play: Play, signal: AbortSignal, watcher?: Watcher) {
     this.#cluster = cluster;
     this.#play = play;
     this.#signal = signal;
-    this.#onBegin = onBegin;
+    this.#watcher = watcher;
   }
 
   /** True once the lesson step has advanced the cluster's clock as far as it may. */
@@ -70,12 +76,6 @@ export class StepPlayback {
   /** Lowers the time limit, so that a student who has deviated from the instructions gets feedback sooner. */
   shorten(): void {
     this.#playMsMax = strayPlayMsMax;
-  }
-
-  /** Skips all remaining pauses of slow playback. */
-  hurry(): void {
-    if (this.#play === 'slow') this.#play = 'fast';
-    this.#pausesLeft = 0;
   }
 
   /** Delivers one message, fires one timer, or pauses for the viewer. Returns false if nothing was ready to run. */
@@ -90,7 +90,7 @@ export class StepPlayback {
       return false;
     }
     if (this.#wave === null) this.#beginWave(view, next);
-    if (this.#pausesLeft === 0) await this.#release(next);
+    if (this.#pausesLeft === 0 || this.#watcher?.isHurried()) await this.#release(next);
     else {
       this.#pausesLeft -= 1;
       await this.#cluster.untilChange(true);
@@ -118,7 +118,7 @@ export class StepPlayback {
 
   async #begin(): Promise<void> {
     this.#hasBegun = true;
-    this.#onBegin();
+    this.#watcher?.onBegin();
     if (this.#play === 'real time') await this.#cluster.dispatch({ type: 'speed', factor: 1 });
     else await stopTime(this.#cluster);
   }

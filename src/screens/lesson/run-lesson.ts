@@ -82,7 +82,7 @@ class LessonRun {
   }
 
   async #prepare({ preparation }: Step): Promise<void> {
-    if (preparation.length > 0) this.#ui.direct?.(null);
+    if (preparation.length > 0) this.#ui.setActivity?.('preparing');
     for (const hidden of preparation) await this.#runUnseen(hidden);
   }
 
@@ -116,7 +116,7 @@ class LessonRun {
   /** Starts a fresh cluster for the lesson step at index `at`. `target` is the step that the student will see next. */
   async #renew(at: number, target = at): Promise<void> {
     const { signal } = this.#options;
-    this.#ui.direct?.(null);
+    this.#ui.setActivity?.('preparing');
     this.#ui.emit({ type: 'newCluster', number: target + 1, isReplayed: at < target });
     const settings = this.#lesson.steps[at]?.newCluster ?? this.#lesson.settings;
     // Pending commands will fail when the old cluster stops, so hide their replies.

@@ -92,6 +92,7 @@ export class StepRun {
     this.#remember(scene);
     this.#direct('after', { ...scene, memory: this.#reader.memory });
     if (!isSilent) this.#showEvidence(scene);
+    this.#ui.setActivity?.('waiting');
     const isOver = isFrame ? this.#requested === 'go' : isSilent || !this.#ui.pausesAfterSteps;
     return isOver ? 'go' : this.#untilRequest();
   }
@@ -119,6 +120,7 @@ export class StepRun {
     this.#student.follow([], scene.view, false);
     const commands = this.#commandsIn(scene);
     this.#shownCommands = String(commands);
+    const isComplete = !this.#step.isDiscussion && this.#isComplete(await this.#read());
     // Discard any input from the student, such as "Continue", made before this step was shown.
     this.#ui.takeRequest();
     this.#direct('before', scene);
@@ -128,8 +130,10 @@ export class StepRun {
       isDiscussion: this.#step.isDiscussion || isFrame,
       ...(this.#step.preparation.length > 0 ? { isPrepared: true } : {}),
       isDoneHere: this.#step.leavesNoTrace,
-      isComplete: !this.#step.isDiscussion && this.#isComplete(await this.#read()),
+      ...(this.#step.hint === '' ? {} : { hasHint: true }),
+      isComplete,
     });
+    this.#ui.setActivity?.(isFrame ? 'playing' : 'waiting');
   }
 
   #direct(when: 'before' | 'after', scene: LessonScene): void {
@@ -259,6 +263,7 @@ export class StepRun {
   #reportObstacle(why: string): void {
     if (why !== this.#reportedObstacle) this.#ui.emit({ type: 'notYet', why });
     this.#reportedObstacle = why;
+    this.#ui.setActivity?.('waiting');
   }
 
   #obstacleText(): string {
@@ -271,12 +276,9 @@ export class StepRun {
     if (request === null) return;
     this.#requested = request;
     if (request === 'hint') this.#ui.emit({ type: 'hint', text: this.#hintText() });
-    if (request !== 'go') return;
-    // The student pressed "Continue": speed up a step that is only an animation, or run the step's actions unless it is
-    // already under way. With `--auto`, the actions are tried only once.
-    if (this.#playback && this.#step.isFrame) this.#playback.hurry();
-    else if (!this.#playback && !(this.#options.isAuto && this.#deadlineMs !== null))
-      this.#begin(true);
+    // With `--auto`, the actions are tried only once.
+    const hasBegun = this.#playback || (this.#options.isAuto && this.#deadlineMs !== null);
+    if (request === 'go' && !hasBegun) this.#begin(true);
   }
 
   /**
@@ -288,14 +290,16 @@ export class StepRun {
     const { stepTimeoutMs, signal } = this.#options;
     this.#isDue = isDue;
     this.#deadlineMs = performance.now() + stepTimeoutMs;
+    this.#ui.setActivity?.('playing');
     if (play === null) return;
     const onBegin = () => isFrame || this.#ui.emit({ type: 'playing' });
-    this.#playback = new StepPlayback(this.#reader.cluster, play, signal, onBegin);
+    // A UI that does not pause between steps has nobody watching, so skip the slow motion.
+    const isHurried = () =>
+      this.#ui.isHurried || !this.#ui.pausesAfterSteps || (isFrame && this.#requested === 'go');
     const { cluster } = this.#reader;
+    this.#playback = new StepPlayback(cluster, play, signal, { onBegin, isHurried });
     if (!isDue && !this.#student.isOnPath(this.#firstActions, cluster.view()))
       this.#playback.shorten();
-    // A UI that does not pause between steps has nobody watching, so skip the slow motion.
-    if (!this.#ui.pausesAfterSteps) this.#playback.hurry();
   }
 
   #hintText(): string {
@@ -316,6 +320,7 @@ export class StepRun {
       if (this.#options.isAuto || !isRecoverable) throw error;
       if (this.#playback) await stopTime(this.#reader.cluster);
       this.#ui.emit({ type: 'trouble', message });
+      this.#ui.setActivity?.('waiting');
       this.#deadlineMs = null;
       this.#playback = null;
     }

@@ -30,6 +30,7 @@ const begin: readonly LessonEvent[] = [
     commands: ['redis-cli -p 5379 set a 1', 'leto-cluster kill leader', 'printf x | redis-cli'],
     choices: [],
     look: null,
+    hasHint: true,
     isDiscussion: false,
     isDoneHere: false,
     isComplete: false,
@@ -80,17 +81,17 @@ test('a step that is done shows the answer, the evidence and what comes next', (
   const done: LessonEvent = {
     type: 'evidence',
     correct: null,
+    rebuttals: [],
     ...place,
     text: 'n1 has it',
     answer: 'Two.',
   };
-  assert.deepEqual(texts(done), ['Two.', 'Who has it?', 'n1 has it']);
+  assert.deepEqual(texts(done), ['Write a key.', 'Who has it?', 'n1 has it']);
+  assert.equal(lessonCard([...begin, done], clusterView(), 'space')?.answer, 'Two.');
   assert.equal(keysOf(lessonCard([...begin, done], clusterView(), 'space'))[0], 'space next: Kill');
   assert.equal(lessonCard([...begin, done], clusterView(), 'space')?.question, 'Who has it?');
-  const renewed = (isReplayed: boolean) =>
-    texts(done, { type: 'newCluster', number: 2, isReplayed })?.[0] ?? '';
-  assert.match(renewed(true), /^A new cluster starts for step 2, and the steps before/);
-  assert.equal(renewed(false), 'A new cluster starts for step 2 ...');
+  const renewed = texts(done, { type: 'newCluster', number: 2, isReplayed: true });
+  assert.deepEqual(renewed, ['Setting up the cluster …', '']);
   const end = texts(done, { type: 'end', outcome: { type: 'done', promises: ['one leader'] } });
   assert.equal(end?.at(-1), 'one leader');
 });

@@ -26,7 +26,8 @@ function open() {
   const shows = async (isSo: (state: DeskState) => boolean) => {
     while (!isSo(desk.state())) await turn();
   };
-  const goKeyDoes = (text: string) => shows(({ card }) => card?.actions[0]?.text === text);
+  const goKeyDoes = (text: string) =>
+    shows(({ card }) => card?.actions[0]?.text === text && !card.actions[0].isHeld);
   return { cluster, desk, shows, goKeyDoes };
 }
 

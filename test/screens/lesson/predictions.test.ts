@@ -36,7 +36,8 @@ function open(t: TestContext) {
       await turn();
     }
   };
-  const go = (number: number, phase: LessonCard['phase']) => {
+  const go = async (number: number, phase: LessonCard['phase']) => {
+    while (desk.state().card?.actions[0]?.isHeld) await turn();
     desk.take({ type: 'ask', request: 'go' });
     return shows(number, phase);
   };
@@ -134,6 +135,7 @@ const evidence: LessonEvent = {
   text: 'n2 leads',
   answer: 'An election.',
   correct: 1,
+  rebuttals: [],
   next: null,
 };
 
@@ -161,7 +163,7 @@ test('the terminal takes digits only while a question is open, and Enter does no
   assert.equal(guide.takeRequest(), 'go');
   assert.equal(guide.press('2'), false);
   guide.press('Enter');
-  guide.emit({ type: 'playing' });
+  guide.setActivity('playing');
   guide.press('Enter');
   assert.match(lines().join('\n'), /Time runs/);
   guide.emit(evidence);

@@ -44,6 +44,7 @@ const firstEvents: readonly LessonEvent[] = [
   {
     type: 'evidence',
     correct: null,
+    rebuttals: [],
     number: 1,
     by: 'program',
     text: 'n1 and n2 hold it',
