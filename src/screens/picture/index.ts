@@ -21,7 +21,7 @@ export {
   type LogRow,
   logGrid,
 } from './log-grid.js';
-export { type CommandOf, logLabels } from './log-labels.js';
+export { type CommandOf, logLabels, slideCommand } from './log-labels.js';
 export { fieldRows, type MessageKind, messageTitle, messageWords } from './message-words.js';
 export { type NodePhase, phaseGlyphs, phaseOf, phaseText } from './node-phase.js';
 export { palettes, termColour } from './palette.js';

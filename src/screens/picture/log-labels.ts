@@ -41,6 +41,13 @@ function shortForm(command: string): string {
   return cutTo(longForm(command).replace(/^SET (\S+) /, '$1='), shortCharsMax);
 }
 
+/** Returns the label of a large cell, which keeps a request's serial number and a new member's kind. */
+export function slideCommand(command: string): string {
+  const serial = /^session .*? (#\d+): /.exec(command)?.[1];
+  if (serial) return `${serial} ${longForm(command).split(' ')[0]}`;
+  return isMemberChange(command) ? command : shortForm(command);
+}
+
 function cutTo(text: string, charsMax: number): string {
   return text.length > charsMax ? `${text.slice(0, charsMax - 1)}…` : text;
 }

@@ -5,6 +5,7 @@
 
 import {
   type ClusterView,
+  isIsolated,
   leaderOf,
   type MessageNote,
   type NodeId,
@@ -48,6 +49,8 @@ export interface SlideRow {
   readonly cells: readonly SlideCell[];
   /** The entries that the node has lost since the step began. */
   readonly deleted: readonly Entry[];
+  /** The faults of the node's disk and links, in a few words. May be empty. */
+  readonly faults: string;
   readonly votes: readonly Vote[];
   /** The leader's nextIndex and matchIndex for this node, if revealed. `before` is null if the step did not change it. */
   readonly progress: readonly { name: Layer; before: number | null; now: number }[];
@@ -101,6 +104,7 @@ export function slideOf(view: ClusterView, direction: Direction): Slide {
       emphasis: emphasisOf(isPointedAs('nodes', id), isDimmed),
       cells: indexes.map(cellAt),
       deleted: deletedFrom(view, node, start),
+      faults: faultsOf(view, node),
       votes: isCampaigning || isPointedAs('vote', id) ? votesFor(view, node) : [],
       progress: progressOf(view, id, start).filter(({ name }) => shows(name)),
     };
@@ -184,6 +188,20 @@ function deletedFrom(view: ClusterView, { id, report }: NodeView, start: StepSta
     )
     .sort((a, b) => a.index - b.index)
     .slice(0, columnsMax);
+}
+
+function faultsOf(view: ClusterView, { id, state }: NodeView): string {
+  const cutFrom = (node: NodeId) =>
+    view.links.filter(({ cut, from }) => cut && from === node).map(({ to }) => to);
+  // Of the two sides of a partition, only the smaller one is marked.
+  const peers = cutFrom(id).filter(
+    (peer) => !cutFrom(peer).includes(id) || cutFrom(peer).length <= cutFrom(id).length,
+  );
+  const cut = isIsolated(view, id) ? '✂ cut off' : `✂ cannot reach ${peers.sort().join(' ')}`;
+  const disks = view.faults.disks
+    .filter(({ node }) => node === id)
+    .map(({ type }) => `${type} disk`);
+  return [...disks, ...(peers.length > 0 && state !== 'dead' ? [cut] : [])].join(', ');
 }
 
 function progressOf(view: ClusterView, id: NodeId, start: StepStart): SlideRow['progress'] {

@@ -6,6 +6,7 @@ import { asReplayed, slideOf, withRequestsAfter } from '../../picture/index.js';
 import { type PageControls, useControls } from './input/use-controls.js';
 import { useLogsInView } from './input/use-logs-in-view.js';
 import { useStageInView } from './input/use-stage-in-view.js';
+import { LessonPicker } from './lesson/lesson-picker.js';
 import { EntryHistoryPanel } from './panels/entry-history-panel.js';
 import { Header } from './panels/header.js';
 import { Help } from './panels/help.js';
@@ -13,8 +14,10 @@ import { History } from './panels/history.js';
 import { Legend } from './panels/legend.js';
 import { Narration } from './panels/narration.js';
 import { NodePanel } from './panels/node-panel.js';
+import { ThemeButton } from './panels/theme-button.js';
 import { Toolbar } from './panels/toolbar.js';
 import { Welcome } from './panels/welcome.js';
+import { SlideView } from './slide/slide-view.js';
 import type { ShownCluster, TeachingCluster } from './sources/shown-cluster.js';
 import { NodeStage } from './stage/node-stage.js';
 
@@ -27,48 +30,104 @@ interface ClusterProps {
   readonly onGoBack: (dateMs: number) => void;
   /** The lesson panel, rendered beside the node drawing. */
   readonly lesson?: ReactNode;
+  /** The cluster that gives the lessons. Unset while the past is shown, which no step is about. */
+  readonly teacher?: TeachingCluster | undefined;
   /** Set only until the user first acts on a simulated cluster. While it is set, the welcome panel is shown. */
   readonly newCluster?: TeachingCluster | undefined;
 }
 
+type PartProps = ClusterProps & { readonly controls: PageControls };
+
 export function ClusterPage(props: ClusterProps): ReactNode {
-  const { cluster, view, mayAct, timeline, lesson, newCluster } = props;
+  const { cluster, view, mayAct, lesson, teacher } = props;
   const controls = useControls(cluster, view, mayAct);
   useStageInView();
-  const { chosen, set, side, act, press } = controls;
-  const { node, isHelpOpen, note } = chosen;
-  const isRecorded = cluster.state().playback !== null;
-  const card = cluster.state().lessons?.card;
+  const { chosen, set, side, act } = controls;
+  const { lessons, playback, timersRun } = cluster.state();
+  const card = lessons?.card;
+  const direction = card?.direction;
   useLogsInView(card);
-  const openEntry = (index: number) => side.open({ type: 'entry', index });
+  const isSlide =
+    teacher && lessons?.isDirected && !side.content && !direction?.layers.includes('dashboard');
+  const stage = {
+    ...{ mayAct, act, timersRun, onSelect: set.node },
+    view: withRequestsAfter(view, card?.hiddenOrder ?? 0),
+    selected: chosen.node?.id ?? null,
+  };
   return (
     <main
-      className="cluster"
+      className={isSlide ? 'slide-page' : 'cluster'}
       data-side={side.content?.type ?? 'none'}
       data-look={card ? (card.look ?? 'logs') : undefined}
     >
+      {isSlide ? (
+        <SlideHeader {...{ teacher, controls }} />
+      ) : (
+        <DashboardHeader {...props} controls={controls} />
+      )}
+      {lesson}
+      {isSlide && direction && (
+        <SlideView {...stage} cluster={cluster} slide={slideOf(view, direction)} />
+      )}
+      {!isSlide && <NodeStage {...stage} />}
+      {!isSlide && <Panels {...props} controls={controls} />}
+      {chosen.isHelpOpen && (
+        <Help view={view} isReplay={playback !== null} onClose={() => set.isHelpOpen(false)} />
+      )}
+    </main>
+  );
+}
+
+function SlideHeader(props: { teacher: TeachingCluster; controls: PageControls }): ReactNode {
+  const { chosen, side } = props.controls;
+  return (
+    <header>
+      <LessonPicker cluster={props.teacher} />
+      <p className="note failure" role="status">
+        {chosen.note?.isFailure && chosen.note.text}
+      </p>
+      <ThemeButton />
+      <button
+        type="button"
+        title={keyTip('dashboard', 'lesson')}
+        aria-expanded={false}
+        onClick={side.unfold}
+      >
+        Dashboard
+      </button>
+    </header>
+  );
+}
+
+function DashboardHeader(props: PartProps): ReactNode {
+  const { cluster, view, mayAct, newCluster } = props;
+  const { side, press } = props.controls;
+  const { playback, lessons } = cluster.state();
+  return (
+    <>
       <Header
-        view={isRecorded ? asReplayed(view) : view}
+        view={playback ? asReplayed(view) : view}
         nowMs={cluster.nowMs()}
         press={press}
         mayAct={mayAct}
-        isPlayed={card?.phase === 'playing'}
+        isPlayed={lessons?.card?.phase === 'playing'}
       >
-        <ViewButtons controls={controls} />
+        <ViewButtons {...props} />
       </Header>
       {newCluster && !side.wasWanted && (
         <Welcome cluster={newCluster} onKillLeader={() => press('killLeader')} />
       )}
-      {lesson}
-      <NodeStage
-        view={withRequestsAfter(view, card?.hiddenOrder ?? 0)}
-        {...(card?.direction && { slide: slideOf(view, card.direction) })}
-        selected={node?.id ?? null}
-        onSelect={set.node}
-        mayAct={mayAct}
-        act={act}
-        timersRun={cluster.state().timersRun}
-      />
+    </>
+  );
+}
+
+function Panels(props: PartProps): ReactNode {
+  const { cluster, view, mayAct, timeline, controls } = props;
+  const { side, act } = controls;
+  const { note } = controls.chosen;
+  const openEntry = (index: number) => side.open({ type: 'entry', index });
+  return (
+    <>
       {mayAct && <Toolbar view={view} controls={controls} />}
       <History view={view} cluster={cluster} onOpen={openEntry} mayAct={mayAct} act={act}>
         <p className={note?.isFailure ? 'note failure' : 'note'} role="status">
@@ -78,16 +137,13 @@ export function ClusterPage(props: ClusterProps): ReactNode {
               : 'Click a node.')}
         </p>
       </History>
-      <SideColumn {...props} controls={controls} />
+      <SideColumn {...props} />
       {timeline}
-      {isHelpOpen && (
-        <Help view={view} isReplay={isRecorded} onClose={() => set.isHelpOpen(false)} />
-      )}
-    </main>
+    </>
   );
 }
 
-function ViewButtons({ controls: { side, set } }: { controls: PageControls }): ReactNode {
+function ViewButtons({ cluster, controls: { side, set } }: PartProps): ReactNode {
   const toggling = (type: 'details' | 'legend') => ({
     'aria-expanded': side.content?.type === type,
     onClick: () => (side.content?.type === type ? side.close() : side.open({ type })),
@@ -100,7 +156,7 @@ function ViewButtons({ controls: { side, set } }: { controls: PageControls }): R
         title="the selected node, what happened, and the buttons that break and repair"
         {...toggling('details')}
       >
-        Details
+        {cluster.state().lessons?.isDirected ? 'Dashboard' : 'Details'}
       </button>
       <button type="button" title="what the colours and marks mean" {...toggling('legend')}>
         Legend
@@ -117,7 +173,7 @@ function ViewButtons({ controls: { side, set } }: { controls: PageControls }): R
   );
 }
 
-function SideColumn(props: ClusterProps & { readonly controls: PageControls }): ReactNode {
+function SideColumn(props: PartProps): ReactNode {
   const { cluster, view, mayAct, onGoBack, controls } = props;
   const { chosen, side, actOn, actOnNode, press } = controls;
   const { content } = side;

@@ -54,6 +54,7 @@ export function PageRoot({ live }: { live: LiveCluster }): ReactNode {
         mayAct={mayAct}
         timeline={timeline}
         onGoBack={goBack}
+        teacher={recorded ? undefined : live}
         lesson={
           recorded ? (
             <LessonAtPresent cluster={live} onReturn={leave} />

@@ -41,10 +41,10 @@ export function useSide(lessons: DeskState | null): Side {
     if (step !== null) setContent((shown) => (shown?.type === 'entry' ? null : shown));
   }, [step]);
   useKeys((key) => {
-    const isCovered = lesson !== null && content?.type === 'entry';
-    const uncovers = isCovered && actionOf(key, 'lesson', 'page') !== null;
-    if (uncovers) setContent(null);
-    return uncovers;
+    const action = lesson === null ? null : actionOf(key, 'lesson', 'page');
+    const toggles = action === 'dashboard' || (action !== null && content?.type === 'entry');
+    if (toggles) setContent(content ? null : { type: 'details' });
+    return toggles;
   }, 'first');
   const unfold = () => setContent({ type: 'details' });
   // Open the sidebar first when a shortcut focuses its command line, because a hidden input cannot take the focus.

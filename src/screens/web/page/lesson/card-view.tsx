@@ -21,11 +21,10 @@ export function CardView({ card, children }: CardViewProps): ReactNode {
 function Texts({ card, children }: CardViewProps & { readonly card: LessonCard }): ReactNode {
   const { phase, question, choices, verdict, commands, news } = card;
   const isAnswered = phase === 'answered';
-  const text = card.text !== '' && <ProseView text={card.text} />;
   return (
     <>
       {phase === 'ended' && verdict && <p className="score">{verdict}</p>}
-      {!isAnswered && text}
+      {card.text !== '' && <ProseView text={card.text} />}
       {question !== '' && (
         <p className="question">
           <ProseLine text={question} />
@@ -33,7 +32,7 @@ function Texts({ card, children }: CardViewProps & { readonly card: LessonCard }
       )}
       {choices.length > 0 && children}
       {isAnswered && verdict && <p className="verdict">{verdict}</p>}
-      {isAnswered && text}
+      {card.answer !== '' && <ProseView text={card.answer} />}
       {commands.length > 0 && (
         <div className="commands">
           {commands.map((command, at) => (

@@ -13,13 +13,15 @@ interface ChoiceListProps {
 
 export function ChoiceList({ card, showsVotes, onChoose }: ChoiceListProps): ReactNode {
   const total = votesIn(card);
+  // A class that votes by hand may have picked any choice.
+  const isByHand = total === 0 && !card.choices.some(({ isChosen }) => isChosen);
   return (
     <fieldset className="choices" aria-label="Choices">
       {card.choices.map((choice, at) => {
-        const { text, isChosen, isRight, votes } = choice;
+        const { text, isChosen, isRight, votes, rebuttal } = choice;
         const note = noteOf(choice);
         // Hide wrong choices that nobody picked, to make room for the explanation.
-        if (isRight === false && !isChosen && !votes) return null;
+        if (isRight === false && !isChosen && !votes && !(isByHand && rebuttal)) return null;
         return (
           <button
             key={String(at)}
@@ -33,6 +35,11 @@ export function ChoiceList({ card, showsVotes, onChoose }: ChoiceListProps): Rea
             <span className="choice-mark">{markOf(choice) ?? at + 1}</span>
             <span className="choice-text">
               <ProseLine text={text} /> {note !== '' && <small>{note}</small>}
+              {rebuttal !== '' && (
+                <span className="rebuttal">
+                  <ProseLine text={rebuttal} />
+                </span>
+              )}
             </span>
             {showsVotes && votes !== null && (
               <>
@@ -51,9 +58,9 @@ export function votesIn({ choices }: LessonCard): number {
   return choices.reduce((sum, { votes }) => sum + (votes ?? 0), 0);
 }
 
-function markOf({ isChosen, isRight }: CardChoice): string | null {
+function markOf({ isRight }: CardChoice): string | null {
   if (isRight) return '✓';
-  return isChosen && isRight === false ? '✗' : null;
+  return isRight === false ? '✗' : null;
 }
 
 function noteOf({ isChosen, isRight }: CardChoice): string {

@@ -34,7 +34,8 @@ export function useFittedText(scaleMax: number, content: string): RefObject<HTML
 function fit(box: HTMLElement, scaleMax: number): void {
   const scaleMin =
     pixelsMin / Number.parseFloat(getComputedStyle(document.documentElement).fontSize);
-  for (let scale = scaleMax; ; scale -= scaleStep) {
+  const enlarged = Number(getComputedStyle(box).getPropertyValue('--enlarged')) || 1;
+  for (let scale = scaleMax * enlarged; ; scale -= scaleStep) {
     box.style.fontSize = `${Math.max(scale, scaleMin)}rem`;
     if (scale <= scaleMin || box.scrollHeight <= box.clientHeight) return;
   }

@@ -72,7 +72,7 @@ export function LogView({ view, cluster, onOpen: open }: LogViewProps): ReactNod
 }
 
 /** Fetches the commands of the visible entries. During a replay, only already cached commands are available. */
-function useEntryCommands(cluster: ShownCluster, grid: LogGrid): void {
+export function useEntryCommands(cluster: ShownCluster, grid: LogGrid): void {
   const [, redraw] = useReducer((count: number) => count + 1, 0);
   // Read the command cache here so that `useMemo` notices when a switch to another cluster replaces it.
   const known = cluster.commands;

@@ -100,6 +100,7 @@ function Simulation({ cluster, onProblem }: SimulationProps): ReactNode {
       mayAct={mayAct}
       timeline={timeline}
       onGoBack={cluster.seek}
+      teacher={isPast ? undefined : cluster}
       lesson={
         isPast ? (
           <LessonAtPresent cluster={cluster} onReturn={() => cluster.show(branch)} />

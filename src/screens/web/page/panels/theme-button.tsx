@@ -35,7 +35,7 @@ export function ThemeButton(): ReactNode {
 }
 
 function storedTheme(): Theme {
-  const stored = storage()?.getItem(storageKey);
+  const stored = document.documentElement.dataset.theme ?? storage()?.getItem(storageKey);
   return names.find((theme) => theme === stored) ?? 'system';
 }
 

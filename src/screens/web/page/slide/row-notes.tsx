@@ -1,0 +1,77 @@
+/** What a slide shows beside a node's log: its messages, verdicts, votes, keys, faults and labels. */
+
+import type { ReactNode } from 'react';
+import type { ClusterView } from '../../../../core/control/index.js';
+import {
+  type Comparison,
+  messageWords,
+  type Slide,
+  type SlideRow,
+  termColour,
+} from '../../../picture/index.js';
+import { KeyValues } from '../stage/node-label.js';
+import { shownKeys } from '../stage/shown-keys.js';
+import { VoteDots } from '../stage/vote-dots.js';
+
+const keyLinesMax = 2;
+
+interface RowNotesProps {
+  readonly view: ClusterView;
+  readonly slide: Slide;
+  readonly row: SlideRow;
+}
+
+export function RowNotes({ view, slide, row }: RowNotesProps): ReactNode {
+  const { node, votes, progress, faults } = row;
+  const received = slide.comparisons.filter(({ to }) => to === node.id);
+  // A request that is the same for all receivers is drawn once, beside its sender.
+  const isShared =
+    new Set(slide.comparisons.map(({ from, sent }) => `${from} ${sent.index}`)).size === 1;
+  const request = isShared ? slide.comparisons.find(({ from }) => from === node.id) : received[0];
+  const sent = slide.messages.filter(({ from }) => from === node.id && !request).map(messageWords);
+  const verdict = received[0]?.verdict;
+  const keys = slide.shows('keys') && node.store?.count ? shownKeys(view, node, keyLinesMax) : null;
+  return (
+    <>
+      {request && <Request {...request} />}
+      {[...new Map(sent.map(({ label, kind }) => [label, kind]))].map(([label, kind]) => (
+        <b key={label} className="sent" data-kind={kind}>
+          {label}
+        </b>
+      ))}
+      {votes.length > 0 && <VoteDots votes={votes} />}
+      {verdict && (
+        <p className="row-verdict" data-yes={verdict.isYes}>
+          <b>{verdict.text}</b> {verdict.reason}
+        </p>
+      )}
+      {progress.map(({ name, before, now }) => (
+        <p key={name} className="progress">
+          {name} {before !== null && `${before} → `}
+          <b>{now}</b>
+        </p>
+      ))}
+      {keys && <KeyValues {...keys} hasMoreLine={false} />}
+      {slide.labels.map(
+        ({ text, node: id }) =>
+          id === node.id && (
+            <b key={text} className="slide-label">
+              {text}
+            </b>
+          ),
+      )}
+      {faults !== '' && <p className="faults">{faults}</p>}
+    </>
+  );
+}
+
+function Request({ type, sent: { name, index, term } }: Comparison): ReactNode {
+  return (
+    <p className="sent">
+      <b>{type}</b>
+      <span>
+        {name}Index <b>{index}</b>, {name}Term <b data-term={termColour(term)}>{term}</b>
+      </span>
+    </p>
+  );
+}
