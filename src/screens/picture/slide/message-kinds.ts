@@ -12,7 +12,9 @@ export const messageKinds = [
   'vote',
   'refusal',
   'PreVote',
+  'PreVoteReply',
   'InstallSnapshot',
+  'ReadIndex',
 ] as const;
 
 /** Returns a message's kind, or null if lessons have no name for it. A heartbeat is an empty AppendEntries. */
@@ -26,11 +28,11 @@ export function lessonKindOf({ type, details }: MessageNote): (typeof messageKin
       return details.startsWith('granted') ? 'vote' : 'refusal';
     case 'RequestVote':
     case 'PreVote':
-    case 'InstallSnapshot':
-      return type;
     case 'PreVoteReply':
-    case 'InstallSnapshotReply':
+    case 'InstallSnapshot':
     case 'ReadIndex':
+      return type;
+    case 'InstallSnapshotReply':
     case 'ReadIndexReply':
     case 'TimeoutNow':
     case 'LongTurn':

@@ -95,7 +95,7 @@ function scaleOf(card: LessonCard | null): number {
     card &&
     card.choices.length === 0 &&
     card.text.length + card.question.length <= statementLengthMax;
-  return isStatement ? 1.45 : 1.1;
+  return isStatement ? 1.35 : 1.1;
 }
 
 /** Returns the presenter's notes that the lesson panel does not already show, or none once the step is answered. */
@@ -153,28 +153,22 @@ function Buttons({ card, actions, onTake }: ButtonsProps): ReactNode {
   // Highlight the continue button only after a choice has been made.
   const isUndecided =
     card?.isOpen && card.choices.every(({ isChosen, votes }) => !isChosen && votes === null);
-  const goClass = isUndecided ? 'go' : 'go primary';
+  const isPlaying = card?.phase === 'playing';
+  const goClass = isUndecided || isPlaying ? 'go' : 'go primary';
   const buttons = actions.filter(({ request }) => request !== null);
-  return (
-    <>
-      {card?.phase === 'playing' && (
-        <p className="playing" role="status">
-          Time runs: watch the cluster …
-        </p>
-      )}
-      {buttons.map((action) => (
-        <button
-          key={action.key}
-          type="button"
-          className={action.request === 'go' ? goClass : undefined}
-          title={action.key}
-          onClick={() => onTake(action)}
-        >
-          {action.text.charAt(0).toUpperCase() + action.text.slice(1)}
-        </button>
-      ))}
-    </>
-  );
+  return buttons.map((action) => (
+    <button
+      key={action.key}
+      type="button"
+      className={action.request === 'go' ? goClass : undefined}
+      title={action.key}
+      aria-disabled={action.isHeld}
+      onClick={() => onTake(action)}
+    >
+      {isPlaying && action.request === 'go' && <span className="playing">▶ Playing … </span>}
+      {action.text.charAt(0).toUpperCase() + action.text.slice(1)}
+    </button>
+  ));
 }
 
 /** How long the blob URL is kept alive for the browser to start the download. */
