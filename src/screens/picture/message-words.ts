@@ -19,7 +19,7 @@ export function messageWords({ type, details, fields }: MessageNote): MessageWor
   const isYes = fields?.voteGranted ?? fields?.success ?? /^(granted|match)/.test(details);
   const answer = isYes ? 'yes' : 'no';
   const indexes = indexesText(fields);
-  const reply = isYes ? 'ok' : 'reject';
+  const reply = isYes ? 'ack' : 'reject';
   const known = new Map<MessageNote['type'], MessageWords>([
     ['AppendEntries', { kind: 'entries', label: `${type} ${indexes}`.trim(), short: indexes }],
     ['AppendEntriesReply', { kind: answer, label: reply, short: reply }],

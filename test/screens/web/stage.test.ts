@@ -238,7 +238,7 @@ test('a message has a label, and the fields of Figure 2', () => {
     );
   assert.deepEqual(texts, [
     'AppendEntries #13–15: term 3; leaderId n1; prevLogIndex 12; prevLogTerm 2; entries #13 (term 2), #14–15 (term 3); leaderCommit 11',
-    'ok: term 3; success true; matchIndex 15',
+    'ack: term 3; success true; matchIndex 15',
     'reject: term 3; success false',
     'RequestVote: term 3; candidateId n1; lastLogIndex 12; lastLogTerm 2',
     'vote no: term 3; voteGranted false',

@@ -100,3 +100,15 @@ export function crossingShare(line: Segment, other: Segment): number | null {
 export function endsOf({ from, to }: Segment): Record<'x1' | 'y1' | 'x2' | 'y2', number> {
   return { x1: from.x, y1: from.y, x2: to.x, y2: to.y };
 }
+
+/** Moves `box` by the least distance that puts it inside `room`, if it fits. */
+export function movedInto(box: Box, room: Box): Box {
+  const bound = (value: number, middle: number, play: number) =>
+    Math.max(middle - play / 2 + 0.01, Math.min(middle + play / 2 - 0.01, value));
+  return {
+    width: box.width,
+    height: box.height,
+    x: bound(box.x, room.x, room.width - box.width),
+    y: bound(box.y, room.y, room.height - box.height),
+  };
+}

@@ -1,4 +1,4 @@
-/** The icon of a message. Its shape and label show the kind of message, and its colour shows the term. */
+/** The icon of a message. Its shape and label show the kind of message, and its colour the term, unless it is a refusal. */
 
 import type { ReactNode } from 'react';
 import type { MessageKind } from '../../../picture/index.js';
@@ -8,7 +8,7 @@ const paths: Readonly<Record<MessageKind | 'lost', string>> = {
   entries: 'M-5-5h10v10h-10z',
   vote: 'M0-6.5 6.5 0 0 6.5-6.5 0z',
   yes: 'M-5 0-1.5 4 5-4',
-  no: 'M-4.5 0a4.5 4.5 0 1 0 9 0a4.5 4.5 0 1 0-9 0M-3 3 3-3',
+  no: 'M-3-3 3 3M3-3-3 3',
   other: 'M0-5.5 5.5 4.5h-11z',
   lost: 'M-5-5 5 5M5-5-5 5',
 };

@@ -1,8 +1,17 @@
-/** Positions pending messages on their links while time is stopped, without overlapping each other or a node. */
+/** Positions pending messages on their links while time is stopped, clear of each other, the nodes and the client's arrows. */
 
 import type { HeldEvent } from '../../../../core/control/index.js';
 import { messageWords } from '../../../picture/index.js';
-import { type Box, boxesMeet, distanceToBox, pointOn, shifted } from './geometry.js';
+import {
+  type Box,
+  boxesMeet,
+  distanceToBox,
+  grown,
+  type Point,
+  pointOn,
+  sharesIn,
+  shifted,
+} from './geometry.js';
 import { laneBetween, type StageLayout } from './stage-layout.js';
 
 export type MessageOnHold = Extract<HeldEvent, { readonly type: 'message' }>;
@@ -25,9 +34,15 @@ export function spotsOf(
   layout: StageLayout,
   waiting: readonly MessageOnHold[],
   before: ReadonlyMap<number, Spot>,
+  arrows: readonly (readonly Point[])[] = [],
 ): Map<number, Spot> {
+  const lines = arrows.flatMap((way) => way.map((to, at) => ({ from: way[at - 1] ?? to, to })));
+  const isClear = (spot: Spot) =>
+    lines.every((line) => !sharesIn(line, grown(spot, layout.em / 2)));
   const spots = new Map(
-    [...before].filter(([kept]) => waiting.some(({ number }) => number === kept)),
+    [...before].filter(
+      ([kept, spot]) => isClear(spot) && waiting.some(({ number }) => number === kept),
+    ),
   );
   for (const { number, message } of waiting) {
     const lane = laneBetween(layout, message.from, message.to);
@@ -47,7 +62,8 @@ export function spotsOf(
       distanceToBox(lane.to, spot) > arrowEms * em &&
       taken.every((box) => !boxesMeet(spot, box)) &&
       [...places.values()].every((place) => distanceToBox(place, spot) > radius);
-    const spot = tried.find(isFree) ?? tried.at(-1 - (number % points.length));
+    const clear = tried.filter(isClear);
+    const spot = clear.find(isFree) ?? clear.at(-1 - (number % shares.length)) ?? tried.at(-1);
     if (spot) spots.set(number, spot);
   }
   return spots;

@@ -55,7 +55,7 @@ export function NodeLabel({ view, node, layout }: NodeLabelProps): ReactNode {
 }
 
 /** Returns the node's vote status, or its replication offset if the cluster is not Raft. Null if there is none. */
-function votesText(
+export function votesText(
   view: ClusterView,
   { id, state, report }: NodeView,
   isShort: boolean,

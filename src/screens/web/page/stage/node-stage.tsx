@@ -7,6 +7,7 @@ import { useSize } from '../use-size.js';
 import { NodeLabel } from './node-label.js';
 import { PartitionLine } from './partition-line.js';
 import { type Seats, seatsAfter } from './seats.js';
+import { SlideLabel } from './slide-label.js';
 import { StageClient } from './stage-client.js';
 import { layoutStage, type PixelSize } from './stage-layout.js';
 import { StageLinks } from './stage-links.js';
@@ -44,22 +45,24 @@ function useRun({ events }: ClusterView): number {
 }
 
 function Scene(props: NodeStageProps & { readonly size: PixelSize }): ReactNode {
-  const { view, size, selected, onSelect, timersRun, mayAct, act } = props;
+  const { view, slide, size, selected, onSelect, timersRun, mayAct, act } = props;
   const seated = useRef<Seats>([]);
   const seats = seatsAfter(
     seated.current,
     view.nodes.map(({ id }) => id),
   );
   seated.current = seats;
-  const layout = useMemo(() => layoutStage(seats, size), [seats, size]);
+  const isSlide = slide !== undefined;
+  const layout = useMemo(() => layoutStage(seats, size, isSlide), [seats, size, isSlide]);
   const separated = separatedPairs(view);
   const wall = wallPieces(layout, separated);
   const heal = (pairs: readonly NodePair[]) => {
     for (const intent of healIntents(view, pairs)) act(intent);
   };
   const timerSpeed = timersRun ? view.speed : 0;
+  const look = slide ? `scene directed ${slide.shows('terms') ? '' : 'termless'}` : 'scene';
   return (
-    <div className={view.speed > 0 ? 'scene running' : 'scene'} style={{ fontSize: layout.em }}>
+    <div className={view.speed > 0 ? `${look} running` : look} style={{ fontSize: layout.em }}>
       {mayAct && isSupported(view, 'partition') && (
         <PartitionLine
           layout={layout}
@@ -72,21 +75,21 @@ function Scene(props: NodeStageProps & { readonly size: PixelSize }): ReactNode 
         {view.nodes.map((node) => (
           <StageNode
             key={node.id}
-            {...{ view, node, layout, timerSpeed, onSelect }}
-            place={layout.places.get(node.id) ?? layout.middle}
-            isSelected={node.id === selected}
+            {...{ view, slide, node, layout, timerSpeed, onSelect }}
+            isSelected={!slide && node.id === selected}
           />
         ))}
       </svg>
-      {view.nodes.map((node) => (
-        <NodeLabel key={node.id} view={view} node={node} layout={layout} />
+      {slide?.rows.map((row) => (
+        <SlideLabel key={row.node.id} {...{ ...row, view, slide, layout }} />
       ))}
-      {(isSupported(view, 'messages') || view.nodes.some(({ requests }) => requests)) && (
+      {!slide && view.nodes.map((node) => <NodeLabel key={node.id} {...{ view, node, layout }} />)}
+      {!slide && (isSupported(view, 'messages') || view.nodes.some(({ requests }) => requests)) && (
         <StageClient view={view} layout={layout} />
       )}
       <StageMessages
         key={String(timersRun)}
-        {...{ view, layout, wall }}
+        {...{ view, slide, layout, wall }}
         isPresent={timersRun}
         act={mayAct ? act : null}
       />

@@ -1,10 +1,10 @@
 /** Draws the client below the circle of nodes: its latest requests and replies, and an arrow to each node it asked. */
 
-import { type ReactNode, useEffect, useState } from 'react';
+import { type PropsWithChildren, type ReactNode, useEffect, useState } from 'react';
 import { type ClusterView, isSupported, type RequestNote } from '../../../../core/control/index.js';
 import { chooseLines, requestsOf, type ShownRequest } from './client-lines.js';
-import { type Box, grown, sharesIn, towards } from './geometry.js';
-import type { StageLayout } from './stage-layout.js';
+import { type Point, towards } from './geometry.js';
+import { clientWayTo, type StageLayout } from './stage-layout.js';
 import { ArrowHead } from './stage-links.js';
 
 /** The delay before a repeated client request is drawn as pending, to avoid flicker. Ignored while time is stopped. */
@@ -30,36 +30,40 @@ export function StageClient({ view, layout }: StageClientProps): ReactNode {
   const isCurrent = ({ state, order }: ShownRequest) =>
     state === 'waiting' || order === latestOrder;
   const arrows = new Map(lines.filter(isCurrent).map((line) => [line.node, line]));
-  const { size, client } = layout;
+  const { y, width, height } = layout.client;
   return (
     <>
-      <svg className="client-arrows" width={size.width} height={size.height} aria-hidden="true">
-        {[...arrows.values()].map(({ name, node, state }) => (
-          <ClientArrow key={name} layout={layout} node={node} state={state} />
-        ))}
-      </svg>
-      <section
-        className="client"
-        aria-label="Client"
-        style={{ top: client.y - client.height / 2, maxWidth: client.width }}
-      >
-        <div className="client-name">
-          <b>client</b>
+      {[...arrows.values()].map(({ name, node, state }) => (
+        <ClientArrow key={name} layout={layout} way={clientWayTo(layout, node)} state={state} />
+      ))}
+      <div className="client-place" style={{ top: y - height / 2, maxWidth: width }}>
+        <ClientLines lines={lines} isCurrent={isCurrent}>
           {shownCount > 0 && waitingCount > shownCount && <small>{waitingCount} waiting</small>}
-        </div>
-        {lines.length > 0 && (
-          <ol>
-            {lines.map((line) => (
-              <li key={line.name} className={isCurrent(line) ? undefined : 'earlier'}>
-                <code title={line.command}>{line.command}</code>
-                <span>→ {line.node}</span>
-                <ClientReply {...line} />
-              </li>
-            ))}
-          </ol>
-        )}
-      </section>
+        </ClientLines>
+      </div>
     </>
+  );
+}
+
+interface ClientLinesProps extends PropsWithChildren {
+  readonly lines: readonly ShownRequest[];
+  readonly isCurrent: (line: ShownRequest) => boolean;
+}
+
+export function ClientLines({ lines, isCurrent, children }: ClientLinesProps): ReactNode {
+  return (
+    <section className="client" aria-label="Client">
+      <b className="client-name">client{children}</b>
+      <ol>
+        {lines.map((line) => (
+          <li key={line.name} className={isCurrent(line) ? undefined : 'earlier'}>
+            <code title={line.command}>{line.command}</code>
+            <span className="client-node">→ {line.node}</span>
+            <ClientReply {...line} />
+          </li>
+        ))}
+      </ol>
+    </section>
   );
 }
 
@@ -82,32 +86,22 @@ function useLasting(name: string | null): boolean {
   return name !== null && lasting === name;
 }
 
-interface ClientArrowProps extends Pick<ShownRequest, 'node' | 'state'> {
+interface ClientArrowProps extends Pick<ShownRequest, 'state'> {
   readonly layout: StageLayout;
+  readonly way: readonly Point[];
 }
 
-/** Draws an arrow from the client to a node, reversed once the node replies. It curves around nodes and labels. */
-function ClientArrow({ layout, node, state }: ClientArrowProps): ReactNode {
-  const { client, places, labels, middle, reach, em } = layout;
-  const place = places.get(node);
-  if (!place) return null;
-  const start = { x: client.x, y: client.y - client.height / 2 - 2 };
-  const others = [...places.values()].filter((other) => other !== place);
-  const obstacles = [
-    ...others.map((other): Box => grown({ ...other, width: 0, height: 0 }, reach)),
-    ...labels.values(),
-  ];
-  const isClear = obstacles.every((box) => !sharesIn({ from: start, to: place }, box));
-  const bend = isClear ? towards(start, place, em) : middle;
-  const end = towards(place, bend, reach + 4);
-  const isWaiting = state === 'waiting';
+/** Draws an arrow from the client to a node, reversed once the node replies. It clears a gap in a wall that it passes. */
+export function ClientArrow({ layout: { size, em }, way, state }: ClientArrowProps): ReactNode {
+  const [to, from, ...rest] = state === 'waiting' ? [...way].reverse() : way;
+  if (!to || !from) return null;
   // End the line inside the arrowhead, so that it does not blunt the tip.
-  const from = isWaiting ? start : towards(start, bend, em / 2);
-  const to = isWaiting ? towards(end, bend, em / 2) : end;
+  const points = [towards(to, from, em / 2), from, ...rest].map(({ x, y }) => [x, y]).join(' ');
   return (
-    <g className="client-arrow" data-state={state}>
-      <path d={`M${from.x} ${from.y} Q${bend.x} ${bend.y} ${to.x} ${to.y}`} />
-      <ArrowHead line={{ from: bend, to: isWaiting ? end : start }} size={0.8 * em} />
-    </g>
+    <svg className="client-arrow" data-state={state} {...size} aria-hidden="true">
+      <polyline className="clearing" points={points} />
+      <polyline points={points} />
+      <ArrowHead line={{ from, to }} size={0.8 * em} />
+    </svg>
   );
 }

@@ -1,6 +1,7 @@
 /**
  * Computes the layout of the cluster drawing (the stage). The nodes form a ring, and messages travel inside it. Each
- * node's label, with its role and keys, is outside the ring, where nothing crosses it. The client is below.
+ * node's label, with its role and keys, is outside the ring, where nothing crosses it. The client is below,
+ * except on a lesson's slide, where it is part of a label.
  */
 
 import {
@@ -10,6 +11,7 @@ import {
   distanceToBox,
   grown,
   isInside,
+  movedInto,
   type Point,
   type Segment,
   sharesIn,
@@ -48,6 +50,8 @@ const emRange = { min: 12, max: 19 } as const;
 /** The font is scaled so that the drawing measures at least this many em. */
 const stageEms = { width: 40, height: 25 } as const;
 const radiusEms = { min: 1.15, max: 2.5 } as const;
+/** A slide's largest font, its least height in em, its lines of keys, and the share of its length that the ring takes. */
+const slideSizes = { emMax: 34, heightEms: 18, lines: 3, ring: 0.5 } as const;
 /** The preferred distance between neighbouring nodes, in node radii. */
 const spacing = 5;
 /** The maximum aspect ratio of the ring of nodes. It is lower for many nodes, so that no link crosses a node. */
@@ -89,23 +93,29 @@ interface Ring {
 }
 
 /** Lays out the cluster drawing. `seats` lists node ids clockwise from the top, with null for a removed node. */
-export function layoutStage(seats: readonly (string | null)[], size: PixelSize): StageLayout {
-  const fitting = Math.min(size.width / stageEms.width, size.height / stageEms.height);
+export function layoutStage(
+  seats: readonly (string | null)[],
+  size: PixelSize,
+  isSlide = false,
+): StageLayout {
+  const heightEms = isSlide ? slideSizes.heightEms : stageEms.height;
+  const fitting = Math.min(size.width / stageEms.width, size.height / heightEms);
   const isCrowded = seats.length > crowdMin;
   const wanted = isCrowded ? fitting * crowdScale : fitting;
-  const em = Math.max(emRange.min, Math.min(emRange.max, wanted));
-  const clientLines = size.height / em > 29 ? 3 : 2;
+  const em = Math.max(emRange.min, Math.min(isSlide ? slideSizes.emMax : emRange.max, wanted));
+  const clientLines = !isSlide && size.height / em > 29 ? 3 : 2;
   const height = (clientLines * lineEms.client + 0.5) * em;
   const width = Math.min(size.width - 2 * edge, 38 * em);
   const client = { x: size.width / 2, y: size.height - edge - height / 2, width, height };
-  const roomHeight = size.height - height - 2 * edge - 0.4 * em;
+  const roomHeight = size.height - 2 * edge - (isSlide ? 0 : height + 0.4 * em);
   const room = {
     x: client.x,
     y: edge + roomHeight / 2,
     width: size.width - 2 * edge,
     height: roomHeight,
   };
-  const { ring, boxes, label } = arrange(seats.length, room, em);
+  const { ring, boxes, label } =
+    (isSlide && arrangeSlide(seats.length, room, em)) || arrange(seats.length, room, em);
   const bySeat = <T>(all: readonly T[]) =>
     new Map(all.flatMap((one, at) => (seats[at] ? [[seats[at], one] as const] : [])));
   const { radius, reach, middle, points } = ring;
@@ -136,11 +146,40 @@ function arrange(count: number, room: Box, em: number) {
       .filter(({ apart }) => apart >= label.apart * em)
       .sort((a, b) => b.apart - a.apart || 0);
     for (const ring of rings) {
-      const boxes = labelsAround(ring, size, room, em);
+      const { middle, reach } = ring;
+      const choices = (point: Point) => {
+        const outwards = Math.atan2(point.y - middle.y, point.x - middle.x);
+        return turns.map((turn) =>
+          boxBeside(point, reach + 3, outwards + (turn * Math.PI) / 180, size),
+        );
+      };
+      const clientWay = { from: middle, to: { x: middle.x, y: room.y + room.height } };
+      const boxes = labelsAround(ring, room, em, choices, clientWay);
       if (boxes) return { ring, boxes, label };
     }
   }
   return { ring: ringIn(count, room, em), boxes: [], label: { lines: 0, width: 0 } };
+}
+
+/** Puts the labels left and right of the ring, or above and below it on a phone. Returns null if they do not fit. */
+function arrangeSlide(count: number, room: Box, em: number) {
+  const [axis, length, breadth] = isNarrow(room, em)
+    ? (['y', 'height', 'width'] as const)
+    : (['x', 'width', 'height'] as const);
+  const inner = { ...room, [length]: room[length] * slideSizes.ring };
+  const ring = ringIn(count, inner, em, axis === 'x');
+  const sideOf = (point: Point) => (point[axis] > room[axis] + 1 ? 1 : -1);
+  const boxes = labelsAround(ring, room, em, (point) => {
+    const side = sideOf(point);
+    const share = room[breadth] / ring.points.filter((one) => sideOf(one) === side).length - edge;
+    const far = room[axis] + side * (room[length] / 2 - 1);
+    return sideInsets.map((inset) => {
+      const near = point[axis] + side * (ring.reach * (1 + inset) + 3);
+      const size = { [length]: Math.abs(far - near), [breadth]: share * (1 - inset / 2) };
+      return { ...room, ...point, ...size, [axis]: (near + far) / 2 };
+    });
+  });
+  return boxes && { ring, boxes, label: { ...labelSizes[0], lines: slideSizes.lines } };
 }
 
 /** Returns candidate bounding boxes for the ring of nodes, each leaving different margins for the nodes' labels. */
@@ -156,10 +195,10 @@ function roomsWithin(room: Box, label: PixelSize): Box[] {
   );
 }
 
-function ringIn(count: number, room: Box, em: number): Ring {
+function ringIn(count: number, room: Box, em: number, isTurned = false): Ring {
   const radiusMax = radiusEms.max * em;
   const reachOf = (radius: number) => radius + Math.max(6, radius / 4);
-  const pointsFor = (radius: number) => ringPoints(count, grown(room, -reachOf(radius)));
+  const pointsFor = (radius: number) => ringPoints(count, grown(room, -reachOf(radius)), isTurned);
   const fit = (radius: number) =>
     Math.min(radiusMax, nearestNeighbours(pointsFor(radius)) / spacing);
   // The node radius and the ring size depend on each other. Two iterations come close enough.
@@ -170,14 +209,14 @@ function ringIn(count: number, room: Box, em: number): Ring {
   return { points, middle, radius, reach: reachOf(radius), apart: nearestNeighbours(points) };
 }
 
-/** Places the nodes on an ellipse, always with a gap at the bottom for the client's arrows. */
-function ringPoints(count: number, box: Box): Point[] {
+/** Places the nodes on an ellipse, with a gap at the bottom for the client's arrows, or turned to begin at the left. */
+function ringPoints(count: number, box: Box, isTurned: boolean): Point[] {
   const height = Math.max(1, Math.min(box.height, box.width * 1.1));
   const width = Math.max(
     1,
     Math.min(box.width, height * stretchMax[count > crowdMin ? 'crowd' : 'few']),
   );
-  const first = count % 2 === 0 ? -0.5 : 0;
+  const first = (count % 2 === 0 ? -0.5 : 0) - (isTurned ? count / 4 : 0);
   // Equal angles would crowd the nodes at the sides of a wide ellipse. This correction spaces them more evenly.
   const evening = count > 4 ? (width ** 2 - height ** 2) / (width ** 2 + height ** 2) / 4 : 0;
   const angles = Array.from({ length: count }, (_, at) => (2 * Math.PI * (first + at)) / count).map(
@@ -205,11 +244,17 @@ function nearestNeighbours(points: readonly Point[]): number {
   return Math.min(...points.map((point, at) => distance(point, points.at(at - 1) ?? point)));
 }
 
-/** Places a label beside each node. Returns null if any label does not fit. */
-function labelsAround(ring: Ring, size: PixelSize, room: Box, em: number): Box[] | null {
-  const { points, middle, reach } = ring;
+/** Gives each node's label the first of its `choices` that is free. Returns null if any label does not fit. */
+function labelsAround(
+  ring: Ring,
+  room: Box,
+  em: number,
+  choices: (point: Point) => Box[],
+  clientWay?: Segment,
+): Box[] | null {
+  const { points, reach } = ring;
   const ways = points.flatMap((from, at) => points.slice(at + 1).map((to) => ({ from, to })));
-  ways.push({ from: middle, to: { x: middle.x, y: room.y + room.height } });
+  if (clientWay) ways.push(clientWay);
   const boxes: Box[] = [];
   for (const point of points) {
     const isFree = (box: Box) =>
@@ -218,12 +263,11 @@ function labelsAround(ring: Ring, size: PixelSize, room: Box, em: number): Box[]
       boxes.every((other) => !boxesMeet(grown(box, 2), other)) &&
       points.every((other) => other === point || distanceToBox(other, box) > reach + em / 2) &&
       ways.every((way) => !sharesIn(way, grown(box, 0.6 * em)));
-    const outwards = points.length > 1 ? Math.atan2(point.y - middle.y, point.x - middle.x) : 0;
-    const boxAt = (turn: number) =>
-      movedInto(boxBeside(point, reach + 3, outwards + (turn * Math.PI) / 180, size), room);
-    const turn = turns.find((one) => isFree(boxAt(one)));
-    if (turn === undefined) return null;
-    boxes.push(boxAt(turn));
+    const box = choices(point)
+      .map((one) => movedInto(one, room))
+      .find(isFree);
+    if (!box) return null;
+    boxes.push(box);
   }
   return boxes;
 }
@@ -242,18 +286,6 @@ function boxBeside(point: Point, gap: number, angle: number, { width, height }: 
   return { x: point.x + length * x, y: point.y + length * y, width, height };
 }
 
-/** Moves `box` by the least distance that puts it inside `room`, if it fits. */
-function movedInto(box: Box, room: Box): Box {
-  const bound = (value: number, middle: number, play: number) =>
-    Math.max(middle - play / 2 + 0.01, Math.min(middle + play / 2 - 0.01, value));
-  return {
-    width: box.width,
-    height: box.height,
-    x: bound(box.x, room.x, room.width - box.width),
-    y: bound(box.y, room.y, room.height - box.height),
-  };
-}
-
 /** Returns the line between two nodes, from edge to edge. Null if either node is not drawn. */
 export function linkBetween(
   { places, reach }: StageLayout,
@@ -269,4 +301,15 @@ export function linkBetween(
 export function laneBetween(layout: StageLayout, from: string, to: string): Segment | null {
   const link = linkBetween(layout, from, to);
   return link && shifted(link, 0.35 * layout.em);
+}
+
+/** Returns the points of the client's arrow to a node. It bends in the ring's middle if something is in the way. */
+export function clientWayTo(layout: StageLayout, node: string): Point[] {
+  const { client, places, labels, middle, reach } = layout;
+  const [from, to] = [{ x: client.x, y: client.y - client.height / 2 - 2 }, places.get(node)];
+  if (!to) return [];
+  const others = [...places.values()].filter((other) => other !== to);
+  const nodes = others.map((other) => grown({ ...other, width: 0, height: 0 }, reach));
+  const isClear = [...nodes, ...labels.values()].every((box) => !sharesIn({ from, to }, box));
+  return [from, ...(isClear ? [] : [middle]), towards(to, isClear ? from : middle, reach + 4)];
 }

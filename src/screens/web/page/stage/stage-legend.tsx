@@ -48,7 +48,7 @@ const meanings: readonly (readonly [meaning: string, mark: ReactNode, needs?: Ca
   ['heartbeat', <MessageMark key="" kind="heartbeat" label="" />, 'messages'],
   ['AppendEntries', <MessageMark key="" kind="entries" label="" />, 'messages'],
   ['RequestVote', <MessageMark key="" kind="vote" label="" />, 'messages'],
-  ['ok, or a vote', <MessageMark key="" kind="yes" label="" />, 'messages'],
+  ['ack, or a vote', <MessageMark key="" kind="yes" label="" />, 'messages'],
   ['rejected, or no vote', <MessageMark key="" kind="no" label="" />, 'messages'],
   ['lost message', <MessageMark key="" kind="lost" label="" />, 'messages'],
   ['partition', drawing(<WallPiece line={line} />), 'isolate'],

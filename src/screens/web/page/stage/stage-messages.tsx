@@ -9,7 +9,7 @@ import {
   type MessageNote,
   verbLineOf,
 } from '../../../../core/control/index.js';
-import { messageWords, termColour } from '../../../picture/index.js';
+import { messageWords, type Slide, termColour } from '../../../picture/index.js';
 import { useKeys } from '../input/use-keys.js';
 import { type Flight, isDetailed } from './flights.js';
 import {
@@ -34,6 +34,7 @@ const crossMs = { running: 350, stopped: 2200 } as const;
 
 interface StageMessagesProps {
   readonly view: ClusterView;
+  readonly slide: Slide | undefined;
   readonly layout: StageLayout;
   readonly wall: readonly Segment[];
   readonly isPresent: boolean;
@@ -41,14 +42,9 @@ interface StageMessagesProps {
   readonly act: ((intent: HeldIntent) => void) | null;
 }
 
-export function StageMessages({
-  view,
-  layout,
-  wall,
-  isPresent,
-  act,
-}: StageMessagesProps): ReactNode {
-  const { waiting, flights, land } = useFlights(view, layout, isPresent);
+export function StageMessages(props: StageMessagesProps): ReactNode {
+  const { view, slide, layout, wall, isPresent, act } = props;
+  const { waiting, flights, land } = useFlights(view, layout, isPresent, slide);
   const [open, setOpen] = useState<{ note: MessageNote; number: number | null } | null>(null);
   useKeys((key) => {
     if (key === 'Escape') setOpen(null);
@@ -59,7 +55,7 @@ export function StageMessages({
     setOpen(null);
   };
   const openWaiting = waiting.find(({ number }) => number === open?.number);
-  const [next] = view.held;
+  const [next] = slide ? [] : view.held;
   const courses = flights.map((flight) => ({ flight, ...courseOf(flight, view, layout, wall) }));
   const lost = courses.filter(({ crossMs }) => crossMs !== null && view.speed === 0);
   const arrows = [

@@ -1,17 +1,22 @@
 /** Draws one node. Its shape shows its role, and its colour its term. The text beside it is in node-label.tsx. */
 
 import type { ReactNode } from 'react';
-import { inEngineWords, type NodeView, type Supporting } from '../../../../core/control/index.js';
-import { type NodePhase, phaseOf, phaseText, termColour } from '../../../picture/index.js';
-import type { Point } from './geometry.js';
+import { type ClusterView, inEngineWords, type NodeView } from '../../../../core/control/index.js';
+import {
+  type NodePhase,
+  phaseOf,
+  phaseText,
+  type Slide,
+  termColour,
+} from '../../../picture/index.js';
 import { pressable } from './pressable.js';
 import type { StageLayout } from './stage-layout.js';
 import { TimerArc } from './timer-arc.js';
 
 interface StageNodeProps {
-  readonly view: Supporting;
+  readonly view: ClusterView;
+  readonly slide: Slide | undefined;
   readonly node: NodeView;
-  readonly place: Point;
   readonly layout: StageLayout;
   /** The speed of the election timer's animation. 0 freezes it. */
   readonly timerSpeed: number;
@@ -22,18 +27,8 @@ interface StageNodeProps {
 /** The smallest node radius, in pixels, at which the word "term" fits inside the node. */
 const wordRadiusMin = 22;
 
-/** The outline of a node, so that its role is seen without colour. */
-type NodeShape =
-  | 'disc'
-  | 'ring'
-  | 'diamond'
-  | 'open-diamond'
-  | 'dashed'
-  | 'dead'
-  | 'paused'
-  | 'dashed paused';
-
-const shapes: Readonly<Record<NodePhase, NodeShape>> = {
+/** The CSS classes of a node's outline, so that its role is seen without colour. */
+const shapes: Readonly<Record<NodePhase, string>> = {
   leader: 'disc',
   follower: 'ring',
   candidate: 'diamond',
@@ -46,31 +41,36 @@ const shapes: Readonly<Record<NodePhase, NodeShape>> = {
 };
 
 export function StageNode(props: StageNodeProps): ReactNode {
-  const { view, node, place, layout, timerSpeed, isSelected, onSelect } = props;
+  const { view, slide, node, layout, timerSpeed, isSelected, onSelect } = props;
   const { radius, reach } = layout;
-  const phase = phaseOf(node);
+  const place = layout.places.get(node.id) ?? layout.middle;
+  const phase = shownPhase(node, slide);
   const term = node.report?.term ?? 0;
-  const termText =
-    node.state === 'unreachable' && !node.report ? '' : inEngineWords(view, `term ${term}`);
-  const timer = node.state === 'running' ? node.report?.electionTimer : null;
+  const hasTerm = slide?.shows('terms') !== false && (node.state !== 'unreachable' || node.report);
+  const termText = hasTerm ? inEngineWords(view, `term ${term}`) : '';
+  const hasTimer = slide?.shows('timers') !== false && node.state === 'running';
+  const timer = hasTimer && node.report?.electionTimer;
+  // All timers of a slide have one scale, so that the shortest arc expires first.
+  const scaled = slide ? view.nodes : [node];
+  const fullMs = Math.max(...scaled.map(({ report }) => report?.electionTimer?.timeoutMs ?? 0));
+  const name = [node.id, termText, phase && phaseText(phase, view)].filter(Boolean).join(' ');
   return (
     <g
       className="node"
+      data-emphasis={slide?.rows.find((row) => row.node.id === node.id)?.emphasis}
       data-term={termColour(term)}
       data-node={node.id}
       transform={`translate(${place.x} ${place.y})`}
-      {...pressable(
-        `${node.id} ${termText} ${phaseText(phase, view)}`,
-        () => onSelect(node.id),
-        isSelected,
-      )}
+      {...pressable(name, () => onSelect(node.id), isSelected)}
     >
       <circle className={isSelected ? 'selection' : 'target'} r={reach + 2} />
-      {timer && <TimerArc timer={timer} radius={(radius + reach) / 2 + 1} speed={timerSpeed} />}
-      <NodeOutline phase={phase} radius={radius}>
+      {timer && (
+        <TimerArc {...{ timer, fullMs }} radius={(radius + reach) / 2 + 1} speed={timerSpeed} />
+      )}
+      <NodeOutline phase={phase ?? 'follower'} radius={radius}>
         <text
           className="node-id"
-          y={-0.02 * radius}
+          y={(hasTerm ? -0.02 : 0.19) * radius}
           fontSize={Math.max(11, Math.min(0.54, 2.4 / node.id.length) * radius)}
         >
           {node.id}
@@ -80,11 +80,16 @@ export function StageNode(props: StageNodeProps): ReactNode {
           y={Math.max(9, 0.42 * radius)}
           fontSize={Math.max(9, 0.34 * radius)}
         >
-          {radius < wordRadiusMin ? term : termText}
+          {hasTerm && radius < wordRadiusMin ? term : termText}
         </text>
       </NodeOutline>
     </g>
   );
+}
+
+/** Returns null for a running node whose role a lesson has not revealed. */
+export function shownPhase(node: NodeView, slide: Slide | undefined): NodePhase | null {
+  return node.state === 'running' && slide?.shows('roles') === false ? null : phaseOf(node);
 }
 
 interface NodeOutlineProps {

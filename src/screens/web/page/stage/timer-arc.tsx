@@ -5,14 +5,20 @@ import type { NodeReport } from '../../../../core/control/index.js';
 
 interface TimerArcProps {
   readonly timer: NonNullable<NodeReport['electionTimer']>;
+  readonly fullMs?: number;
   readonly radius: number;
   readonly speed: number;
 }
 
-/** The arc shows the fraction of the timeout that is left, and is animated between updates from the node. */
-export function TimerArc({ timer, radius, speed }: TimerArcProps): ReactNode {
+/** The arc shows the time left as a fraction of `fullMs`, and is animated between updates from the node. */
+export function TimerArc({
+  timer,
+  fullMs = timer.timeoutMs,
+  radius,
+  speed,
+}: TimerArcProps): ReactNode {
   const ref = useRef<SVGCircleElement>(null);
-  const share = Math.max(0, Math.min(1, timer.leftMs / timer.timeoutMs));
+  const share = Math.max(0, Math.min(1, timer.leftMs / fullMs));
   useEffect(() => {
     if (speed === 0) return;
     const running = ref.current?.animate(

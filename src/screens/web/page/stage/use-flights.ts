@@ -2,9 +2,10 @@
 
 import { useLayoutEffect, useRef, useState } from 'react';
 import { type ClusterView, isCutFrom, type MessageNote } from '../../../../core/control/index.js';
+import type { Slide } from '../../../picture/index.js';
 import { type Flight, flightsFor, flightsMax, newNotes } from './flights.js';
 import { type MessageOnHold, type Spot, spotsOf } from './message-spots.js';
-import type { StageLayout } from './stage-layout.js';
+import { clientWayTo, type StageLayout } from './stage-layout.js';
 
 /**
  * While the cluster's clock is stopped, pending messages are drawn parked between the nodes. This is how long a message
@@ -24,20 +25,25 @@ interface Traffic {
 }
 
 /** Returns the waiting and moving Raft messages to draw. `isPresent` is false while the past is being replayed. */
-export function useFlights(view: ClusterView, layout: StageLayout, isPresent: boolean): Traffic {
+export function useFlights(
+  view: ClusterView,
+  layout: StageLayout,
+  isPresent: boolean,
+  slide?: Slide,
+): Traffic {
   const [flights, setFlights] = useState<readonly NumberedFlight[]>([]);
   const last = useRef({ view, layout, spots: new Map<number, Spot>() });
   const begun = useRef<readonly NumberedFlight[]>([]);
-  const held = waitingIn(view);
-  const spots = spotsOf(
-    layout,
-    held,
-    last.current.layout === layout ? last.current.spots : new Map(),
-  );
+  const held = waitingIn(view).filter(({ message }) => slide?.messages.includes(message) ?? true);
+  const asked = slide ? [] : view.nodes.filter(({ requests }) => requests?.notes.length);
+  const arrows = asked.map(({ id }) => clientWayTo(layout, id));
+  const kept = last.current.layout === layout ? last.current.spots : new Map();
+  const spots = spotsOf(layout, held, kept, arrows);
   useLayoutEffect(() => {
     const before = last.current;
     last.current = { view, layout, spots };
-    if (before.view === view || prefersReducedMotion()) return;
+    if (before.view === view || prefersReducedMotion() || slide?.shows('messages') === false)
+      return;
     const nowMs = performance.now();
     const notes = newNotes(before.view.notes, view.notes) ?? (isPresent ? view.notes : []);
     const released = releasedFlights(before.view, before.spots, view, nowMs);
