@@ -11,6 +11,7 @@ import {
   type NodeId,
   type NodeView,
 } from '../../../core/control/index.js';
+import type { IndexRange } from '../log-columns.js';
 import { dropsIn, reportedTerm } from '../log-facts.js';
 import { isInRange } from '../log-grid.js';
 import {
@@ -38,8 +39,15 @@ export interface Slide extends Pick<Direction, 'subject' | 'start'> {
   /** The messages in flight to draw. A still slide has only those that it points at. */
   readonly messages: readonly MessageNote[];
   readonly isClientPointed: boolean;
-  /** `node` is null unless the label is about a single node or its log. */
-  readonly labels: readonly { readonly text: string; readonly node: NodeId | null }[];
+  readonly labels: readonly Label[];
+}
+
+interface Label {
+  readonly text: string;
+  /** Null unless the label is about a single node or its log. */
+  readonly node: NodeId | null;
+  /** The entries that the label is about, if any. */
+  readonly entries: IndexRange | null;
 }
 
 export interface SlideRow {
@@ -80,9 +88,11 @@ export function slideOf(view: ClusterView, direction: Direction): Slide {
   const pointers = direction.pointers.filter(({ type }) => isStill || /check|vote/.test(type));
   const last = Math.max(1, ...view.nodes.map(({ report }) => report?.lastLogIndex ?? 0));
   const indexes = indexesUpTo(last);
-  const found = pointers.map((pointer) => find(view, pointer));
+  const found = pointers.map((pointer) => find(view, pointer, subject));
   const isPointedAs = (type: Pointer['type'], id: NodeId) =>
     pointers.some((one) => one.type === type && one.nodes.includes(id));
+  const isAllPointed = view.nodes.every(({ id }) => isPointedAs('nodes', id));
+  const comparisons = found.flatMap((one) => one.comparisons);
   const involved = found.flatMap(({ nodes }) => nodes);
   const cells = found.flatMap(({ cells }) => cells);
   const rows = view.nodes.map((node): SlideRow => {
@@ -101,18 +111,21 @@ export function slideOf(view: ClusterView, direction: Direction): Slide {
     });
     return {
       node,
-      emphasis: emphasisOf(isPointedAs('nodes', id), isDimmed),
+      emphasis: emphasisOf(isPointedAs('nodes', id) && !isAllPointed, isDimmed),
       cells: indexes.map(cellAt),
       deleted: deletedFrom(view, node, start),
       faults: faultsOf(view, node),
       votes: isCampaigning || isPointedAs('vote', id) ? votesFor(view, node) : [],
-      progress: progressOf(view, id, start).filter(({ name }) => shows(name)),
+      progress:
+        isDimmed && comparisons.length > 0
+          ? []
+          : progressOf(view, id, start).filter(({ name }) => shows(name)),
     };
   });
   const moving = shows('messages') ? messagesInFlight(view) : [];
   return {
     ...{ subject, start, shows, isStill, indexes, rows },
-    comparisons: found.flatMap(({ comparisons }) => comparisons),
+    comparisons,
     messages: isStill ? found.flatMap(({ messages }) => messages) : moving,
     isClientPointed: pointers.some(({ type }) => type === 'client'),
     labels: isStill ? found.flatMap(({ label }) => label ?? []) : [],
@@ -130,7 +143,7 @@ function indexesUpTo(last: number): number[] {
 }
 
 /** Finds what a pointer points at. If there is no such thing, its label is left out too. */
-function find(view: ClusterView, pointer: Pointer) {
+function find(view: ClusterView, pointer: Pointer, subject: Direction['subject']) {
   const named = view.nodes.filter(({ id }) => pointer.nodes.includes(id));
   const comparisons = named.flatMap((node) => {
     if (pointer.type === 'check') return consistencyCheckOf(view, node) ?? [];
@@ -153,8 +166,11 @@ function find(view: ClusterView, pointer: Pointer) {
     ...messages.flatMap(({ from, to }) => [from, to]),
   ];
   const isFound = nodes.length > 0 || pointer.type === 'client';
-  const node = (new Set(nodes).size === 1 && nodes[0]) || null;
-  const label = isFound && pointer.label !== '' ? { text: pointer.label, node } : null;
+  const entries = pointer.type === 'entries' ? pointer : null;
+  // Beside the stage, a label about entries belongs to the logs and not to the node.
+  const isByNode = new Set(nodes).size === 1 && !(entries && subject === 'stage');
+  const node = isByNode ? (nodes[0] ?? null) : null;
+  const label = isFound && pointer.label !== '' ? { text: pointer.label, node, entries } : null;
   return { nodes, cells, messages, comparisons, label };
 }
 

@@ -59,7 +59,7 @@ export function LogFigure({ view, slide, commandOf }: LogFigureProps): ReactNode
             <RowName row={row} slide={slide} />
             <div className="cells">
               <Snapshot row={row} />
-              {row.cells.filter(({ term }) => term !== null).map(cell)}
+              {row.cells.filter(({ isCompacted }) => !isCompacted).map(cell)}
             </div>
             <div className="row-notes">
               {row.deleted.length > 0 && <p className="deleted">deleted {row.deleted.map(cell)}</p>}
@@ -67,6 +67,7 @@ export function LogFigure({ view, slide, commandOf }: LogFigureProps): ReactNode
             </div>
           </div>
         ))}
+        <ColumnLabels slide={slide} />
         {arrows.map(({ from, to }, at) => (
           <Arrow key={String(at)} from={rowOf(from)} to={rowOf(to)} />
         ))}
@@ -96,11 +97,12 @@ interface CellProps {
 }
 
 function Cell({ entry: { index, term, emphasis, isCommitted }, command }: CellProps): ReactNode {
+  if (term === null) return <span className="no-entry" data-emphasis={emphasis} />;
   return (
     <span
       className="log-cell"
       title={`entry ${index} ${command}`}
-      data-term={termColour(term ?? 0)}
+      data-term={termColour(term)}
       data-emphasis={emphasis}
     >
       <b>
@@ -110,6 +112,23 @@ function Cell({ entry: { index, term, emphasis, isCommitted }, command }: CellPr
       {command !== '' && <code>{slideCommand(command)}</code>}
       {isCommitted && <i>✓</i>}
     </span>
+  );
+}
+
+function ColumnLabels({ slide: { labels, indexes } }: { slide: Slide }): ReactNode {
+  const linesBefore = (index: number) => indexes.filter((one) => one < index).length + 1;
+  return (
+    <div className="cells column-labels">
+      {labels.map(({ text, node, entries }) => {
+        if (node || !entries) return null;
+        const gridColumn = `${linesBefore(entries.from)} / ${linesBefore(entries.to + 1)}`;
+        return (
+          <b key={text} className="slide-label" style={{ gridColumn }}>
+            {text}
+          </b>
+        );
+      })}
+    </div>
   );
 }
 

@@ -22,14 +22,16 @@ export function SlideView({ cluster, ...stage }: SlideViewProps): ReactNode {
   const { view, slide } = stage;
   const isStage = slide.subject === 'stage';
   useEntryCommands(cluster, logGrid(view, commandRoom, null));
-  const captions = slide.labels.filter(({ node }) => node === null);
+  const captions = slide.labels.filter(
+    ({ node, entries }) => !node && !(entries && slide.shows('logs')),
+  );
   return (
     <figure className="slide" data-subject={slide.subject}>
       {isStage && <NodeStage {...stage} />}
       {slide.shows('logs') && (
         <LogFigure {...{ view, slide }} commandOf={commandsIn(view, cluster.commands)} />
       )}
-      <figcaption>
+      <figcaption data-client={slide.shows('client')}>
         {!isStage && slide.shows('client') && <Requests {...stage} />}
         {captions.map(({ text }) => (
           <b key={text} className="slide-label">
