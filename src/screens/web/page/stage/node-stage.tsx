@@ -4,10 +4,10 @@ import { type ReactNode, useMemo, useRef } from 'react';
 import { type ClusterView, type Intent, isSupported } from '../../../../core/control/index.js';
 import type { Slide } from '../../../picture/index.js';
 import { useSize } from '../use-size.js';
+import { NodeAside } from './node-aside.js';
 import { NodeLabel } from './node-label.js';
 import { PartitionLine } from './partition-line.js';
 import { type Seats, seatsAfter } from './seats.js';
-import { SlideLabel } from './slide-label.js';
 import { StageClient } from './stage-client.js';
 import { layoutStage, type PixelSize } from './stage-layout.js';
 import { StageLinks } from './stage-links.js';
@@ -60,7 +60,7 @@ function Scene(props: NodeStageProps & { readonly size: PixelSize }): ReactNode 
     for (const intent of healIntents(view, pairs)) act(intent);
   };
   const timerSpeed = timersRun ? view.speed : 0;
-  const look = slide ? `scene directed ${slide.shows('terms') ? '' : 'termless'}` : 'scene';
+  const look = slide ? `scene on-slide ${slide.shows('terms') ? '' : 'termless'}` : 'scene';
   return (
     <div className={view.speed > 0 ? `${look} running` : look} style={{ fontSize: layout.em }}>
       {mayAct && isSupported(view, 'partition') && (
@@ -81,7 +81,7 @@ function Scene(props: NodeStageProps & { readonly size: PixelSize }): ReactNode 
         ))}
       </svg>
       {slide?.rows.map((row) => (
-        <SlideLabel key={row.node.id} {...{ ...row, view, slide, layout }} />
+        <NodeAside key={row.node.id} {...{ ...row, view, slide, layout }} />
       ))}
       {!slide && view.nodes.map((node) => <NodeLabel key={node.id} {...{ view, node, layout }} />)}
       {!slide && (isSupported(view, 'messages') || view.nodes.some(({ requests }) => requests)) && (

@@ -13,13 +13,13 @@ import type { StageLayout } from './stage-layout.js';
 import { shownPhase } from './stage-node.js';
 import { VoteDots } from './vote-dots.js';
 
-interface SlideLabelProps extends SlideRow {
+interface NodeAsideProps extends SlideRow {
   readonly view: ClusterView;
   readonly slide: Slide;
   readonly layout: StageLayout;
 }
 
-export function SlideLabel(props: SlideLabelProps): ReactNode {
+export function NodeAside(props: NodeAsideProps): ReactNode {
   const { view, slide, layout, node } = props;
   const [ref, size] = useSize<HTMLDivElement>();
   const [clientRef, client] = useSize<HTMLDivElement>();
@@ -36,7 +36,7 @@ export function SlideLabel(props: SlideLabelProps): ReactNode {
   const isCurrent = ({ state, order }: ShownRequest) =>
     state === 'waiting' || order > slide.start.requestOrder;
   const state = lines.findLast(isCurrent)?.state;
-  // The arrow starts at the client's near edge, whose distance from the label's edge is set in slide-label.css.
+  // The arrow starts at the client's near edge, whose distance from the label's edge is set in node-aside.css.
   const outwards = (length: number) => (isBefore ? 1 : -1) * (length / 2 - 2 * layout.em * scale);
   const from = layout.isNarrow
     ? { x: box.x - (box.width - client.width * scale) / 2, y: box.y + outwards(box.height) }
@@ -46,10 +46,10 @@ export function SlideLabel(props: SlideLabelProps): ReactNode {
     <>
       <div
         ref={ref}
-        className={`slide-label ${layout.isNarrow ? 'row' : 'column'} ${isBefore ? 'before' : 'after'}`}
+        className={`node-aside ${layout.isNarrow ? 'row' : 'column'} ${isBefore ? 'before' : 'after'}`}
         style={{ left: box.x, top: box.y, maxWidth: room.width, scale: String(scale) }}
       >
-        <div ref={clientRef} className="slide-client" data-pointed={slide.isClientPointed}>
+        <div ref={clientRef} className="aside-client" data-pointed={slide.isClientPointed}>
           {lines.length > 0 && <ClientLines {...{ lines, isCurrent }} />}
         </div>
         <NodeFacts {...props} />
@@ -59,7 +59,7 @@ export function SlideLabel(props: SlideLabelProps): ReactNode {
   );
 }
 
-function NodeFacts({ view, slide, layout, node, votes, emphasis }: SlideLabelProps): ReactNode {
+function NodeFacts({ view, slide, layout, node, votes, emphasis }: NodeAsideProps): ReactNode {
   const phase = shownPhase(node, slide);
   const disk = view.faults.disks.find((fault) => fault.node === node.id);
   const timer = slide.shows('timers') && node.state === 'running' && node.report?.electionTimer;
