@@ -60,10 +60,13 @@ export function App(props: AppProps): ReactNode {
   const isInspecting = shown.includes('inspector');
   useEffect(() => controls.inspect(isInspecting), [controls, isInspecting]);
   useEffect(() => {
-    controls.showMark(ui.isHelpOpen || shown.some((name) => selectionPanels.includes(name)));
-    controls.readLog(
-      shown.includes('log') ? logLayoutOf(scene, size.columns - frameColumns).grid : null,
-    );
+    const isSlide = screen?.isSlide === true;
+    const isMarked = isSlide
+      ? ui.selected !== null
+      : shown.some((name) => selectionPanels.includes(name));
+    controls.showMark(ui.isHelpOpen || isMarked);
+    const logColumns = isSlide ? unfoldedLogColumns : size.columns - frameColumns;
+    controls.readLog(isSlide || shown.includes('log') ? logLayoutOf(scene, logColumns).grid : null);
     controls.expireNote();
   });
   useEffect(() =>
@@ -83,6 +86,9 @@ export function App(props: AppProps): ReactNode {
     </PaintContext>
   );
 }
+
+/** A log panel of this width would hold every entry of a slide. */
+const unfoldedLogColumns = 300;
 
 /** The panels that show which node is selected. */
 const selectionPanels: readonly ShownName[] = ['nodes', 'log', 'keys', 'links', 'inspector'];

@@ -78,6 +78,8 @@ export interface UiState {
   readonly opened: readonly PanelName[];
   /** The panel that the user chose instead of the one that the lesson step shows. Reset at the next step. */
   readonly picked: PanelName | null;
+  /** True while the user prefers the panels to a lesson's slides. */
+  readonly prefersDashboard: boolean;
   /** True while the focused panel fills the screen. */
   readonly isZoomed: boolean;
   readonly isHelpOpen: boolean;
@@ -188,6 +190,7 @@ export const initialUi: UiState = {
   focus: 'nodes',
   opened: ['events'],
   picked: null,
+  prefersDashboard: false,
   isZoomed: false,
   isHelpOpen: false,
   helpTop: 0,

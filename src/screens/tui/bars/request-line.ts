@@ -66,18 +66,19 @@ interface SentRequest {
   readonly note: RequestNote;
 }
 
-function requestsIn({ view, hiddenOrder = 0 }: Scene): SentRequest[] {
+export function requestsIn({ view, hiddenOrder = 0 }: Scene): SentRequest[] {
   const { nodes } = withRequestsAfter(view, hiddenOrder);
   return nodes
     .flatMap(({ id, requests }) => (requests?.notes ?? []).map((note) => ({ node: id, note })))
     .sort((a, b) => a.note.order - b.note.order);
 }
 
-function requestSpans({ node, note: { command, state, reply } }: SentRequest): Line {
+function requestSpans({ node, note }: SentRequest): Line {
+  return [{ text: `  ${node}> ${oneLine(note.command)} → ` }, outcomeSpan(note)];
+}
+
+export function outcomeSpan({ state, reply }: RequestNote): Span {
+  if (state === 'waiting') return { text: 'waiting …', tone: 'strong', fill: 'soft' };
   const isBad = state === 'refused' || state === 'uncertain';
-  const outcome: Span =
-    state === 'waiting'
-      ? { text: 'waiting …', tone: 'strong', fill: 'soft' }
-      : { text: oneLine(reply), tone: isBad ? 'alert' : 'strong' };
-  return [{ text: `  ${node}> ${oneLine(command)} → ` }, outcome];
+  return { text: oneLine(reply), tone: isBad ? 'alert' : 'strong' };
 }

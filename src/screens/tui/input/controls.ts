@@ -7,6 +7,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { toErrorData } from '../../../core/base/index.js';
 import {
   type Act,
+  actionOf,
   type ClientLine,
   type ClusterHandle,
   commandLineOf,
@@ -18,7 +19,7 @@ import {
 import { BackgroundWriter, type LogGrid } from '../../picture/index.js';
 import type { ExternalStore } from '../external-store.js';
 import type { Band } from '../layout/arrange.js';
-import { followGuide } from '../layout/focus.js';
+import { followGuide, wantsPanels } from '../layout/focus.js';
 import {
   type ClientExchange,
   exchangesKeptMax,
@@ -120,8 +121,12 @@ export class Controls implements ExternalStore<UiState> {
    */
   #isForGuide(key: string): boolean {
     const { prompt, isHelpOpen, focus } = this.#ui;
-    if (key === 'Enter' && focus === 'log') return false;
-    return prompt === null && !isHelpOpen && this.#options.guide?.press(key) === true;
+    const { guide } = this.#options;
+    if (!guide || prompt || isHelpOpen || (key === 'Enter' && focus === 'log')) return false;
+    if (actionOf(key, 'lesson', 'terminal') !== 'dashboard') return guide.press(key);
+    const ui = { ...followGuide(this.#ui), prefersDashboard: !wantsPanels(this.#ui) };
+    this.#perform({ type: 'update', ui });
+    return true;
   }
 
   /** Handles a mouse event. `scene` and `bands` are the state and layout currently on screen. */
@@ -182,6 +187,10 @@ export class Controls implements ExternalStore<UiState> {
     const { playback } = this.#options;
     if (playback) return decideInPlayback(key, this.#ui, this.#view(), playback);
     if (!this.#isMarkShown && actsOnSelected(key, this.#ui)) {
+      if (this.#options.guide && !wantsPanels(this.#ui)) {
+        const selected = selectedNode(this.#view(), this.#ui)?.id ?? null;
+        return refuse({ ...this.#ui, selected }, `choose a node with ↑↓, then press ${key} again`);
+      }
       return refuse(this.#ui, 'the selected node is out of view; press Esc to see it first');
     }
     const decideOn = this.#options.isWatcher ? decideAsWatcher : decide;

@@ -1,24 +1,29 @@
 /** Puts one whole screen together: the title, the panels, a lesson's text, the status line and the keys. */
 
 import { commandLineFor, isSupported } from '../../../core/control/index.js';
+import { slideOf } from '../../picture/index.js';
 import { keyLine, lessonKeyLine } from '../bars/key-line.js';
 import { requestLine } from '../bars/request-line.js';
 import { statusLines } from '../bars/status-line.js';
 import { suggestionLine, suggestionOf } from '../bars/suggestion.js';
 import { titleLines } from '../bars/title-line.js';
-import { type GuideText, guidePage, preparing } from '../panels/guide.js';
+import { type GuideText, guidePage, preparing, slideText } from '../panels/guide.js';
 import { tallyLine } from '../panels/timeline-panel.js';
 import type { Scene } from '../scene.js';
+import { figureLines } from '../slide/figure.js';
 import type { Line } from '../terminal/paint.js';
 import { oneLine, quiet } from '../text/format.js';
 import { type Frame, frameColumns, frameRows } from '../text/frame.js';
 import { arrange, type Band, type PlacedPanel } from './arrange.js';
+import { wantsPanels } from './focus.js';
 import type { Size } from './layout.js';
 
 /** The blank columns on each side of the lines that have no frame. */
 export const marginColumns = 1;
 /** In a lower terminal, a zoomed panel also takes the room of a lesson's text. */
 const zoomBesideGuideRowsMin = 24;
+/** The heading and text below a slide. At 80x24 they leave two lines for each of five nodes. */
+const slideTextRows = 11;
 
 interface Composition {
   /** The given scene, with the panels that found room. */
@@ -28,9 +33,17 @@ interface Composition {
   readonly status: readonly Line[];
   readonly guide: Frame | null;
   readonly keys: Line;
+  /** True if a lesson's slide and text, which are then in `title`, replace all frames. */
+  readonly isSlide?: boolean;
 }
 
-export function compose(given: Scene, guideText: GuideText | null, size: Size): Composition {
+export function compose(scene: Scene, text: GuideText | null, size: Size): Composition {
+  const hasSlide = text?.direction !== undefined && !text.direction?.layers.includes('dashboard');
+  if (!hasSlide || wantsPanels(scene.ui)) return composePanels(scene, text, size);
+  return composeSlide(scene, text, { ...size, columns: size.columns - 2 * marginColumns });
+}
+
+function composePanels(given: Scene, guideText: GuideText | null, size: Size): Composition {
   const { ui, isGuided } = given;
   const columns = size.columns - 2 * marginColumns;
   const isCovered = ui.isHelpOpen || (ui.isZoomed && size.rows < zoomBesideGuideRowsMin);
@@ -52,6 +65,24 @@ export function compose(given: Scene, guideText: GuideText | null, size: Size): 
       ? lessonKeyLine(scene, guide.keys, columns)
       : keyLine(scene, suggestion?.action, columns);
   return { scene, title, bands, status, guide, keys };
+}
+
+/** The picture's size depends only on the terminal's, so that neither an answer nor a prompt moves it. */
+function composeSlide(scene: Scene, text: GuideText, { columns, rows }: Size): Composition {
+  const textRows = Math.min(slideTextRows, Math.floor(rows / 2));
+  const room = { columns, rows: rows - textRows - 1 };
+  const picture = text.direction
+    ? figureLines(scene, slideOf(scene.view, text.direction), room)
+    : Array<Line>(room.rows)
+        .fill([])
+        .with(1, [quiet('Preparing the cluster …')]);
+  const status = statusLines(scene, columns);
+  const page = slideText(text, { columns, rows: textRows - status.length });
+  const keys = scene.ui.prompt
+    ? keyLine(scene, undefined, columns)
+    : lessonKeyLine(scene, page.keys, columns);
+  const title = [...picture, ...page.lines];
+  return { scene, title, bands: [], status, guide: null, keys, isSlide: true };
 }
 
 /** A screen as plain data: all that is visible, and nothing else. */

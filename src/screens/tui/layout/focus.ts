@@ -12,6 +12,11 @@ export function followGuide(ui: UiState): UiState {
   return { ...focusOn(ui, 'nodes'), picked: null, isZoomed: false, entry: null, scroll: {} };
 }
 
+/** True if the user has asked for panels, which then take the place of a lesson's slide. */
+export function wantsPanels({ prefersDashboard, picked, isZoomed, isHelpOpen }: UiState): boolean {
+  return prefersDashboard || picked !== null || isZoomed || isHelpOpen;
+}
+
 /** Opens a panel below the logs, where it remains until the user closes it. */
 export function openPanel(ui: UiState, name: PanelName): UiState {
   if (name === 'nodes' || name === 'log') return ui;

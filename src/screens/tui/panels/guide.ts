@@ -4,11 +4,11 @@
  */
 
 import { keyOf } from '../../../core/control/index.js';
-import { widthOf, wrap } from '../../picture/index.js';
+import { type Direction, widthOf, wrap } from '../../picture/index.js';
 import type { ExternalStore } from '../external-store.js';
 import type { Size } from '../layout/layout.js';
 import { type Line, paintPlain } from '../terminal/paint.js';
-import { strong, tintTerms } from '../text/format.js';
+import { headLine, strong, tintTerms } from '../text/format.js';
 import { type Frame, frameColumns, frameRows } from '../text/frame.js';
 
 export interface GuideText {
@@ -24,6 +24,8 @@ export interface GuideText {
   readonly keys: readonly string[];
   /** Answered client requests up to this sequence number are not shown, because they only set up the lesson. */
   readonly hiddenOrder?: number | undefined;
+  /** What the slide shows. Null while the cluster is prepared, and undefined in a lesson without slides. */
+  readonly direction?: Direction | null | undefined;
 }
 
 export interface GuideParagraph {
@@ -70,16 +72,31 @@ interface GuidePage extends Frame {
   readonly keys: readonly string[];
 }
 
-/** Renders the lesson pane for the given terminal size. Text that is too long is split into pages. */
+/** Renders the lesson pane for the given terminal size. */
 export function guidePage(text: GuideText, size: Size): GuidePage {
-  const linesOf = (paragraphs: readonly GuideParagraph[]) =>
-    paragraphs.flatMap((one) =>
-      paragraphLines(one, Math.min(textColumnsMax, size.columns - frameColumns)),
-    );
-  const [body, pinned] = [linesOf(text.paragraphs), linesOf(text.pinned)];
   const rowsMax = Math.max(1, size.rows - otherRowsMin - frameRows);
-  const rowsNeeded = pinned.length + Math.min(body.length, pageRowsMin);
   const rowsUsual = Math.max(usualRows, size.rows - otherRowsUsual) - frameRows;
+  const { lines, keys, firstRows } = pageOf(text, size.columns - frameColumns, rowsUsual, rowsMax);
+  const restingRows = Math.max(1, Math.min(usualRows, size.rows - otherRowsUsual) - frameRows);
+  const length = Math.max(restingRows, firstRows, lines.length);
+  const title = [strong(text.heading)];
+  return { title, lines: Array.from({ length }, (_, row) => lines[row] ?? []), keys };
+}
+
+/** Renders the text below a slide. Its heading gives way if that saves the reader a second page. */
+export function slideText(text: GuideText, { columns, rows }: Size): Omit<GuidePage, 'title'> {
+  const whole = pageOf(text, columns, rows + 1);
+  if (whole.firstRows === rows) return whole;
+  const { lines, keys } = pageOf(text, columns, rows - 1);
+  return { lines: [headLine(text.heading, columns), ...lines], keys };
+}
+
+/** Splits text that is too long into pages, and returns the current one. */
+function pageOf(text: GuideText, columns: number, rowsUsual: number, rowsMax = rowsUsual) {
+  const linesOf = (paragraphs: readonly GuideParagraph[]) =>
+    paragraphs.flatMap((one) => paragraphLines(one, Math.min(textColumnsMax, columns)));
+  const [body, pinned] = [linesOf(text.paragraphs), linesOf(text.pinned)];
+  const rowsNeeded = pinned.length + Math.min(body.length, pageRowsMin);
   const rows = Math.min(rowsMax, Math.max(rowsNeeded, rowsUsual));
   const textPages =
     rowsNeeded > rows || body.length === 0
@@ -87,15 +104,9 @@ export function guidePage(text: GuideText, size: Size): GuidePage {
       : pagesOf(body, rows - pinned.length).map((page) => [...page, ...pinned]);
   const pages = [...textPages, ...pagesOf(linesOf(text.evidence), rows)];
   const at = text.page % Math.max(1, pages.length);
-  const shown = pages[at] ?? [];
-  const restingRows = Math.max(1, Math.min(usualRows, size.rows - otherRowsUsual) - frameRows);
-  const height = Math.max(restingRows, textPages[0]?.length ?? 0, shown.length);
   const turn = pages.length > 1 ? [turnHint(at + 1, textPages.length, pages.length)] : [];
-  return {
-    title: [strong(text.heading)],
-    lines: Array.from({ length: height }, (_, row) => shown[row] ?? []),
-    keys: text.keys.toSpliced(1, 0, ...turn),
-  };
+  const keys = text.keys.toSpliced(1, 0, ...turn);
+  return { lines: pages[at] ?? [], keys, firstRows: textPages[0]?.length ?? 0 };
 }
 
 /** True if the text speaks of nextIndex or matchIndex, which the log panel then shows. */

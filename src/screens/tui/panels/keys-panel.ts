@@ -3,7 +3,7 @@
 import type { NodeView } from '../../../core/control/index.js';
 import type { Scene } from '../scene.js';
 import type { Line } from '../terminal/paint.js';
-import { oneLine } from '../text/format.js';
+import { oneLine, quiet } from '../text/format.js';
 import type { Frame } from '../text/frame.js';
 import { rowStart, rowsTitle, visibleNodeRows } from './node-rows.js';
 import type { Panel } from './panel.js';
@@ -11,20 +11,24 @@ import type { Panel } from './panel.js';
 export const keysPanel: Panel = { draw };
 
 function draw(scene: Scene, _columns: number, rows: number): Frame {
-  const lines = scene.view.nodes.map((node) => [...rowStart(scene, node), ...pairSpans(node)]);
+  const lines = scene.view.nodes.map((node) => [
+    ...rowStart(scene, node),
+    quiet('  '),
+    ...pairSpans(node),
+  ]);
   return { title: rowsTitle(scene, 'Keys'), lines: visibleNodeRows(scene, lines, rows) };
 }
 
 /** Renders a node's key-value pairs, sorted by key so that they line up across nodes. */
-function pairSpans({ state, store }: NodeView): Line {
-  if (!store) return [{ text: state === 'dead' ? '  its memory is gone' : '', tone: 'quiet' }];
-  if (store.count === 0) return [{ text: '  no keys', tone: 'quiet' }];
+export function pairSpans({ state, store }: NodeView): Line {
+  if (!store) return [{ text: state === 'dead' ? 'its memory is gone' : '', tone: 'quiet' }];
+  if (store.count === 0) return [{ text: 'no keys', tone: 'quiet' }];
   const pairs = store.pairs.toSorted((a, b) => (a.key < b.key ? -1 : 1));
   const more = store.count - pairs.length;
   return [
     ...pairs.flatMap(
-      ({ key, value }): Line => [
-        { text: `  ${oneLine(key)} = ` },
+      ({ key, value }, at): Line => [
+        { text: `${at > 0 ? '  ' : ''}${oneLine(key)} = ` },
         { text: oneLine(value), tone: 'strong' },
       ],
     ),

@@ -19,6 +19,7 @@ export interface Span {
   readonly fill?: 'soft' | 'solid';
   /** The text, such as a bracket, only substitutes for the fill, and becomes spaces where that can be drawn. */
   readonly standsForFill?: boolean;
+  readonly isStruck?: boolean;
 }
 
 export type Line = readonly Span[];
@@ -55,7 +56,7 @@ function paintLine(line: Line, colours: Colours): string {
     const text = filled && span.standsForFill ? ' '.repeat(widthOf(span.text)) : span.text;
     const wanted = filled ?? textStyle(span, colours);
     const style = text.trim() === '' ? blankStyle(wanted, current) : wanted;
-    painted += transition(current, style) + text;
+    painted += transition(current, style) + (span.isStruck ? `\x1b[9m${text}\x1b[29m` : text);
     current = style;
   }
   return painted + transition(current, plainStyle);

@@ -13,11 +13,17 @@ import {
   proseBlocks,
   proseSpans,
 } from '../../../../screens/lesson/index.js';
-import type { Guide, GuideParagraph, GuideText } from '../../../../screens/tui/index.js';
+import {
+  type Guide,
+  type GuideParagraph,
+  type GuideText,
+  preparing,
+} from '../../../../screens/tui/index.js';
 import { readLessons } from './lesson-files.js';
 
 export class LessonGuide extends LessonDisplay implements Guide {
   readonly #isAuto: boolean;
+  readonly #isDirected: boolean;
   #page = 0;
   /** Identifies the lesson step and phase on screen. When it changes, the text returns to its first page. */
   #place = '';
@@ -25,10 +31,12 @@ export class LessonGuide extends LessonDisplay implements Guide {
   #text: GuideText | null = null;
 
   /** `pace` is the timer that advances the lesson with `--auto`. It is null when the student advances it. */
-  constructor(view: () => ClusterView, pace: LessonPace | null) {
+  constructor(view: () => ClusterView, pace: LessonPace | null, isDirected = false) {
     const goKey = pace ? keyOf('stopTime', 'cluster') : keyOf('go', 'lesson');
     super({ view, pace, goKey, course: readLessons() });
     this.#isAuto = pace !== null;
+    this.#isDirected = isDirected;
+    this.#follow();
     this.subscribe(() => this.#follow());
   }
 
@@ -53,7 +61,8 @@ export class LessonGuide extends LessonDisplay implements Guide {
     const place = `${card?.step} ${card?.phase}`;
     if (place !== this.#place) this.#page = 0;
     this.#place = place;
-    this.#text = card && toGuideText(card, this.#page);
+    this.#text = card && toGuideText(card, this.#page, this.#isDirected);
+    if (this.#isDirected) this.#text ??= { ...preparing, direction: null };
   }
 
   #turnPage(): void {
@@ -62,38 +71,61 @@ export class LessonGuide extends LessonDisplay implements Guide {
   }
 }
 
-function toGuideText(card: LessonCard, page: number): GuideText {
+function toGuideText(card: LessonCard, page: number, isDirected: boolean): GuideText {
   const { title, step, phase, choices, verdict } = card;
-  const text = proseBlocks(card.text).map(({ marker, text }) => ({
-    prefix: marker === null ? '' : ` ${marker} `,
-    spans: toSpans(text),
-  }));
+  const text = toParagraphs(card.text);
   const question =
     card.question === '' ? [] : [{ prefix: '? ', spans: toSpans(card.question, 'strong') }];
   const asked = [...question, ...choices.flatMap((one, at) => choiceParagraph(one, at, card))];
-  const evidence = card.evidence.map(
+  const evidence = (isDirected && phase !== 'ended' ? [] : card.evidence).map(
     (text): GuideParagraph => ({ prefix: '= ', spans: [{ text, tone: 'quiet' }] }),
   );
   const judged = verdict === null ? [] : [{ spans: toSpans(verdict, 'strong') }];
+  const answer = [...(isDirected ? recapOf(card) : asked), ...toParagraphs(card.answer)];
   const parts =
     phase === 'answered'
-      ? { paragraphs: [...asked, ...text], pinned: [], evidence }
+      ? { paragraphs: answer, pinned: [], evidence }
       : phase === 'ended'
         ? { paragraphs: [...judged, ...text], pinned: progressOf(card), evidence }
         : { paragraphs: text, pinned: [...asked, ...progressOf(card)], evidence };
   const choose = card.isOpen ? [`1-${choices.length} choose`] : [];
+  const dashboard = isDirected ? [`${keyOf('dashboard', 'lesson')} dashboard`] : [];
   return {
     heading: step === '' ? title : `${title}  ${step}`,
     ...parts,
     page,
     hiddenOrder: card.hiddenOrder,
-    keys: [...choose, ...card.actions.map(({ key, text }) => `${key} ${text}`)],
+    keys: [...choose, ...card.actions.map(({ key, text }) => `${key} ${text}`), ...dashboard],
+    direction: isDirected ? (card.direction ?? null) : undefined,
   };
+}
+
+function toParagraphs(prose: string, tone?: 'quiet'): GuideParagraph[] {
+  return proseBlocks(prose).map(({ marker, text }) => ({
+    prefix: marker === null ? '' : ` ${marker} `,
+    spans: toSpans(text, tone),
+  }));
+}
+
+/** What precedes an answer: the step's text and question, the right choice, and the student's if it is another. */
+function recapOf({ text, question, choices, answer }: LessonCard): GuideParagraph[] {
+  const right = choices.filter(({ isRight }) => isRight);
+  const other = choices.filter(({ isRight, isChosen }) => isChosen && !isRight);
+  return [
+    ...toParagraphs(`${text} ${question}`, answer === '' ? undefined : 'quiet'),
+    ...right.map(({ text }) => ({ spans: toSpans(`✓ ${text}`, 'good') })),
+    ...other.map(({ text, isRight, rebuttal }) => ({
+      spans:
+        isRight === null
+          ? toSpans(`▶ ${text}`)
+          : [...toSpans(`✗ ${text.replace(/\.?$/, '.')} `, 'alert'), ...toSpans(rebuttal)],
+    })),
+  ];
 }
 
 function progressOf({ phase, commands, news }: LessonCard): GuideParagraph[] {
   if (phase === 'playing')
-    return [{ spans: [{ text: 'Time runs: watch the cluster …', tone: 'strong' }] }];
+    return [{ spans: [{ text: '▶ Time runs: watch the cluster …', tone: 'strong' }] }];
   return [
     ...commands.map((text): GuideParagraph => ({ prefix: '  ', spans: [{ text, tone: 'quiet' }] })),
     ...news.map(
@@ -123,10 +155,13 @@ function choiceParagraph(
 }
 
 /** Converts a line of lesson markup to styled text. Inline code keeps its backticks, to stand out without colour. */
-function toSpans(line: string, tone?: 'strong'): GuideParagraph['spans'] {
+function toSpans(
+  line: string,
+  tone?: 'strong' | 'quiet' | 'good' | 'alert',
+): GuideParagraph['spans'] {
   return proseSpans(line).map(({ text, style }) => {
     const shown = style === 'code' ? `\`${text}\`` : text;
     const isStrong = tone !== undefined || style === 'strong' || style === 'emphasis';
-    return isStrong ? { text: shown, tone: 'strong' } : { text: shown };
+    return isStrong ? { text: shown, tone: tone ?? 'strong' } : { text: shown };
   });
 }

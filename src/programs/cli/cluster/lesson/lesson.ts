@@ -171,7 +171,9 @@ async function teachInBrowser({ report, ...teaching }: Teaching): Promise<Lesson
 async function teachOnScreen(teaching: Teaching): Promise<LessonOutcome> {
   const { host, shutdown, flags } = teaching;
   const { auto, pace = screenPaceMs, color } = flags;
-  const guide = new LessonGuide(() => host.cluster.view(), auto ? new LessonPace(pace) : null);
+  const isDirected = teaching.lesson.steps.some(({ cues }) => cues);
+  const pacer = auto ? new LessonPace(pace) : null;
+  const guide = new LessonGuide(() => host.cluster.view(), pacer, isDirected);
   const finished = new AbortController();
   const outcome = teach(teaching, guide, shutdown.signal)
     .then(async (result) => {

@@ -1,0 +1,77 @@
+/** Plays a lesson on a simulated cluster, and keeps what the terminal UI shows wherever it waits for the student. */
+
+import assert from 'node:assert/strict';
+import { createWorld } from '../../../src/engines/world/index.js';
+import { LessonGuide } from '../../../src/programs/cli/cluster/lesson/lesson-guide.js';
+import { type Lesson, type LessonCard, runLesson } from '../../../src/screens/lesson/index.js';
+import { compose } from '../../../src/screens/tui/layout/compose.js';
+import type { Size } from '../../../src/screens/tui/layout/layout.js';
+import type { GuideText } from '../../../src/screens/tui/panels/guide.js';
+import type { Scene } from '../../../src/screens/tui/scene.js';
+import type { Line } from '../../../src/screens/tui/terminal/paint.js';
+import { SimulatedLessonCluster } from '../../../src/screens/web/page/lesson/lesson-cluster.js';
+import { sceneOf } from './panel-fixtures.js';
+
+export interface Still {
+  readonly card: LessonCard;
+  readonly text: GuideText;
+  readonly scene: Scene;
+}
+
+/** The student always picks the wrong choice that takes the most room. `stills` grows as the lesson runs. */
+export async function stillsOf(lesson: Lesson, stills: Still[] = []): Promise<Still[]> {
+  let world = createWorld({ seed: 1 });
+  const commands = new Map<string, string>();
+  const guide = new LessonGuide(() => world.view, null, true);
+  const keepAndContinue = () => {
+    const [card, text, last] = [guide.card, guide.current(), stills.at(-1)?.card];
+    if (!card || !text || !/asking|answered/.test(card.phase)) return;
+    if (last?.number !== card.number || last.phase !== card.phase) {
+      const scene = sceneOf(world.view, { commands: new Map(commands) });
+      stills.push({
+        card,
+        text,
+        scene: { ...scene, isGuided: true, hiddenOrder: card.hiddenOrder },
+      });
+    }
+    const { choices = [], rebuttals = [], correct } = lesson.steps[card.number - 1] ?? {};
+    const lengths = choices.map((one, at) => (at === correct ? 0 : (one + rebuttals[at]).length));
+    if (card.isOpen) guide.predict(lengths.indexOf(Math.max(...lengths)));
+    guide.ask('go');
+  };
+  const cluster = new SimulatedLessonCluster({
+    world: () => world,
+    replaceWorld: (next) => {
+      world = next;
+      commands.clear();
+    },
+    untilChange: async (isExpected) => {
+      if (world.view.speed > 0) world.advance(20);
+      await new Promise(setImmediate);
+      if (!isExpected) keepAndContinue();
+    },
+    takeStudentActions: () => [],
+  });
+  const read = cluster.readContents.bind(cluster);
+  cluster.readContents = async (node) => {
+    const contents = await read(node);
+    for (const { index, term, change, command } of contents?.entries ?? [])
+      commands.set(`${index} ${term}`, change ?? command);
+    return contents;
+  };
+  await cluster.renew(lesson.settings);
+  const options = { isAuto: false, stepTimeoutMs: 30_000, signal: AbortSignal.timeout(60_000) };
+  const outcome = await runLesson(lesson, cluster, guide, options);
+  assert.equal(
+    outcome.type,
+    'done',
+    JSON.stringify([lesson.name, outcome, stills.at(-1)?.card.step]),
+  );
+  return stills;
+}
+
+/** Returns the lines of a screen that has no frames, before they are cut to its width. */
+export function slideScreen({ scene, text }: Still, size: Size): Line[] {
+  const { title, status, keys } = compose(scene, text, size);
+  return [...title, ...status, keys];
+}
