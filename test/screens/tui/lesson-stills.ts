@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { createWorld } from '../../../src/engines/world/index.js';
 import { LessonGuide } from '../../../src/programs/cli/cluster/lesson/lesson-guide.js';
-import { type Lesson, type LessonCard, runLesson } from '../../../src/screens/lesson/index.js';
+import { type Lesson, type LessonCard, LessonPace, runLesson } from '../../../src/screens/lesson/index.js';
 import { compose } from '../../../src/screens/tui/layout/compose.js';
 import type { Size } from '../../../src/screens/tui/layout/layout.js';
 import type { GuideText } from '../../../src/screens/tui/panels/guide.js';
@@ -22,7 +22,11 @@ export interface Still {
 export async function stillsOf(lesson: Lesson, stills: Still[] = []): Promise<Still[]> {
   let world = createWorld({ seed: 1 });
   const commands = new Map<string, string>();
-  const guide = new LessonGuide(() => world.view, null, true);
+  // Key presses would have to wait out the guard against stray ones. A pace does not.
+  const pace = new LessonPace(0);
+  const presses: true[] = [];
+  pace.isOver = () => presses.splice(0).length > 0;
+  const guide = new LessonGuide(() => world.view, pace, true);
   const keepAndContinue = () => {
     const [card, text, last] = [guide.card, guide.current(), stills.at(-1)?.card];
     if (!card || !text || !/asking|answered/.test(card.phase)) return;
@@ -37,7 +41,7 @@ export async function stillsOf(lesson: Lesson, stills: Still[] = []): Promise<St
     const { choices = [], rebuttals = [], correct } = lesson.steps[card.number - 1] ?? {};
     const lengths = choices.map((one, at) => (at === correct ? 0 : (one + rebuttals[at]).length));
     if (card.isOpen) guide.predict(lengths.indexOf(Math.max(...lengths)));
-    guide.ask('go');
+    presses.push(true);
   };
   const cluster = new SimulatedLessonCluster({
     world: () => world,
