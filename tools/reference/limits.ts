@@ -295,7 +295,7 @@ const foreign: readonly Row[] = [
   ],
   [
     'Heading, text or item of a lesson',
-    `${count(lessonLimits.textLengthMax)} characters`,
+    `${count(lessonLimits.textLengthMax)} characters; a label has ${lessonLimits.labelLengthMax}`,
     lessonRefused,
   ],
   [

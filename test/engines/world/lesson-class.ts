@@ -1,7 +1,7 @@
 /** Takes a lesson in a simulated world, as a class would: it talks between the steps, and may do them itself. */
 
 import { setImmediate } from 'node:timers/promises';
-import { expandWord, parseVerbLine } from '../../../src/core/control/index.js';
+import { type ClusterView, expandWord, parseVerbLine } from '../../../src/core/control/index.js';
 import { createWorld } from '../../../src/engines/world/index.js';
 import {
   type Lesson,
@@ -10,6 +10,7 @@ import {
   runLesson,
   type StudentAction,
 } from '../../../src/screens/lesson/index.js';
+import type { Direction } from '../../../src/screens/picture/index.js';
 import { SimulatedLessonCluster } from '../../../src/screens/web/page/lesson/lesson-cluster.js';
 
 /** How much time passes between two looks of the lesson. */
@@ -63,7 +64,11 @@ export async function takeLesson(lesson: Lesson, signal: AbortSignal, habits: Ha
     );
   };
   await cluster.renew(lesson.settings);
-  const ui = { pausesAfterSteps: true, emit, takeRequest: () => plan.shift()?.() ?? null };
+  const directed: { view: ClusterView; direction: Direction }[] = [];
+  const direct = (direction: Direction | null) => {
+    if (direction?.moment) directed.push({ view: world.view, direction });
+  };
+  const ui = { pausesAfterSteps: true, emit, direct, takeRequest: () => plan.shift()?.() ?? null };
   const options = {
     isAuto: false,
     stepTimeoutMs: 60_000,
@@ -72,7 +77,7 @@ export async function takeLesson(lesson: Lesson, signal: AbortSignal, habits: Ha
   };
   const outcome = await runLesson(lesson, cluster, ui, options);
   const evidence = events.flatMap((event) => (event.type === 'evidence' ? event.text : []));
-  return { outcome, events, evidence, world };
+  return { outcome, events, evidence, world, directed };
 }
 
 function fail(message: string): never {

@@ -8,6 +8,7 @@ import { test } from 'node:test';
 import { Prng } from '../../../src/core/base/index.js';
 import { readLessons } from '../../../src/programs/cli/cluster/lesson/lesson-files.js';
 import { needsRedis, parseLesson } from '../../../src/screens/lesson/index.js';
+import { slideOf } from '../../../src/screens/picture/index.js';
 import { fixtureText } from '../../product/releases/format-fixtures.js';
 import { takeLesson } from './lesson-class.js';
 
@@ -26,6 +27,7 @@ for (const [at, lesson] of readLessons()
     assert.equal(quick.outcome.type, 'done', JSON.stringify(quick.events.slice(-3)));
     const early = quick.events.filter((event) => event.type === 'step' && event.isComplete);
     assert.deepEqual(early, [], 'complete before anything was done');
+    assert.deepEqual(quick.directed.flatMap(pointersAtNothing), []);
     const slow = await takeLesson(lesson, signal, { talkMs });
     assert.deepEqual([slow.evidence, slow.outcome], [quick.evidence, quick.outcome]);
     const last = await takeLesson(lesson, signal, { firstStep: lesson.steps.length });
@@ -47,6 +49,14 @@ for (const [version, commit] of [
     const lesson = parseLesson(fixtureText(commit, 'lesson-figure-8.md'), 'old.md', 'old');
     assert.equal(lesson.controlsTime, version === 2);
     assert.equal((await takeLesson(lesson, signal)).outcome.type, 'done');
+  });
+}
+
+function pointersAtNothing({ view, direction }) {
+  // A slide leaves out the label of what it does not find.
+  return direction.pointers.filter((pointer) => {
+    const pointers = [{ ...pointer, label: 'found' }];
+    return slideOf(view, { ...direction, pointers }).labels.length === 0;
   });
 }
 

@@ -59,6 +59,7 @@ test('a file becomes a lesson with its settings, steps and texts', () => {
     oneEntryPerMessage: false,
     logTail: true,
     trustClocks: false,
+    firstLeader: true,
   });
   assert.deepEqual([kill.leavesNoTrace, restart.leavesNoTrace], [false, true]);
   assert.deepEqual(kill.until[0]?.(sceneOf()), {
@@ -104,7 +105,10 @@ const mistakes: readonly (readonly [line: number, text: string, message: RegExp]
   [17, '- choice: Yes', /a step offers 2 to 5 choices/],
   [17, '- choice: Yes', /choices need an item question/],
   [17, '- look: up', /look can't be up; use logs, messages, events, keys, nodes/],
-  [17, '- play: slow', /play needs this under the title: - version: 2/],
+  [17, '- play: slow', /play needs stopped time, and this under the title: - version: 3/],
+  [17, '- point: n1', /point needs this under the title: - version: 3/],
+  [18, '- why not: It is not.', /put why not directly after the wrong choice/],
+  [18, '- formerly: two', /write the number of a step/],
   [17, '- question:', /question is empty/],
   [18, '- do: kil leader', /unknown command 'kil' \(Did you mean kill\?\)/],
   [18, '- do: link n1 n2 --dorp 0.3', /unknown option '--dorp' \(Did you mean --drop\?\)/],
@@ -168,4 +172,23 @@ test('all mistakes of a file are reported together, in the order of their lines'
   assert.throws(() => parseLesson(text, 'x.md', 'x'), {
     message: /^x\.md:9: there is no condition "x".*\nx\.md:10: unknown command 'y'/,
   });
+});
+
+test('a direction that cannot be drawn says what to write instead', () => {
+  const head = '# Title\n\nTeaches.\n\n- version: 3\n\n## Step\n\nLook.\n\n';
+  for (const [item, message] of [
+    ['reveal: roles, tabs', /:11: there is no "tabs" to reveal or hide; use roles, terms/],
+    ['point: the big one', /:11: can't point at the big one; write it like one of: n1, n2/],
+    ['then point: entry 2 of boss', /:11: no node is called boss/],
+    ['point: entries 5 to 2', /:11: entries count from 1/],
+    [`point: n1: ${'x'.repeat(41)}`, /:11: a label has at most 40 characters/],
+  ]) {
+    assert.throws(() => parseLesson(`${head}- ${item}`, 'x.md', 'x'), { message });
+  }
+});
+
+test('a list in an older lesson may begin with a word that is now a key', () => {
+  const list = '- point at the leader\n- time the election';
+  const [step] = parseLesson(`# Title\n\nTeaches.\n\n## Step\n\n${list}`, 'x.md', 'x').steps;
+  assert.deepEqual([step.instructions, step.cues], [list, null]);
 });

@@ -5,7 +5,6 @@
 
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
-import axe from 'axe-core';
 import type { Browser, Page } from 'playwright-core';
 import { createWorld } from '../../../src/engines/world/index.js';
 import { DocumentServer, pageDocument } from '../../../src/screens/web/index.js';
@@ -13,7 +12,14 @@ import { toWorldLink } from '../../../src/screens/web/page/sources/world-link.js
 import { endWithTest, fileEnding } from '../../helpers/resources.js';
 import { missing } from '../../helpers/tools.js';
 import { newPage, openBrowser } from './browser.js';
-import { boxesOf, clippedHeight, faultsOf, outOfSight, untilDrawn } from './measure-page.js';
+import {
+  boxesOf,
+  checkAccessible,
+  clippedHeight,
+  faultsOf,
+  outOfSight,
+  untilFitted,
+} from './measure-page.js';
 
 const options = { skip: missing('chromium'), timeout: 300_000 };
 const end = fileEnding();
@@ -90,11 +96,7 @@ async function showOn(page: Page, { theme, ...size }: Screen): Promise<void> {
   await page.setViewportSize(size);
   await page.getByLabel('Colours').selectOption(theme);
   await page.evaluate('document.activeElement.blur(); scrollTo(0, 0)');
-  await untilDrawn(page);
-  // A text is fitted to its box a frame after the box has changed.
-  await page.evaluate(
-    'new Promise((end) => requestAnimationFrame(() => requestAnimationFrame(end)))',
-  );
+  await untilFitted(page);
 }
 
 async function checkScreens(page: Page): Promise<void> {
@@ -106,18 +108,6 @@ async function checkScreens(page: Page): Promise<void> {
     const unmeant = faults.filter((fault) => !isPhone || fault !== 'Lesson overlaps Logs');
     assert.deepEqual(unmeant, [], `${screen.theme} ${screen.width}`);
   }
-}
-
-async function checkAccessible(page: Page): Promise<void> {
-  await page.evaluate(axe.source);
-  const broken = await page.evaluate(async () => {
-    const page = globalThis as unknown as { axe: typeof axe };
-    // Texts of an SVG have no spaces between them, so no name can be the same.
-    const rules = { 'label-content-name-mismatch': { enabled: false } };
-    const { violations } = await page.axe.run('html', { rules });
-    return violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`);
-  });
-  assert.deepEqual(broken, []);
 }
 
 function button(page: Page, name: string) {

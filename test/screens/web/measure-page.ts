@@ -1,5 +1,7 @@
 /** Measures the page in a browser: what overlaps, leaves its place or cannot be seen. */
 
+import assert from 'node:assert/strict';
+import axe from 'axe-core';
 import type { Page } from 'playwright-core';
 
 /** A part has less than this height only when something else has taken its room, in pixels. */
@@ -51,7 +53,7 @@ export function boxesOf(page: Page, selector: string): Promise<Box[]> {
     }, parts);
 }
 
-function overlaps(boxes: readonly Box[]): string[] {
+export function overlaps(boxes: readonly Box[]): string[] {
   return boxes.flatMap((a, at) =>
     boxes.slice(at + 1).flatMap((b) => {
       const width = Math.min(a.right, b.right) - Math.max(a.left, b.left);
@@ -101,6 +103,7 @@ export async function faultsOf(page: Page, mayScroll: boolean): Promise<string[]
 /** The stage follows its new size a frame later. */
 export async function untilDrawn(page: Page): Promise<void> {
   const stage = page.locator('.stage');
+  if ((await stage.count()) === 0) return;
   const isDrawn = () =>
     stage.evaluate((element: unknown) => {
       const { clientWidth, clientHeight } = element as Shown;
@@ -128,4 +131,24 @@ export function outOfSight(page: Page, selector: string): Promise<string[]> {
       return element.contains(seen) ? [] : [element.textContent];
     }),
   );
+}
+
+/** A text is fitted to its box a frame after the box has changed. */
+export async function untilFitted(page: Page): Promise<void> {
+  await untilDrawn(page);
+  await page.evaluate(
+    'new Promise((end) => requestAnimationFrame(() => requestAnimationFrame(end)))',
+  );
+}
+
+export async function checkAccessible(page: Page): Promise<void> {
+  await page.evaluate(axe.source);
+  const broken = await page.evaluate(async () => {
+    const page = globalThis as unknown as { axe: typeof axe };
+    // Texts of an SVG have no spaces between them, so no name can be the same.
+    const rules = { 'label-content-name-mismatch': { enabled: false } };
+    const { violations } = await page.axe.run('html', { rules });
+    return violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`);
+  });
+  assert.deepEqual(broken, []);
 }

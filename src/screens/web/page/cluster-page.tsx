@@ -82,6 +82,7 @@ function SlideHeader(props: { teacher: TeachingCluster; controls: PageControls }
   const { chosen, side } = props.controls;
   return (
     <header>
+      <h1>{props.teacher.state().lessons?.card?.title}</h1>
       <LessonPicker cluster={props.teacher} />
       <p className="note failure" role="status">
         {chosen.note?.isFailure && chosen.note.text}

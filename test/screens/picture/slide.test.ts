@@ -1,0 +1,171 @@
+/** What the steps of small lessons show, on a simulated cluster. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { parseLesson } from '../../../src/screens/lesson/index.js';
+import { slideOf } from '../../../src/screens/picture/index.js';
+import { takeLesson } from '../../engines/world/lesson-class.js';
+
+const head = '# T\n\nT.\n\n- version: 3\n- cluster: --no-pre-vote --no-check-quorum\n';
+
+/** Each step is a list of items. Returns the slides at rest: one for a frame, and two for any other step. */
+async function run(signal, ...steps) {
+  const texts = steps.map((items) => `\n## S\n\nS.\n\n- ${items.join('\n- ')}\n`);
+  const { outcome, directed, world } = await takeLesson(
+    parseLesson(head + texts.join(''), 't', 't'),
+    signal,
+  );
+  assert.equal(outcome.type, 'done');
+  const slides = directed.map(({ view, direction }) => slideOf(view, direction));
+  return { slides, world, direction: directed.at(-1).direction };
+}
+
+const pointedCells = ({ rows }) =>
+  rows.flatMap(({ node, cells }) =>
+    cells
+      .filter(({ emphasis }) => emphasis === 'pointed')
+      .map(({ index }) => `${node.id} ${index}`),
+  );
+const deleted = ({ rows }) =>
+  rows.map((row) => row.deleted.map(({ index, term }) => `${index}/${term}`).join(' '));
+const verdicts = ({ comparisons }) =>
+  comparisons.map(({ verdict }) => verdict && `${verdict.text}: ${verdict.reason}`);
+
+const quiet = 'until: no message is on its way';
+const loneWrite = ['do: isolate n1', 'do: n1> set a 1', 'late reply: UNCERTAIN'];
+/** Leaves n1 cut off with the terms 1 1, and the others with 1 2. */
+const diverge = [
+  ['play: hidden', ...loneWrite, 'until: the log of n1 has the terms `1 1`'],
+  ['play: hidden', 'do: timeout n2', 'until: the commit index of n3 is 2', quiet],
+];
+
+test('a lesson begins bare, and a detail stays from its step until it is hidden', async ({
+  signal,
+}) => {
+  const { slides } = await run(
+    signal,
+    ['then reveal: roles'],
+    ['look: logs', 'reveal: Terms'],
+    ['hide: roles'],
+  );
+  const shown = slides.map(({ shows }) => ['roles', 'terms', 'logs'].filter(shows).join(' '));
+  assert.deepEqual(shown, [
+    '',
+    'roles',
+    'roles terms logs',
+    'roles terms logs',
+    'terms logs',
+    'terms logs',
+  ]);
+});
+
+test('a pointer dims the rest, and goes with its label when the student acts', async ({
+  signal,
+}) => {
+  const { slides, world, direction } = await run(signal, [
+    'point: entry 1 of followers: copies: two',
+    'point: entry 9: nowhere',
+    'point: heartbeat: none',
+  ]);
+  assert.deepEqual(pointedCells(slides[0]), ['n2 1', 'n3 1']);
+  assert.deepEqual(
+    slides[0].rows.map(({ emphasis }) => emphasis),
+    ['dimmed', 'plain', 'plain'],
+  );
+  assert.deepEqual(
+    slides[0].labels.map(({ text }) => text),
+    ['copies: two'],
+  );
+  world.act({ type: 'kill', target: 'n2' });
+  const later = slideOf(world.view, direction);
+  assert.deepEqual([later.labels, pointedCells(later)], [[], []]);
+});
+
+test('the consistency check shows the message, the cells, the verdict and nextIndex', async ({
+  signal,
+}) => {
+  const check = ['point: check of n1', 'reveal: nextIndex'];
+  const { slides } = await run(
+    signal,
+    ...diverge,
+    [
+      ...check,
+      'do: kill n2',
+      'do: heal',
+      'do: timeout n3',
+      'until: n3 is the leader',
+      'until: an AppendEntries is on its way to n1',
+    ],
+    [...check, 'until: a rejection is on its way from n1'],
+    [...check, 'until: an AppendEntries is on its way to n1'],
+    [...check, 'until: an acknowledgement is on its way from n1'],
+    [quiet],
+  );
+  assert.deepEqual(slides[0].comparisons[0].sent, { name: 'prevLog', index: 2, term: 2 });
+  assert.deepEqual(slides.map(pointedCells).map(String), [
+    'n1 2,n3 2',
+    'n1 2,n3 2',
+    'n1 1,n3 1',
+    'n1 1,n3 1',
+    '',
+  ]);
+  assert.deepEqual(slides.flatMap(verdicts), [
+    null,
+    '✗ rejects: its entry 2 has term 1',
+    null,
+    '✓ accepts: its entry 1 has term 1',
+  ]);
+  assert.deepEqual(slides[2].rows[0].progress, [{ name: 'nextIndex', before: 3, now: 2 }]);
+  assert.deepEqual(
+    slides.map((slide) => deleted(slide)[0]),
+    ['', '', '', '2/1', ''],
+  );
+});
+
+test('a vote compares the last entries, and a dot waits for its reply', async ({ signal }) => {
+  const vote = 'point: vote for n3';
+  const { slides } = await run(
+    signal,
+    ...diverge,
+    [
+      'play: hidden',
+      'do: isolate n2',
+      'do: n2> set b 1',
+      'late reply: UNCERTAIN',
+      'until: the log of n2 has the terms `1 2 2`',
+    ],
+    [vote, 'do: heal', 'do: timeout n3', 'until: a RequestVote is on its way to n2'],
+    [vote, 'until: a vote is on its way from n1', 'until: a refusal is on its way from n2'],
+    [vote, 'until: all logs are equal'],
+  );
+  assert.deepEqual(pointedCells(slides[1]), ['n1 2', 'n2 3', 'n3 2']);
+  assert.deepEqual(verdicts(slides[0]), [null, null]);
+  assert.deepEqual(verdicts(slides[1]), [
+    '✓ votes yes: its last term 1 < 2',
+    '✗ votes no: its log is longer',
+  ]);
+  const dots = slides.map(({ rows }) => rows[2].votes.map(({ isYes }) => isYes));
+  assert.deepEqual(dots.slice(1), [
+    [null, null, true],
+    [true, false, true],
+  ]);
+  assert.deepEqual(deleted(slides[2]), ['2/1', '3/2', '']);
+  assert.deepEqual(pointedCells(slides[2]), ['n3 2'], 'new entries were not compared');
+});
+
+test('an entry that a step both wrote and deleted is shown', async ({ signal }) => {
+  const { slides } = await run(signal, [
+    ...loneWrite,
+    'do: timeout n2',
+    'do: heal n1 n2',
+    'until: truncated happened on n1',
+    quiet,
+  ]);
+  assert.deepEqual(deleted(slides[0]), ['2/1', '', '']);
+});
+
+test('a cluster without a first leader begins with followers in term 0', async ({ signal }) => {
+  const { slides } = await run(signal, ['look: nodes'], ['cluster: --no-first-leader']);
+  const nodes = slides.at(-1).rows.map(({ node: { report } }) => `${report.role} ${report.term}`);
+  assert.deepEqual(nodes, Array(3).fill('follower 0'));
+});
