@@ -24,6 +24,8 @@ export type { NodeContents } from './lesson-scene.js';
 export { corePathEndText, LessonTranscript } from './lesson-transcript.js';
 export { parseLesson } from './parse-lesson.js';
 export { scoreText } from './predictions.js';
+export { PressGuard } from './press-guard.js';
 export { type ProseBlock, proseBlocks, proseSpans } from './prose.js';
 export { renderLessonReport } from './report.js';
 export { runLesson } from './run-lesson.js';
+export { workshop, workshopIn } from './workshop.js';

@@ -13,6 +13,7 @@ import type { LessonEvent, LessonEventOf } from './lesson-events.js';
 import { corePathEndText } from './lesson-transcript.js';
 import { type Score, scoreText } from './predictions.js';
 import { typedHere } from './typed-command.js';
+import { workshop } from './workshop.js';
 
 export interface LessonCard {
   readonly title: string;
@@ -97,7 +98,7 @@ function beginsCard(
   return ['step', 'evidence', 'newCluster', 'end'].includes(event.type);
 }
 
-export const leaveAction: CardAction = {
+const leaveAction: CardAction = {
   key: keyOf('leave', 'lesson'),
   text: 'leave',
   request: null,
@@ -139,6 +140,11 @@ export function lessonCard(
     case 'step': {
       const since = events.slice(events.lastIndexOf(last) + 1);
       const card = { ...blank, ...stepBody(last, since, view, choosing, go) };
+      const why = since.findLast((event) => event.type === 'spoiled')?.why;
+      if (why) {
+        const actions = [go('repeat the step'), ...navigationActions];
+        return { ...card, commands: [], news: [{ text: why, isAlert: true }], actions };
+      }
       if (activity !== 'playing') return card;
       const actions = [go('finish the step'), ...navigationActions];
       return { ...card, phase: 'playing', isOpen: false, commands: [], news: [], actions };
@@ -252,4 +258,16 @@ function endBody(
   const endsCorePath = events.some((event) => event.type === 'summary' && event.endsCorePath);
   const text = endsCorePath ? `${teaches}\n\n**${corePathEndText}**` : teaches;
   return { ...ended, step: 'Done', text, evidence: outcome.promises };
+}
+
+/** What follows a lesson: another one, the end of the workshop, or nothing. */
+export type Sequel = { readonly title: string } | 'closing' | null;
+
+/** Makes the last card of a lesson lead to what follows it. */
+export function withSequel(card: LessonCard, sequel: Sequel): LessonCard {
+  const [go] = card.actions;
+  if (card.phase !== 'ended' || !sequel || !go) return card;
+  if (sequel !== 'closing')
+    return { ...card, actions: [{ ...go, text: `next lesson: ${sequel.title}` }, leaveAction] };
+  return { ...card, step: 'The end of the workshop', text: workshop.closing, evidence: [] };
 }

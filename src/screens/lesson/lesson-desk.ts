@@ -6,7 +6,7 @@
 import { LetoError, toErrorData, unreachable } from '../../core/base/index.js';
 import type { Audience, ViewerRequest } from './audience.js';
 import type { Lesson, Step } from './lesson.js';
-import { type LessonCard, leaveAction } from './lesson-card.js';
+import type { LessonCard } from './lesson-card.js';
 import { LessonDisplay } from './lesson-display.js';
 import type { LessonCluster, LessonRequest } from './lesson-environment.js';
 import type { LessonOutcome, TimedLessonEvent } from './lesson-events.js';
@@ -15,11 +15,14 @@ import type { Course } from './lesson-transcript.js';
 import type { PredictionsByStep } from './predictions.js';
 import { renderLessonReport } from './report.js';
 import { runLesson } from './run-lesson.js';
+import { workshopIn } from './workshop.js';
 
 /** The lesson state that the web page renders. */
 export interface DeskState {
   readonly lessons: Course;
   readonly current: string | null;
+  /** True if the current lesson is taken as part of the workshop. */
+  readonly isWorkshop?: boolean;
   /** The number of the step that is shown, or that the lesson will begin with. 0 when there is no lesson. */
   readonly step: number;
   /** The student's scored predictions: only the first attempt at each step counts. */
@@ -28,7 +31,7 @@ export interface DeskState {
   readonly isOver: boolean;
   /** True if the current lesson chooses what each step shows. Otherwise it has the whole dashboard. */
   readonly isDirected?: boolean;
-  /** The content of the lesson panel. Null when no lesson is open, and while its cluster is starting. */
+  /** The content of the lesson panel. Null when no lesson is open. */
   readonly card: LessonCard | null;
   /** The speaker notes for the current step. Sent only to the presenter, because they reveal the answer. */
   readonly notes: readonly PresenterNote[];
@@ -44,6 +47,7 @@ export type DeskRequest =
   | {
       readonly type: 'begin';
       readonly name: string;
+      readonly isWorkshop?: boolean | undefined;
       readonly step?: number | undefined;
       readonly predictions?: PredictionsByStep | undefined;
     }
@@ -66,7 +70,11 @@ interface Visit {
   readonly display: LessonDisplay;
   readonly ending: AbortController;
   readonly firstStep: number;
+  readonly next: Lesson | null;
+  readonly isWorkshop: boolean;
 }
+
+type Start = Omit<Extract<DeskRequest, { type: 'begin' }>, 'type' | 'name'>;
 
 /** How long a lesson step may take to complete once its command has been run on the student's behalf. */
 const stepTimeoutMs = 120_000;
@@ -97,7 +105,7 @@ export class LessonDesk {
   take(request: DeskRequest): void {
     switch (request.type) {
       case 'begin':
-        this.#begin(this.#find(request.name), request.step, request.predictions);
+        this.#begin(this.#find(request.name), request);
         break;
       case 'ask':
         this.#visit?.display.ask(request.request);
@@ -130,8 +138,8 @@ export class LessonDesk {
   }
 
   /** Runs a lesson on the existing cluster, which must be fresh and ready, and resolves with its outcome. */
-  teach(lesson: Lesson): Promise<LessonOutcome> {
-    const outcome = this.#run(this.#enter(lesson));
+  teach(lesson: Lesson, isWorkshop = false): Promise<LessonOutcome> {
+    const outcome = this.#run(this.#enter(lesson, { isWorkshop }));
     this.#work = outcome.catch(() => null);
     return outcome;
   }
@@ -142,9 +150,8 @@ export class LessonDesk {
     return this.#work;
   }
 
-  #begin(lesson: Lesson, step = 1, predictions: PredictionsByStep = {}): void {
-    // Fall back to step 1 if the step does not exist: a saved URL may predate an edit to the lesson.
-    const visit = this.#enter(lesson, lesson.steps[step - 1] ? step : 1, predictions);
+  #begin(lesson: Lesson, start: Start): void {
+    const visit = this.#enter(lesson, start);
     const { signal } = visit.ending;
     const { cluster } = this.#options;
     this.#work = this.#work.then(async () => {
@@ -160,15 +167,20 @@ export class LessonDesk {
     });
   }
 
-  #enter(lesson: Lesson, firstStep = 1, predictions: PredictionsByStep = {}): Visit {
-    this.#leave();
+  #enter(lesson: Lesson, { step = 1, predictions = {}, isWorkshop = false }: Start): Visit {
+    this.#visit?.ending.abort();
+    // Fall back to step 1 if the step does not exist: a saved URL may predate an edit to the lesson.
+    const firstStep = lesson.steps[step - 1] ? step : 1;
     const { cluster, pace, onEvent, lessons: course } = this.#options;
     const display = new LessonDisplay({ view: () => cluster.view(), pace, course, onEvent });
+    const path = isWorkshop ? workshopIn(course) : course;
+    const next = path.find((_, at) => path[at - 1]?.name === lesson.name) ?? null;
+    display.begin(next ?? (isWorkshop ? 'closing' : null));
     display.transcript.resume(lesson, predictions, firstStep);
     display.subscribe(() => {
       if (display === this.#visit?.display) this.#changed();
     });
-    this.#visit = { lesson, display, ending: new AbortController(), firstStep };
+    this.#visit = { lesson, display, ending: new AbortController(), firstStep, next, isWorkshop };
     this.#changed();
     return this.#visit;
   }
@@ -187,15 +199,9 @@ export class LessonDesk {
 
   /** Begins the next lesson of the course, or leaves after the last one. */
   #beginNext(): void {
-    const next = this.#next();
-    if (next) this.#begin(next);
+    const { next, isWorkshop } = this.#visit ?? {};
+    if (next) this.#begin(next, { isWorkshop });
     else this.#leave();
-  }
-
-  #next(): Lesson | null {
-    const { lessons } = this.#options;
-    const at = lessons.findIndex(({ name }) => name === this.#visit?.lesson.name);
-    return at < 0 ? null : (lessons[at + 1] ?? null);
   }
 
   #find(name: string): Lesson {
@@ -224,7 +230,6 @@ export class LessonDesk {
         report: null,
       };
     const { lesson, display } = visit;
-    const card = isOver(visit) ? this.#withNextLesson(display.card) : display.card;
     const { number = visit.firstStep } =
       display.events.findLast((event) => event.type === 'step') ?? {};
     const step = isOver(visit) ? undefined : lesson.steps[number - 1];
@@ -236,19 +241,11 @@ export class LessonDesk {
       predictions: display.transcript.predictions.counted,
       isOver: isOver(visit),
       isDirected: lesson.steps.some(({ cues }) => cues),
-      card,
+      isWorkshop: visit.isWorkshop,
+      card: display.card,
       notes,
       report: isOver(visit) ? renderLessonReport(display.events) : null,
     };
-  }
-
-  #withNextLesson(card: LessonCard | null): LessonCard | null {
-    const next = this.#next();
-    if (!next || !card) return card;
-    const actions = card.actions.map((action) => {
-      return action.request === 'go' ? { ...action, text: `next lesson: ${next.title}` } : action;
-    });
-    return { ...card, actions: [...actions, leaveAction] };
   }
 }
 

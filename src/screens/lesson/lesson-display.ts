@@ -7,7 +7,14 @@ import { LetoError } from '../../core/base/index.js';
 import type { ClusterView } from '../../core/control/index.js';
 import { keyOf } from '../../core/control/index.js';
 import { type Direction, stepStartOf } from '../picture/index.js';
-import { type CardAction, type Choosing, type LessonCard, lessonCard } from './lesson-card.js';
+import {
+  type CardAction,
+  type Choosing,
+  type LessonCard,
+  lessonCard,
+  type Sequel,
+  withSequel,
+} from './lesson-card.js';
 import type { Activity, LessonRequest, LessonUi } from './lesson-environment.js';
 import type { LessonEvent, TimedLessonEvent } from './lesson-events.js';
 import type { LessonPace } from './lesson-pace.js';
@@ -27,7 +34,8 @@ interface DisplayOptions {
 
 export class LessonDisplay implements LessonUi {
   readonly pausesAfterSteps = true;
-  readonly transcript: LessonTranscript;
+  transcript: LessonTranscript;
+  #sequel: Sequel = null;
   readonly #options: DisplayOptions;
   readonly #listeners = new Set<() => void>();
   readonly #guard = new PressGuard(() => this.changed());
@@ -65,6 +73,14 @@ export class LessonDisplay implements LessonUi {
     // Hide feedback in multiple-choice steps, because an unmet condition can give away the answer.
     const news = card.choices.length > 0 ? [] : card.news;
     return { ...card, actions: [], news };
+  }
+
+  /** Clears the display for a lesson, which `sequel` will follow. */
+  begin(sequel: Sequel): void {
+    this.transcript = new LessonTranscript(this.#options.course);
+    this.#sequel = sequel;
+    this.#hiddenOrder = 0;
+    this.setActivity('preparing');
   }
 
   emit(event: LessonEvent): void {
@@ -148,7 +164,13 @@ export class LessonDisplay implements LessonUi {
   #cardFor(choosing: Choosing): LessonCard | null {
     const { view, goKey = keyOf('go', 'lesson') } = this.#options;
     const card = lessonCard(this.events, view(), goKey, choosing, this.#activity);
-    return card && { ...card, hiddenOrder: this.#hiddenOrder, direction: this.#direction };
+    return (
+      card && {
+        ...withSequel(card, this.#sequel),
+        hiddenOrder: this.#hiddenOrder,
+        direction: this.#direction,
+      }
+    );
   }
 }
 

@@ -46,6 +46,8 @@ export type LessonEvent =
   | { readonly type: 'trouble'; readonly message: string }
   /** The reason why the step is not complete yet. Emitted when the reason changes. */
   | { readonly type: 'notYet'; readonly why: string }
+  /** The student has made the step impossible, so `go` now repeats it. `why` is null once that is repaired. */
+  | { readonly type: 'spoiled'; readonly why: string | null }
   | { readonly type: 'hint'; readonly text: string }
   /** The student's guess at a step's outcome, and whether it was right. Emitted just before the outcome is shown. */
   | {
@@ -57,6 +59,8 @@ export type LessonEvent =
       readonly text: string;
       /** Whether the prediction was correct. Null for a poll, which has no right answer. */
       readonly isRight: boolean | null;
+      /** Why the choice is wrong. May be empty. */
+      readonly rebuttal: string;
     }
   /** How many viewers voted for each choice. Emitted just before the step's result (`evidence`). */
   | { readonly type: 'voted'; readonly number: number; readonly votes: readonly number[] }

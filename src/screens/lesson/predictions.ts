@@ -60,7 +60,7 @@ export class Predictions {
     } else if (event.type === 'newCluster' || event.type === 'end') this.#isOpen = false;
     else if (isPlayed(event)) this.commit();
     if (event.type !== 'evidence' || !this.#step) return [];
-    return this.#reveal(event.number, { ...this.#step, correct: event.correct });
+    return this.#reveal(event.number, { ...this.#step, ...event });
   }
 
   /**
@@ -76,17 +76,18 @@ export class Predictions {
     });
   }
 
-  #reveal(number: number, { question, choices, correct }: AskedStep): LessonEvent[] {
+  #reveal(number: number, { question, choices, correct, rebuttals }: AskedStep): LessonEvent[] {
     const choice = this.#counted.get(number);
     const isFirst = !this.#revealed.has(number);
     this.#revealed.add(number);
     if (choice === undefined || !isFirst) return [];
     const isRight = correct === null ? null : choice === correct;
-    return [{ type: 'predicted', number, question, choice, text: choices[choice] ?? '', isRight }];
+    const chosen = { choice, text: choices[choice] ?? '', rebuttal: rebuttals[choice] ?? '' };
+    return [{ type: 'predicted', number, question, ...chosen, isRight }];
   }
 }
 
-type AskedStep = Pick<Lesson['steps'][number], 'question' | 'choices' | 'correct'>;
+type AskedStep = Pick<Lesson['steps'][number], 'question' | 'choices' | 'correct' | 'rebuttals'>;
 
 function isPlayed(event: LessonEvent): boolean {
   if (event.type === 'did') return event.by === 'program';

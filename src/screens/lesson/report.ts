@@ -56,6 +56,7 @@ function blocksOf(event: TimedLessonEvent, { step, predictions }: Place): readon
     case 'summary':
     case 'commands':
     case 'playing':
+    case 'spoiled':
     case 'notYet':
       return [];
     case 'end':
@@ -102,9 +103,17 @@ function answerBlocks(
 function predictionBlocks(predictions: Place['predictions']): MarkdownBlock[] {
   if (predictions.length === 0) return [];
   const score = scoreText(scoreOf(predictions));
-  const items = predictions.map(({ number, question, text, isRight }) => {
+  const items = predictions.map(({ number, question, text, isRight, rebuttal }) => {
     const mark = isRight === null ? '' : ` (${isRight ? 'right' : 'wrong'})`;
-    return item(`Step ${number}: `, { prose: question }, ' I chose: ', { prose: text }, mark);
+    const why = rebuttal ? ['. ', { prose: rebuttal }] : [];
+    return item(
+      `Step ${number}: `,
+      { prose: question },
+      ' I chose: ',
+      { prose: text },
+      mark,
+      ...why,
+    );
   });
   return [heading('My predictions'), ...items, ...(score === null ? [] : [paragraph(`${score}.`)])];
 }

@@ -5,10 +5,12 @@ import { type ClusterView, isSupported } from '../../core/control/index.js';
 import { GuaranteeChecker } from './guarantee-checker.js';
 import type { LessonCluster } from './lesson-environment.js';
 import { type LessonScene, type NodeContents, runningIn } from './lesson-scene.js';
+import { StrayFaults } from './stray-faults.js';
 
 export class SceneReader {
   readonly cluster: LessonCluster;
   readonly checker = new GuaranteeChecker();
+  readonly strays = new StrayFaults();
   /** The names that earlier steps gave to nodes, with `remember` in the lesson file. */
   memory: LessonScene['memory'] = {};
   /** The cluster's state at the start of the current lesson step. */

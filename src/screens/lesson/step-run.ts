@@ -44,6 +44,8 @@ export class StepRun {
   #playback: StepPlayback | null = null;
   /** The lesson step's actions, with names such as `leader` resolved to nodes when the step was first shown. */
   #firstActions: readonly Action[] = [];
+  /** The latest actions that were tried on the student's behalf. */
+  #performed: readonly Action[] = [];
   /** True once the step's actions have been run on the student's behalf. */
   #isPerformed = false;
   /** True while the step's actions are waiting to be run on the student's behalf. */
@@ -56,6 +58,10 @@ export class StepRun {
   /** The first of the lesson step's conditions on the cluster that was unmet when last checked, or null. */
   #obstacle: Finding | null = null;
   #reportedObstacle: string | null = null;
+  /** Why the step is impossible, or null. */
+  #spoiled: string | null = null;
+  /** Why the step did not finish although it was performed in full. Null again once the student acts. */
+  #failure: string | null = null;
 
   constructor(
     step: Step,
@@ -186,14 +192,33 @@ export class StepRun {
     for (;;) {
       const hasActed = await this.#followStudent();
       const scene = await this.#read();
+      const spoiled = this.#whySpoiled(scene, hasActed);
       if (this.#isComplete(scene) && this.#mayEnd()) return scene;
-      if (hasActed && this.#isStudentDone()) this.#begin(false);
-      this.#showProgress(scene, hasActed);
+      if (spoiled || this.#spoiled) this.#suspend(spoiled);
+      else this.#proceed(scene, hasActed);
       this.#takeRequest();
       if (this.#requested === 'back' || this.#requested === 'repeat') return null;
-      if (this.#deadlineMs === null) await this.#reader.cluster.untilChange(false);
+      if (this.#deadlineMs === null || spoiled) await this.#reader.cluster.untilChange(false);
       else await this.#orExplain(() => this.#performIfDue(scene));
     }
+  }
+
+  #whySpoiled(scene: LessonScene, hasActed: boolean): string | null {
+    if (hasActed) this.#failure = null;
+    this.#reader.strays.isTouched ||= hasActed;
+    const actions = [...this.#firstActions, ...this.#performed];
+    const isLeft = (action: Action) => !this.#student.hasDone(action, scene.view);
+    const left = this.#isPerformed ? [] : actions.filter(isLeft);
+    const why = this.#reader.strays.check(scene, this.#step, actions, left);
+    return this.#options.isAuto ? null : (why ?? this.#failure);
+  }
+
+  /** Holds the step where it is for as long as it is impossible, so that it can go on after a repair. */
+  #suspend(why: string | null): void {
+    if (why !== this.#spoiled) this.#ui.emit({ type: 'spoiled', why });
+    this.#spoiled = why;
+    this.#student.discount();
+    this.#deadlineMs &&= performance.now() + this.#options.stepTimeoutMs;
   }
 
   /**
@@ -228,10 +253,11 @@ export class StepRun {
   }
 
   /**
-   * Tells the student what the lesson step still needs, after the student acts or after a long wait. Also updates the
-   * suggested commands when the cluster's state has changed them.
+   * Plays the step once the student has done enough. Otherwise says what it still needs, after the student acts or
+   * after a long wait, and updates the suggested commands when the cluster's state has changed them.
    */
-  #showProgress(scene: LessonScene, hasActed: boolean): void {
+  #proceed(scene: LessonScene, hasActed: boolean): void {
+    if (hasActed && this.#isStudentDone()) this.#begin(false);
     const { when, until } = this.#step;
     // Find the first unmet condition. The lesson step's preconditions (`when`) count only until the program has
     // performed the step for the student. Its goals (`until`) always count.
@@ -248,7 +274,10 @@ export class StepRun {
       else if (isNews && !this.#options.isAuto)
         this.#ui.emit({ type: 'notYet', why: missing.text });
     }
-    if (this.#deadlineMs !== null) return;
+    if (this.#deadlineMs === null) this.#updateCommands(scene);
+  }
+
+  #updateCommands(scene: LessonScene): void {
     const commands = this.#commandsIn(scene);
     if (String(commands) === this.#shownCommands) return;
     this.#shownCommands = String(commands);
@@ -274,11 +303,12 @@ export class StepRun {
   #takeRequest(): void {
     const request = this.#ui.takeRequest();
     if (request === null) return;
-    this.#requested = request;
-    if (request === 'hint') this.#ui.emit({ type: 'hint', text: this.#hintText() });
+    this.#requested = request === 'go' && this.#spoiled ? 'repeat' : request;
+    if (request === 'hint')
+      this.#ui.emit({ type: 'hint', text: this.#step.hint || 'This step has none.' });
     // With `--auto`, the actions are tried only once.
     const hasBegun = this.#playback || (this.#options.isAuto && this.#deadlineMs !== null);
-    if (request === 'go' && !hasBegun) this.#begin(true);
+    if (this.#requested === 'go' && !hasBegun) this.#begin(true);
   }
 
   /**
@@ -302,11 +332,6 @@ export class StepRun {
       this.#playback.shorten();
   }
 
-  #hintText(): string {
-    if (this.#step.hint !== '') return this.#step.hint;
-    return 'The commands of this step do it. If they no longer can, begin the step once more.';
-  }
-
   /**
    * Runs `perform`. A failure or timeout is shown so that the student, who may have made the step impossible, can try
    * again. With `--auto` it fails the lesson instead.
@@ -320,6 +345,8 @@ export class StepRun {
       if (this.#options.isAuto || !isRecoverable) throw error;
       if (this.#playback) await stopTime(this.#reader.cluster);
       this.#ui.emit({ type: 'trouble', message });
+      if (this.#playback && (this.#isPerformed || this.#isDue || this.#firstActions.length === 0))
+        this.#failure = `This step can no longer finish: ${this.#obstacle?.text ?? message}.`;
       this.#ui.setActivity?.('waiting');
       this.#deadlineMs = null;
       this.#playback = null;
@@ -335,6 +362,7 @@ export class StepRun {
     const all = this.#actionsIn(scene);
     const actions = all && this.#playback ? this.#student.takeRest(all, scene.view) : all;
     const isIdle = actions === null || (actions.length === 0 && !this.#isDue);
+    if (actions?.length) this.#performed = actions;
     const work = isIdle ? null : this.#runner.perform(actions, this.#playback);
     const replies = work && (await abortable(work, this.#options.signal));
     if (replies) {

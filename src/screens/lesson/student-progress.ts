@@ -51,6 +51,11 @@ export class StudentProgress {
     return this.#count > 0 && this.#count >= (waiting < 0 ? actions.length : waiting + 1);
   }
 
+  /** Keeps the commands so far from starting the clock, because they broke or repaired the cluster. */
+  discount(): void {
+    this.#count = 0;
+  }
+
   /** True if the student has run the first command that the lesson step suggests, or if it suggests none. */
   isOnPath([first]: readonly Action[], view: ClusterView): boolean {
     return !first || this.hasDone(first, view);

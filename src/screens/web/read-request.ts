@@ -31,6 +31,7 @@ const lessonRequest = v.variant('type', [
   v.object({
     type: v.literal('begin'),
     name: v.string(),
+    isWorkshop: v.optional(v.boolean()),
     step: v.optional(whole),
     predictions: v.optional(v.record(v.string(), whole)),
   }),

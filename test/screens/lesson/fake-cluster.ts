@@ -132,6 +132,8 @@ function toLine(event: LessonEvent): string {
       return `${event.by === 'student' ? 'student ' : ''}did ${event.command}`;
     case 'notYet':
       return `not yet: ${event.why}`;
+    case 'spoiled':
+      return `spoiled: ${event.why}`;
     case 'hint':
       return `hint: ${event.text}`;
     case 'newCluster':

@@ -79,7 +79,7 @@ test('a lesson link opens as much as the lesson has, and names the rest', () => 
   for (const step of ['0', '4', '-1', 'x', '']) {
     const opened = fromLessonLink(`#lesson=Quiz&step=${step}`, lessons);
     assert.equal(opened?.bookmark.step, 1);
-    assert.match(opened?.problem ?? '', /the lesson ends with step 3/);
+    assert.match(opened?.problem ?? '', /which the lesson does not have/);
   }
   const opened = fromLessonLink('#lesson=quiz&step=3&predictions=1z-2b-9a', lessons);
   assert.deepEqual(opened?.bookmark.predictions, { 2: 1 });

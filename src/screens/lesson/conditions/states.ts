@@ -60,7 +60,7 @@ function stateText(scene: LessonScene): (id: NodeId) => string {
   };
 }
 
-function diskFaultOf({ view }: LessonScene, id: NodeId): string {
+export function diskFaultOf({ view }: LessonScene, id: NodeId): string {
   const isOfDisk = ({ event, node }: ClusterEvent) => event === 'diskChanged' && node === id;
   return view.events.findLast(isOfDisk)?.fault ?? 'ok';
 }

@@ -12,6 +12,7 @@ import {
   type LessonRequest,
   LessonTranscript,
   type LessonUi,
+  PressGuard,
   type TimedLessonEvent,
 } from '../../../../screens/lesson/index.js';
 import { readLessons } from './lesson-files.js';
@@ -32,17 +33,20 @@ const nothingToChoose = 'There is nothing to choose now.';
 
 export class ConsoleLessonUi implements LessonUi {
   readonly pausesAfterSteps: boolean;
-  readonly #transcript = new LessonTranscript(readLessons());
+  #transcript = new LessonTranscript(readLessons());
   readonly #show: (event: TimedLessonEvent) => void;
   readonly #pace: LessonPace | null;
   /** Null with `--auto`, where the lesson advances on a timer and reads no input. */
   readonly #lines: Interface | null;
+  /** Null for piped input, in which every line is meant. */
+  readonly #guard: PressGuard | null;
   #request: LessonRequest | null = null;
   #hasEnded = false;
 
   /** `input` is the stream that the student types into or, with `--auto`, the timer that advances the lesson. */
   constructor(input: Readable | LessonPace, show: (event: TimedLessonEvent) => void) {
     this.#show = show;
+    this.#guard = 'isTTY' in input && input.isTTY ? new PressGuard() : null;
     this.#pace = input instanceof LessonPace ? input : null;
     this.pausesAfterSteps = this.#pace?.isOver() === false;
     this.#lines = input instanceof LessonPace ? null : createInterface({ input, terminal: false });
@@ -56,7 +60,13 @@ export class ConsoleLessonUi implements LessonUi {
     return this.#transcript.events;
   }
 
+  /** Forgets the lesson before. */
+  begin(): void {
+    this.#transcript = new LessonTranscript(readLessons());
+  }
+
   emit(event: LessonEvent): void {
+    if (event.type === 'step') this.#guard?.protect(event.question ? 'question' : null);
     this.#pace?.follow(event);
     for (const added of this.#transcript.add(event)) this.#show(added);
   }
@@ -76,6 +86,7 @@ export class ConsoleLessonUi implements LessonUi {
   }
 
   #take(line: string): void {
+    if (line === '' && this.#guard?.admit() === false) return;
     const { predictions } = this.#transcript;
     if (Object.hasOwn(requests, line)) this.#request = requests[line] ?? null;
     else if (!/^\d+$/.test(line)) this.emit({ type: 'hint', text: usage });

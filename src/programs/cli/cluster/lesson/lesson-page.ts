@@ -16,6 +16,7 @@ import type { LessonHost } from './lesson-host.js';
 
 interface PageTeaching {
   readonly lesson: Lesson;
+  readonly later: readonly Lesson[];
   /** Hosts the lesson's cluster, which must already be ready. */
   readonly host: LessonHost;
   readonly shutdown: ProcessShutdown;
@@ -29,12 +30,12 @@ interface PageTeaching {
 const endIntervalMs = 100;
 
 /**
- * Serves lessons in the web UI until shutdown or, with `--auto`, until the first lesson ends. Resolves with the outcome
+ * Serves lessons in the web UI until shutdown or, with `--auto`, until the given ones end. Resolves with the outcome
  * of the last lesson that ran.
  * @throws {LetoError} LETO_PORT_TAKEN or LETO_BAD_OPTION when the page's address cannot be used
  */
 export async function teachOnPage(teaching: PageTeaching): Promise<LessonOutcome> {
-  const { lesson, host, shutdown, flags, pace, onEvent } = teaching;
+  const { lesson, later, host, shutdown, flags, pace, onEvent } = teaching;
   const own = readLessons();
   const lessons = own.some(({ name }) => name === lesson.name) ? own : [...own, lesson];
   const cluster = toLessonCluster(host, shutdown.signal);
@@ -46,9 +47,14 @@ export async function teachOnPage(teaching: PageTeaching): Promise<LessonOutcome
   });
   try {
     for (const line of await announcePage(page, flags)) showPageLine(line, flags);
-    const first = desk.teach(lesson);
+    const first = desk.teach(lesson, later.length > 0);
     await Promise.race([shutdown.untilRequested(), pace ? first : untilFailed(first)]);
-    while (pace && !shutdown.signal.aborted && !pace.isOver()) await pause(endIntervalMs);
+    for (; pace && !shutdown.signal.aborted; await pause(endIntervalMs)) {
+      const { isWorkshop, isOver, current } = desk.state();
+      if (!pace.isOver() || (isWorkshop && !isOver)) continue;
+      if (!isWorkshop || current === later.at(-1)?.name) break;
+      desk.take({ type: 'ask', request: 'go' });
+    }
     return (await desk.close()) ?? (await first);
   } finally {
     await page?.close();

@@ -53,7 +53,8 @@ function textOfEvent(event: LessonEvent, isAuto: boolean, teaches: string): stri
       return event.commands.map((command) => `  $ ${command}`).join('\n');
     case 'predicted': {
       const verdict = event.isRight === null ? '' : `${verdictText(event.isRight)} `;
-      return itemLines('  ', `${verdict}You chose ${event.choice + 1}) ${event.text}`).join('\n');
+      const lines = [`${verdict}You chose ${event.choice + 1}) ${event.text}`, event.rebuttal];
+      return lines.flatMap((line) => (line ? itemLines('  ', line) : [])).join('\n');
     }
     case 'voted':
       return `  votes: ${event.votes.map((votes, at) => `${votes} for ${at + 1})`).join(', ')}`;
@@ -65,6 +66,8 @@ function textOfEvent(event: LessonEvent, isAuto: boolean, teaches: string): stri
       return '    time runs ...';
     case 'notYet':
       return wrapIndented(`not yet: ${event.why}`, '    ').join('\n');
+    case 'spoiled':
+      return event.why ? `  ${event.why} Press Enter to repeat the step.` : '  The step can go on.';
     case 'hint':
       return wrapIndented(`hint: ${event.text}`, '    ').join('\n');
     case 'newCluster':
@@ -100,13 +103,19 @@ function instructionLines(step: StepEvent): string[] {
   return [...step.commands.map((command) => `  $ ${command}`), instructionOf(step)];
 }
 
-function instructionOf({ choices, commands, isDiscussion, isDoneHere }: StepEvent): string {
+function instructionOf({
+  choices,
+  commands,
+  isDiscussion,
+  isDoneHere,
+  hasHint,
+}: StepEvent): string {
   if (choices.length > 0)
     return `Type your prediction, 1 to ${choices.length}, and press Enter. Enter alone skips the question.`;
   if (isDiscussion || commands.length === 0) return 'Press Enter to go on.';
   return isDoneHere
     ? 'Press Enter: this command leaves no trace, so the lesson must run it itself.'
-    : 'Type this in another terminal, or press Enter to run it; h gives a hint.';
+    : `Type this in another terminal, or press Enter to run it${hasHint ? '; h gives a hint' : ''}.`;
 }
 
 function answerLines({

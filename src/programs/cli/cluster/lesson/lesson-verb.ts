@@ -11,7 +11,7 @@ const clusterName = 'lesson';
 
 export function defineLesson(verb: Command): void {
   verb
-    .argument('<lesson>', '`list`, the name of a lesson, or a lesson file')
+    .argument('<lesson>', '`list`, `workshop`, the name of a lesson, or a lesson file')
     .option('--auto', 'perform every step without waiting for Enter')
     .option(
       '--pace <time>',

@@ -13,6 +13,8 @@ import {
   renderLessonReport,
   runLesson,
   type TimedLessonEvent,
+  workshop,
+  workshopIn,
 } from '../../../../screens/lesson/index.js';
 import { pluralize } from '../../../../screens/picture/index.js';
 import type { Guide } from '../../../../screens/tui/index.js';
@@ -72,7 +74,8 @@ export function listLessons(json: boolean): void {
 
 /** Starts a cluster, runs a lesson on it, and stops the cluster. Returns the exit code. */
 export async function giveLesson(name: string, flags: LessonFlags): Promise<number> {
-  const lesson = findLesson(name);
+  const course = name === workshop.name ? workshopIn(readLessons()) : [];
+  const [lesson = findLesson(name), ...later] = course;
   const hasTerminal = process.stdin.isTTY === true && process.stdout.isTTY === true;
   const isOnPage = wantsPage(flags);
   const isOnScreen = hasTerminal && !flags.plain && !flags.json && !isOnPage;
@@ -91,11 +94,11 @@ export async function giveLesson(name: string, flags: LessonFlags): Promise<numb
     if (isOnScreen || (isOnPage && !flags.json))
       print(`starting ${pluralize(lesson.settings.nodes ?? nodesDefault, 'node')} ...`);
     await host.renew(lesson.settings);
-    const teaching = { lesson, host, shutdown, flags, report };
+    const teaching = { lesson, later, host, shutdown, flags, report };
     const teachIt = isOnPage ? teachInBrowser : isOnScreen ? teachOnScreen : teachInText;
     const outcome = await teachIt(teaching);
     if (outcome.type !== 'done') printError(outcome.why);
-    else if (!flags.json) printNext(lesson);
+    else if (!flags.json) printNext(later.at(-1) ?? lesson);
     return exitCodeByOutcome[outcome.type];
   } finally {
     await report?.close();
@@ -126,6 +129,8 @@ async function confirmOverwriting({ report, json }: LessonFlags): Promise<void> 
 
 interface Teaching {
   readonly lesson: Lesson;
+  /** The lessons that follow, in the workshop. */
+  readonly later: readonly Lesson[];
   readonly host: LessonHost;
   readonly shutdown: ProcessShutdown;
   readonly flags: LessonFlags;
@@ -137,7 +142,7 @@ async function teachInText(teaching: Teaching): Promise<LessonOutcome> {
   const input = auto ? new LessonPace(pace) : process.stdin;
   const ui = new ConsoleLessonUi(input, eventPrinter(json, auto));
   try {
-    return await teach(teaching, ui, teaching.shutdown.signal);
+    return await teach(teaching, ui, () => true);
   } finally {
     ui.close();
   }
@@ -175,30 +180,34 @@ async function teachOnScreen(teaching: Teaching): Promise<LessonOutcome> {
   const pacer = auto ? new LessonPace(pace) : null;
   const guide = new LessonGuide(() => host.cluster.view(), pacer, isDirected);
   const finished = new AbortController();
-  const outcome = teach(teaching, guide, shutdown.signal)
-    .then(async (result) => {
-      const isOver = () => result.type === 'stopped' || guide.takeRequest() === 'go';
-      while (!shutdown.signal.aborted && !isOver()) await pause(endIntervalMs);
-      return result;
-    })
-    .finally(() => finished.abort());
+  const isRead = () => guide.takeRequest() === 'go';
+  const outcome = teach(teaching, guide, isRead).finally(() => finished.abort());
   outcome.catch(() => {});
   await showLesson(host, guide, color, AbortSignal.any([shutdown.signal, finished.signal]));
   if (!finished.signal.aborted) shutdown.request();
   return outcome;
 }
 
+/** Runs the lessons one after the other. `isRead` says whether the student has read the end of one. */
 async function teach(
-  { lesson, host, flags, report }: Teaching,
-  ui: LessonUi & { readonly events: readonly TimedLessonEvent[] },
-  signal: AbortSignal,
+  { lesson, later, host, flags, report, shutdown: { signal } }: Teaching,
+  ui: LessonUi & Pick<LessonDisplay, 'events' | 'begin'>,
+  isRead: () => boolean,
 ): Promise<LessonOutcome> {
-  try {
-    const options = { isAuto: flags.auto, stepTimeoutMs, signal };
-    return await runLesson(lesson, toLessonCluster(host, signal), ui, options);
-  } finally {
-    await report?.write(renderLessonReport(ui.events));
-  }
+  const options = { isAuto: flags.auto, stepTimeoutMs, signal };
+  const events: TimedLessonEvent[] = [];
+  const give = async (one: Lesson, [next, ...rest]: readonly Lesson[]): Promise<LessonOutcome> => {
+    ui.begin(next ?? (one === lesson ? null : 'closing'));
+    if (one !== lesson) await host.renew(one.settings);
+    const outcome = await runLesson(one, toLessonCluster(host, signal), ui, options).finally(() => {
+      events.push(...ui.events);
+      return report?.write(renderLessonReport(events));
+    });
+    while (!signal.aborted && !isRead()) await pause(endIntervalMs);
+    const ofRest = next && !signal.aborted ? await give(next, rest) : outcome;
+    return outcome.type === 'done' ? ofRest : outcome;
+  };
+  return give(lesson, later);
 }
 
 /** Runs the terminal UI, with the lesson below the cluster, until the student leaves or `signal` aborts. */

@@ -1,13 +1,17 @@
 /** A drop-down for starting or leaving a lesson. Hidden if no lessons are available. */
 
 import { type ReactNode, useSyncExternalStore } from 'react';
+import { workshop, workshopIn } from '../../../lesson/index.js';
 import type { TeachingCluster } from '../sources/shown-cluster.js';
 
 const groups = [
   { track: 'core', label: 'Core path, in this order' },
   { track: 'advanced', label: 'Advanced, in any order' },
   { track: null, label: 'More lessons' },
+  { track: 'workshop', label: workshop.title },
 ] as const;
+/** The prefix of an option that takes a lesson as part of the workshop. No lesson's name has a slash. */
+const inWorkshop = 'workshop/';
 
 export function LessonPicker({ cluster }: { cluster: TeachingCluster }): ReactNode {
   const { lessons, mayAct } = useSyncExternalStore(cluster.subscribe, cluster.state);
@@ -16,21 +20,23 @@ export function LessonPicker({ cluster }: { cluster: TeachingCluster }): ReactNo
     <select
       className="lesson-picker"
       aria-label="Lesson"
-      value={lessons.current ?? ''}
+      value={`${lessons.isWorkshop ? inWorkshop : ''}${lessons.current ?? ''}`}
       onChange={({ currentTarget }) => {
-        const name = currentTarget.value;
-        cluster.teach(name === '' ? { type: 'leave' } : { type: 'begin', name });
+        const name = currentTarget.value.replace(inWorkshop, '');
+        const isWorkshop = name !== currentTarget.value;
+        cluster.teach(name === '' ? { type: 'leave' } : { type: 'begin', name, isWorkshop });
       }}
     >
       <option value="">{lessons.current === null ? 'Start a lesson' : 'Leave the lesson'}</option>
       {groups.map(({ track, label }) => {
-        const options = lessons.lessons
-          .filter((one) => one.track === track)
-          .map(({ name, title }, at) => (
-            <option key={name} value={name}>
-              {track === 'core' ? `${at + 1}. ${title}` : title}
-            </option>
-          ));
+        const isWorkshop = track === 'workshop';
+        const all = lessons.lessons;
+        const listed = isWorkshop ? workshopIn(all) : all.filter((one) => one.track === track);
+        const options = listed.map(({ name, title }, at) => (
+          <option key={name} value={isWorkshop ? inWorkshop + name : name}>
+            {track === 'core' || isWorkshop ? `${at + 1}. ${title}` : title}
+          </option>
+        ));
         return (
           options.length > 0 && (
             <optgroup key={label} label={label}>

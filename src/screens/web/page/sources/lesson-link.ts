@@ -1,13 +1,13 @@
 /**
  * Encodes a position in a lesson as a URL fragment, which can also be written by hand:
- * `#lesson=election&step=3&predictions=1b-2a`. The version field `v` defaults to 1.
+ * `#lesson=election&step=3&predictions=1b-2a&v=2`. In version 1, the default, steps have their former numbers.
  */
 
 import { badOption, checkFormatVersion, shortened } from '../../../../core/base/index.js';
-import type { DeskState, Lesson } from '../../../lesson/index.js';
+import { type DeskState, type Lesson, workshop, workshopIn } from '../../../lesson/index.js';
 import { fieldsOfLink } from '../../../picture/index.js';
 
-const lessonLinkVersion = 1;
+const lessonLinkVersion = 2;
 const shownLengthMax = 60;
 /** A link encodes multiple-choice answers as letters, to set them apart from step numbers: `1b` is step 1, choice 2. */
 const firstLetter = 'a'.charCodeAt(0);
@@ -17,6 +17,7 @@ export interface LessonBookmark {
   /** The step number, starting at 1. */
   readonly step: number;
   readonly predictions: DeskState['predictions'];
+  readonly isWorkshop?: true;
 }
 
 interface LinkedLesson {
@@ -25,14 +26,16 @@ interface LinkedLesson {
   readonly problem: string | null;
 }
 
-export function toLessonLink({ name, step, predictions }: LessonBookmark): string {
+export function toLessonLink({ name, step, predictions, isWorkshop }: LessonBookmark): string {
   const choices = Object.entries(predictions).map(
     ([number, choice]) => `${number}${String.fromCharCode(firstLetter + choice)}`,
   );
   return [
     `#lesson=${encodeURIComponent(name)}`,
+    ...(isWorkshop ? [`course=${workshop.name}`] : []),
     ...(step > 1 ? [`step=${step}`] : []),
     ...(choices.length > 0 ? [`predictions=${choices.join('-')}`] : []),
+    ...(step > 1 || choices.length > 0 ? [`v=${lessonLinkVersion}`] : []),
   ].join('&');
 }
 
@@ -44,38 +47,58 @@ export function fromLessonLink(fragment: string, lessons: readonly Lesson[]): Li
   const fields = fieldsOfLink(fragment);
   const wanted = fields.get('lesson');
   if (wanted == null) return null;
-  checkFormatVersion('it', Number(fields.get('v')) || 1, lessonLinkVersion);
-  const lesson = lessons.find(({ name }) => name.toLowerCase() === wanted.toLowerCase());
-  if (!lesson) {
-    const name = shortened(wanted, shownLengthMax);
-    throw badOption(`this page has no lesson "${name}", so choose one from its list of lessons`);
-  }
+  const version = Number.parseInt(fields.get('v') ?? '', 10) || 1;
+  checkFormatVersion('it', version, lessonLinkVersion);
+  const course = workshopIn(lessons);
+  const opening = wanted.toLowerCase() === workshop.name ? course[0] : undefined;
+  const lesson = opening ?? lessonCalled(wanted, lessons);
   const stepText = fields.get('step') ?? '1';
-  const step = Number.parseInt(stepText, 10);
+  const step = fields.has('step') ? stepNumberOf(stepText, lesson, version) : 1;
   const hasStep = lesson.steps[step - 1] !== undefined;
   const marks = (fields.get('predictions') ?? '').split('-', lesson.steps.length).filter(Boolean);
-  const pairs = marks.flatMap((mark) => predictionOf(mark, lesson));
+  const pairs = marks.flatMap((mark) => predictionOf(mark, lesson, version));
   const problems = [
-    ...(hasStep ? [] : [noStepText(stepText, lesson)]),
+    ...(hasStep ? [] : [noStepText(stepText)]),
     ...(pairs.length < marks.length ? [lostPredictionsText] : []),
   ];
   const predictions = Object.fromEntries(pairs);
+  const isWorkshop =
+    !!opening || (fields.get('course') === workshop.name && course.includes(lesson));
   return {
-    bookmark: { name: lesson.name, step: hasStep ? step : 1, predictions },
+    bookmark: {
+      name: lesson.name,
+      step: hasStep ? step : 1,
+      predictions,
+      ...(isWorkshop && { isWorkshop }),
+    },
     problem: problems.join(' ') || null,
   };
+}
+
+function lessonCalled(wanted: string, lessons: readonly Lesson[]): Lesson {
+  const lesson = lessons.find(({ name }) => name.toLowerCase() === wanted.toLowerCase());
+  if (lesson) return lesson;
+  const name = shortened(wanted, shownLengthMax);
+  throw badOption(`this page has no lesson "${name}", so choose one from its list of lessons`);
 }
 
 const lostPredictionsText =
   'Some predictions in this link do not fit the lesson, and were left out.';
 
-function noStepText(step: string, { steps }: Lesson): string {
-  return `This link asks for step "${shortened(step, shownLengthMax)}", but the lesson ends with step ${steps.length}. Here is its beginning.`;
+function noStepText(step: string): string {
+  return `This link asks for step "${shortened(step, shownLengthMax)}", which the lesson does not have. Here is its beginning.`;
 }
 
-function predictionOf(mark: string, { steps }: Lesson): readonly (readonly [number, number])[] {
+/** Returns the current number of a step that a link names, or 0 if that step is gone. */
+function stepNumberOf(text: string, { steps }: Lesson, version: number): number {
+  const number = Number.parseInt(text, 10);
+  if (version > 1 || steps.every(({ formerNumber }) => formerNumber === null)) return number;
+  return steps.findIndex(({ formerNumber }) => formerNumber === number) + 1;
+}
+
+function predictionOf(mark: string, lesson: Lesson, version: number): [number, number][] {
   const [, number = '', letter = ''] = /^(\d+)([a-z])$/.exec(mark) ?? [];
   const choice = letter.charCodeAt(0) - firstLetter;
-  const isOffered = steps[Number(number) - 1]?.choices[choice] !== undefined;
-  return isOffered ? [[Number(number), choice]] : [];
+  const step = stepNumberOf(number, lesson, version);
+  return lesson.steps[step - 1]?.choices[choice] === undefined ? [] : [[step, choice]];
 }

@@ -120,7 +120,8 @@ export class SimulatedCluster implements ShownCluster, TeachingCluster {
   get bookmark(): LessonBookmark | null {
     const lessons = this.#desk?.state();
     if (lessons?.current == null) return null;
-    return { name: lessons.current, step: lessons.step, predictions: lessons.predictions };
+    const { current: name, step, predictions, isWorkshop } = lessons;
+    return { name, step, predictions, ...(isWorkshop && { isWorkshop }) };
   }
 
   /** True while a lesson is in progress, even if the user has rewound the simulation to an earlier time. */

@@ -1,0 +1,163 @@
+/** A presenter with only a forward button: stray presses, spoiled steps and the workshop. */
+
+import assert from 'node:assert/strict';
+import { type TestContext, test } from 'node:test';
+import { setImmediate as turn } from 'node:timers/promises';
+import { parseVerbLine } from '../../../src/core/control/index.js';
+import { createWorld } from '../../../src/engines/world/index.js';
+import {
+  type LessonCard,
+  LessonDesk,
+  parseLesson,
+  type StudentAction,
+  workshop,
+} from '../../../src/screens/lesson/index.js';
+import { SimulatedLessonCluster } from '../../../src/screens/web/page/lesson/lesson-cluster.js';
+import { fromLessonLink, toLessonLink } from '../../../src/screens/web/page/sources/lesson-link.js';
+import { endWithTest } from '../../helpers/resources.js';
+
+const frame = ['do: n1> set a 1', 'until: `SET a 1` is applied on n2'];
+const question = [
+  'question: So?',
+  'choice: No',
+  'why not: It is.',
+  'right choice: Yes',
+  'answer: So.',
+];
+const write = [...frame, ...question];
+
+function open(t: TestContext, ...steps: readonly (readonly string[])[]) {
+  t.mock.timers.enable({ apis: ['setTimeout'] });
+  const texts = steps.map(
+    (items) => `## S\n\nLook.\n\n${items.map((one) => `- ${one}\n`).join('')}`,
+  );
+  const lessons = [...workshop.lessons, 'other']
+    .sort()
+    .map((name) =>
+      parseLesson(`# ${name}\n\nT.\n\n- version: 2\n\n${texts.join('\n')}`, name, name),
+    );
+  let world = createWorld();
+  const typed: StudentAction[] = [];
+  const cluster = new SimulatedLessonCluster({
+    world: () => world,
+    replaceWorld: (next) => {
+      world = next;
+    },
+    untilChange: () => turn(),
+    takeStudentActions: () => typed.splice(0),
+  });
+  const desk = endWithTest(t, new LessonDesk({ lessons, cluster, pace: null }));
+  desk.take({ type: 'begin', name: 'basics', isWorkshop: true });
+  const press = (afterMs = 5000) => {
+    t.mock.timers.tick(afterMs);
+    desk.take({ type: 'ask', request: 'go' });
+  };
+  const offers = async (text: string): Promise<LessonCard> => {
+    for (;;) {
+      await turn();
+      t.signal.throwIfAborted();
+      const { card } = desk.state();
+      if (card?.actions[0]?.text === text) return card;
+    }
+  };
+  const act = (verb: string) => {
+    world.act(parseVerbLine(verb));
+    typed.push({ command: `leto-cluster ${verb}`, reply: null });
+  };
+  return { desk, lessons, press, offers, act };
+}
+
+test('Next finishes a frame, and a held key passes no frame, question or answer', async (t) => {
+  const { desk, press, offers } = open(t, frame, question);
+  assert.equal(desk.state().card?.phase, 'starting');
+  assert.equal((await offers('finish the step')).phase, 'playing');
+  for (const text of ['next', 'skip the question', 'finish']) {
+    press();
+    const card = await offers(text);
+    for (const afterMs of [500, ...Array(100).fill(30)]) {
+      press(afterMs);
+      await turn();
+    }
+    assert.deepEqual(desk.state().card, card);
+  }
+});
+
+test('a prediction lets Next through immediately, and the report rebuts a wrong one', async (t) => {
+  const { desk, press, offers } = open(t, write);
+  const { actions } = await offers('skip the question');
+  assert.ok(actions.every(({ request }) => request !== 'hint'));
+  desk.take({ type: 'predict', choice: 0 });
+  press(0);
+  await offers('finish');
+  press();
+  await offers('next lesson: election');
+  assert.match(desk.state().report ?? '', /I chose: No \(wrong\)\. It is\./);
+});
+
+for (const [fault, words, repair] of [
+  ['kill n2', 'killed n2', 'restart n2'],
+  ['pause n1', 'paused n1', 'resume n1'],
+  ['isolate n2', 'cut off n2', 'heal'],
+  ['cut n1 n2', 'cut the link between n1 and n2', 'heal'],
+  ['disk n2 full', 'broke the disk of n2', 'disk n2 ok'],
+] as const) {
+  test(`${fault} spoils a step until it is repaired, and the vote stays open`, async (t) => {
+    const { press, offers, act } = open(t, write);
+    await offers('skip the question');
+    act(fault);
+    assert.equal(
+      (await offers('repeat the step')).news[0]?.text,
+      `You ${words}, which this step needs.`,
+    );
+    act(repair);
+    assert.deepEqual((await offers('skip the question')).news, []);
+    press();
+    await offers('finish');
+  });
+}
+
+test('Next repeats a step whose leader was lost during the answer before it', async (t) => {
+  const { press, offers, act } = open(t, question, frame);
+  await offers('skip the question');
+  press();
+  await offers('next: S');
+  act('kill n1');
+  act('restart n1');
+  press();
+  assert.match((await offers('repeat the step')).news[0]?.text ?? '', /n1 to be the leader/);
+  press();
+  assert.equal((await offers('next')).number, 2);
+});
+
+for (const [verb, step] of [
+  ['kill n3', write],
+  ['kill n1', ['do: kill leader', 'until: there is a new leader', ...question]],
+  ['pause n1', ['do: kill n1', 'until: there is a new leader', ...question]],
+] as const) {
+  test(`${verb} does not spoil "${step[0]}"`, async (t) => {
+    const { desk, press, offers, act } = open(t, step);
+    await offers('skip the question');
+    act(verb);
+    while (desk.state().card?.phase !== 'answered') {
+      press();
+      await turn();
+      assert.notEqual(desk.state().card?.actions[0]?.text, 'repeat the step');
+    }
+  });
+}
+
+test('the workshop leads through its lessons to a closing card, and links keep it', async (t) => {
+  const { lessons, press, offers } = open(t, []);
+  for (const name of workshop.lessons.slice(1)) {
+    await offers('next');
+    press();
+    await offers(`next lesson: ${name}`);
+    press();
+  }
+  await offers('next');
+  press();
+  assert.equal((await offers('end')).text, workshop.closing);
+  const bookmark = { name: 'basics', step: 1, predictions: {}, isWorkshop: true } as const;
+  for (const link of ['#lesson=workshop', toLessonLink(bookmark)])
+    assert.deepEqual(fromLessonLink(link, lessons)?.bookmark, bookmark);
+});
