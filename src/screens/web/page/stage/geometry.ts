@@ -112,3 +112,9 @@ export function movedInto(box: Box, room: Box): Box {
     y: bound(box.y, room.y, room.height - box.height),
   };
 }
+
+/** Names the main axis and the cross axis, and then a box's size along each. */
+export function axesOf(isUpright: boolean) {
+  if (isUpright) return ['y', 'x', 'height', 'width'] as const;
+  return ['x', 'y', 'width', 'height'] as const;
+}

@@ -5,7 +5,7 @@ import { type ClusterView, isSupported } from '../../../../core/control/index.js
 import { phaseText, type Slide, type SlideRow } from '../../../picture/index.js';
 import { useSize } from '../use-size.js';
 import { chooseLines, requestsOf, type ShownRequest } from './client-lines.js';
-import { movedInto, towards } from './geometry.js';
+import { axesOf, movedInto, towards } from './geometry.js';
 import { KeyValues, votesText } from './node-label.js';
 import { shownKeys } from './shown-keys.js';
 import { ClientArrow, ClientLines } from './stage-client.js';
@@ -21,14 +21,17 @@ interface NodeAsideProps extends SlideRow {
 
 export function NodeAside(props: NodeAsideProps): ReactNode {
   const { view, slide, layout, node } = props;
-  const [ref, size] = useSize<HTMLDivElement>();
+  const [ref, { width, height }] = useSize<HTMLDivElement>();
   const [clientRef, client] = useSize<HTMLDivElement>();
   const place = layout.places.get(node.id) ?? layout.middle;
   const room = layout.labels.get(node.id) ?? { ...place, width: 0, height: 0 };
-  // A label that is too large for its room shrinks, so it never covers anything.
-  const scale = Math.min(1, room.width / (size.width || 1), room.height / (size.height || 1));
-  const box = movedInto({ ...place, width: size.width * scale, height: size.height * scale }, room);
-  const isBefore = layout.isNarrow ? room.y < place.y : room.x < place.x;
+  // A label that is too large for its room shrinks a little, then wraps, then shrinks until it fits.
+  const scale = Math.min(1, room.width / (width || 1), room.height / (height || 1));
+  const [axis, across, length, breadth] = axesOf(layout.isUpright);
+  // The node's own facts stay level with it where there is room, so that they are not taken for the client's.
+  const wanted = { ...place, [across]: place[across] - (client[breadth] * scale) / 2 };
+  const box = movedInto({ ...wanted, width: width * scale, height: height * scale }, room);
+  const isBefore = room[axis] < place[axis];
   const requests = slide.shows('client') || slide.isClientPointed ? requestsOf(view) : [];
   const lines = chooseLines(requests, layout.clientLines, !isSupported(view, 'guarantees')).filter(
     (line) => line.node === node.id,
@@ -37,17 +40,16 @@ export function NodeAside(props: NodeAsideProps): ReactNode {
     state === 'waiting' || order > slide.start.requestOrder;
   const state = lines.findLast(isCurrent)?.state;
   // The arrow starts at the client's near edge, whose distance from the label's edge is set in node-aside.css.
-  const outwards = (length: number) => (isBefore ? 1 : -1) * (length / 2 - 2 * layout.em * scale);
-  const from = layout.isNarrow
-    ? { x: box.x - (box.width - client.width * scale) / 2, y: box.y + outwards(box.height) }
-    : { x: box.x + outwards(box.width), y: box.y - (box.height - client.height * scale) / 2 };
+  const from = { ...box };
+  from[axis] += (isBefore ? 1 : -1) * (box[length] / 2 - 2 * layout.em * scale);
+  from[across] -= (box[breadth] - client[breadth] * scale) / 2;
   const way = [from, towards(place, from, layout.reach)];
   return (
     <>
       <div
         ref={ref}
-        className={`node-aside ${layout.isNarrow ? 'row' : 'column'} ${isBefore ? 'before' : 'after'}`}
-        style={{ left: box.x, top: box.y, maxWidth: room.width, scale: String(scale) }}
+        className={`node-aside ${layout.isUpright ? 'row' : 'column'} ${isBefore ? 'before' : 'after'}`}
+        style={{ left: box.x, top: box.y, maxWidth: 1.15 * room.width, scale: String(scale) }}
       >
         <div ref={clientRef} className="aside-client" data-pointed={slide.isClientPointed}>
           {lines.length > 0 && <ClientLines {...{ lines, isCurrent }} />}
@@ -59,19 +61,18 @@ export function NodeAside(props: NodeAsideProps): ReactNode {
   );
 }
 
-function NodeFacts({ view, slide, layout, node, votes, emphasis }: NodeAsideProps): ReactNode {
+function NodeFacts(props: NodeAsideProps): ReactNode {
+  const { view, slide, layout, node, votes, faults, emphasis } = props;
   const phase = shownPhase(node, slide);
-  const disk = view.faults.disks.find((fault) => fault.node === node.id);
   const timer = slide.shows('timers') && node.state === 'running' && node.report?.electionTimer;
   const keys = slide.shows('keys') && shownKeys(view, node, layout.labelLines);
-  const verdicts = slide.comparisons.filter(({ to }) => to === node.id);
-  const verdict = verdicts.find((one) => one.verdict)?.verdict;
+  const verdict = slide.comparisons.find((one) => one.to === node.id && one.verdict)?.verdict;
   const voted = slide.shows('votes') && !verdict && votesText(view, node, false);
   const callouts = slide.labels.filter((label) => label.node === node.id).map(({ text }) => text);
   return (
     <div className={`node-label ${emphasis}`} data-label={node.id} data-phase={phase}>
       {phase && <span className="node-role">{phaseText(phase, view)}</span>}
-      {disk && <b className="node-fault">{disk.type} disk</b>}
+      {faults !== '' && <p className="node-fault">{faults}</p>}
       {timer && <span className="node-timer">{Math.ceil(timer.leftMs)} ms left</span>}
       {votes.length > 0 ? <VoteDots votes={votes} /> : voted && <b>{voted}</b>}
       {verdict && <b data-yes={verdict.isYes}>{verdict.text}</b>}

@@ -55,11 +55,8 @@ export function NodeLabel({ view, node, layout }: NodeLabelProps): ReactNode {
 }
 
 /** Returns the node's vote status, or its replication offset if the cluster is not Raft. Null if there is none. */
-export function votesText(
-  view: ClusterView,
-  { id, state, report }: NodeView,
-  isShort: boolean,
-): string | null {
+export function votesText(view: ClusterView, node: NodeView, isShort: boolean): string | null {
+  const { id, state, report } = node;
   if (state !== 'running' || !report) return null;
   if (!isSupported(view, 'raft')) return `offset ${report.lastLogIndex}`;
   const { votes, role, leader, votedFor } = report;

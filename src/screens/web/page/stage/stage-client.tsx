@@ -99,7 +99,7 @@ export function ClientArrow({ layout: { size, em }, way, state }: ClientArrowPro
   const points = [towards(to, from, em / 2), from, ...rest].map(({ x, y }) => [x, y]).join(' ');
   return (
     <svg className="client-arrow" data-state={state} {...size} aria-hidden="true">
-      <polyline className="clearing" points={points} />
+      <polyline className="clearing" pathLength={1} points={points} />
       <polyline points={points} />
       <ArrowHead line={{ from, to }} size={0.8 * em} />
     </svg>

@@ -5,6 +5,7 @@
  */
 
 import {
+  axesOf,
   type Box,
   boxesMeet,
   distance,
@@ -18,6 +19,7 @@ import {
   shifted,
   towards,
 } from './geometry.js';
+import type { Seats } from './seats.js';
 
 export interface PixelSize {
   readonly width: number;
@@ -42,6 +44,7 @@ export interface StageLayout {
   readonly isNarrow: boolean;
   /** Whether there are so many nodes that the labels of moving messages would cover their sender. */
   readonly isCrowded: boolean;
+  readonly isUpright: boolean;
   readonly client: Box;
   readonly clientLines: number;
 }
@@ -50,12 +53,13 @@ const emRange = { min: 12, max: 19 } as const;
 /** The font is scaled so that the drawing measures at least this many em. */
 const stageEms = { width: 40, height: 25 } as const;
 const radiusEms = { min: 1.15, max: 2.5 } as const;
-/** A slide's largest font, its least height in em, its lines of keys, and the share of its length that the ring takes. */
-const slideSizes = { emMax: 34, heightEms: 18, lines: 3, ring: 0.5 } as const;
+/** A slide's largest font, its height in em before 2 for each node, its lines of keys, and the ring's share of it. */
+const slideSizes = { emMax: 34, heightEms: 12, lines: 3, ring: 0.5 } as const;
 /** The preferred distance between neighbouring nodes, in node radii. */
 const spacing = 5;
 /** The maximum aspect ratio of the ring of nodes. It is lower for many nodes, so that no link crosses a node. */
 const stretchMax = { few: 3, crowd: 2.2 } as const;
+const uprightRatioMax = 1.25;
 const edge = 6;
 /** With more nodes than this, everything is drawn smaller. */
 const crowdMin = 5;
@@ -92,14 +96,11 @@ interface Ring {
   readonly apart: number;
 }
 
-/** Lays out the cluster drawing. `seats` lists node ids clockwise from the top, with null for a removed node. */
-export function layoutStage(
-  seats: readonly (string | null)[],
-  size: PixelSize,
-  isSlide = false,
-): StageLayout {
-  const heightEms = isSlide ? slideSizes.heightEms : stageEms.height;
+/** Lays out the cluster drawing. It does not depend on what a slide reveals, so the nodes stay in place. */
+export function layoutStage(seats: Seats, size: PixelSize, isSlide = false): StageLayout {
+  const heightEms = isSlide ? slideSizes.heightEms + 2 * seats.length : stageEms.height;
   const fitting = Math.min(size.width / stageEms.width, size.height / heightEms);
+  const isUpright = size.width < uprightRatioMax * size.height;
   const isCrowded = seats.length > crowdMin;
   const wanted = isCrowded ? fitting * crowdScale : fitting;
   const em = Math.max(emRange.min, Math.min(isSlide ? slideSizes.emMax : emRange.max, wanted));
@@ -115,12 +116,12 @@ export function layoutStage(
     height: roomHeight,
   };
   const { ring, boxes, label } =
-    (isSlide && arrangeSlide(seats.length, room, em)) || arrange(seats.length, room, em);
+    (isSlide && arrangeSlide(seats.length, room, em, isUpright)) || arrange(seats.length, room, em);
   const bySeat = <T>(all: readonly T[]) =>
     new Map(all.flatMap((one, at) => (seats[at] ? [[seats[at], one] as const] : [])));
   const { radius, reach, middle, points } = ring;
   return {
-    ...{ size, em, radius, reach, middle, client, clientLines, isCrowded },
+    ...{ size, em, radius, reach, middle, client, clientLines, isCrowded, isUpright },
     places: bySeat(points),
     labels: bySeat(boxes),
     labelLines: label.lines,
@@ -146,28 +147,27 @@ function arrange(count: number, room: Box, em: number) {
       .filter(({ apart }) => apart >= label.apart * em)
       .sort((a, b) => b.apart - a.apart || 0);
     for (const ring of rings) {
-      const { middle, reach } = ring;
-      const choices = (point: Point) => {
-        const outwards = Math.atan2(point.y - middle.y, point.x - middle.x);
-        return turns.map((turn) =>
-          boxBeside(point, reach + 3, outwards + (turn * Math.PI) / 180, size),
-        );
-      };
-      const clientWay = { from: middle, to: { x: middle.x, y: room.y + room.height } };
-      const boxes = labelsAround(ring, room, em, choices, clientWay);
+      const clientWay = { from: ring.middle, to: { x: ring.middle.x, y: room.y + room.height } };
+      const boxes = labelsAround(ring, room, em, (point) => {
+        const outwards = Math.atan2(point.y - ring.middle.y, point.x - ring.middle.x);
+        return turns
+          .map((turn) => boxBeside(point, ring.reach + 3, outwards + (turn * Math.PI) / 180, size))
+          .filter((box) => !sharesIn(clientWay, grown(box, 0.6 * em)));
+      });
       if (boxes) return { ring, boxes, label };
     }
   }
   return { ring: ringIn(count, room, em), boxes: [], label: { lines: 0, width: 0 } };
 }
 
-/** Puts the labels left and right of the ring, or above and below it on a phone. Returns null if they do not fit. */
-function arrangeSlide(count: number, room: Box, em: number) {
-  const [axis, length, breadth] = isNarrow(room, em)
-    ? (['y', 'height', 'width'] as const)
-    : (['x', 'width', 'height'] as const);
-  const inner = { ...room, [length]: room[length] * slideSizes.ring };
-  const ring = ringIn(count, inner, em, axis === 'x');
+/** Puts the labels left and right of the ring, or above and below it. Returns null if they do not fit. */
+function arrangeSlide(count: number, room: Box, em: number, isUpright: boolean) {
+  const [axis, , length, breadth] = axesOf(isUpright);
+  const inner = {
+    ...room,
+    [length]: Math.min(room[length] * slideSizes.ring, room[breadth] * uprightRatioMax),
+  };
+  const ring = ringIn(count, inner, em, !isUpright);
   const sideOf = (point: Point) => (point[axis] > room[axis] + 1 ? 1 : -1);
   const boxes = labelsAround(ring, room, em, (point) => {
     const side = sideOf(point);
@@ -245,16 +245,9 @@ function nearestNeighbours(points: readonly Point[]): number {
 }
 
 /** Gives each node's label the first of its `choices` that is free. Returns null if any label does not fit. */
-function labelsAround(
-  ring: Ring,
-  room: Box,
-  em: number,
-  choices: (point: Point) => Box[],
-  clientWay?: Segment,
-): Box[] | null {
+function labelsAround(ring: Ring, room: Box, em: number, choices: (point: Point) => Box[]) {
   const { points, reach } = ring;
   const ways = points.flatMap((from, at) => points.slice(at + 1).map((to) => ({ from, to })));
-  if (clientWay) ways.push(clientWay);
   const boxes: Box[] = [];
   for (const point of points) {
     const isFree = (box: Box) =>
@@ -287,11 +280,8 @@ function boxBeside(point: Point, gap: number, angle: number, { width, height }: 
 }
 
 /** Returns the line between two nodes, from edge to edge. Null if either node is not drawn. */
-export function linkBetween(
-  { places, reach }: StageLayout,
-  from: string,
-  to: string,
-): Segment | null {
+export function linkBetween(layout: StageLayout, from: string, to: string): Segment | null {
+  const { places, reach } = layout;
   const [a, b] = [places.get(from), places.get(to)];
   if (!a || !b || from === to) return null;
   return { from: towards(a, b, reach + 2), to: towards(b, a, reach + 2) };

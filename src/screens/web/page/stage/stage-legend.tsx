@@ -42,7 +42,7 @@ const meanings: readonly (readonly [meaning: string, mark: ReactNode, needs?: Ca
   ['dead', node('dead')],
   [
     'election timer',
-    drawing(<TimerArc timer={{ leftMs: 2, timeoutMs: 3 }} radius={10} speed={0} />),
+    drawing(<TimerArc timer={{ leftMs: 2, timeoutMs: 3 }} fullMs={3} radius={10} speed={0} />),
     'messages',
   ],
   ['heartbeat', <MessageMark key="" kind="heartbeat" label="" />, 'messages'],

@@ -90,13 +90,7 @@ export function BrokenLink({ line, kind, isOneWay, words }: Omit<ShownLink, 'end
   );
 }
 
-export function ArrowHead({
-  line,
-  size = 9,
-}: {
-  readonly line: Segment;
-  readonly size?: number;
-}): ReactNode {
+export function ArrowHead({ line, size = 9 }: { line: Segment; size?: number }): ReactNode {
   const shaft = { from: towards(line.to, line.from, size), to: line.to };
   const corners = [line.to, shifted(shaft, size / 2).from, shifted(shaft, -size / 2).from];
   return (

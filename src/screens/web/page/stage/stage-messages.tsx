@@ -158,8 +158,8 @@ function Lanes({ layout, arrows }: LanesProps): ReactNode {
         return (
           lane && (
             <g key={key} data-term={termColour(note.term)}>
-              <line {...endsOf(lane)} />
-              <ArrowHead line={lane} />
+              <line {...endsOf({ ...lane, to: towards(lane.to, lane.from, layout.em / 2) })} />
+              <ArrowHead line={lane} size={0.7 * layout.em} />
             </g>
           )
         );

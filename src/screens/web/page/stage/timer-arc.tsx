@@ -5,18 +5,13 @@ import type { NodeReport } from '../../../../core/control/index.js';
 
 interface TimerArcProps {
   readonly timer: NonNullable<NodeReport['electionTimer']>;
-  readonly fullMs?: number;
+  readonly fullMs: number;
   readonly radius: number;
   readonly speed: number;
 }
 
 /** The arc shows the time left as a fraction of `fullMs`, and is animated between updates from the node. */
-export function TimerArc({
-  timer,
-  fullMs = timer.timeoutMs,
-  radius,
-  speed,
-}: TimerArcProps): ReactNode {
+export function TimerArc({ timer, fullMs, radius, speed }: TimerArcProps): ReactNode {
   const ref = useRef<SVGCircleElement>(null);
   const share = Math.max(0, Math.min(1, timer.leftMs / fullMs));
   useEffect(() => {
