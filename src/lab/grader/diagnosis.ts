@@ -23,7 +23,7 @@ export function failureOfRun({ trace, records: all, harms }: JudgedRun): LabFail
   const records = all.slice(0, harm.step + 1);
   const steps = trace.steps.slice(0, harm.step);
   const cause = likelyCause(records, harm);
-  return { trace: { ...trace, steps }, records, harm, cause, stepsFound: steps.length };
+  return { trace: { ...trace, steps }, records, harm, cause };
 }
 
 export function faultOfFailure({ records }: LabFailure): ProgramFault['fault'] | null {

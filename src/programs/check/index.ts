@@ -3,7 +3,7 @@
 export type { BenchCell, CellResult } from './bench-cell.js';
 export type { ClusterUnderTest } from './cluster-under-test.js';
 export { defaultFaults, type FaultName, faultNames } from './faults.js';
-export { type HistoryRecord, readHistory, toHistoryLine, toHistoryRecord } from './history.js';
+export { type HistoryRecord, toHistoryLine, toHistoryRecord } from './history.js';
 export type { StressOptions } from './insert-entries.js';
 export { type BenchRun, runBench } from './run-bench.js';
 export {

@@ -48,17 +48,10 @@ export async function insertEntries(
     }
   };
   const inserters = Array.from({ length: clients }, () => new Inserter(nodes, stopSignal));
-  const stopOnFailure = (error: unknown) => {
-    stopping.abort(error);
-    throw error;
-  };
   const beganMs = performance.now();
-  const results = await Promise.allSettled(
-    inserters.map((each) => insert(each).catch(stopOnFailure)),
-  );
+  await Promise.all(inserters.map((each) => insert(each).catch((error) => stopping.abort(error))));
   const insertMs = performance.now() - beganMs;
   for (const inserter of inserters) inserter.close();
   stopSignal.throwIfAborted();
-  for (const result of results) if (result.status === 'rejected') throw result.reason;
   return { insertMs, resent: inserters.reduce((sum, { resent }) => sum + resent, 0) };
 }

@@ -134,7 +134,6 @@ test('a failure is told step by step, with stderr as text', () => {
     records,
     harm,
     cause: likelyCause(records, harm),
-    stepsFound: 7,
   });
   assert.deepEqual(lines.slice(4, 7), [
     "  4. n1's AppendEntries (term 1, SET x 1) reaches n2. n2 appends SET x 1 at index 1. On the reply, n1 commits index 1 and acknowledges SET x 1.",

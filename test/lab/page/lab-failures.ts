@@ -17,7 +17,7 @@ function failureOf(NodeClass: LabNodeClass, steps: readonly LabStep[]): LabFailu
     replayTrace({ nodes: 3, seed: 1, steps }),
   );
   const harm = assertPresent(harms.at(-1), 'the steps do harm');
-  return { trace, records, harm, cause: likelyCause(records, harm), stepsFound: steps.length };
+  return { trace, records, harm, cause: likelyCause(records, harm) };
 }
 
 /** Each turn writes `stderr`. */

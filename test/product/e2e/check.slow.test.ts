@@ -6,11 +6,11 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import type { Status } from '../../../src/core/control/index.js';
 import { judge } from '../../../src/core/linearizability/index.js';
-import { readHistory } from '../../../src/programs/check/index.js';
 import { runLongEnough } from '../../helpers/long-enough.js';
 import { reservePorts } from '../../helpers/ports.js';
 import { Program } from '../../helpers/program.js';
 import { fileEnding } from '../../helpers/resources.js';
+import { readHistory } from '../../programs/check/read-history.js';
 
 const program = Program.create(fileEnding());
 

@@ -4,12 +4,13 @@ import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import { readHistory, toHistoryRecord } from '../../../src/programs/check/history.js';
+import { toHistoryRecord } from '../../../src/programs/check/history.js';
 import { SavedFigures } from '../../../src/programs/cli/cluster/measure/saved-figures.js';
 import { withConfigFile } from '../../../src/programs/cli/leto/config-file.js';
 import { type Lesson, parseLesson } from '../../../src/screens/lesson/index.js';
 import { temporaryFolder } from '../../helpers/resources.js';
 import { savedForms } from '../../helpers/saved-forms.js';
+import { readHistory } from '../../programs/check/read-history.js';
 import { fixtureText, newerError } from './format-fixtures.js';
 
 function fileWith(t: TestContext, text: string): string {

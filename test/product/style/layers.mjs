@@ -168,7 +168,7 @@ export const homes = {
   level: ['storage'],
   piscina: ['cluster'],
   'vscode-jsonrpc': ['cluster'],
-  valibot: ['check', 'library', 'recording', 'web', 'page'],
+  valibot: ['library', 'recording', 'web', 'page'],
   ioredis: ['library'],
   ink: ['tui'],
   react: ['tui', 'web', 'page'],

@@ -2,8 +2,9 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { readHistory, toHistoryLine } from '../../../src/programs/check/index.js';
+import { toHistoryLine } from '../../../src/programs/check/index.js';
 import { cas, expiring, failed, get, set, unknown } from '../../core/linearizability/operations.js';
+import { readHistory } from './read-history.js';
 
 test('an operation is written as one JSON object', () => {
   assert.deepEqual(JSON.parse(toHistoryLine(set('a', 1, 2))), {

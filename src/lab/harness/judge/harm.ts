@@ -85,6 +85,4 @@ export interface LabFailure {
   readonly records: readonly StepRecord[];
   readonly harm: Harm;
   readonly cause: LikelyCause | null;
-  /** The number of steps that the failing run had when it was found, before it was minimized. */
-  readonly stepsFound: number;
 }

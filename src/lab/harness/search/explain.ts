@@ -132,5 +132,5 @@ export function* explainTrace(trace: LabTrace): LabTask<LabFailure | null> {
   const harm = assertPresent(finalHarm(run), 'a shrunk run ends at its harm');
   const { records } = run;
   const cause = likelyCause(records, harm);
-  return { trace: run.trace, records, harm, cause, stepsFound: stepsOf(found) };
+  return { trace: run.trace, records, harm, cause };
 }

@@ -56,10 +56,6 @@ export class WaitingClients {
     return this.#clients.size;
   }
 
-  has(origin: CommandOrigin): boolean {
-    return this.#clients.has(origin);
-  }
-
   /** Blocks the client. Call whenever a blocking command has run and found no data. */
   foundNothing(command: PendingCommand, wait: Wait): void {
     const client = this.#clients.get(command.origin) ?? this.#add(command, wait);
