@@ -3,7 +3,7 @@
  * (the action as plain data), which the subclass executes in `carryOut`.
  */
 
-import { LetoError } from '../../core/base/index.js';
+import { badOption } from '../../core/base/index.js';
 import { checkOptionNames, type DiskFault, type Intent } from '../../core/control/index.js';
 
 /** The ids of the nodes that a call affected, such as the node that was `leader`. */
@@ -116,8 +116,7 @@ export abstract class ClusterVerbs {
   async heal(from?: string, to?: string): Promise<MetNodes> {
     if (from === undefined) return this.carryOut({ type: 'heal' });
     if (to !== undefined) return this.carryOut({ type: 'heal', between: [from, to] });
-    const message = `a link has two ends; name the node at the other end of ${from} too`;
-    throw new LetoError('LETO_BAD_OPTION', message);
+    throw badOption(`a link has two ends; name the node at the other end of ${from} too`);
   }
 
   /**

@@ -3,7 +3,7 @@
  * core/raft/extensions/membership.ts has the rules; this file creates and removes the threads and folders.
  */
 
-import { LetoError, unreachable } from '../../core/base/index.js';
+import { badOption, LetoError, unreachable } from '../../core/base/index.js';
 import {
   type AdminCommand,
   type AdminOutcome,
@@ -128,10 +128,7 @@ function freeId({ folder }: Members): NodeId {
     const id = nodeId(`n${number}`);
     if (folder.isFreeId(id)) return id;
   }
-  throw new LetoError(
-    'LETO_BAD_OPTION',
-    `no id from n1 to n${nodesMax} is free; remove a node first`,
-  );
+  throw badOption(`no id from n1 to n${nodesMax} is free; remove a node first`);
 }
 
 async function removeMember(members: Members, id: NodeId): Promise<void> {

@@ -3,7 +3,7 @@
  * and reports failure as an event. Actions that control time are in world-time.ts.
  */
 
-import { LetoError, unreachable } from '../../core/base/index.js';
+import { badOption, LetoError, unreachable } from '../../core/base/index.js';
 import {
   type AdminCommand,
   diskEvent,
@@ -108,8 +108,7 @@ export class WorldEngine {
         time.disarm();
         break;
       case 'record':
-        throw new LetoError(
-          'LETO_BAD_OPTION',
+        throw badOption(
           'a simulated run needs no recording: its recipe, or a link to it, makes it again',
         );
       default:
@@ -205,8 +204,7 @@ export class WorldEngine {
     const ids = Array.from({ length: nodesMax }, (_, at) => nodeId(`n${at + 1}`));
     const id = ids.find((one) => !cluster.nodes.has(one));
     if (!id) {
-      const message = `no id from n1 to n${nodesMax} is free; remove a node first`;
-      throw new LetoError('LETO_BAD_OPTION', message);
+      throw badOption(`no id from n1 to n${nodesMax} is free; remove a node first`);
     }
     const node = this.#former.get(id) ?? new WorldNode(ids.indexOf(id), noMembers, seed);
     cluster.nodes.set(id, node);

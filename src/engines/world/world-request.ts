@@ -1,6 +1,6 @@
 /** A client's command to a simulated node, and its outcome. */
 
-import { errorReply, isWithin, LetoError, type Reply, unreachable } from '../../core/base/index.js';
+import { badOption, errorReply, isWithin, type Reply, unreachable } from '../../core/base/index.js';
 import { checkOptionNames } from '../../core/control/index.js';
 import { type Command, type SessionSerial, sessionIdBytesMax } from '../../core/kv/index.js';
 import type { LogIndex, NodeId, ReadMode } from '../../core/raft/index.js';
@@ -48,15 +48,14 @@ export function checkRequestOptions(options: RequestOptions): void {
   checkOptionNames(options, ['reads', 'session']);
   const { reads, session } = options;
   if (reads !== undefined && !readModes.includes(reads)) {
-    const message = `reads is ${reads}; it must be one of ${readModes.join(', ')}`;
-    throw new LetoError('LETO_BAD_OPTION', message);
+    throw badOption(`reads is ${reads}; it must be one of ${readModes.join(', ')}`);
   }
   if (!session) return;
   const { id, serial } = session;
   const isId = typeof id === 'string' && isWithin(id.length, 1, sessionIdBytesMax);
   if (isId && Number.isSafeInteger(serial) && serial >= 0) return;
   const message = `a session needs an id of 1 to ${sessionIdBytesMax} bytes and a whole number as serial`;
-  throw new LetoError('LETO_BAD_OPTION', message);
+  throw badOption(message);
 }
 
 /** The single connection that all clients of a simulated node share, until the node dies. */

@@ -128,7 +128,7 @@ export class World {
    */
   advance(ms: number): void {
     if (!isWithin(ms, 0, advanceMsMax)) {
-      throw new LetoError('LETO_BAD_OPTION', `can't advance ${ms} ms; give 0 to ${advanceMsMax}`);
+      throw badOption(`can't advance ${ms} ms; give 0 to ${advanceMsMax}`);
     }
     this.#parts.watch.timePasses(ms);
     const { speed } = this.#parts.board.view;
@@ -167,7 +167,7 @@ export class World {
     options: RequestOptions = {},
   ): WorldRequest {
     const words = typeof command === 'string' ? splitWords(toUtf8(command)) : command.map(toUtf8);
-    if (!words) throw new LetoError('LETO_BAD_OPTION', 'a quote is missing in the command');
+    if (!words) throw badOption('a quote is missing in the command');
     return this.#request(node, words, options);
   }
 
@@ -271,8 +271,7 @@ export class World {
    */
   #settle(): number {
     if (this.#acts.length >= actsMax) {
-      const message = `this world has taken ${actsMax} acts; begin a new one`;
-      throw new LetoError('LETO_BAD_OPTION', message);
+      throw badOption(`this world has taken ${actsMax} acts; begin a new one`);
     }
     finished(this.#runningUntil(this.nowMs));
     return this.nowMs;

@@ -2,7 +2,7 @@
 
 import { once } from 'node:events';
 import type { AddressInfo, Server } from 'node:net';
-import { LetoError } from '../../core/base/index.js';
+import { badOption, LetoError } from '../../core/base/index.js';
 import { whyPortIsTaken } from './ports.js';
 
 interface ListenOptions {
@@ -33,6 +33,5 @@ export async function listen(server: Server, options: ListenOptions): Promise<nu
 function listenError(error: NodeJS.ErrnoException, { host, port, flag }: ListenOptions): LetoError {
   const why = whyPortIsTaken(port, error.code);
   if (why !== null) return new LetoError('LETO_PORT_TAKEN', `${why}; choose another ${flag}`);
-  const message = `cannot listen on ${host}:${port} (${error.code}); choose another ${flag}`;
-  return new LetoError('LETO_BAD_OPTION', message);
+  return badOption(`cannot listen on ${host}:${port} (${error.code}); choose another ${flag}`);
 }

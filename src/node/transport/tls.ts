@@ -4,6 +4,7 @@ import {
   createServer as createPlainServer,
   connect as dialPlain,
   type Server,
+  type ServerOpts,
   type Socket,
 } from 'node:net';
 import {
@@ -29,13 +30,6 @@ export interface Protection {
   readonly tls: TlsSettings | null;
 }
 
-interface ServerSocketOptions {
-  readonly noDelay: boolean;
-  readonly allowHalfOpen?: boolean;
-  readonly keepAlive?: boolean;
-  readonly keepAliveInitialDelay?: number;
-}
-
 const minVersion = 'TLSv1.2';
 
 /** Returns TLS server options that require a client certificate signed by the configured CA. */
@@ -55,7 +49,7 @@ export function toTlsDialOptions({ cert, key, ca }: TlsSettings): ConnectionOpti
  */
 export function createServer(
   tls: TlsSettings | null,
-  options: ServerSocketOptions,
+  options: ServerOpts,
   onConnection: (socket: Socket) => void,
 ): Server {
   if (!tls) return createPlainServer(options, onConnection);

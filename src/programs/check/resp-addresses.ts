@@ -2,6 +2,7 @@
 
 import { type Address, isSupported } from '../../core/control/index.js';
 import type { ClusterUnderTest } from './cluster-under-test.js';
+import { addressesOf } from './until-ready.js';
 
 /**
  * The client addresses of all members that have ever run, dead or alive. For Redis with Sentinel, only the latest
@@ -18,8 +19,6 @@ export class RespAddresses {
     const { nodes, leader } = await cluster.status();
     const used = isSupported(cluster, 'raft') ? nodes : nodes.filter(({ id }) => id === leader);
     if (used.length === 0) return;
-    this.#all = used.flatMap(({ respPort }) =>
-      respPort === null ? [] : [{ host: '127.0.0.1', port: respPort }],
-    );
+    this.#all = addressesOf({ nodes: used }).map(({ address }) => address);
   }
 }

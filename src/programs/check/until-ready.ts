@@ -29,7 +29,7 @@ export async function untilReady(cluster: ClusterUnderTest, signal: AbortSignal)
 /** Returns the addresses for Redis clients of all nodes that have ever run. */
 export function addressesOf({
   nodes,
-}: Status): { readonly id: string; readonly address: Address }[] {
+}: Pick<Status, 'nodes'>): { readonly id: string; readonly address: Address }[] {
   return nodes.flatMap(({ id, respPort: port }) =>
     port === null ? [] : [{ id, address: { host: '127.0.0.1', port } }],
   );

@@ -4,7 +4,7 @@ import type { ByteString } from '../../core/base/index.js';
 import type { RespReply } from '../../node/client/index.js';
 import { KeyChanged } from './key-replies.js';
 import { replyItems, replyText } from './replies.js';
-import { type CommandWords, pieceBytesMax } from './steps.js';
+import { bytesOfWords, type CommandWords, pieceBytesMax } from './steps.js';
 
 /** A key with its type and length, measured just before its value is read. */
 export interface FoundKey {
@@ -122,7 +122,7 @@ export function writingCommands(
   let bytes = 0;
   for (let at = 0; at < words.length; at += wordsPerElement) {
     const element = words.slice(at, at + wordsPerElement);
-    const elementBytes = element.reduce((sum, { length }) => sum + length, 0);
+    const elementBytes = bytesOfWords(element);
     const last = commands.at(-1);
     if (last && last.length < commandWordsMax && bytes + elementBytes <= pieceBytesMax) {
       last.push(...element);

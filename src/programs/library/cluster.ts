@@ -4,7 +4,7 @@
  */
 
 import type { Redis } from 'ioredis';
-import { LetoError } from '../../core/base/index.js';
+import { badOption, type LetoError } from '../../core/base/index.js';
 import {
   type AnswerTo,
   type Biography,
@@ -350,12 +350,11 @@ async function perform<T>(work: () => Promise<T>): Promise<T> {
 /** Converts a predicate's result to a boolean. Throws for a promise, which would always be truthy. */
 function checkAnswer(answer: unknown): boolean {
   if (!(answer instanceof Promise)) return Boolean(answer);
-  const message = 'the predicate returned a promise; it must say true or false at once';
-  throw new LetoError('LETO_BAD_OPTION', message);
+  throw badOption('the predicate returned a promise; it must say true or false at once');
 }
 
 function noFaultError(): LetoError {
   const message =
     'during needs what a fault resolves with, as in cluster.during(cluster.isolate(id), ...)';
-  return new LetoError('LETO_BAD_OPTION', message);
+  return badOption(message);
 }

@@ -5,7 +5,7 @@
 
 import { createRequire } from 'node:module';
 import type { Redis, RedisOptions } from 'ioredis';
-import { LetoError } from '../../core/base/index.js';
+import { badOption } from '../../core/base/index.js';
 import { type ClientAccess, isEndOfCluster } from '../../core/control/index.js';
 import type { LocalCluster } from '../../engines/cluster/index.js';
 import { leaderConnector, retryMs } from './leader-connector.js';
@@ -62,7 +62,6 @@ function loadIoredis(): typeof import('ioredis') {
     return createRequire(import.meta.url)('ioredis');
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== 'MODULE_NOT_FOUND') throw error;
-    const message = 'client() needs ioredis; install it, or give cluster.url to another client';
-    throw new LetoError('LETO_BAD_OPTION', message);
+    throw badOption('client() needs ioredis; install it, or give cluster.url to another client');
   }
 }

@@ -1,7 +1,7 @@
 /** Defines the options of `startCluster`, and validates their names and types. src/core/control checks ranges. */
 
 import * as v from 'valibot';
-import { LetoError } from '../../core/base/index.js';
+import { badOption } from '../../core/base/index.js';
 import {
   type ClusterOptions,
   engineNames,
@@ -70,8 +70,7 @@ const schema = v.strictObject(v.entriesFromObjects([v.partial(v.object(checks))]
  */
 export function checkOptions(options: StartOptions): StartOptions {
   const result = v.safeParse(schema, options);
-  if (!result.success)
-    throw new LetoError('LETO_BAD_OPTION', optionComplaint(result.issues[0], Object.keys(checks)));
+  if (!result.success) throw badOption(optionComplaint(result.issues[0], Object.keys(checks)));
   const given = Object.entries(result.output).filter(
     ([, value]) => value !== undefined && value !== null,
   );

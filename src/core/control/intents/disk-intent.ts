@@ -3,7 +3,7 @@
  * injected by node/storage/files/faulty-disk.ts.
  */
 
-import { isWithin, LetoError } from '../../base/index.js';
+import { badOption, isWithin } from '../../base/index.js';
 import { type DiskFault, diskFaultTypes } from '../events/disk-fault.js';
 
 /** Sets the disk fault of a node, whether the node runs or not. */
@@ -22,9 +22,8 @@ export function checkDiskIntent({ fault }: DiskIntent): void {
   if (!diskFaultTypes.includes(fault.type)) {
     const known = diskFaultTypes.join(', ');
     const message = `the disk fault is ${JSON.stringify(fault)}; it must be an object whose type is one of ${known}`;
-    throw new LetoError('LETO_BAD_OPTION', message);
+    throw badOption(message);
   }
   if (fault.type !== 'slow' || isWithin(fault.delayMs, 0, delayMsMax)) return;
-  const message = `the delay is ${fault.delayMs}; it must be from 0 to ${delayMsMax} ms`;
-  throw new LetoError('LETO_BAD_OPTION', message);
+  throw badOption(`the delay is ${fault.delayMs}; it must be from 0 to ${delayMsMax} ms`);
 }

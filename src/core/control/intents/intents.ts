@@ -3,7 +3,7 @@
  * planner/planner.ts validates them and works out the steps to execute. Disk faults are in disk-intent.ts.
  */
 
-import { LetoError } from '../../base/index.js';
+import { badOption, type LetoError } from '../../base/index.js';
 import type { DiskIntent } from './disk-intent.js';
 
 /** Starts, ends, pauses or resumes nodes. */
@@ -111,8 +111,7 @@ export type TargetIntent = Extract<Intent, { readonly target: string }>;
  */
 export function unknownIntent(intent: never): LetoError {
   const { type } = intent as { readonly type: string };
-  const message = `this cluster does not support ${type}: it runs another version`;
-  return new LetoError('LETO_BAD_OPTION', message);
+  return badOption(`this cluster does not support ${type}: it runs another version`);
 }
 
 export const defaultClusterName = 'default';

@@ -1,6 +1,6 @@
 /** Validates user requests to change the speed of the cluster's clock, or to single-step it. */
 
-import { isWithin, LetoError } from '../../base/index.js';
+import { badOption, isWithin } from '../../base/index.js';
 import type { TimeIntent } from './intents.js';
 
 /** The slowest clock speed: a 50 ms heartbeat interval takes five seconds. Anything slower looks stopped. */
@@ -13,8 +13,7 @@ const stepsMax = 10_000;
 /** @throws {LetoError} LETO_BAD_OPTION unless the clock speed is 0 (stopped) or from `speedMin` to `speedMax` */
 export function checkSpeed(speed: number): void {
   if (speed === 0 || isWithin(speed, speedMin, speedMax)) return;
-  throw new LetoError(
-    'LETO_BAD_OPTION',
+  throw badOption(
     `speed is ${speed}; it must be 0 (time is stopped), or from ${speedMin} to ${speedMax} (real time)`,
   );
 }
@@ -25,8 +24,5 @@ export function checkTimeIntent(intent: TimeIntent): void {
   if (intent.type !== 'step') return;
   const { count } = intent;
   if (Number.isInteger(count) && count >= 1 && count <= stepsMax) return;
-  throw new LetoError(
-    'LETO_BAD_OPTION',
-    `steps is ${count}; it must be a whole number from 1 to ${stepsMax}`,
-  );
+  throw badOption(`steps is ${count}; it must be a whole number from 1 to ${stepsMax}`);
 }

@@ -1,6 +1,6 @@
 /** Translates user actions such as `cut` and `partition` into faults on the network links between nodes. */
 
-import { LetoError, unreachable } from '../../base/index.js';
+import { badOption, unreachable } from '../../base/index.js';
 import type { NodeId } from '../../raft/index.js';
 import {
   type FaultyLink,
@@ -121,8 +121,7 @@ function groupLookup(
 ): (id: NodeId) => number {
   const idGroups = groups.map((group) => group.map((name) => resolveNode(view, name)));
   if (idGroups[0]?.length === view.nodes.length) {
-    const message = 'all nodes are in one group; use `heal` to restore links that are cut';
-    throw new LetoError('LETO_BAD_OPTION', message);
+    throw badOption('all nodes are in one group; use `heal` to restore links that are cut');
   }
   return (id) => idGroups.findIndex((group) => group.includes(id));
 }

@@ -1,6 +1,6 @@
 /** Errors for time controls that the user cannot use right now, such as single-stepping a running cluster. */
 
-import { LetoError } from '../../base/index.js';
+import { badOption, LetoError } from '../../base/index.js';
 import type { NodeId } from '../../raft/index.js';
 import { commandLineFor } from '../verbs/write-verb.js';
 import type { ClusterView } from '../view/view.js';
@@ -25,7 +25,7 @@ export function notHeldError(event: string): LetoError {
 }
 
 export function timerError(type: string): LetoError {
-  return new LetoError('LETO_BAD_OPTION', `a timer cannot ${type}; name a message by its number`);
+  return badOption(`a timer cannot ${type}; name a message by its number`);
 }
 
 export function nothingHeldError(): LetoError {

@@ -1,6 +1,6 @@
 /** Rejects unknown option names, so that a misspelt option is not silently ignored. */
 
-import { LetoError } from '../../base/index.js';
+import { badOption } from '../../base/index.js';
 
 /**
  * @throws {LetoError} LETO_BAD_OPTION when `options` has a name that is not `allowed`
@@ -10,5 +10,5 @@ export function checkOptionNames(options: object, allowed: readonly string[]): v
   const unknown = Object.keys(options).find((name) => !allowed.includes(name));
   if (unknown === undefined) return;
   const names = allowed.join(' or ');
-  throw new LetoError('LETO_BAD_OPTION', `there is no option ${unknown}; use ${names}`);
+  throw badOption(`there is no option ${unknown}; use ${names}`);
 }

@@ -3,7 +3,7 @@
  * is an ordinary character here, unlike in a shell or a Redis command (core/base/split-words.ts).
  */
 
-import { LetoError } from '../../base/index.js';
+import { badOption } from '../../base/index.js';
 
 const quotedPart = /'[^']*'|"[^"]*"/g;
 const wordPattern = /(?:'[^']*'|"[^"]*"|\S)+/g;
@@ -15,7 +15,7 @@ const wordPattern = /(?:'[^']*'|"[^"]*"|\S)+/g;
 export function splitVerbLine(line: string): string[] {
   return (line.match(wordPattern) ?? []).map((word) => {
     if (/^(['"])(?!.*\1)/s.test(word)) {
-      throw new LetoError('LETO_BAD_OPTION', `a quote is not closed; add ${word[0]} at its end`);
+      throw badOption(`a quote is not closed; add ${word[0]} at its end`);
     }
     return word.replace(quotedPart, (part) => part.slice(1, -1));
   });

@@ -7,7 +7,7 @@ import { randomUUID } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { LetoError } from '../../../core/base/index.js';
+import { badOption, LetoError } from '../../../core/base/index.js';
 import { type ClusterPlan, type NodeId, nodeId } from '../../../core/control/index.js';
 import {
   claimFolder,
@@ -252,7 +252,7 @@ function checkCreator(path: string, { isComplete, creator }: ClusterRecord): voi
 function checkNodes(path: string, { nodes }: ClusterRecord, plan: ClusterPlan): void {
   if (!plan.isSizeGiven || nodes.length === plan.ids.length) return;
   const message = `the data in ${path} belongs to a cluster of ${nodes.length} nodes; start it without --nodes`;
-  throw new LetoError('LETO_BAD_OPTION', message);
+  throw badOption(message);
 }
 
 function unwritableError(path: string, error: unknown): LetoError {

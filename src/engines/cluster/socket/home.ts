@@ -52,7 +52,7 @@ export function socketPath(name: string): string {
   const path = join(clusterHome(name), 'control.sock');
   if (fitsSocket(path)) return path;
   const message = `${path} is too long for a socket; set LETO_CLUSTER_HOME to a folder with a shorter path`;
-  throw new LetoError('LETO_BAD_OPTION', message);
+  throw badOption(message);
 }
 
 /**

@@ -35,14 +35,10 @@ export class Mesh {
 
   /** Tells a newly started node the addresses of its peers, and tells each peer the node's addresses. */
   exchangeAddresses(node: NodeHandle): void {
-    const { nodes } = this.#board.view;
-    const own = nodes.find(({ id }) => id === node.id);
+    const own = this.#board.node(node.id);
     for (const peer of this.#nodes.values()) {
       if (peer === node) continue;
-      sendAddress(
-        nodes.find(({ id }) => id === peer.id),
-        node,
-      );
+      sendAddress(this.#board.node(peer.id), node);
       sendAddress(own, peer);
     }
   }

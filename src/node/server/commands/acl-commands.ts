@@ -31,6 +31,7 @@ import {
   refusalIn,
   type Selector,
   type User,
+  wrongArity,
 } from '../../../core/kv/index.js';
 import { type AccessControl, sha256 } from '../access/access-control.js';
 import { PendingCommand } from '../client/pending-command.js';
@@ -225,9 +226,7 @@ function tryCommand(
   if (!user) return errorReply(`ERR User '${name}' not found`);
   const command = commands.find(word);
   if (!command) return errorReply(`ERR Command '${word}' not found`);
-  if (!hasRightArity(command.arity, args.length)) {
-    return errorReply(`ERR wrong number of arguments for '${command.name}' command`);
-  }
+  if (!hasRightArity(command.arity, args.length)) return wrongArity(command.name);
   const denial = denialOf(user, command, args);
   return denial ? bulkReply(describeDenial(denial)) : okReply;
 }

@@ -21,6 +21,7 @@ import {
   type KeyAccess,
   keysOf,
   matchesGlob,
+  wrongArity,
 } from '../../../core/kv/index.js';
 import { namesMax } from '../server-limits.js';
 import type { CommandTable, NodeCommand } from './server-command.js';
@@ -203,8 +204,7 @@ function findKeys(
   command: CommandSpec | NodeCommand | undefined,
   show: (access: KeyAccess) => Reply,
 ): Reply {
-  if (args.length === 0)
-    return errorReply(`ERR wrong number of arguments for 'command|${subcommand}' command`);
+  if (args.length === 0) return wrongArity(`command|${subcommand}`);
   if (!command) return errorReply('ERR Invalid command specified');
   if (!hasRightArity(command.arity, args.length))
     return errorReply('ERR Invalid number of arguments specified for command');

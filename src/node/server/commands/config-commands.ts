@@ -10,7 +10,7 @@ import {
   valueBytesMax,
 } from '../../../core/base/index.js';
 import { size } from '../../../core/control/index.js';
-import { databaseCount, matchesGlob } from '../../../core/kv/index.js';
+import { databaseCount, matchesGlob, wrongArity } from '../../../core/kv/index.js';
 import type { NodeContext } from '../node-context.js';
 import { namesMax } from '../server-limits.js';
 import type { CommandContext, ServerCommand } from './server-command.js';
@@ -130,8 +130,7 @@ function runGet({ node }: CommandContext, patterns: readonly ByteString[]): Repl
 
 /** CONFIG SET: changes all the given parameters or none. An immutable one accepts only its current value. */
 function runSet({ node }: CommandContext, words: readonly ByteString[]): Reply {
-  if (words.length % 2 === 1)
-    return errorReply("ERR wrong number of arguments for 'config|set' command");
+  if (words.length % 2 === 1) return wrongArity('config|set');
   const changes = new Map<string, (node: NodeContext) => void>();
   for (let at = 0; at < words.length; at += 2) {
     const [given = '', value = ''] = words.slice(at, at + 2);

@@ -14,7 +14,7 @@ import {
   type Reply,
   syntaxErrorReply,
 } from '../../../core/base/index.js';
-import { defaultUserName, findDatabase } from '../../../core/kv/index.js';
+import { defaultUserName, findDatabase, wrongArity } from '../../../core/kv/index.js';
 import type { ClientState } from '../client/client-state.js';
 import { nodeUserName } from '../client/client-state.js';
 import { PendingReply } from '../client/pending-command.js';
@@ -181,7 +181,7 @@ function databaseFor({ followerMode }: ClientState, text = ''): number | Reply {
 
 function runPing({ connection }: CommandContext, args: readonly ByteString[]): Reply {
   const [message] = args;
-  if (args.length > 1) return errorReply("ERR wrong number of arguments for 'ping' command");
+  if (args.length > 1) return wrongArity('ping');
   const { subscribed, protocol } = connection.client;
   if (subscribed.size > 0 && protocol === 2) {
     return arrayReply([bulkReply('pong'), bulkReply(message ?? '')]);

@@ -4,7 +4,7 @@
  * values.
  */
 
-import { LetoError } from '../../../core/base/index.js';
+import { badOption, type LetoError } from '../../../core/base/index.js';
 import { checkDashes } from '../../../core/control/index.js';
 
 export interface Flag {
@@ -258,7 +258,7 @@ function switchOf({ name }: Flag, given = 'true'): string {
 }
 
 function flagError(message: string): LetoError {
-  return new LetoError('LETO_BAD_OPTION', `${message}; leto -h lists the flags`);
+  return badOption(`${message}; leto -h lists the flags`);
 }
 
 export function usage(): string {

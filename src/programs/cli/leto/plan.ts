@@ -2,7 +2,7 @@
 
 import { randomInt } from 'node:crypto';
 import { resolve } from 'node:path';
-import { LetoError } from '../../../core/base/index.js';
+import { badOption, type LetoError } from '../../../core/base/index.js';
 import {
   type Address,
   checkMasterName,
@@ -236,11 +236,11 @@ function memberOf(flags: FlagValues, { members }: StaticCluster): NodeId {
     throw badFlag('advertise', 'does not go with --cluster, which has the address; leave it out');
   if (members.has(id)) return id;
   const known = [...members.keys()].join(', ');
-  throw new LetoError('LETO_BAD_OPTION', `--node ${id} is not in --cluster, which has ${known}`);
+  throw badOption(`--node ${id} is not in --cluster, which has ${known}`);
 }
 
 function missing(parameter: string): LetoError {
-  return new LetoError('LETO_BAD_OPTION', `Missing required parameter: ${parameter}`);
+  return badOption(`Missing required parameter: ${parameter}`);
 }
 
 function noUsableAddressError(cluster: StaticCluster | null): LetoError {
@@ -306,7 +306,7 @@ function peerEndpoint(address: Address, { secret, tls }: LetoProtection): Listen
 }
 
 function badFlag(name: FlagName, message: string): LetoError {
-  return new LetoError('LETO_BAD_OPTION', `-${name} ${message}`);
+  return badOption(`-${name} ${message}`);
 }
 
 /** Returns a new node's initial Raft membership. It is empty for a joining node, which gets it from the leader. */

@@ -3,7 +3,7 @@
  * TLS files are validated in ../shell/tls-files.ts.
  */
 
-import { LetoError } from '../../../core/base/index.js';
+import { badOption } from '../../../core/base/index.js';
 import {
   type Address,
   formatAddress,
@@ -74,6 +74,5 @@ export function exposureWarnings(endpoint: ListenEndpoint, isInsecure: boolean):
   if (isLoopback(address) || isProtected) return [];
   const text = `-${flag} ${formatAddress(address)} can be reached from other machines, and ${risk}`;
   if (isInsecure) return [`${text}: there is ${missingProtection}`];
-  const message = `${text}; choose a loopback address, give ${remedy}, or add -insecure`;
-  throw new LetoError('LETO_BAD_OPTION', message);
+  throw badOption(`${text}; choose a loopback address, give ${remedy}, or add -insecure`);
 }

@@ -1,7 +1,7 @@
 /** Parses --cluster, the member list of a static cluster, in the syntax of goraft's kvapi example. */
 
 import { createHash } from 'node:crypto';
-import { LetoError } from '../../../core/base/index.js';
+import { badOption, type LetoError } from '../../../core/base/index.js';
 import {
   type Address,
   formatAddress,
@@ -74,5 +74,5 @@ function digestOf(text: string): string {
 }
 
 function badCluster(message: string): LetoError {
-  return new LetoError('LETO_BAD_OPTION', `--cluster ${message}`);
+  return badOption(`--cluster ${message}`);
 }

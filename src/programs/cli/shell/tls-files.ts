@@ -4,7 +4,7 @@
  */
 
 import { createPrivateKey, type KeyObject, X509Certificate } from 'node:crypto';
-import { LetoError } from '../../../core/base/index.js';
+import { badOption } from '../../../core/base/index.js';
 import type { TlsSettings } from '../../../core/control/index.js';
 import { isOpenToOthers, readUserFile, textOfFile } from '../../../node/platform/index.js';
 
@@ -37,7 +37,7 @@ export function readTls(
   if (cert === undefined && key === undefined && ca === undefined) return null;
   const options = optionsWith(dashes);
   if (cert === undefined || key === undefined || ca === undefined) {
-    throw tlsFileError(`TLS needs all of ${options.cert}, ${options.key} and ${options.ca}`);
+    throw badOption(`TLS needs all of ${options.cert}, ${options.key} and ${options.ca}`);
   }
   return readAll({ cert, key, ca }, options, nowMs);
 }
@@ -55,11 +55,11 @@ function readAll(files: TlsSettings, options: TlsSettings, nowMs: number): ReadT
   ];
   const authorities = certificatesIn(ca, caLabel);
   if (!own.checkPrivateKey(keyIn(key, keyLabel))) {
-    throw tlsFileError(`${keyLabel} is not the key of ${certLabel}`);
+    throw badOption(`${keyLabel} is not the key of ${certLabel}`);
   }
   checkValidity(own, certLabel, nowMs);
   const issuer = [...chain, ...authorities].find((candidate) => hasIssued(candidate, own));
-  if (!issuer) throw tlsFileError(`${certLabel} is not signed by ${caLabel}`);
+  if (!issuer) throw badOption(`${certLabel} is not signed by ${caLabel}`);
   checkValidity(issuer, `the CA of ${certLabel}`, nowMs);
   const readableKeyWarning = `${keyLabel} can be read by other users of this machine; run chmod 600`;
   return { tls: { cert, key, ca }, warnings: isReadableByOthers ? [readableKeyWarning] : [] };
@@ -73,7 +73,7 @@ export function readPem(
   const kind = { label, bytesMax: pemBytesMax, code: 'LETO_BAD_OPTION' } as const;
   const { bytes, stats } = readUserFile(file, kind);
   if (bytes[0] === 0x30 && (bytes[1] ?? 0) > 0x80)
-    throw tlsFileError(
+    throw badOption(
       `${label} ${file} is binary (DER or PKCS #12); convert it to PEM form with openssl`,
     );
   const lines = textOfFile(bytes, file, kind).split('\n');
@@ -83,11 +83,11 @@ export function readPem(
 
 function certificatesIn(text: string, label: string): X509Certificate[] {
   const blocks = text.match(/-----BEGIN CERTIFICATE-----.*?-----END CERTIFICATE-----/gs) ?? [];
-  if (blocks.length === 0) throw tlsFileError(`${label} holds no certificate in PEM form`);
+  if (blocks.length === 0) throw badOption(`${label} holds no certificate in PEM form`);
   try {
     return blocks.map((block) => new X509Certificate(block));
   } catch {
-    throw tlsFileError(`${label} holds a certificate that can't be read`);
+    throw badOption(`${label} holds a certificate that can't be read`);
   }
 }
 
@@ -96,7 +96,7 @@ function keyIn(text: string, label: string): KeyObject {
   try {
     return createPrivateKey(text);
   } catch {
-    throw tlsFileError(`${label} holds no unencrypted private key in PEM form`);
+    throw badOption(`${label} holds no unencrypted private key in PEM form`);
   }
 }
 
@@ -105,15 +105,10 @@ function checkValidity(
   label: string,
   nowMs: number,
 ): void {
-  if (nowMs > Date.parse(validTo)) throw tlsFileError(`${label} expired on ${validTo}`);
-  if (nowMs < Date.parse(validFrom))
-    throw tlsFileError(`${label} is not valid before ${validFrom}`);
+  if (nowMs > Date.parse(validTo)) throw badOption(`${label} expired on ${validTo}`);
+  if (nowMs < Date.parse(validFrom)) throw badOption(`${label} is not valid before ${validFrom}`);
 }
 
 function hasIssued(authority: X509Certificate, certificate: X509Certificate): boolean {
   return certificate.checkIssued(authority) && certificate.verify(authority.publicKey);
-}
-
-function tlsFileError(message: string): LetoError {
-  return new LetoError('LETO_BAD_OPTION', message);
 }

@@ -1,7 +1,7 @@
 /** Defines the options of the `check` subcommand, which check.ts implements. */
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import { LetoError } from '../../../../core/base/index.js';
+import { badOption } from '../../../../core/base/index.js';
 import { defaultFaults, type FaultName, faultNames } from '../../../check/index.js';
 import { readSeconds, readWhole } from '../option-values.js';
 import { engineOption } from '../up/up-options.js';
@@ -77,6 +77,5 @@ function checkAttachFlags({ attach, engine, nodes, transport, reads }: CheckFlag
     ([, value]) => value !== undefined,
   );
   if (!given) return;
-  const message = `--${given[0]} does not go with --attach; leave one of them out`;
-  throw new LetoError('LETO_BAD_OPTION', message);
+  throw badOption(`--${given[0]} does not go with --attach; leave one of them out`);
 }

@@ -1,6 +1,6 @@
 /** Implements `stress`, which fills a new cluster and checks that its nodes agree, using src/programs/check. */
 
-import { LetoError } from '../../../../core/base/index.js';
+import { badOption } from '../../../../core/base/index.js';
 import { listContent } from '../../../../node/platform/index.js';
 import { runStress, type StressOptions, type StressRun } from '../../../check/index.js';
 import { exitCodes } from '../../shell/exit-codes.js';
@@ -65,6 +65,5 @@ async function checkDataDir(dataDir: string | undefined): Promise<void> {
   // A path that is not a readable folder is reported when the cluster starts.
   const names = await listContent(dataDir).catch(() => []);
   if (names.length === 0) return;
-  const message = `${dataDir} is not empty, and stress deletes data; choose an empty --data-dir`;
-  throw new LetoError('LETO_BAD_OPTION', message);
+  throw badOption(`${dataDir} is not empty, and stress deletes data; choose an empty --data-dir`);
 }

@@ -4,7 +4,7 @@
  */
 
 import { type Command, InvalidArgumentError } from 'commander';
-import { LetoError } from '../../../../core/base/index.js';
+import { badOption, LetoError } from '../../../../core/base/index.js';
 import {
   type Address,
   type ClientAccess,
@@ -158,6 +158,5 @@ async function reportDisconnect(name: string, closed: Promise<void>): Promise<vo
 function noTerminalError(name: string, { join }: AttachFlags): LetoError {
   const [status, events] = [commandLineFor(name, 'status'), commandLineFor(name, 'events -f')];
   const others = join ? '--web' : `\`${status}\` or \`${events}\``;
-  const message = `attach needs a terminal; without one use ${others}`;
-  return new LetoError('LETO_BAD_OPTION', message);
+  return badOption(`attach needs a terminal; without one use ${others}`);
 }

@@ -3,7 +3,7 @@
 import { existsSync, mkdirSync, statSync } from 'node:fs';
 import { dirname, join, sep } from 'node:path';
 import { type Command, InvalidArgumentError } from 'commander';
-import { LetoError } from '../../../../core/base/index.js';
+import { badOption, LetoError } from '../../../../core/base/index.js';
 import { checkPathNames, codeOrMessageOf, isDevice } from '../../../../node/platform/index.js';
 import { readPort } from '../option-values.js';
 import { openOption } from './open-page.js';
@@ -34,7 +34,7 @@ function readUrl(text: string): string {
   // Throw a LetoError, because commander's InvalidArgumentError would print the URL with its password.
   if (url.username !== '' || url.password !== '') {
     const message = '--base-url has a user name or a password, which everybody could read; omit it';
-    throw new LetoError('LETO_BAD_OPTION', message);
+    throw badOption(message);
   }
   url.hash = '';
   return url.href;

@@ -1,7 +1,7 @@
 /** The `replay` subcommand, which plays back a recorded run. The player is in src/engines/recording. */
 
 import type { Command } from 'commander';
-import { LetoError } from '../../../../core/base/index.js';
+import { badOption, type LetoError } from '../../../../core/base/index.js';
 import { toStatus } from '../../../../core/control/index.js';
 import { Player, type Recording } from '../../../../engines/recording/index.js';
 import { printJson } from '../../shell/output.js';
@@ -78,12 +78,11 @@ function printStatus(recording: Recording, t: number): void {
 
 function beyondEndError({ path, durationMs }: Recording): LetoError {
   const message = `--at is beyond the end of ${path}, which is ${durationMs / 1000} s long; give an earlier time`;
-  return new LetoError('LETO_BAD_OPTION', message);
+  return badOption(message);
 }
 
 function noTerminalError(): LetoError {
-  return new LetoError(
-    'LETO_BAD_OPTION',
+  return badOption(
     'replay needs a terminal; without one use --json, or `leto-cluster report <file> --out f.html`',
   );
 }
