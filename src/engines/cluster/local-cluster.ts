@@ -64,15 +64,11 @@ export class LocalCluster extends ClusterVerbs implements HostedCluster {
   #closing: Promise<void> | null = null;
   #isForced = false;
 
-  private constructor(engine: ClusterEngine) {
+  /** Creates a cluster object for nodes that `engine` has already started. */
+  constructor(engine: ClusterEngine) {
     super();
     this.#engine = engine;
     this.#planner = new Planner(engine.board, engine.stateOf);
-  }
-
-  /** Creates a cluster object for nodes that `engine` has already started. */
-  static on(engine: ClusterEngine): LocalCluster {
-    return new LocalCluster(engine);
   }
 
   /**
@@ -250,17 +246,7 @@ export class LocalCluster extends ClusterVerbs implements HostedCluster {
     timeoutMs: number,
     what: string,
   ): Promise<void> {
-    return waitUntil(
-      {
-        view: () => this.view(),
-        refresh: () => this.#engine.board.refreshRows(),
-        onChange: (listener) => this.onChange(listener),
-        isClosing: () => this.isClosed,
-      },
-      predicate,
-      timeoutMs,
-      what,
-    );
+    return waitUntil(this.#engine.board, predicate, timeoutMs, what);
   }
 
   /** Stops all nodes gracefully, or immediately with `force`, and deletes temporary data. */

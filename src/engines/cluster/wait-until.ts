@@ -2,18 +2,10 @@
 
 import { LetoError } from '../../core/base/index.js';
 import type { ClusterView } from '../../core/control/index.js';
+import type { Board } from './watch/board.js';
 
 /** How often to read the nodes' state from shared memory. The status reports that they post lag by up to 100 ms. */
 const refreshIntervalMs = 5;
-
-interface Watched {
-  view(): ClusterView;
-  /** Rereads the state that the nodes publish in shared memory, so that `view()` is up to date. */
-  refresh(): void;
-  /** Calls `listener` whenever the cluster's state changes. Returns a function that unsubscribes. */
-  onChange(listener: () => void): () => void;
-  isClosing(): boolean;
-}
 
 /**
  * Resolves once `predicate` is true of the view. The predicate runs in a microtask after each change, so an exception
@@ -21,7 +13,7 @@ interface Watched {
  * @throws {LetoError} LETO_TIMED_OUT, LETO_CLUSTER_GONE, and whatever `predicate` throws
  */
 export function waitUntil(
-  cluster: Watched,
+  board: Board,
   predicate: (view: ClusterView) => boolean,
   timeoutMs: number,
   what: string,
@@ -38,8 +30,8 @@ export function waitUntil(
     const check = () => {
       isDue = false;
       try {
-        if (predicate(cluster.view())) settle(resolve);
-        else if (cluster.isClosing()) settle(() => reject(closedError()));
+        if (predicate(board.view)) settle(resolve);
+        else if (board.isClosing) settle(() => reject(closedError()));
       } catch (error) {
         settle(() => reject(error));
       }
@@ -48,12 +40,12 @@ export function waitUntil(
       if (!isDue) queueMicrotask(check);
       isDue = true;
     };
-    const stop = cluster.onChange(checkSoon);
+    const stop = board.onChange(checkSoon);
     const timer = setTimeout(
-      () => settle(() => reject(timeoutError(what, timeoutMs, cluster.view()))),
+      () => settle(() => reject(timeoutError(what, timeoutMs, board.view))),
       timeoutMs,
     );
-    const refreshing = setInterval(() => cluster.refresh(), refreshIntervalMs);
+    const refreshing = setInterval(() => board.refreshRows(), refreshIntervalMs);
     checkSoon();
   });
 }

@@ -1,13 +1,6 @@
 /** Collects a simulated node's telemetry from its start to its death, with the same components as a real node. */
 
-import type {
-  ClusterRows,
-  Ledger,
-  NodeEvent,
-  NodeReport,
-  TrafficReport,
-} from '../../core/control/index.js';
-import type { Message } from '../../core/raft/index.js';
+import type { ClusterRows, Ledger, NodeEvent, NodeReport } from '../../core/control/index.js';
 import type { Effects, Replica } from '../../core/replica/index.js';
 import {
   ClientNews,
@@ -27,8 +20,8 @@ export class LifeTelemetry {
   readonly #ledgerWriter: LedgerWriter;
   readonly #rowWriter: RowWriter;
   readonly #news: NodeNews;
-  readonly #sent: SentMessages;
-  readonly #syncTimes = new SyncTimes();
+  readonly sent: SentMessages;
+  readonly syncTimes = new SyncTimes();
   #lastReport = '';
 
   /** `nowMs` returns simulated time, `watchedMs` is elapsed real time, and `takeOrder` numbers client requests. */
@@ -47,7 +40,7 @@ export class LifeTelemetry {
     this.#ledgerWriter = new LedgerWriter(ledger, replica.raftState, nowMs, describe);
     this.#rowWriter = new RowWriter(rows);
     this.#news = new NodeNews(nowMs);
-    this.#sent = new SentMessages(watchedMs);
+    this.sent = new SentMessages(watchedMs);
   }
 
   /** Records the I/O that the replica requested, and returns the events to report. Call before performing that I/O. */
@@ -58,24 +51,8 @@ export class LifeTelemetry {
     return this.#news.take(this.#replica.raftState, effects);
   }
 
-  messageSent(message: Message, isLost: boolean): void {
-    this.#sent.add(message, isLost);
-  }
-
-  synced(ms: number): void {
-    this.#syncTimes.add(ms);
-  }
-
   writeRow(): void {
     this.#rowWriter.write(this.#replica.raftState);
-  }
-
-  get hasUnreportedMessages(): boolean {
-    return this.#sent.hasUnreported;
-  }
-
-  takeTraffic(watchedMs: number): TrafficReport | null {
-    return this.#sent.takeReport(watchedMs);
   }
 
   report(clients: number): NodeReport {
@@ -85,7 +62,7 @@ export class LifeTelemetry {
       usedBytes: store.usedBytes,
       clients,
       sessions: sessions.size,
-      syncMsP99: this.#syncTimes.p99Ms,
+      syncMsP99: this.syncTimes.p99Ms,
     };
     return toNodeReport(this.#replica.raftState, counts, this.#nowMs());
   }

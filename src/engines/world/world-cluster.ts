@@ -259,7 +259,7 @@ export class WorldCluster extends VirtualCluster<WorldNode> {
     const to = this.nodes.get(message.to);
     if (!to) return;
     const flight = this.links.send(message, node, to, this.nowMs);
-    node.telemetry?.messageSent(message, flight.isLost);
+    node.telemetry?.sent.add(message, flight.isLost);
     this.queue.add(flight.dueAtMs, 'message', to, flight.number);
   }
 
@@ -271,7 +271,7 @@ export class WorldCluster extends VirtualCluster<WorldNode> {
       return;
     }
     const ms = this.#drawDiskMs(node);
-    node.telemetry?.synced(ms);
+    node.telemetry?.syncTimes.add(ms);
     this.write(node, persist, ms);
   }
 

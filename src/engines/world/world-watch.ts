@@ -149,7 +149,7 @@ export class WorldWatch {
   #refreshTraffic(alive: readonly WorldNode[]): void {
     this.#trafficAtMs = this.#watchedMs;
     for (const { id, telemetry } of alive) {
-      const report = telemetry?.takeTraffic(this.#watchedMs);
+      const report = telemetry?.sent.takeReport(this.#watchedMs);
       if (report) this.#board.publish({ type: 'traffic', from: id, report });
     }
   }
@@ -159,7 +159,7 @@ export class WorldWatch {
    * with the clock, so the user would otherwise not see that a message was lost.
    */
   #refreshSteppedTraffic(alive: readonly WorldNode[]): void {
-    if (!alive.some(({ telemetry }) => telemetry?.hasUnreportedMessages)) return;
+    if (!alive.some(({ telemetry }) => telemetry?.sent.hasUnreported)) return;
     this.#watchedMs += trafficMsMin;
     this.#refreshTraffic(alive);
   }

@@ -76,7 +76,8 @@ export class Driver {
   #isTurnDue = false;
   /** Until this `performance.now()` time, the driver may process inputs without yielding to the event loop. */
   #promptUntilMs = 0;
-  readonly #held: HeldMessages;
+  /** The messages that wait while the clock is stopped. */
+  readonly held: HeldMessages;
   /** The number of disk operations in progress: writes and reads of snapshot chunks. */
   #diskTasks = 0;
   #onIdle: (() => void)[] = [];
@@ -97,7 +98,7 @@ export class Driver {
     this.#replica = replica;
     this.#clock = clock;
     this.#effectHandlers = effectHandlers;
-    this.#held = held;
+    this.held = held;
     this.#clockReader = new ClockReader(clock, Date.now, trustsClock);
     this.#rest = new RestDetector(replica.raftState);
   }
@@ -141,7 +142,7 @@ export class Driver {
   message(message: Message): void {
     // Just after the clock resumes, messages that arrived while it was stopped may still be queued.
     // A new message must not overtake them.
-    if (this.#clock.isStopped || this.#held.count > 0) this.#held.add(message);
+    if (this.#clock.isStopped || this.held.count > 0) this.held.add(message);
     else this.deliver(message);
   }
 
@@ -161,11 +162,6 @@ export class Driver {
     if (this.#inbox.length > 0 || this.#requests.isDue) this.#takeTurn();
   }
 
-  /** The messages that wait while the clock is stopped. */
-  get held(): HeldMessages {
-    return this.#held;
-  }
-
   /** Passes a message on to the replica without holding it, even while the clock is stopped. */
   deliver(message: Message): void {
     if (!this.#rest.isRoutine(message)) this.#rest.interrupt();
@@ -179,7 +175,7 @@ export class Driver {
     if (this.#timer) clearTimeout(this.#timer);
     this.#timer = null;
     if (this.#clock.isStopped) return;
-    for (const message of this.#held.takeAll()) this.deliver(message);
+    for (const message of this.held.takeAll()) this.deliver(message);
     this.#setTimer();
   }
 
@@ -253,7 +249,7 @@ export class Driver {
   /** Gives the replica the time. Returns false if other inputs may be waiting, as after a stall, and must come first. */
   #maybeBeginRestingTurn(): boolean {
     if (!this.#isRunning || this.#isTurnDue || this.#clock.speed !== 1) return false;
-    if (this.#held.count > 0) return false;
+    if (this.held.count > 0) return false;
     this.#clockReader.update(this.#replica);
     return !this.#rest.isLate;
   }

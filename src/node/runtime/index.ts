@@ -18,4 +18,4 @@ export { untilAllAreBlank } from './first-start.js';
 export { FrozenState } from './frozen-state.js';
 export { type Node, startNode } from './node.js';
 export { realNowMs } from './real-time.js';
-export { activityText, eventText } from './telemetry/log-text.js';
+export { activityText } from './telemetry/log-text.js';

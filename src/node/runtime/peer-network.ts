@@ -159,7 +159,7 @@ async function openTcp(options: PeerNetworkOptions, onMessage: OnMessage): Promi
       if (ruleSetMax > firstRuleSet.number) newerPeers.add(peer);
       else newerPeers.delete(peer);
       options.onPeerHello(peer, formatAddress(addresses.raft), ruleSetMax);
-      telemetry.peerConnected(peer);
+      telemetry.observe({ type: 'peerConnected', peer });
     },
     onPeerDisconnected: (peer) => {
       newerPeers.delete(peer);
@@ -218,7 +218,7 @@ function handlePeerLost(
     clients.health.lost(peer);
     onPeerLost(peer);
   }
-  telemetry.peerLost(peer);
+  telemetry.observe({ type: 'peerLost', peer });
 }
 
 function withFaults(

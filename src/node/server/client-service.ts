@@ -85,6 +85,9 @@ export class ClientService implements NodeContext, ConnectionHandlers {
   readonly clientPause = new ClientPause(this, findServerCommand);
   readonly backupReads: BackupReads;
   readonly submit: NodeContext['submit'];
+  readonly admin: NodeContext['admin'];
+  readonly sendToPeers: NodeContext['sendToPeers'];
+  readonly raftCounters: RaftCounters;
   readonly #options: ClientServiceOptions;
   readonly #startedMs = performance.now();
   readonly #router: CommandRouter;
@@ -103,6 +106,9 @@ export class ClientService implements NodeContext, ConnectionHandlers {
     this.settings = options.settings;
     this.replica = options.replica;
     this.submit = options.submit;
+    this.admin = options.admin;
+    this.sendToPeers = options.sendToPeers;
+    this.raftCounters = options.raftCounters;
     this.health = new MemberHealth(this.replica.raftState, options.clock, this.settings);
     this.#router = new CommandRouter(this, this.turns);
     this.statistics = new Statistics(this.settings.hideValues);
@@ -119,20 +125,8 @@ export class ClientService implements NodeContext, ConnectionHandlers {
     this.replicaWaits = new ReplicaWaits(options.replica);
   }
 
-  get raftCounters(): RaftCounters {
-    return this.#options.raftCounters;
-  }
-
   get uptimeMs(): number {
     return performance.now() - this.#startedMs;
-  }
-
-  admin(request: NodeAdminRequest): void {
-    this.#options.admin(request);
-  }
-
-  sendToPeers(publications: readonly Publication[]): void {
-    this.#options.sendToPeers(publications);
   }
 
   /**

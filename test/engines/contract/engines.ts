@@ -57,7 +57,7 @@ export const engines = {
       passwordAlias: null,
       tls: null,
     });
-    return inRealTime(endWithTest(t, LocalCluster.on(engine)));
+    return inRealTime(endWithTest(t, new LocalCluster(engine)));
   },
 
   async lab(t: TestContext) {

@@ -20,7 +20,7 @@ const open: MemberAccess = { password: null, passwordAlias: null, tls: null };
 
 async function attach(t: TestContext, port: number, access = open) {
   const { engine } = await attachToMembers({ host: '127.0.0.1', port }, access);
-  const cluster = LocalCluster.on(engine);
+  const cluster = new LocalCluster(engine);
   atEnd(t, () => cluster.close());
   const states = () => cluster.view().nodes.map(({ id, state }) => `${id} ${state}`);
   return {

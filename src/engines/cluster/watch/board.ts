@@ -68,6 +68,10 @@ export class Board implements EngineBoard {
     return this.#view;
   }
 
+  get isClosing(): boolean {
+    return this.#isClosing;
+  }
+
   nowMs(): number {
     return sharedNowMs();
   }

@@ -3,9 +3,9 @@
  * are batched and rate-limited, because there may be thousands per second.
  */
 
-import type { FromNode, NodeId } from '../../../core/control/index.js';
+import { describeEvent, type FromNode, type NodeId } from '../../../core/control/index.js';
 import type { NodeActivity, NodeObserver } from '../../server/index.js';
-import { activityText, eventText } from './log-text.js';
+import { activityText } from './log-text.js';
 
 const intervalMs = 100;
 /** How many lines about connections one interval holds; further ones are only counted. */
@@ -35,7 +35,7 @@ export class LogForwarder implements NodeObserver {
   /** Forwards each event in an `events` message as a log line. Other message types are ignored. */
   forwardEvents(message: FromNode): void {
     if (message.type !== 'events') return;
-    for (const event of message.events) this.#addLine(eventText(this.#id, event));
+    for (const event of message.events) this.#addLine(describeEvent(this.#id, event));
     this.flush();
   }
 

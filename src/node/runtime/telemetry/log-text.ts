@@ -1,14 +1,10 @@
 /** Formats the lines of a node's text log: events, connections and commands. They never contain stored values. */
 
 import { printable, unreachable } from '../../../core/base/index.js';
-import { describeEvent, type NodeEvent, type NodeId } from '../../../core/control/index.js';
+import type { NodeId } from '../../../core/control/index.js';
 import type { NodeActivity } from '../../server/index.js';
 
 const keyCharsMax = 64;
-
-export function eventText(id: NodeId, event: NodeEvent): string {
-  return describeEvent(id, event);
-}
 
 export function activityText(id: NodeId, activity: NodeActivity): string {
   switch (activity.type) {

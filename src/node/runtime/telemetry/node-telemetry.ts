@@ -36,7 +36,11 @@ export class NodeTelemetry implements NodeObserver, RaftCounters {
   /** While time is stopped, tells the cluster's controlling thread about newly waiting messages and timers. */
   readonly heldNotice: HeldNotice;
   readonly clientWatch: ClientWatch;
-  readonly #linkCounts = new LinkCounts();
+  /**
+   * Counts the messages exchanged with each peer since the node started, so that one node's sent count can be compared
+   * with another's received count.
+   */
+  readonly counts = { sent: new Map<NodeId, number>(), received: new Map<NodeId, number>() };
   readonly #news = new NodeNews(() => performance.now());
   readonly #syncTimes = new SyncTimes();
   readonly #watchTimer = new AdaptiveTimer(watchIntervalMs, (isIdle) =>
@@ -67,21 +71,16 @@ export class NodeTelemetry implements NodeObserver, RaftCounters {
     return this.#syncTimes.p99Ms;
   }
 
-  /** The messages sent and received since the node started, by peer. */
-  get counts(): { readonly sent: MessageCounts; readonly received: MessageCounts } {
-    return this.#linkCounts;
-  }
-
   get syncedWrites(): number {
     return this.#syncTimes.count;
   }
 
   get messagesSent(): number {
-    return sumOf(this.#linkCounts.sent);
+    return sumOf(this.counts.sent);
   }
 
   get messagesReceived(): number {
-    return sumOf(this.#linkCounts.received);
+    return sumOf(this.counts.received);
   }
 
   start(): void {
@@ -144,13 +143,20 @@ export class NodeTelemetry implements NodeObserver, RaftCounters {
     this.#observer?.observe(activity);
   }
 
-  /** Returns `transport` wrapped so that every message it is asked to send is counted. */
+  /** Returns `transport` wrapped so that every Raft message it is asked to send is counted. */
   counted(transport: Transport): Transport {
-    return this.#linkCounts.counted(transport);
+    return {
+      send: (messages) => {
+        for (const message of messages)
+          if (isOfRaft(message)) increase(this.counts.sent, message.to);
+        transport.send(messages);
+      },
+      close: () => transport.close(),
+    };
   }
 
   messageReceived(message: Message): void {
-    this.#linkCounts.countReceived(message);
+    increase(this.counts.received, message.from);
   }
 
   /** Records a message that was sent, or lost by a link fault. */
@@ -170,50 +176,10 @@ export class NodeTelemetry implements NodeObserver, RaftCounters {
       onSynced(ms);
     };
   }
-
-  peerConnected(peer: NodeId): void {
-    this.observe({ type: 'peerConnected', peer });
-  }
-
-  peerLost(peer: NodeId): void {
-    this.observe({ type: 'peerLost', peer });
-  }
 }
 
 function sumOf(counts: MessageCounts): number {
   return [...counts.values()].reduce((sum, count) => sum + count, 0);
-}
-
-/**
- * Counts the messages exchanged with each peer since the node started, so that one node's sent count can be compared
- * with another's received count.
- */
-class LinkCounts {
-  readonly #sent = new Map<NodeId, number>();
-  readonly #received = new Map<NodeId, number>();
-
-  get sent(): MessageCounts {
-    return this.#sent;
-  }
-
-  get received(): MessageCounts {
-    return this.#received;
-  }
-
-  /** Returns `transport` wrapped so that every Raft message it is asked to send counts as sent. */
-  counted(transport: Transport): Transport {
-    return {
-      send: (messages) => {
-        for (const message of messages) if (isOfRaft(message)) increase(this.#sent, message.to);
-        transport.send(messages);
-      },
-      close: () => transport.close(),
-    };
-  }
-
-  countReceived({ from }: Message): void {
-    increase(this.#received, from);
-  }
 }
 
 function increase(counts: Map<NodeId, number>, peer: NodeId): void {

@@ -1,6 +1,6 @@
 /**
  * Reports samples and rates of a node's outgoing messages while the cluster is watched, and costs nothing otherwise.
- * LinkCounts keeps the exact totals.
+ * NodeTelemetry keeps the exact totals.
  */
 
 import { performance } from 'node:perf_hooks';

@@ -32,35 +32,28 @@ class PartialBody {
   }
 }
 
-export class HttpBodies {
-  readonly #memory: ClientMemory;
-
-  constructor(memory: ClientMemory) {
-    this.#memory = memory;
-  }
-
-  /**
-   * Reads the body and resolves to the result of `run`, or to an error response if the body exceeds a limit.
-   * @throws when the client closes the connection before the end of the body
-   */
-  async take(
-    incoming: IncomingMessage,
-    run: (body: ByteString) => Promise<HttpAnswer | null>,
-  ): Promise<HttpAnswer | null> {
-    if (Number(incoming.headers['content-length'] ?? 0) > valueBytesMax) return tooLarge;
-    const body = new PartialBody();
-    let bytes = 0;
-    try {
-      for await (const chunk of incoming.iterator({ destroyOnReturn: false })) {
-        body.add(chunk);
-        this.#memory.replace(bytes, bytes + chunk.length);
-        bytes += chunk.length;
-        if (bytes > valueBytesMax) return tooLarge;
-        if (!this.#memory.mayGrow(bytes)) return tooMany;
-      }
-      return await run(body.takeBytes());
-    } finally {
-      this.#memory.replace(bytes, 0);
+/**
+ * Reads the body and resolves to the result of `run`, or to an error response if the body exceeds a limit.
+ * @throws when the client closes the connection before the end of the body
+ */
+export async function withBody(
+  memory: ClientMemory,
+  incoming: IncomingMessage,
+  run: (body: ByteString) => Promise<HttpAnswer | null>,
+): Promise<HttpAnswer | null> {
+  if (Number(incoming.headers['content-length'] ?? 0) > valueBytesMax) return tooLarge;
+  const body = new PartialBody();
+  let bytes = 0;
+  try {
+    for await (const chunk of incoming.iterator({ destroyOnReturn: false })) {
+      body.add(chunk);
+      memory.replace(bytes, bytes + chunk.length);
+      bytes += chunk.length;
+      if (bytes > valueBytesMax) return tooLarge;
+      if (!memory.mayGrow(bytes)) return tooMany;
     }
+    return await run(body.takeBytes());
+  } finally {
+    memory.replace(bytes, 0);
   }
 }

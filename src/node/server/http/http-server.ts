@@ -32,7 +32,7 @@ import {
   textAnswer,
   toHttpAnswer,
 } from './http-answer.js';
-import { HttpBodies } from './http-bodies.js';
+import { withBody } from './http-bodies.js';
 import { type HttpScheme, refuseDenied, refuseForeign, userOf } from './http-guard.js';
 import { findRoute, type HttpRoute } from './http-routes.js';
 import type { HttpModules } from './load-http.js';
@@ -93,7 +93,6 @@ export class HttpServer {
   readonly #limits: HttpLimits;
   readonly #server: Server;
   readonly #shutdown: ServerShutdown;
-  readonly #bodies: HttpBodies;
   readonly #pipelines = new WeakMap<Socket, Pipeline>();
   /** True if this node was the last known leader. HTTP redirects then wait for the leadership handover to finish. */
   #hasLed = false;
@@ -102,7 +101,6 @@ export class HttpServer {
     this.#node = node;
     this.#options = options;
     this.#limits = limits;
-    this.#bodies = new HttpBodies(node.clientMemory);
     this.#server = createHttpServer(options.modules, node.settings, {
       maxHeaderSize: limits.headerBytesMax,
       headersTimeout: limits.headersMsMax,
@@ -207,7 +205,7 @@ export class HttpServer {
     if (!this.#raft.leadership) return this.#notLeader(url);
     if (headers.expect !== undefined) response.writeContinue();
     try {
-      return await this.#bodies.take(incoming, (value) =>
+      return await withBody(this.#node.clientMemory, incoming, (value) =>
         this.#runRoute({ ...route, value }, incoming),
       );
     } catch (error) {

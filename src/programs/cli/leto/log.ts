@@ -9,13 +9,8 @@ import {
   withEscapedControls,
   withVisibleControls,
 } from '../../../core/base/index.js';
-import type { NodeEvent, NodeId } from '../../../core/control/index.js';
-import {
-  activityText,
-  eventText,
-  type NodeActivity,
-  type NodeObserver,
-} from '../../../node/runtime/index.js';
+import { describeEvent, type NodeEvent, type NodeId } from '../../../core/control/index.js';
+import { activityText, type NodeActivity, type NodeObserver } from '../../../node/runtime/index.js';
 
 /** The log verbosity levels, least verbose first. Each includes the output of those before it. */
 export const logLevels = ['quiet', 'v', 'debug', 'trace'] as const;
@@ -93,7 +88,7 @@ export class LetoLog implements NodeObserver {
   event({ type, ...details }: NodeEvent): void {
     const severity = severities[type];
     if (!this.#logger.isLevelEnabled(severity)) return;
-    const text = eventText(this.#id, { type, ...details } as NodeEvent);
+    const text = describeEvent(this.#id, { type, ...details } as NodeEvent);
     this.#logger[severity]({ event: type, ...details }, text);
   }
 

@@ -48,8 +48,7 @@ async function measure(
 ): Promise<BenchReport> {
   const cluster = await startLocalCluster({ name: 'bench', port: 0, nodes, transport });
   shutdown.setTarget(cluster);
-  const checked = cluster;
-  await untilFirstWrite(checked, shutdown.signal);
+  await untilFirstWrite(cluster, shutdown.signal);
   // The time from process start to the first write: performance.now() is 0 when the process starts.
   const firstWriteMs = Math.round(performance.now());
   const idleBytes = process.memoryUsage.rss();
@@ -57,7 +56,7 @@ async function measure(
   const observe = bar.show.bind(bar);
   try {
     const options = { secondsPerCell, rounds, against: against ?? null };
-    const run = await runBench(checked, options, shutdown.signal, observe);
+    const run = await runBench(cluster, options, shutdown.signal, observe);
     const memory = { idleBytes, loadedBytes: process.memoryUsage.rss() };
     const at = new Date().toISOString();
     const settings = { at, machine: machine(), nodes, transport, secondsPerCell, rounds };

@@ -95,7 +95,7 @@ async function attachToProcesses(
     import('../../../../engines/remote/index.js'),
   ]);
   const { engine, password } = await attachToMembers(address, access);
-  const cluster = LocalCluster.on(engine);
+  const cluster = new LocalCluster(engine);
   const backend = withClient(cluster, clientAccessOf(password, access.certificates));
   try {
     if (wantsPage(flags)) await servePage(backend, flags, globals, new Promise(() => {}));
