@@ -56,6 +56,7 @@ export {
   keyTopicTitles,
 } from './keys/key-table.js';
 export { adminError, adminLateError, adminMsMax } from './planner/admin-error.js';
+export { AlignmentTrigger, canReachPeers } from './planner/alignment-trigger.js';
 export {
   diskEvent,
   type EngineBoard,
@@ -177,7 +178,6 @@ export { type IntentVerb, type Verb, verbGroups } from './verbs/verb-forms.js';
 export { nodeNamesOf, withNodesReplaced } from './verbs/verb-nodes.js';
 export { intentVerbs, type ShellVerbName, sharedOptions, verbs } from './verbs/verb-table.js';
 export { commandLineFor, commandLineOf, usageOfVerb, verbLineOf } from './verbs/write-verb.js';
-export { AlignmentTrigger, canReachPeers } from './view/alignment-trigger.js';
 export { type ArmedFaults, disksWith, noArmedFaults } from './view/armed-faults.js';
 export type { ClientSide, RequestNote, RequestSample, StoreSample } from './view/client-side.js';
 export { clockText } from './view/clock-text.js';

@@ -303,7 +303,7 @@ class Supervisor implements ClusterEngine {
         await this.#time.change(order);
         break;
       case 'disarm':
-        this.#time.disarm();
+        this.#time.trigger.disarm();
         break;
       case 'record':
         await this.#recording.change(order);

@@ -105,7 +105,7 @@ export class WorldEngine {
         yield* time.change(order);
         break;
       case 'disarm':
-        time.disarm();
+        time.trigger.disarm();
         break;
       case 'record':
         throw badOption(

@@ -25,11 +25,12 @@ import type { WorldNode } from './world-node.js';
 export class WorldTime {
   readonly #cluster: WorldCluster;
   readonly #board: WorldBoard;
-  readonly #trigger = new AlignmentTrigger();
+  readonly trigger: AlignmentTrigger;
 
   constructor(cluster: WorldCluster, board: WorldBoard) {
     this.#cluster = cluster;
     this.#board = board;
+    this.trigger = new AlignmentTrigger(board);
   }
 
   /** @throws {LetoError} LETO_BAD_OPTION, LETO_NODE_STATE */
@@ -52,17 +53,9 @@ export class WorldTime {
     }
   }
 
-  disarm(): void {
-    this.#trigger.disarm();
-    this.#showTrigger();
-  }
-
   /** Forces a split vote if the user requested one and the leader is now lost. Call after any node or link fault. */
   maybeExpireTimers(): void {
-    if (!this.#trigger.isArmed) return;
-    const isLost = this.#trigger.takeLeaderLoss(this.#board.view);
-    this.#showTrigger();
-    if (isLost) this.#expireTimers();
+    if (this.trigger.takeLeaderLoss()) this.#expireTimers();
   }
 
   #step(count: number): Work<void, number> {
@@ -94,9 +87,8 @@ export class WorldTime {
 
   #align(): void {
     this.#board.record(null, { type: 'timersAligned' });
-    this.#trigger.arm(this.#board.view);
-    this.#showTrigger();
-    if (!this.#trigger.isArmed) this.#expireTimers();
+    this.trigger.arm();
+    if (!this.trigger.isArmed) this.#expireTimers();
   }
 
   /** Fires all election timers at once. That makes read leases unsafe, so they are revoked (dissertation 6.4.1). */
@@ -111,11 +103,5 @@ export class WorldTime {
       this.#cluster.deliver(node, { type: 'timeDisturbed' });
     }
     for (const node of followers) this.#cluster.deliver(node, { type: 'electionTimeout' });
-  }
-
-  #showTrigger(): void {
-    const alignArmed = this.#trigger.isArmed;
-    if (alignArmed === this.#board.view.faults.alignArmed) return;
-    this.#board.publish({ type: 'faults', change: { alignArmed } });
   }
 }

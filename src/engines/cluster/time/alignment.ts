@@ -3,7 +3,7 @@
  * stepper.ts delivers the resulting vote messages one by one.
  */
 
-import { AlignmentTrigger, canReachPeers, type NodeId } from '../../../core/control/index.js';
+import { canReachPeers, type NodeId } from '../../../core/control/index.js';
 import type { Board } from '../watch/board.js';
 import {
   type HeldStep,
@@ -30,45 +30,11 @@ export class Alignment {
   readonly #board: Board;
   readonly #stepRequests: StepRequests;
   readonly #stepper: Stepper;
-  readonly #trigger = new AlignmentTrigger();
 
   constructor(board: Board, stepRequests: StepRequests, stepper: Stepper) {
     this.#board = board;
     this.#stepRequests = stepRequests;
     this.#stepper = stepper;
-  }
-
-  /** True when a split vote will be forced as soon as the leader is lost. */
-  get isArmed(): boolean {
-    return this.#trigger.isArmed;
-  }
-
-  disarm(): void {
-    this.#trigger.disarm();
-    this.#show();
-  }
-
-  /** Schedules a split vote for when the current leader is lost. Returns false if there is no leader. */
-  arm(): boolean {
-    this.#trigger.arm(this.#board.view);
-    this.#show();
-    return this.isArmed;
-  }
-
-  /**
-   * Returns true, once, when a scheduled split vote is due: the leader is dead, paused or cut off, and has no successor
-   * yet.
-   */
-  takeLeaderLoss(): boolean {
-    const isLost = this.#trigger.takeLeaderLoss(this.#board.view);
-    this.#show();
-    return isLost;
-  }
-
-  #show(): void {
-    const alignArmed = this.isArmed;
-    if (alignArmed === this.#board.view.faults.alignArmed) return;
-    this.#board.publish({ type: 'faults', change: { alignArmed } });
   }
 
   /**

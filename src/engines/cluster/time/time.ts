@@ -6,6 +6,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { unreachable } from '../../../core/base/index.js';
 import {
+  AlignmentTrigger,
   ClusterClock,
   checkTimeStopped,
   type HeldIntent,
@@ -37,6 +38,8 @@ export class ClusterTime {
   readonly #stepRequests: StepRequests;
   readonly #stepper: Stepper;
   readonly #alignment: Alignment;
+  /** Holds the split vote that the user scheduled (with `align`) for the next time the leader is lost. */
+  readonly trigger: AlignmentTrigger;
   /** The nodes' virtual clock. It stops briefly while a split vote is forced, but the UIs do not show that. */
   readonly clock: ClusterClock;
   #lastChange: Promise<unknown> = Promise.resolve();
@@ -50,9 +53,10 @@ export class ClusterTime {
     this.#stepRequests = stepRequests;
     this.clock = ClusterClock.create(board.view.speed, realNowMs);
     this.#stepper = new Stepper(stepRequests, this.clock);
+    this.trigger = new AlignmentTrigger(board);
     this.#alignment = new Alignment(board, stepRequests, this.#stepper);
     board.onChange(() => {
-      if (this.#alignment.takeLeaderLoss()) void this.#enqueue(() => this.#expireTimers());
+      if (this.trigger.takeLeaderLoss()) void this.#enqueue(() => this.#expireTimers());
     });
   }
 
@@ -95,11 +99,6 @@ export class ClusterTime {
     });
   }
 
-  /** Cancels the split vote that the user scheduled (with `align`) for the next time the leader is lost. */
-  disarm(): void {
-    this.#alignment.disarm();
-  }
-
   /**
    * Updates the displayed list of pending messages and timers, if the cluster's clock is stopped. Does not wait for the
    * update if it is queued behind a user action such as `step`, which may be slow.
@@ -118,7 +117,7 @@ export class ClusterTime {
    * timers have been expired, so that no follower starts an election before the others.
    */
   async maybeStopTimeDuring<T>(act: () => Promise<T>): Promise<T> {
-    if (!this.#alignment.isArmed) return act();
+    if (!this.trigger.isArmed) return act();
     this.#runNodesAt(0);
     try {
       return await act();
@@ -195,7 +194,8 @@ export class ClusterTime {
 
   async #align(): Promise<void> {
     this.#board.record(null, { type: 'timersAligned' });
-    if (!this.#alignment.arm()) await this.#expireTimers();
+    this.trigger.arm();
+    if (!this.trigger.isArmed) await this.#expireTimers();
   }
 
   /** Expires all followers' election timers, with time stopped so that no node gets ahead of the others. */

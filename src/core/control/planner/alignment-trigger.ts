@@ -1,7 +1,8 @@
 /** Decides when a pending `align` (a forced split vote) fires: as soon as the current leader is lost. */
 
 import type { NodeId } from '../../raft/index.js';
-import { type ClusterView, leaderOf } from './view.js';
+import { type ClusterView, leaderOf } from '../view/view.js';
+import type { EngineBoard } from './engine-board.js';
 
 /** The leader being watched. When it is lost, a split vote is forced among its followers. */
 interface ArmedFor {
@@ -10,7 +11,12 @@ interface ArmedFor {
 }
 
 export class AlignmentTrigger {
+  readonly #board: EngineBoard;
   #armed: ArmedFor | null = null;
+
+  constructor(board: EngineBoard) {
+    this.#board = board;
+  }
 
   /** True while a split vote is pending, to be forced as soon as the leader is lost. */
   get isArmed(): boolean {
@@ -18,24 +24,33 @@ export class AlignmentTrigger {
   }
 
   disarm(): void {
-    this.#armed = null;
+    this.#set(null);
   }
 
   /** Schedules a split vote for when the current leader is lost. Disarms instead if there is no connected leader. */
-  arm(view: ClusterView): void {
+  arm(): void {
+    const { view } = this.#board;
     const leader = leaderOf(view);
     const term = leader?.report?.term ?? 0;
-    this.#armed = leader && canReachPeers(view, leader.id) ? { leader: leader.id, term } : null;
+    this.#set(leader && canReachPeers(view, leader.id) ? { leader: leader.id, term } : null);
   }
 
-  /** Returns true if the leader was lost and has no successor yet, so the split vote is due. Fires only once. */
-  takeLeaderLoss(view: ClusterView): boolean {
+  /** True, only once, when the split vote is due: the leader is dead, paused or cut off, and has no successor yet. */
+  takeLeaderLoss(): boolean {
     if (!this.#armed) return false;
+    const { view } = this.#board;
     const { leader, term } = this.#armed;
     const isLost = !canReachPeers(view, leader);
     const isSucceeded = (leaderOf(view)?.report?.term ?? 0) > term;
-    if (isLost || isSucceeded) this.#armed = null;
+    if (isLost || isSucceeded) this.#set(null);
     return isLost && !isSucceeded;
+  }
+
+  /** Arms or disarms the trigger, and shows that in the view. */
+  #set(armed: ArmedFor | null): void {
+    this.#armed = armed;
+    if (this.isArmed === this.#board.view.faults.alignArmed) return;
+    this.#board.publish({ type: 'faults', change: { alignArmed: this.isArmed } });
   }
 }
 
