@@ -108,8 +108,10 @@ export {
   type FollowerMode,
   followerModes,
   type NodeSettings,
+  readModes,
   type TlsSettings,
   type TransportKind,
+  transportKinds,
 } from './setup/node-settings.js';
 export { checkOptionNames } from './setup/option-names.js';
 export {

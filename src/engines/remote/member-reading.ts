@@ -14,6 +14,7 @@ import {
 } from '../../core/control/index.js';
 import {
   type ClientConnection,
+  fieldsIn,
   integerIn,
   itemsIn,
   type RespReply,
@@ -47,7 +48,7 @@ const questions = [
 export async function readMember(connection: ClientConnection): Promise<MemberReading> {
   const [status, leader, sentinels, server, keyspace] = await connection.askAll(questions);
   if (status?.type === 'error') throw refusalOfReply(status.text);
-  const fields = replyFields(status);
+  const fields = fieldsIn(status);
   const id = idIn(fields.get('id'));
   if (id === null) throw new MemberRefusal('it is not a leto node');
   const infoField = (name: string) =>
@@ -84,7 +85,7 @@ function reportIn(id: NodeId, fields: Fields): NodeReport {
     voter: voters.includes(id),
     voters,
     learners,
-    peers: itemsIn(fields.get('peers')).map(replyFields).flatMap(peerIn),
+    peers: itemsIn(fields.get('peers')).map(fieldsIn).flatMap(peerIn),
   };
 }
 
@@ -100,7 +101,7 @@ function peerIn(fields: Fields): PeerReport[] {
 function advertisedIn(leader?: RespReply, sentinels?: RespReply): Map<NodeId, Address> {
   const [leaderId, leaderAddress] = itemsIn(leader);
   const named = itemsIn(sentinels)
-    .map(replyFields)
+    .map(fieldsIn)
     .map((fields) => {
       const [host, port] = [stringIn(fields.get('ip')), Number(stringIn(fields.get('port')))];
       return [fields.get('name'), formatAddress({ host, port })] as const;
@@ -116,12 +117,4 @@ function advertisedIn(leader?: RespReply, sentinels?: RespReply): Map<NodeId, Ad
 function idIn(reply?: RespReply): NodeId | null {
   const text = stringIn(reply);
   return isValidName(text) ? nodeId(text) : null;
-}
-
-/** Parses a RESP2 map: an array of alternating names and values. */
-function replyFields(reply?: RespReply): Fields {
-  const items = itemsIn(reply);
-  return new Map(
-    items.flatMap((item, at) => (at % 2 === 1 ? [[stringIn(items[at - 1]), item]] : [])),
-  );
 }

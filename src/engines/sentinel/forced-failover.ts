@@ -3,8 +3,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { LetoError } from '../../core/base/index.js';
 import type { NodeId, NodeReport } from '../../core/control/index.js';
-import { itemsIn } from '../../node/client/index.js';
-import { fieldsIn } from './readings.js';
+import { fieldsIn, itemsIn, stringIn } from '../../node/client/index.js';
 import type { RedisHost } from './redis-host.js';
 
 const transferMsMax = 20_000;
@@ -73,12 +72,12 @@ async function setPriority(host: RedisHost, priority: string): Promise<boolean> 
 async function startFailover(target: RedisHost, name: string): Promise<boolean> {
   const [replicas] = (await target.ask('sentinel', [['SENTINEL', 'REPLICAS', name]])) ?? [];
   const seen = itemsIn(replicas).map(fieldsIn);
-  const best = seen.filter((fields) => fields.get('slave-priority') === priorities.best);
+  const best = seen.filter((fields) => stringIn(fields.get('slave-priority')) === priorities.best);
   const isChosen =
     best.length === 1 &&
-    best[0]?.get('port') === String(target.member.port) &&
-    best[0].get('flags') === 'slave' &&
-    best[0].get('master-link-status') === 'ok';
+    stringIn(best[0]?.get('port')) === String(target.member.port) &&
+    stringIn(best[0]?.get('flags')) === 'slave' &&
+    stringIn(best[0]?.get('master-link-status')) === 'ok';
   if (!isChosen) return false;
   const [reply] = (await target.ask('sentinel', [['SENTINEL', 'FAILOVER', name]])) ?? [];
   return reply?.type === 'simple';

@@ -1,6 +1,6 @@
 /** Queries and parses the replication state of a Redis server and of a Sentinel. */
 
-import { itemsIn, type RespReply, stringIn } from '../../node/client/index.js';
+import { fieldsIn, itemsIn, type RespReply, stringIn } from '../../node/client/index.js';
 
 export interface ServerReading {
   /** The port of the master that this server replicates. Null if it is a master itself. */
@@ -44,11 +44,6 @@ export function sentinelQuestions(name: string): string[][] {
 
 export function readSentinel([address, master]: readonly RespReply[]): SentinelReading | null {
   const [, port] = itemsIn(address).map(stringIn);
-  const epoch = fieldsIn(master).get('config-epoch');
+  const epoch = stringIn(fieldsIn(master).get('config-epoch'));
   return port && epoch ? { port: Number(port), epoch: Number(epoch) } : null;
-}
-
-export function fieldsIn(reply: RespReply | undefined): Map<string, string> {
-  const texts = itemsIn(reply).map(stringIn);
-  return new Map(texts.flatMap((name, at) => (at % 2 ? [] : [[name, texts[at + 1] ?? '']])));
 }

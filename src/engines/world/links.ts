@@ -2,7 +2,7 @@
 
 import type { Prng } from '../../core/base/index.js';
 import type { FaultyLink } from '../../core/control/index.js';
-import type { Message, NodeId } from '../../core/raft/index.js';
+import type { Message } from '../../core/raft/index.js';
 import { linkPrng } from './seeds.js';
 import type { VirtualNode } from './virtual-node.js';
 
@@ -97,10 +97,7 @@ export class Links {
   }
 }
 
-interface Ends {
-  readonly from: NodeId;
-  readonly to: NodeId;
-}
+type Ends = Pick<Message, 'from' | 'to'>;
 
 function nameOf({ from, to }: Ends): string {
   return `${from} ${to}`;

@@ -1,7 +1,7 @@
 /** A client's command to a simulated node, and its outcome. */
 
 import { badOption, errorReply, isWithin, type Reply, unreachable } from '../../core/base/index.js';
-import { checkOptionNames } from '../../core/control/index.js';
+import { checkOptionNames, readModes } from '../../core/control/index.js';
 import { type Command, type SessionSerial, sessionIdBytesMax } from '../../core/kv/index.js';
 import type { LogIndex, NodeId, ReadMode } from '../../core/raft/index.js';
 import {
@@ -37,8 +37,6 @@ export interface RequestOptions {
   /** Makes a write take effect once, however often it is sent with this client id and serial (dissertation 6.3). */
   readonly session?: SessionSerial;
 }
-
-const readModes: readonly unknown[] = ['linearizable', 'lease', 'local'] satisfies ReadMode[];
 
 /**
  * Validates options as a real node validates RAFT SESSION and RAFT READS. Bad values would crash a simulated node.

@@ -2,4 +2,4 @@
 
 export { ClientConnection, ConnectionClosed, type RespReply } from './client-connection.js';
 export { logIn, type Passwords } from './log-in.js';
-export { integerIn, itemsIn, stringIn } from './reply-parts.js';
+export { fieldsIn, integerIn, itemsIn, stringIn } from './reply-parts.js';

@@ -14,3 +14,11 @@ export function stringIn(reply: RespReply | undefined): string {
 export function integerIn(reply: RespReply | undefined): number {
   return reply?.type === 'integer' ? Number(reply.value) : 0;
 }
+
+/** Reads an array of alternating names and values, which is how RESP2 sends a map. */
+export function fieldsIn(reply: RespReply | undefined): ReadonlyMap<string, RespReply> {
+  const items = itemsIn(reply);
+  return new Map(
+    items.flatMap((item, at) => (at % 2 === 1 ? [[stringIn(items[at - 1]), item]] : [])),
+  );
+}

@@ -21,7 +21,6 @@ import {
   toNodeStatus,
 } from '../../core/control/index.js';
 import {
-  type AdminOutcome,
   beforeLog,
   bestTransferTarget,
   type Entry,
@@ -313,7 +312,9 @@ export class Node {
         this.#post({ type: 'linkFaultsObeyed', number: message.number });
         break;
       case 'admin':
-        this.#handleAdmin(message);
+        this.#admin(message.command, (outcome) =>
+          this.#post({ type: 'adminAnswered', number: message.number, outcome }),
+        );
         break;
       case 'clockChanged':
         this.#driver.clockChanged();
@@ -333,9 +334,7 @@ export class Node {
     }
   }
 
-  #handleAdmin({ number, command }: Extract<ToNode<MessagePort>, { type: 'admin' }>): void {
-    const settle = (outcome: AdminOutcome) =>
-      this.#post({ type: 'adminAnswered', number, outcome });
+  #admin(command: NodeAdminRequest['command'], settle: NodeAdminRequest['settle']): void {
     const request: NodeAdminRequest = { command, settle };
     this.#driver.admin(request);
   }
@@ -367,13 +366,7 @@ export class Node {
 
   /** Resolves when the clients have had time to move to the new leader. */
   async #transferTo(target: NodeId): Promise<void> {
-    await new Promise<void>((resolve) => {
-      const request: NodeAdminRequest = {
-        command: { type: 'transfer', target },
-        settle: () => resolve(),
-      };
-      this.#driver.admin(request);
-    });
+    await new Promise((resolve) => this.#admin({ type: 'transfer', target }, resolve));
     await Promise.all([this.#server.untilClientsLeave(), this.#http?.untilClientsLeave()]);
   }
 
@@ -382,12 +375,10 @@ export class Node {
     if (!this.#replica.wantsSnapshotAtStop) return;
     await new Promise<void>((resolve) => {
       const timer = setTimeout(resolve, stopSnapshotMsMax);
-      const settle = () => {
+      this.#admin({ type: 'snapshot' }, () => {
         clearTimeout(timer);
         resolve();
-      };
-      const request: NodeAdminRequest = { command: { type: 'snapshot' }, settle };
-      this.#driver.admin(request);
+      });
     });
   }
 

@@ -8,7 +8,7 @@
  */
 
 import { LetoError } from '../../core/base/index.js';
-import type { Address } from '../../core/control/index.js';
+import { type Address, portMax } from '../../core/control/index.js';
 import { type NodeId, nodeId } from '../../core/raft/index.js';
 import { ByteReader, ByteWriter, damaged } from '../codec/index.js';
 import { Refusal } from './tcp-answers.js';
@@ -52,7 +52,6 @@ const magic = 'leto-raft';
 /** The versions of the protocol that this node speaks: see docs/reference/formats.md. */
 const versionMin = 6;
 const versionMax = 7;
-const portMax = 65_535;
 export const helloBytesMax = 1024;
 /** Allows only characters that are safe in the RESP lines and HTTP headers in which hosts are sent to clients. */
 const hostPattern = /^[A-Za-z0-9._:-]+$/;

@@ -7,7 +7,9 @@ import {
   engineNames,
   followerModes,
   type LessonOption,
+  readModes,
   type TlsSettings,
+  transportKinds,
 } from '../../core/control/index.js';
 import { abortSignalOption, optionComplaint } from './option-checks.js';
 
@@ -37,11 +39,11 @@ const checks = {
   port,
   raftPort: port,
   httpPort: v.nullable(port),
-  transport: oneOf('message-port', 'tcp'),
+  transport: oneOf(...transportKinds),
   dataDir: v.nullable(text),
   follower: oneOf(...followerModes),
   masterName: v.nullable(text),
-  reads: oneOf('linearizable', 'lease', 'local'),
+  reads: oneOf(...readModes),
   electionTimeoutMs: v.custom<readonly [number, number]>(
     (value) => v.is(v.strictTuple([v.number(), v.number()]), value),
     'a pair of numbers, such as [300, 600]',

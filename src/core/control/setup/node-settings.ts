@@ -15,6 +15,9 @@ export type FollowerMode = (typeof followerModes)[number];
 /** How nodes exchange Raft messages. */
 export type TransportKind = 'message-port' | 'tcp';
 
+export const transportKinds: readonly TransportKind[] = ['message-port', 'tcp'];
+export const readModes: readonly ReadMode[] = ['linearizable', 'lease', 'local'];
+
 /** The settings for one run of a node. The MessagePorts of its thread are passed separately. */
 export interface NodeSettings {
   readonly id: NodeId;

@@ -48,7 +48,7 @@ export class Alignment {
     const followers = this.#followersIn(reports);
     // Deliver the old leader's messages before the election starts, or they would make a candidate step down.
     const isFromOther = (step: HeldStep) =>
-      step.type === 'message' && !followers.includes(step.from);
+      step.type === 'message' && !followers.includes(step.message.from);
     reports = await this.#deliverUntil(endMs, reports, (steps) => steps.find(isFromOther));
     reports = await this.#stepper.force(followers, { type: 'electionTimeout' }, reports);
     if (onlyTimers) return reports;

@@ -70,39 +70,22 @@ export class StepRequests {
 
 /** A pending message or timer that a single step can release while time is stopped. */
 export type HeldStep =
-  | {
-      readonly type: 'message';
-      readonly node: NodeId;
-      readonly from: NodeId;
-      readonly number: number;
-    }
+  | Extract<HeldEvent, { readonly type: 'message' }>
   | { readonly type: 'timer'; readonly node: NodeId; readonly atMs: number };
 
-type HeldItem = { readonly step: HeldStep; readonly event: HeldEvent };
-
 /** Lists the pending events: first messages in arrival order, then timers by due time. */
-function heldIn(reports: StepReportById, nowMs: number): HeldItem[] {
-  const messages: (HeldItem & { readonly number: number })[] = [];
-  const timers: (HeldItem & { readonly atMs: number })[] = [];
-  for (const [node, { held, nextTimerAtMs: atMs }] of reports) {
-    for (const { number, message } of held) {
-      const step = { type: 'message', node, from: message.from, number } as const;
-      messages.push({ number, step, event: { type: 'message', node, number, message } });
-    }
-    const inMs = Math.ceil(Math.max(0, atMs - nowMs));
-    const event = { type: 'timer', node, inMs } as const;
-    timers.push({ atMs, step: { type: 'timer', node, atMs }, event });
-  }
-  messages.sort((a, b) => a.number - b.number);
-  timers.sort((a, b) => a.atMs - b.atMs);
+export function heldStepsIn(reports: StepReportById): HeldStep[] {
+  const messages = [...reports]
+    .flatMap(([node, { held }]) => held.map((one) => ({ type: 'message' as const, node, ...one })))
+    .sort((a, b) => a.number - b.number);
+  const timers = [...reports]
+    .map(([node, { nextTimerAtMs }]) => ({ type: 'timer' as const, node, atMs: nextTimerAtMs }))
+    .sort((a, b) => a.atMs - b.atMs);
   return [...messages, ...timers];
 }
 
-/** Lists the nodes' pending messages and timers, for display. `nowMs` is the cluster's virtual time. */
-export function heldEventsIn(reports: StepReportById, nowMs: number): HeldEvent[] {
-  return heldIn(reports, nowMs).map(({ event }) => event);
-}
-
-export function heldStepsIn(reports: StepReportById): HeldStep[] {
-  return heldIn(reports, 0).map(({ step }) => step);
+/** Returns a pending message or timer as the view shows it. `nowMs` is the cluster's virtual time. */
+export function toHeldEvent(step: HeldStep, nowMs: number): HeldEvent {
+  if (step.type === 'message') return step;
+  return { type: 'timer', node: step.node, inMs: Math.ceil(Math.max(0, step.atMs - nowMs)) };
 }

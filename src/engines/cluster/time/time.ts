@@ -25,10 +25,10 @@ import type { Board } from '../watch/board.js';
 import { Alignment } from './alignment.js';
 import {
   type HeldStep,
-  heldEventsIn,
   heldStepsIn,
   type StepReportById,
   type StepRequests,
+  toHeldEvent,
 } from './step-requests.js';
 import { Stepper } from './stepper.js';
 
@@ -155,7 +155,9 @@ export class ClusterTime {
 
   #show(reports: StepReportById): void {
     const { speed, held: before } = this.#board.view;
-    const held = speed === 0 ? heldEventsIn(reports, this.clock.nowMs).slice(0, heldShownMax) : [];
+    const steps = speed === 0 ? heldStepsIn(reports).slice(0, heldShownMax) : [];
+    const { nowMs } = this.clock;
+    const held = steps.map((step) => toHeldEvent(step, nowMs));
     if (!isDeepStrictEqual(held, before)) this.#board.publish({ type: 'held', held });
   }
 

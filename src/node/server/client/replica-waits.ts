@@ -3,13 +3,12 @@
  * clients that wait for data, as in BLPOP, see waiting-clients.ts.
  */
 
-import { arrayReply, errorReply, integerReply, type Reply } from '../../../core/base/index.js';
+import { arrayReply, integerReply, type Reply } from '../../../core/base/index.js';
 import type { LogIndex } from '../../../core/raft/index.js';
 import type { Replica } from '../../../core/replica/index.js';
 import { timerMsMax } from '../server-limits.js';
 import type { CommandOrigin, PendingReply } from './pending-command.js';
-
-const unblockedReply = errorReply('UNBLOCKED client unblocked via CLIENT UNBLOCK');
+import { unblockedReply } from './waiting-clients.js';
 
 interface StoredGoal {
   /** The log index of the client's last write. */

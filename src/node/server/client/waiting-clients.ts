@@ -15,7 +15,7 @@ import { databaseCount, type Keyspace, type Store } from '../../../core/kv/index
 import { timerMsMax } from '../server-limits.js';
 import type { CommandOrigin, PendingCommand } from './pending-command.js';
 
-const unblockedReply = errorReply('UNBLOCKED client unblocked via CLIENT UNBLOCK');
+export const unblockedReply = errorReply('UNBLOCKED client unblocked via CLIENT UNBLOCK');
 
 interface WaitingClient {
   readonly command: PendingCommand;

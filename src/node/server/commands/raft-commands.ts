@@ -12,9 +12,9 @@ import {
   type Reply,
   syntaxErrorReply,
 } from '../../../core/base/index.js';
-import { followerModes, formatAddress } from '../../../core/control/index.js';
-import type { Usage } from '../../../core/kv/index.js';
-import { type LogIndex, nodeId, type ReadMode } from '../../../core/raft/index.js';
+import { followerModes, formatAddress, readModes } from '../../../core/control/index.js';
+import { sessionIdBytesMax, type Usage } from '../../../core/kv/index.js';
+import { type LogIndex, nodeId } from '../../../core/raft/index.js';
 import { describeEntry, entriesBetween } from '../../../core/telemetry/index.js';
 import { submitAdminCommand } from '../admin-reply.js';
 import { writeOrderIn } from '../client/client-state.js';
@@ -29,8 +29,6 @@ import { adminNamesIn } from './subcommands.js';
 const logEntriesMax = 1000;
 /** How many of the latest entries RAFT LOG shows without a range. */
 const logEntriesDefault = 20;
-const sessionIdBytesMax = 256;
-const readModes: readonly ReadMode[] = ['linearizable', 'lease', 'local'];
 
 /** The definition of a RAFT subcommand, and the source of its help, ACL category and reference documentation. */
 interface RaftSubcommand {

@@ -49,33 +49,22 @@ interface HttpServerOptions {
   metrics(): Promise<string>;
 }
 
-interface HttpLimits {
+export const httpLimits = {
   /** The connection limit. When it is reached, connections that have sent no request are closed to admit new ones. */
-  readonly connectionsMax: number;
-  /** The most unanswered requests on one connection; a connection with more is closed. */
-  readonly pipelineMax: number;
-  /** The size limit for the request line and headers. Keys are part of the URL, so it limits them too. */
-  readonly headerBytesMax: number;
-  /** The time in which all headers must arrive. */
-  readonly headersMsMax: number;
-  /** The time in which the whole request must arrive. */
-  readonly requestMsMax: number;
-  /** How often `headersMsMax` and `requestMsMax` are checked. */
-  readonly timeoutCheckIntervalMs: number;
-  /** The time that a connection may be idle between two requests. */
-  readonly idleMsMax: number;
-  /** The time in which a client must read some of its answer, or its connection is closed. */
-  readonly stallMsMax: number;
-}
-
-export const httpLimits: HttpLimits = {
   connectionsMax: 1000,
+  /** The most unanswered requests on one connection; a connection with more is closed. */
   pipelineMax: 128,
+  /** The size limit for the request line and headers. Keys are part of the URL, so it limits them too. */
   headerBytesMax: 64 * 1024,
+  /** The time in which all headers must arrive. */
   headersMsMax: 10_000,
+  /** The time in which the whole request must arrive. */
   requestMsMax: 60_000,
+  /** How often `headersMsMax` and `requestMsMax` are checked. */
   timeoutCheckIntervalMs: 1000,
+  /** The time that a connection may be idle between two requests. */
   idleMsMax: 30_000,
+  /** The time in which a client must read some of its answer, or its connection is closed. */
   stallMsMax: 30_000,
 };
 
@@ -90,7 +79,7 @@ export class HttpServer {
   readonly addresses = new Map<NodeId, Address>();
   readonly #node: NodeContext;
   readonly #options: HttpServerOptions;
-  readonly #limits: HttpLimits;
+  readonly #limits: typeof httpLimits;
   readonly #server: Server;
   readonly #shutdown: ServerShutdown;
   readonly #pipelines = new WeakMap<Socket, Pipeline>();

@@ -10,10 +10,10 @@ import {
   userPath,
 } from '../../../node/platform/index.js';
 import type { SettingLine } from './config-syntax.js';
-import { type Flag, type FlagValues, flagNames, flags } from './flags.js';
+import { type FlagValues, findFlag, flagNames } from './flags.js';
 
 export function isPathFlag(name: string): boolean {
-  return ['file', 'folder'].includes(argumentOf(name));
+  return ['file', 'folder'].includes(findFlag(name)?.argument ?? '');
 }
 
 /**
@@ -70,10 +70,5 @@ function likelyMistakeIn({ name, value, quotes }: SettingLine): string | null {
 /** Returns `care`, minus `isInUse` if the flag takes a file: that callback only finds node data in folders. */
 function careFor(name: string, care: PathCare): PathCare {
   const { isInUse: _, ...forFiles } = care;
-  return argumentOf(name) === 'folder' ? care : forFiles;
-}
-
-function argumentOf(name: string): string {
-  const flag: Flag | undefined = flags.find((known) => known.name === name);
-  return flag?.argument ?? '';
+  return findFlag(name)?.argument === 'folder' ? care : forFiles;
 }

@@ -188,7 +188,7 @@ export function parseFlags(args: readonly string[]): FlagValues | null {
       continue;
     }
     if (asksForHelp(name, given ?? rest[0])) return null;
-    const flag: Flag | undefined = flags.find((known) => known.name === name);
+    const flag = findFlag(name);
     if (!flag) throw flagError(`flag provided but not defined: -${name}`);
     values.set(
       name,
@@ -232,7 +232,7 @@ function withFolder(values: FlagValues, words: readonly string[]): FlagValues {
  * @throws {LetoError} LETO_BAD_OPTION
  */
 export function parseSetting(name: string, text: string): string | null {
-  const flag: Flag | undefined = flags.find((known) => known.name === name);
+  const flag = findFlag(name);
   if (!flag) return null;
   if (!flag.argument) return switchOf(flag, text === '' ? undefined : text);
   return argumentOf(flag, text === '' ? undefined : text);
@@ -242,8 +242,11 @@ export const flagNames: readonly FlagName[] = flags.map(({ name }) => name);
 const dashedNames = [...flagNames, 'help'].map((name) => `-${name}`);
 
 export function defaultValueOf(name: FlagName): string {
-  const flag: Flag | undefined = flags.find((known) => known.name === name);
-  return flag?.defaultValue ?? '';
+  return findFlag(name)?.defaultValue ?? '';
+}
+
+export function findFlag(name: string): Flag | undefined {
+  return flags.find((flag) => flag.name === name);
 }
 
 function argumentOf({ name }: Flag, value: string | undefined): string {

@@ -15,6 +15,7 @@ import {
 import {
   ClientConnection,
   ConnectionClosed,
+  fieldsIn,
   logIn,
   type RespReply,
 } from '../../../node/client/index.js';
@@ -52,7 +53,7 @@ export function askForCluster(member: MemberEndpoint, limits: RetryLimits): Prom
   const { signal } = limits;
   return retryUntilDeadline(member, limits, async () => {
     const asking = ask(member, [statusCommand], answerMsMax, signal);
-    const status = toFields(await asking.catch((error) => explainHangUp(member, error, signal)));
+    const status = fieldsIn(await asking.catch((error) => explainHangUp(member, error, signal)));
     const [clusterId] = textsIn(status.get('clusterId'));
     if (clusterId) return { result: clusterId };
     if (textsIn(status.get('voters')).length === 0)
@@ -117,9 +118,9 @@ export async function askForStatus(
   const asking = ask(member, [catchUpCommand, statusCommand], answerMsMax, signal);
   const reply = await asking.catch((error) => explainHangUp(member, error, signal));
   if (reply.type === 'error') return { retryReason: reply.text };
-  const status = toFields(reply);
+  const status = fieldsIn(reply);
   const voters = textsIn(status.get('voters'));
-  const addresses = [...toFields(status.get('addresses'))];
+  const addresses = [...fieldsIn(status.get('addresses'))];
   return {
     result: {
       clusterId: textsIn(status.get('clusterId'))[0] ?? null,
@@ -158,7 +159,7 @@ export async function askForAddresses(
   clusterId: string,
   signal: AbortSignal,
 ): Promise<ReadonlyMap<NodeId, Address> | null> {
-  const status = toFields(await ask(member, [statusCommand], answerMsMax, signal));
+  const status = fieldsIn(await ask(member, [statusCommand], answerMsMax, signal));
   if (textsIn(status.get('clusterId'))[0] !== clusterId) return null;
   const texts = [
     ...textsIn(status.get('addresses')),
@@ -317,17 +318,6 @@ function checkFinal(member: Address, reply: RespReply): RespReply {
 
 function textOf(reply: RespReply): string {
   return 'text' in reply ? reply.text : `unexpected reply of type ${reply.type}`;
-}
-
-/** Reads a RESP2 map: a flat array of alternating names and values. */
-function toFields(reply: RespReply | undefined): Map<string, RespReply> {
-  const items = reply?.type === 'array' ? reply.items : [];
-  const fields = new Map<string, RespReply>();
-  for (let at = 0; at + 1 < items.length; at += 2) {
-    const [name] = textsIn(items[at]);
-    if (name !== undefined) fields.set(name, items[at + 1] as RespReply);
-  }
-  return fields;
 }
 
 function textsIn(reply: RespReply | undefined): string[] {

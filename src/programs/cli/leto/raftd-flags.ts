@@ -4,10 +4,9 @@
  */
 
 import { badOption } from '../../../core/base/index.js';
-import { formatAddress, parseAddress } from '../../../core/control/index.js';
+import { formatAddress, parseAddress, portMax } from '../../../core/control/index.js';
 import { type FlagValues, folderArgument, raftdPorts } from './flags.js';
 
-const portMax = 65_535;
 const idLengthMax = 64;
 
 /** Flags that stop `leto <folder>` from being read as a command line for raftd, goraft's example server. */

@@ -8,6 +8,9 @@ import { type ByteString, LetoError } from '../../../core/base/index.js';
 import { type Address, formatAddress } from '../../../core/control/index.js';
 import {
   ClientConnection,
+  fieldsIn,
+  integerIn,
+  itemsIn,
   logIn,
   type Passwords,
   type RespReply,
@@ -104,14 +107,9 @@ class Member {
   }
 
   async latestSnapshot(): Promise<Pick<BackupHeader, 'index' | 'term'>> {
-    const reply = await this.ask('raft', 'status');
-    const items = reply.type === 'array' ? reply.items : [];
-    const numberAfter = (name: string) => {
-      const at = items.findIndex((item) => item.type === 'bulk' && item.bytes === name);
-      const value = items[at + 1];
-      return at >= 0 && value?.type === 'integer' ? Number(value.value) : 0;
-    };
-    const [index, term] = [numberAfter('snapshotIndex'), numberAfter('snapshotTerm')];
+    const status = fieldsIn(await this.ask('raft', 'status'));
+    const index = integerIn(status.get('snapshotIndex'));
+    const term = integerIn(status.get('snapshotTerm'));
     if (index > 0) return { index, term } as Pick<BackupHeader, 'index' | 'term'>;
     throw backupRefused(this.#place, 'it has no data yet');
   }
@@ -120,7 +118,7 @@ class Member {
   async copySnapshot(index: number, writer: ChunkSink): Promise<boolean> {
     for (let number = 0; ; number += 1) {
       const reply = await this.ask('raft', 'chunk', `${index}`, `${number}`);
-      const [data, checksum, last] = reply.type === 'array' ? reply.items : [];
+      const [data, checksum, last] = itemsIn(reply);
       if (data?.type !== 'bulk' || checksum?.type !== 'integer' || last?.type !== 'integer')
         return false;
       const isLast = Number(last.value) === 1;

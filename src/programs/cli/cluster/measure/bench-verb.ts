@@ -1,6 +1,7 @@
 /** Defines the options of the `bench` subcommand, which bench.ts implements. */
 
 import { type Command, Option } from 'commander';
+import { nodesMax, transportKinds } from '../../../../core/control/index.js';
 import { readAddress, readSeconds, readWhole } from '../option-values.js';
 import { globalOptionsOf } from '../verbs/verb.js';
 import { type BenchFlags, bench } from './bench.js';
@@ -9,7 +10,6 @@ const secondsMin = 0.1;
 const secondsMax = 60;
 /** The smallest cluster that keeps working when the benchmark kills its leader. */
 const nodesMin = 3;
-const nodesMax = 9;
 const roundsMax = 99;
 
 export function defineBench(verb: Command): void {
@@ -38,7 +38,7 @@ export function defineBench(verb: Command): void {
     .option('-n, --nodes <count>', 'number of nodes, 3 to 9', readWhole(nodesMin, nodesMax), 3)
     .addOption(
       new Option('--transport <kind>', 'transport between nodes')
-        .choices(['message-port', 'tcp'])
+        .choices(transportKinds)
         .default('message-port'),
     )
     .action(async (flags: BenchFlags, command: Command) => {

@@ -1,10 +1,10 @@
 /** Defines the options of the `check` subcommand, which check.ts implements. */
 
-import { type Command, InvalidArgumentError, Option } from 'commander';
+import { type Command, InvalidArgumentError } from 'commander';
 import { badOption } from '../../../../core/base/index.js';
 import { defaultFaults, type FaultName, faultNames } from '../../../check/index.js';
 import { readSeconds, readWhole } from '../option-values.js';
-import { engineOption } from '../up/up-options.js';
+import { engineOption, readsOption, transportOption } from '../up/up-options.js';
 import { globalOptionsOf } from '../verbs/verb.js';
 import { type CheckFlags, check, seedMax } from './check.js';
 
@@ -46,19 +46,8 @@ function addCheckOptions(command: Command): Command {
     .option('--attach', 'check the running cluster of --name instead of starting one')
     .addOption(engineOption())
     .option('-n, --nodes <count>', 'number of nodes, 1 to 9 (default: 3)', readWhole(1, 9))
-    .addOption(
-      new Option('--transport <kind>', 'transport between nodes (default: message-port)').choices([
-        'message-port',
-        'tcp',
-      ]),
-    )
-    .addOption(
-      new Option('--reads <mode>', 'consistency of reads (default: linearizable)').choices([
-        'linearizable',
-        'lease',
-        'local',
-      ]),
-    );
+    .addOption(transportOption())
+    .addOption(readsOption());
 }
 
 function readFaults(text: string): readonly FaultName[] {

@@ -4,14 +4,13 @@
  */
 
 import { randomInt, randomUUID } from 'node:crypto';
-import type { ClusterEvent, EngineName } from '../../../../core/control/index.js';
+import type { ClusterEvent, ClusterOptions } from '../../../../core/control/index.js';
 import { judge } from '../../../../core/linearizability/index.js';
 import {
   type CheckOptions,
   type CheckProgress,
   type CheckRun,
   type ClusterUnderTest,
-  type FaultName,
   runCheck,
   toHistoryLine,
 } from '../../../check/index.js';
@@ -23,19 +22,13 @@ import { startLocalCluster } from '../start-local-cluster.js';
 import { type GlobalOptions, withCluster } from '../verbs/verb.js';
 import { type CheckReport, checkText, progressText, toCheckReport } from './check-report.js';
 
-export interface CheckFlags {
-  readonly seconds: number;
-  readonly clients: number;
-  readonly keys: number;
-  readonly faults: readonly FaultName[];
+export interface CheckFlags
+  extends Pick<CheckOptions, 'seconds' | 'clients' | 'keys' | 'faults'>,
+    Pick<ClusterOptions, 'engine' | 'nodes' | 'transport' | 'reads'> {
   readonly seed?: number;
   readonly history?: string;
   readonly attach?: boolean;
   readonly probe?: boolean;
-  readonly engine?: EngineName;
-  readonly nodes?: number;
-  readonly transport?: 'message-port' | 'tcp';
-  readonly reads?: 'linearizable' | 'lease' | 'local';
 }
 
 /** The largest seed that the random number generator accepts. */

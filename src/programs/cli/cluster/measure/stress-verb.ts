@@ -1,6 +1,7 @@
 /** Defines the options of the `stress` subcommand, which stress.ts implements. */
 
 import { type Command, Option } from 'commander';
+import { transportKinds } from '../../../../core/control/index.js';
 import { readWhole } from '../option-values.js';
 import { globalOptionsOf } from '../verbs/verb.js';
 import { type StressFlags, stress } from './stress.js';
@@ -32,7 +33,7 @@ function addStressOptions(command: Command): Command {
     .option('-n, --nodes <count>', 'number of nodes, 3 to 8', whole(nodesMin, nodesMax), 3)
     .addOption(
       new Option('--transport <kind>', 'transport between nodes')
-        .choices(['message-port', 'tcp'])
+        .choices(transportKinds)
         .default('message-port'),
     )
     .option(

@@ -11,7 +11,9 @@ import {
   type LessonOption,
   nodesMax,
   raftPortOffset,
+  readModes,
   sizeWarning,
+  transportKinds,
 } from '../../../../core/control/index.js';
 import { readPassword } from '../../shell/secret-files.js';
 import { readTls } from '../../shell/tls-files.js';
@@ -24,11 +26,12 @@ import {
   readSize,
   type TypedSize,
 } from '../option-values.js';
+import type { AccessFlags } from '../verbs/node-access.js';
 import { addDisplayOptions, type HostFlags } from './host-cluster.js';
 
 const waitSecondsMax = 86_400;
 
-export interface UpFlags extends HostFlags {
+export interface UpFlags extends HostFlags, AccessFlags {
   readonly engine?: EngineName;
   readonly nodes?: number;
   readonly port?: number;
@@ -46,10 +49,6 @@ export interface UpFlags extends HostFlags {
   readonly checkQuorum: boolean;
   readonly maxMemory?: TypedSize;
   readonly speed?: number;
-  readonly passwordFile?: string;
-  readonly tlsCert?: string;
-  readonly tlsKey?: string;
-  readonly tlsCa?: string;
   readonly hideValues?: boolean;
   readonly waitTimeout: number;
   readonly readyFile?: string;
@@ -97,6 +96,15 @@ export function engineOption(): Option {
   return choice('--engine <name>', help, engineNames, defaults.engine);
 }
 
+export function transportOption(): Option {
+  const help = 'transport between nodes';
+  return choice('--transport <kind>', help, transportKinds, defaults.transport);
+}
+
+export function readsOption(): Option {
+  return choice('--reads <mode>', 'consistency of reads', readModes, defaults.reads);
+}
+
 export function speedOption(): Option {
   const help = `speed of time: 1 is real time, 0.1 is ten times slower, 0 stops it (default: ${defaults.speed})`;
   return new Option('--speed <factor>', help).argParser(readRatio);
@@ -116,14 +124,7 @@ function addClusterOptions(command: Command): void {
     )
     .addOption(portOption())
     .option('--http-port <port>', `HTTP port of n1; ${ports} (default: off)`, readNumber)
-    .addOption(
-      choice(
-        '--transport <kind>',
-        'transport between nodes',
-        ['message-port', 'tcp'],
-        defaults.transport,
-      ),
-    )
+    .addOption(transportOption())
     .option(
       '--raft-port <port>',
       `with tcp: Raft port of n1; ${ports} (default: port + ${raftPortOffset})`,
@@ -174,14 +175,7 @@ function addAccessOptions(command: Command): void {
         defaults.follower,
       ),
     )
-    .addOption(
-      choice(
-        '--reads <mode>',
-        'consistency of reads',
-        ['linearizable', 'lease', 'local'],
-        defaults.reads,
-      ),
-    )
+    .addOption(readsOption())
     .option(
       '--master-name <name>',
       "name of the master for Sentinel clients, besides mymaster and the cluster's name",

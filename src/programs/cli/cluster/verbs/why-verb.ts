@@ -12,7 +12,7 @@ import { readWhole } from '../option-values.js';
 import { type GlobalOptions, globalOptionsOf, withCluster } from './verb.js';
 
 interface WhyFlags {
-  readonly node?: string;
+  readonly node?: string | null;
 }
 
 export function defineWhy(verb: Command): void {
@@ -46,7 +46,7 @@ function isGone(fate: EntryBiography['fate']): boolean {
 
 async function why(
   index: number,
-  { node = null }: { readonly node?: string | null },
+  { node = null }: WhyFlags,
   { name, json }: GlobalOptions,
 ): Promise<void> {
   const history = await withCluster(name, (client) => client.ask({ type: 'why', index, node }));
