@@ -3,13 +3,11 @@
 import {
   arrayReply,
   type ByteString,
-  bulkReply,
   doubleReply,
-  integerReply,
-  mapReply,
   printable,
   type Reply,
 } from '../../../core/base/index.js';
+import { fieldsReply } from '../fields-reply.js';
 
 /** How many entries are kept, as in the default of Redis. */
 const accessLogMax = 128;
@@ -68,18 +66,18 @@ export class AccessLog {
     const nowMs = performance.now();
     return arrayReply(
       this.#entries.slice(0, countMax).map((entry) =>
-        mapReply([
-          [bulkReply('count'), integerReply(entry.count)],
-          [bulkReply('reason'), bulkReply(entry.reason)],
-          [bulkReply('context'), bulkReply(entry.context)],
-          [bulkReply('object'), bulkReply(entry.object)],
-          [bulkReply('username'), bulkReply(entry.username)],
-          [bulkReply('age-seconds'), doubleReply(`${(nowMs - entry.latestMs) / 1000}`)],
-          [bulkReply('client-info'), bulkReply(entry.clientInfo)],
-          [bulkReply('entry-id'), integerReply(entry.id)],
-          [bulkReply('timestamp-created'), integerReply(entry.createdAtMs)],
-          [bulkReply('timestamp-last-updated'), integerReply(entry.updatedAtMs)],
-        ]),
+        fieldsReply({
+          count: entry.count,
+          reason: entry.reason,
+          context: entry.context,
+          object: entry.object,
+          username: entry.username,
+          'age-seconds': doubleReply(`${(nowMs - entry.latestMs) / 1000}`),
+          'client-info': entry.clientInfo,
+          'entry-id': entry.id,
+          'timestamp-created': entry.createdAtMs,
+          'timestamp-last-updated': entry.updatedAtMs,
+        }),
       ),
     );
   }

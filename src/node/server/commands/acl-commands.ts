@@ -10,7 +10,6 @@ import {
   type ByteString,
   bulkReply,
   errorReply,
-  mapReply,
   notAnIntegerReply,
   nullReply,
   okReply,
@@ -35,6 +34,7 @@ import {
 } from '../../../core/kv/index.js';
 import { type AccessControl, sha256 } from '../access/access-control.js';
 import { PendingCommand } from '../client/pending-command.js';
+import { fieldsReply } from '../fields-reply.js';
 import { namesMax } from '../server-limits.js';
 import type { CommandContext, CommandTable, ServerCommand } from './server-command.js';
 import { type Subcommand, withSubcommands } from './subcommands.js';
@@ -156,27 +156,20 @@ function deleteUsers(context: CommandContext, names: Args): Reply | null {
   return change(context, 'user_delete', names);
 }
 
-function describeSelector({ commands, keys, channels }: Selector): [Reply, Reply][] {
-  return [
-    [bulkReply('commands'), bulkReply(commands.join(' '))],
-    [bulkReply('keys'), bulkReply(keys.join(' '))],
-    [bulkReply('channels'), bulkReply(channels.join(' '))],
-  ];
+function describeSelector({ commands, keys, channels }: Selector): Record<string, string> {
+  return { commands: commands.join(' '), keys: keys.join(' '), channels: channels.join(' ') };
 }
 
 function getUser({ node: { access } }: CommandContext, [name = '']: Args): Reply {
   const user = access.userOf(name);
   if (!user) return nullReply;
   const flags = [user.isOn ? 'on' : 'off', ...(user.isOpen ? ['nopass'] : [])];
-  return mapReply([
-    [bulkReply('flags'), arrayReply(flags.map(bulkReply), 'set')],
-    [bulkReply('passwords'), arrayReply(user.passwords.map(bulkReply))],
+  return fieldsReply({
+    flags: arrayReply(flags.map(bulkReply), 'set'),
+    passwords: arrayReply(user.passwords.map(bulkReply)),
     ...describeSelector(user),
-    [
-      bulkReply('selectors'),
-      arrayReply(user.selectors.map((selector) => mapReply(describeSelector(selector)))),
-    ],
-  ]);
+    selectors: arrayReply(user.selectors.map(describeSelector).map(fieldsReply)),
+  });
 }
 
 function showCategory(commands: CommandTable, [category]: Args): Reply {

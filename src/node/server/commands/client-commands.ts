@@ -6,7 +6,6 @@ import {
   bulkReply,
   errorReply,
   integerReply,
-  mapReply,
   notAnIntegerReply,
   nullReply,
   okReply,
@@ -17,6 +16,7 @@ import { parseInt64 } from '../../../core/kv/index.js';
 import { describeClient } from '../client/client-list.js';
 import type { Connection } from '../client/connection.js';
 import { PendingReply } from '../client/pending-command.js';
+import { fieldsReply } from '../fields-reply.js';
 import type { NodeContext } from '../node-context.js';
 import { clientTextBytesMax } from '../server-limits.js';
 import type { CommandContext, ServerCommand } from './server-command.js';
@@ -252,11 +252,11 @@ function switchTracking(_context: CommandContext, [word = '']: readonly ByteStri
   return lower === 'on' ? noTracking : syntaxErrorReply;
 }
 
-const trackingInfo = mapReply([
-  [bulkReply('flags'), arrayReply([bulkReply('off')], 'set')],
-  [bulkReply('redirect'), integerReply(-1)],
-  [bulkReply('prefixes'), arrayReply([])],
-]);
+const trackingInfo = fieldsReply({
+  flags: arrayReply([bulkReply('off')], 'set'),
+  redirect: -1,
+  prefixes: arrayReply([]),
+});
 
 const clientSubcommands = withSubcommands('client', {
   id: {

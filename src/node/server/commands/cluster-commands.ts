@@ -9,10 +9,10 @@ import {
   bulkReply,
   errorReply,
   integerReply,
-  mapReply,
   okReply,
   type Reply,
 } from '../../../core/base/index.js';
+import { fieldsReply } from '../fields-reply.js';
 import { keySlot, slotCount } from '../forward/redirection.js';
 import { hexIdOf, type RedisNode, type Topology, topologyOf } from '../forward/topology.js';
 import type { NodeContext } from '../node-context.js';
@@ -53,20 +53,17 @@ function shards({ node }: CommandContext): Reply {
   const topology = topologyOf(node);
   const owned = topology.master ? [integerReply(0), integerReply(lastSlot)] : [];
   const described = topology.members.map((member) =>
-    mapReply([
-      [bulkReply('id'), bulkReply(member.hexId)],
-      [bulkReply('port'), integerReply(member.address.port)],
-      [bulkReply('ip'), bulkReply(member.address.host)],
-      [bulkReply('endpoint'), bulkReply(member.address.host)],
-      [bulkReply('role'), bulkReply(member === topology.master ? 'master' : 'replica')],
-      [bulkReply('replication-offset'), integerReply(member.offset)],
-      [bulkReply('health'), bulkReply(hasFailed(topology, member) ? 'fail' : 'online')],
-    ]),
+    fieldsReply({
+      id: member.hexId,
+      port: member.address.port,
+      ip: member.address.host,
+      endpoint: member.address.host,
+      role: member === topology.master ? 'master' : 'replica',
+      'replication-offset': member.offset,
+      health: hasFailed(topology, member) ? 'fail' : 'online',
+    }),
   );
-  const shard = mapReply([
-    [bulkReply('slots'), arrayReply(owned)],
-    [bulkReply('nodes'), arrayReply(described)],
-  ]);
+  const shard = fieldsReply({ slots: arrayReply(owned), nodes: arrayReply(described) });
   return arrayReply([shard]);
 }
 

@@ -23,6 +23,7 @@ import {
   matchesGlob,
   wrongArity,
 } from '../../../core/kv/index.js';
+import { fieldsReply } from '../fields-reply.js';
 import { namesMax } from '../server-limits.js';
 import type { CommandTable, NodeCommand } from './server-command.js';
 
@@ -241,12 +242,12 @@ function infoOf(description: Description | undefined): Reply {
 
 function docsOf({ summary, since, group, subcommands }: Description): Reply {
   const parts = subcommands.map((each) => [bulkReply(each.name), docsOf(each)] as const);
-  return mapReply([
-    [bulkReply('summary'), bulkReply(summary)],
-    [bulkReply('since'), bulkReply(since)],
-    [bulkReply('group'), bulkReply(group)],
-    ...(parts.length > 0 ? [[bulkReply('subcommands'), mapReply(parts)] as const] : []),
-  ]);
+  return fieldsReply({
+    summary,
+    since,
+    group,
+    ...(parts.length > 0 && { subcommands: mapReply(parts) }),
+  });
 }
 
 function simple(text: string): Reply {

@@ -8,8 +8,6 @@ import {
   type ByteString,
   bulkReply,
   errorReply,
-  integerReply,
-  mapReply,
   okReply,
   type Reply,
   syntaxErrorReply,
@@ -18,6 +16,7 @@ import { defaultUserName, findDatabase, wrongArity } from '../../../core/kv/inde
 import type { ClientState } from '../client/client-state.js';
 import { nodeUserName } from '../client/client-state.js';
 import { PendingReply } from '../client/pending-command.js';
+import { fieldsReply } from '../fields-reply.js';
 import { clientCommand, refuseName } from './client-commands.js';
 import { modeOf, redisVersion } from './info.js';
 import type { CommandContext, ServerCommand } from './server-command.js';
@@ -139,15 +138,15 @@ function runHelloWords(context: CommandContext, words: readonly ByteString[]): R
 
 function helloReply({ connection, node }: CommandContext): Reply {
   const role = node.replica.raftState.role === 'leader' ? 'master' : 'replica';
-  return mapReply([
-    [bulkReply('server'), bulkReply('redis')],
-    [bulkReply('version'), bulkReply(redisVersion)],
-    [bulkReply('proto'), integerReply(connection.client.protocol)],
-    [bulkReply('id'), integerReply(connection.client.id)],
-    [bulkReply('mode'), bulkReply(modeOf(node.settings))],
-    [bulkReply('role'), bulkReply(role)],
-    [bulkReply('modules'), arrayReply([])],
-  ]);
+  return fieldsReply({
+    server: 'redis',
+    version: redisVersion,
+    proto: connection.client.protocol,
+    id: connection.client.id,
+    mode: modeOf(node.settings),
+    role,
+    modules: arrayReply([]),
+  });
 }
 
 /**

@@ -10,6 +10,7 @@ import {
   okReply,
   type Reply,
 } from '../../../core/base/index.js';
+import { fieldsReply } from '../fields-reply.js';
 import type { CommandCounts } from '../statistics/command-statistics.js';
 import type { SlowCommand } from '../statistics/slow-log.js';
 import type { CommandContext, ServerCommand } from './server-command.js';
@@ -79,10 +80,7 @@ function histogramOf({ calls, ranges }: CommandCounts): Reply {
     count += more;
     if (more > 0) steps.push([integerReply(2 ** (power + 1)), integerReply(count)]);
   }
-  return mapReply([
-    [bulkReply('calls'), integerReply(calls)],
-    [bulkReply('histogram_usec'), mapReply(steps)],
-  ]);
+  return fieldsReply({ calls, histogram_usec: mapReply(steps) });
 }
 
 const disabledText =

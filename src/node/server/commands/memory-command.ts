@@ -5,8 +5,6 @@ import {
   type ByteString,
   bulkReply,
   doubleReply,
-  integerReply,
-  mapReply,
   notAnIntegerReply,
   okReply,
   type Reply,
@@ -15,6 +13,7 @@ import {
 import { findCommand, keyAfterSubcommand } from '../../../core/kv/index.js';
 import { noDatabaseReply } from '../client/client-state.js';
 import { PendingCommand } from '../client/pending-command.js';
+import { fieldsReply } from '../fields-reply.js';
 import { memoryOf } from './info.js';
 import type { CommandContext, ServerCommand } from './server-command.js';
 import { withSubcommands } from './subcommands.js';
@@ -55,12 +54,7 @@ function showStats({ node }: CommandContext): Reply {
     'process.resident': processBytes,
   };
   const share = (100 * keyBytes) / Math.max(1, integers['total.allocated']);
-  return mapReply([
-    ...Object.entries(integers).map(
-      ([name, value]) => [bulkReply(name), integerReply(value)] as const,
-    ),
-    [bulkReply('dataset.percentage'), doubleReply(String(share))],
-  ]);
+  return fieldsReply({ ...integers, 'dataset.percentage': doubleReply(String(share)) });
 }
 
 /** MEMORY DOCTOR warns about any part of memory that uses more than this fraction of its budget. */

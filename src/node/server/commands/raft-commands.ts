@@ -6,7 +6,6 @@ import {
   bulkReply,
   errorReply,
   integerReply,
-  mapReply,
   nullReply,
   okReply,
   type Reply,
@@ -18,6 +17,7 @@ import { type LogIndex, nodeId } from '../../../core/raft/index.js';
 import { describeEntry, entriesBetween } from '../../../core/telemetry/index.js';
 import { submitAdminCommand } from '../admin-reply.js';
 import { writeOrderIn } from '../client/client-state.js';
+import { fieldsReply } from '../fields-reply.js';
 import { hostAndPort } from '../forward/redirection.js';
 import { knownLeader } from '../node-context.js';
 import { readChunk } from './backup-commands.js';
@@ -162,24 +162,27 @@ function showLeader({ node }: CommandContext): Reply {
 
 function showStatus({ node }: CommandContext): Reply {
   const { raftState: raft } = node.replica;
-  return mapReply([
-    [bulkReply('id'), bulkReply(raft.id)],
-    [bulkReply('role'), bulkReply(raft.role)],
-    [bulkReply('term'), integerReply(raft.currentTerm)],
-    [bulkReply('votedFor'), raft.votedFor === null ? nullReply : bulkReply(raft.votedFor)],
-    [bulkReply('leader'), raft.leaderId === null ? nullReply : bulkReply(raft.leaderId)],
-    [bulkReply('lastLogIndex'), integerReply(raft.log.lastIndex)],
-    [bulkReply('lastLogTerm'), integerReply(raft.log.lastTerm)],
-    [bulkReply('commitIndex'), integerReply(raft.commitIndex)],
-    [bulkReply('lastApplied'), integerReply(raft.lastApplied)],
-    [bulkReply('firstLogIndex'), integerReply(raft.log.firstIndex)],
-    [bulkReply('snapshotIndex'), integerReply(raft.snapshot.index)],
-    [bulkReply('snapshotTerm'), integerReply(raft.snapshot.term)],
-    [bulkReply('voters'), arrayReply(raft.configuration.voters.map(bulkReply))],
-    [bulkReply('learners'), arrayReply(raft.configuration.learners.map(bulkReply))],
+  const peers = [...(raft.leadership?.progress ?? [])].map(
+    ([id, { mode, nextIndex, matchIndex }]) => fieldsReply({ id, mode, nextIndex, matchIndex }),
+  );
+  return fieldsReply({
+    id: raft.id,
+    role: raft.role,
+    term: raft.currentTerm,
+    votedFor: raft.votedFor ?? nullReply,
+    leader: raft.leaderId ?? nullReply,
+    lastLogIndex: raft.log.lastIndex,
+    lastLogTerm: raft.log.lastTerm,
+    commitIndex: raft.commitIndex,
+    lastApplied: raft.lastApplied,
+    firstLogIndex: raft.log.firstIndex,
+    snapshotIndex: raft.snapshot.index,
+    snapshotTerm: raft.snapshot.term,
+    voters: arrayReply(raft.configuration.voters.map(bulkReply)),
+    learners: arrayReply(raft.configuration.learners.map(bulkReply)),
     ...showClusterIdAndAddresses(node),
-    [bulkReply('peers'), arrayReply([...(raft.leadership?.progress ?? [])].map(showPeer))],
-  ]);
+    peers: arrayReply(peers),
+  });
 }
 
 /**
@@ -187,34 +190,12 @@ function showStatus({ node }: CommandContext): Reply {
  * grants access to the Raft port, so they are returned only if the Raft configuration lists addresses. Such a cluster
  * admits nodes by JOIN, which reveals the clusterId anyway.
  */
-function showClusterIdAndAddresses({
-  replica,
-  settings,
-}: CommandContext['node']): [Reply, Reply][] {
+function showClusterIdAndAddresses({ replica, settings }: CommandContext['node']) {
   const { addresses } = replica.raftState.configuration;
-  if (!addresses) return [];
+  if (!addresses) return null;
   const { clusterId, advertised } = settings;
-  const own = advertised ? bulkReply(formatAddress(advertised.raft)) : nullReply;
-  const all = Object.entries(addresses).map(
-    ([id, address]) => [bulkReply(id), bulkReply(address)] as const,
-  );
-  return [
-    [bulkReply('clusterId'), bulkReply(clusterId)],
-    [bulkReply('raftAddress'), own],
-    [bulkReply('addresses'), mapReply(all)],
-  ];
-}
-
-function showPeer([id, { mode, nextIndex, matchIndex }]: readonly [
-  string,
-  { readonly mode: string; readonly nextIndex: number; readonly matchIndex: number },
-]): Reply {
-  return mapReply([
-    [bulkReply('id'), bulkReply(id)],
-    [bulkReply('mode'), bulkReply(mode)],
-    [bulkReply('nextIndex'), integerReply(nextIndex)],
-    [bulkReply('matchIndex'), integerReply(matchIndex)],
-  ]);
+  const raftAddress = advertised ? formatAddress(advertised.raft) : nullReply;
+  return { clusterId, raftAddress, addresses: fieldsReply(addresses) };
 }
 
 /** RAFT LOG [from to]: returns entries as index, term, command, state. */
