@@ -16,23 +16,13 @@ export interface RaftStatus {
   readonly voters: readonly string[];
 }
 
-const comparedFields = ['term', 'lastLogIndex', 'lastLogTerm', 'commitIndex'] as const;
+const comparedFields = ['term', 'lastLogIndex', 'lastLogTerm', 'commitIndex', 'voters'] as const;
 
 /** Returns a message for each node with uncommitted or unapplied entries, and each mismatch with the first node. */
 export function compareRaftStatuses(statuses: readonly RaftStatus[]): string[] {
-  return statuses.flatMap((status) => [
-    ...findLag(status),
-    ...statuses
-      .slice(0, 1)
-      .flatMap((first) => [
-        ...comparedFields
-          .filter((field) => status[field] !== first[field])
-          .map((field) =>
-            describeDifference(status, field, String(status[field]), first, String(first[field])),
-          ),
-        ...compareVoters(status, first),
-      ]),
-  ]);
+  const [first] = statuses;
+  if (!first) return [];
+  return statuses.flatMap((status) => [...findLag(status), ...findDifferences(status, first)]);
 }
 
 function findLag({ node, lastLogIndex, commitIndex, lastApplied }: RaftStatus): string[] {
@@ -46,18 +36,12 @@ function findLag({ node, lastLogIndex, commitIndex, lastApplied }: RaftStatus): 
   return found;
 }
 
-function compareVoters(status: RaftStatus, first: RaftStatus): string[] {
-  const [voters, expected] = [status, first].map((each) => each.voters.toSorted().join(', '));
-  if (voters === expected) return [];
-  return [describeDifference(status, 'voters', `${voters}`, first, `${expected}`)];
-}
-
-function describeDifference(
-  { node }: RaftStatus,
-  field: string,
-  value: string,
-  first: RaftStatus,
-  expected: string,
-): string {
-  return `${node}: ${field} is ${value}; on ${first.node} it is ${expected}`;
+function findDifferences(status: RaftStatus, first: RaftStatus): string[] {
+  return comparedFields.flatMap((field) => {
+    const [value, expected] = [status, first].map((each) =>
+      field === 'voters' ? each.voters.toSorted().join(', ') : each[field],
+    );
+    if (value === expected) return [];
+    return [`${status.node}: ${field} is ${value}; on ${first.node} it is ${expected}`];
+  });
 }

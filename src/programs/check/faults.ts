@@ -8,6 +8,7 @@ import {
   checkSupported,
   type Intent,
   isSupported,
+  type NodeIntent,
   type Status,
   type Supporting,
 } from '../../core/control/index.js';
@@ -45,24 +46,10 @@ const stepsMax = 50;
  * rules out disks that lose synced writes, and disk errors that stop the node.
  */
 export const faultGenerators: Readonly<Record<FaultName, FaultGenerator>> = {
-  kill: (prng, status) => {
-    const target = prng.chance(0.1) ? 'all' : drawNode(prng, status);
-    return target === null
-      ? null
-      : injectionOf({ type: 'kill', target }, { type: 'restart', target });
-  },
-  stop: (prng, status) => {
-    const target = drawNode(prng, status);
-    return target === null
-      ? null
-      : injectionOf({ type: 'stop', target }, { type: 'restart', target });
-  },
-  pause: (prng, status) => {
-    const target = drawNode(prng, status);
-    return target === null
-      ? null
-      : injectionOf({ type: 'pause', target }, { type: 'resume', target });
-  },
+  kill: (prng, status) =>
+    onNode(prng.chance(0.1) ? 'all' : drawNode(prng, status), 'kill', 'restart'),
+  stop: (prng, status) => onNode(drawNode(prng, status), 'stop', 'restart'),
+  pause: (prng, status) => onNode(drawNode(prng, status), 'pause', 'resume'),
   partition: (prng, status, engine = {}) => {
     const intent = drawPartition(prng, status, engine);
     return intent === null ? null : injectionOf(intent, { type: 'heal' });
@@ -88,14 +75,8 @@ export const faultGenerators: Readonly<Record<FaultName, FaultGenerator>> = {
       { type: 'disk', target, fault: { type: 'ok' } },
     );
   },
-  transfer: (prng, status) => {
-    const target = drawNode(prng, { ...status, leader: null });
-    return target === null ? null : injectionOf({ type: 'transfer', target }, null);
-  },
-  snapshot: (prng, status) => {
-    const target = drawNode(prng, status);
-    return target === null ? null : injectionOf({ type: 'snapshot', target }, null);
-  },
+  transfer: (prng, status) => onNode(drawNode(prng, { ...status, leader: null }), 'transfer'),
+  snapshot: (prng, status) => onNode(drawNode(prng, status), 'snapshot'),
   member: (prng, status) => {
     const add = { type: 'add', learner: false } as const;
     if (prng.chance(0.5)) {
@@ -143,6 +124,13 @@ export function faultsFor(engine: Supporting, asked: readonly FaultName[]): read
 
 function injectionOf(intent: Intent, undo: Intent | null): FaultInjection {
   return { intents: [intent], undo };
+}
+
+type NodeVerb = NodeIntent['type'] | 'transfer' | 'snapshot';
+
+function onNode(target: string | null, type: NodeVerb, undo?: NodeVerb): FaultInjection | null {
+  if (target === null) return null;
+  return injectionOf({ type, target }, undo ? { type: undo, target } : null);
 }
 
 /** Picks a running node, biased towards the leader, whose failure is the hardest to survive. */

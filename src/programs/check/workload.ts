@@ -22,51 +22,21 @@ interface KeyKind {
   readonly letter: string;
   /** The workload moves to a fresh key after this many operations, because short histories are faster to check. */
   readonly operationsMax: number;
-  readonly shares: readonly (readonly [kind: OperationKind, share: number])[];
+  readonly shares: Readonly<Partial<Record<OperationKind, number>>>;
 }
 
 /** The name prefix of keys that model locks. A compare-and-set gives them a TTL; a plain set does not. */
 const lockLetter = 'l';
 
 const keyKinds: readonly KeyKind[] = [
-  {
-    letter: 'r',
-    operationsMax: 400,
-    shares: [
-      ['get', 500],
-      ['set', 350],
-      ['cas', 70],
-      ['del', 80],
-    ],
-  },
-  {
-    letter: 'c',
-    operationsMax: 400,
-    shares: [
-      ['get', 420],
-      ['incr', 530],
-      ['del', 50],
-    ],
-  },
-  {
-    letter: 'a',
-    operationsMax: 400,
-    shares: [
-      ['get', 420],
-      ['append', 530],
-      ['del', 50],
-    ],
-  },
+  { letter: 'r', operationsMax: 400, shares: { get: 500, set: 350, cas: 70, del: 80 } },
+  { letter: 'c', operationsMax: 400, shares: { get: 420, incr: 530, del: 50 } },
+  { letter: 'a', operationsMax: 400, shares: { get: 420, append: 530, del: 50 } },
   {
     letter: lockLetter,
     // Keep a lock key longer than other keys: few of its operations write, and it must expire several times.
     operationsMax: 4000,
-    shares: [
-      ['get', 600],
-      ['cas', 396],
-      ['set', 2],
-      ['del', 2],
-    ],
+    shares: { get: 600, cas: 396, set: 2, del: 2 },
   },
 ];
 
@@ -137,8 +107,8 @@ function drawSize(prng: Prng): number {
 
 function drawKind(prng: Prng, { shares }: KeyKind): OperationKind {
   let drawn = prng.below(1000);
-  for (const [kind, share] of shares) {
-    if (drawn < share) return kind;
+  for (const [kind, share] of Object.entries(shares)) {
+    if (drawn < share) return kind as OperationKind;
     drawn -= share;
   }
   return 'get';

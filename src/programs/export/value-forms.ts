@@ -86,28 +86,21 @@ const listForm: PieceForm = {
   },
 };
 
-export const valueForms: ReadonlyMap<string, PieceForm> = new Map([
-  ['string', stringForm],
-  ['list', listForm],
-  // Use HMSET, because HSET accepts several fields only from Redis 4 on.
-  [
-    'hash',
-    { lengthCommand: 'HLEN', writeCommand: 'HMSET', wordsPerElement: 2, ...scanned('HSCAN') },
-  ],
-  [
-    'set',
-    { lengthCommand: 'SCARD', writeCommand: 'SADD', wordsPerElement: 1, ...scanned('SSCAN') },
-  ],
-  [
-    'zset',
-    {
+export const valueForms: ReadonlyMap<string, PieceForm> = new Map(
+  Object.entries({
+    string: stringForm,
+    list: listForm,
+    // Use HMSET, because HSET accepts several fields only from Redis 4 on.
+    hash: { lengthCommand: 'HLEN', writeCommand: 'HMSET', wordsPerElement: 2, ...scanned('HSCAN') },
+    set: { lengthCommand: 'SCARD', writeCommand: 'SADD', wordsPerElement: 1, ...scanned('SSCAN') },
+    zset: {
       lengthCommand: 'ZCARD',
       writeCommand: 'ZADD',
       wordsPerElement: 2,
       ...scanned('ZSCAN', withScoresFirst),
     },
-  ],
-]);
+  }),
+);
 
 /** The most arguments in one write command. Needed because HSCAN and SSCAN can return far more than COUNT items. */
 const commandWordsMax = 2048;

@@ -69,37 +69,22 @@ function setInfo({ connection }: CommandContext, args: readonly ByteString[]): R
 
 type Filter = (connection: Connection) => boolean;
 
-const filters: ReadonlyMap<string, (value: ByteString, node: NodeContext) => Filter | Reply> =
-  new Map([
-    ['id', (value: ByteString) => (isId(value) ? byId(value) : badClientId)],
-    [
-      'addr',
-      (value: ByteString) =>
-        ({ address }) =>
-          value === address,
-    ],
-    [
-      'laddr',
-      (value: ByteString) =>
-        ({ socket }) =>
-          value === `${socket.localAddress}:${socket.localPort}`,
-    ],
-    ['user', userFilter],
-    ['type', (value: ByteString) => typeFilter(value) ?? unknownType(value)],
-  ]);
-
-function byId(id: ByteString): Filter {
-  return ({ client }) => client.id === Number(id);
-}
-
-function userFilter(name: ByteString, { access }: NodeContext): Filter | Reply {
-  return access.userOf(name)
-    ? ({ client }) => client.isAuthenticated && client.userName === name
-    : errorReply(`ERR No such user '${name}'`);
-}
-
-function unknownType(type: ByteString): Reply {
-  return errorReply(`ERR Unknown client type '${type}'`);
+function filterOf(word: string, value: ByteString, { access }: NodeContext): Filter | Reply {
+  switch (word) {
+    case 'id':
+      return isId(value) ? ({ client }) => client.id === Number(value) : badClientId;
+    case 'addr':
+      return ({ address }) => value === address;
+    case 'laddr':
+      return ({ socket }) => value === `${socket.localAddress}:${socket.localPort}`;
+    case 'user':
+      if (!access.userOf(value)) return errorReply(`ERR No such user '${value}'`);
+      return ({ client }) => client.isAuthenticated && client.userName === value;
+    case 'type':
+      return typeFilter(value);
+    default:
+      return syntaxErrorReply;
+  }
 }
 
 function isId(text: ByteString): boolean {
@@ -107,7 +92,7 @@ function isId(text: ByteString): boolean {
 }
 
 /** Returns the TYPE filter of CLIENT LIST and KILL. `master` and `replica` match nothing: peers use another port. */
-function typeFilter(type: ByteString): Filter | null {
+function typeFilter(type: ByteString): Filter | Reply {
   switch (type.toLowerCase()) {
     case 'normal':
       return ({ client }) => client.subscribed.size === 0;
@@ -118,7 +103,7 @@ function typeFilter(type: ByteString): Filter | null {
     case 'slave':
       return () => false;
     default:
-      return null;
+      return errorReply(`ERR Unknown client type '${type}'`);
   }
 }
 
@@ -135,7 +120,7 @@ function listClients({ node }: CommandContext, [word = '', ...values]: readonly 
   if (word === '') return list(() => true);
   if (word.toLowerCase() === 'type' && values.length === 1) {
     const filter = typeFilter(type);
-    return filter ? list(filter) : unknownType(type);
+    return typeof filter === 'function' ? list(filter) : filter;
   }
   if (word.toLowerCase() !== 'id' || values.length === 0) return syntaxErrorReply;
   if (!values.every(isId)) return errorReply('ERR Invalid client ID');
@@ -158,8 +143,8 @@ function killClients(context: CommandContext, args: readonly ByteString[]): Repl
       skipsMe = value?.toLowerCase() === 'yes';
       continue;
     }
-    const filter = value === undefined ? undefined : filters.get(word)?.(value, context.node);
-    if (typeof filter !== 'function') return filter ?? syntaxErrorReply;
+    const filter = value === undefined ? syntaxErrorReply : filterOf(word, value, context.node);
+    if (typeof filter !== 'function') return filter;
     chosen.push(filter);
   }
   return integerReply(kill(context, chosen, skipsMe));

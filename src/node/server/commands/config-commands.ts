@@ -36,20 +36,21 @@ function fixedSize(bytes: Parameter['read'] | number): Parameter {
 }
 
 /** Defines an integer parameter that CONFIG SET may change, within `min` and `max`. */
-function numeric(
+function numeric<Field extends string>(
+  ownerIn: (statistics: NodeContext['statistics']) => Record<NoInfer<Field>, number>,
+  field: Field,
   min: number,
-  max: number,
-  read: (node: NodeContext) => number,
-  write: (node: NodeContext, value: number) => void,
+  max = Number.MAX_SAFE_INTEGER,
 ): Parameter {
   return {
-    read,
+    read: ({ statistics }) => ownerIn(statistics)[field],
     parse: (text) => {
       if (!/^-?[0-9]{1,16}$/.test(text)) return "argument couldn't be parsed into an integer";
       const value = Number(text);
-      return value < min || value > max
-        ? `argument must be between ${min} and ${max} inclusive`
-        : (node) => write(node, value);
+      if (value < min || value > max) return `argument must be between ${min} and ${max} inclusive`;
+      return ({ statistics }) => {
+        ownerIn(statistics)[field] = value;
+      };
     },
   };
 }
@@ -66,14 +67,7 @@ const parameters: ReadonlyMap<string, Parameter> = new Map(
     databases: fixed(databaseCount),
     'hash-max-listpack-entries': fixed(512),
     'hash-max-listpack-value': fixedSize(64),
-    'latency-monitor-threshold': numeric(
-      0,
-      Number.MAX_SAFE_INTEGER,
-      ({ statistics }) => statistics.latency.thresholdMs,
-      ({ statistics }, value) => {
-        statistics.latency.thresholdMs = value;
-      },
-    ),
+    'latency-monitor-threshold': numeric(({ latency }) => latency, 'thresholdMs', 0),
     'list-max-listpack-size': fixed(-2),
     maxclients: fixed(({ connectionsMax }) => connectionsMax),
     maxmemory: fixedSize(({ settings }) => settings.maxMemoryBytes),
@@ -94,22 +88,8 @@ const parameters: ReadonlyMap<string, Parameter> = new Map(
     'proto-max-bulk-len': fixedSize(valueBytesMax),
     save: fixed(''),
     'set-max-intset-entries': fixed(512),
-    'slowlog-log-slower-than': numeric(
-      -1,
-      Number.MAX_SAFE_INTEGER,
-      ({ statistics }) => statistics.slowLog.thresholdUs,
-      ({ statistics }, value) => {
-        statistics.slowLog.thresholdUs = value;
-      },
-    ),
-    'slowlog-max-len': numeric(
-      0,
-      slowLogLengthMax,
-      ({ statistics }) => statistics.slowLog.lengthMax,
-      ({ statistics }, value) => {
-        statistics.slowLog.lengthMax = value;
-      },
-    ),
+    'slowlog-log-slower-than': numeric(({ slowLog }) => slowLog, 'thresholdUs', -1),
+    'slowlog-max-len': numeric(({ slowLog }) => slowLog, 'lengthMax', 0, slowLogLengthMax),
     timeout: fixed(0),
     'zset-max-listpack-entries': fixed(128),
     'zset-max-listpack-value': fixedSize(64),
