@@ -16,7 +16,7 @@ export function defineLabBreak(verb: Command): void {
       '[challenge]',
       'the name or number of the one to start with; without it, the page lists all',
     )
-    .action(async (wanted: string | undefined, flags: DocumentFlags, command: Command) => {
+    .action(async (wanted: string | undefined, flags: DocumentFlags) => {
       const { port, open = false, out, force = false, baseUrl = null } = flags;
       if (wanted !== undefined && out !== undefined) {
         throw badOption('the file of --out has all challenges; omit the name of one');
@@ -25,7 +25,7 @@ export function defineLabBreak(verb: Command): void {
       // Loaded on demand: most subcommands do not need the web UI.
       const { challengesDocument } = await import('../../../../lab/page/index.js');
       const document = challengesDocument(baseUrl);
-      const options = globalOptionsOf(command);
+      const options = globalOptionsOf(verb);
       if (out !== undefined)
         await writePage(document.html, { out: preparedFile(out), force }, options);
       else await serveDocument({ document, fragment, port }, { json: options.json, open });

@@ -24,12 +24,12 @@ export function defineLabInit(verb: Command, argv: readonly string[]): void {
       new Option('--lang <language>', 'the language').choices(starterLanguages).default('js'),
     )
     .option('--solution', "fill in the handlers with the paper's Raft")
-    .action(async (dir: string, { lang, solution = false }: InitFlags, command: Command) => {
+    .action(async (dir: string, { lang, solution = false }: InitFlags) => {
       const { files, program } = starterOf(lang, solution);
       await writeNewFiles(dir, files);
       const names = [...files.keys()];
       const path: string = resolve(dir);
-      if (globalOptionsOf(command).json) return printJson({ dir: path, files: names });
+      if (globalOptionsOf(verb).json) return printJson({ dir: path, files: names });
       const stage = solution ? '' : ' --stage election';
       const commands = [
         ...(path === process.cwd() ? [] : [`cd ${folderWord(dir)}`]),

@@ -41,7 +41,7 @@ export function defineBench(verb: Command): void {
         .choices(transportKinds)
         .default('message-port'),
     )
-    .action(async (flags: BenchFlags, command: Command) => {
-      process.exitCode = await bench(flags, globalOptionsOf(command));
+    .action(async (flags: BenchFlags) => {
+      process.exitCode = await bench(flags, globalOptionsOf(verb));
     });
 }

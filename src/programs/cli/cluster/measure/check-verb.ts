@@ -9,14 +9,7 @@ import { globalOptionsOf } from '../verbs/verb.js';
 import { type CheckFlags, check, seedMax } from './check.js';
 
 export function defineCheck(verb: Command): void {
-  addCheckOptions(verb).action(async (flags: CheckFlags, command: Command) => {
-    checkAttachFlags(flags);
-    process.exitCode = await check(flags, globalOptionsOf(command));
-  });
-}
-
-function addCheckOptions(command: Command): Command {
-  return command
+  verb
     .option(
       '--seconds <count>',
       'how long the load lasts',
@@ -47,7 +40,11 @@ function addCheckOptions(command: Command): Command {
     .addOption(engineOption())
     .option('-n, --nodes <count>', 'number of nodes, 1 to 9 (default: 3)', readWhole(1, 9))
     .addOption(transportOption())
-    .addOption(readsOption());
+    .addOption(readsOption())
+    .action(async (flags: CheckFlags) => {
+      checkAttachFlags(flags);
+      process.exitCode = await check(flags, globalOptionsOf(verb));
+    });
 }
 
 function readFaults(text: string): readonly FaultName[] {

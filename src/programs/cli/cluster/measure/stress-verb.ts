@@ -14,30 +14,23 @@ const nodesMin = 3;
 const nodesMax = 8;
 
 export function defineStress(verb: Command): void {
-  addStressOptions(verb).action(async (flags: StressFlags, command: Command) => {
-    process.exitCode = await stress(flags, globalOptionsOf(command));
-  });
-}
-
-function addStressOptions(command: Command): Command {
-  const whole = readWhole;
-  return command
-    .option('--entries <count>', 'number of entries to insert', whole(1, entriesMax), 100_000)
+  verb
+    .option('--entries <count>', 'number of entries to insert', readWhole(1, entriesMax), 100_000)
     .option(
       '--clients <count>',
       'number of clients, each with one batch at a time',
-      whole(1, clientsMax),
+      readWhole(1, clientsMax),
       16,
     )
-    .option('--batch <count>', 'entries per pipeline', whole(1, batchMax), 128)
-    .option('-n, --nodes <count>', 'number of nodes, 3 to 8', whole(nodesMin, nodesMax), 3)
+    .option('--batch <count>', 'entries per pipeline', readWhole(1, batchMax), 128)
+    .option('-n, --nodes <count>', 'number of nodes, 3 to 8', readWhole(nodesMin, nodesMax), 3)
     .addOption(
       new Option('--transport <kind>', 'transport between nodes')
         .choices(transportKinds)
         .default('message-port'),
     )
-    .option(
-      '--data-dir <folder>',
-      'an empty folder, kept at the end (default: a temporary folder)',
-    );
+    .option('--data-dir <folder>', 'an empty folder, kept at the end (default: a temporary folder)')
+    .action(async (flags: StressFlags) => {
+      process.exitCode = await stress(flags, globalOptionsOf(verb));
+    });
 }

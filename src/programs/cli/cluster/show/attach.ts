@@ -43,8 +43,8 @@ export function defineAttach(verb: Command): void {
       'show a cluster of leto processes: the -listen address of any member',
       readMemberAddress,
     );
-  addWebOptions(addScreenOptions(addAccessOptions(verb))).action(
-    (flags: AttachFlags, command: Command) => attach(flags, globalOptionsOf(command)),
+  addWebOptions(addScreenOptions(addAccessOptions(verb))).action((flags: AttachFlags) =>
+    attach(flags, globalOptionsOf(verb)),
   );
 }
 

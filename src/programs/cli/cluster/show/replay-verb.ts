@@ -40,9 +40,7 @@ export function defineReplay(verb: Command): void {
       readPort,
     )
     .addOption(openOption())
-    .action((file: string, flags: ReplayFlags, command: Command) =>
-      replay(file, flags, globalOptionsOf(command)),
-    );
+    .action((file: string, flags: ReplayFlags) => replay(file, flags, globalOptionsOf(verb)));
 }
 
 /** @throws {LetoError} LETO_BAD_OPTION without a terminal; the errors of `openRecording` */

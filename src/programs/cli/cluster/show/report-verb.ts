@@ -10,9 +10,7 @@ export function defineReport(verb: Command): void {
     .argument('<file>', 'a recording')
     .requiredOption('--out <page>', 'the file to write; - is standard output')
     .option('--force', 'replace the file if it exists')
-    .action((file: string, flags: PageFlags, command: Command) =>
-      report(file, flags, globalOptionsOf(command)),
-    );
+    .action((file: string, flags: PageFlags) => report(file, flags, globalOptionsOf(verb)));
 }
 
 /** @throws {LetoError} LETO_DATA_UNWRITABLE; the errors of `openRecording` */

@@ -29,9 +29,7 @@ export function defineBackup(verb: Command): void {
     .option('--node <node>', 'the node to ask (default: the leader)');
   addAccessOptions(verb)
     .option('--force', 'replace the file if it exists')
-    .action((file: string, flags: BackupFlags, command: Command) =>
-      backup(file, flags, globalOptionsOf(command)),
-    );
+    .action((file: string, flags: BackupFlags) => backup(file, flags, globalOptionsOf(verb)));
 }
 
 export function defineRestore(verb: Command): void {
@@ -39,9 +37,7 @@ export function defineRestore(verb: Command): void {
     .argument('<file>', 'a backup')
     .requiredOption('--data-dir <dir>', 'a new or empty folder, for `up --data-dir`')
     .option('-n, --nodes <count>', 'number of nodes, 1 to 9', readWhole(1, nodesMax), 3)
-    .action((file: string, flags: RestoreFlags, command: Command) =>
-      restore(file, flags, globalOptionsOf(command)),
-    );
+    .action((file: string, flags: RestoreFlags) => restore(file, flags, globalOptionsOf(verb)));
 }
 
 /** @throws {LetoError} LETO_NO_SUCH_CLUSTER, LETO_NO_SUCH_NODE; the errors of `writeBackup` and `backupMember` */

@@ -27,8 +27,8 @@ function defineCopy(verb: Command, direction: 'export' | 'import'): void {
     .option('--redis-tls-cert <file>', 'certificate of this client, if that server wants one')
     .option('--redis-tls-key <file>', 'its private key')
     .option('--join <host:port>', 'a member of a cluster of `leto` processes, instead of --name');
-  addAccessOptions(verb).action(async (place: string, flags: CopyFlags, command: Command) => {
+  addAccessOptions(verb).action(async (place: string, flags: CopyFlags) => {
     const { moveData } = await import('./move-data.js');
-    await moveData(direction, place, flags, globalOptionsOf(command));
+    await moveData(direction, place, flags, globalOptionsOf(verb));
   });
 }

@@ -19,17 +19,15 @@ export function defineLog(verb: Command): void {
     .argument('<node>', 'a running node')
     .option('--from <index>', 'index of the first entry', readIndex)
     .option('--to <index>', 'index of the last entry', readIndex)
-    .action((node: string, flags: LogFlags, command: Command) =>
-      showLog(node, flags, globalOptionsOf(command)),
-    );
+    .action((node: string, flags: LogFlags) => showLog(node, flags, globalOptionsOf(verb)));
 }
 
 export function defineLogs(verb: Command): void {
   verb
     .argument('<node>', 'a node')
     .option('-f, --follow', 'keep printing new lines')
-    .action((node: string, flags: { follow?: boolean }, command: Command) =>
-      showLines(node, flags.follow ?? false, globalOptionsOf(command)),
+    .action((node: string, flags: { follow?: boolean }) =>
+      showLines(node, flags.follow ?? false, globalOptionsOf(verb)),
     );
 }
 

@@ -28,12 +28,10 @@ export function defineSend(verb: Command, argv: readonly string[]): void {
     .argument('<node>', 'a node, or `leader`')
     .argument('<command...>', 'the words of one command, or one argument with a line of commands')
     .option('--repeat <count>', 'how often to send the commands', readWhole(1, repeatsMax), 1);
-  addAccessOptions(verb).action(
-    (node: string, words: string[], flags: SendFlags, command: Command) => {
-      checkOptionWords([node, ...words], argv);
-      return send(node, words, flags, globalOptionsOf(command));
-    },
-  );
+  addAccessOptions(verb).action((node: string, words: string[], flags: SendFlags) => {
+    checkOptionWords([node, ...words], argv);
+    return send(node, words, flags, globalOptionsOf(verb));
+  });
 }
 
 /** Rejects unknown `--options`, so that a typo is not sent as data. @throws {LetoError} LETO_BAD_OPTION */

@@ -19,10 +19,10 @@ export function defineWhy(verb: Command): void {
   verb
     .argument('[index]', 'the index of the entry', readWhole(1, Number.MAX_SAFE_INTEGER))
     .option('--node <node>', 'show only what this node knows; `leader` works too')
-    .action((index: number | undefined, flags: WhyFlags, command: Command) =>
+    .action((index: number | undefined, flags: WhyFlags) =>
       index === undefined
-        ? showDropped(globalOptionsOf(command))
-        : why(index, flags, globalOptionsOf(command)),
+        ? showDropped(globalOptionsOf(verb))
+        : why(index, flags, globalOptionsOf(verb)),
     );
 }
 
