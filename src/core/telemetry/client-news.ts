@@ -1,9 +1,11 @@
 /** Samples a node's client requests and stored keys for display. */
 
-import type { ClientSide } from '../control/index.js';
+import type { ByteString } from '../base/index.js';
+import type { ClientSide, StoreSample } from '../control/index.js';
 import type { Replica } from '../replica/index.js';
 import { ClientRequests } from './client-requests.js';
-import { StoreSampler } from './store-sampler.js';
+import { shownPairOf } from './find-keys.js';
+import { entriesBetween, hiddenText, keysOfEntry } from './log-lines.js';
 
 export class ClientNews {
   readonly requests: ClientRequests;
@@ -23,5 +25,40 @@ export class ClientNews {
     const store = this.#sampler.takeSample(this.#replica);
     if (!requests && !store) return null;
     return { ...(requests && { requests }), ...(store && { store }) };
+  }
+}
+
+const sampledKeysMax = 8;
+/** How many of the latest applied log entries are searched for recently written keys to display. */
+const recentEntriesMax = 16;
+/** A store with more keys than this is not scanned; only keys from recent entries are shown. */
+const scannedKeysMax = 256;
+const charsMax = { key: 32, value: 32 } as const;
+
+/** Samples a few of a node's keys for display, at a cost that does not grow with the store. */
+class StoreSampler {
+  readonly #hideValues: boolean;
+  #lastState = '';
+
+  constructor(hideValues: boolean) {
+    this.#hideValues = hideValues;
+  }
+
+  /** Returns a few keys and values for display, or null if the store is unchanged since the last call. */
+  takeSample({ raftState: raft, machine: { store } }: Replica): StoreSample | null {
+    const { size: count, digest } = store;
+    const state = `${count} ${digest}`;
+    if (state === this.#lastState) return null;
+    this.#lastState = state;
+    const { lastApplied } = raft;
+    const from = lastApplied - recentEntriesMax + 1;
+    const recent = entriesBetween(raft, from, lastApplied, recentEntriesMax).flatMap(keysOfEntry);
+    const others: ByteString[] = count <= scannedKeysMax ? [...store.keys()].sort() : [];
+    const keys = [...new Set([...recent.reverse(), ...others])].filter((key) => store.has(key));
+    const pairs = keys.slice(0, sampledKeysMax).flatMap((key) => shownPairOf(store, key, charsMax));
+    return {
+      pairs: this.#hideValues ? pairs.map(({ key }) => ({ key, value: hiddenText })) : pairs,
+      count,
+    };
   }
 }

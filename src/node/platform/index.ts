@@ -18,11 +18,10 @@ export {
   retryWhileHeld,
 } from './held-files.js';
 export { isOpenInProcess } from './is-open-in-process.js';
-export { listen } from './listen.js';
+export { listen, whyPortIsTaken } from './listen.js';
 export { connectLocally, fitsSocket, listenLocally } from './local-socket.js';
 export { nativeBuildAdvice, nativePathLengthMax, nativeTarget } from './native-code.js';
 export { packageFile } from './package-file.js';
-export { whyPortIsTaken } from './ports.js';
 export { ownProcess, stateOfProcess } from './process-name.js';
 export { type ProgramTree, startProgramTree } from './program-tree.js';
 export { endingSignals, hasJobControl, reloadSignal } from './signals.js';

@@ -3,7 +3,7 @@
 import { once } from 'node:events';
 import type { AddressInfo, Server } from 'node:net';
 import { badOption, LetoError } from '../../core/base/index.js';
-import { whyPortIsTaken } from './ports.js';
+import { isWindows } from './system.js';
 
 interface ListenOptions {
   readonly host: string;
@@ -34,4 +34,12 @@ function listenError(error: NodeJS.ErrnoException, { host, port, flag }: ListenO
   const why = whyPortIsTaken(port, error.code);
   if (why !== null) return new LetoError('LETO_PORT_TAKEN', `${why}; choose another ${flag}`);
   return badOption(`cannot listen on ${host}:${port} (${error.code}); choose another ${flag}`);
+}
+
+export function whyPortIsTaken(port: number, code: string | undefined): string | null {
+  if (code === 'EADDRINUSE') return `port ${port} is in use by another program`;
+  // Windows has no privileged ports. Hyper-V, WSL and Docker reserve ranges, which change with each boot.
+  if (code === 'EACCES' && isWindows)
+    return `port ${port} is reserved by Windows or by another program`;
+  return null;
 }

@@ -3,10 +3,9 @@
 import { LetoError } from '../../core/base/index.js';
 import type { Address } from '../../core/control/index.js';
 import { ClientConnection } from '../../node/client/index.js';
-import type { ClusterUnderTest } from './cluster-under-test.js';
+import { addressesOf, type ClusterUnderTest, untilReady } from './cluster-under-test.js';
 import { Inserter } from './inserter.js';
 import { sleep } from './sleep.js';
-import { addressesOf, untilReady } from './until-ready.js';
 
 const writers = 4;
 const replyTimeoutMs = 10_000;

@@ -6,10 +6,10 @@
 import type { Prng } from '../../core/base/index.js';
 import type { Address } from '../../core/control/index.js';
 import type { Operation } from '../../core/linearizability/index.js';
+import type { RespAddresses } from './cluster-under-test.js';
 import type { HistoryRecorder } from './history-recorder.js';
 import { Requester } from './requester.js';
 import { type PlannedOperation, parseLeaderAddress } from './requests.js';
-import type { RespAddresses } from './resp-addresses.js';
 import { sleep } from './sleep.js';
 import type { Workload } from './workload.js';
 

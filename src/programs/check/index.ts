@@ -2,6 +2,7 @@
 
 export type { BenchCell, CellResult } from './bench-cell.js';
 export type { ClusterUnderTest } from './cluster-under-test.js';
+export { untilFirstWrite } from './cluster-under-test.js';
 export { defaultFaults, type FaultName, faultNames } from './faults.js';
 export { type HistoryRecord, toHistoryLine, toHistoryRecord } from './history.js';
 export type { StressOptions } from './insert-entries.js';
@@ -15,4 +16,3 @@ export {
 } from './run-check.js';
 export { runStress, type StressPhase, type StressRun } from './run-stress.js';
 export type { StressProgress } from './stress-progress.js';
-export { untilFirstWrite } from './until-first-write.js';

@@ -10,9 +10,8 @@ import {
   runCell,
 } from './bench-cell.js';
 import { measureFailover } from './bench-failover.js';
-import type { ClusterUnderTest } from './cluster-under-test.js';
+import { type ClusterUnderTest, leaderAddressOf, untilReady } from './cluster-under-test.js';
 import type { StressProgress } from './stress-progress.js';
-import { leaderAddressOf, untilReady } from './until-ready.js';
 
 interface BenchOptions {
   readonly secondsPerCell: number;

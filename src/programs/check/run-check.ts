@@ -9,13 +9,12 @@ import { LetoError, Prng } from '../../core/base/index.js';
 import type { Address } from '../../core/control/index.js';
 import type { Operation } from '../../core/linearizability/index.js';
 import { Client } from './client.js';
-import type { ClusterUnderTest } from './cluster-under-test.js';
+import { type ClusterUnderTest, RespAddresses } from './cluster-under-test.js';
 import { type FaultChange, type SpeedChange, withExpiries } from './expiry-times.js';
 import { FaultRunner } from './fault-runner.js';
 import { type FaultName, faultsFor } from './faults.js';
 import { HistoryRecorder, type Tally } from './history-recorder.js';
 import { Requester } from './requester.js';
-import { RespAddresses } from './resp-addresses.js';
 import { sleep } from './sleep.js';
 import { Workload } from './workload.js';
 

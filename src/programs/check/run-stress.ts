@@ -6,11 +6,10 @@
 import { LetoError } from '../../core/base/index.js';
 import type { Address, Status } from '../../core/control/index.js';
 import { deleteFolder } from '../../node/platform/index.js';
-import type { ClusterUnderTest } from './cluster-under-test.js';
+import { addressesOf, type ClusterUnderTest, untilReady } from './cluster-under-test.js';
 import { type Insertion, insertEntries, type StressOptions } from './insert-entries.js';
 import { NodeReader } from './node-reader.js';
 import type { StressProgress } from './stress-progress.js';
-import { addressesOf, untilReady } from './until-ready.js';
 import { type Verification, verify } from './verify.js';
 
 /** One phase of a stress run: what was done to the cluster, and how the nodes compared afterwards. */

@@ -6,8 +6,8 @@ import { bulkReply, errorReply, okReply } from '../../../src/core/base/index.js'
 import { Prng } from '../../../src/core/base/prng.js';
 import { toStatus } from '../../../src/core/control/index.js';
 import { Client } from '../../../src/programs/check/client.js';
+import { RespAddresses } from '../../../src/programs/check/cluster-under-test.js';
 import { HistoryRecorder } from '../../../src/programs/check/history-recorder.js';
-import { RespAddresses } from '../../../src/programs/check/resp-addresses.js';
 import { Workload } from '../../../src/programs/check/workload.js';
 import { clusterView, nodeView } from '../../core/control/fixtures.js';
 import { FakeNode } from './fake-node.js';

@@ -13,14 +13,14 @@ import {
 } from '../../../core/base/index.js';
 import { followerModes, formatAddress, readModes } from '../../../core/control/index.js';
 import { sessionIdBytesMax, type Usage } from '../../../core/kv/index.js';
-import { type LogIndex, nodeId } from '../../../core/raft/index.js';
+import { type LogIndex, nodeId, type SnapshotChunk } from '../../../core/raft/index.js';
 import { describeEntry, entriesBetween } from '../../../core/telemetry/index.js';
 import { submitAdminCommand } from '../admin-reply.js';
 import { writeOrderIn } from '../client/client-state.js';
+import { PendingReply } from '../client/pending-command.js';
 import { fieldsReply } from '../fields-reply.js';
 import { hostAndPort } from '../forward/redirection.js';
 import { knownLeader } from '../node-context.js';
-import { readChunk } from './backup-commands.js';
 import { joinOnLeader, leaveOnLeader, memberCommands } from './member-commands.js';
 import type { CommandContext, ServerCommand } from './server-command.js';
 import { adminNamesIn } from './subcommands.js';
@@ -266,6 +266,32 @@ function setSession({ connection }: CommandContext, args: readonly ByteString[])
 function transfer({ connection, node }: CommandContext, args: readonly ByteString[]): null {
   const [target = ''] = args;
   return submitAdminCommand(connection, node, { type: 'transfer', target: nodeId(target) });
+}
+
+const busyReply = errorReply('BUSY other backups are in progress; try again');
+const badChunkReply = errorReply('ERR RAFT CHUNK takes the index of a snapshot and a number');
+
+/**
+ * RAFT CHUNK snapshotIndex number: replies with the chunk's bytes, the snapshot's running checksum, and 1 for the last
+ * chunk. Replies with nil if that snapshot has been replaced. Its client is `backupMember` in src/programs/cli.
+ */
+function readChunk(
+  { connection, node }: CommandContext,
+  args: readonly ByteString[],
+): Reply | null {
+  const [snapshotIndex, number] = args.map(Number);
+  const isValid = Number.isSafeInteger(snapshotIndex) && Number.isSafeInteger(number);
+  if (!isValid || args.length !== 2) return badChunkReply;
+  if (node.backupReads.isFull) return busyReply;
+  const slot = new PendingReply(connection);
+  node.backupReads.read(snapshotIndex as LogIndex, number as number, (chunk) =>
+    slot.settle(chunk ? showChunk(chunk) : nullReply),
+  );
+  return null;
+}
+
+function showChunk({ data, checksum, isLast }: SnapshotChunk): Reply {
+  return arrayReply([bulkReply(data), integerReply(checksum), integerReply(isLast ? 1 : 0)]);
 }
 
 function showHelp(): Reply {

@@ -1,18 +1,20 @@
 /** Implements the `bench` subcommand. The measuring itself is in src/programs/check. */
 
 import { cpus } from 'node:os';
-import type { Address } from '../../../../core/control/index.js';
+import { type Command, Option } from 'commander';
+import { type Address, nodesMax, transportKinds } from '../../../../core/control/index.js';
 import { runBench, untilFirstWrite } from '../../../check/index.js';
 import { exitCodes } from '../../shell/exit-codes.js';
 import { print, printError, printJson } from '../../shell/output.js';
 import { ProcessShutdown } from '../../shell/process-shutdown.js';
+import { readAddress, readSeconds, readWhole } from '../option-values.js';
 import { startLocalCluster } from '../start-local-cluster.js';
-import type { GlobalOptions } from '../verbs/verb.js';
+import { type GlobalOptions, globalOptionsOf } from '../verbs/verb.js';
 import { type BenchReport, benchText } from './bench-report.js';
 import { ProgressBar } from './progress-bar.js';
 import { SavedFigures } from './saved-figures.js';
 
-export interface BenchFlags {
+interface BenchFlags {
   readonly seconds: number;
   readonly rounds: number;
   readonly nodes: number;
@@ -21,8 +23,48 @@ export interface BenchFlags {
   readonly save?: string;
 }
 
+const secondsMin = 0.1;
+const secondsMax = 60;
+/** The smallest cluster that keeps working when the benchmark kills its leader. */
+const nodesMin = 3;
+const roundsMax = 99;
+
+export function defineBench(verb: Command): void {
+  verb
+    .option(
+      '--seconds <count>',
+      'how long each of the 16 loads lasts in a round',
+      readSeconds(secondsMin, secondsMax),
+      1,
+    )
+    .option(
+      '--rounds <count>',
+      'how many times each load is measured; the median is reported',
+      readWhole(1, roundsMax),
+      3,
+    )
+    .option(
+      '--against <host:port>',
+      'a Redis server to compare with, under the same load; its keys bench:* are overwritten',
+      readAddress,
+    )
+    .option(
+      '--save <file>',
+      'append the figures to this file, and compare with the last ones in it',
+    )
+    .option('-n, --nodes <count>', 'number of nodes, 3 to 9', readWhole(nodesMin, nodesMax), 3)
+    .addOption(
+      new Option('--transport <kind>', 'transport between nodes')
+        .choices(transportKinds)
+        .default('message-port'),
+    )
+    .action(async (flags: BenchFlags) => {
+      process.exitCode = await bench(flags, globalOptionsOf(verb));
+    });
+}
+
 /** Starts a cluster, measures it and stops it; returns the exit code. */
-export async function bench(flags: BenchFlags, { json }: GlobalOptions): Promise<number> {
+async function bench(flags: BenchFlags, { json }: GlobalOptions): Promise<number> {
   const saved = flags.save === undefined ? null : await SavedFigures.open(flags.save);
   const shutdown = new ProcessShutdown();
   try {

@@ -4,6 +4,8 @@
  */
 
 import { randomInt, randomUUID } from 'node:crypto';
+import { type Command, InvalidArgumentError } from 'commander';
+import { badOption } from '../../../../core/base/index.js';
 import type { ClusterEvent, ClusterOptions } from '../../../../core/control/index.js';
 import { judge } from '../../../../core/linearizability/index.js';
 import {
@@ -11,6 +13,9 @@ import {
   type CheckProgress,
   type CheckRun,
   type ClusterUnderTest,
+  defaultFaults,
+  type FaultName,
+  faultNames,
   runCheck,
   toHistoryLine,
 } from '../../../check/index.js';
@@ -18,11 +23,13 @@ import { exitCodes } from '../../shell/exit-codes.js';
 import { print, printJson, showProgress } from '../../shell/output.js';
 import { OutputFile } from '../../shell/output-file.js';
 import { ProcessShutdown } from '../../shell/process-shutdown.js';
+import { readSeconds, readWhole } from '../option-values.js';
 import { startLocalCluster } from '../start-local-cluster.js';
-import { type GlobalOptions, withCluster } from '../verbs/verb.js';
+import { engineOption, readsOption, transportOption } from '../up/up-options.js';
+import { type GlobalOptions, globalOptionsOf, withCluster } from '../verbs/verb.js';
 import { type CheckReport, checkText, progressText, toCheckReport } from './check-report.js';
 
-export interface CheckFlags
+interface CheckFlags
   extends Pick<CheckOptions, 'seconds' | 'clients' | 'keys' | 'faults'>,
     Pick<ClusterOptions, 'engine' | 'nodes' | 'transport' | 'reads'> {
   readonly seed?: number;
@@ -32,15 +39,73 @@ export interface CheckFlags
 }
 
 /** The largest seed that the random number generator accepts. */
-export const seedMax = 2 ** 32 - 1;
+const seedMax = 2 ** 32 - 1;
 
 /** How many search states the linearizability checker may keep in memory for one key. */
 export const configurationsMax = 2_000_000;
 /** The time limit of the linearizability checker. When it is exceeded, the verdict is unknown. */
 export const judgeMsMax = 120_000;
 
+export function defineCheck(verb: Command): void {
+  verb
+    .option(
+      '--seconds <count>',
+      'how long the load lasts',
+      readSeconds(1, 3600, { isWhole: true }),
+      30,
+    )
+    .option(
+      '--clients <count>',
+      'number of clients, each with one operation at a time',
+      readWhole(1, 100),
+      8,
+    )
+    .option('--keys <count>', 'number of keys in use at a time', readWhole(1, 100), 5)
+    .option(
+      '--faults <list>',
+      `a comma-separated list of ${faultNames.join(', ')}; or none`,
+      readFaults,
+      defaultFaults,
+    )
+    .option(
+      '--seed <number>',
+      'seed of the load and the faults (default: random)',
+      readWhole(0, seedMax),
+    )
+    .option('--history <file>', 'write one JSON object per operation to this file')
+    .option('--probe', 'read each acknowledged write back immediately through another node')
+    .option('--attach', 'check the running cluster of --name instead of starting one')
+    .addOption(engineOption())
+    .option('-n, --nodes <count>', 'number of nodes, 1 to 9 (default: 3)', readWhole(1, 9))
+    .addOption(transportOption())
+    .addOption(readsOption())
+    .action(async (flags: CheckFlags) => {
+      checkAttachFlags(flags);
+      process.exitCode = await check(flags, globalOptionsOf(verb));
+    });
+}
+
+function readFaults(text: string): readonly FaultName[] {
+  if (text === 'none') return [];
+  return text.split(',').map((name) => {
+    const known = faultNames.find((fault) => fault === name);
+    if (known !== undefined) return known;
+    throw new InvalidArgumentError(`It must be none, or some of ${faultNames.join(',')}.`);
+  });
+}
+
+/** @throws {LetoError} LETO_BAD_OPTION when --attach comes with options of a new cluster */
+function checkAttachFlags({ attach, engine, nodes, transport, reads }: CheckFlags): void {
+  if (!attach) return;
+  const given = Object.entries({ engine, nodes, transport, reads }).find(
+    ([, value]) => value !== undefined,
+  );
+  if (!given) return;
+  throw badOption(`--${given[0]} does not go with --attach; leave one of them out`);
+}
+
 /** Injects faults into a cluster under load and checks the history for linearizability. Returns the exit code. */
-export async function check(flags: CheckFlags, globals: GlobalOptions): Promise<number> {
+async function check(flags: CheckFlags, globals: GlobalOptions): Promise<number> {
   const options: CheckOptions = {
     ...flags,
     seed: flags.seed ?? randomInt(seedMax + 1),

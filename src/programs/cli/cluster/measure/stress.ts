@@ -1,24 +1,56 @@
 /** Implements `stress`, which fills a new cluster and checks that its nodes agree, using src/programs/check. */
 
+import { type Command, Option } from 'commander';
 import { badOption } from '../../../../core/base/index.js';
+import { transportKinds } from '../../../../core/control/index.js';
 import { listContent } from '../../../../node/platform/index.js';
 import { runStress, type StressOptions, type StressRun } from '../../../check/index.js';
 import { exitCodes } from '../../shell/exit-codes.js';
 import { print, printError, printJson } from '../../shell/output.js';
 import { ProcessShutdown } from '../../shell/process-shutdown.js';
+import { readWhole } from '../option-values.js';
 import { startLocalCluster } from '../start-local-cluster.js';
-import type { GlobalOptions } from '../verbs/verb.js';
+import { type GlobalOptions, globalOptionsOf } from '../verbs/verb.js';
 import { ProgressBar } from './progress-bar.js';
 import { stressText, toStressReport } from './stress-report.js';
 
-export interface StressFlags extends StressOptions {
+interface StressFlags extends StressOptions {
   readonly nodes: number;
   readonly transport: 'message-port' | 'tcp';
   readonly dataDir?: string;
 }
 
+const entriesMax = 1_000_000;
+const clientsMax = 1000;
+const batchMax = 10_000;
+/** At least 3 nodes, to survive losing one. At most 8, to leave room for a replacement within the limit of 9. */
+const nodesMin = 3;
+const nodesMax = 8;
+
+export function defineStress(verb: Command): void {
+  verb
+    .option('--entries <count>', 'number of entries to insert', readWhole(1, entriesMax), 100_000)
+    .option(
+      '--clients <count>',
+      'number of clients, each with one batch at a time',
+      readWhole(1, clientsMax),
+      16,
+    )
+    .option('--batch <count>', 'entries per pipeline', readWhole(1, batchMax), 128)
+    .option('-n, --nodes <count>', 'number of nodes, 3 to 8', readWhole(nodesMin, nodesMax), 3)
+    .addOption(
+      new Option('--transport <kind>', 'transport between nodes')
+        .choices(transportKinds)
+        .default('message-port'),
+    )
+    .option('--data-dir <folder>', 'an empty folder, kept at the end (default: a temporary folder)')
+    .action(async (flags: StressFlags) => {
+      process.exitCode = await stress(flags, globalOptionsOf(verb));
+    });
+}
+
 /** Starts a cluster, fills it, compares its nodes and stops it; returns the exit code. */
-export async function stress(flags: StressFlags, { json }: GlobalOptions): Promise<number> {
+async function stress(flags: StressFlags, { json }: GlobalOptions): Promise<number> {
   await checkDataDir(flags.dataDir);
   const shutdown = new ProcessShutdown();
   try {

@@ -9,7 +9,7 @@ import { readPort, readTime } from '../option-values.js';
 import { type GlobalOptions, globalOptionsOf } from '../verbs/verb.js';
 import { openOption } from './open-page.js';
 import { openRecording } from './open-recording.js';
-import { reportOf } from './report-of.js';
+import { reportOf } from './report-verb.js';
 import {
   addScreenOptions,
   type ScreenFlags,

@@ -1,8 +1,10 @@
-/** The `report` subcommand: writes a recorded run as an HTML report, which report-of.ts builds. */
+/** The `report` subcommand: writes a recorded run as an HTML report, with the recording embedded unless too large. */
 
 import type { Command } from 'commander';
+import { reportPage, summarize } from '../../../../screens/report/index.js';
+import type { PageDocument } from '../../../../screens/web/index.js';
 import { type GlobalOptions, globalOptionsOf } from '../verbs/verb.js';
-import { reportOf } from './report-of.js';
+import { openRecording } from './open-recording.js';
 import { type PageFlags, writePage } from './write-page.js';
 
 export function defineReport(verb: Command): void {
@@ -17,4 +19,16 @@ export function defineReport(verb: Command): void {
 async function report(file: string, flags: PageFlags, globals: GlobalOptions): Promise<void> {
   const { html } = await reportOf(file);
   await writePage(html, flags, globals);
+}
+
+/** @throws {LetoError} if `file` is unreadable, damaged, or not a recording that this version can read */
+export async function reportOf(file: string): Promise<PageDocument> {
+  const recording = openRecording(file);
+  try {
+    // Loaded on demand: most subcommands do not need the web UI.
+    const { liveReport, recordingBytesMax } = await import('../../../../screens/web/index.js');
+    return liveReport(reportPage(summarize(recording)), recording.text(recordingBytesMax));
+  } finally {
+    recording.close();
+  }
 }
