@@ -53,14 +53,15 @@ test('an old link reaches its moment when it is shared again', async () => {
   assert.deepEqual(momentOf(await open(await linkToShare(recipe))), first.moment);
 });
 
-test('a lesson link reaches its step, with its predictions', () => {
-  const lesson = parseLesson(fixtureText('ba1587c', 'lesson-quiz.md'), 'quiz', 'quiz');
-  const bookmarks = Object.entries(JSON.parse(fixtureText('ba1587c', 'lesson-links.json')));
-  assert.ok(bookmarks.length > 0);
-  for (const [link, bookmark] of bookmarks) {
-    assert.deepEqual(fromLessonLink(link, [lesson]), { bookmark, problem: null });
-  }
-});
+for (const commit of ['ba1587c', '23b6450'])
+  test(`a lesson link of ${commit} reaches its step, with its predictions`, () => {
+    const lesson = parseLesson(fixtureText(commit, 'lesson-quiz.md'), 'quiz', 'quiz');
+    const bookmarks = Object.entries(JSON.parse(fixtureText(commit, 'lesson-links.json')));
+    assert.ok(bookmarks.length > 0);
+    for (const [link, bookmark] of bookmarks) {
+      assert.deepEqual(fromLessonLink(link, [lesson]), { bookmark, problem: null });
+    }
+  });
 
 test('a new link has a version, and so has its recipe', async () => {
   const link = await linkToShare(createWorld().recipe);
