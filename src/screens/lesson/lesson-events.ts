@@ -46,8 +46,8 @@ export type LessonEvent =
   | { readonly type: 'trouble'; readonly message: string }
   /** The reason why the step is not complete yet. Emitted when the reason changes. */
   | { readonly type: 'notYet'; readonly why: string }
-  /** The student has made the step impossible, so `go` now repeats it. `why` is null once that is repaired. */
-  | { readonly type: 'spoiled'; readonly why: string | null }
+  /** The student has made the step impossible, so `go` now repeats it. `why` is empty once that is repaired. */
+  | { readonly type: 'spoiled'; readonly why: string }
   | { readonly type: 'hint'; readonly text: string }
   /** The student's guess at a step's outcome, and whether it was right. Emitted just before the outcome is shown. */
   | {

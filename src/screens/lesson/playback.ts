@@ -42,6 +42,8 @@ export function settle(cluster: LessonCluster): Promise<void> {
 interface Watcher {
   /** Called once, when the playback first starts to advance the cluster's clock. */
   readonly onBegin: () => void;
+  /** Called between events while a command waits for its reply, which keeps the step from watching the student. */
+  readonly onWait: () => Promise<void>;
   /** True if the remaining pauses of slow playback are to be skipped. */
   readonly isHurried: () => boolean;
 }
@@ -111,6 +113,7 @@ export class StepPlayback {
     await settle(this.#cluster);
     while (!isSettled) {
       if (this.isExhausted) throw new LetoError('LETO_TIMED_OUT', 'no reply comes');
+      await this.#watcher?.onWait();
       await this.advance();
     }
     return work;

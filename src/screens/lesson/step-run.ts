@@ -189,10 +189,13 @@ export class StepRun {
 
   /** Resolves with the cluster state that completes the step, or with null if the student goes back or repeats. */
   async #untilComplete(): Promise<LessonScene | null> {
+    // What the student did before this step was shown must not start it, which would close its vote.
+    await this.#followStudent();
+    this.#student.discount();
     for (;;) {
       const hasActed = await this.#followStudent();
       const scene = await this.#read();
-      const spoiled = this.#whySpoiled(scene, hasActed);
+      const spoiled = this.#whySpoiled(scene);
       if (this.#isComplete(scene) && this.#mayEnd()) return scene;
       if (spoiled || this.#spoiled) this.#suspend(spoiled);
       else this.#proceed(scene, hasActed);
@@ -203,9 +206,7 @@ export class StepRun {
     }
   }
 
-  #whySpoiled(scene: LessonScene, hasActed: boolean): string | null {
-    if (hasActed) this.#failure = null;
-    this.#reader.strays.isTouched ||= hasActed;
+  #whySpoiled(scene: LessonScene): string | null {
     const actions = [...this.#firstActions, ...this.#performed];
     const isLeft = (action: Action) => !this.#student.hasDone(action, scene.view);
     const left = this.#isPerformed ? [] : actions.filter(isLeft);
@@ -215,7 +216,7 @@ export class StepRun {
 
   /** Holds the step where it is for as long as it is impossible, so that it can go on after a repair. */
   #suspend(why: string | null): void {
-    if (why !== this.#spoiled) this.#ui.emit({ type: 'spoiled', why });
+    if (why !== this.#spoiled) this.#ui.emit({ type: 'spoiled', why: why ?? '' });
     this.#spoiled = why;
     this.#student.discount();
     this.#deadlineMs &&= performance.now() + this.#options.stepTimeoutMs;
@@ -242,6 +243,8 @@ export class StepRun {
     const isControlled = this.#step.play !== null;
     for (const { command, reply } of actions) {
       if (reply === null) {
+        this.#failure = null;
+        this.#reader.strays.isTouched = true;
         this.#ui.emit({ type: 'did', command, by: 'student' });
         continue;
       }
@@ -325,9 +328,15 @@ export class StepRun {
     const onBegin = () => isFrame || this.#ui.emit({ type: 'playing' });
     // A UI that does not pause between steps has nobody watching, so skip the slow motion.
     const isHurried = () =>
-      this.#ui.isHurried || !this.#ui.pausesAfterSteps || (isFrame && this.#requested === 'go');
+      this.#ui.isHurried ||
+      !!this.#spoiled ||
+      !this.#ui.pausesAfterSteps ||
+      (isFrame && this.#requested === 'go');
+    const onWait = async () => {
+      if (await this.#followStudent()) this.#suspend(this.#whySpoiled(await this.#read()));
+    };
     const { cluster } = this.#reader;
-    this.#playback = new StepPlayback(cluster, play, signal, { onBegin, isHurried });
+    this.#playback = new StepPlayback(cluster, play, signal, { onBegin, isHurried, onWait });
     if (!isDue && !this.#student.isOnPath(this.#firstActions, cluster.view()))
       this.#playback.shorten();
   }

@@ -51,7 +51,7 @@ export class StudentProgress {
     return this.#count > 0 && this.#count >= (waiting < 0 ? actions.length : waiting + 1);
   }
 
-  /** Keeps the commands so far from starting the clock, because they broke or repaired the cluster. */
+  /** Keeps the commands so far from starting the clock, when they were no attempt at the step. */
   discount(): void {
     this.#count = 0;
   }

@@ -161,3 +161,22 @@ test('the workshop leads through its lessons to a closing card, and links keep i
   for (const link of ['#lesson=workshop', toLessonLink(bookmark)])
     assert.deepEqual(fromLessonLink(link, lessons)?.bookmark, bookmark);
 });
+
+test('a fault is reported while a write waits for its reply', async (t) => {
+  const { desk, press, offers, act } = open(t, frame);
+  await offers('finish the step');
+  act('isolate n1');
+  await turn();
+  await turn();
+  assert.equal(desk.state().card?.news[0]?.text, 'You cut off n1, which this step needs.');
+  press();
+  await offers('next');
+});
+
+test('a harmless action on the card before leaves the vote open', async (t) => {
+  const { press, offers, act } = open(t, [], write);
+  await offers('next');
+  act('kill n3');
+  press();
+  assert.ok((await offers('skip the question')).isOpen);
+});
