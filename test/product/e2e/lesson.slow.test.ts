@@ -75,7 +75,7 @@ test('the lesson lost-entry shows UNCERTAIN to the client of the lost entry', as
   assert.match(stdout, /\(error\) UNCERTAIN /);
   assert.match(
     stdout,
-    /\n {2}> leto-cluster --name lesson heal\n[\s\S]*no node\s+holds\s+SET\s+lost\s+yes/,
+    /\n {2}> leto-cluster --name lesson heal\n[\s\S]*no node\s+holds\s+SET\s+b\s+2/,
   );
   assert.match(stdout, /\ndone\nnext: leto-cluster lesson log-repair\n$/);
 });
