@@ -1,102 +1,120 @@
 /** Lays out the picture of a lesson step. Each node has a block of lines: its name, role, log, arrows and notes. */
 
-import type { Slide, SlideRow } from '../../picture/index.js';
+import { inEngineWords } from '../../../core/control/index.js';
+import { commandsIn, phaseOf, phaseText, type Slide, slideCommand } from '../../picture/index.js';
 import type { Size } from '../layout/layout.js';
-import { isDown } from '../panels/node-summary.js';
+import { isDown, termSpan } from '../panels/node-summary.js';
 import type { Scene } from '../scene.js';
 import { type Line, paintPlain } from '../terminal/paint.js';
 import { bar } from '../text/bar.js';
-import { lengthOf, oneLine, quiet, spread, strong } from '../text/format.js';
-import { notesOf } from './notes.js';
-import { logTiles, middleOf, nameTile, standing } from './tiles.js';
+import { alert, lengthOf, oneLine, quiet, spread, strong } from '../text/format.js';
+import { notesOf, toned } from './notes.js';
+import { type CommandAt, logColumns, nameTile } from './tiles.js';
 
 const blockRowsMax = 4;
-const roleColumns = '▲ candidate '.length;
-const timerColumns = 12;
-/** The room that the logs leave for arrows and notes. */
-const noteColumns = 29;
+/** The room for a role, a term and the longest timer, and that which the logs try to leave for notes. */
+const widths = { role: 11, term: 7, timer: 14, notes: 24 };
+/** Logs of up to this many entries get wide cells, and leave room for the term beside the role. */
+const shortLogMax = 3;
+
+const blank = (rows: number) => Array<Line>(rows).fill([]);
 
 export function figureLines(scene: Scene, slide: Slide, { columns, rows }: Size): Line[] {
   // One line is for the indexes, and one for the caption.
   const blockRows = Math.max(1, Math.min(blockRowsMax, Math.floor((rows - 2) / slide.rows.length)));
   const tileRows = Math.max(1, blockRows - 1);
-  const top = middleOf(tileRows);
-  const blank = (length: number) => Array<Line>(length).fill([]);
-  const heading = blank(1);
+  const top = Math.floor((tileRows - 1) / 2);
+  // The logs at the step's start decide, so that a new entry moves nothing.
+  const ends = Object.values(slide.start.reports).map((one) => one?.lastLogIndex ?? 0);
+  const isShort = Math.max(...ends) <= shortLogMax && !slide.shows('commands');
   const blocks = slide.rows.map(() => blank(blockRows));
-  const edge = () => Math.max(0, ...blocks.flat().map(lengthOf));
-  /** Adds a column to the right of all that is drawn. */
-  const append = (linesOf: (row: SlideRow, at: number) => Line[], left = edge()) => {
-    for (const [at, row] of slide.rows.entries()) {
-      const block = blocks[at] ?? [];
-      for (const [y, line] of linesOf(row, at).entries())
-        block[y] = [...spread(block[y] ?? [], [], left), ...line];
-    }
-  };
-  append((row) => nameTile(scene, row, tileRows));
-  append((row) => {
-    const [role = [], term = []] = standing(scene, slide, row).map((span) => [span, quiet(' ')]);
-    const padded = spread(role, [], roleColumns);
-    return blockRows > 1 ? [...blank(top), padded, term] : [[...padded, ...term]];
-  }, edge() + 1);
-  if (slide.shows('timers')) append((row) => [...blank(top), timerLine(row)]);
-  if (slide.shows('logs')) {
-    const [indexes = [], ...logs] = logTiles(scene, slide, {
-      columns: columns - edge() - noteColumns,
-      rows: tileRows,
-    });
-    heading[0] = [...spread([], [quiet('index ')], edge()), ...indexes.flat()];
-    append((_, at) => logs[at] ?? []);
-  }
-  append((_, at) => (blocks[at] ?? []).map((_, y) => [strong(arrowAt(slide, at, y - top))]));
-  const left = edge();
+  const append = (column: Line[][], from = 0) => appendColumn(blocks, column, from);
+  append(slide.rows.map((row) => nameTile(row, tileRows)));
+  append(standings(scene, slide, blockRows === 1 || (isShort && tileRows === 1)), top);
+  const logLeft = append(slide.shows('timers') ? timers(slide) : [], top);
+  const commandOf = commandsIn(scene.view, scene.ui.commands);
+  const commandAt: CommandAt = ({ index, term }) =>
+    slide.shows('commands') ? oneLine(slideCommand(commandOf(index, term ?? 0) ?? '')) : '';
+  const room = columns - logLeft - widths.notes;
+  const cell = { rows: tileRows, columns: 3 + (isShort ? 2 : 0) + (room > columns / 2 ? 4 : 0) };
+  const grid = slide.shows('logs') ? logColumns(slide, commandAt, cell, room) : [];
+  for (const { tiles } of grid) append(tiles.map((one) => one.map((row) => [...row, quiet(' ')])));
+  const heads = grid.map(({ head }) => head);
+  const left = append(blocks.map((one, at) => one.map((_, y) => [arrowAt(slide, at, y - top)])));
   const caption = blank(rows);
-  const label = (text: string): Line => [{ ...strong(` ${oneLine(text)} `), fill: 'solid' }];
+  const label = (text: string): Line => [{ text: ` ${oneLine(text)} `, fill: 'solid' }];
+  for (const { text, entries } of slide.labels.filter(({ node }) => !node)) {
+    const at = entries && grid.length > 0 ? slide.indexes.indexOf(entries.from) : -1;
+    const note = label(at < 0 ? text : `↑ ${text}`);
+    const start = at < 0 ? left : logLeft + lengthOf(heads.slice(0, at));
+    if (!place(caption, note, start, columns)) place(caption, label(text), 0, columns);
+  }
   for (const [at, row] of slide.rows.entries()) {
-    const labels = slide.labels
-      .filter(({ node }) => node === row.node.id)
-      .map(({ text }) => label(text));
-    for (const note of [...notesOf(scene, slide, row), ...labels])
+    const labels = slide.labels.flatMap((one) => (one.node === row.node.id ? one.text : []));
+    for (const note of [...notesOf(scene, slide, row, commandAt), ...labels.map(label)])
       if (!place(blocks[at] ?? [], note, left, columns, top))
         place(caption, [strong(`${row.node.id} `), ...note], 1, columns);
   }
-  for (const { text, node } of slide.labels) if (!node) place(caption, label(text), 1, columns);
-  return fitted([...heading, ...blocks.flat(), ...caption], rows);
+  const indexes = grid.length > 0 ? [...spread([], [quiet('index ')], logLeft), ...heads] : [];
+  return fitted([indexes, ...blocks.flat(), ...caption], rows);
+}
+
+/** Adds lines to the right of each block, from its line `top` on. Returns the new width of the blocks. */
+function appendColumn(blocks: Line[][], column: Line[][], top: number): number {
+  const width = () => Math.max(0, ...blocks.flat().map(lengthOf));
+  const left = width();
+  for (const [at, block] of blocks.entries())
+    blocks[at] = block.map((line, y) => spread(line, [], left).concat(column[at]?.[y - top] ?? []));
+  return width();
 }
 
 /** Adds a note to the first line from `top` on that has room between `left` and `right`. Returns false if none has. */
 function place(lines: Line[], note: Line, left: number, right: number, top = 0): boolean {
   const startIn = (line: Line) => (lengthOf(line) > left ? lengthOf(line) + 2 : left);
   const at = lines.findIndex((line, y) => y >= top && startIn(line) + lengthOf(note) <= right);
-  const line = lines[at];
-  if (line) lines[at] = [...spread(line, [], startIn(line)), ...note];
-  return line !== undefined;
+  if (lines[at]) lines[at] = [...spread(lines[at], [], startIn(lines[at])), ...note];
+  return at >= 0;
 }
 
 /** Gives up blank lines, lowest first, and then says that the rest is missing. */
 function fitted(lines: Line[], rows: number): Line[] {
   if (lines.length <= rows) return lines;
-  const blank = lines.findLastIndex((line) => /^ *│? *$/.test(paintPlain(line)));
-  if (blank >= 0) return fitted(lines.toSpliced(blank, 1), rows);
+  const spare = lines.findLastIndex((line) => /^ *│? *$/.test(paintPlain(line)));
+  if (spare >= 0) return fitted(lines.toSpliced(spare, 1), rows);
   return [...lines.slice(0, rows - 1), [quiet(' … a larger terminal shows more')]];
 }
 
-function timerLine({ node }: SlideRow): Line {
-  const timer = !isDown(node) && node.report?.role !== 'leader' && node.report?.electionTimer;
-  return timer
-    ? [quiet('timer '), ...bar(timer.leftMs, timer.timeoutMs, timerColumns), quiet(' ')]
-    : [];
+/** Draws each node's role and term. Only the leader and faults keep their symbols, which could pass for votes. */
+function standings({ view, ui }: Scene, { rows, shows }: Slide, isOneLine: boolean): Line[][] {
+  return rows.map(({ node, emphasis }) => {
+    const text = phaseText(phaseOf(node), view).replace(/^[●○▲△] /, '');
+    const style = /follower|learner/.test(phaseOf(node)) ? { text } : strong(text);
+    const role = isDown(node) ? [alert(text)] : toned(shows('roles') ? [style] : [], emphasis);
+    const term = shows('terms') ? [termSpan(node, inEngineWords(view, 'term '))] : [];
+    const mark = strong(node.id === ui.selected ? '◂' : ' ');
+    const first = spread([mark, ...role], [quiet(' ')], widths.role);
+    const second = spread(toned(term, emphasis), [quiet(' ')], widths.term);
+    return isOneLine ? [[...first, ...second]] : [first, [quiet(' '), ...second]];
+  });
+}
+
+/** All timers have the same scale, so the shortest bar is the first to run out. */
+function timers({ rows }: Slide): Line[][] {
+  const isTimed = ({ node }: Slide['rows'][number]) => !isDown(node) && phaseOf(node) !== 'leader';
+  const all = rows.map((row) => (isTimed(row) ? row.node.report?.electionTimer : null));
+  const longest = Math.max(...all.map((one) => one?.timeoutMs ?? 0));
+  const lineOf = (ms: number) => [quiet('timer '), ...bar(ms, longest, widths.timer), quiet(' ')];
+  return all.map((one) => (one ? [lineOf(one.leftMs)] : []));
 }
 
 /** Returns a piece of the line that joins senders and receivers, `below` lines under the name of the node in row `at`. */
-function arrowAt({ rows, comparisons, messages, shows }: Slide, at: number, below: number): string {
+function arrowAt({ rows, comparisons, messages, shows }: Slide, at: number, below: number) {
   const arrows = comparisons.length > 0 ? comparisons : messages;
-  const ends = rows.map(({ node: { id } }) =>
-    arrows.some(({ to }) => to === id) ? '◀' : arrows.some(({ from }) => from === id) ? '─' : '',
-  );
+  const has = (end: 'from' | 'to', id: string) => arrows.some((one) => one[end] === id);
+  const ends = rows.map(({ node: { id } }) => (has('to', id) ? '◀' : has('from', id) ? '─' : ''));
   const [first, last] = [ends.findIndex(Boolean), ends.findLastIndex(Boolean)];
-  const length = shows('logs') ? 1 : 6;
+  const length = shows('logs') ? 1 : 3;
   const y = at + Math.sign(below) / 2;
-  if (!ends[y]) return `${' '.repeat(length)}${first < y && y < last ? '│' : ' '} `;
-  return `${ends[y].padEnd(length, '─')}${y === first ? '╮' : y === last ? '╯' : '┤'} `;
+  if (!ends[y]) return strong(`${' '.repeat(length)}${first < y && y < last ? '│' : ' '} `);
+  return strong(`${ends[y].padEnd(length, '─')}${y === first ? '╮' : y === last ? '╯' : '┤'} `);
 }

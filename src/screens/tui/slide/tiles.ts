@@ -1,46 +1,23 @@
-/** The left side of a slide: a tile for each node and for each entry of its log. */
+/** The tiles of a slide: one for each node, and one for each entry of its log. */
 
-import { inEngineWords } from '../../../core/control/index.js';
-import {
-  commandsIn,
-  phaseOf,
-  phaseText,
-  type Slide,
-  type SlideCell,
-  type SlideRow,
-  slideCommand,
-  widthOf,
-} from '../../picture/index.js';
+import { type Slide, type SlideCell, type SlideRow, widthOf } from '../../picture/index.js';
 import type { Size } from '../layout/layout.js';
-import { selectionMark } from '../panels/node-rows.js';
-import { isDown, termSpan } from '../panels/node-summary.js';
-import type { Scene } from '../scene.js';
+import { isDown } from '../panels/node-summary.js';
 import type { Line, Span } from '../terminal/paint.js';
-import { alert, lengthOf, oneLine, quiet, spread, strong } from '../text/format.js';
+import { lengthOf, quiet, strong } from '../text/format.js';
+
+export type CommandAt = (entry: Pick<SlideCell, 'index' | 'term'>) => string;
 
 /** The edges tell the three kinds of tile apart in a terminal without colours. */
 const edges = { pointed: '[]', plain: '││', dimmed: '  ' };
 
-function tile(
-  texts: string[],
-  { columns, rows }: Size,
-  emphasis: SlideCell['emphasis'],
-  style: Partial<Span>,
-  isChecked = false,
-): Line[] {
-  const [open = '', close = ''] = edges[emphasis];
-  return Array.from({ length: rows }, (_, row) => {
-    const at = row - middleOf(rows);
-    const edge = { ...style, standsForFill: true };
-    const text = centred(texts[at] ?? '', columns - 2);
-    const end = isChecked && at === 0 ? { ...style, text: '✓' } : { ...edge, text: close };
-    return [{ ...edge, text: open }, { ...style, text }, end];
+function tile(texts: string[], { columns, rows }: Size, ends: string, style: Partial<Span>) {
+  return Array.from({ length: rows }, (_, row): Line => {
+    const at = row - Math.floor((rows - 1) / 2);
+    const edge = (text = '') => ({ ...style, text, standsForFill: text !== '✓' });
+    const middle = { ...style, text: centred(texts[at] ?? '', columns - 2) };
+    return [edge(ends[0]), middle, edge(at === 0 ? ends.at(-1) : ends[1])];
   });
-}
-
-/** Returns the row of a tile that has its name or term. */
-export function middleOf(rows: number): number {
-  return Math.floor((rows - 1) / 2);
 }
 
 function centred(text: string, columns: number): string {
@@ -48,100 +25,36 @@ function centred(text: string, columns: number): string {
   return ' '.repeat(Math.ceil(spare / 2)) + text + ' '.repeat(Math.floor(spare / 2));
 }
 
-export function nameTile({ ui }: Scene, { node, emphasis }: SlideRow, rows: number): Line[] {
+export function nameTile({ node, emphasis }: SlideRow, rows: number): Line[] {
   const tone = isDown(node) ? 'alert' : emphasis === 'dimmed' ? 'quiet' : 'strong';
   const fill = emphasis === 'pointed' ? 'solid' : 'soft';
-  return tile([node.id], { columns: node.id.length + 2 * rows, rows }, emphasis, {
-    tone,
-    fill,
-  }).map((line, row) => [
-    node.id === ui.selected && row === middleOf(rows) ? selectionMark : quiet(' '),
-    ...line,
-  ]);
+  return tile([node.id], { columns: 2 + 2 * rows, rows }, edges[emphasis], { tone, fill });
 }
 
-/** Returns a node's role and its term, as far as they are revealed. */
-export function standing({ view }: Scene, { shows }: Slide, { node, emphasis }: SlideRow): Span[] {
-  const text = shows('roles') || isDown(node) ? phaseText(phaseOf(node), view) : '';
-  const role = phaseOf(node) === 'follower' ? { text } : strong(text);
-  const term = shows('terms') ? termSpan(node, inEngineWords(view, 'term ')) : quiet('');
-  const toned = (span: Span) => (emphasis === 'dimmed' ? quiet(span.text) : span);
-  return [isDown(node) ? alert(text) : toned(role), toned(term)];
+function cellTile(cell: SlideCell, texts: string[], size: Size): Line[] {
+  const { term, emphasis } = cell;
+  const style = emphasis === 'pointed' ? strong : quiet;
+  if (cell.isCompacted) return Array(size.rows).fill([style('▒'.repeat(size.columns))]);
+  if (term === null) return tile([], size, emphasis === 'pointed' ? '[]' : '  ', style(''));
+  const ends = edges[emphasis] + (cell.isCommitted ? '✓' : '');
+  return tile(texts, size, ends, { term, fill: emphasis === 'dimmed' ? 'soft' : 'solid' });
 }
 
-/** Draws the indexes, and then each node's log above the entries that it has lost. `room.rows` is a cell's height. */
-export function logTiles(scene: Scene, slide: Slide, room: Size): Line[][] {
-  const grid = fittedColumns(scene, slide, room);
-  const indexes = grid.map(({ index, columns, isPointed }) =>
-    (isPointed ? strong : quiet)(`${centred(String(index), columns)} `),
-  );
-  const logs = slide.rows.map(({ node, deleted }, at) => {
-    const tiles = grid.map(({ cells, columns }) => cellTile(cells[at], { ...room, columns }));
-    const lines = Array.from({ length: room.rows }, (_, row) =>
-      tiles.flatMap((one) => [...(one[row] ?? []), quiet(' ')]),
-    );
-    if (deleted.length === 0) return lines;
-    const struck = deleted.flatMap(({ index, term }): Line => {
-      const { columns = 0, hasCommands = false } = grid.find((one) => one.index === index) ?? {};
-      const text = `✗${term} ${hasCommands ? commandAt(scene, index, term) : ''}`.trim();
-      return [{ text: text.padEnd(columns), term, isStruck: true }, quiet(' ')];
-    });
-    const indent = lengthOf(
-      indexes.slice(
-        0,
-        grid.filter(({ index }) => deleted.every((one) => index < one.index)).length,
-      ),
-    );
-    const words = [alert(`${node.id} lost `)];
-    return [...lines, [...spread([], words, indent), ...struck]];
-  });
-  return [[indexes], ...logs];
-}
-
-function commandAt({ view, ui }: Scene, index: number, term: number | null): string {
-  return oneLine(slideCommand(commandsIn(view, ui.commands)(index, term ?? 0) ?? ''));
-}
-
-/** Where room is short, cells get narrower, then those that are not pointed at lose their commands, oldest first. */
-function fittedColumns(scene: Scene, { indexes, rows, shows, start }: Slide, room: Size) {
-  // The logs at the step's start set the width, so that a new entry does not move the others.
-  const count = Math.max(
-    indexes.length,
-    ...Object.values(start.reports).map((one) => (one?.lastLogIndex ?? 0) + 1),
-  );
-  const columnsUsual =
-    [9, 7, 5].find((each) => each <= 3 + 2 * room.rows && (each + 1) * count <= room.columns) ?? 3;
-  const gridFrom = (firstCommand: number) =>
-    indexes.map((index, at) => {
-      const own = rows.flatMap(({ cells }) => cells[at] ?? []);
-      const isPointed = own.some(({ emphasis }) => emphasis === 'pointed');
-      const hasCommands =
-        shows('commands') && at + (isPointed ? indexes.length : 0) >= firstCommand;
-      const cells = own.map((cell) => {
-        const texts = [
-          String(cell.term ?? ''),
-          hasCommands ? commandAt(scene, index, cell.term) : '',
-        ];
-        return { ...cell, texts: room.rows > 1 ? texts : [texts.join(' ').trim()] };
-      });
-      const widths = cells.flatMap(({ texts }) => texts.map((text) => widthOf(text) + 2));
-      return { index, cells, isPointed, hasCommands, columns: Math.max(columnsUsual, ...widths) };
-    });
-  const grids = Array.from({ length: 2 * indexes.length }, (_, at) => gridFrom(at));
-  return (
-    grids.find((grid) => grid.reduce((sum, { columns }) => sum + columns + 1, 0) <= room.columns) ??
-    gridFrom(grids.length)
-  );
-}
-
-function cellTile(cell: (SlideCell & { texts: string[] }) | undefined, size: Size): Line[] {
-  if (!cell) return [];
-  const { term, emphasis, texts } = cell;
-  if (term !== null) {
-    const style = { term, fill: emphasis === 'dimmed' ? 'soft' : 'solid' } as const;
-    return tile(texts, size, emphasis, style, cell.isCommitted);
-  }
-  const tone = emphasis === 'pointed' ? 'strong' : 'quiet';
-  if (cell.isCompacted) return Array(size.rows).fill([{ text: '▒'.repeat(size.columns), tone }]);
-  return tile([], size, emphasis === 'pointed' ? emphasis : 'dimmed', { tone });
+/** Returns each index's heading and tiles, at least `size` large. Old entries give up their commands to fit `room`. */
+export function logColumns(slide: Slide, commandAt: CommandAt, size: Size, room: number) {
+  const columnAt = (at: number, hasCommands: boolean) => {
+    const cells = slide.rows.flatMap(({ cells }) => cells[at] ?? []);
+    const isPointed = cells.some(({ emphasis }) => emphasis === 'pointed');
+    const textsOf = (cell: SlideCell) => {
+      const texts = [String(cell.term ?? ''), hasCommands ? commandAt(cell) : ''];
+      return size.rows > 1 ? texts : [texts.join(' ').trim()];
+    };
+    const columns = Math.max(size.columns, 2 + Math.max(...cells.flatMap(textsOf).map(widthOf)));
+    const head = (isPointed ? strong : quiet)(`${centred(String(slide.indexes[at]), columns)} `);
+    return { head, tiles: cells.map((one) => cellTile(one, textsOf(one), { ...size, columns })) };
+  };
+  const grid = slide.indexes.map((_, at) => columnAt(at, true));
+  for (const at of grid.keys())
+    if (lengthOf(grid.map(({ head }) => head)) > room) grid[at] = columnAt(at, false);
+  return grid;
 }

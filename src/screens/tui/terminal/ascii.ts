@@ -16,7 +16,7 @@ const symbolsByAscii: Readonly<Record<string, string>> = {
   '!': '≠',
   '~': '…≈',
   '@': '↻◍☆',
-  '<': '←◀',
+  '<': '←◀◂',
   '>': '→⇒▸▶',
   v: '↓',
   '+': '╭╮╰╯┤✓✚',
