@@ -1,4 +1,4 @@
-/** A lesson below the panels of its cluster, in a real terminal. */
+/** A lesson below the panels of its cluster or below its slides, in a real terminal. */
 
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -45,10 +45,10 @@ Kill n2.
 - answer: It is gone.
 `;
 
-function open(): { terminal: Terminal; program: Program; lesson: string } {
+function open(text = lessonText): { terminal: Terminal; program: Program; lesson: string } {
   const program = Program.create(file);
   const lesson = join(program.home, 'mine.md');
-  writeFileSync(lesson, lessonText);
+  writeFileSync(lesson, text);
   const env = { ...program.env, TERM: 'xterm-256color' };
   const terminal = new Terminal(file, 80, 24, env);
   return { terminal, program, lesson };
@@ -103,5 +103,38 @@ test(
     await terminal.shows(/^ space next: Count/m);
     terminal.keys('q');
     await terminal.shows(/ended with 1/);
+  },
+);
+
+test(
+  'on a slide a student types a command, visits the dashboard and kills a node',
+  options,
+  async () => {
+    const directed = lessonText
+      .replace('version: 2', 'version: 3')
+      .replace(
+        '- answer: All',
+        '- look: logs\n- reveal: commands\n- then point: entry 2: copied\n$&',
+      )
+      .replace(/## Count[^#]*/, '');
+    const { terminal, lesson } = open(directed);
+    run(terminal, `${lesson} --port 0`);
+    assert.doesNotMatch(await terminal.shows(/:n1> set a 1; get a/), /leader|term|╭/i);
+    terminal.keys(':n1> set a 1; get a', 'Enter');
+    await terminal.shows(
+      /n5 .* a=1[\s\S]*↑ copied[\s\S]*Write a key\.\s+All nodes[\s\S]*^ Enter next/m,
+    );
+    terminal.keys('v');
+    await terminal.shows(/LEADER/);
+    terminal.keys('v');
+    await terminal.shows(/↑ copied/);
+    terminal.keys('Enter');
+    await terminal.shows(/2\/2 Kill /);
+    terminal.keys('x');
+    await terminal.shows(/choose a node with ↑↓, then press x again/);
+    terminal.keys('Down', 'x');
+    await terminal.shows(/n2 ◂✗ dead[\s\S]*It is gone/);
+    terminal.keys('q');
+    await terminal.shows(/ended with/);
   },
 );

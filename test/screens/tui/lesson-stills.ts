@@ -3,7 +3,12 @@
 import assert from 'node:assert/strict';
 import { createWorld } from '../../../src/engines/world/index.js';
 import { LessonGuide } from '../../../src/programs/cli/cluster/lesson/lesson-guide.js';
-import { type Lesson, type LessonCard, LessonPace, runLesson } from '../../../src/screens/lesson/index.js';
+import {
+  type Lesson,
+  type LessonCard,
+  LessonPace,
+  runLesson,
+} from '../../../src/screens/lesson/index.js';
 import { compose } from '../../../src/screens/tui/layout/compose.js';
 import type { Size } from '../../../src/screens/tui/layout/layout.js';
 import type { GuideText } from '../../../src/screens/tui/panels/guide.js';
@@ -50,6 +55,7 @@ export async function stillsOf(lesson: Lesson, stills: Still[] = []): Promise<St
       commands.clear();
     },
     untilChange: async (isExpected) => {
+      guide.isHurried = true;
       if (world.view.speed > 0) world.advance(20);
       await new Promise(setImmediate);
       if (!isExpected) keepAndContinue();

@@ -121,7 +121,7 @@ const keyTable = {
     { keys: ['PageDown'], action: 'go', only: 'terminal', help: 'the same, from a remote', detail: "the same as Enter, for a presenter's remote" },
     { keys: ['PageDown', '→'], action: 'go', only: 'page', help: 'the same, from a remote', detail: "the same as Enter, for a presenter's remote" },
     { keys: ['1', '2', '3', '4', '5'], action: 'predict', help: 'choose that answer', detail: 'choose that answer, until the step is played' },
-    { keys: ['M'], action: 'more', only: 'terminal', help: 'more text, or evidence', detail: 'show the rest of a long text, and then the evidence' },
+    { keys: ['M'], action: 'more', only: 'terminal', help: 'more text, or evidence', detail: 'show the rest of a long text, and then any evidence' },
     { keys: ['H'], action: 'hint', help: 'show a hint' },
     { keys: ['B', 'PageUp'], action: 'back', help: 'go back one step', detail: 'go back one step, on a new cluster' },
     { keys: ['←'], action: 'back', only: 'page', help: 'the same, from a remote', detail: "the same as B, for a presenter's remote" },

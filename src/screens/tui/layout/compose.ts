@@ -71,11 +71,8 @@ function composePanels(given: Scene, guideText: GuideText | null, size: Size): C
 function composeSlide(scene: Scene, text: GuideText, { columns, rows }: Size): Composition {
   const textRows = Math.min(slideTextRows, Math.floor(rows / 2));
   const room = { columns, rows: rows - textRows - 1 };
-  const picture = text.direction
-    ? figureLines(scene, slideOf(scene.view, text.direction), room)
-    : Array<Line>(room.rows)
-        .fill([])
-        .with(1, [quiet('Preparing the cluster …')]);
+  const slide = text.direction && slideOf(scene.view, text.direction);
+  const picture = slide ? figureLines(scene, slide, room) : Array<Line>(room.rows).fill([]);
   const status = statusLines(scene, columns);
   const page = slideText(text, { columns, rows: textRows - status.length });
   const keys = scene.ui.prompt

@@ -7,15 +7,17 @@ import { isDown, termSpan } from '../panels/node-summary.js';
 import type { Scene } from '../scene.js';
 import { type Line, paintPlain } from '../terminal/paint.js';
 import { bar } from '../text/bar.js';
-import { alert, lengthOf, oneLine, quiet, spread, strong } from '../text/format.js';
+import { alert, cutLine, lengthOf, oneLine, quiet, spread, strong } from '../text/format.js';
 import { notesOf, toned } from './notes.js';
 import { type CommandAt, logColumns, nameTile } from './tiles.js';
 
 const blockRowsMax = 4;
 /** The room for a role, a term and the longest timer, and that which the logs try to leave for notes. */
-const widths = { role: 11, term: 7, timer: 14, notes: 24 };
-/** Logs of up to this many entries get wide cells, and leave room for the term beside the role. */
+const widths = { role: 11, term: 7, timer: 14, notes: 28 };
+/** Logs of up to this many entries leave room for the term beside the role. */
 const shortLogMax = 3;
+
+type Area = Record<'top' | 'left' | 'columns', number>;
 
 const blank = (rows: number) => Array<Line>(rows).fill([]);
 
@@ -25,8 +27,8 @@ export function figureLines(scene: Scene, slide: Slide, { columns, rows }: Size)
   const tileRows = Math.max(1, blockRows - 1);
   const top = Math.floor((tileRows - 1) / 2);
   // The logs at the step's start decide, so that a new entry moves nothing.
-  const ends = Object.values(slide.start.reports).map((one) => one?.lastLogIndex ?? 0);
-  const isShort = Math.max(...ends) <= shortLogMax && !slide.shows('commands');
+  const last = Math.max(...Object.values(slide.start.reports).map((one) => one?.lastLogIndex ?? 0));
+  const isShort = last <= shortLogMax && !slide.shows('commands');
   const blocks = slide.rows.map(() => blank(blockRows));
   const append = (column: Line[][], from = 0) => appendColumn(blocks, column, from);
   append(slide.rows.map((row) => nameTile(row, tileRows)));
@@ -35,28 +37,36 @@ export function figureLines(scene: Scene, slide: Slide, { columns, rows }: Size)
   const commandOf = commandsIn(scene.view, scene.ui.commands);
   const commandAt: CommandAt = ({ index, term }) =>
     slide.shows('commands') ? oneLine(slideCommand(commandOf(index, term ?? 0) ?? '')) : '';
-  const room = columns - logLeft - widths.notes;
-  const cell = { rows: tileRows, columns: 3 + (isShort ? 2 : 0) + (room > columns / 2 ? 4 : 0) };
-  const grid = slide.shows('logs') ? logColumns(slide, commandAt, cell, room) : [];
+  const share = (columns - logLeft - widths.notes) / Math.max(last + 1, slide.indexes.length);
+  const cell = { rows: tileRows, columns: share >= 8 && tileRows > 2 ? 7 : share >= 6 ? 5 : 3 };
+  const grid = slide.shows('logs') ? logColumns(slide, commandAt, cell, columns - logLeft) : [];
   for (const { tiles } of grid) append(tiles.map((one) => one.map((row) => [...row, quiet(' ')])));
-  const heads = grid.map(({ head }) => head);
   const left = append(blocks.map((one, at) => one.map((_, y) => [arrowAt(slide, at, y - top)])));
-  const caption = blank(rows);
+  const heads = [quiet('index '.padStart(logLeft)), ...grid.map(({ head }) => head)];
+  const indexes = grid.length > 0 ? heads : [];
+  const notes = slide.rows.map((row) => notesOf(scene, slide, row, commandAt));
+  const lines = annotated(blocks, slide, notes, indexes, { top, left, columns });
+  return fitted([indexes, ...lines], rows);
+}
+
+/** Puts notes and labels beside their nodes. The others, and those that find no room, go into a caption below. */
+function annotated(blocks: Line[][], slide: Slide, notes: Line[][], indexes: Line, area: Area) {
+  const { top, left, columns } = area;
+  const caption = blank(slide.labels.length + notes.flat().length);
   const label = (text: string): Line => [{ text: ` ${oneLine(text)} `, fill: 'solid' }];
   for (const { text, entries } of slide.labels.filter(({ node }) => !node)) {
-    const at = entries && grid.length > 0 ? slide.indexes.indexOf(entries.from) : -1;
+    const at = entries && indexes.length > 0 ? slide.indexes.indexOf(entries.from) : -1;
     const note = label(at < 0 ? text : `↑ ${text}`);
-    const start = at < 0 ? left : logLeft + lengthOf(heads.slice(0, at));
+    const start = at < 0 ? left : lengthOf(indexes.slice(0, at + 1));
     if (!place(caption, note, start, columns)) place(caption, label(text), 0, columns);
   }
   for (const [at, row] of slide.rows.entries()) {
     const labels = slide.labels.flatMap((one) => (one.node === row.node.id ? one.text : []));
-    for (const note of [...notesOf(scene, slide, row, commandAt), ...labels.map(label)])
+    for (const note of [...(notes[at] ?? []), ...labels.map(label)])
       if (!place(blocks[at] ?? [], note, left, columns, top))
-        place(caption, [strong(`${row.node.id} `), ...note], 1, columns);
+        place(caption, cutLine([strong(` ${row.node.id} ← `), ...note], columns), 0, columns);
   }
-  const indexes = grid.length > 0 ? [...spread([], [quiet('index ')], logLeft), ...heads] : [];
-  return fitted([indexes, ...blocks.flat(), ...caption], rows);
+  return [...blocks.flat(), ...caption];
 }
 
 /** Adds lines to the right of each block, from its line `top` on. Returns the new width of the blocks. */
@@ -78,10 +88,10 @@ function place(lines: Line[], note: Line, left: number, right: number, top = 0):
 
 /** Gives up blank lines, lowest first, and then says that the rest is missing. */
 function fitted(lines: Line[], rows: number): Line[] {
-  if (lines.length <= rows) return lines;
+  if (lines.length <= rows) return [...lines, ...blank(rows - lines.length)];
   const spare = lines.findLastIndex((line) => /^ *│? *$/.test(paintPlain(line)));
   if (spare >= 0) return fitted(lines.toSpliced(spare, 1), rows);
-  return [...lines.slice(0, rows - 1), [quiet(' … a larger terminal shows more')]];
+  return [[...(lines[0] ?? []), quiet(' more in a larger terminal')], ...lines.slice(1, rows)];
 }
 
 /** Draws each node's role and term. Only the leader and faults keep their symbols, which could pass for votes. */

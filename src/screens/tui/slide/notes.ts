@@ -10,9 +10,10 @@ import type { CommandAt } from './tiles.js';
 
 const requestsMax = 3;
 
+const when = (applies: unknown, ...note: Span[]): Line[] => (applies ? [note] : []);
+
 export function notesOf(scene: Scene, slide: Slide, row: SlideRow, commandAt: CommandAt): Line[] {
   const { id, state, report, store } = row.node;
-  const when = (applies: unknown, ...note: Span[]) => (applies ? [note] : []);
   const dot = (isYes: boolean | null) => (isYes === null ? quiet(' ○') : answer(isYes, ' ●', ' ✗'));
   const dots = row.votes.map(({ isYes }) => dot(isYes));
   const traffic = [...comparisonNotes(slide, id), ...messageNotes(slide, id)];
@@ -21,10 +22,11 @@ export function notesOf(scene: Scene, slide: Slide, row: SlideRow, commandAt: Co
     const text = `✗${entry.term} ${commandAt(entry)}`;
     return [quiet(' '), { ...strong(text), term: entry.term, fill: 'soft', isStruck: true }];
   });
+  const firstCompacted = slide.rows.find(({ cells }) => cells[0]?.isCompacted);
   const details = [
-    ...when(slide.shows('logs') && row.cells[0]?.isCompacted, quiet('▒ snapshot')),
     ...when(slide.shows('keys') && store?.count, ...pairSpans(row.node)),
     ...traffic,
+    ...when(slide.shows('logs') && row === firstCompacted, quiet('▒ snapshot')),
     ...when(dots[0], quiet('votes'), ...dots),
     ...when(hasVoted && !dots[0] && !traffic[0], { text: `voted for ${report?.votedFor}` }),
     ...row.progress.map(({ name, before, now }) => [
@@ -49,18 +51,19 @@ function answer(isYes: boolean, yes: string, no = yes): Span {
 }
 
 /** A request's fields appear once, beside its sender, unless each receiver got different ones. */
-function comparisonNotes({ comparisons }: Slide, id: string): Line[] {
+function comparisonNotes({ comparisons, shows }: Slide, id: string): Line[] {
   return comparisons.flatMap((one) => {
     const { from, to, verdict, sent } = one;
     const batch = comparisons.filter((other) => other.from === from);
     const isShared = batch.every((other) => other.sent.index === sent.index);
     const text = `${sent.name}Index ${sent.index} ${sent.name}Term `;
-    const fields = [{ text }, { ...strong(`${sent.term}`), term: sent.term }];
-    if (from === id && one === batch[0]) return [[strong(one.type)], ...(isShared ? [fields] : [])];
+    const fields = when(shows('logs'), { text }, { ...strong(`${sent.term}`), term: sent.term });
+    if (from === id && one === batch[0]) return [[strong(one.type)], ...(isShared ? fields : [])];
     const whom = batch.length === comparisons.length ? '' : ` to ${from}`;
-    const own = to !== id || isShared ? [] : [fields];
+    const own = to !== id || isShared ? [] : fields;
     if (to !== id || !verdict) return own;
-    return [...own, [answer(verdict.isYes, verdict.text + whom)], [{ text: verdict.reason }]];
+    const reason = when(shows('logs') || !verdict.isYes, { text: verdict.reason });
+    return [...own, [answer(verdict.isYes, verdict.text + whom)], ...reason];
   });
 }
 

@@ -10,6 +10,8 @@ export type CommandAt = (entry: Pick<SlideCell, 'index' | 'term'>) => string;
 
 /** The edges tell the three kinds of tile apart in a terminal without colours. */
 const edges = { pointed: '[]', plain: '││', dimmed: '  ' };
+/** The room that commands leave on the right. Those of pointed entries may take that of the notes. */
+const [arrowColumns, noteColumns] = [3, 20];
 
 function tile(texts: string[], { columns, rows }: Size, ends: string, style: Partial<Span>) {
   return Array.from({ length: rows }, (_, row): Line => {
@@ -51,10 +53,12 @@ export function logColumns(slide: Slide, commandAt: CommandAt, size: Size, room:
     };
     const columns = Math.max(size.columns, 2 + Math.max(...cells.flatMap(textsOf).map(widthOf)));
     const head = (isPointed ? strong : quiet)(`${centred(String(slide.indexes[at]), columns)} `);
-    return { head, tiles: cells.map((one) => cellTile(one, textsOf(one), { ...size, columns })) };
+    const tiles = cells.map((one) => cellTile(one, textsOf(one), { ...size, columns }));
+    return { at, isPointed, head, tiles };
   };
   const grid = slide.indexes.map((_, at) => columnAt(at, true));
-  for (const at of grid.keys())
-    if (lengthOf(grid.map(({ head }) => head)) > room) grid[at] = columnAt(at, false);
+  const spare = () => room - lengthOf(grid.map(({ head }) => head));
+  for (const { at, isPointed } of grid.toSorted((a, b) => +a.isPointed - +b.isPointed))
+    if (spare() < (isPointed ? arrowColumns : noteColumns)) grid[at] = columnAt(at, false);
   return grid;
 }

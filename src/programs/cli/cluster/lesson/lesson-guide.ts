@@ -89,13 +89,14 @@ function toGuideText(card: LessonCard, page: number, isDirected: boolean): Guide
         ? { paragraphs: [...judged, ...text], pinned: progressOf(card), evidence }
         : { paragraphs: text, pinned: [...asked, ...progressOf(card)], evidence };
   const choose = card.isOpen ? [`1-${choices.length} choose`] : [];
+  const actions = card.actions.flatMap(({ key, text, isHeld }) => (isHeld ? [] : `${key} ${text}`));
   const dashboard = isDirected ? [`${keyOf('dashboard', 'lesson')} dashboard`] : [];
   return {
     heading: step === '' ? title : `${title}  ${step}`,
     ...parts,
     page,
     hiddenOrder: card.hiddenOrder,
-    keys: [...choose, ...card.actions.map(({ key, text }) => `${key} ${text}`), ...dashboard],
+    keys: [...choose, ...actions, ...dashboard],
     direction: isDirected ? (card.direction ?? null) : undefined,
   };
 }
@@ -123,11 +124,12 @@ function recapOf({ text, question, choices, answer }: LessonCard): GuideParagrap
   ];
 }
 
-function progressOf({ phase, commands, news }: LessonCard): GuideParagraph[] {
+function progressOf({ phase, commands, news, direction }: LessonCard): GuideParagraph[] {
   if (phase === 'playing')
     return [{ spans: [{ text: '▶ Time runs: watch the cluster …', tone: 'strong' }] }];
+  const lines = direction && commands.length > 0 ? [commands.join('   ')] : commands;
   return [
-    ...commands.map((text): GuideParagraph => ({ prefix: '  ', spans: [{ text, tone: 'quiet' }] })),
+    ...lines.map((text): GuideParagraph => ({ prefix: '  ', spans: [{ text, tone: 'quiet' }] })),
     ...news.map(
       ({ text, isAlert }): GuideParagraph => ({
         spans: [isAlert ? { text, tone: 'alert' } : { text }],

@@ -1,0 +1,146 @@
+/** The slides of a directed lesson, and the text below them. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { parseLesson } from '../../../src/screens/lesson/index.js';
+import { noGuide } from '../../../src/screens/tui/panels/guide.js';
+import { inAscii } from '../../../src/screens/tui/terminal/ascii.js';
+import { paintFor, paintPlain } from '../../../src/screens/tui/terminal/paint.js';
+import { healthy } from './fixtures.js';
+import { checkGolden } from './golden.js';
+import { show } from './harness.js';
+import { type Still, slideScreen, stillsOf } from './lesson-stills.js';
+
+const prose = (length: number) =>
+  `${'The leader sends entries. '.repeat(10).slice(0, length - 1)}.`;
+
+const source = `# Slides
+
+All that a slide draws.
+
+- version: 3
+- nodes: 5
+- cluster: --no-pre-vote --no-check-quorum
+
+## Bare
+
+Five nodes.
+
+## Write
+
+n1 writes alone.
+
+- look: logs
+- reveal: roles, terms, client, commands, commits
+- do: isolate n1
+- do: n1> set a 1
+- late reply: UNCERTAIN
+- until: \`SET a 1\` is in the log of n1
+- then point: entry 2 of n1: only here
+- answer: It waits.
+
+## Vote
+
+${prose(150)}
+
+- hide: client, commands
+- question: ${prose(69)}?
+- right choice: ${prose(50)}
+- choice: A${prose(49)}
+- why not: ${prose(100)}
+- choice: B${prose(49)}
+- do: timeout n2
+- until: n2 is the leader
+- then point: vote for n2
+- answer: ${prose(230)}
+
+## Repair
+
+n1 is back.
+
+- reveal: nextIndex
+- do: heal
+- until: all logs are equal
+- until: no message is on its way
+- then point: check of n1
+- then point: entry 2: replaced
+- answer: It has lost an entry.
+`;
+
+const usual = { columns: 80, rows: 24 };
+let played: Promise<Still[]> | undefined;
+
+async function stillOf(title: string, phase = 'answered'): Promise<Still> {
+  played ??= stillsOf(parseLesson(source, 'slides.md', 'slides'));
+  const still = (await played).find(
+    ({ card }) => card.step.endsWith(title) && card.phase === phase,
+  );
+  assert.ok(still);
+  return still;
+}
+
+/** Leaves out the line of keys, which changes with time. */
+function linesOf(still: Still, size = usual, paint = paintPlain): string[] {
+  return slideScreen(still, size)
+    .slice(0, -1)
+    .map((line) => paint(line).trimEnd());
+}
+
+test('a bare slide has only names, and none while the cluster is prepared', async () => {
+  const still = await stillOf('Bare', 'asking');
+  const pictureOf = (one: Still) => linesOf(one).slice(0, 12).join('');
+  assert.equal(pictureOf(still), '│n1││n2││n3││n4││n5│');
+  assert.equal(pictureOf({ ...still, text: { ...still.text, direction: null } }), '');
+});
+
+test('a waiting write, a vote and a repair match their goldens', async () => {
+  const stills = await Promise.all(['Write', 'Vote', 'Repair'].map((title) => stillOf(title)));
+  for (const size of [{ columns: 60, rows: 15 }, usual, { columns: 120, rows: 35 }]) {
+    const screens = stills.map((still) => linesOf(still, size).join('\n'));
+    checkGolden(`slides-${size.columns}x${size.rows}`, screens.join('\n\n'));
+  }
+  for (const still of stills)
+    assert.match(linesOf(still, usual, inAscii(paintPlain)).join(''), /^[ -~]+$/);
+});
+
+test('a deleted entry is struck out', async () => {
+  const screen = linesOf(await stillOf('Repair'), usual, paintFor(8, 'dark')).join('\n');
+  assert.ok(screen.includes('\x1b[9m✗1 \x1b[29m'));
+});
+
+test('a long answer fits below five nodes, and moves none of them', async () => {
+  const [asked, answered] = [await stillOf('Vote', 'asking'), await stillOf('Vote')];
+  const placesOf = (still: Still) =>
+    linesOf(still)
+      .slice(0, 12)
+      .map((line) => line.search(/(?<=^.n\d.*)1 ✓/));
+  assert.equal(placesOf(asked).filter((at) => at > 0).length, 5);
+  assert.deepEqual(placesOf(answered), placesOf(asked));
+  assert.ok(linesOf(answered).join(' ').endsWith(prose(230)));
+});
+
+test('nine nodes fit 80x24, and a smaller slide says that some are missing', async () => {
+  const bare = await stillOf('Bare', 'asking');
+  const still = { ...bare, scene: { ...bare.scene, view: healthy(9) } };
+  assert.match(linesOf(still).join('\n'), /n9/);
+  assert.match(linesOf(still, { columns: 60, rows: 15 }).join('\n'), /larger terminal[\s\S]*n6/);
+});
+
+test('the dashboard, a panel and the help each replace the slide, and give it back', async (t) => {
+  const { scene, text } = await stillOf('Write');
+  const shown = await show(scene.view, usual, paintPlain, {
+    guide: { ...noGuide, current: () => text },
+  });
+  t.after(shown.close);
+  for (const [there, sight, back] of [
+    ['v', 'LEADER', 'v'],
+    ['5', 'All events', 'v'],
+    ['?', '? close', '?'],
+  ] as const) {
+    shown.press(there);
+    await shown.sees(sight);
+    assert.doesNotMatch(shown.screen(), /only here/);
+    shown.press(back);
+    await shown.sees('only here');
+  }
+});
