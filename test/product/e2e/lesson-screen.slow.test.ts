@@ -122,7 +122,7 @@ test(
     assert.doesNotMatch(await terminal.shows(/:n1> set a 1; get a/), /leader|term|╭/i);
     terminal.keys(':n1> set a 1; get a', 'Enter');
     await terminal.shows(
-      /n5 .* a=1[\s\S]*↑ copied[\s\S]*Write a key\.\s+All nodes[\s\S]*^ Enter next/m,
+      /n5.* a=1[\s\S]*↑ copied[\s\S]*Write a key\.\s+All nodes[\s\S]*^ Enter next/m,
     );
     terminal.keys('v');
     await terminal.shows(/LEADER/);
@@ -133,7 +133,7 @@ test(
     terminal.keys('x');
     await terminal.shows(/choose a node with ↑↓, then press x again/);
     terminal.keys('Down', 'x');
-    await terminal.shows(/n2 ◂✗ dead[\s\S]*It is gone/);
+    await terminal.shows(/n2.◂✗ dead[\s\S]*It is gone/);
     terminal.keys('q');
     await terminal.shows(/ended with/);
   },

@@ -1,5 +1,6 @@
 /** The right side of a slide: what it says about each node, in notes that are never split across lines. */
 
+import { termOf } from '../../../core/control/index.js';
 import { messageWords, type Slide, type SlideRow } from '../../picture/index.js';
 import { outcomeSpan, requestsIn } from '../bars/request-line.js';
 import { pairSpans } from '../panels/keys-panel.js';
@@ -17,7 +18,8 @@ export function notesOf(scene: Scene, slide: Slide, row: SlideRow, commandAt: Co
   const dot = (isYes: boolean | null) => (isYes === null ? quiet(' ○') : answer(isYes, ' ●', ' ✗'));
   const dots = row.votes.map(({ isYes }) => dot(isYes));
   const traffic = [...comparisonNotes(slide, id), ...messageNotes(slide, id)];
-  const hasVoted = slide.shows('votes') && state === 'running' && report?.votedFor;
+  const isInLatestTerm = state === 'running' && report?.term === termOf(scene.view);
+  const hasVoted = slide.shows('votes') && isInLatestTerm && report?.votedFor;
   const struck = row.deleted.flatMap((entry): Line => {
     const text = `✗${entry.term} ${commandAt(entry)}`;
     return [quiet(' '), { ...strong(text), term: entry.term, fill: 'soft', isStruck: true }];
@@ -77,15 +79,14 @@ function messageNotes({ messages }: Slide, id: string): Line[] {
   });
 }
 
-/** An earlier step's request remains only while it waits, or is the latest. */
+/** An earlier step's request remains only while it waits, or is pointed at. */
 function clientNotes(scene: Scene, { start, isClientPointed }: Slide, id: string): Line[] {
   const requests = requestsIn(scene).slice(-requestsMax);
   return requests.flatMap(({ node, note }, at): Line[] => {
-    const isLatest = at === requests.length - 1;
-    const isCurrent = isLatest || note.state === 'waiting' || note.order > start.requestOrder;
+    const isPointed = isClientPointed && at === requests.length - 1;
+    const isCurrent = isPointed || note.state === 'waiting' || note.order > start.requestOrder;
     if (node !== id || !isCurrent) return [];
-    const pointed: Span = { text: '[client]', fill: 'solid' };
-    const name = isClientPointed && isLatest ? pointed : quiet('client:');
+    const name: Span = isPointed ? { text: '[client]', fill: 'solid' } : quiet('client:');
     return [[name, { text: ` ${oneLine(note.command)} → ` }, outcomeSpan(note)]];
   });
 }
