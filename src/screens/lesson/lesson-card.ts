@@ -143,7 +143,8 @@ export function lessonCard(
       const why = since.findLast((event) => event.type === 'spoiled')?.why;
       if (why) {
         const actions = [go('repeat the step'), ...navigationActions];
-        return { ...card, commands: [], news: [{ text: why, isAlert: true }], actions };
+        const news = [{ text: why, isAlert: true }];
+        return { ...card, isOpen: false, commands: [], news, actions };
       }
       if (activity !== 'playing') return card;
       const actions = [go('finish the step'), ...navigationActions];

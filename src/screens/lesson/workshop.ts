@@ -4,7 +4,9 @@ export const workshop = {
   name: 'workshop',
   title: 'The 45-minute workshop',
   lessons: ['basics', 'election', 'lost-entry', 'log-repair', 'leader-completeness'],
-  closing: `- A majority elects at most one leader in each term.
+  closing: `**That was Raft:**
+
+- A majority elects at most one leader in each term.
 - The leader makes every log match its own, so an entry that is not committed can be lost.
 - Only a node that has every committed entry can win an election.
 

@@ -101,7 +101,7 @@ for (const [fault, words, repair] of [
   ['cut n1 n2', 'cut the link between n1 and n2', 'heal'],
   ['disk n2 full', 'broke the disk of n2', 'disk n2 ok'],
 ] as const) {
-  test(`${fault} spoils a step until it is repaired, and the vote stays open`, async (t) => {
+  test(`${fault} spoils a step until it is repaired, and then the vote goes on`, async (t) => {
     const { press, offers, act } = open(t, write);
     await offers('skip the question');
     act(fault);
