@@ -103,6 +103,8 @@ test('a student presses Enter, runs a verb elsewhere, and leaves with Ctrl-C', a
   await says(/"type":"step","number":2/);
   child.stdin?.write('\n');
   await says(/"type":"step","number":3/);
+  child.stdin?.write('\n');
+  await says(/"type":"step","number":4/);
   const by = notesIn(output()).flatMap((note) => (note.type === 'evidence' ? [note.by] : []));
   assert.deepEqual(by, ['student', 'program']);
   const status = await program.run('status', '--name', 'lesson', '--json');
@@ -112,7 +114,7 @@ test('a student presses Enter, runs a verb elsewhere, and leaves with Ctrl-C', a
   assert.equal(code, 1);
   assert.match(
     await readFile(file, 'utf8'),
-    /## Not finished\n\nThe lesson ended at .*step 3 of 6\.\n$/,
+    /## Not finished\n\nThe lesson ended at .*step 4 of 7\.\n$/,
   );
   assert.equal((await program.run('status', '--name', 'lesson')).code, 3);
 });
@@ -124,6 +126,8 @@ test('a write that a student sends from another terminal is answered in a later 
   await says(/"type":"step","number":2/);
   child.stdin?.write('\n');
   await says(/"type":"step","number":3/);
+  child.stdin?.write('\n');
+  await says(/"type":"step","number":4/);
   assert.equal((await sent).stdout, 'OK\n');
   child.kill('SIGINT');
   await closed;
