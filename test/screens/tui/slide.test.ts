@@ -105,7 +105,7 @@ test('a waiting write, a vote and a repair match their goldens', async () => {
 
 test('a deleted entry is struck out', async () => {
   const screen = linesOf(await stillOf('Repair'), usual, paintFor(8, 'dark')).join('\n');
-  assert.ok(screen.includes('\x1b[9m✗1 \x1b[29m'));
+  assert.ok(screen.includes('\x1b[9m1\x1b[29m'));
 });
 
 test('a long answer fits below five nodes, and moves none of them', async () => {

@@ -54,17 +54,21 @@ function annotated(blocks: Line[][], slide: Slide, notes: Line[][], indexes: Lin
   const { top, left, columns } = area;
   const caption = blank(slide.labels.length + notes.flat().length);
   const label = (text: string): Line => [{ text: ` ${oneLine(text)} `, fill: 'solid' }];
-  for (const { text, entries } of slide.labels.filter(({ node }) => !node)) {
+  const addLabel = ({ text, node, entries }: Slide['labels'][number]) => {
     const at = entries && indexes.length > 0 ? slide.indexes.indexOf(entries.from) : -1;
     const note = label(at < 0 ? text : `↑ ${text}`);
     const start = at < 0 ? left : lengthOf(indexes.slice(0, at + 1));
-    if (!place(caption, note, start, columns)) place(caption, label(text), 0, columns);
-  }
+    // Below the logs, the label would point at the lowest cell, even if it is not about that one.
+    const lowest = slide.rows.findLastIndex(({ cells }) => cells[at]?.emphasis === 'pointed');
+    const beside = node ? slide.rows.findIndex((row) => row.node.id === node) : lowest;
+    if (node || (beside >= 0 && beside < blocks.length - 1)) notes[beside]?.push(label(text));
+    else if (!place(caption, note, start, columns)) place(caption, label(text), 0, columns);
+  };
+  slide.labels.forEach(addLabel);
   for (const [at, row] of slide.rows.entries()) {
-    const labels = slide.labels.flatMap((one) => (one.node === row.node.id ? one.text : []));
-    for (const note of [...(notes[at] ?? []), ...labels.map(label)])
-      if (!place(blocks[at] ?? [], note, left, columns, top))
-        place(caption, cutLine([strong(` ${row.node.id} ← `), ...note], columns), 0, columns);
+    const rest = notes[at]?.filter((note) => !place(blocks[at] ?? [], note, left, columns, top));
+    for (const note of rest ?? [])
+      place(caption, cutLine([strong(` ${row.node.id} ← `), ...note], columns), 0, columns);
   }
   return [...blocks.flat(), ...caption];
 }

@@ -21,8 +21,9 @@ export function notesOf(scene: Scene, slide: Slide, row: SlideRow, commandAt: Co
   const isInLatestTerm = state === 'running' && report?.term === termOf(scene.view);
   const hasVoted = slide.shows('votes') && isInLatestTerm && report?.votedFor;
   const struck = row.deleted.flatMap((entry): Line => {
-    const text = `✗${entry.term} ${commandAt(entry)}`;
-    return [quiet(' '), { ...strong(text), term: entry.term, fill: 'soft', isStruck: true }];
+    const style = { term: entry.term, fill: 'solid', isStruck: true } as const;
+    const edge = { ...style, text: '─', standsForFill: true };
+    return [quiet(' '), edge, { ...style, text: `${entry.term} ${commandAt(entry)}`.trim() }, edge];
   });
   const firstCompacted = slide.rows.find(({ cells }) => cells[0]?.isCompacted);
   const details = [
