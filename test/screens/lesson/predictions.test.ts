@@ -173,6 +173,18 @@ test('the terminal takes digits only while a question is open, and Enter does no
   assert.equal(lines()[0], '= n2 leads');
 });
 
+test('below a slide, an answer repeats the question and rebuts only the chosen mistake', () => {
+  const guide = new LessonGuide(clusterView, null, true);
+  guide.emit(step);
+  guide.press('3');
+  guide.emit({ ...evidence, rebuttals: ['Not A.', '', 'Not C.'] });
+  assert.deepEqual(
+    guide.current()?.paragraphs.map(({ spans }) => paintPlain(spans)),
+    [`${step.words} ${step.question}`, '✓ B', '✗ C. Not C.', 'An election.'],
+  );
+  assert.deepEqual(guide.current()?.evidence, []);
+});
+
 test('in plain text a number predicts and plays the step', async (t) => {
   const input = new PassThrough();
   const shown: string[] = [];
