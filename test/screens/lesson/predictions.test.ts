@@ -179,8 +179,11 @@ test('below a slide, an answer repeats the question and rebuts only the chosen m
   guide.press('3');
   guide.emit({ ...evidence, rebuttals: ['Not A.', '', 'Not C.'] });
   assert.deepEqual(
-    guide.current()?.paragraphs.map(({ spans }) => paintPlain(spans)),
-    [`${step.words} ${step.question}`, '✓ B', '✗ C. Not C.', 'An election.'],
+    guide
+      .current()
+      ?.paragraphs.map(({ spans }) => paintPlain(spans))
+      .slice(1),
+    ['one', 'two', 'What happens?', '✓ B', '✗ C. Not C.', 'An election.'],
   );
   assert.deepEqual(guide.current()?.evidence, []);
 });

@@ -112,8 +112,9 @@ function toParagraphs(prose: string, tone?: 'quiet'): GuideParagraph[] {
 function recapOf({ text, question, choices, answer }: LessonCard): GuideParagraph[] {
   const right = choices.filter(({ isRight }) => isRight);
   const other = choices.filter(({ isRight, isChosen }) => isChosen && !isRight);
+  const gap = proseBlocks(text).at(-1)?.marker ? '\n\n' : ' ';
   return [
-    ...toParagraphs(`${text} ${question}`, answer === '' ? undefined : 'quiet'),
+    ...toParagraphs(text + gap + question, answer === '' ? undefined : 'quiet'),
     ...right.map(({ text }) => ({ spans: toSpans(`✓ ${text}`, 'good') })),
     ...other.map(({ text, isRight, rebuttal }) => ({
       spans:
