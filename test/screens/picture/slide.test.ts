@@ -141,8 +141,8 @@ test('a vote compares the last entries, and a dot waits for its reply', async ({
   assert.deepEqual(pointedCells(slides[1]), ['n1 2', 'n2 3', 'n3 2']);
   assert.deepEqual(verdicts(slides[0]), [null, null]);
   assert.deepEqual(verdicts(slides[1]), [
-    '✓ votes yes: its last term 1 < 2',
-    '✗ votes no: its log is longer',
+    '✓ votes yes: own last term 1 < 2',
+    '✗ votes no: own log is longer',
   ]);
   const dots = slides.map(({ rows }) => rows[2].votes.map(({ isYes }) => isYes));
   assert.deepEqual(dots.slice(1), [

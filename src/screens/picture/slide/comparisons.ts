@@ -55,7 +55,8 @@ export function consistencyCheckOf(view: ClusterView, { id, report }: NodeView):
   const isAnswered =
     !request.isInFlight && reply?.term === request.term && reply.fields?.success === isYes;
   const found = own === null ? `it has no entry ${index}` : `its entry ${index} has term ${own}`;
-  const reason = isInSnapshot ? `its log is settled up to ${index}` : found;
+  const covered = index === 0 ? 'no entry comes before' : `its snapshot covers entry ${index}`;
+  const reason = isInSnapshot ? covered : found;
   const verdict = isAnswered ? { isYes, text: isYes ? '✓ accepts' : '✗ rejects', reason } : null;
   const sent = { name: 'prevLog', index, term };
   return { type: 'AppendEntries', from: request.from, to: id, sent, index, verdict };
@@ -140,8 +141,8 @@ function voteReasonText(voter: NodeId, reason: VoteReason): string {
 
 function logEndsText(ends: Extract<VoteReason, { lastLogTerm: number }>): string {
   const [term, asked] = [ends.lastLogTerm, ends.candidateLastLogTerm];
-  if (term !== asked) return `its last term ${term} ${term < asked ? '<' : '>'} ${asked}`;
+  if (term !== asked) return `own last term ${term} ${term < asked ? '<' : '>'} ${asked}`;
   const lead = ends.lastLogIndex - ends.candidateLastLogIndex;
   if (lead === 0) return 'same last entry';
-  return `its log is ${lead > 0 ? 'longer' : 'shorter'}`;
+  return `own log is ${lead > 0 ? 'longer' : 'shorter'}`;
 }

@@ -88,7 +88,7 @@ export function slideOf(view: ClusterView, direction: Direction): Slide {
   const pointers = direction.pointers.filter(({ type }) => isStill || /check|vote/.test(type));
   const last = Math.max(1, ...view.nodes.map(({ report }) => report?.lastLogIndex ?? 0));
   const indexes = indexesUpTo(last);
-  const found = pointers.map((pointer) => find(view, pointer, subject));
+  const found = pointers.map((pointer) => find(view, pointer));
   const isPointedAs = (type: Pointer['type'], id: NodeId) =>
     pointers.some((one) => one.type === type && one.nodes.includes(id));
   const isAllPointed = view.nodes.every(({ id }) => isPointedAs('nodes', id));
@@ -143,7 +143,7 @@ function indexesUpTo(last: number): number[] {
 }
 
 /** Finds what a pointer points at. If there is no such thing, its label is left out too. */
-function find(view: ClusterView, pointer: Pointer, subject: Direction['subject']) {
+function find(view: ClusterView, pointer: Pointer) {
   const named = view.nodes.filter(({ id }) => pointer.nodes.includes(id));
   const comparisons = named.flatMap((node) => {
     if (pointer.type === 'check') return consistencyCheckOf(view, node) ?? [];
@@ -167,9 +167,7 @@ function find(view: ClusterView, pointer: Pointer, subject: Direction['subject']
   ];
   const isFound = nodes.length > 0 || pointer.type === 'client';
   const entries = pointer.type === 'entries' ? pointer : null;
-  // Beside the stage, a label about entries belongs to the logs and not to the node.
-  const isByNode = new Set(nodes).size === 1 && !(entries && subject === 'stage');
-  const node = isByNode ? (nodes[0] ?? null) : null;
+  const node = new Set(nodes).size === 1 ? (nodes[0] ?? null) : null;
   const label = isFound && pointer.label !== '' ? { text: pointer.label, node, entries } : null;
   return { nodes, cells, messages, comparisons, label };
 }

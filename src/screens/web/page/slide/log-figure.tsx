@@ -63,7 +63,7 @@ export function LogFigure({ view, slide, commandOf }: LogFigureProps): ReactNode
             </div>
             <div className="row-notes">
               {row.deleted.length > 0 && <p className="deleted">deleted {row.deleted.map(cell)}</p>}
-              {isLarge && <RowNotes {...{ view, slide, row }} />}
+              <RowNotes {...{ view, slide, row }} />
             </div>
           </div>
         ))}
@@ -138,7 +138,7 @@ function Snapshot({ row }: { row: SlideRow }): ReactNode {
   const style = { gridColumn: `span ${covered.length}` };
   return (
     <span className="log-cell snapshot" data-emphasis={covered.at(-1)?.emphasis} style={style}>
-      snapshot
+      snapshot up to {row.node.report?.snapshotIndex}
     </span>
   );
 }

@@ -23,6 +23,15 @@ interface RowNotesProps {
 
 export function RowNotes({ view, slide, row }: RowNotesProps): ReactNode {
   const { node, votes, progress, faults } = row;
+  const labels = slide.labels
+    .filter((label) => label.node === node.id && (slide.subject === 'logs' || label.entries))
+    .map(({ text }) => (
+      <b key={text} className="slide-label">
+        {text}
+      </b>
+    ));
+  // The stage draws all the rest.
+  if (slide.subject === 'stage') return labels;
   const received = slide.comparisons.filter(({ to }) => to === node.id);
   // A request that is the same for all receivers is drawn once, beside its sender.
   const isShared =
@@ -52,14 +61,7 @@ export function RowNotes({ view, slide, row }: RowNotesProps): ReactNode {
         </p>
       ))}
       {keys && <KeyValues {...keys} hasMoreLine={false} />}
-      {slide.labels.map(
-        ({ text, node: id }) =>
-          id === node.id && (
-            <b key={text} className="slide-label">
-              {text}
-            </b>
-          ),
-      )}
+      {labels}
       {faults !== '' && <p className="faults">{faults}</p>}
     </>
   );

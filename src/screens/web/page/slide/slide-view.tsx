@@ -22,12 +22,11 @@ export function SlideView({ cluster, ...stage }: SlideViewProps): ReactNode {
   const { view, slide } = stage;
   const isStage = slide.subject === 'stage';
   useEntryCommands(cluster, logGrid(view, commandRoom, null));
-  const captions = slide.labels.filter(
-    ({ node, entries }) => !node && !(entries && slide.shows('logs')),
-  );
+  const labels = slide.labels.filter(({ entries }) => !(entries && slide.shows('logs')));
+  const captions = labels.filter(({ node }) => node === null);
   return (
     <figure className="slide" data-subject={slide.subject}>
-      {isStage && <NodeStage {...stage} />}
+      {isStage && <NodeStage {...stage} slide={{ ...slide, labels }} />}
       {slide.shows('logs') && (
         <LogFigure {...{ view, slide }} commandOf={commandsIn(view, cluster.commands)} />
       )}
