@@ -6,9 +6,19 @@ import { leaderOf, nodeId } from '../../../src/core/control/index.js';
 import { toMessageNote } from '../../../src/core/telemetry/index.js';
 import { withoutClients } from '../../../src/engines/recording/index.js';
 import { createWorld, type World, type WorldOptions } from '../../../src/engines/world/index.js';
-import { fieldRows, messageWords } from '../../../src/screens/picture/index.js';
+import {
+  fieldRows,
+  type Layer,
+  messageWords,
+  slideOf,
+  stepStartOf,
+} from '../../../src/screens/picture/index.js';
 import { blocksOf } from '../../../src/screens/web/page/panels/log-table-layout.js';
-import { chooseLines, requestsOf } from '../../../src/screens/web/page/stage/client-lines.js';
+import {
+  chooseLines,
+  requestsOf,
+  slideLines,
+} from '../../../src/screens/web/page/stage/client-lines.js';
 import { type Flight, flightsFor } from '../../../src/screens/web/page/stage/flights.js';
 import {
   boxesMeet,
@@ -19,7 +29,11 @@ import {
 import { spotsOf } from '../../../src/screens/web/page/stage/message-spots.js';
 import { seatsAfter } from '../../../src/screens/web/page/stage/seats.js';
 import { shownKeys } from '../../../src/screens/web/page/stage/shown-keys.js';
-import { laneBetween, layoutStage } from '../../../src/screens/web/page/stage/stage-layout.js';
+import {
+  clientWayTo,
+  laneBetween,
+  layoutStage,
+} from '../../../src/screens/web/page/stage/stage-layout.js';
 import {
   hasPair,
   reconnectIntents,
@@ -38,6 +52,12 @@ import { recordingOf } from '../../engines/recording/fixtures.js';
 
 const desk = { width: 620, height: 400 };
 const phone = { width: 390, height: 300 };
+const slideSizes = [
+  { width: 1240, height: 440 },
+  { width: 800, height: 440 },
+  { width: 390, height: 380 },
+  { width: 390, height: 260 },
+];
 
 function readyWorld(options: WorldOptions = {}): { world: World; leader: string } {
   const world = createWorld({ seed: 2, ...options });
@@ -61,10 +81,11 @@ function clientTexts({ view }: Pick<World, 'view'>): string[] {
 }
 
 test('each node has room for a key, and no link, node or other label crosses its label', () => {
-  for (const size of [desk, phone, { width: 740, height: 330 }]) {
+  for (const size of [desk, phone, { width: 740, height: 330 }, ...slideSizes]) {
+    const isSlide = slideSizes.includes(size);
     for (let count = 1; count <= 9; count += 1) {
       const ids = idsOf(count);
-      const layout = layoutStage(ids, size);
+      const layout = layoutStage(ids, size, isSlide);
       const where = `${count} nodes in ${size.width}x${size.height}`;
       const labels = [...layout.labels.values()];
       const lanes = ids.flatMap((from) => ids.flatMap((to) => laneBetween(layout, from, to) ?? []));
@@ -72,7 +93,9 @@ test('each node has room for a key, and no link, node or other label crosses its
       assert.ok(layout.labelLines >= 1, where);
       for (const label of labels) {
         assert.ok(
-          [...labels, layout.client].every((box) => box === label || !boxesMeet(box, label)),
+          [...labels, ...(isSlide ? [] : [layout.client])].every(
+            (box) => box === label || !boxesMeet(box, label),
+          ),
           where,
         );
         assert.ok(
@@ -258,6 +281,42 @@ test('the waiting messages of a write among three nodes have their whole labels'
       spots.map(({ label }) => label),
       ['AppendEntries #2', 'AppendEntries #2'],
     );
+  }
+});
+
+test('a waiting message makes way for the arrow of the client', () => {
+  const layout = layoutStage(idsOf(3), desk);
+  const message = toMessageNote(
+    appendEntries(n2, nodeId('n3'), 2, { entries: entriesOf([2], 1) }),
+    false,
+  );
+  const waiting = [{ type: 'message', number: 1, message }] as const;
+  const [from, to] = clientWayTo(layout, 'n1');
+  assert.ok(from && to);
+  const before = spotsOf(layout, waiting, new Map());
+  const after = spotsOf(layout, waiting, before, [[from, to]]);
+  assert.ok(sharesIn({ from, to }, before.get(1) ?? assert.fail()));
+  assert.equal(sharesIn({ from, to }, after.get(1) ?? assert.fail()), null);
+});
+
+test('a slide shows an earlier OK beside a read, but not beside a new write', () => {
+  for (const [command, expected] of [
+    ['GET x', ['SET x 1', 'GET x']],
+    ['SET y 2', ['SET y 2']],
+  ] as const) {
+    const { world, leader } = readyWorld();
+    run(world, leader, 'SET x 1');
+    const step = {
+      subject: 'stage',
+      pointers: [],
+      moment: null,
+      start: stepStartOf(world.view),
+    } as const;
+    world.request(leader, command);
+    const shownWith = (layers: Layer[]) =>
+      slideLines(world.view, slideOf(world.view, { ...step, layers })).map((line) => line.command);
+    assert.deepEqual(shownWith(['client']), expected);
+    assert.deepEqual(shownWith([]), []);
   }
 });
 

@@ -1,6 +1,9 @@
 /** Chooses which of the client requests reported by the nodes appear in the cluster drawing. */
 
-import type { ClusterView, RequestNote } from '../../../../core/control/index.js';
+import { type ClusterView, isSupported, type RequestNote } from '../../../../core/control/index.js';
+import type { Slide } from '../../../picture/index.js';
+
+const slideLinesMax = 2;
 
 export interface ShownRequest extends RequestNote {
   readonly node: string;
@@ -42,4 +45,16 @@ export function chooseLines(
     ...new Set([...byAge.slice(0, 1), ...promised.slice(0, 1), ...waiting, ...byAge]),
   ].slice(0, linesMax);
   return chosen.sort((a, b) => a.number - b.number);
+}
+
+export function isOfStep({ state, order }: RequestNote, { start }: Slide): boolean {
+  return state === 'waiting' || order > start.requestOrder;
+}
+
+/** An earlier step's reply explains a read, but would be taken for the reply to a new write, and is then left out. */
+export function slideLines(view: ClusterView, slide: Slide): ShownRequest[] {
+  if (!slide.shows('client') && !slide.isClientPointed) return [];
+  const lines = chooseLines(requestsOf(view), slideLinesMax, !isSupported(view, 'guarantees'));
+  const current = lines.filter((line) => isOfStep(line, slide));
+  return current.some(({ isWrite }) => isWrite) ? current : lines;
 }

@@ -1,10 +1,10 @@
 /** What a slide shows beside a node. The client stands there too, so that its arrow crosses no link or partition. */
 
 import type { ReactNode } from 'react';
-import { type ClusterView, isSupported } from '../../../../core/control/index.js';
+import type { ClusterView } from '../../../../core/control/index.js';
 import { phaseText, type Slide, type SlideRow } from '../../../picture/index.js';
 import { useSize } from '../use-size.js';
-import { chooseLines, requestsOf, type ShownRequest } from './client-lines.js';
+import { isOfStep, type ShownRequest, slideLines } from './client-lines.js';
 import { axesOf, movedInto, towards } from './geometry.js';
 import { KeyValues, votesText } from './node-label.js';
 import { shownKeys } from './shown-keys.js';
@@ -32,13 +32,11 @@ export function NodeAside(props: NodeAsideProps): ReactNode {
   const wanted = { ...place, [across]: place[across] - (client[breadth] * scale) / 2 };
   const box = movedInto({ ...wanted, width: width * scale, height: height * scale }, room);
   const isBefore = room[axis] < place[axis];
-  const requests = slide.shows('client') || slide.isClientPointed ? requestsOf(view) : [];
-  const lines = chooseLines(requests, layout.clientLines, !isSupported(view, 'guarantees')).filter(
-    (line) => line.node === node.id,
-  );
-  const isCurrent = ({ state, order }: ShownRequest) =>
-    state === 'waiting' || order > slide.start.requestOrder;
+  const all = slideLines(view, slide);
+  const lines = all.filter((line) => line.node === node.id);
+  const isCurrent = (line: ShownRequest) => isOfStep(line, slide);
   const state = lines.findLast(isCurrent)?.state;
+  const isPointed = slide.isClientPointed && (state !== undefined || all.at(-1)?.node === node.id);
   // The arrow starts at the client's near edge, whose distance from the label's edge is set in node-aside.css.
   const from = { ...box };
   from[axis] += (isBefore ? 1 : -1) * (box[length] / 2 - 2 * layout.em * scale);
@@ -51,12 +49,12 @@ export function NodeAside(props: NodeAsideProps): ReactNode {
         className={`node-aside ${layout.isUpright ? 'row' : 'column'} ${isBefore ? 'before' : 'after'}`}
         style={{ left: box.x, top: box.y, maxWidth: 1.15 * room.width, scale: String(scale) }}
       >
-        <div ref={clientRef} className="aside-client" data-pointed={slide.isClientPointed}>
+        <div ref={clientRef} className="aside-client" data-pointed={isPointed}>
           {lines.length > 0 && <ClientLines {...{ lines, isCurrent }} />}
         </div>
         <NodeFacts {...props} />
       </div>
-      {state && <ClientArrow {...{ layout, way, state }} />}
+      {state && node.state !== 'dead' && <ClientArrow {...{ layout, way, state }} />}
     </>
   );
 }
@@ -65,6 +63,7 @@ function NodeFacts(props: NodeAsideProps): ReactNode {
   const { view, slide, layout, node, votes, faults, emphasis } = props;
   const phase = shownPhase(node, slide);
   const timer = slide.shows('timers') && node.state === 'running' && node.report?.electionTimer;
+  const expiry = phase === 'candidate' || phase === 'preCandidate' ? 'retry' : 'timeout';
   const keys = slide.shows('keys') && shownKeys(view, node, layout.labelLines);
   const verdict = slide.comparisons.find((one) => one.to === node.id && one.verdict)?.verdict;
   const voted = slide.shows('votes') && !verdict && votesText(view, node, false);
@@ -73,7 +72,7 @@ function NodeFacts(props: NodeAsideProps): ReactNode {
     <div className={`node-label ${emphasis}`} data-label={node.id} data-phase={phase}>
       {phase && <span className="node-role">{phaseText(phase, view)}</span>}
       {faults !== '' && <p className="node-fault">{faults}</p>}
-      {timer && <span className="node-timer">{Math.ceil(timer.leftMs)} ms left</span>}
+      {timer && <span className="node-timer">{`${expiry} in ${Math.ceil(timer.leftMs)} ms`}</span>}
       {votes.length > 0 ? <VoteDots votes={votes} /> : voted && <b>{voted}</b>}
       {verdict && <b data-yes={verdict.isYes}>{verdict.text}</b>}
       {verdict?.isYes === false && <p>{verdict.reason}</p>}
