@@ -153,6 +153,19 @@ test('a wall stands across every way between the groups of any partition of five
   assert.deepEqual(separatedPairs(world.view), []);
 });
 
+test('on a slide, the wall around one of three nodes leaves the link between the others open', () => {
+  const world = createWorld({ nodes: 3 });
+  world.act({ type: 'isolate', target: 'n1' });
+  for (const size of [...slideSizes, { width: 370, height: 300 }]) {
+    const layout = layoutStage(idsOf(3), size, true);
+    const lane = laneBetween(layout, 'n2', 'n3') ?? assert.fail();
+    const crossings = wallPieces(layout, separatedPairs(world.view)).map((piece) =>
+      crossingShare(lane, piece),
+    );
+    assert.deepEqual(crossings, [null], `${size.width}x${size.height}`);
+  }
+});
+
 test('to reconnect one isolated node leaves another one isolated', () => {
   const world = createWorld({ nodes: 5 });
   for (const target of ['n1', 'n2']) world.act({ type: 'isolate', target });

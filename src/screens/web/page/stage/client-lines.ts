@@ -51,10 +51,12 @@ export function isOfStep({ state, order }: RequestNote, { start }: Slide): boole
   return state === 'waiting' || order > start.requestOrder;
 }
 
-/** An earlier step's reply explains a read, but would be taken for the reply to a new write, and is then left out. */
+/** Earlier steps' replies would be taken for this step's. Only a write's OK stays, to compare with a read. */
 export function slideLines(view: ClusterView, slide: Slide): ShownRequest[] {
   if (!slide.shows('client') && !slide.isClientPointed) return [];
   const lines = chooseLines(requestsOf(view), slideLinesMax, !isSupported(view, 'guarantees'));
   const current = lines.filter((line) => isOfStep(line, slide));
-  return current.some(({ isWrite }) => isWrite) ? current : lines;
+  if (current.some(({ isWrite }) => isWrite)) return current;
+  if (current.length === 0 && slide.isClientPointed) return lines.slice(-1);
+  return lines.filter((line) => current.includes(line) || (line.isWrite && line.state === 'done'));
 }

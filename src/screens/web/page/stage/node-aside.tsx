@@ -36,7 +36,7 @@ export function NodeAside(props: NodeAsideProps): ReactNode {
   const lines = all.filter((line) => line.node === node.id);
   const isCurrent = (line: ShownRequest) => isOfStep(line, slide);
   const state = lines.findLast(isCurrent)?.state;
-  const isPointed = slide.isClientPointed && (state !== undefined || all.at(-1)?.node === node.id);
+  const isPointed = slide.isClientPointed && (state !== undefined || all.length === 1);
   // The arrow starts at the client's near edge, whose distance from the label's edge is set in node-aside.css.
   const from = { ...box };
   from[axis] += (isBefore ? 1 : -1) * (box[length] / 2 - 2 * layout.em * scale);

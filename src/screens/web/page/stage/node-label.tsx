@@ -64,8 +64,8 @@ export function votesText(view: ClusterView, node: NodeView, isShort: boolean): 
     const noun = role === 'candidate' ? ' votes' : ' pre-votes';
     return `${votes.granted} of ${votes.needed}${isShort ? '' : noun}`;
   }
-  const hasVoted = role === 'follower' && leader === null && votedFor !== null && votedFor !== id;
-  return hasVoted ? `${isShort ? '' : 'voted '}for ${votedFor}` : null;
+  const hasVoted = role === 'follower' && leader === null && votedFor !== null;
+  return hasVoted ? `${isShort ? '' : 'voted '}for ${votedFor === id ? 'itself' : votedFor}` : null;
 }
 
 export function KeyValues(props: ShownKeys & { readonly hasMoreLine: boolean }): ReactNode {

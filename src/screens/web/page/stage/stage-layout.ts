@@ -54,7 +54,7 @@ const emRange = { min: 12, max: 19 } as const;
 const stageEms = { width: 40, height: 25 } as const;
 const radiusEms = { min: 1.15, max: 2.5 } as const;
 /** A slide's largest font, its height in em before 2 for each node, its lines of keys, and the ring's share of it. */
-const slideSizes = { emMax: 34, heightEms: 12, lines: 3, ring: 0.5 } as const;
+const slideSizes = { emMax: 34, heightEms: 12, lines: 3, ring: 0.52 } as const;
 /** The preferred distance between neighbouring nodes, in node radii. */
 const spacing = 5;
 /** The maximum aspect ratio of the ring of nodes. It is lower for many nodes, so that no link crosses a node. */

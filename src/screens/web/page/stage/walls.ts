@@ -81,7 +81,7 @@ export function wallPieces(layout: StageLayout, pairs: readonly NodePair[]): Seg
 
 /** Returns the straight line that best divides a two-way network partition, or null if none fits between the nodes. */
 function straightWall(
-  { places, reach, size }: StageLayout,
+  { places, radius, size }: StageLayout,
   pairs: readonly NodePair[],
 ): Segment | null {
   const [first = ''] = pairs[0] ?? [];
@@ -97,7 +97,7 @@ function straightWall(
     return { x, y, from: Math.max(...near.map(along)), to: Math.min(...far.map(along)) };
   });
   const { x, y, from, to } = gaps.reduce((a, b) => (b.to - b.from > a.to - a.from ? b : a));
-  if (to - from < 2 * reach + wallWidth) return null;
+  if (to - from < 2 * radius + wallWidth) return null;
   return bisector({ x: x * from, y: y * from }, { x: x * to, y: y * to }, size.width + size.height);
 }
 
