@@ -6,9 +6,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Prng } from '../../../src/core/base/index.js';
+import type { ClusterView } from '../../../src/core/control/index.js';
 import { readLessons } from '../../../src/programs/cli/cluster/lesson/lesson-files.js';
 import { needsRedis, parseLesson } from '../../../src/screens/lesson/index.js';
-import { slideOf } from '../../../src/screens/picture/index.js';
+import { type Direction, slideOf } from '../../../src/screens/picture/index.js';
 import { fixtureText } from '../../product/releases/format-fixtures.js';
 import { takeLesson } from './lesson-class.js';
 
@@ -52,7 +53,7 @@ for (const [version, commit] of [
   });
 }
 
-function pointersAtNothing({ view, direction }) {
+function pointersAtNothing({ view, direction }: { view: ClusterView; direction: Direction }) {
   // A slide leaves out the label of what it does not find.
   return direction.pointers.filter((pointer) => {
     const pointers = [{ ...pointer, label: 'found' }];

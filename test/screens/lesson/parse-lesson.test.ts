@@ -190,5 +190,5 @@ test('a direction that cannot be drawn says what to write instead', () => {
 test('a list in an older lesson may begin with a word that is now a key', () => {
   const list = '- point at the leader\n- time the election';
   const [step] = parseLesson(`# Title\n\nTeaches.\n\n## Step\n\n${list}`, 'x.md', 'x').steps;
-  assert.deepEqual([step.instructions, step.cues], [list, null]);
+  assert.deepEqual([step?.instructions, step?.cues], [list, null]);
 });

@@ -3,13 +3,13 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { parseLesson } from '../../../src/screens/lesson/index.js';
-import { slideOf } from '../../../src/screens/picture/index.js';
+import { type Slide, slideOf } from '../../../src/screens/picture/index.js';
 import { takeLesson } from '../../engines/world/lesson-class.js';
 
 const head = '# T\n\nT.\n\n- version: 3\n- cluster: --no-pre-vote --no-check-quorum\n';
 
 /** Each step is a list of items. Returns the slides at rest: one for a frame, and two for any other step. */
-async function run(signal, ...steps) {
+async function run(signal: AbortSignal, ...steps: string[][]) {
   const texts = steps.map((items) => `\n## S\n\nS.\n\n- ${items.join('\n- ')}\n`);
   const { outcome, directed, world } = await takeLesson(
     parseLesson(head + texts.join(''), 't', 't'),
@@ -17,18 +17,23 @@ async function run(signal, ...steps) {
   );
   assert.equal(outcome.type, 'done');
   const slides = directed.map(({ view, direction }) => slideOf(view, direction));
-  return { slides, world, direction: directed.at(-1).direction };
+  return {
+    slides,
+    world,
+    direction: directed.at(-1)?.direction ?? assert.fail(),
+    slide: (at: number) => slides.at(at) ?? assert.fail(`no slide ${at}`),
+  };
 }
 
-const pointedCells = ({ rows }) =>
+const pointedCells = ({ rows }: Slide) =>
   rows.flatMap(({ node, cells }) =>
     cells
       .filter(({ emphasis }) => emphasis === 'pointed')
       .map(({ index }) => `${node.id} ${index}`),
   );
-const deleted = ({ rows }) =>
+const deleted = ({ rows }: Slide) =>
   rows.map((row) => row.deleted.map(({ index, term }) => `${index}/${term}`).join(' '));
-const verdicts = ({ comparisons }) =>
+const verdicts = ({ comparisons }: Slide) =>
   comparisons.map(({ verdict }) => verdict && `${verdict.text}: ${verdict.reason}`);
 
 const quiet = 'until: no message is on its way';
@@ -48,7 +53,9 @@ test('a lesson begins bare, and a detail stays from its step until it is hidden'
     ['look: logs', 'reveal: Terms'],
     ['hide: roles'],
   );
-  const shown = slides.map(({ shows }) => ['roles', 'terms', 'logs'].filter(shows).join(' '));
+  const shown = slides.map(({ shows }) =>
+    (['roles', 'terms', 'logs'] as const).filter(shows).join(' '),
+  );
   assert.deepEqual(shown, [
     '',
     'roles',
@@ -62,18 +69,18 @@ test('a lesson begins bare, and a detail stays from its step until it is hidden'
 test('a pointer dims the rest, and goes with its label when the student acts', async ({
   signal,
 }) => {
-  const { slides, world, direction } = await run(signal, [
+  const { slide, world, direction } = await run(signal, [
     'point: entry 1 of followers: copies: two',
     'point: entry 9: nowhere',
     'point: heartbeat: none',
   ]);
-  assert.deepEqual(pointedCells(slides[0]), ['n2 1', 'n3 1']);
+  assert.deepEqual(pointedCells(slide(0)), ['n2 1', 'n3 1']);
   assert.deepEqual(
-    slides[0].rows.map(({ emphasis }) => emphasis),
+    slide(0).rows.map(({ emphasis }) => emphasis),
     ['dimmed', 'plain', 'plain'],
   );
   assert.deepEqual(
-    slides[0].labels.map(({ text }) => text),
+    slide(0).labels.map(({ text }) => text),
     ['copies: two'],
   );
   world.act({ type: 'kill', target: 'n2' });
@@ -85,7 +92,7 @@ test('the consistency check shows the message, the cells, the verdict and nextIn
   signal,
 }) => {
   const check = ['point: check of n1', 'reveal: nextIndex'];
-  const { slides } = await run(
+  const { slides, slide } = await run(
     signal,
     ...diverge,
     [
@@ -101,7 +108,7 @@ test('the consistency check shows the message, the cells, the verdict and nextIn
     [...check, 'until: an acknowledgement is on its way from n1'],
     [quiet],
   );
-  assert.deepEqual(slides[0].comparisons[0].sent, { name: 'prevLog', index: 2, term: 2 });
+  assert.deepEqual(slide(0).comparisons[0]?.sent, { name: 'prevLog', index: 2, term: 2 });
   assert.deepEqual(slides.map(pointedCells).map(String), [
     'n1 2,n3 2',
     'n1 2,n3 2',
@@ -115,16 +122,16 @@ test('the consistency check shows the message, the cells, the verdict and nextIn
     null,
     '✓ accepts: its entry 1 has term 1',
   ]);
-  assert.deepEqual(slides[2].rows[0].progress, [{ name: 'nextIndex', before: 3, now: 2 }]);
+  assert.deepEqual(slide(2).rows[0]?.progress, [{ name: 'nextIndex', before: 3, now: 2 }]);
   assert.deepEqual(
-    slides.map((slide) => deleted(slide)[0]),
+    slides.map((one) => deleted(one)[0]),
     ['', '', '', '2/1', ''],
   );
 });
 
 test('a vote compares the last entries, and a dot waits for its reply', async ({ signal }) => {
   const vote = 'point: vote for n3';
-  const { slides } = await run(
+  const { slides, slide } = await run(
     signal,
     ...diverge,
     [
@@ -138,34 +145,34 @@ test('a vote compares the last entries, and a dot waits for its reply', async ({
     [vote, 'until: a vote is on its way from n1', 'until: a refusal is on its way from n2'],
     [vote, 'until: all logs are equal'],
   );
-  assert.deepEqual(pointedCells(slides[1]), ['n1 2', 'n2 3', 'n3 2']);
-  assert.deepEqual(verdicts(slides[0]), [null, null]);
-  assert.deepEqual(verdicts(slides[1]), [
+  assert.deepEqual(pointedCells(slide(1)), ['n1 2', 'n2 3', 'n3 2']);
+  assert.deepEqual(verdicts(slide(0)), [null, null]);
+  assert.deepEqual(verdicts(slide(1)), [
     '✓ votes yes: own last term 1 < 2',
     '✗ votes no: own log is longer',
   ]);
-  const dots = slides.map(({ rows }) => rows[2].votes.map(({ isYes }) => isYes));
+  const dots = slides.map(({ rows }) => rows[2]?.votes.map(({ isYes }) => isYes));
   assert.deepEqual(dots.slice(1), [
     [null, null, true],
     [true, false, true],
   ]);
-  assert.deepEqual(deleted(slides[2]), ['2/1', '3/2', '']);
-  assert.deepEqual(pointedCells(slides[2]), ['n3 2'], 'new entries were not compared');
+  assert.deepEqual(deleted(slide(2)), ['2/1', '3/2', '']);
+  assert.deepEqual(pointedCells(slide(2)), ['n3 2'], 'new entries were not compared');
 });
 
 test('an entry that a step both wrote and deleted is shown', async ({ signal }) => {
-  const { slides } = await run(signal, [
+  const { slide } = await run(signal, [
     ...loneWrite,
     'do: timeout n2',
     'do: heal n1 n2',
     'until: truncated happened on n1',
     quiet,
   ]);
-  assert.deepEqual(deleted(slides[0]), ['2/1', '', '']);
+  assert.deepEqual(deleted(slide(0)), ['2/1', '', '']);
 });
 
 test('a cluster without a first leader begins with followers in term 0', async ({ signal }) => {
-  const { slides } = await run(signal, ['look: nodes'], ['cluster: --no-first-leader']);
-  const nodes = slides.at(-1).rows.map(({ node: { report } }) => `${report.role} ${report.term}`);
+  const { slide } = await run(signal, ['look: nodes'], ['cluster: --no-first-leader']);
+  const nodes = slide(-1).rows.map(({ node: { report } }) => `${report?.role} ${report?.term}`);
   assert.deepEqual(nodes, Array(3).fill('follower 0'));
 });

@@ -101,7 +101,7 @@ export async function faultsOf(page: Page, mayScroll: boolean): Promise<string[]
 }
 
 /** The stage follows its new size a frame later. */
-export async function untilDrawn(page: Page): Promise<void> {
+async function untilDrawn(page: Page): Promise<void> {
   const stage = page.locator('.stage');
   if ((await stage.count()) === 0) return;
   const isDrawn = () =>

@@ -1,7 +1,8 @@
 /** Directed lessons on the page: each step fits a projector and a phone, and the dashboard is one press away. */
 
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { type TestContext, test } from 'node:test';
+import type { Browser, Page, ViewportSize } from 'playwright-core';
 import { readWorldLessonTexts } from '../../../src/programs/cli/cluster/lesson/lesson-files.js';
 import { DocumentServer, pageDocument } from '../../../src/screens/web/index.js';
 import { endWithTest, fileEnding } from '../../helpers/resources.js';
@@ -11,7 +12,7 @@ import { boxesOf, checkAccessible, clippedHeight, overlaps, untilFitted } from '
 
 const options = { skip: missing('chromium'), timeout: 300_000 };
 const end = fileEnding();
-let browser = null;
+let browser: Promise<Browser> | null = null;
 
 const screens = [
   { width: 1280, height: 720 },
@@ -20,7 +21,7 @@ const screens = [
 const marks =
   '.cells > .log-cell, .row-name > *, .row-notes > *, .column-labels > *, figcaption > *, .node-id, .node-role';
 
-async function openLesson(t, name, texts = readWorldLessonTexts()) {
+async function openLesson(t: TestContext, name: string, texts = readWorldLessonTexts()) {
   const served = { document: pageDocument(texts), fragment: `#lesson=${name}`, port: 0 };
   const { address } = await endWithTest(t, DocumentServer.start(served));
   browser ??= openBrowser(end);
@@ -31,26 +32,24 @@ async function openLesson(t, name, texts = readWorldLessonTexts()) {
 }
 
 /** Finishes what plays, and resolves with the step and its phase once they differ from `before`. */
-async function nextRest(page, before) {
-  const rest = await page.waitForFunction(
-    (old) => {
-      const lesson = document.querySelector('.lesson');
-      const phase = lesson?.dataset.phase ?? 'starting';
-      if (phase === 'playing') lesson.querySelector('.go')?.click();
-      const place = `${lesson?.querySelector('h2')?.textContent} ${phase}`;
-      return !/playing|starting/.test(phase) && place !== old && place;
-    },
-    before,
-    { polling: 100 },
-  );
-  return rest.jsonValue();
+async function nextRest(page: Page, before: string): Promise<string> {
+  for (;;) {
+    const place = await page.evaluate<string>(`{
+      const find = (selector) => document.querySelector(selector);
+      find('[data-phase=playing] .go')?.click();
+      find('.lesson h2')?.textContent + ' ' + find('.lesson')?.dataset.phase;
+    }`);
+    if (place !== before && /(asking|answered|ended)$/.test(place)) return place;
+    await page.evaluate('new Promise(requestAnimationFrame)');
+  }
 }
 
-async function faultsOn(page, screen) {
+async function faultsOn(page: Page, screen: ViewportSize) {
   await page.setViewportSize(screen);
   await untilFitted(page);
   const [[slide], boxes] = [await boxesOf(page, '.slide'), await boxesOf(page, marks)];
-  const isOutside = ({ left, right, top, bottom }) =>
+  assert.ok(slide);
+  const isOutside = ({ left, right, top, bottom }: typeof slide) =>
     left < 0 || right > screen.width || top < slide.top - 1 || bottom > slide.bottom + 1;
   return [
     ...overlaps(boxes),

@@ -215,7 +215,12 @@ function faultsOf(view: ClusterView, { id, state }: NodeView): string {
   const disks = view.faults.disks
     .filter(({ node }) => node === id)
     .map(({ type }) => `${type} disk`);
-  return [...disks, ...(peers.length > 0 && state !== 'dead' ? [cut] : [])].join(', ');
+  const isPoor = view.links.some((link) => link.from === id && !link.cut);
+  return [
+    ...disks,
+    ...(isPoor ? ['poor link'] : []),
+    ...(peers.length > 0 && state !== 'dead' ? [cut] : []),
+  ].join(', ');
 }
 
 function progressOf(view: ClusterView, id: NodeId, start: StepStart): SlideRow['progress'] {
