@@ -45,10 +45,11 @@ for (const [version, commit] of [
   [1, 'eeee35a'],
   [2, '8f183a8'],
   [2, 'e392ced'],
+  [3, '5d4cd21'],
 ] as const) {
   test(`a lesson of ${commit}, in version ${version}, runs to its end`, async ({ signal }) => {
     const lesson = parseLesson(fixtureText(commit, 'lesson-figure-8.md'), 'old.md', 'old');
-    assert.equal(lesson.controlsTime, version === 2);
+    assert.equal(lesson.controlsTime, version >= 2);
     assert.equal((await takeLesson(lesson, signal)).outcome.type, 'done');
   });
 }

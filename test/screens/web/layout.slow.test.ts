@@ -178,6 +178,8 @@ test(
     await step('Kill the leader');
     // What was clicked does not keep the remote's keys.
     await page.locator('.lesson-card').click();
+    const next = page.locator('.lesson .go:not([aria-disabled="true"])');
+    await next.waitFor();
     await page.keyboard.press('PageDown');
     await page.getByText(longAnswer.trim()).waitFor();
     await checkAccessible(page);
@@ -194,6 +196,7 @@ test(
     await page.locator('.lesson').waitFor({ state: 'hidden' });
     await page.keyboard.press('ArrowRight');
     await step('Kill the leader');
+    await next.waitFor();
     await page.keyboard.press('ArrowRight');
     await step('Restart it');
     await page.keyboard.press('PageUp');
