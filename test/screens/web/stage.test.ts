@@ -303,7 +303,7 @@ test('a waiting message makes way for the arrow of the client', () => {
     appendEntries(n2, nodeId('n3'), 2, { entries: entriesOf([2], 1) }),
     false,
   );
-  const waiting = [{ type: 'message', node: 'n2', number: 1, message }] as const;
+  const waiting = [{ type: 'message', node: message.to, number: 1, message }] as const;
   const [from, to] = clientWayTo(layout, 'n1');
   assert.ok(from && to);
   const before = spotsOf(layout, waiting, new Map());
