@@ -5,7 +5,6 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, test } from 'node:test';
 import { pathToFileURL } from 'node:url';
-import axe from 'axe-core';
 import type { Browser, Page } from 'playwright-core';
 import { challengesDocument, failureDocument } from '../../../src/lab/page/index.js';
 import { DocumentServer, pageDocument } from '../../../src/screens/web/index.js';
@@ -13,6 +12,7 @@ import { assertNoControls, hostile } from '../../helpers/hostile-text.js';
 import { endWithTest, fileEnding, temporaryFolder } from '../../helpers/resources.js';
 import { missing } from '../../helpers/tools.js';
 import { newPage, openBrowser } from '../../screens/web/browser.js';
+import { checkAccessible } from '../../screens/web/measure-page.js';
 import { lostWriteFailure } from './lab-failures.js';
 
 const options = { skip: missing('chromium'), timeout: 300_000 };
@@ -49,15 +49,7 @@ function move(page: Page, group: string, name: string) {
 }
 
 async function assertAccessible(page: Page): Promise<void> {
-  await page.evaluate(axe.source);
-  const broken = await page.evaluate(async () => {
-    const page = globalThis as unknown as { axe: typeof axe };
-    // Texts of an SVG have no spaces between them, so no name can be the same.
-    const rules = { 'label-content-name-mismatch': { enabled: false } };
-    const { violations } = await page.axe.run('html', { rules });
-    return violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`);
-  });
-  assert.deepEqual(broken, []);
+  await checkAccessible(page);
   assert.ok(await page.evaluate('document.documentElement.scrollWidth <= innerWidth'));
 }
 

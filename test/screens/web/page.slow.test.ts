@@ -12,6 +12,7 @@ import { endWithTest, fileEnding } from '../../helpers/resources.js';
 import { steadyTiming } from '../../helpers/timing.js';
 import { missing } from '../../helpers/tools.js';
 import { newPage, openBrowser } from './browser.js';
+import { checkAccessible } from './measure-page.js';
 
 const options = { skip: missing('chromium'), timeout: 300_000 };
 
@@ -288,20 +289,11 @@ test('a file that is no recording is refused, and Escape closes the refusal', op
 
 test('the keyboard and a screen reader find everything', options, async () => {
   const { page } = await show();
-  await page.evaluate(axe.source);
   // While a colour fades into another, its contrast is neither that of the one nor of the other.
   await page.emulateMedia({ reducedMotion: 'reduce' });
   for (const tab of ['Roles', 'Space and time', 'Logs']) {
     await page.getByRole('tab', { name: tab }).click();
-    const broken = await page.evaluate(async () => {
-      // The source above makes it a global of the page.
-      const page = globalThis as unknown as { axe: typeof axe };
-      // Texts of an SVG have no spaces between them, so no name can be the same.
-      const rules = { 'label-content-name-mismatch': { enabled: false } };
-      const { violations } = await page.axe.run('html', { rules });
-      return violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`);
-    });
-    assert.deepEqual(broken, []);
+    await checkAccessible(page);
   }
 });
 
