@@ -27,7 +27,6 @@ import { type WebFlags, wantsPage, withClient } from '../show/web-page.js';
 import { ConsoleLessonUi } from './console-lesson-ui.js';
 import { toLessonCluster } from './lesson-cluster.js';
 import { findLesson, readLessons } from './lesson-files.js';
-import { LessonGuide } from './lesson-guide.js';
 import { LessonHost } from './lesson-host.js';
 import { teachOnPage } from './lesson-page.js';
 import { lessonNarrator, lessonTable } from './lesson-text.js';
@@ -178,6 +177,8 @@ async function teachOnScreen(teaching: Teaching): Promise<LessonOutcome> {
   const { auto, pace = screenPaceMs, color } = flags;
   const isDirected = teaching.lesson.steps.some(({ cues }) => cues);
   const pacer = auto ? new LessonPace(pace) : null;
+  // Loaded on demand, because it imports the terminal UI.
+  const { LessonGuide } = await import('./lesson-guide.js');
   const guide = new LessonGuide(() => host.cluster.view(), pacer, isDirected);
   const finished = new AbortController();
   const isRead = () => guide.takeRequest() === 'go';
