@@ -48,7 +48,7 @@ export class EntryCommands {
   #isBusy = false;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
-  /** `known` is the cache of fetched commands, keyed by "<index> <term>". Clear it when switching clusters. */
+  /** `known` is the cache of fetched commands, keyed by "<index> <term>". Each cluster needs its own. */
   constructor(known: Map<string, string>, ask: Ask, onLearned: () => void) {
     this.#known = known;
     this.#ask = ask;

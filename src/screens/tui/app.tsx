@@ -66,7 +66,8 @@ export function App(props: AppProps): ReactNode {
       : shown.some((name) => selectionPanels.includes(name));
     controls.showMark(ui.isHelpOpen || isMarked);
     const logColumns = isSlide ? unfoldedLogColumns : size.columns - frameColumns;
-    controls.readLog(isSlide || shown.includes('log') ? logLayoutOf(scene, logColumns).grid : null);
+    const grid = isSlide || shown.includes('log') ? logLayoutOf(scene, logColumns).grid : null;
+    controls.readLog(scene.view, grid);
     controls.expireNote();
   });
   useEffect(() =>

@@ -11,6 +11,7 @@ import {
   logGrid,
   logLabels,
 } from '../../../src/screens/picture/index.js';
+import { LogReader } from '../../../src/screens/tui/input/log-reader.js';
 import { findImpossible } from '../../helpers/frames.js';
 import { change, healthy, makeEvent, makeReport, withEvents } from './fixtures.js';
 import { logOf, partitioned } from './panel-fixtures.js';
@@ -186,4 +187,29 @@ test('an entry whose command is not known yet gets the width of its neighbour, i
   const commandOf = (index: number) => (index === 1 ? 'SET x 1' : null);
   assert.deepEqual(logLabels(grid, commandOf, 8).chars, [4, 4, 0]);
   assert.deepEqual(logLabels(grid, commandOf, 4).chars, [4, 0, 0]);
+});
+
+test("a late answer from a lesson's former cluster is not shown for the new one", async (t) => {
+  const [former, next] = ['1', '2'].map((at) => {
+    const { world, leader } = started(3);
+    world.request(leader, `SET x ${at}`);
+    world.advance(100);
+    const events = world.view.events.map((event) => ({ ...event, order: 1, at }));
+    return { world, view: { ...world.view, events } };
+  });
+  assert.ok(former && next);
+  let { world } = former;
+  let known: ReadonlyMap<string, string> = new Map();
+  const reader = new LogReader(
+    async (question) => world.ask(question),
+    (commands) => {
+      known = commands;
+    },
+  );
+  t.after(() => reader.stop());
+  reader.follow(former.view, gridOf(former.view));
+  world = next.world;
+  reader.follow(next.view, gridOf(next.view));
+  await new Promise(setImmediate);
+  assert.deepEqual([...known.values()], ['no-op', 'SET x 2']);
 });

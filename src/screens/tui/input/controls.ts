@@ -159,8 +159,8 @@ export class Controls implements ExternalStore<UiState> {
   }
 
   /** Fetches the commands of the entries visible in the log panel. Pass null while the panel is hidden. */
-  readLog(grid: LogGrid | null): void {
-    if (!this.#options.playback) this.#logReader.follow(this.#view(), grid);
+  readLog(view: ClusterView, grid: LogGrid | null): void {
+    if (!this.#options.playback) this.#logReader.follow(view, grid);
   }
 
   /** Resets the focus, scrolling and status message. Called when a lesson begins a step. */

@@ -4,27 +4,33 @@ import type { ClusterHandle, ClusterView } from '../../../core/control/index.js'
 import { EntryCommands, type LogGrid } from '../../picture/index.js';
 
 export class LogReader {
-  readonly #known = new Map<string, string>();
-  readonly #commands: EntryCommands;
+  readonly #newCache: () => EntryCommands;
+  #commands: EntryCommands | null = null;
   /** The time of the cluster's first event, used to detect that the cluster was replaced. */
   #beganAt: string | null = null;
   #isStopped = false;
 
   constructor(ask: ClusterHandle['ask'], onRead: (commands: ReadonlyMap<string, string>) => void) {
-    this.#commands = new EntryCommands(this.#known, ask, () => onRead(this.#known));
+    this.#newCache = () => {
+      const known = new Map<string, string>();
+      onRead(known);
+      return new EntryCommands(known, ask, () => onRead(known));
+    };
   }
 
   follow({ events: [first] }: ClusterView, grid: LogGrid | null): void {
-    // A lesson may replace the cluster. The new cluster reuses indexes and terms, so clear the cached commands.
+    // A lesson's new cluster reuses indexes and terms. It gets its own cache, which no late answer can reach.
     if (first?.order === 1 && first.at !== this.#beganAt) {
       this.#beganAt = first.at;
-      this.#known.clear();
+      this.#commands?.follow(null);
+      this.#commands = null;
     }
+    this.#commands ??= this.#newCache();
     if (!this.#isStopped) this.#commands.follow(grid);
   }
 
   stop(): void {
     this.#isStopped = true;
-    this.#commands.follow(null);
+    this.#commands?.follow(null);
   }
 }
