@@ -270,5 +270,12 @@ export function withSequel(card: LessonCard, sequel: Sequel): LessonCard {
   if (card.phase !== 'ended' || !sequel || !go) return card;
   if (sequel !== 'closing')
     return { ...card, actions: [{ ...go, text: `next lesson: ${sequel.title}` }, leaveAction] };
-  return { ...card, step: 'The end of the workshop', text: workshop.closing, evidence: [] };
+  const verdict = card.verdict && `Last lesson: ${card.verdict}`;
+  return {
+    ...card,
+    verdict,
+    step: 'The end of the workshop',
+    text: workshop.closing,
+    evidence: [],
+  };
 }

@@ -211,7 +211,9 @@ export class StepRun {
     const isLeft = (action: Action) => !this.#student.hasDone(action, scene.view);
     const left = this.#isPerformed ? [] : actions.filter(isLeft);
     const why = this.#reader.strays.check(scene, this.#step, actions, left);
-    return this.#options.isAuto ? null : (why ?? this.#failure);
+    if (this.#options.isAuto) return null;
+    if (this.#reader.strays.suspect) this.#playback?.shorten();
+    return why ?? this.#failure;
   }
 
   /** Holds the step where it is for as long as it is impossible, so that it can go on after a repair. */
@@ -354,8 +356,11 @@ export class StepRun {
       if (this.#options.isAuto || !isRecoverable) throw error;
       if (this.#playback) await stopTime(this.#reader.cluster);
       this.#ui.emit({ type: 'trouble', message });
+      const { suspect } = this.#reader.strays;
       if (this.#playback && (this.#isPerformed || this.#isDue || this.#firstActions.length === 0))
-        this.#failure = `This step can no longer finish: ${this.#obstacle?.text ?? message}.`;
+        this.#failure = suspect
+          ? `You ${suspect}, and this step did not finish.`
+          : `This step can no longer finish: ${this.#obstacle?.text ?? message}.`;
       this.#ui.setActivity?.('waiting');
       this.#deadlineMs = null;
       this.#playback = null;

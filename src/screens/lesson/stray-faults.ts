@@ -1,7 +1,7 @@
 /**
  * Tells when a fault that the lesson did not ask for takes away something that a step needs: a node that the step
  * names, its leader, or a majority. This is an estimate that errs towards silence, because a step that cannot finish
- * still runs into its time limit.
+ * still runs into its time limit, which any such fault shortens.
  */
 
 import { type NodeId, nodeNamesOf } from '../../core/control/index.js';
@@ -30,6 +30,8 @@ type Verb = { readonly type: string; readonly nodes: readonly string[] };
 export class StrayFaults {
   /** True once the student has acted on this cluster. Until then nothing is blamed on them. */
   isTouched = false;
+  /** A fault of the student's that lasts, such as `killed n1`, whether or not the step seems to need what it took. */
+  suspect: string | null = null;
   readonly #members = new Set<NodeId>();
   /** The node that `leader` means in the step's actions: the last one that led before they were done. */
   #leader = '';
@@ -50,7 +52,9 @@ export class StrayFaults {
     const leader = leaderIn({ view: scene.before })?.id;
     const isNeeded = ({ nodes }: Fault) =>
       nodes.every((id) => needed.includes(id) || (nodes.length > 1 && id === leader));
-    const stray = lasting.find((fault) => !isIntended(fault) && isNeeded(fault));
+    const strays = lasting.filter((fault) => !isIntended(fault));
+    this.suspect = strays.map(textOf)[0] ?? null;
+    const stray = strays.find(isNeeded);
     if (stray) return `You ${textOf(stray)}, which this step needs.`;
     const isAsked = left.some((action) => action.type === 'command' && action.node === leader);
     const isDeposed = isAsked && left.length === actions.length && leaderIn(scene)?.id !== leader;

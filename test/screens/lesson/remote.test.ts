@@ -116,6 +116,17 @@ for (const [fault, words, repair] of [
   });
 }
 
+test('a step that does not finish names the fault, although it does not name the node', async (t) => {
+  const until = 'until: `SET a 1` is in the log of 3 nodes';
+  const { press, offers, act } = open(t, ['do: n1> set a 1', until, ...question]);
+  await offers('skip the question');
+  act('kill n3');
+  await offers('see what happens');
+  press();
+  const { news } = await offers('repeat the step');
+  assert.equal(news[0]?.text, 'You killed n3, and this step did not finish.');
+});
+
 test('Next repeats a step whose leader was lost during the answer before it', async (t) => {
   const { press, offers, act } = open(t, question, frame);
   await offers('skip the question');
