@@ -70,6 +70,10 @@ async function partition(recorder: Recorder): Promise<void> {
 }
 
 async function differentLogs(recorder: Recorder): Promise<void> {
-  await recorder.untilShown('Five different logs');
+  await recorder.untilShown('Different logs');
+  await recorder.untilShown('Enter next');
   await recorder.hold(1000);
+  recorder.press('Enter');
+  await recorder.untilShown('Enter skip');
+  await recorder.hold(400);
 }

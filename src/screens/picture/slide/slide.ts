@@ -44,7 +44,7 @@ export interface Slide extends Pick<Direction, 'subject' | 'start'> {
 
 interface Label {
   readonly text: string;
-  /** Null unless the label is about a single node or its log. */
+  /** Null unless the label is about a single node, its log or the messages that it has sent. */
   readonly node: NodeId | null;
   /** The entries that the label is about, if any. */
   readonly entries: IndexRange | null;
@@ -97,6 +97,7 @@ export function slideOf(view: ClusterView, direction: Direction): Slide {
   const cells = found.flatMap(({ cells }) => cells);
   const rows = view.nodes.map((node): SlideRow => {
     const { id, state, report } = node;
+    const isSingledOut = isPointedAs('nodes', id) && !isAllPointed;
     const isDimmed = involved.length > 0 && !involved.includes(id);
     const isCampaigning = shows('votes') && state === 'running' && report?.role === 'candidate';
     const cellAt = (index: number): SlideCell => ({
@@ -106,12 +107,12 @@ export function slideOf(view: ClusterView, direction: Direction): Slide {
       isCommitted: shows('commits') && index <= (report?.commitIndex ?? 0),
       emphasis: emphasisOf(
         cells.some((cell) => cell.id === id && cell.index === index),
-        isDimmed || (cells.length > 0 && !isPointedAs('nodes', id)),
+        isDimmed || (cells.length > 0 && !isSingledOut),
       ),
     });
     return {
       node,
-      emphasis: emphasisOf(isPointedAs('nodes', id) && !isAllPointed, isDimmed),
+      emphasis: emphasisOf(isSingledOut, isDimmed),
       cells: indexes.map(cellAt),
       deleted: deletedFrom(view, node, start),
       faults: faultsOf(view, node),
@@ -167,7 +168,8 @@ function find(view: ClusterView, pointer: Pointer) {
   ];
   const isFound = nodes.length > 0 || pointer.type === 'client';
   const entries = pointer.type === 'entries' ? pointer : null;
-  const node = new Set(nodes).size === 1 ? (nodes[0] ?? null) : null;
+  const owners = pointer.type === 'messages' ? messages.map(({ from }) => from) : nodes;
+  const node = new Set(owners).size === 1 ? (owners[0] ?? null) : null;
   const label = isFound && pointer.label !== '' ? { text: pointer.label, node, entries } : null;
   return { nodes, cells, messages, comparisons, label };
 }
@@ -211,7 +213,9 @@ function faultsOf(view: ClusterView, { id, state }: NodeView): string {
   const peers = cutFrom(id).filter(
     (peer) => !cutFrom(peer).includes(id) || cutFrom(peer).length <= cutFrom(id).length,
   );
-  const cut = isIsolated(view, id) ? '✂ cut off' : `✂ cannot reach ${peers.sort().join(' ')}`;
+  const cut = isIsolated(view, id)
+    ? `✂ ${id} is cut off`
+    : `✂ cannot reach ${peers.sort().join(' ')}`;
   const disks = view.faults.disks
     .filter(({ node }) => node === id)
     .map(({ type }) => `${type} disk`);

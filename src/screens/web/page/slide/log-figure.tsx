@@ -44,7 +44,7 @@ export function LogFigure({ view, slide, commandOf }: LogFigureProps): ReactNode
         </p>
         {shows('commits') && (
           <p className="commit-key">
-            <i>✓</i> committed
+            <i>✓</i> known as committed
           </p>
         )}
         {rows.map((row, at) => (

@@ -58,5 +58,9 @@ export function slideLines(view: ClusterView, slide: Slide): ShownRequest[] {
   const current = lines.filter((line) => isOfStep(line, slide));
   if (current.some(({ isWrite }) => isWrite)) return current;
   if (current.length === 0 && slide.isClientPointed) return lines.slice(-1);
-  return lines.filter((line) => current.includes(line) || (line.isWrite && line.state === 'done'));
+  const dead = view.nodes.filter(({ state }) => state === 'dead').map(({ id }) => id);
+  const written = lines.filter(
+    (one) => one.isWrite && one.state === 'done' && !dead.includes(one.node),
+  );
+  return lines.filter((line) => current.includes(line) || written.includes(line));
 }

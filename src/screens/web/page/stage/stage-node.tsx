@@ -1,7 +1,12 @@
 /** Draws one node. Its shape shows its role, and its colour its term. The text beside it is in node-label.tsx. */
 
 import type { ReactNode } from 'react';
-import { type ClusterView, inEngineWords, type NodeView } from '../../../../core/control/index.js';
+import {
+  type ClusterView,
+  clusterDefaults,
+  inEngineWords,
+  type NodeView,
+} from '../../../../core/control/index.js';
 import {
   type NodePhase,
   phaseOf,
@@ -50,9 +55,7 @@ export function StageNode(props: StageNodeProps): ReactNode {
   const termText = hasTerm ? inEngineWords(view, `term ${term}`) : '';
   const hasTimer = slide?.shows('timers') !== false && node.state === 'running';
   const timer = hasTimer && node.report?.electionTimer;
-  // All timers of a slide have one scale, so that the shortest arc expires first.
-  const scaled = slide ? view.nodes : [node];
-  const fullMs = Math.max(...scaled.map(({ report }) => report?.electionTimer?.timeoutMs ?? 0));
+  const fullMs = slide && timerScaleMs(view);
   const name = [node.id, termText, phase && phaseText(phase, view)].filter(Boolean).join(' ');
   return (
     <g
@@ -112,4 +115,10 @@ export function NodeOutline({ phase, radius, children }: NodeOutlineProps): Reac
       {children}
     </g>
   );
+}
+
+/** Slides draw all timers to one scale, so that the shortest arc expires first, and none jumps between steps. */
+function timerScaleMs({ nodes }: ClusterView): number {
+  const timeouts = nodes.map(({ report }) => report?.electionTimer?.timeoutMs ?? 0);
+  return Math.max(...timeouts, ...clusterDefaults.electionTimeoutMs);
 }

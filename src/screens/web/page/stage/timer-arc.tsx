@@ -5,15 +5,15 @@ import type { NodeReport } from '../../../../core/control/index.js';
 
 interface TimerArcProps {
   readonly timer: NonNullable<NodeReport['electionTimer']>;
-  readonly fullMs: number;
+  readonly fullMs: number | null | undefined;
   readonly radius: number;
   readonly speed: number;
 }
 
-/** The arc shows the time left as a fraction of `fullMs`, and is animated between updates from the node. */
+/** The arc shows the time left as a fraction of `fullMs`, or else of the timeout, and is animated between updates. */
 export function TimerArc({ timer, fullMs, radius, speed }: TimerArcProps): ReactNode {
   const ref = useRef<SVGCircleElement>(null);
-  const share = Math.max(0, Math.min(1, timer.leftMs / fullMs));
+  const share = Math.max(0, Math.min(1, timer.leftMs / (fullMs ?? timer.timeoutMs)));
   useEffect(() => {
     if (speed === 0) return;
     const running = ref.current?.animate(
