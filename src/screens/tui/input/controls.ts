@@ -10,6 +10,7 @@ import {
   actionOf,
   type ClientLine,
   type ClusterHandle,
+  type ClusterView,
   commandLineOf,
   type Intent,
   isSupported,

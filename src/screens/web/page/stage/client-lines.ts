@@ -58,7 +58,7 @@ export function slideLines(view: ClusterView, slide: Slide): ShownRequest[] {
   const current = lines.filter((line) => isOfStep(line, slide));
   if (current.some(({ isWrite }) => isWrite)) return current;
   if (current.length === 0 && slide.isClientPointed) return lines.slice(-1);
-  const dead = view.nodes.filter(({ state }) => state === 'dead').map(({ id }) => id);
+  const dead: string[] = view.nodes.filter(({ state }) => state === 'dead').map(({ id }) => id);
   const written = lines.filter(
     (one) => one.isWrite && one.state === 'done' && !dead.includes(one.node),
   );
