@@ -56,7 +56,7 @@ export class Terminal {
 
   /** Returns the screen with its escape sequences. */
   colouredScreen(): string {
-    return this.#tmux('capture-pane', '-t', '0', '-p', '-e');
+    return this.#tmux('capture-pane', '-t', '0', '-p', '-e', '-N');
   }
 
   /** Writes to the terminal as another program would. */
