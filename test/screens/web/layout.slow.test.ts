@@ -239,7 +239,8 @@ test('on a phone a lesson goes on while the stage is in view', options, async (t
 
 test('on a phone the button of a lesson brings the stage back into view', options, async (t) => {
   const page = await openWorld(t, '#lesson=short', lessonAboutNodes);
-  const go = page.locator('.lesson .go');
+  // Playwright scrolls the page when it retries a click, so wait until the button takes one.
+  const go = page.locator('.lesson[data-phase="asking"] .go:not([aria-disabled="true"])');
   await go.waitFor();
   await showOn(page, phones[1]);
   await button(page, 'Details').click();
