@@ -10,6 +10,7 @@ import {
   type MessageNote,
   type NodeId,
   type NodeView,
+  type RequestNote,
 } from '../../../core/control/index.js';
 import type { IndexRange } from '../log-columns.js';
 import { dropsIn, reportedTerm } from '../log-facts.js';
@@ -31,8 +32,8 @@ export type Emphasis = 'pointed' | 'plain' | 'dimmed';
 
 export interface Slide extends Pick<Direction, 'subject' | 'start'> {
   readonly shows: (layer: Layer) => boolean;
-  /** False while the step plays, and after the student has changed the cluster. */
-  readonly isStill: boolean;
+  /** Whether a client's request still waits, or was answered during this step. */
+  readonly isCurrent: (request: RequestNote) => boolean;
   readonly indexes: readonly number[];
   readonly rows: readonly SlideRow[];
   readonly comparisons: readonly Comparison[];
@@ -83,6 +84,7 @@ export interface SlideCell {
 export function slideOf(view: ClusterView, direction: Direction): Slide {
   const { subject, layers, start } = direction;
   const shows = (layer: Layer) => layers.includes(layer) || layer === subject;
+  // False while the step plays, and after the student has changed the cluster.
   const isStill = direction.moment === momentOf(view);
   // Comparisons follow the cluster as it changes. The other pointers are about one moment.
   const pointers = direction.pointers.filter(({ type }) => isStill || /check|vote/.test(type));
@@ -125,7 +127,8 @@ export function slideOf(view: ClusterView, direction: Direction): Slide {
   });
   const moving = shows('messages') ? messagesInFlight(view) : [];
   return {
-    ...{ subject, start, shows, isStill, indexes, rows },
+    ...{ subject, start, shows, indexes, rows },
+    isCurrent: ({ state, order }) => state === 'waiting' || order > start.requestOrder,
     comparisons,
     messages: isStill ? found.flatMap(({ messages }) => messages) : moving,
     isClientPointed: pointers.some(({ type }) => type === 'client'),

@@ -44,9 +44,7 @@ export function SlideView({ cluster, ...stage }: SlideViewProps): ReactNode {
 
 function Requests({ view, slide }: Pick<SlideViewProps, 'view' | 'slide'>): ReactNode {
   const lines = chooseLines(requestsOf(view), requestsShownMax);
-  const current = lines.filter(
-    ({ state, order }) => state === 'waiting' || order > slide.start.requestOrder,
-  );
+  const current = lines.filter(slide.isCurrent);
   return (current.length === 0 && slide.isClientPointed ? lines.slice(-1) : current).map((line) => (
     <p key={line.name} className="request" data-pointed={slide.isClientPointed}>
       <b>client</b> <code>{line.command}</code> → {line.node} <ClientReply {...line} />

@@ -47,15 +47,11 @@ export function chooseLines(
   return chosen.sort((a, b) => a.number - b.number);
 }
 
-export function isOfStep({ state, order }: RequestNote, { start }: Slide): boolean {
-  return state === 'waiting' || order > start.requestOrder;
-}
-
 /** Earlier steps' replies would be taken for this step's. Only a write's OK stays, to compare with a read. */
 export function slideLines(view: ClusterView, slide: Slide): ShownRequest[] {
   if (!slide.shows('client') && !slide.isClientPointed) return [];
   const lines = chooseLines(requestsOf(view), slideLinesMax, !isSupported(view, 'guarantees'));
-  const current = lines.filter((line) => isOfStep(line, slide));
+  const current = lines.filter(slide.isCurrent);
   if (current.some(({ isWrite }) => isWrite)) return current;
   if (current.length === 0 && slide.isClientPointed) return lines.slice(-1);
   const dead: string[] = view.nodes.filter(({ state }) => state === 'dead').map(({ id }) => id);

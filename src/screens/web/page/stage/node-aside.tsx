@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import type { ClusterView } from '../../../../core/control/index.js';
 import { phaseText, type Slide, type SlideRow } from '../../../picture/index.js';
 import { useSize } from '../use-size.js';
-import { isOfStep, type ShownRequest, slideLines } from './client-lines.js';
+import { slideLines } from './client-lines.js';
 import { axesOf, movedInto, towards } from './geometry.js';
 import { KeyValues, votesText } from './node-label.js';
 import { shownKeys } from './shown-keys.js';
@@ -34,7 +34,7 @@ export function NodeAside(props: NodeAsideProps): ReactNode {
   const isBefore = room[axis] < place[axis];
   const all = slideLines(view, slide);
   const lines = all.filter((line) => line.node === node.id);
-  const isCurrent = (line: ShownRequest) => isOfStep(line, slide);
+  const { isCurrent } = slide;
   const state = lines.findLast(isCurrent)?.state;
   const isPointed = slide.isClientPointed && (state !== undefined || all.length === 1);
   // The arrow starts at the client's near edge, whose distance from the label's edge is set in node-aside.css.
