@@ -53,6 +53,7 @@ export type { StateMachineSnapshot } from './machine/state-machine-snapshot.js';
 export { parseInt64 } from './numbers/integers.js';
 export { unknownCommand, wrongArity } from './replies/command-errors.js';
 export { refusalIn } from './replies/refusal.js';
+export { fieldsReply, helpReply, simpleReply } from './replies/reply-forms.js';
 export { allRuleSets, firstRuleSet } from './rule-sets.js';
 export { matchesGlob, patternFinder } from './store/glob.js';
 export { type KeyEvent, type KeyEventKind, KeyEvents } from './store/key-events.js';

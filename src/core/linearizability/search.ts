@@ -43,19 +43,14 @@ const configurationsPerClockCheck = 1024;
  *
  * Pruning: a candidate that has the right reply and leaves the state unchanged is taken without trying the other
  * candidates, because they can equally well follow it.
+ *
+ * The `optional` operations may be left out, or reordered among themselves, and their replies are ignored. With them
+ * the check may miss a violation, but any violation that it finds is real.
  */
-export function search(operations: readonly Operation[], bounds: SearchBounds): SearchOutcome {
-  return new Search(operations, [], bounds).run();
-}
-
-/**
- * Searches for a linearization in which the `optional` operations may be left out, or reordered among themselves, and
- * their replies are ignored. This relaxed check may miss a violation, but any violation that it finds is real.
- */
-export function searchWithOptional(
+export function search(
   operations: readonly Operation[],
-  optional: readonly Operation[],
   bounds: SearchBounds,
+  optional: readonly Operation[] = [],
 ): SearchOutcome {
   return new Search(operations, optional, bounds).run();
 }

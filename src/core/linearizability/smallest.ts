@@ -1,7 +1,7 @@
 /** Shrinks a linearizability violation to a small counterexample for the report. */
 
 import type { Operation } from './operation.js';
-import { searchWithOptional } from './search.js';
+import { search } from './search.js';
 
 /**
  * How many search states one attempt to remove operations from a counterexample may explore before they are kept.
@@ -49,10 +49,9 @@ class ViolationChecker {
 
   isViolation({ answered, unknown, optional }: Counterexample): boolean {
     const left = configurationsInTotal - this.#configurations;
-    const { verdict, configurations } = searchWithOptional([...answered, ...unknown], optional, {
-      configurationsMax: Math.min(left, configurationsPerAttempt),
-      isOverdue: this.#isOverdue,
-    });
+    const configurationsMax = Math.min(left, configurationsPerAttempt);
+    const bounds = { configurationsMax, isOverdue: this.#isOverdue };
+    const { verdict, configurations } = search([...answered, ...unknown], bounds, optional);
     this.#configurations += configurations;
     return verdict === 'NOT linearizable';
   }

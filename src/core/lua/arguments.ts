@@ -93,6 +93,6 @@ export function toInteger(value: number): number {
   return Math.abs(integer) < 2 ** 63 ? integer + 0 : integerMin;
 }
 
-export function toInt(value: number): number {
+function toInt(value: number): number {
   return (value | 0) === value ? value : toInteger(value) | 0;
 }

@@ -1,7 +1,7 @@
 /** The global functions of Lua that Redis offers. Those that load code are in load-library.ts. */
 
 import type { ByteString } from '../base/index.js';
-import { type ArgumentReader, toInt } from './arguments.js';
+import type { ArgumentReader } from './arguments.js';
 import type { Interpreter } from './interpreter.js';
 import { LuaError } from './lua-error.js';
 import type { Meter } from './meter.js';
@@ -188,7 +188,7 @@ function select(check: ArgumentReader, args: LuaValue[]): LuaValue[] {
 function unpack(interpreter: Interpreter, check: ArgumentReader, args: LuaValue[]): LuaValue[] {
   const table = check.table(args, 1);
   const from = check.optionalInt(args, 2, 1);
-  const to = args[2] === undefined ? table.length : toInt(check.number(args, 3));
+  const to = args[2] === undefined ? table.length : check.int(args, 3);
   if (from > to) return [];
   if (to - from >= resultsMax) throw interpreter.errorInCall('too many results to unpack');
   const values: LuaValue[] = [];

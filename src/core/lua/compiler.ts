@@ -262,30 +262,27 @@ class FunctionCompiler extends ExpressionCompiler {
     this.place(end);
   }
 
-  #loop(block: Block): Label {
-    const end = new Label();
-    this.#loopEnds.push(end);
+  #loop(block: Block, exit: Label): void {
+    this.#loopEnds.push(exit);
     this.#block(block);
     this.#loopEnds.pop();
-    return end;
   }
 
   #while({ condition, block, line }: StatementOf<'while'>): void {
     const [start, exit] = [new Label(), new Label()];
     this.place(start);
     this.#test(condition, exit);
-    const end = this.#loop(block);
+    this.#loop(block, exit);
     this.#jump(start, line);
     this.place(exit);
-    this.place(end);
   }
 
   #repeat({ condition, block }: StatementOf<'repeat'>): void {
-    const start = new Label();
+    const [start, exit] = [new Label(), new Label()];
     this.place(start);
-    const end = this.#loop(block);
+    this.#loop(block, exit);
     this.#test(condition, start);
-    this.place(end);
+    this.place(exit);
   }
 
   #count(statement: StatementOf<'count'>): void {
@@ -303,12 +300,11 @@ class FunctionCompiler extends ExpressionCompiler {
       return test.position;
     });
     this.place(body);
-    const end = this.#loop(block);
+    this.#loop(block, exit);
     this.place(test);
     const begin = beginVariable(variable);
     this.emit({ line, names: [] }, () => countStep(control, begin, { body, exit }));
     this.place(exit);
-    this.place(end);
   }
 
   #loopNumber(value: LuaValue, at: number, line: number): number {
@@ -328,11 +324,10 @@ class FunctionCompiler extends ExpressionCompiler {
     const [test, body, exit] = [new Label(), new Label(), new Label()];
     this.#jump(test, line);
     this.place(body);
-    const end = this.#loop(block);
+    this.#loop(block, exit);
     this.place(test);
     this.#nextItem(control, variables, line, { body, exit });
     this.place(exit);
-    this.place(end);
   }
 
   #nextItem(control: number, variables: readonly Variable[], line: number, labels: LoopLabels) {

@@ -99,8 +99,7 @@ export abstract class ExpressionCompiler {
   }
 
   /** Emits code that saves an expression's value in a temporary register, so later side effects cannot change it. */
-  protected hold(read: Read, line: number): Read {
-    const register = this.takeRegister();
+  protected hold(read: Read, line: number, register = this.takeRegister()): Read {
     this.emit({ line, names: [] }, (next) => (registers) => {
       registers[register] = read(registers);
       return next;
@@ -247,11 +246,7 @@ export abstract class ExpressionCompiler {
       registers[register] = value;
       return isTrue(value) === isAnd ? next : end.position;
     });
-    const right = this.value(node);
-    this.emit({ line, names: [] }, (next) => (registers) => {
-      registers[register] = right(registers);
-      return next;
-    });
+    this.hold(this.value(node), line, register);
     this.place(end);
     return readRegister(register);
   }

@@ -37,15 +37,10 @@ const unaryOperators = new Set(['-', 'not', '#']);
 const callStarts = new Set(['(', '{', '<string>']);
 
 export abstract class ExpressionParser {
-  readonly #firstRegister: number;
-
   constructor(
     protected readonly tokens: TokenReader,
     protected scope: FunctionScope,
-    firstRegister: number,
-  ) {
-    this.#firstRegister = firstRegister;
-  }
+  ) {}
 
   protected abstract block(): Block;
 
@@ -131,10 +126,7 @@ export abstract class ExpressionParser {
         this.tokens.next();
         found = this.field(found, this.nameConstant());
       } else if (type === '[') {
-        this.tokens.next();
-        const key = this.expression();
-        this.tokens.expect(']');
-        found = this.field(found, key);
+        found = this.field(found, this.#bracketKey());
       } else if (type === ':') {
         this.tokens.next();
         found = this.#call(found, this.tokens.name());
@@ -224,7 +216,7 @@ export abstract class ExpressionParser {
   /** Parses the parameters and the block of a function that begins at `line`. */
   protected functionBody(isMethod: boolean, line: number): Expression {
     const fail = this.tokens.fail.bind(this.tokens);
-    const scope = new FunctionScope(this.scope, line, this.#firstRegister, fail);
+    const scope = new FunctionScope(this.scope, line, fail);
     this.scope = scope;
     this.tokens.expect('(');
     if (isMethod) scope.show([scope.declare('self')]);

@@ -5,6 +5,7 @@ export { Engine } from './engine.js';
 export { compileSteps } from './load-library.js';
 export { LuaError } from './lua-error.js';
 export { defaultLimits, ScriptLimitError, type ScriptLimits } from './meter.js';
+export { formatGeneral } from './numbers.js';
 export { sha1 } from './sha1.js';
 export { textOfCodes } from './texts.js';
 export {

@@ -27,7 +27,7 @@ const handlerSteps = 2;
 /** Comparing strings longer than this is charged to the script's CPU budget, in proportion to their length. */
 const freelyComparedBytes = 256;
 
-export type ArithmeticOperator = '+' | '-' | '*' | '/' | '%' | '^' | 'negate';
+type ArithmeticOperator = '+' | '-' | '*' | '/' | '%' | '^' | 'negate';
 
 const arithmeticEvents = {
   '+': '__add',

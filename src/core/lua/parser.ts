@@ -2,7 +2,6 @@
 
 import type { ByteString } from '../base/index.js';
 import { ExpressionParser } from './expression-parser.js';
-import { firstLocalRegister } from './interpreter.js';
 import { FunctionScope, type Variable } from './scope.js';
 import type { Block, Expression, FunctionBody, Statement, Target } from './syntax.js';
 import { TokenReader } from './token-reader.js';
@@ -17,9 +16,9 @@ const blockEnds = new Set(['else', 'elseif', 'end', 'until', '<eof>']);
  */
 export function parse(source: ByteString, chunk: Chunk, depth: number): FunctionBody {
   const tokens = new TokenReader(source, chunk, depth);
-  const scope = new FunctionScope(null, 0, firstLocalRegister, tokens.fail.bind(tokens));
+  const scope = new FunctionScope(null, 0, tokens.fail.bind(tokens));
   scope.isVararg = true;
-  return new Parser(tokens, scope, firstLocalRegister).main();
+  return new Parser(tokens, scope).main();
 }
 
 class Parser extends ExpressionParser {
@@ -141,9 +140,14 @@ class Parser extends ExpressionParser {
     return statement;
   }
 
-  /** Declares the three hidden control variables of a `for` loop. */
-  #declareControl(): readonly Variable[] {
-    return [0, 1, 2].map((ahead) => this.scope.declare('(for control)', ahead));
+  /** Declares the three hidden control variables of a `for` loop, then the named ones, and parses its body. */
+  #forBody(names: readonly ByteString[]) {
+    const hidden = [0, 1, 2].map((ahead) => this.scope.declare('(for control)', ahead));
+    this.scope.show(hidden);
+    const variables = names.map((name, ahead) => this.scope.declare(name, ahead));
+    this.scope.show(variables);
+    this.tokens.expect('do');
+    return { control: (hidden[0] as Variable).register, variables, block: this.#loopBlock() };
   }
 
   #count(name: ByteString, line: number): Statement {
@@ -152,14 +156,8 @@ class Parser extends ExpressionParser {
     this.tokens.expect(',');
     const limit = this.expression();
     const step = this.tokens.skip(',') ? this.expression() : null;
-    const control = this.#declareControl();
-    this.scope.show(control);
-    const variable = this.scope.declare(name);
-    this.scope.show([variable]);
-    this.tokens.expect('do');
-    const block = this.#loopBlock();
-    const register = (control[0] as Variable).register;
-    return { type: 'count', line, variable, control: register, start, limit, step, block };
+    const { variables, ...body } = this.#forBody([name]);
+    return { type: 'count', line, start, limit, step, variable: variables[0] as Variable, ...body };
   }
 
   #iterate(first: ByteString, line: number): Statement {
@@ -167,14 +165,7 @@ class Parser extends ExpressionParser {
     while (this.tokens.skip(',')) names.push(this.tokens.name());
     this.tokens.expect('in');
     const values = this.expressions();
-    const control = this.#declareControl();
-    this.scope.show(control);
-    const variables = names.map((name, ahead) => this.scope.declare(name, ahead));
-    this.scope.show(variables);
-    this.tokens.expect('do');
-    const block = this.#loopBlock();
-    const register = (control[0] as Variable).register;
-    return { type: 'iterate', line, variables, control: register, values, block };
+    return { type: 'iterate', line, values, ...this.#forBody(names) };
   }
 
   #function(line: number): Statement {

@@ -6,7 +6,6 @@
 import { unreachable } from '../base/index.js';
 import { type Interpreter, varargRegister } from './interpreter.js';
 import {
-  type ArithmeticOperator,
   arithmetic,
   concatenate,
   equals,
@@ -99,7 +98,8 @@ export function readBinary(
     case '/':
     case '%':
     case '^':
-      return readArithmetic(interpreter, operator, left, right, site);
+      return (registers) =>
+        arithmetic(interpreter, operator, left(registers), right(registers), site);
     case '==':
     case '~=':
     case '<':
@@ -110,19 +110,6 @@ export function readBinary(
     default:
       return unreachable(operator);
   }
-}
-
-function readArithmetic(
-  interpreter: Interpreter,
-  operator: ArithmeticOperator,
-  left: Read,
-  right: Read,
-  site: Site,
-): Read {
-  return (registers) => {
-    const a = left(registers);
-    return arithmetic(interpreter, operator, a, right(registers), site);
-  };
 }
 
 function readComparison(

@@ -1,6 +1,7 @@
 /** Lexical scoping: resolves names to locals or upvalues, and assigns registers to locals. */
 
 import type { ByteString } from '../base/index.js';
+import { firstLocalRegister } from './interpreter.js';
 
 /** The maximum numbers of local variables and of upvalues in one function, as in Lua 5.1. */
 const variablesMax = 200;
@@ -27,12 +28,11 @@ type Resolution =
 
 /** The variables of one function while it is parsed. */
 export class FunctionScope {
-  registerCount: number;
+  registerCount = firstLocalRegister;
   parameters: readonly Variable[] = [];
   isVararg = false;
   loopDepth = 0;
   readonly cells: CellSource[] = [];
-  readonly #firstRegister: number;
   readonly #visible: Variable[] = [];
   /** The variables in scope for each name. The last shadows the others. */
   readonly #named = new Map<ByteString, Variable[]>();
@@ -43,18 +43,14 @@ export class FunctionScope {
   constructor(
     readonly outer: FunctionScope | null,
     readonly line: number,
-    firstRegister: number,
     readonly fail: (message: ByteString) => never,
-  ) {
-    this.#firstRegister = firstRegister;
-    this.registerCount = firstRegister;
-  }
+  ) {}
 
   /** Allocates a register for a local variable, which comes into scope only when passed to `show`. */
   declare(name: ByteString, ahead = 0): Variable {
     const position = this.#visible.length + ahead;
     this.#check(position + 1, variablesMax, 'local variables');
-    const register = this.#firstRegister + position;
+    const register = firstLocalRegister + position;
     this.registerCount = Math.max(this.registerCount, register + 1);
     return { name, register, isShared: false };
   }

@@ -1,7 +1,7 @@
 /** Lua's `string` library. Its functions can also be called as methods, as in `s:upper()`. */
 
 import { type ByteString, valueBytesMax } from '../base/index.js';
-import { type ArgumentReader, toInt } from './arguments.js';
+import type { ArgumentReader } from './arguments.js';
 import type { Library } from './base-library.js';
 import { format } from './format.js';
 import type { Interpreter } from './interpreter.js';
@@ -206,7 +206,7 @@ function replace(interpreter: Interpreter, check: ArgumentReader, args: LuaValue
   const text = check.text(args, 1);
   const pattern = patternOf(interpreter, check.text(args, 2));
   const replacement = replacementFrom(interpreter, check, args);
-  const countMax = args[3] === undefined ? text.length + 1 : toInt(check.number(args, 4));
+  const countMax = check.optionalInt(args, 4, text.length + 1);
   const isAnchored = pattern.startsWith('^');
   const matcher = new Matcher(interpreter, text, pattern);
   const parts: ByteString[] = [];

@@ -7,27 +7,6 @@ import { ClientRequests } from './client-requests.js';
 import { shownPairOf } from './find-keys.js';
 import { entriesBetween, hiddenText, keysOfEntry } from './log-lines.js';
 
-export class ClientNews {
-  readonly requests: ClientRequests;
-  readonly #replica: Replica;
-  readonly #sampler: StoreSampler;
-
-  /** `takeOrder` returns the next cluster-wide sequence number, used to sort the requests of different nodes. */
-  constructor(replica: Replica, takeOrder: () => number, hideValues: boolean) {
-    this.#replica = replica;
-    this.requests = new ClientRequests(takeOrder, hideValues);
-    this.#sampler = new StoreSampler(hideValues);
-  }
-
-  /** Samples the node's client requests and keys. Returns null if neither has changed since the last call. */
-  take(): ClientSide | null {
-    const requests = this.requests.takeSample();
-    const store = this.#sampler.takeSample(this.#replica);
-    if (!requests && !store) return null;
-    return { ...(requests && { requests }), ...(store && { store }) };
-  }
-}
-
 const sampledKeysMax = 8;
 /** How many of the latest applied log entries are searched for recently written keys to display. */
 const recentEntriesMax = 16;
@@ -35,17 +14,29 @@ const recentEntriesMax = 16;
 const scannedKeysMax = 256;
 const charsMax = { key: 32, value: 32 } as const;
 
-/** Samples a few of a node's keys for display, at a cost that does not grow with the store. */
-class StoreSampler {
+export class ClientNews {
+  readonly requests: ClientRequests;
+  readonly #replica: Replica;
   readonly #hideValues: boolean;
   #lastState = '';
 
-  constructor(hideValues: boolean) {
+  /** `takeOrder` returns the next cluster-wide sequence number, used to sort the requests of different nodes. */
+  constructor(replica: Replica, takeOrder: () => number, hideValues: boolean) {
+    this.#replica = replica;
+    this.requests = new ClientRequests(takeOrder, hideValues);
     this.#hideValues = hideValues;
   }
 
-  /** Returns a few keys and values for display, or null if the store is unchanged since the last call. */
-  takeSample({ raftState: raft, machine: { store } }: Replica): StoreSample | null {
+  /** Samples the node's client requests and keys. Returns null if neither has changed since the last call. */
+  take(): ClientSide | null {
+    const requests = this.requests.takeSample();
+    const store = this.#sampleStore(this.#replica);
+    if (!requests && !store) return null;
+    return { ...(requests && { requests }), ...(store && { store }) };
+  }
+
+  /** Returns a few keys and values, at a cost that does not grow with the store. Null if it is unchanged. */
+  #sampleStore({ raftState: raft, machine: { store } }: Replica): StoreSample | null {
     const { size: count, digest } = store;
     const state = `${count} ${digest}`;
     if (state === this.#lastState) return null;

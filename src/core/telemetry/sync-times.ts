@@ -7,13 +7,11 @@ const writesMax = 128;
 
 export class SyncTimes {
   readonly #latest: number[] = [];
-  #next = 0;
   #count = 0;
 
   add(ms: number): void {
+    this.#latest[this.#count % writesMax] = ms;
     this.#count += 1;
-    this.#latest[this.#next] = ms;
-    this.#next = (this.#next + 1) % writesMax;
   }
 
   /** The total number of disk writes measured, including those too old to count toward `p99Ms`. */

@@ -14,7 +14,6 @@ import type { NodeId } from '../../core/raft/index.js';
 import type { Replica } from '../../core/replica/index.js';
 import type { Publication } from '../transport/index.js';
 import { AccessControl } from './access/access-control.js';
-import { isCaughtUp } from './caught-up.js';
 import { ClientMemory, smallBytesMax } from './client/client-memory.js';
 import { ClientPause } from './client/client-pause.js';
 import { ClientState } from './client/client-state.js';
@@ -30,7 +29,13 @@ import { CommandRouter } from './forward/command-router.js';
 import { MemberHealth } from './forward/member-health.js';
 import { SentinelEvents, switchMasterChannel } from './forward/sentinel-events.js';
 import { masterNamesOf, topologyOf } from './forward/topology.js';
-import type { Counters, NodeAdminRequest, NodeContext, RaftCounters } from './node-context.js';
+import {
+  type Counters,
+  isCaughtUp,
+  type NodeAdminRequest,
+  type NodeContext,
+  type RaftCounters,
+} from './node-context.js';
 import { KeyNotifications } from './pubsub/key-notifications.js';
 import { Subscriptions } from './pubsub/subscriptions.js';
 import { clientsMax } from './server-limits.js';

@@ -1,13 +1,13 @@
 /** The RESP port of a node. It listens, admits or refuses each client, and leaves the rest to ClientService. */
 
-import type { Server, Socket } from 'node:net';
+import type { Socket } from 'node:net';
 import { listen, readDescriptorsMax } from '../platform/index.js';
-import { createServer, renewCertificates, withLeanReads } from '../transport/index.js';
+import { createServer, withLeanReads } from '../transport/index.js';
 import { endThenDestroy } from './client/end-then-destroy.js';
+import { ClientPort } from './client-port.js';
 import type { ClientService } from './client-service.js';
 import { admit, clientsWithin, descriptorOf, keepReserve } from './descriptors.js';
 import { clientsMax, handshakesMax, tooManyClients } from './server-limits.js';
-import { ServerShutdown } from './server-shutdown.js';
 
 /** The idle time before TCP keep-alive probes start to detect a dead client, as in Redis. */
 const keepAliveDelayMs = 300_000;
@@ -18,28 +18,24 @@ const forwardedFinishMsMax = 3000;
 /** The first byte that a TLS client sends; no command begins with it. */
 const tlsHandshakeByte = 0x16;
 
-export class RespServer {
+export class RespServer extends ClientPort {
   readonly #service: ClientService;
-  readonly #server: Server;
-  readonly #shutdown: ServerShutdown;
   readonly #descriptorsMax = readDescriptorsMax();
   #isClosed = false;
 
   constructor(service: ClientService) {
-    this.#service = service;
     const socketOptions = {
       allowHalfOpen: true,
       noDelay: true,
       keepAlive: true,
       keepAliveInitialDelay: keepAliveDelayMs,
     };
-    this.#server = createServer(service.settings.tls, socketOptions, (socket) =>
-      this.#accept(withLeanReads(socket)),
-    );
-    this.#server.on('connection', () => service.turns.yieldToNewClients());
-    keepReserve(this.#server, this.#descriptorsMax);
-    this.#server.maxConnections = clientsMax + handshakesMax;
-    this.#shutdown = new ServerShutdown(this.#server);
+    const accept = (socket: Socket) => this.#accept(withLeanReads(socket));
+    super(createServer(service.settings.tls, socketOptions, accept), service.settings);
+    this.#service = service;
+    this.server.on('connection', () => service.turns.yieldToNewClients());
+    keepReserve(this.server, this.#descriptorsMax);
+    this.server.maxConnections = clientsMax + handshakesMax;
   }
 
   /**
@@ -48,24 +44,10 @@ export class RespServer {
    */
   async listen(): Promise<number> {
     const { host, respPort, id, portFlags, advertised } = this.#service.settings;
-    const port = await listen(this.#server, { host, port: respPort, flag: portFlags.resp });
-    this.#service.connectionsMax = clientsWithin(this.#descriptorsMax, descriptorOf(this.#server));
+    const port = await listen(this.server, { host, port: respPort, flag: portFlags.resp });
+    this.#service.connectionsMax = clientsWithin(this.#descriptorsMax, descriptorOf(this.server));
     this.#service.addresses.set(id, { host: advertised?.respHost ?? host, port });
     return port;
-  }
-
-  /** Must be called when the certificates in the settings have changed. */
-  renewCertificates(): void {
-    renewCertificates(this.#server, this.#service.settings.tls);
-  }
-
-  /** Accepts no new connections; the open ones are still served. */
-  stopListening(): void {
-    this.#shutdown.begin();
-  }
-
-  untilClientsLeave(): Promise<void> {
-    return this.#shutdown.untilClientsLeave();
   }
 
   /** Answers pending commands and accepts no more. Resolves when all client connections close, or after a timeout. */
@@ -78,13 +60,13 @@ export class RespServer {
       ({ client, routes, writesPending }) =>
         routes.isBusy || (client.followerMode === 'proxy' && writesPending > 0),
     );
-    return this.#shutdown.untilClientsLeave(mayForward ? forwardedFinishMsMax : undefined);
+    return this.untilClientsLeave(mayForward ? forwardedFinishMsMax : undefined);
   }
 
-  async close(): Promise<void> {
+  override async close(): Promise<void> {
     this.#isClosed = true;
     for (const { socket } of this.#service.connections) socket.destroy();
-    await this.#shutdown.done();
+    await super.close();
   }
 
   #accept(socket: Socket): void {

@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { Prng } from '../../../src/core/base/prng.js';
 import { expiriesOf } from '../../../src/core/linearizability/expiries.js';
 import { judge, type Operation } from '../../../src/core/linearizability/index.js';
-import { searchWithOptional } from '../../../src/core/linearizability/search.js';
+import { search } from '../../../src/core/linearizability/search.js';
 import { hasOrder } from './brute-force.js';
 import {
   drawExpiringHistory,
@@ -80,7 +80,7 @@ test('the search agrees with brute force when some operations are optional', () 
     const optional = history.filter(({ ok }) => ok === true && prng.chance(0.4));
     const others = history.filter((operation) => !optional.includes(operation));
     const expected = hasOrder(history, new Set(optional)) ? 'linearizable' : 'NOT linearizable';
-    const { verdict } = searchWithOptional(others, optional, bounds);
+    const { verdict } = search(others, bounds, optional);
     assert.equal(verdict, expected, `seed ${seed}`);
     tally[expected === 'linearizable' ? 'linearizable' : 'violated'] += 1;
   }

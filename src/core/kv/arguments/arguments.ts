@@ -4,6 +4,9 @@ import type { ByteString, Reply } from '../../base/index.js';
 import { parseInt64 } from '../numbers/integers.js';
 import { refuseCommand, refuseSyntax } from '../replies/refusal.js';
 
+/** The arguments of a command, without its name. */
+export type Args = readonly ByteString[];
+
 const notAnInteger = 'ERR value is not an integer or out of range';
 const notPositive = 'ERR value is out of range, must be positive';
 
@@ -22,6 +25,16 @@ export function countOf(text: ByteString | undefined, error = notPositive): numb
   return value < 0 ? refuseCommand(error) : value;
 }
 
+export function positiveOf(text: ByteString | undefined, error: string): number {
+  return countOf(text, error) || refuseCommand(error);
+}
+
+/** Parses the optional count after the key, as in SPOP and ZPOPMIN. */
+export function popCountOf([, count, ...rest]: Args): number | null {
+  if (rest.length > 0) refuseSyntax();
+  return count === undefined ? null : countOf(count);
+}
+
 /**
  * Parses one option. It consumes the following arguments one at a time with `next`, or all of them with `rest`. `false`
  * makes the option a syntax error.
@@ -29,10 +42,7 @@ export function countOf(text: ByteString | undefined, error = notPositive): numb
 type OptionReader = false | ((next: () => ByteString, rest: () => ByteString[]) => void);
 
 /** Parses a list of options. Each is a case-insensitive keyword, which may be followed by values. */
-export function readOptions(
-  words: readonly ByteString[],
-  readers: Readonly<Record<string, OptionReader>>,
-): void {
+export function readOptions(words: Args, readers: Readonly<Record<string, OptionReader>>): void {
   let at = 0;
   const next = () => {
     at += 1;
@@ -52,8 +62,8 @@ export function readOptions(
 }
 
 /** Turns an argument parser into a command's `check`, so that invalid arguments never reach the Raft log. */
-export function checkBy(read: (args: readonly ByteString[]) => unknown) {
-  return (args: readonly ByteString[]): Reply | null => {
+export function checkBy(read: (args: Args) => unknown) {
+  return (args: Args): Reply | null => {
     read(args);
     return null;
   };

@@ -19,10 +19,10 @@ export function rangeOf(kind: RangeKind, min = '', max = ''): Range {
   return (set) => ({ from: set.countBefore(isBefore), to: set.countBefore(isWithin) });
 }
 
-/** Parses an inclusive range of ranks, as in `ZRANGE key 0 -1`. Negative ranks count from the end. */
-function ranksOf(first: ByteString, last: ByteString): Range {
+/** Parses an inclusive range of ranks, as in `ZRANGE key 0 -1` or LRANGE. Negative ranks count from the end. */
+export function ranksOf(first = '', last = '') {
   const [start, end] = [numberOf(first), numberOf(last)];
-  return ({ size }) => ({
+  return ({ size }: { readonly size: number }) => ({
     from: Math.max(0, start < 0 ? size + start : start),
     to: Math.min(size, (end < 0 ? size + end : end) + 1),
   });

@@ -3,10 +3,8 @@
  * the cost of a released command needs a new rule set (../rule-sets.ts).
  */
 
-import type { ByteString } from '../../base/index.js';
+import type { Args } from '../arguments/arguments.js';
 import type { Store } from '../store/store.js';
-
-type Args = readonly ByteString[];
 
 /** Estimates a command's cost before it runs, in visits. A visit touches one element, in about a microsecond. */
 export type Estimate = (store: Store, args: Args) => number;

@@ -234,8 +234,21 @@ export type CommandGroup =
   | 'geo'
   | 'scripting';
 
-export const oneKey: KeyPositions = { first: 1, last: 1, step: 1 };
+const oneKey: KeyPositions = { first: 1, last: 1, step: 1 };
+export const twoKeys: KeyPositions = { first: 1, last: 2, step: 1 };
 export const allKeys: KeyPositions = { first: 1, last: -1, step: 1 };
+
+/**
+ * Returns the fields that the specs of a group start from. A `removal` is a write that is allowed while memory is full.
+ * A spec overrides `keys` unless its first argument is its only key.
+ */
+export function basesOf(group: CommandGroup) {
+  return {
+    read: { group, keys: oneKey, kind: 'read', growsMemory: false },
+    write: { group, keys: oneKey, kind: 'write', growsMemory: true },
+    removal: { group, keys: oneKey, kind: 'write', growsMemory: false },
+  } as const;
+}
 
 /** Returns the key positions for a command whose keys follow a `numkeys` argument at `countAt`. */
 export function keysAfterCount(countAt: number): KeyPositions {

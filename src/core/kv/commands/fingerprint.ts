@@ -5,7 +5,7 @@
 
 import { arrayReply, type ByteString, bulkReply, errorReply } from '../../base/index.js';
 import { findDatabase } from '../arguments/database-number.js';
-import type { CommandSpec } from '../command-spec/command.js';
+import { basesOf, type CommandSpec } from '../command-spec/command.js';
 import { ofKeys, scannedBytes } from '../costs/size-estimates.js';
 import type { Store } from '../store/store.js';
 import { textLengthOf } from '../values/chunked-string.js';
@@ -45,12 +45,10 @@ export function hasChanged({ owner }: Store, watched: readonly WatchedKey[]): bo
 }
 
 export const fingerprintCommand: CommandSpec = {
+  ...basesOf('transactions').read,
   name: 'fingerprint',
-  kind: 'read',
-  group: 'transactions',
   arity: -2,
   keys: { first: 1, last: -1, step: 1 },
-  growsMemory: false,
   summary: 'Returns texts that change with the values and deadlines of keys, as WATCH needs them.',
   internalTo: 'WATCH',
   cost: { elements: null, sizes: [hashedTexts] },

@@ -1,11 +1,15 @@
 /** Reads the arguments of SCAN, HSCAN, SSCAN and ZSCAN, and makes their replies. */
 
 import { arrayReply, type ByteString, bulkReply, type Reply } from '../../base/index.js';
-import { numberOf, readOptions } from '../arguments/arguments.js';
+import { type Args, numberOf, readOptions } from '../arguments/arguments.js';
+import type { CommandCost } from '../command-spec/command-cost.js';
+import { upToOption } from '../costs/element-estimates.js';
+import { repeatedOptions } from '../costs/size-estimates.js';
 import { refuseCommand, refuseSyntax } from '../replies/refusal.js';
 import { globMatcher } from '../store/glob.js';
 import type { Store } from '../store/store.js';
 import { WorkMeter } from '../store/work-meter.js';
+import { elementScanSteps } from './scripts/command-steps.js';
 
 const countDefault = 10;
 /** The cap on COUNT, so that one call does not block the event loop for long. */
@@ -22,7 +26,7 @@ interface ScanOptions {
 
 export function scanOptionsOf(
   store: Store,
-  [cursor = '', ...words]: readonly ByteString[],
+  [cursor = '', ...words]: Args,
   hasType = false,
 ): ScanOptions {
   if (!cursorPattern.test(cursor)) refuseCommand('ERR invalid cursor');
@@ -48,3 +52,11 @@ export function scanOptionsOf(
 export function scanReply(next: number, found: readonly ByteString[]): Reply {
   return arrayReply([bulkReply(String(next)), arrayReply(found.map(bulkReply))]);
 }
+
+/** The cost of HSCAN and SSCAN, and the base of that of ZSCAN. */
+export const elementScanCost: CommandCost = {
+  elements: upToOption('count', countDefault),
+  sizes: [repeatedOptions(0)],
+  inScripts: ['scanning'],
+  scriptSteps: elementScanSteps,
+};

@@ -1,6 +1,7 @@
 /** The table of all commands of the state machine. */
 
-import { assertPresent, type ByteString, type Reply } from '../../base/index.js';
+import { assertPresent, type Reply } from '../../base/index.js';
+import type { Args } from '../arguments/arguments.js';
 import type { Command, CommandSpec } from '../command-spec/command.js';
 import { replyOfRefusal } from '../replies/refusal.js';
 import type { Store } from '../store/store.js';
@@ -17,7 +18,6 @@ import { expiryCommands } from './keys/expiry-commands.js';
 import { keyCommands } from './keys/key-commands.js';
 import { memoryUsageCommand, objectCommand } from './keys/object-command.js';
 import { sortCommands } from './keys/sort-command.js';
-import { listBlockingCommands } from './lists/blocking-commands.js';
 import { listEndCommands } from './lists/end-commands.js';
 import { listCommands } from './lists/list-commands.js';
 import { functionCommands } from './scripts/function-commands.js';
@@ -26,7 +26,6 @@ import { ScriptEngines } from './scripts/script-engines.js';
 import { setAlgebraCommands } from './sets/set-algebra.js';
 import { setCommands } from './sets/set-commands.js';
 import { addCommands } from './sorted-sets/add-command.js';
-import { sortedSetBlockingCommands } from './sorted-sets/blocking-commands.js';
 import { popCommands } from './sorted-sets/pop-commands.js';
 import { rangeCommands } from './sorted-sets/range-commands.js';
 import { sortedSetAlgebraCommands } from './sorted-sets/sorted-set-algebra.js';
@@ -70,13 +69,11 @@ const single = byName(
     ...hashCommands,
     ...listCommands,
     ...listEndCommands,
-    ...listBlockingCommands,
     ...setCommands,
     ...setAlgebraCommands,
     ...sortedSetCommands,
     ...addCommands,
     ...popCommands,
-    ...sortedSetBlockingCommands,
     ...rangeCommands,
     ...sortedSetAlgebraCommands,
     ...streamCommands,
@@ -125,7 +122,7 @@ function byName(specs: readonly CommandSpec[]): ReadonlyMap<string, CommandSpec>
 function withRefusals(spec: CommandSpec): CommandSpec {
   const { check, checkSubcommand } = spec;
   const run = guarded(
-    (store: Store, args: readonly ByteString[], nowMs: number) =>
+    (store: Store, args: Args, nowMs: number) =>
       checkSubcommand?.(args) ?? spec.run(store, args, nowMs),
   );
   return {
@@ -139,8 +136,8 @@ function withRefusals(spec: CommandSpec): CommandSpec {
   };
 }
 
-function guarded<Args extends readonly unknown[], T>(run: (...args: Args) => T) {
-  return (...args: Args): T | Reply => {
+function guarded<Inputs extends readonly unknown[], T>(run: (...args: Inputs) => T) {
+  return (...args: Inputs): T | Reply => {
     try {
       return run(...args);
     } catch (error) {

@@ -11,6 +11,7 @@ import {
   type Reply,
   valueBytesMax,
 } from '../../base/index.js';
+import type { Args } from '../arguments/arguments.js';
 import { findDatabase } from '../arguments/database-number.js';
 import {
   arityUnder,
@@ -89,7 +90,7 @@ export function transactionArgs({ watched, commands }: Transaction): ByteString[
  * Splits an encoded transaction into the name and arguments of each command. `args` may be truncated. Returns null if
  * `name` is not a transaction command.
  */
-export function transactionWords(name: string, args: readonly ByteString[]): ByteString[][] | null {
+export function transactionWords(name: string, args: Args): ByteString[][] | null {
   if (name !== writes && name !== reads) return null;
   const commands: ByteString[][] = [];
   for (let at = 1 + 2 * countOf(args[0]); at < args.length; at += 1 + countOf(args[at])) {
@@ -104,8 +105,7 @@ export function transactionWords(name: string, args: readonly ByteString[]): Byt
  */
 export function transactionSpecs(find: FindCommand): readonly CommandSpec[] {
   const common = { group: 'transactions', arity: -4, keys: null } as const;
-  const decodeAny = (args: readonly ByteString[], rules?: RuleSet) =>
-    decode(args, ['read', 'write'], find, rules);
+  const decodeAny = (args: Args, rules?: RuleSet) => decode(args, ['read', 'write'], find, rules);
   return [
     {
       ...common,
@@ -170,7 +170,7 @@ function runTransaction(store: Store, decoded: Transaction | Reply, nowMs: numbe
  * contains a command whose kind is not in `kinds`.
  */
 function decode(
-  args: readonly ByteString[],
+  args: Args,
   kinds: readonly CommandSpec['kind'][],
   find: FindCommand,
   rules: RuleSet | undefined,

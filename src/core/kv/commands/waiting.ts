@@ -10,7 +10,8 @@ import {
   type Reply,
   type Wait,
 } from '../../base/index.js';
-import type { Command } from '../command-spec/command.js';
+import { checkBy } from '../arguments/arguments.js';
+import type { Command, CommandSpec } from '../command-spec/command.js';
 import { parseDouble } from '../numbers/doubles.js';
 import { refuseCommand } from '../replies/refusal.js';
 import type { Store } from '../store/store.js';
@@ -23,6 +24,15 @@ export function timeoutOf(text = ''): number {
     return refuseCommand('ERR timeout is not a float or out of range');
   return seconds < 0 ? refuseCommand('ERR timeout is negative') : Math.ceil(seconds * 1000);
 }
+
+/** What the specs of commands share that wait for one element, and whose last argument is the timeout. */
+export const withLastTimeout = {
+  categories: ['blocking'],
+  isRefusedInScripts: true,
+  cost: { elements: null },
+  timeout: (args) => ({ at: args.length - 1, unitMs: 1000 }),
+  check: checkBy((args) => timeoutOf(args.at(-1))),
+} satisfies Partial<CommandSpec>;
 
 /** Returns whether a command may block, as BLPOP does. */
 export function mayWait({ spec, args }: Command): boolean {

@@ -4,14 +4,13 @@
  */
 
 import type { ByteString } from '../../base/index.js';
+import type { Args } from '../arguments/arguments.js';
 import { type RangeKind, rangeOf } from '../arguments/ranges.js';
 import type { Estimate } from '../command-spec/command-cost.js';
 import { shardCount } from '../hashing/shards.js';
 import type { Store } from '../store/store.js';
 import type { Value } from '../store/store-snapshot.js';
 import { SortedSet } from '../values/sorted-set.js';
-
-type Args = readonly ByteString[];
 
 /** Reading this many bytes of a string costs as much as visiting one element of a collection. */
 export const bytesPerVisit = 64;

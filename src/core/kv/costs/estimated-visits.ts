@@ -1,6 +1,6 @@
 /** Estimates a command's running time before it runs, in "visits": units of about a microsecond. */
 
-import type { ByteString } from '../../base/index.js';
+import type { Args } from '../arguments/arguments.js';
 import { findDatabase } from '../arguments/database-number.js';
 import { type CommandSpec, costOf, type FindCommand } from '../command-spec/command.js';
 import type { CommandCost } from '../command-spec/command-cost.js';
@@ -8,8 +8,6 @@ import { refusalIn } from '../replies/refusal.js';
 import { hashedCharsMax } from '../store/key-maps.js';
 import type { Store } from '../store/store.js';
 import { fieldsPerVisit, scannedBytes } from './size-estimates.js';
-
-type Args = readonly ByteString[];
 
 /** Comparing two strings for equality costs one visit (about a microsecond) per this many bytes. */
 const equalBytes = 8192;

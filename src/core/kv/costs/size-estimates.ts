@@ -4,14 +4,13 @@
  */
 
 import type { ByteString } from '../../base/index.js';
+import type { Args } from '../arguments/arguments.js';
 import type { Estimate } from '../command-spec/command-cost.js';
 import { shardCount } from '../hashing/shards.js';
 import type { Value } from '../store/store-snapshot.js';
 import { textLengthOf, wholeBytesMax } from '../values/chunked-string.js';
 import { Hash } from '../values/hash.js';
 import { Stream } from '../values/stream.js';
-
-type Args = readonly ByteString[];
 
 /** How many bytes a command can scan, copy or concatenate, respectively, in about a microsecond. */
 export const scannedBytes = 256;

@@ -4,7 +4,8 @@
  * or is a long transaction. Scripts are metered more finely, in commands/scripts/command-steps.ts.
  */
 
-import { type ByteString, errorReply, type Reply } from '../../base/index.js';
+import { errorReply, type Reply } from '../../base/index.js';
+import type { Args } from '../arguments/arguments.js';
 import { type Command, type CommandSpec, mayGrowMemory } from '../command-spec/command.js';
 import type { Store } from '../store/store.js';
 import { stepsPerVisit, tooManyVisits } from '../store/work-meter.js';
@@ -17,12 +18,7 @@ const visitsPerItem = 4;
 export const stepsPerSlowVisit = 64;
 
 /** Runs a command and adds its estimated work to `store.scripts.spentSteps`. Refuses it if it would take too long. */
-export function runCounted(
-  spec: CommandSpec,
-  store: Store,
-  args: readonly ByteString[],
-  nowMs: number,
-): Reply {
+export function runCounted(spec: CommandSpec, store: Store, args: Args, nowMs: number): Reply {
   const visits = estimatedVisits(spec, store, args);
   const { visitsMax } = store.owner.rules;
   if (visits > visitsMax) return errorReply(tooManyVisits(visitsMax));

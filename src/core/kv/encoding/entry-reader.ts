@@ -4,9 +4,8 @@
  */
 
 import { assert, type ByteString } from '../../base/index.js';
-import type { CommandReader } from './command-reader.js';
 import { copiedSlice } from './detached-slice.js';
-import { readNumber } from './entry-fields.js';
+import { type CommandReader, readNumber } from './entry-fields.js';
 
 /** @throws {LetoError} LETO_ASSERTION from any call, when the entry is malformed */
 export class EntryReader implements CommandReader {

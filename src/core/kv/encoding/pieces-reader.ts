@@ -1,9 +1,8 @@
 /** Reads a large encoded command that is split over several strings. For a single string, EntryReader is faster. */
 
 import { assert, assertPresent, type ByteString } from '../../base/index.js';
-import type { CommandReader } from './command-reader.js';
 import { detachedSlice } from './detached-slice.js';
-import { readNumber } from './entry-fields.js';
+import { type CommandReader, readNumber } from './entry-fields.js';
 
 /**
  * Reads an encoded command that is split over several strings. It joins them with `+`, for which V8 defers copying

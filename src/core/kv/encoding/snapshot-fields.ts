@@ -31,7 +31,7 @@ export function checkSnapshot(condition: unknown, what: string): asserts conditi
 /** Reads length-prefixed byte strings from slices that may be cut anywhere. */
 export class SnapshotFields {
   /** The bytes received so far of a field that continues in the next slice of the snapshot. */
-  #pieces: ByteString[] = [];
+  #field: ByteString = '';
   #missingBytes = 0;
   /** The bytes read so far of an incomplete LEB128 length prefix. */
   readonly #lengthBytes: number[] = [];
@@ -52,8 +52,11 @@ export class SnapshotFields {
       const piece = detachedSlice(data, at, Math.min(data.length, at + this.#missingBytes));
       at += piece.length;
       this.#missingBytes -= piece.length;
-      this.#pieces.push(piece);
-      if (this.#missingBytes === 0) yield this.#takePieces();
+      // Joining with `+` lets V8 put off the copying.
+      this.#field += piece;
+      if (this.#missingBytes > 0) continue;
+      yield this.#field;
+      this.#field = '';
     }
   }
 
@@ -66,13 +69,6 @@ export class SnapshotFields {
     this.#missingBytes = decodeNumber(next(), next);
     checkSnapshot(this.#missingBytes <= fieldBytesMax, 'a length is too large');
     return true;
-  }
-
-  /** Joins and clears the buffered pieces of a snapshot field. Joining with `+` lets V8 put off the copying. */
-  #takePieces(): ByteString {
-    const pieces = this.#pieces;
-    this.#pieces = [];
-    return pieces.reduce((string, piece) => string + piece, '');
   }
 }
 

@@ -6,8 +6,7 @@
 import { assert, type ByteString, encodeNumber, printable } from '../../base/index.js';
 import type { Command, CommandSpec } from '../command-spec/command.js';
 import { findCommand } from '../commands/table.js';
-import type { CommandReader } from '../encoding/command-reader.js';
-import { encodeBytes, isEncodable } from '../encoding/entry-fields.js';
+import { type CommandReader, encodeBytes, isEncodable } from '../encoding/entry-fields.js';
 import { EntryReader } from '../encoding/entry-reader.js';
 import { newerVersion } from '../encoding/newer-version.js';
 import { PiecesReader } from '../encoding/pieces-reader.js';

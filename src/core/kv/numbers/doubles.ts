@@ -1,6 +1,7 @@
 /** Floating point numbers of 64 bits as Redis reads and writes them, such as the scores of sorted sets. */
 
 import type { ByteString } from '../../base/index.js';
+import { formatGeneral } from '../../lua/index.js';
 
 /** The number of significant digits needed to distinguish any two doubles. */
 const digitsMax = 17;
@@ -31,39 +32,7 @@ export function toDouble(given: ByteString): number | null {
 
 /** Writes a number as C's `%.17g` does. */
 export function formatDouble(value: number): ByteString {
-  // Only a Lua script can produce NaN, as in 0/0. The CPU sets that result's sign bit, so Redis prints `-nan`.
-  if (Number.isNaN(value)) return '-nan';
   if (Number.isInteger(value) && Math.abs(value) < 10 ** digitsMax)
     return Object.is(value, -0) ? '-0' : String(value);
-  const magnitude = Math.abs(value);
-  return (value < 0 ? '-' : '') + (magnitude === Infinity ? 'inf' : formatMagnitude(magnitude));
-}
-
-function formatMagnitude(value: number): ByteString {
-  const [mantissa = '', power = ''] = roundedToEven(value).split('e');
-  const digits = mantissa.replace('.', '').replace(/0+$/, '');
-  const exponent = Number(power);
-  if (exponent < 0 && exponent >= -4) return `0.${'0'.repeat(-exponent - 1)}${digits}`;
-  const isScientific = exponent < 0 || exponent >= digitsMax;
-  const wholeDigits = isScientific ? 1 : exponent + 1;
-  const fraction = digits.slice(wholeDigits);
-  const text =
-    digits.slice(0, wholeDigits).padEnd(wholeDigits, '0') + (fraction === '' ? '' : `.${fraction}`);
-  if (!isScientific) return text;
-  return `${text}e${exponent < 0 ? '-' : '+'}${String(Math.abs(exponent)).padStart(2, '0')}`;
-}
-
-/** Formats 17 significant digits, rounding ties to even as C does. JavaScript rounds ties away from zero. */
-function roundedToEven(value: number): string {
-  const next = value.toExponential(digitsMax);
-  const [digits = '', power] = next.split('e');
-  const isMiddle = digits.endsWith('5') && isExact(value);
-  if (!isMiddle || Number(digits.at(-2)) % 2 === 1) return value.toExponential(digitsMax - 1);
-  return `${digits.slice(0, -1)}e${power}`;
-}
-
-/** Returns whether the exact decimal expansion of `value` has at most `digitsMax + 1` significant digits. */
-function isExact(value: number): boolean {
-  const digits = value.toExponential(99).split('e')[0] ?? '';
-  return /^0*$/.test(digits.replace(/[-.]/g, '').slice(digitsMax + 1));
+  return formatGeneral(value, digitsMax);
 }

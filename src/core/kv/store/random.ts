@@ -1,8 +1,8 @@
 /** Picks random elements of collections, for commands such as SRANDMEMBER and SPOP. */
 
 import { type ByteString, Prng } from '../../base/index.js';
-import { numberOf } from '../arguments/arguments.js';
-import { refuseAtLimit } from '../replies/refusal.js';
+import { type Args, numberOf } from '../arguments/arguments.js';
+import { refuseAtLimit, refuseSyntax } from '../replies/refusal.js';
 
 /** The maximum number of elements that a command may pick with a negative count, which allows repeats. */
 const drawnMax = 1024 * 1024;
@@ -39,4 +39,13 @@ export function drawPositions(prng: Prng, size: number, count: number): number[]
     drawn.add(drawn.has(position) ? limit : position);
   }
   return [...drawn];
+}
+
+/** Parses `key [count [option]]`, as HRANDFIELD and ZRANDMEMBER take it. Returns null without a count. */
+export function readDraw([, count, word, ...rest]: Args, option: string) {
+  if (count === undefined) return null;
+  const drawn = drawCountOf(count);
+  const isKnown = word === undefined || word.toLowerCase() === option;
+  if (!isKnown || rest.length > 0) refuseSyntax();
+  return { count: drawn, hasValues: word !== undefined };
 }

@@ -112,7 +112,7 @@ export class SortedSet extends Collection {
   }
 
   *save(): Generator<readonly ByteString[], undefined> {
-    for (const part of this.parts())
+    for (const part of this.#byScore.parts())
       yield part.flatMap(({ key, value }) => [key, formatDouble(value)]);
   }
 
@@ -125,10 +125,6 @@ export class SortedSet extends Collection {
       this.set(member, score);
     }
     return fields.length % 2 === 0;
-  }
-
-  parts(): Generator<readonly Scored[], undefined> {
-    return this.#byScore.parts();
   }
 
   /** Yields the members in batches, sorted by their hashes, so that all sets list common members in the same order. */

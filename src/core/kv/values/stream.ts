@@ -121,7 +121,7 @@ export class Stream extends Collection {
   /** Deletes the entry with this ID, and returns whether it existed. */
   delete(id: bigint): boolean {
     if (!this.find(id)) return false;
-    this.#remove(this.#countBefore(id), 1);
+    this.#remove(this.countBefore(id), 1);
     if (id > this.#deletedIdMax) this.#deletedIdMax = id;
     return true;
   }
@@ -131,12 +131,12 @@ export class Stream extends Collection {
   }
 
   countBefore(id: bigint): number {
-    return this.#countBefore(id);
+    return id > idMax ? this.size : this.#entries.countBefore((other) => other.id < id);
   }
 
   /** Returns up to `countMax` entries with IDs from `start` to `end`: oldest first, or newest first if `fromEnd`. */
   range(start: bigint, end: bigint, countMax: number, fromEnd = false): StreamEntry[] {
-    const [from, to] = [this.#countBefore(start), this.#countBefore(end + 1n)];
+    const [from, to] = [this.countBefore(start), this.countBefore(end + 1n)];
     return fromEnd
       ? this.#entries.slice(Math.max(from, to - countMax), to).reverse()
       : this.#entries.slice(from, Math.min(to, from + countMax));
@@ -207,10 +207,6 @@ export class Stream extends Collection {
     this.#groups.set(name, copy);
     owned.add(copy);
     return copy;
-  }
-
-  #countBefore(id: bigint): number {
-    return id > idMax ? this.size : this.#entries.countBefore((other) => other.id < id);
   }
 
   #remove(position: number, count: number): void {

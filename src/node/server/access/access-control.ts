@@ -9,6 +9,7 @@ import {
   type ByteString,
   errorReply,
   type Reply,
+  toUtf8,
 } from '../../../core/base/index.js';
 import type { NodeSettings } from '../../../core/control/index.js';
 import {
@@ -44,10 +45,6 @@ const changedSinceMulti = errorReply(
   'NOPERM ACLs rules changed between the moment the transaction was accumulated and the EXEC call. This ' +
     'command is no longer allowed for the following reason: no permission to execute the command or subcommand',
 );
-
-function toByteString(text: string): ByteString {
-  return Buffer.from(text).toString('latin1');
-}
 
 export function sha256(bytes: ByteString): string {
   return createHash('sha256').update(bytes, 'latin1').digest('hex');
@@ -100,7 +97,7 @@ export class AccessControl {
   get #readings(): ByteString[] {
     const { password, passwordAlias } = this.#settings;
     if (password === null) return [];
-    return (passwordAlias ? [password, passwordAlias] : [password]).map(toByteString);
+    return (passwordAlias ? [password, passwordAlias] : [password]).map(toUtf8);
   }
 
   /**
@@ -174,7 +171,7 @@ export class AccessControl {
   handleRefusedLogin(words: Login['words']): boolean {
     const { passwordAlias } = this.#settings;
     if (!passwordAlias || this.users.secret !== '') return false;
-    this.#offersAlias = words?.at(-1) !== toByteString(passwordAlias);
+    this.#offersAlias = words?.at(-1) !== toUtf8(passwordAlias);
     return this.#offersAlias;
   }
 
@@ -256,7 +253,7 @@ export class AccessControl {
 
 function loginWords(secret: ByteString, password: string | null): Login['words'] {
   if (secret !== '') return ['auth', nodeUserName, secret];
-  return password === null ? null : ['auth', toByteString(password)];
+  return password === null ? null : ['auth', toUtf8(password)];
 }
 
 function isSame(a: string, b: string): boolean {

@@ -7,7 +7,7 @@ import {
   printable,
   type Reply,
 } from '../../../core/base/index.js';
-import { fieldsReply } from '../fields-reply.js';
+import { fieldsReply } from '../../../core/kv/index.js';
 
 /** How many entries are kept, as in the default of Redis. */
 const accessLogMax = 128;

@@ -94,8 +94,7 @@ export class ClientState implements NodeClient {
     Object.assign(this.switches, { noEvict: false, noTouch: false });
     this.session = null;
     this.database = 0;
-    this.transaction = null;
-    this.watch = new Watch();
+    this.endTransaction();
   }
 
   /** The user name to show in replies. A peer node appears as `(superuser)`, Redis's name for unrestricted clients. */

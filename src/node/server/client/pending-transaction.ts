@@ -126,12 +126,10 @@ function fingerprintsIn(answer: Reply): ByteString[] | null {
 
 /** A pending WATCH. It records the keys' current fingerprints, for EXEC to compare. */
 export class PendingWatch extends PendingCommand {
-  readonly #keys: readonly ByteString[];
   readonly #watch: Watch;
 
   constructor(keys: readonly ByteString[], database: number, origin: CommandOrigin) {
     super({ spec: fingerprint, args: keys, database }, origin, null);
-    this.#keys = keys;
     this.#watch = origin.client.watch;
     this.#watch.fingerprintReads.push(this.command);
   }
@@ -147,7 +145,7 @@ export class PendingWatch extends PendingCommand {
       super.resolve(reply);
       return;
     }
-    this.#keys.forEach((key, at) => {
+    this.command.args.forEach((key, at) => {
       this.#watch.keys.push({ key, fingerprint: fingerprints[at] ?? '' });
     });
     super.resolve(okReply);

@@ -24,6 +24,7 @@ import {
   defaultUserName,
   denialOf,
   describeUser,
+  fieldsReply,
   findCommand,
   hasRightArity,
   isCategory,
@@ -34,12 +35,9 @@ import {
 } from '../../../core/kv/index.js';
 import { type AccessControl, sha256 } from '../access/access-control.js';
 import { PendingCommand } from '../client/pending-command.js';
-import { fieldsReply } from '../fields-reply.js';
 import { namesMax } from '../server-limits.js';
-import type { CommandContext, CommandTable, ServerCommand } from './server-command.js';
+import type { Args, CommandContext, CommandTable, ServerCommand } from './server-command.js';
 import { type Subcommand, withSubcommands } from './subcommands.js';
-
-type Args = readonly ByteString[];
 
 /** The size of the secret with which nodes authenticate to each other. */
 const secretBytes = 32;
@@ -261,13 +259,11 @@ const subcommandsFor = (commands: CommandTable): Readonly<Record<string, Subcomm
   },
   list: {
     isAdmin: true,
-    argCount: 0,
     help: ['', 'Show all users with their rules.'],
     run: ({ node: { access } }) => listOf(access.all(), describeUser),
   },
   load: {
     isAdmin: true,
-    argCount: 0,
     help: ['', 'Refused: there is no file, because users are in the log.'],
     run: () => noFile,
   },
@@ -280,7 +276,6 @@ const subcommandsFor = (commands: CommandTable): Readonly<Record<string, Subcomm
   // A no-op: every ACL change is on a majority's disks before it is acknowledged.
   save: {
     isAdmin: true,
-    argCount: 0,
     help: ['', 'Do nothing: users are saved already.'],
     run: () => okReply,
   },
@@ -292,12 +287,10 @@ const subcommandsFor = (commands: CommandTable): Readonly<Record<string, Subcomm
   },
   users: {
     isAdmin: true,
-    argCount: 0,
     help: ['', 'List the names of all users.'],
     run: ({ node: { access } }) => listOf(access.all(), ({ name }) => name),
   },
   whoami: {
-    argCount: 0,
     help: ['', 'Return the user of this connection.'],
     run: ({ connection }) => bulkReply(connection.client.shownUserName),
   },

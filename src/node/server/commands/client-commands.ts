@@ -12,14 +12,13 @@ import {
   type Reply,
   syntaxErrorReply,
 } from '../../../core/base/index.js';
-import { parseInt64 } from '../../../core/kv/index.js';
+import { fieldsReply, parseInt64 } from '../../../core/kv/index.js';
 import { describeClient } from '../client/client-list.js';
 import type { Connection } from '../client/connection.js';
 import { PendingReply } from '../client/pending-command.js';
-import { fieldsReply } from '../fields-reply.js';
 import type { NodeContext } from '../node-context.js';
 import { clientTextBytesMax } from '../server-limits.js';
-import type { CommandContext, ServerCommand } from './server-command.js';
+import type { Args, CommandContext, ServerCommand } from './server-command.js';
 import { type Subcommand, withSubcommands } from './subcommands.js';
 
 /** The most words that one CLIENT LIST or CLIENT KILL takes. */
@@ -35,32 +34,28 @@ const notTracking = errorReply(
 );
 const notInTransaction = errorReply('ERR Command not allowed inside a transaction');
 
-/** Returns an error reply if `name` is not a valid client name, or null. */
-export function refuseName(name: ByteString): Reply | null {
+/** Returns an error reply if `name` is not valid for a client or its library, or null. `what` begins the error. */
+export function refuseName(name: ByteString, what = 'Client names'): Reply | null {
   if (/[^!-~]/.test(name)) {
-    return errorReply('ERR Client names cannot contain spaces, newlines or special characters.');
+    return errorReply(`ERR ${what} cannot contain spaces, newlines or special characters.`);
   }
   if (name.length > clientTextBytesMax) {
-    return errorReply(`ERR Client names cannot be longer than ${clientTextBytesMax} bytes.`);
+    return errorReply(`ERR ${what} cannot be longer than ${clientTextBytesMax} bytes.`);
   }
   return null;
 }
 
-function setName({ connection }: CommandContext, [name = '']: readonly ByteString[]): Reply {
+function setName({ connection }: CommandContext, [name = '']: Args): Reply {
   const refusal = refuseName(name);
   if (refusal) return refusal;
   connection.client.name = name;
   return okReply;
 }
 
-function setInfo({ connection }: CommandContext, args: readonly ByteString[]): Reply {
+function setInfo({ connection }: CommandContext, args: Args): Reply {
   const [attribute = '', value = ''] = args;
-  if (/[^!-~]/.test(value)) {
-    return errorReply(`ERR ${attribute} cannot contain spaces, newlines or special characters.`);
-  }
-  if (value.length > clientTextBytesMax) {
-    return errorReply(`ERR ${attribute} cannot be longer than ${clientTextBytesMax} bytes.`);
-  }
+  const refusal = refuseName(value, attribute);
+  if (refusal) return refusal;
   if (attribute.toLowerCase() === 'lib-name') connection.client.libName = value;
   else if (attribute.toLowerCase() === 'lib-ver') connection.client.libVersion = value;
   else return errorReply(`ERR Unrecognized option '${attribute}'`);
@@ -107,7 +102,7 @@ function typeFilter(type: ByteString): Filter | Reply {
   }
 }
 
-function listClients({ node }: CommandContext, [word = '', ...values]: readonly ByteString[]) {
+function listClients({ node }: CommandContext, [word = '', ...values]: Args) {
   const connections = [...node.connections];
   const list = (filter: Filter) =>
     bulkReply(
@@ -129,7 +124,7 @@ function listClients({ node }: CommandContext, [word = '', ...values]: readonly 
 }
 
 /** Closes the connections that match all filters. Redis's legacy form takes a single address instead. */
-function killClients(context: CommandContext, args: readonly ByteString[]): Reply {
+function killClients(context: CommandContext, args: Args): Reply {
   const [first = ''] = args;
   if (args.length === 1) {
     const killed = kill(context, [({ address }) => address === first], false);
@@ -167,7 +162,7 @@ function kill(
 
 function unblockClient(
   { node, connection, isInExec }: CommandContext,
-  [id = '', reason = 'timeout']: readonly ByteString[],
+  [id = '', reason = 'timeout']: Args,
 ): Reply | null {
   const word = reason.toLowerCase();
   if (word !== 'timeout' && word !== 'error')
@@ -197,7 +192,7 @@ function setSwitch(name: 'noEvict' | 'noTouch'): Subcommand['run'] {
 /** CLIENT REPLY. Only ON is acknowledged; clients expect no reply to OFF and SKIP. */
 function chooseReplies(
   { connection: { client } }: CommandContext,
-  [word = '']: readonly ByteString[],
+  [word = '']: Args,
 ): Reply | null {
   switch (word.toLowerCase()) {
     case 'on':
@@ -217,7 +212,7 @@ function chooseReplies(
 /** CLIENT PAUSE timeout [WRITE|ALL]. Replies OK once the in-flight writes of this node's clients have finished. */
 function pauseClients(
   { connection, node: { clientPause }, isInExec }: CommandContext,
-  [duration = '', word = 'all']: readonly ByteString[],
+  [duration = '', word = 'all']: Args,
 ): Reply | null {
   const scope = word.toLowerCase();
   if (scope !== 'all' && scope !== 'write')
@@ -231,7 +226,7 @@ function pauseClients(
   return null;
 }
 
-function switchTracking(_context: CommandContext, [word = '']: readonly ByteString[]): Reply {
+function switchTracking(_context: CommandContext, [word = '']: Args): Reply {
   const lower = word.toLowerCase();
   if (lower === 'off') return okReply;
   return lower === 'on' ? noTracking : syntaxErrorReply;
@@ -245,12 +240,10 @@ const trackingInfo = fieldsReply({
 
 const clientSubcommands = withSubcommands('client', {
   id: {
-    argCount: 0,
     help: ['', 'Return the ID of the current connection.'],
     run: ({ connection }) => integerReply(connection.client.id),
   },
   getname: {
-    argCount: 0,
     help: ['', 'Return the name of the current connection.'],
     run: ({ connection }) =>
       connection.client.name ? bulkReply(connection.client.name) : nullReply,
@@ -266,7 +259,6 @@ const clientSubcommands = withSubcommands('client', {
     run: setInfo,
   },
   info: {
-    argCount: 0,
     help: ['', 'Return information about the current client connection.'],
     run: ({ connection }) => bulkReply(`${describeClient(connection)}\n`),
   },
@@ -297,7 +289,6 @@ const clientSubcommands = withSubcommands('client', {
     run: chooseReplies,
   },
   getredir: {
-    argCount: 0,
     help: ['', 'Return -1, since there is no client side caching.'],
     run: () => integerReply(-1),
   },
@@ -312,7 +303,6 @@ const clientSubcommands = withSubcommands('client', {
     run: () => notTracking,
   },
   trackinginfo: {
-    argCount: 0,
     help: ['', 'Tell that client side caching is off.'],
     run: () => trackingInfo,
   },
@@ -327,7 +317,6 @@ const clientSubcommands = withSubcommands('client', {
   },
   unpause: {
     isAdmin: true,
-    argCount: 0,
     help: ['', 'End a pause, so that commands which wait run now.'],
     run: ({ node }) => {
       node.clientPause.end();

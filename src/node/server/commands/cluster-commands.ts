@@ -5,19 +5,19 @@
 
 import {
   arrayReply,
-  type ByteString,
   bulkReply,
   errorReply,
   integerReply,
   okReply,
   type Reply,
 } from '../../../core/base/index.js';
-import { fieldsReply } from '../fields-reply.js';
+import { fieldsReply } from '../../../core/kv/index.js';
 import { keySlot, slotCount } from '../forward/redirection.js';
 import { hexIdOf, type RedisNode, type Topology, topologyOf } from '../forward/topology.js';
 import type { NodeContext } from '../node-context.js';
 import { clusterFailover } from './failover-commands.js';
-import type { CommandContext, ServerCommand } from './server-command.js';
+import { fieldLines } from './info.js';
+import type { Args, CommandContext, ServerCommand } from './server-command.js';
 import { type Subcommand, withSubcommands } from './subcommands.js';
 
 const lastSlot = slotCount - 1;
@@ -105,14 +105,10 @@ function info({ node }: CommandContext): Reply {
     cluster_current_epoch: currentTerm,
     cluster_my_epoch: currentTerm,
   };
-  return bulkReply(
-    Object.entries(fields)
-      .map(([field, value]) => `${field}:${value}\r\n`)
-      .join(''),
-  );
+  return bulkReply(fieldLines(fields));
 }
 
-function countKeys({ node }: CommandContext, [slot = '']: readonly ByteString[]): Reply {
+function countKeys({ node }: CommandContext, [slot = '']: Args): Reply {
   const { store } = node.replica.machine;
   if (!/^[0-9]{1,5}$/.test(slot) || Number(slot) >= slotCount)
     return errorReply('ERR Invalid slot');
@@ -122,7 +118,7 @@ function countKeys({ node }: CommandContext, [slot = '']: readonly ByteString[])
   return integerReply(count);
 }
 
-function replicas({ node }: CommandContext, [hexId = '']: readonly ByteString[]): Reply {
+function replicas({ node }: CommandContext, [hexId = '']: Args): Reply {
   const topology = topologyOf(node);
   const named = topology.members.find((member) => member.hexId === hexId);
   if (!named) return errorReply(`ERR Unknown node ${hexId}`);
@@ -139,19 +135,16 @@ const replicasCommand: Subcommand = {
 
 const clusterSubcommands = withSubcommands('cluster', {
   slots: {
-    argCount: 0,
     help: ['', 'Lists the nodes, the leader as the owner of all slots.'],
     run: slots,
   },
-  shards: { argCount: 0, help: ['', 'Lists the nodes with their roles.'], run: shards },
+  shards: { help: ['', 'Lists the nodes with their roles.'], run: shards },
   nodes: {
-    argCount: 0,
     help: ['', 'Lists the nodes, one a line.'],
     run: nodes,
   },
-  info: { argCount: 0, help: ['', 'Shows whether there is a leader.'], run: info },
+  info: { help: ['', 'Shows whether there is a leader.'], run: info },
   myid: {
-    argCount: 0,
     help: ['', "Shows this node's id."],
     run: ({ node }) => bulkReply(hexIdOf(node, node.settings.id)),
   },
@@ -166,7 +159,6 @@ const clusterSubcommands = withSubcommands('cluster', {
     run: countKeys,
   },
   links: {
-    argCount: 0,
     help: ['', 'Returns nothing, since there is no cluster bus.'],
     run: () => arrayReply([]),
   },
@@ -186,12 +178,23 @@ function whenEnabled(run: Subcommand['run']): Subcommand['run'] {
     context.connection.client.followerMode === 'moved' ? run(context, args) : disabled;
 }
 
-const cluster = { group: 'cluster' } as const;
+/** Builds a command that cluster clients send, and that has no effect here. */
+function acceptedCommand(name: string, summary: string): ServerCommand {
+  return {
+    name,
+    group: 'cluster',
+    since: '3.0.0',
+    arity: 1,
+    summary,
+    categories: ['fast', 'connection'],
+    run: whenEnabled(() => okReply),
+  };
+}
 
 export const clusterCommands: readonly ServerCommand[] = [
   {
-    ...cluster,
     name: 'cluster',
+    group: 'cluster',
     since: '3.0.0',
     arity: -2,
     summary: 'Shows the nodes as those of a Redis Cluster.',
@@ -199,31 +202,7 @@ export const clusterCommands: readonly ServerCommand[] = [
     ...clusterSubcommands,
     run: whenEnabled(clusterSubcommands.run),
   },
-  {
-    ...cluster,
-    name: 'readonly',
-    since: '3.0.0',
-    arity: 1,
-    summary: 'Allows reads on followers; they are always allowed here.',
-    categories: ['fast', 'connection'],
-    run: whenEnabled(() => okReply),
-  },
-  {
-    ...cluster,
-    name: 'readwrite',
-    since: '3.0.0',
-    arity: 1,
-    summary: 'Ends READONLY.',
-    categories: ['fast', 'connection'],
-    run: whenEnabled(() => okReply),
-  },
-  {
-    ...cluster,
-    name: 'asking',
-    since: '3.0.0',
-    arity: 1,
-    summary: 'Accepted without effect, because nodes never reply with ASK.',
-    categories: ['fast', 'connection'],
-    run: whenEnabled(() => okReply),
-  },
+  acceptedCommand('readonly', 'Allows reads on followers; they are always allowed here.'),
+  acceptedCommand('readwrite', 'Ends READONLY.'),
+  acceptedCommand('asking', 'Accepted without effect, because nodes never reply with ASK.'),
 ];

@@ -4,7 +4,6 @@
 
 import {
   arrayReply,
-  type ByteString,
   bulkReply,
   errorReply,
   integerReply,
@@ -16,16 +15,18 @@ import {
 import {
   type CommandSpec,
   categoriesOf,
+  fieldsReply,
   hasMovableKeys,
   hasRightArity,
+  helpReply,
   type KeyAccess,
   keysOf,
   matchesGlob,
+  simpleReply,
   wrongArity,
 } from '../../../core/kv/index.js';
-import { fieldsReply } from '../fields-reply.js';
 import { namesMax } from '../server-limits.js';
-import type { CommandTable, NodeCommand } from './server-command.js';
+import type { Args, CommandTable, NodeCommand } from './server-command.js';
 
 const tooManyNames = errorReply(`ERR too many names: at most ${namesMax} are allowed`);
 
@@ -132,14 +133,12 @@ export class CommandDocs {
 
   constructor(table: CommandTable) {
     this.#table = table;
-    const all = table.listed().map(describe);
-    this.#commands = all;
-    this.#byName = new Map(
-      all.flatMap((one) => [one, ...one.subcommands]).map((each) => [each.name, each]),
-    );
+    this.#commands = table.listed().map(describe);
+    const all = this.#commands.flatMap((one) => [one, ...one.subcommands]);
+    this.#byName = new Map(all.map((each) => [each.name, each]));
   }
 
-  answer([name, ...args]: readonly ByteString[]): Reply {
+  answer([name, ...args]: Args): Reply {
     if (args.length > namesMax) return tooManyNames;
     switch (name?.toLowerCase()) {
       case undefined:
@@ -149,13 +148,13 @@ export class CommandDocs {
       case 'list':
         return this.#list(args);
       case 'getkeys':
-        return findKeys('getkeys', args, this.#callable(args), ({ key }) => bulkReply(key));
+        return this.#findKeys('getkeys', args, ({ key }) => bulkReply(key));
       case 'getkeysandflags':
-        return findKeys('getkeysandflags', args, this.#callable(args), ({ key, flags }) =>
-          arrayReply([bulkReply(key), arrayReply(flags.split(' ').map(simple), 'set')]),
+        return this.#findKeys('getkeysandflags', args, ({ key, flags }) =>
+          arrayReply([bulkReply(key), arrayReply(flags.split(' ').map(simpleReply), 'set')]),
         );
       case 'help':
-        return arrayReply(helpLines.map(simple));
+        return helpReply(helpLines);
       case 'info':
         return arrayReply((args.length > 0 ? this.#named(args) : this.#commands).map(infoOf));
       case 'docs':
@@ -165,7 +164,7 @@ export class CommandDocs {
     }
   }
 
-  #list([word, ...filter]: readonly ByteString[]): Reply {
+  #list([word, ...filter]: Args): Reply {
     const names = (isWanted: (description: Description) => boolean) =>
       arrayReply([...this.#byName.values()].filter(isWanted).map(({ name }) => bulkReply(name)));
     if (word === undefined) return names(() => true);
@@ -183,37 +182,28 @@ export class CommandDocs {
     }
   }
 
-  #callable([name = '']: readonly ByteString[]): CommandSpec | NodeCommand | undefined {
+  #findKeys(subcommand: string, [name = '', ...args]: Args, show: (key: KeyAccess) => Reply) {
+    if (args.length === 0) return wrongArity(`command|${subcommand}`);
     const command = this.#table.find(name);
-    return command?.internalTo ? undefined : command;
+    if (!command || command.internalTo) return errorReply('ERR Invalid command specified');
+    if (!hasRightArity(command.arity, args.length))
+      return errorReply('ERR Invalid number of arguments specified for command');
+    const keys = keysOf(command, args);
+    // COMMAND GETKEYS fails for a command without keys, except for scripts such as EVAL, whose keys are optional.
+    return keys.length > 0 || command.group === 'scripting'
+      ? arrayReply(keys.map(show))
+      : errorReply('ERR The command has no key arguments');
   }
 
-  #docs(names: readonly ByteString[]): Reply {
+  #docs(names: Args): Reply {
     const described = names.length > 0 ? this.#named(names) : this.#commands;
     const known = described.filter((description) => description !== undefined);
     return mapReply(known.map((description) => [bulkReply(description.name), docsOf(description)]));
   }
 
-  #named(names: readonly ByteString[]): (Description | undefined)[] {
+  #named(names: Args): (Description | undefined)[] {
     return names.map((name) => this.#byName.get(name.toLowerCase()));
   }
-}
-
-function findKeys(
-  subcommand: string,
-  [, ...args]: readonly ByteString[],
-  command: CommandSpec | NodeCommand | undefined,
-  show: (access: KeyAccess) => Reply,
-): Reply {
-  if (args.length === 0) return wrongArity(`command|${subcommand}`);
-  if (!command) return errorReply('ERR Invalid command specified');
-  if (!hasRightArity(command.arity, args.length))
-    return errorReply('ERR Invalid number of arguments specified for command');
-  const keys = keysOf(command, args);
-  // COMMAND GETKEYS fails for a command without keys, except for scripts such as EVAL, whose keys are optional.
-  return keys.length > 0 || command.group === 'scripting'
-    ? arrayReply(keys.map(show))
-    : errorReply('ERR The command has no key arguments');
 }
 
 function infoOf(description: Description | undefined): Reply {
@@ -226,12 +216,12 @@ function infoOf(description: Description | undefined): Reply {
   return arrayReply([
     bulkReply(name),
     integerReply(arity),
-    arrayReply(flags.map(simple), 'set'),
+    arrayReply(flags.map(simpleReply), 'set'),
     integerReply(keys?.first ?? 0),
     integerReply(keys?.last ?? 0),
     integerReply(keys?.step ?? 0),
     arrayReply(
-      [...categories].map((category) => simple(`@${category}`)),
+      [...categories].map((category) => simpleReply(`@${category}`)),
       'set',
     ),
     arrayReply([], 'set'),
@@ -248,8 +238,4 @@ function docsOf({ summary, since, group, subcommands }: Description): Reply {
     group,
     ...(parts.length > 0 && { subcommands: mapReply(parts) }),
   });
-}
-
-function simple(text: string): Reply {
-  return { type: 'simple', text };
 }

@@ -1,7 +1,6 @@
 /** CONFIG: the parameters of this node under the names that Redis gives them. */
 
 import {
-  type ByteString,
   bulkReply,
   errorReply,
   mapReply,
@@ -13,7 +12,7 @@ import { size } from '../../../core/control/index.js';
 import { databaseCount, matchesGlob, wrongArity } from '../../../core/kv/index.js';
 import type { NodeContext } from '../node-context.js';
 import { namesMax } from '../server-limits.js';
-import type { CommandContext, ServerCommand } from './server-command.js';
+import type { Args, CommandContext, ServerCommand } from './server-command.js';
 import { withSubcommands } from './subcommands.js';
 
 interface Parameter {
@@ -96,7 +95,7 @@ const parameters: ReadonlyMap<string, Parameter> = new Map(
   }),
 );
 
-function runGet({ node }: CommandContext, patterns: readonly ByteString[]): Reply {
+function runGet({ node }: CommandContext, patterns: Args): Reply {
   if (patterns.length > namesMax) {
     return errorReply(`ERR too many patterns: at most ${namesMax} are allowed`);
   }
@@ -109,7 +108,7 @@ function runGet({ node }: CommandContext, patterns: readonly ByteString[]): Repl
 }
 
 /** CONFIG SET: changes all the given parameters or none. An immutable one accepts only its current value. */
-function runSet({ node }: CommandContext, words: readonly ByteString[]): Reply {
+function runSet({ node }: CommandContext, words: Args): Reply {
   if (words.length % 2 === 1) return wrongArity('config|set');
   const changes = new Map<string, (node: NodeContext) => void>();
   for (let at = 0; at < words.length; at += 2) {
@@ -171,13 +170,11 @@ export const configCommand: ServerCommand = {
     },
     resetstat: {
       isAdmin: true,
-      argCount: 0,
       help: ['', 'Reset statistics reported by the INFO command.'],
       run: resetStatistics,
     },
     rewrite: {
       isAdmin: true,
-      argCount: 0,
       help: ['', 'Rewrite the configuration file.'],
       run: () => errorReply('ERR The server is running without a config file'),
     },

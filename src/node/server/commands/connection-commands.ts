@@ -12,14 +12,13 @@ import {
   type Reply,
   syntaxErrorReply,
 } from '../../../core/base/index.js';
-import { defaultUserName, findDatabase, wrongArity } from '../../../core/kv/index.js';
+import { defaultUserName, fieldsReply, findDatabase, wrongArity } from '../../../core/kv/index.js';
 import type { ClientState } from '../client/client-state.js';
 import { nodeUserName } from '../client/client-state.js';
 import { PendingReply } from '../client/pending-command.js';
-import { fieldsReply } from '../fields-reply.js';
 import { clientCommand, refuseName } from './client-commands.js';
 import { modeOf, redisVersion } from './info.js';
-import type { CommandContext, ServerCommand } from './server-command.js';
+import type { Args, CommandContext, ServerCommand } from './server-command.js';
 
 const pong: Reply = { type: 'simple', text: 'PONG' };
 const wrongPassword = errorReply('WRONGPASS invalid username-password pair or user is disabled.');
@@ -78,7 +77,7 @@ function whenMayGuess(context: CommandContext, logIn: () => Reply): Reply | null
   return null;
 }
 
-function runAuth(context: CommandContext, args: readonly ByteString[]): Reply | null {
+function runAuth(context: CommandContext, args: Args): Reply | null {
   const [first = '', second] = args;
   const { node, connection } = context;
   if (args.length > 2) return refuseLogin(context, syntaxErrorReply);
@@ -90,13 +89,13 @@ function runAuth(context: CommandContext, args: readonly ByteString[]): Reply | 
   return whenMayGuess(context, () => authenticate(context, user, password) ?? okReply);
 }
 
-function runHello(context: CommandContext, args: readonly ByteString[]): Reply | null {
+function runHello(context: CommandContext, args: Args): Reply | null {
   const hasPassword = args.some((word) => word.toLowerCase() === 'auth');
   return hasPassword ? whenMayGuess(context, () => greet(context, args)) : greet(context, args);
 }
 
 /** Runs HELLO [version [AUTH user password] [SETNAME name]]. */
-function greet(context: CommandContext, [version, ...words]: readonly ByteString[]): Reply {
+function greet(context: CommandContext, [version, ...words]: Args): Reply {
   const { connection } = context;
   if (version !== undefined && version !== '2' && version !== '3') {
     return /^[0-9]+$/.test(version)
@@ -115,7 +114,7 @@ function greet(context: CommandContext, [version, ...words]: readonly ByteString
 }
 
 /** Applies HELLO's AUTH and SETNAME options. On failure it applies neither, and returns the error reply. */
-function runHelloWords(context: CommandContext, words: readonly ByteString[]): Reply | null {
+function runHelloWords(context: CommandContext, words: Args): Reply | null {
   let login: readonly [user: ByteString, password: ByteString] | null = null;
   let name: ByteString | null = null;
   for (let at = 0; at < words.length; ) {
@@ -153,7 +152,7 @@ function helloReply({ connection, node }: CommandContext): Reply {
  * SELECT. After a failure no database is selected, so later commands cannot hit the wrong one. Inside MULTI, a failure
  * aborts the transaction.
  */
-function runSelect({ connection: { client } }: CommandContext, args: readonly ByteString[]): Reply {
+function runSelect({ connection: { client } }: CommandContext, args: Args): Reply {
   const { transaction } = client;
   const found = databaseFor(client, args[0]);
   if (typeof found !== 'number') {
@@ -178,7 +177,7 @@ function databaseFor({ followerMode }: ClientState, text = ''): number | Reply {
   return isLeft ? errorReply('ERR SELECT is not allowed in cluster mode') : found;
 }
 
-function runPing({ connection }: CommandContext, args: readonly ByteString[]): Reply {
+function runPing({ connection }: CommandContext, args: Args): Reply {
   const [message] = args;
   if (args.length > 1) return wrongArity('ping');
   const { subscribed, protocol } = connection.client;
@@ -195,87 +194,76 @@ function runReset({ connection, node }: CommandContext): Reply {
   return { type: 'simple', text: 'RESET' };
 }
 
+const common = { group: 'connection', categories: ['fast'] } as const;
+/** A client can always log in, start over or leave. */
+const alwaysAllowed = { ...common, isAllowedAfterRefusedMulti: true, isAllowedBeforeAuth: true };
+
 export const connectionCommands: readonly ServerCommand[] = [
   {
+    ...common,
     name: 'ping',
     since: '1.0.0',
     inTransaction: 'queued',
     arity: -1,
-    group: 'connection',
     summary: 'Returns PONG, or the given message.',
-    categories: ['fast'],
     isAllowedWhileSubscribed: true,
     run: runPing,
   },
   {
+    ...common,
     name: 'echo',
     since: '1.0.0',
     inTransaction: 'queued',
     arity: 2,
-    group: 'connection',
     summary: 'Returns the given string.',
-    categories: ['fast'],
     run: (_context, [message = '']) => bulkReply(message),
   },
   {
+    ...alwaysAllowed,
     name: 'quit',
     since: '1.0.0',
     inTransaction: 'runs',
     arity: -1,
-    group: 'connection',
     summary: 'Closes the connection.',
-    categories: ['fast'],
     isAllowedWhileSubscribed: true,
-    isAllowedAfterRefusedMulti: true,
-    isAllowedBeforeAuth: true,
     run: ({ connection }) => {
       connection.closeSoon();
       return okReply;
     },
   },
   {
+    ...alwaysAllowed,
     name: 'reset',
     since: '6.2.0',
     inTransaction: 'runs',
     arity: 1,
-    group: 'connection',
     summary: 'Resets the connection.',
-    categories: ['fast'],
     isAllowedWhileSubscribed: true,
-    isAllowedAfterRefusedMulti: true,
-    isAllowedBeforeAuth: true,
     run: runReset,
   },
   {
+    ...common,
     name: 'select',
     since: '1.0.0',
     inTransaction: 'runs',
     arity: 2,
-    group: 'connection',
     summary: 'Changes the selected database.',
-    categories: ['fast'],
     run: runSelect,
   },
   {
+    ...alwaysAllowed,
     name: 'auth',
     since: '1.0.0',
     arity: -2,
-    group: 'connection',
     summary: 'Authenticates the connection.',
-    categories: ['fast'],
-    isAllowedAfterRefusedMulti: true,
-    isAllowedBeforeAuth: true,
     run: runAuth,
   },
   {
+    ...alwaysAllowed,
     name: 'hello',
     since: '6.0.0',
     arity: -1,
-    group: 'connection',
     summary: 'Handshakes with the server.',
-    categories: ['fast'],
-    isAllowedAfterRefusedMulti: true,
-    isAllowedBeforeAuth: true,
     run: runHello,
   },
   clientCommand,

@@ -3,17 +3,12 @@
  * replies OK when a failover begins; these commands reply when it is done.
  */
 
-import {
-  type ByteString,
-  errorReply,
-  type Reply,
-  syntaxErrorReply,
-} from '../../../core/base/index.js';
+import { errorReply, type Reply, syntaxErrorReply } from '../../../core/base/index.js';
 import type { NodeId } from '../../../core/raft/index.js';
 import { submitAdminCommand } from '../admin-reply.js';
 import { PendingReply } from '../client/pending-command.js';
 import { masterNamesOf, topologyOf } from '../forward/topology.js';
-import type { CommandContext } from './server-command.js';
+import type { Args, CommandContext } from './server-command.js';
 
 export const noSuchMasterReply = errorReply('ERR No such master with that name');
 const inProgress = errorReply('INPROG Failover already in progress');
@@ -34,10 +29,7 @@ function transferTo({ connection, node }: CommandContext, target: NodeId): null 
 }
 
 /** Runs SENTINEL FAILOVER. Rejects an unknown master name, so that a client cannot fail over the wrong cluster. */
-export function sentinelFailover(
-  context: CommandContext,
-  [name = '']: readonly ByteString[],
-): Reply | null {
+export function sentinelFailover(context: CommandContext, [name = '']: Args): Reply | null {
   const { node } = context;
   if (!masterNamesOf(node.settings).includes(name)) return noSuchMasterReply;
   const { replicas, hasLeader, isInMinority } = topologyOf(node);
@@ -53,10 +45,7 @@ export function sentinelFailover(
  * Runs CLUSTER FAILOVER, which transfers leadership to this node. If there is no leader, the command fails, unless
  * FORCE or TAKEOVER is given: then it waits for an election first.
  */
-export function clusterFailover(
-  context: CommandContext,
-  [option]: readonly ByteString[],
-): Reply | null {
+export function clusterFailover(context: CommandContext, [option]: Args): Reply | null {
   const isForced = option !== undefined;
   if (isForced && !/^(force|takeover)$/i.test(option)) return syntaxErrorReply;
   const { id, leadership, configuration } = context.node.replica.raftState;

@@ -45,13 +45,13 @@ export function infoText(context: NodeContext, names: readonly string[]): string
       const name = title.toLowerCase();
       return wantsAll || wanted.has(name) || (wantsDefault && !extraSections.has(name));
     })
-    .map(([name, section]) => sectionText(name, section(context)))
+    .map(([name, section]) => `# ${name}\r\n${fieldLines(section(context))}`)
     .join('\r\n');
 }
 
-function sectionText(name: string, fields: Fields): string {
+export function fieldLines(fields: Fields): string {
   const lines = Object.entries(fields).map(([field, value]) => `${field}:${value}\r\n`);
-  return `# ${name}\r\n${lines.join('')}`;
+  return lines.join('');
 }
 
 /** Returns the mode that INFO and HELLO report. Redis Cluster clients check it before asking for slots. */
@@ -95,24 +95,15 @@ function clientsSection({
   };
 }
 
-interface NodeMemory {
-  readonly keyBytes: number;
-  readonly keyCount: number;
-  readonly logBytes: number;
-  readonly clientBytes: number;
-  /** The resident size of the whole process, including any other nodes that run in it. */
-  readonly processBytes: number;
-  readonly budget: ReturnType<typeof memoryBudget>;
-}
-
 /** Returns the memory usage. Only keys and values count toward `maxmemory`; log and clients have separate budgets. */
-export function memoryOf({ replica, settings, clientMemory }: NodeContext): NodeMemory {
+export function memoryOf({ replica, settings, clientMemory }: NodeContext) {
   const { usedBytes, size } = replica.machine.keyspace;
   return {
     keyBytes: usedBytes,
     keyCount: size,
     logBytes: replica.raftState.log.bytes,
     clientBytes: clientMemory.bytes,
+    /** The resident size of the whole process, including any other nodes that run in it. */
     processBytes: residentBytes(),
     budget: memoryBudget(settings.maxMemoryBytes),
   };

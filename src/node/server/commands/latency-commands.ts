@@ -2,7 +2,6 @@
 
 import {
   arrayReply,
-  type ByteString,
   bulkReply,
   errorReply,
   integerReply,
@@ -10,10 +9,10 @@ import {
   okReply,
   type Reply,
 } from '../../../core/base/index.js';
-import { fieldsReply } from '../fields-reply.js';
+import { fieldsReply } from '../../../core/kv/index.js';
 import type { CommandCounts } from '../statistics/command-statistics.js';
 import type { SlowCommand } from '../statistics/slow-log.js';
-import type { CommandContext, ServerCommand } from './server-command.js';
+import type { Args, CommandContext, ServerCommand } from './server-command.js';
 import { withSubcommands } from './subcommands.js';
 
 const slowCommandsDefault = 10;
@@ -21,7 +20,7 @@ const anyNames = { min: 0, max: 1024 };
 
 function showSlowCommands(
   { node: { statistics } }: CommandContext,
-  [digits = String(slowCommandsDefault)]: readonly ByteString[],
+  [digits = String(slowCommandsDefault)]: Args,
 ): Reply {
   if (!/^(-1|0|[1-9][0-9]{0,8})$/.test(digits))
     return errorReply('ERR count should be greater than or equal to -1');
@@ -50,10 +49,7 @@ function showLatest({ node: { statistics } }: CommandContext): Reply {
   );
 }
 
-function showHistory(
-  { node: { statistics } }: CommandContext,
-  [event = '']: readonly ByteString[],
-): Reply {
+function showHistory({ node: { statistics } }: CommandContext, [event = '']: Args): Reply {
   const samples = statistics.latency.samplesOf(event);
   return arrayReply(
     samples.map(({ second, tookMs }) => arrayReply([integerReply(second), integerReply(tookMs)])),
@@ -61,10 +57,7 @@ function showHistory(
 }
 
 /** LATENCY HISTOGRAM: each command's cumulative call counts, in buckets of power-of-two microseconds. */
-function showHistogram(
-  { node: { statistics } }: CommandContext,
-  names: readonly ByteString[],
-): Reply {
+function showHistogram({ node: { statistics } }: CommandContext, names: Args): Reply {
   const wanted = new Set(names.map((name) => name.toLowerCase()));
   return mapReply(
     [...statistics.commands.commands()]
@@ -105,10 +98,7 @@ function diagnose({ node: { statistics } }: CommandContext): Reply {
 /** The longest bar in LATENCY GRAPH, in characters. */
 const barCharsMax = 40;
 
-function drawGraph(
-  { node: { statistics } }: CommandContext,
-  [event = '']: readonly ByteString[],
-): Reply {
+function drawGraph({ node: { statistics } }: CommandContext, [event = '']: Args): Reply {
   const samples = statistics.latency.samplesOf(event);
   if (samples.length === 0) return errorReply(`ERR No samples available for event '${event}'`);
   const highestMs = Math.max(...samples.map(({ tookMs }) => tookMs));
@@ -154,13 +144,11 @@ export const latencyCommands: readonly ServerCommand[] = [
       },
       len: {
         isAdmin: true,
-        argCount: 0,
         help: ['', 'Return the length of the slowlog.'],
         run: ({ node }) => integerReply(node.statistics.slowLog.commands.length),
       },
       reset: {
         isAdmin: true,
-        argCount: 0,
         help: ['', 'Reset the slowlog.'],
         run: ({ node }) => {
           node.statistics.slowLog.clear();
@@ -177,7 +165,6 @@ export const latencyCommands: readonly ServerCommand[] = [
     ...withSubcommands('latency', {
       doctor: {
         isAdmin: true,
-        argCount: 0,
         help: ['', 'Return a human readable latency analysis report.'],
         run: diagnose,
       },
@@ -195,7 +182,6 @@ export const latencyCommands: readonly ServerCommand[] = [
       },
       latest: {
         isAdmin: true,
-        argCount: 0,
         help: ['', 'Return the latest latency samples for all events.'],
         run: showLatest,
       },

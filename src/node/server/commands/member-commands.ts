@@ -2,7 +2,7 @@
  * JOIN and LEAVE, which any node accepts, and RAFT JOIN and RAFT LEAVE, which only the leader does.
  */
 
-import { type ByteString, errorReply, type Reply } from '../../../core/base/index.js';
+import { errorReply, type Reply } from '../../../core/base/index.js';
 import {
   formatAddress,
   isValidName,
@@ -13,12 +13,12 @@ import { type AdminCommand, nodeId } from '../../../core/raft/index.js';
 import { replyToAdmin, submitAdminCommand } from '../admin-reply.js';
 import { PendingReply } from '../client/pending-command.js';
 import type { NodeContext } from '../node-context.js';
-import type { CommandContext, ServerCommand } from './server-command.js';
+import type { Args, CommandContext, ServerCommand } from './server-command.js';
 
-type Run = (context: CommandContext, args: readonly ByteString[]) => Reply | null;
+type Run = (context: CommandContext, args: Args) => Reply | null;
 
 /** Returns the admin command of a request, or the error text of an invalid request. */
-type ParseAdminCommand = (node: NodeContext, args: readonly ByteString[]) => AdminCommand | string;
+type ParseAdminCommand = (node: NodeContext, args: Args) => AdminCommand | string;
 
 const invalidId = 'ERR a node id is 1 to 64 letters, digits, - and _';
 
@@ -26,7 +26,7 @@ const invalidId = 'ERR a node id is 1 to 64 letters, digits, - and _';
  * JOIN raftAddr id: adds a voter, or changes a member's address. In a cluster run by `leto-cluster`, only `leto-cluster
  * add` can add nodes, so there JOIN just promotes a learner, and does nothing for a voter.
  */
-function joinCommand({ replica }: NodeContext, [text = '', id = '']: readonly ByteString[]) {
+function joinCommand({ replica }: NodeContext, [text = '', id = '']: Args) {
   const { voters, learners, addresses } = replica.raftState.configuration;
   const address = parseAddress(text);
   if (!address) return 'ERR the Raft address must be host:port, or :port on this machine';
@@ -43,7 +43,7 @@ function joinCommand({ replica }: NodeContext, [text = '', id = '']: readonly By
 }
 
 /** LEAVE id: removes a member. */
-function leaveCommand(_node: NodeContext, [id = '']: readonly ByteString[]) {
+function leaveCommand(_node: NodeContext, [id = '']: Args) {
   if (!isValidName(id)) return invalidId;
   return { type: 'remove', id: nodeId(id) } as const;
 }

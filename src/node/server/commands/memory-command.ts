@@ -2,7 +2,6 @@
 
 import {
   assertPresent,
-  type ByteString,
   bulkReply,
   doubleReply,
   notAnIntegerReply,
@@ -10,12 +9,11 @@ import {
   type Reply,
   syntaxErrorReply,
 } from '../../../core/base/index.js';
-import { findCommand, keyAfterSubcommand } from '../../../core/kv/index.js';
+import { fieldsReply, findCommand, keyAfterSubcommand } from '../../../core/kv/index.js';
 import { noDatabaseReply } from '../client/client-state.js';
 import { PendingCommand } from '../client/pending-command.js';
-import { fieldsReply } from '../fields-reply.js';
 import { memoryOf } from './info.js';
-import type { CommandContext, ServerCommand } from './server-command.js';
+import type { Args, CommandContext, ServerCommand } from './server-command.js';
 import { withSubcommands } from './subcommands.js';
 
 const memoryUsage = assertPresent(findCommand('memory_usage'), 'no command estimates memory');
@@ -23,7 +21,7 @@ const memoryUsage = assertPresent(findCommand('memory_usage'), 'no command estim
 /** MEMORY USAGE. SAMPLES is validated but ignored, because the size of each value is already tracked. */
 function showUsage(
   { connection, submit }: CommandContext,
-  [key = '', word, count]: readonly ByteString[],
+  [key = '', word, count]: Args,
 ): Reply | null {
   if (word !== undefined) {
     if (word.toLowerCase() !== 'samples' || count === undefined) return syntaxErrorReply;
@@ -89,14 +87,12 @@ export const memoryCommand: ServerCommand = {
   access: 'RO',
   readsState: () => true,
   ...withSubcommands('memory', {
-    doctor: { argCount: 0, help: ['', 'Return memory problems reports.'], run: diagnose },
+    doctor: { help: ['', 'Return memory problems reports.'], run: diagnose },
     purge: {
-      argCount: 0,
       help: ['', 'Do nothing, since memory is reclaimed by itself.'],
       run: () => okReply,
     },
     stats: {
-      argCount: 0,
       help: ['', 'Return information about the memory usage of the server.'],
       run: showStats,
     },

@@ -2,7 +2,6 @@
 
 import {
   arrayReply,
-  type ByteString,
   bulkReply,
   errorReply,
   notAnIntegerReply,
@@ -11,7 +10,7 @@ import {
 } from '../../../core/base/index.js';
 import { PendingReply } from '../client/pending-command.js';
 import { redisVersion } from './info.js';
-import type { CommandContext, ServerCommand } from './server-command.js';
+import type { Args, CommandContext, ServerCommand } from './server-command.js';
 import { withSubcommands } from './subcommands.js';
 
 /** TIME: this node's wall-clock time, which may differ from that of other nodes. */
@@ -30,10 +29,7 @@ const raft = [
   '  ~ ~ ~ ~ ~ ~ ~ ~ ~ ~ ~ ~ ~',
 ];
 
-function lolwut(
-  _context: CommandContext,
-  [word = '', version = '0']: readonly ByteString[],
-): Reply {
+function lolwut(_context: CommandContext, [word = '', version = '0']: Args): Reply {
   if (word.toLowerCase() === 'version' && !/^-?[0-9]{1,9}$/.test(version)) return notAnIntegerReply;
   return bulkReply(`${raft.join('\n')}\n\nRedis ver. ${redisVersion}\n`);
 }
@@ -45,7 +41,7 @@ const sleepSecondsMax = 60;
  * DEBUG SLEEP blocks the node's thread, as in Redis, so a leader that sleeps for an election timeout is replaced. It
  * sleeps in a separate task; otherwise, code that had already read the clock would trust an expired leader lease.
  */
-function sleep({ connection }: CommandContext, [text = '']: readonly ByteString[]): Reply | null {
+function sleep({ connection }: CommandContext, [text = '']: Args): Reply | null {
   const seconds = Number(text);
   if (!(seconds >= 0 && seconds <= sleepSecondsMax))
     return errorReply(`ERR DEBUG SLEEP takes up to ${sleepSecondsMax} seconds`);

@@ -63,42 +63,39 @@ function runReplicaOf({ node }: CommandContext, [host = '', port = '']: readonly
   return isLeader && /^no one$/i.test(`${host} ${port}`) ? okReply : noReplicaOf;
 }
 
-const server = { group: 'server' } as const;
+const admin = { group: 'server', categories: ['admin'] } as const;
 
 export const operatorCommands: readonly ServerCommand[] = [
   {
-    ...server,
+    ...admin,
     name: 'save',
     since: '1.0.0',
     arity: 1,
     summary: 'Writes a snapshot of all keys on this node, and answers when it is done.',
-    categories: ['admin'],
     readsState: () => true,
     run: saveNow,
   },
   {
-    ...server,
+    ...admin,
     name: 'bgsave',
     since: '1.0.0',
     arity: -1,
     summary: 'Writes a snapshot of all keys on this node.',
-    categories: ['admin'],
     readsState: () => true,
     inTransaction: 'queued',
     run: saveSoon('Background saving started'),
   },
   {
-    ...server,
+    ...admin,
     name: 'bgrewriteaof',
     since: '1.0.0',
     arity: 1,
     summary: 'Replaces the log of this node with a snapshot of all keys.',
-    categories: ['admin'],
     inTransaction: 'queued',
     run: saveSoon('Background append only file rewriting started'),
   },
   {
-    ...server,
+    ...admin,
     name: 'lastsave',
     since: '1.0.0',
     arity: 1,
@@ -108,40 +105,37 @@ export const operatorCommands: readonly ServerCommand[] = [
     run: ({ node }) => integerReply(Math.floor(node.lastSave.atMs / 1000)),
   },
   {
-    ...server,
+    ...admin,
     name: 'shutdown',
     since: '1.0.0',
     arity: -1,
     summary: 'Refused, with an error that explains how to stop a node.',
-    categories: ['admin'],
     run: () => noShutdown,
   },
   {
-    ...server,
+    ...admin,
     name: 'replicaof',
     since: '5.0.0',
     arity: 3,
     summary: 'Accepts only NO ONE on the leader; otherwise explains how to change the leader.',
-    categories: ['admin'],
     run: runReplicaOf,
   },
   {
-    ...server,
+    ...admin,
     name: 'slaveof',
     since: '1.0.0',
     arity: 3,
     summary: 'Same as REPLICAOF.',
-    categories: ['admin'],
     run: runReplicaOf,
   },
   {
-    ...server,
     name: 'module',
+    group: 'server',
     since: '4.0.0',
     arity: -2,
     summary: 'Returns an empty list, because no module can be loaded.',
     ...withSubcommands('module', {
-      list: { argCount: 0, help: ['', 'Return an empty list.'], run: () => arrayReply([]) },
+      list: { help: ['', 'Return an empty list.'], run: () => arrayReply([]) },
       load: {
         argCount: { min: 1, max: Number.POSITIVE_INFINITY },
         help: ['<path> [<arg> ...]', 'Refused, since there are no modules.'],

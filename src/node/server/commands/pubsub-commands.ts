@@ -5,30 +5,37 @@
 
 import {
   arrayReply,
-  type ByteString,
   bulkReply,
   errorReply,
   integerReply,
   type Reply,
 } from '../../../core/base/index.js';
 import { matchesGlob } from '../../../core/kv/index.js';
+import { peersOf } from '../../../core/raft/index.js';
 import type { Publication } from '../../transport/index.js';
 import type { NodeContext } from '../node-context.js';
 import { type SubscriptionKind, subscriptionsMax } from '../pubsub/subscriptions.js';
-import type { CommandContext, ServerCommand } from './server-command.js';
+import type { Args, CommandContext, ServerCommand } from './server-command.js';
 import { withSubcommands } from './subcommands.js';
 
 const tooManySubscriptions = errorReply(
   `ERR too many subscriptions: a client may have at most ${subscriptionsMax}`,
 );
 
-function subscribeCommand(name: string, kind: SubscriptionKind, summary: string): ServerCommand {
+/** How the summaries name what a client subscribes to. */
+const targets = {
+  channel: 'channels',
+  pattern: 'channels that match one or more patterns',
+  shard: 'shard channels',
+};
+
+function subscribeCommand(name: string, kind: SubscriptionKind): ServerCommand {
   return {
     name,
     arity: -2,
     group: 'pubsub',
     since: kind === 'shard' ? '7.0.0' : '2.0.0',
-    summary,
+    summary: `Listens for messages published to ${targets[kind]}.`,
     channels: kind === 'pattern' ? 'patterns' : 'all',
     isAllowedWhileSubscribed: true,
     run: ({ connection, node }, names) => {
@@ -40,13 +47,13 @@ function subscribeCommand(name: string, kind: SubscriptionKind, summary: string)
   };
 }
 
-function unsubscribeCommand(name: string, kind: SubscriptionKind, summary: string): ServerCommand {
+function unsubscribeCommand(name: string, kind: SubscriptionKind): ServerCommand {
   return {
     name,
     arity: -1,
     group: 'pubsub',
     since: kind === 'shard' ? '7.0.0' : '2.0.0',
-    summary,
+    summary: `Stops listening to messages ${kind === 'pattern' ? 'published' : 'posted'} to ${targets[kind]}.`,
     isAllowedWhileSubscribed: true,
     run: ({ connection, node }, names) => {
       node.subscriptions.unsubscribe(connection, kind, names);
@@ -80,20 +87,19 @@ function publicationsFor(
 ): Publication[] {
   const { configuration, currentTerm: term } = replica.raftState;
   const from = settings.id;
-  return [...configuration.voters, ...configuration.learners]
-    .filter((to) => to !== from)
-    .map((to) => ({ type: 'Publish', from, to, term, ...message }));
+  const peers = peersOf(configuration, from);
+  return peers.map((to) => ({ type: 'Publish', from, to, term, ...message }));
 }
 
 function listNames(kind: SubscriptionKind) {
-  return ({ node }: CommandContext, [pattern = '*']: readonly ByteString[]): Reply => {
+  return ({ node }: CommandContext, [pattern = '*']: Args): Reply => {
     const names = node.subscriptions.names(kind).filter((name) => matchesGlob(pattern, name));
     return arrayReply(names.map(bulkReply));
   };
 }
 
 function countListeners(kind: SubscriptionKind) {
-  return ({ node }: CommandContext, names: readonly ByteString[]): Reply =>
+  return ({ node }: CommandContext, names: Args): Reply =>
     arrayReply(
       names.flatMap((name) => [
         bulkReply(name),
@@ -109,7 +115,6 @@ const pubsubSubcommands = withSubcommands('pubsub', {
     run: listNames('channel'),
   },
   numpat: {
-    argCount: 0,
     help: ['', 'Return the number of patterns that clients of this node listen to.'],
     run: ({ node }) => integerReply(node.subscriptions.names('pattern').length),
   },
@@ -131,24 +136,12 @@ const pubsubSubcommands = withSubcommands('pubsub', {
 });
 
 export const pubsubCommands: readonly ServerCommand[] = [
-  subscribeCommand('subscribe', 'channel', 'Listens for messages published to channels.'),
-  subscribeCommand(
-    'psubscribe',
-    'pattern',
-    'Listens for messages published to channels that match one or more patterns.',
-  ),
-  subscribeCommand('ssubscribe', 'shard', 'Listens for messages published to shard channels.'),
-  unsubscribeCommand('unsubscribe', 'channel', 'Stops listening to messages posted to channels.'),
-  unsubscribeCommand(
-    'punsubscribe',
-    'pattern',
-    'Stops listening to messages published to channels that match one or more patterns.',
-  ),
-  unsubscribeCommand(
-    'sunsubscribe',
-    'shard',
-    'Stops listening to messages posted to shard channels.',
-  ),
+  subscribeCommand('subscribe', 'channel'),
+  subscribeCommand('psubscribe', 'pattern'),
+  subscribeCommand('ssubscribe', 'shard'),
+  unsubscribeCommand('unsubscribe', 'channel'),
+  unsubscribeCommand('punsubscribe', 'pattern'),
+  unsubscribeCommand('sunsubscribe', 'shard'),
   publishCommand('publish', false, 'Posts a message to a channel.'),
   publishCommand('spublish', true, 'Posts a message to a shard channel.'),
   {

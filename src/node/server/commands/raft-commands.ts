@@ -2,7 +2,6 @@
 
 import {
   arrayReply,
-  type ByteString,
   bulkReply,
   errorReply,
   integerReply,
@@ -12,17 +11,16 @@ import {
   syntaxErrorReply,
 } from '../../../core/base/index.js';
 import { followerModes, formatAddress, readModes } from '../../../core/control/index.js';
-import { sessionIdBytesMax, type Usage } from '../../../core/kv/index.js';
+import { fieldsReply, sessionIdBytesMax, type Usage } from '../../../core/kv/index.js';
 import { type LogIndex, nodeId, type SnapshotChunk } from '../../../core/raft/index.js';
 import { describeEntry, entriesBetween } from '../../../core/telemetry/index.js';
 import { submitAdminCommand } from '../admin-reply.js';
 import { writeOrderIn } from '../client/client-state.js';
 import { PendingReply } from '../client/pending-command.js';
-import { fieldsReply } from '../fields-reply.js';
 import { hostAndPort } from '../forward/redirection.js';
 import { knownLeader } from '../node-context.js';
 import { joinOnLeader, leaveOnLeader, memberCommands } from './member-commands.js';
-import type { CommandContext, ServerCommand } from './server-command.js';
+import type { Args, CommandContext, ServerCommand } from './server-command.js';
 import { adminNamesIn } from './subcommands.js';
 
 /** How many entries one answer of RAFT LOG holds at most. */
@@ -169,8 +167,8 @@ function showStatus({ node }: CommandContext): Reply {
     id: raft.id,
     role: raft.role,
     term: raft.currentTerm,
-    votedFor: raft.votedFor ?? nullReply,
-    leader: raft.leaderId ?? nullReply,
+    votedFor: raft.votedFor,
+    leader: raft.leaderId,
     lastLogIndex: raft.log.lastIndex,
     lastLogTerm: raft.log.lastTerm,
     commitIndex: raft.commitIndex,
@@ -199,7 +197,7 @@ function showClusterIdAndAddresses({ replica, settings }: CommandContext['node']
 }
 
 /** RAFT LOG [from to]: returns entries as index, term, command, state. */
-function showLog({ node }: CommandContext, args: readonly ByteString[]): Reply {
+function showLog({ node }: CommandContext, args: Args): Reply {
   const { raftState: raft } = node.replica;
   const { lastIndex } = raft.log;
   const [from, to] =
@@ -223,7 +221,7 @@ function stateOf(index: LogIndex, lastApplied: LogIndex, commitIndex: LogIndex):
 }
 
 /** RAFT READS mode: sets the read mode of this connection. */
-function setReads({ connection }: CommandContext, [word = '']: readonly ByteString[]): Reply {
+function setReads({ connection }: CommandContext, [word = '']: Args): Reply {
   const mode = readModes.find((known) => known === word.toLowerCase());
   if (!mode) return errorReply(`ERR RAFT READS takes one of ${readModes.join(', ')}`);
   connection.client.readMode = mode;
@@ -237,7 +235,7 @@ function setReads({ connection }: CommandContext, [word = '']: readonly ByteStri
  */
 function setFollower(
   { connection: { client } }: CommandContext,
-  [word = '', role = '']: readonly ByteString[],
+  [word = '', role = '']: Args,
 ): Reply {
   const mode = followerModes.find((known) => known === word.toLowerCase());
   if (!mode) return errorReply(`ERR RAFT FOLLOWER takes one of ${followerModes.join(', ')}`);
@@ -249,7 +247,7 @@ function setFollower(
 const serialPattern = /^[0-9]{1,15}$/;
 
 /** RAFT SESSION id serial: makes the next command of this connection, if a write, exactly-once. */
-function setSession({ connection }: CommandContext, args: readonly ByteString[]): Reply {
+function setSession({ connection }: CommandContext, args: Args): Reply {
   const [id = '', serial = ''] = args;
   const isValid = args.length === 2 && id !== '' && serialPattern.test(serial);
   if (!isValid || id.length > sessionIdBytesMax) {
@@ -263,7 +261,7 @@ function setSession({ connection }: CommandContext, args: readonly ByteString[])
 }
 
 /** RAFT TRANSFER id: transfers leadership; only the leader accepts it. */
-function transfer({ connection, node }: CommandContext, args: readonly ByteString[]): null {
+function transfer({ connection, node }: CommandContext, args: Args): null {
   const [target = ''] = args;
   return submitAdminCommand(connection, node, { type: 'transfer', target: nodeId(target) });
 }
@@ -275,10 +273,7 @@ const badChunkReply = errorReply('ERR RAFT CHUNK takes the index of a snapshot a
  * RAFT CHUNK snapshotIndex number: replies with the chunk's bytes, the snapshot's running checksum, and 1 for the last
  * chunk. Replies with nil if that snapshot has been replaced. Its client is `backupMember` in src/programs/cli.
  */
-function readChunk(
-  { connection, node }: CommandContext,
-  args: readonly ByteString[],
-): Reply | null {
+function readChunk({ connection, node }: CommandContext, args: Args): Reply | null {
   const [snapshotIndex, number] = args.map(Number);
   const isValid = Number.isSafeInteger(snapshotIndex) && Number.isSafeInteger(number);
   if (!isValid || args.length !== 2) return badChunkReply;

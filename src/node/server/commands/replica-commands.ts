@@ -13,7 +13,7 @@ import type { Connection } from '../client/connection.js';
 import { PendingReply } from '../client/pending-command.js';
 import { notLeaderReply } from '../forward/redirection.js';
 import { knownLeader, type NodeContext } from '../node-context.js';
-import type { CommandContext, ServerCommand } from './server-command.js';
+import type { Args, CommandContext, ServerCommand } from './server-command.js';
 
 const integerPattern = /^(0|-?[1-9][0-9]{0,15})$/;
 
@@ -30,10 +30,7 @@ const leadershipLostReply = errorReply(
 );
 
 /** Followers acknowledge only fsynced entries, so WAITAOF is WAIT plus an optional check of the leader's disk. */
-function runWaitAof(
-  context: CommandContext,
-  [local = '', ...args]: readonly ByteString[],
-): Reply | null {
+function runWaitAof(context: CommandContext, [local = '', ...args]: Args): Reply | null {
   if (!integerPattern.test(local)) return notAnIntegerReply;
   if (local !== '0' && local !== '1')
     return errorReply('ERR value is out of range, value must between 0 and 1');
@@ -44,7 +41,7 @@ function runWaitAof(
 /** Waits until enough nodes have stored what this connection wrote last, or until the timeout. */
 function runWait(
   { connection, node }: CommandContext,
-  [count = '', timeout = '']: readonly ByteString[],
+  [count = '', timeout = '']: Args,
   localMin: number | null = null,
 ): Reply | null {
   if (!integerPattern.test(count)) return notAnIntegerReply;
@@ -125,7 +122,7 @@ function targetOf({ replica, addresses }: NodeContext, address: string | null): 
 }
 
 /** FAILOVER [TO host port] [TIMEOUT ms]. TIMEOUT is ignored, because leadership transfer has its own timeout. */
-function runFailover({ connection, node }: CommandContext, args: readonly ByteString[]) {
+function runFailover({ connection, node }: CommandContext, args: Args) {
   const words = args.map((arg) => arg.toLowerCase());
   if (words[0] === 'abort') return errorReply('ERR No failover in progress.');
   const to = words.indexOf('to');

@@ -118,7 +118,6 @@ const sentinelSubcommands = withSubcommands('sentinel', {
     run: masterAddress,
   },
   masters: {
-    argCount: 0,
     help: ['', 'Lists the leader, once for each of its names.'],
     run: ({ node }) =>
       arrayReply(masterNamesOf(node.settings).flatMap((name) => describeMaster(node, name) ?? [])),
@@ -143,7 +142,6 @@ const sentinelSubcommands = withSubcommands('sentinel', {
     run: sentinelFailover,
   },
   myid: {
-    argCount: 0,
     help: ['', "Shows this node's id."],
     run: ({ node }) => bulkReply(hexIdOf(node, node.settings.id)),
   },

@@ -12,6 +12,9 @@ import type { Connection } from '../client/connection.js';
 import type { PendingCommand } from '../client/pending-command.js';
 import type { NodeContext } from '../node-context.js';
 
+/** The arguments of a command, without its name. */
+export type Args = readonly ByteString[];
+
 export interface ServerCommand extends AccessFacts {
   /** The name in lower case. */
   readonly name: string;
@@ -39,7 +42,7 @@ export interface ServerCommand extends AccessFacts {
   /** After a rejected MULTI, only commands with this flag run: those that end the transaction or authenticate. */
   readonly isAllowedAfterRefusedMulti?: boolean;
   /** Whether this call reports or saves the node's state, and so must wait for the client's earlier commands. */
-  readonly readsState?: (args: readonly ByteString[]) => boolean;
+  readonly readsState?: (args: Args) => boolean;
   readonly keys?: KeyPositions;
   /**
    * How the command behaves inside MULTI: it `runs` immediately, or is `queued` and must reply synchronously at EXEC.
@@ -47,11 +50,11 @@ export interface ServerCommand extends AccessFacts {
    */
   readonly inTransaction?: 'runs' | 'queued';
   /** Returns an error reply for an unknown subcommand, or a wrong number of its arguments. */
-  readonly checkSubcommand?: (args: readonly ByteString[]) => Reply | null;
+  readonly checkSubcommand?: (args: Args) => Reply | null;
   /** Validates the arguments when the command is queued in MULTI. An error reply aborts the transaction. */
-  readonly check?: (args: readonly ByteString[]) => Reply | null;
+  readonly check?: (args: Args) => Reply | null;
   /** Runs the command. Returns its reply, or null if it has reserved a place in the reply queue to fill later. */
-  readonly run: (context: CommandContext, args: readonly ByteString[]) => Reply | null;
+  readonly run: (context: CommandContext, args: Args) => Reply | null;
 }
 
 export interface CommandContext {

@@ -1,15 +1,15 @@
 /** Dispatches Redis subcommands, such as the GET of CONFIG GET, with Redis's errors for unknown ones. */
 
-import { arrayReply, type ByteString, type Reply } from '../../../core/base/index.js';
-import { type SubcommandShape, subcommandCheck } from '../../../core/kv/index.js';
-import type { CommandContext, ServerCommand } from './server-command.js';
+import type { Reply } from '../../../core/base/index.js';
+import { helpReply, type SubcommandShape, subcommandCheck } from '../../../core/kv/index.js';
+import type { Args, CommandContext, ServerCommand } from './server-command.js';
 
 export interface Subcommand extends SubcommandShape {
   /** What HELP shows: the arguments, and in one or more lines what the subcommand does. */
   readonly help: readonly [args: string, text: string];
   /** True when the subcommand is in the ACL category `admin`. */
   readonly isAdmin?: boolean;
-  readonly run: (context: CommandContext, args: readonly ByteString[]) => Reply | null;
+  readonly run: (context: CommandContext, args: Args) => Reply | null;
 }
 
 /** Returns the lines of a help text in Redis's own form. */
@@ -37,10 +37,9 @@ export function withSubcommands(
 > {
   const table = new Map(Object.entries(subcommands));
   const help = helpOf(name.toUpperCase(), table);
-  const helpReply = arrayReply(help.map((text): Reply => ({ type: 'simple', text })));
   const run: Subcommand['run'] = (context, [word = '', ...args]) => {
     const subcommand = table.get(word.toLowerCase());
-    return subcommand ? subcommand.run(context, args) : helpReply;
+    return subcommand ? subcommand.run(context, args) : helpReply(help);
   };
   return {
     help,

@@ -1,17 +1,11 @@
 /** WATCH, UNWATCH, MULTI, EXEC and DISCARD. The commands between MULTI and EXEC are queued by dispatch.ts. */
 
-import {
-  type ByteString,
-  errorReply,
-  nullArrayReply,
-  okReply,
-  type Reply,
-} from '../../../core/base/index.js';
+import { errorReply, nullArrayReply, okReply, type Reply } from '../../../core/base/index.js';
 import { allKeys } from '../../../core/kv/index.js';
 import { noDatabaseReply } from '../client/client-state.js';
 import { PendingExec, PendingWatch } from '../client/pending-transaction.js';
 import { TransactionQueue, Watch } from '../client/transaction-queue.js';
-import type { CommandContext, ServerCommand } from './server-command.js';
+import type { Args, CommandContext, ServerCommand } from './server-command.js';
 
 const nested = errorReply('ERR MULTI calls can not be nested');
 const watchInMulti = errorReply('ERR WATCH inside MULTI is not allowed');
@@ -19,7 +13,7 @@ const execWithoutMulti = errorReply('ERR EXEC without MULTI');
 const discardWithoutMulti = errorReply('ERR DISCARD without MULTI');
 const aborted = errorReply('EXECABORT Transaction discarded because of previous errors.');
 
-function runWatch({ connection, submit }: CommandContext, keys: readonly ByteString[]) {
+function runWatch({ connection, submit }: CommandContext, keys: Args) {
   const { client } = connection;
   if (client.transaction) return watchInMulti;
   if (client.database === null) {

@@ -102,14 +102,11 @@ export class CommandRouter implements Router {
 
   newRoutes(): LeaderRoutes {
     const { settings } = this.#node;
-    const leaderAddress = () => this.#search.address();
-    const [memory, turns, sessions] = [
-      this.#node.clientMemory,
-      this.#turns,
-      this.#forwardingSessions,
-    ];
     return new LeaderRoutes({
-      ...{ leaderAddress, memory, turns, sessions },
+      leaderAddress: () => this.#search.address(),
+      memory: this.#node.clientMemory,
+      turns: this.#turns,
+      sessions: this.#forwardingSessions,
       onLeaderMissed: (address) => this.#search.missed(address),
       // Read lazily, because the credentials and TLS settings may change before the leader is dialled.
       login: () => this.#node.access.login(),

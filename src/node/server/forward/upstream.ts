@@ -54,9 +54,6 @@ interface UpstreamHandlers {
 
 /** A connection to the leader, as an ordinary client. */
 export class Upstream {
-  /** The AUTH command that this connection used. Changed credentials need a new connection. */
-  readonly login: Login;
-  readonly address: Address;
   readonly #socket: Socket;
   readonly #handlers: UpstreamHandlers;
   readonly #decoder = new ReplyDecoder();
@@ -73,19 +70,17 @@ export class Upstream {
   clientId: string | null = null;
 
   constructor(
-    address: Address,
-    login: Login,
+    readonly address: Address,
+    /** The AUTH command that this connection used. Changed credentials need a new connection. */
+    readonly login: Login,
     context: UpstreamContext,
     handlers: UpstreamHandlers,
   ) {
     const { tls, memory } = context;
-    this.login = login;
     this.#memory = memory;
     this.#onLoginRefused = context.onLoginRefused;
-    const greetings = [[...forwarderGreeting]];
-    if (login) greetings.unshift([...login]);
+    const greetings = login ? [login, forwarderGreeting] : [forwarderGreeting];
     this.#expected = greetings.map(() => false);
-    this.address = address;
     this.#handlers = handlers;
     this.#socket = dial(address, tls);
     this.#socket.on('data', (chunk) => this.#read(chunk));

@@ -8,17 +8,22 @@ import { isIPv6, type Socket } from 'node:net';
 import { assertPresent, type ByteString, unreachable } from '../../../core/base/index.js';
 import type { Address, NodeSettings, NodeStatus } from '../../../core/control/index.js';
 import { type Command, findCommand } from '../../../core/kv/index.js';
-import { beforeLog, type NodeId, type RaftState, type ReadMode } from '../../../core/raft/index.js';
+import {
+  beforeLog,
+  isMember,
+  type NodeId,
+  type RaftState,
+  type ReadMode,
+} from '../../../core/raft/index.js';
 import type { Outcome } from '../../../core/replica/index.js';
 import { listen, readDescriptorsMax } from '../../platform/index.js';
-import { paceHandshakes, renewCertificates, toTlsServerOptions } from '../../transport/index.js';
-import { isCaughtUp } from '../caught-up.js';
+import { paceHandshakes, toTlsServerOptions } from '../../transport/index.js';
 import { ConnectionTurns } from '../client/connection-turns.js';
 import { PacedInput } from '../client/paced-input.js';
+import { ClientPort } from '../client-port.js';
 import { keepReserve } from '../descriptors.js';
-import { leaderWithAddress, type NodeContext } from '../node-context.js';
+import { isCaughtUp, leaderWithAddress, type NodeContext } from '../node-context.js';
 import type { NodeClient, RequestOrigin } from '../node-request.js';
-import { ServerShutdown } from '../server-shutdown.js';
 import { ConnectionLimiter } from './connection-limiter.js';
 import { untilHandedOver } from './hand-over.js';
 import {
@@ -74,38 +79,37 @@ interface Pipeline {
   length: number;
 }
 
-export class HttpServer {
+export class HttpServer extends ClientPort<Server> {
   /** The addresses at which the members, including this node, serve HTTP. */
   readonly addresses = new Map<NodeId, Address>();
   readonly #node: NodeContext;
   readonly #options: HttpServerOptions;
   readonly #limits: typeof httpLimits;
-  readonly #server: Server;
-  readonly #shutdown: ServerShutdown;
   readonly #pipelines = new WeakMap<Socket, Pipeline>();
   /** True if this node was the last known leader. HTTP redirects then wait for the leadership handover to finish. */
   #hasLed = false;
 
   constructor(node: NodeContext, options: HttpServerOptions, limits = httpLimits) {
-    this.#node = node;
-    this.#options = options;
-    this.#limits = limits;
-    this.#server = createHttpServer(options.modules, node.settings, {
+    const server = createHttpServer(options.modules, node.settings, {
       maxHeaderSize: limits.headerBytesMax,
       headersTimeout: limits.headersMsMax,
       requestTimeout: limits.requestMsMax,
       connectionsCheckingInterval: limits.timeoutCheckIntervalMs,
       keepAliveTimeout: limits.idleMsMax,
     });
+    super(server, node.settings);
+    this.#node = node;
+    this.#options = options;
+    this.#limits = limits;
     const limiter = new ConnectionLimiter(limits.connectionsMax);
     // `connectionsMax` counts established connections. Allow as many again for TLS handshakes in progress.
-    this.#server.maxConnections = 2 * limits.connectionsMax;
+    this.server.maxConnections = 2 * limits.connectionsMax;
     // Keep file descriptors free for storage and peers. HTTP may use a few more than the Redis port may, so that health
     // probes still get through when Redis clients have taken all they can.
-    keepReserve(this.#server, readDescriptorsMax());
+    keepReserve(this.server, readDescriptorsMax());
     const turns = new ConnectionTurns(() => performance.now());
     const ready = node.settings.tls ? 'secureConnection' : 'connection';
-    this.#server.on(ready, (socket: Socket) => {
+    this.server.on(ready, (socket: Socket) => {
       limiter.take(socket);
       if (!socket.destroyed) new PacedInput(socket, turns, parsedBytesMax);
     });
@@ -113,10 +117,9 @@ export class HttpServer {
       limiter.markActive(incoming.socket);
       this.#receive(incoming, response);
     };
-    this.#server.on('request', receive);
+    this.server.on('request', receive);
     // A client that sends Expect: 100-continue gets its 100 only when its body is wanted.
-    this.#server.on('checkContinue', receive);
-    this.#shutdown = new ServerShutdown(this.#server);
+    this.server.on('checkContinue', receive);
   }
 
   /**
@@ -125,7 +128,7 @@ export class HttpServer {
    */
   async listen(): Promise<number> {
     const { id, httpHost: host, portFlags } = this.#node.settings;
-    const port = await listen(this.#server, {
+    const port = await listen(this.server, {
       host,
       port: this.#options.port,
       flag: portFlags.http,
@@ -134,24 +137,10 @@ export class HttpServer {
     return port;
   }
 
-  /** Makes new connections use the TLS certificates in the node's settings. Must be called when those change. */
-  renewCertificates(): void {
-    renewCertificates(this.#server, this.#node.settings.tls);
-  }
-
-  /** Accepts no new connections; the open ones are still served. */
-  stopListening(): void {
-    this.#shutdown.begin();
-  }
-
-  untilClientsLeave(): Promise<void> {
-    return this.#shutdown.untilClientsLeave();
-  }
-
-  async close(): Promise<void> {
-    this.#shutdown.begin();
-    this.#server.closeAllConnections();
-    await this.#shutdown.done();
+  override async close(): Promise<void> {
+    this.stopListening();
+    this.server.closeAllConnections();
+    await super.close();
   }
 
   /** Serves the pipelined requests of a connection one after another, in their order. */
@@ -313,8 +302,7 @@ function isProbe({ type }: HttpRoute): boolean {
 /** Answers /readyz. Checks membership too, because a removed node never sees a newer term and so looks caught up. */
 function readinessOf(raft: RaftState): HttpAnswer {
   if (!isCaughtUp(raft)) return notReady;
-  const { voters, learners } = raft.configuration;
-  return voters.includes(raft.id) || learners.includes(raft.id) ? ready : noMember;
+  return isMember(raft.configuration, raft.id) ? ready : noMember;
 }
 
 const noMember = textAnswer(503, 'not a member of the cluster');

@@ -127,10 +127,7 @@ export class Metrics {
     this.#promClient = promClient;
     this.#registry = new promClient.Registry();
     const registers = [this.#registry];
-    for (const reading of readings) {
-      if (reading.name.endsWith('_total')) this.#addCounter(reading, node);
-      else this.#addGauge(reading, node);
-    }
+    for (const reading of readings) this.#add(reading, node);
     const histogram = { buckets: durationBuckets, registers };
     this.#syncSeconds = new promClient.Histogram({
       ...histogram,
@@ -144,23 +141,15 @@ export class Metrics {
     });
   }
 
-  #addGauge({ name, help, read }: Reading, node: NodeContext): void {
-    new this.#promClient.Gauge({
-      ...{ name, help, registers: [this.#registry] },
-      collect() {
-        this.set(read(node));
-      },
-    });
-  }
-
-  #addCounter({ name, help, read }: Reading, node: NodeContext): void {
-    new this.#promClient.Counter({
-      ...{ name, help, registers: [this.#registry] },
-      collect() {
-        this.reset();
-        this.inc(read(node));
-      },
-    });
+  #add({ name, help, read }: Reading, node: NodeContext): void {
+    const { Counter, Gauge } = this.#promClient;
+    // A counter cannot be set, only reset and increased, which works for a gauge too.
+    const collect = (): void => {
+      metric.reset();
+      metric.inc(read(node));
+    };
+    const options = { name, help, registers: [this.#registry], collect };
+    const metric = name.endsWith('_total') ? new Counter(options) : new Gauge(options);
   }
 
   observeSync(ms: number): void {

@@ -1,8 +1,8 @@
 /** SETBIT, GETBIT, BITCOUNT, BITPOS and BITOP. Bit 0 is the most significant bit of the first byte. */
 
 import { type ByteString, integerReply, type Reply, valueBytesMax } from '../../../base/index.js';
-import { checkBy, numberOf } from '../../arguments/arguments.js';
-import { type CommandSpec, oneKey } from '../../command-spec/command.js';
+import { type Args, checkBy, numberOf } from '../../arguments/arguments.js';
+import { basesOf, type CommandSpec } from '../../command-spec/command.js';
 import { wholeKeys } from '../../costs/element-estimates.js';
 import { bitsCombined, bitsWritten, readTexts } from '../../costs/size-estimates.js';
 import {
@@ -14,11 +14,7 @@ import {
 import type { Store } from '../../store/store.js';
 import { readBitmapBytes, writeBytes } from './bytes.js';
 
-type Args = readonly ByteString[];
-
-const common = { group: 'bitmap', keys: oneKey } as const;
-const write = { ...common, kind: 'write', growsMemory: true } as const;
-const read = { ...common, kind: 'read', growsMemory: false } as const;
+const { read, write } = basesOf('bitmap');
 
 /** How many bytes BITOP passes to one String.fromCharCode call, to stay within the limit on argument counts. */
 const joinedBytesMax = 8192;

@@ -7,15 +7,14 @@ import {
   nullReply,
   type Reply,
 } from '../../../base/index.js';
-import { checkBy, integerOf } from '../../arguments/arguments.js';
-import { type CommandSpec, oneKey } from '../../command-spec/command.js';
+import { type Args, checkBy, integerOf } from '../../arguments/arguments.js';
+import { basesOf, type CommandSpec } from '../../command-spec/command.js';
 import { bitsWritten } from '../../costs/size-estimates.js';
 import { refuseCommand, refuseSyntax } from '../../replies/refusal.js';
 import type { Store } from '../../store/store.js';
 import { offsetOf } from './bit-commands.js';
 import { readBitmapBytes, writeBytes } from './bytes.js';
 
-type Args = readonly ByteString[];
 type Overflow = 'wrap' | 'sat' | 'fail';
 
 /** An integer in a string: its width and its first position, in bits. */
@@ -137,14 +136,13 @@ function runBitfield(store: Store, args: Args, isReadOnly: boolean): Reply {
   return arrayReply(steps.map((step) => runStep(store, key, step)));
 }
 
-const common = { group: 'bitmap', arity: -2, keys: oneKey } as const;
+const { read, write } = basesOf('bitmap');
 
 export const bitfieldCommands: readonly CommandSpec[] = [
   {
-    ...common,
+    ...write,
     name: 'bitfield',
-    kind: 'write',
-    growsMemory: true,
+    arity: -2,
     since: '3.2.0',
     summary: 'Reads, sets and increments integers of any width in a string.',
     access: ([, ...words]) =>
@@ -160,10 +158,9 @@ export const bitfieldCommands: readonly CommandSpec[] = [
     run: (store, args) => runBitfield(store, args, false),
   },
   {
-    ...common,
+    ...read,
     name: 'bitfield_ro',
-    kind: 'read',
-    growsMemory: false,
+    arity: -2,
     since: '6.0.0',
     summary: 'Reads integers of any width in a string.',
     categories: ['fast'],

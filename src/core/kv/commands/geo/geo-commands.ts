@@ -8,8 +8,8 @@ import {
   nullReply,
   type Reply,
 } from '../../../base/index.js';
-import { checkBy } from '../../arguments/arguments.js';
-import { type CommandSpec, oneKey } from '../../command-spec/command.js';
+import { type Args, checkBy } from '../../arguments/arguments.js';
+import { basesOf, type CommandSpec } from '../../command-spec/command.js';
 import { comparedArguments, encodedPlaces } from '../../costs/size-estimates.js';
 import { refuseSyntax } from '../../replies/refusal.js';
 import type { Store } from '../../store/store.js';
@@ -19,10 +19,7 @@ import { distanceReply, placeReply, readPlace, readUnit } from './arguments.js';
 import { cellOf, geohashText, placeOf, scoresIn, stepMax } from './geohash.js';
 import { distanceM } from './search-area.js';
 
-type Args = readonly ByteString[];
-
-const common = { group: 'geo', keys: oneKey } as const;
-const read = { ...common, kind: 'read', growsMemory: false } as const;
+const { read, write } = basesOf('geo');
 
 /** Translates the arguments of GEOADD into those of the equivalent ZADD. */
 function asAddition([key = '', ...words]: Args): ByteString[] {
@@ -76,10 +73,8 @@ function eachMember(
 
 export const geoCommands: readonly CommandSpec[] = [
   {
-    ...common,
+    ...write,
     name: 'geoadd',
-    kind: 'write',
-    growsMemory: true,
     arity: -5,
     since: '3.2.0',
     summary: 'Adds members with their coordinates to a sorted set.',

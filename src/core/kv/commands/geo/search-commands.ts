@@ -7,8 +7,8 @@ import {
   integerReply,
   type Reply,
 } from '../../../base/index.js';
-import { numberOf, readOptions } from '../../arguments/arguments.js';
-import { type CommandSpec, oneKey } from '../../command-spec/command.js';
+import { type Args, numberOf, readOptions } from '../../arguments/arguments.js';
+import { basesOf, type CommandSpec, twoKeys } from '../../command-spec/command.js';
 import { longElementsOfKey, longElementsOfKeys } from '../../costs/size-estimates.js';
 import { int64Min } from '../../numbers/integers.js';
 import { refuseCommand } from '../../replies/refusal.js';
@@ -19,11 +19,8 @@ import { distanceReply, placeReply, readLength, readPlace, readUnit } from './ar
 import { type Place, placeOf } from './geohash.js';
 import { type Area, countNear, type Found, findIn } from './search-area.js';
 
-type Args = readonly ByteString[];
-
 /** The syntax of one geo search command, such as GEOSEARCH or GEORADIUS. */
-interface Form {
-  readonly name: string;
+interface Form extends Required<Pick<CommandSpec, 'name' | 'arity' | 'since' | 'summary'>> {
   /** How the search center is given: by FROMLONLAT or FROMMEMBER, by plain coordinates, or by a plain member name. */
   readonly center: 'option' | 'place' | 'member';
   /** Whether the result is stored in a key: never, only with a STORE option, or always. */
@@ -43,20 +40,6 @@ interface Search {
   readonly shown: Set<'withdist' | 'withhash' | 'withcoord'>;
   storedIn: ByteString | null;
   storesDistances: boolean;
-}
-
-function newSearch(): Search {
-  return {
-    center: null,
-    shape: null,
-    unitM: 1,
-    order: null,
-    count: 0,
-    isAny: false,
-    shown: new Set(),
-    storedIn: null,
-    storesDistances: false,
-  };
 }
 
 function placeOfMember(set: SortedSet | undefined, member: ByteString): Place | 'missing' {
@@ -83,7 +66,17 @@ function setBox(search: Search, width: ByteString, height: ByteString, unit: Byt
 }
 
 function readSearch(words: Args, form: Form, set: SortedSet | undefined): Search {
-  const search = newSearch();
+  const search: Search = {
+    center: null,
+    shape: null,
+    unitM: 1,
+    order: null,
+    count: 0,
+    isAny: false,
+    shown: new Set(),
+    storedIn: null,
+    storesDistances: false,
+  };
   const { center, stores } = form;
   let options = words;
   if (center === 'place') {
@@ -98,13 +91,7 @@ function readSearch(words: Args, form: Form, set: SortedSet | undefined): Search
   readOptions(options, {
     ...commonReaders(search),
     ...(center === 'option' && areaReaders(search, set)),
-    ...(stores === 'option' && storeReaders(search)),
-    storedist:
-      stores === 'always'
-        ? () => {
-            search.storesDistances = true;
-          }
-        : stores === 'option' && storeReaders(search).storedist,
+    ...(stores !== 'never' && storeReaders(search, stores === 'option')),
   });
   return search;
 }
@@ -160,12 +147,13 @@ function areaReaders(search: Search, set: SortedSet | undefined): Readers {
   };
 }
 
-function storeReaders(search: Search) {
+/** `takesKey` is false for GEOSEARCHSTORE, whose destination is its first argument. */
+function storeReaders(search: Search, takesKey: boolean): Readers {
   const storeReader = (storesDistances: boolean) => (next: () => ByteString) => {
-    search.storedIn = next();
+    if (takesKey) search.storedIn = next();
     search.storesDistances = storesDistances;
   };
-  return { store: storeReader(false), storedist: storeReader(true) };
+  return { store: takesKey && storeReader(false), storedist: storeReader(true) };
 }
 
 function checkSearch(search: Search, { name, center, stores }: Form): void {
@@ -242,14 +230,7 @@ function runSearch(store: Store, args: Args, form: Form): Reply {
   return integerReply(result.size);
 }
 
-/** A search command's syntax, plus the metadata for its CommandSpec. */
-interface SearchForm extends Form {
-  readonly arity: number;
-  readonly since: string;
-  readonly summary: string;
-}
-
-const forms: readonly SearchForm[] = [
+const forms: readonly Form[] = [
   {
     name: 'geosearch',
     center: 'option',
@@ -305,7 +286,7 @@ const cellsVisits = 12;
 
 function storingFacts({ stores, center }: Form): Partial<CommandSpec> {
   if (stores === 'never') return {};
-  if (stores === 'always') return { access: ['OW update', 'RO access'] };
+  if (stores === 'always') return { keys: twoKeys, access: ['OW update', 'RO access'] };
   return {
     findKeys: keyAndDestinations(center === 'place' ? 5 : 4, 'store', 'storedist'),
     hasMovableKeys: true,
@@ -314,16 +295,15 @@ function storingFacts({ stores, center }: Form): Partial<CommandSpec> {
   };
 }
 
-function searchCommand(form: SearchForm): CommandSpec {
+const { read, write } = basesOf('geo');
+
+function searchCommand(form: Form): CommandSpec {
   const { name, arity, since, summary, stores } = form;
   const isWrite = stores !== 'never';
   return {
+    ...(isWrite ? write : read),
     name,
-    kind: isWrite ? 'write' : 'read',
-    group: 'geo',
     arity,
-    keys: stores === 'always' ? { first: 1, last: 2, step: 1 } : oneKey,
-    growsMemory: isWrite,
     since,
     summary,
     ...storingFacts(form),

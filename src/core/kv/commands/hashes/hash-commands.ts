@@ -10,10 +10,10 @@ import {
   okReply,
   type Reply,
 } from '../../../base/index.js';
-import { checkBy, integerOf } from '../../arguments/arguments.js';
-import { type CommandSpec, oneKey } from '../../command-spec/command.js';
-import { drawnCount, upToOption, wholeKeys } from '../../costs/element-estimates.js';
-import { addedFieldDigits, repeatedOptions } from '../../costs/size-estimates.js';
+import { type Args, checkBy, integerOf } from '../../arguments/arguments.js';
+import { basesOf, type CommandSpec } from '../../command-spec/command.js';
+import { drawnCount, wholeKeys } from '../../costs/element-estimates.js';
+import { addedFieldDigits } from '../../costs/size-estimates.js';
 import { isInt64 } from '../../numbers/integers.js';
 import {
   addLongDoubles,
@@ -21,29 +21,20 @@ import {
   isInfinite,
   parseLongDouble,
 } from '../../numbers/long-doubles.js';
-import { refuseCommand, refuseSyntax } from '../../replies/refusal.js';
-import { drawCountOf, drawPositions } from '../../store/random.js';
+import { wrongArity } from '../../replies/command-errors.js';
+import { refuseCommand } from '../../replies/refusal.js';
+import { bulkOrNull } from '../../replies/reply-forms.js';
+import { drawPositions, readDraw } from '../../store/random.js';
 import type { Store } from '../../store/store.js';
 import { type Field, Hash } from '../../values/hash.js';
 import { joinParts } from '../../values/sequence.js';
-import { scanOptionsOf, scanReply } from '../scanning.js';
-import { elementScanSteps } from '../scripts/command-steps.js';
+import { counting, deleting } from '../collections.js';
+import { elementScanCost, scanOptionsOf, scanReply } from '../scanning.js';
 
-type Args = readonly ByteString[];
-
-const common = { group: 'hash', keys: oneKey } as const;
-const write = { ...common, kind: 'write', growsMemory: true } as const;
-const read = { ...common, kind: 'read', growsMemory: false } as const;
-
-function valueReply(value: ByteString | undefined): Reply {
-  return value === undefined ? nullReply : bulkReply(value);
-}
+const { read, write, removal } = basesOf('hash');
 
 function checkPairs(name: string) {
-  return checkBy(
-    (args: Args) =>
-      args.length % 2 === 1 || refuseCommand(`ERR wrong number of arguments for '${name}' command`),
-  );
+  return (args: Args) => (args.length % 2 === 1 ? null : wrongArity(name));
 }
 
 /** Sets field-value pairs in the hash at `key`, and returns how many of the fields are new. */
@@ -88,31 +79,17 @@ function runHincrByFloat(store: Store, args: Args): Reply {
   return bulkReply(after);
 }
 
-function runHdel(store: Store, [key = '', ...names]: Args): Reply {
-  return integerReply(
-    store.update(key, Hash, (hash) => names.filter((name) => hash.delete(name)).length),
-  );
-}
-
 function allFields(store: Store, key: ByteString): Field[] {
   return joinParts(store.read(key, Hash)?.parts() ?? []);
 }
 
-function randomOptionsOf([, count, option, ...rest]: Args) {
-  if (count === undefined) return null;
-  const drawn = drawCountOf(count);
-  const isKnown = option === undefined || option.toLowerCase() === 'withvalues';
-  if (!isKnown || rest.length > 0) refuseSyntax();
-  return { count: drawn, hasValues: option !== undefined };
-}
-
 function runHrandField(store: Store, args: Args): Reply {
-  const options = randomOptionsOf(args);
+  const options = readDraw(args, 'withvalues');
   const hash = store.read(args[0] ?? '', Hash);
   if (!hash) return options ? arrayReply([]) : nullReply;
   const { count, hasValues } = options ?? { count: 1, hasValues: false };
   const fields = hash.pick(drawPositions(store.draws.prng(), hash.size, count));
-  if (!options) return valueReply(fields[0]?.[0]);
+  if (!options) return bulkOrNull(fields[0]?.[0]);
   return hasValues
     ? arrayReply(fields.flat().map(bulkReply), 'pairs')
     : arrayReply(fields.map(([name]) => bulkReply(name)));
@@ -188,16 +165,12 @@ export const hashCommands: readonly CommandSpec[] = [
     run: runHincrByFloat,
   },
   {
-    ...write,
-    growsMemory: false,
+    ...removal,
+    ...deleting(Hash),
     name: 'hdel',
-    arity: -3,
     since: '2.0.0',
     summary: 'Deletes fields from a hash, and the hash with its last field.',
-    categories: ['fast'],
-    access: 'RW delete',
     cost: { elements: null, inScripts: ['quick', 'searching'] },
-    run: runHdel,
   },
   {
     ...read,
@@ -207,7 +180,7 @@ export const hashCommands: readonly CommandSpec[] = [
     summary: 'Returns the value of a field in a hash.',
     categories: ['fast'],
     cost: { elements: null, inScripts: ['quick', 'lookUp'] },
-    run: (store, [key = '', name = '']) => valueReply(store.read(key, Hash)?.get(name)),
+    run: (store, [key = '', name = '']) => bulkOrNull(store.read(key, Hash)?.get(name)),
   },
   {
     ...read,
@@ -219,7 +192,7 @@ export const hashCommands: readonly CommandSpec[] = [
     cost: { elements: null, inScripts: ['quick'] },
     run: (store, [key = '', ...names]) => {
       const hash = store.read(key, Hash);
-      return arrayReply(names.map((name) => valueReply(hash?.get(name))));
+      return arrayReply(names.map((name) => bulkOrNull(hash?.get(name))));
     },
   },
   {
@@ -253,14 +226,10 @@ export const hashCommands: readonly CommandSpec[] = [
   },
   {
     ...read,
+    ...counting(Hash),
     name: 'hlen',
-    arity: 2,
     since: '2.0.0',
     summary: 'Returns the number of fields in a hash.',
-    categories: ['fast'],
-    access: 'RO',
-    cost: { elements: null, inScripts: ['quick', 'lookUp'] },
-    run: (store, [key = '']) => integerReply(store.read(key, Hash)?.size ?? 0),
   },
   {
     ...read,
@@ -301,12 +270,7 @@ export const hashCommands: readonly CommandSpec[] = [
     arity: -3,
     since: '2.8.0',
     summary: 'Iterates over fields and values of a hash.',
-    cost: {
-      elements: upToOption('count', 10),
-      sizes: [repeatedOptions(0)],
-      inScripts: ['scanning'],
-      scriptSteps: elementScanSteps,
-    },
+    cost: elementScanCost,
     run: runHscan,
   },
 ];

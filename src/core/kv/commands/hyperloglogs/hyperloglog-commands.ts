@@ -1,7 +1,8 @@
 /** PFADD, PFCOUNT and PFMERGE. */
 
 import { type ByteString, integerReply, okReply, type Reply } from '../../../base/index.js';
-import { allKeys, type CommandSpec, oneKey } from '../../command-spec/command.js';
+import type { Args } from '../../arguments/arguments.js';
+import { allKeys, basesOf, type CommandSpec } from '../../command-spec/command.js';
 import { wholeKeys } from '../../costs/element-estimates.js';
 import {
   copiedText,
@@ -21,7 +22,7 @@ import {
   registerPlaceOf,
 } from './registers.js';
 
-type Args = readonly ByteString[];
+const { read, write } = basesOf('hyperloglog');
 
 function registersOf(store: Store, key: ByteString): Uint8Array | null {
   const text = store.get(key);
@@ -62,12 +63,9 @@ function merged(store: Store, keys: Args): Uint8Array {
 
 export const hyperLogLogCommands: readonly CommandSpec[] = [
   {
+    ...write,
     name: 'pfadd',
-    kind: 'write',
-    group: 'hyperloglog',
     arity: -2,
-    keys: oneKey,
-    growsMemory: true,
     since: '2.8.9',
     summary: 'Adds elements to a HyperLogLog, which estimates the number of distinct ones.',
     categories: ['fast'],
@@ -76,12 +74,10 @@ export const hyperLogLogCommands: readonly CommandSpec[] = [
     run: runPfAdd,
   },
   {
+    ...read,
     name: 'pfcount',
-    kind: 'read',
-    group: 'hyperloglog',
     arity: -2,
     keys: allKeys,
-    growsMemory: false,
     since: '2.8.9',
     summary: 'Estimates the number of distinct elements in the union of HyperLogLogs.',
     access: 'RW access',
@@ -90,12 +86,10 @@ export const hyperLogLogCommands: readonly CommandSpec[] = [
     run: (store, keys) => integerReply(estimate(merged(store, keys))),
   },
   {
+    ...write,
     name: 'pfmerge',
-    kind: 'write',
-    group: 'hyperloglog',
     arity: -2,
     keys: allKeys,
-    growsMemory: true,
     since: '2.8.9',
     summary: 'Merges HyperLogLogs into the first one.',
     access: ['RW access insert', 'RO access'],

@@ -1,14 +1,14 @@
 /** MOVE, COPY and SWAPDB, which concern two databases. */
 
-import { type ByteString, integerReply, okReply, type Reply } from '../../../base/index.js';
-import { checkBy, readOptions } from '../../arguments/arguments.js';
+import { integerReply, okReply, type Reply } from '../../../base/index.js';
+import { type Args, checkBy, readOptions } from '../../arguments/arguments.js';
 import { databaseOf, existing, int32Of } from '../../arguments/database-number.js';
-import { type CommandSpec, oneKey } from '../../command-spec/command.js';
+import { basesOf, type CommandSpec, twoKeys } from '../../command-spec/command.js';
 import { copiedKey, forkedKey } from '../../costs/size-estimates.js';
 import { refuseCommand } from '../../replies/refusal.js';
 import type { Store } from '../../store/store.js';
 
-type Args = readonly ByteString[];
+const { write, removal } = basesOf('generic');
 
 function refuseSame(): never {
   return refuseCommand('ERR source and destination objects are the same');
@@ -64,13 +64,10 @@ function readSwap([first, second]: Args): [number, number] {
 
 export const databaseExchangeCommands: readonly CommandSpec[] = [
   {
+    ...removal,
     name: 'move',
-    kind: 'write',
-    group: 'generic',
-    growsMemory: false,
     since: '1.0.0',
     arity: 3,
-    keys: oneKey,
     summary: 'Moves a key to another database.',
     categories: ['fast'],
     access: 'RW access update',
@@ -80,13 +77,11 @@ export const databaseExchangeCommands: readonly CommandSpec[] = [
     run: runMove,
   },
   {
+    ...write,
     name: 'copy',
-    kind: 'write',
-    group: 'generic',
-    growsMemory: true,
     since: '6.2.0',
     arity: -3,
-    keys: { first: 1, last: 2, step: 1 },
+    keys: twoKeys,
     summary: 'Copies the value of a key to a new key.',
     access: ['RO access', 'OW update'],
     event: ['copy_to', 'copy_to'],
@@ -95,10 +90,8 @@ export const databaseExchangeCommands: readonly CommandSpec[] = [
     run: runCopy,
   },
   {
+    ...basesOf('server').removal,
     name: 'swapdb',
-    kind: 'write',
-    group: 'server',
-    growsMemory: false,
     since: '4.0.0',
     arity: 3,
     keys: null,

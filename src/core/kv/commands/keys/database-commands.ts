@@ -5,24 +5,24 @@ import {
   type ByteString,
   bulkReply,
   integerReply,
-  nullReply,
   okReply,
   type Reply,
   syntaxErrorReply,
 } from '../../../base/index.js';
-import type { CommandSpec } from '../../command-spec/command.js';
+import type { Args } from '../../arguments/arguments.js';
+import { basesOf, type CommandSpec } from '../../command-spec/command.js';
 import { scannedKeys } from '../../costs/element-estimates.js';
 import { allMaps, searchedMaps } from '../../costs/size-estimates.js';
 import { refuseAtLimit } from '../../replies/refusal.js';
+import { bulkOrNull } from '../../replies/reply-forms.js';
 import { globMatcher } from '../../store/glob.js';
 import type { Store } from '../../store/store.js';
 import { WorkMeter } from '../../store/work-meter.js';
 import { scanOptionsOf, scanReply } from '../scanning.js';
 import { allKeysSteps, keyScanSteps, randomKeySteps } from '../scripts/command-steps.js';
-import { typeOf } from './type-of.js';
+import { typeOf } from './key-commands.js';
 
-const read = { kind: 'read', group: 'generic', growsMemory: false } as const;
-const removal = { kind: 'write', group: 'server', growsMemory: false } as const;
+const read = { ...basesOf('generic').read, keys: null };
 
 /** The largest database that KEYS accepts, because it blocks the event loop. Larger ones must use SCAN. */
 export const keysComparedMax = 100_000;
@@ -37,14 +37,14 @@ function inOrder(store: Store, keys: ByteString[]): ByteString[] {
   return keys.sort();
 }
 
-function runKeys(store: Store, [pattern = '']: readonly ByteString[]): Reply {
+function runKeys(store: Store, [pattern = '']: Args): Reply {
   if (store.size > keysComparedMax) refuseAtLimit(tooManyKeys);
   const { keys } = store.scan(0, Number.POSITIVE_INFINITY);
   const found = keys.filter(globMatcher(pattern, new WorkMeter(store)));
   return arrayReply(inOrder(store, found).map(bulkReply));
 }
 
-function runScan(store: Store, args: readonly ByteString[]): Reply {
+function runScan(store: Store, args: Args): Reply {
   const { cursor, count, type, matches } = scanOptionsOf(store, args, true);
   const { keys, next } = store.scan(cursor, count);
   const isWanted = (key: ByteString) =>
@@ -52,9 +52,27 @@ function runScan(store: Store, args: readonly ByteString[]): Reply {
   return scanReply(next ?? 0, inOrder(store, keys.filter(isWanted)));
 }
 
-function checkFlush([mode = 'sync', ...others]: readonly ByteString[]): Reply | null {
+function checkFlush([mode = 'sync', ...others]: Args): Reply | null {
   const isMode = ['sync', 'async'].includes(mode.toLowerCase());
   return isMode && others.length === 0 ? null : syntaxErrorReply;
+}
+
+function flushCommand(name: string, what: string, clear: (store: Store) => void): CommandSpec {
+  return {
+    ...basesOf('server').removal,
+    name,
+    since: '1.0.0',
+    arity: -1,
+    keys: null,
+    summary: `Removes all keys from ${what}.`,
+    categories: ['dangerous', 'keyspace'],
+    cost: { elements: null },
+    check: checkFlush,
+    run: (store) => {
+      clear(store);
+      return okReply;
+    },
+  };
 }
 
 export const databaseCommands: readonly CommandSpec[] = [
@@ -63,7 +81,6 @@ export const databaseCommands: readonly CommandSpec[] = [
     name: 'keys',
     since: '1.0.0',
     arity: 2,
-    keys: null,
     summary: 'Returns all key names that match a pattern.',
     categories: ['dangerous'],
     cost: { elements: ({ size }) => size, sizes: [allMaps], scriptSteps: allKeysSteps },
@@ -74,7 +91,6 @@ export const databaseCommands: readonly CommandSpec[] = [
     name: 'scan',
     since: '2.8.0',
     arity: -2,
-    keys: null,
     summary: 'Iterates over the key names in the database.',
     cost: { elements: scannedKeys, sizes: [searchedMaps], scriptSteps: keyScanSteps },
     run: runScan,
@@ -84,13 +100,9 @@ export const databaseCommands: readonly CommandSpec[] = [
     name: 'randomkey',
     since: '1.0.0',
     arity: 1,
-    keys: null,
     summary: 'Returns a random key name from the database.',
     cost: { elements: null, sizes: [searchedMaps], scriptSteps: randomKeySteps },
-    run: (store, _args, nowMs) => {
-      const key = store.pickKey(nowMs, (keys) => inOrder(store, keys));
-      return key === null ? nullReply : bulkReply(key);
-    },
+    run: (store, _args, nowMs) => bulkOrNull(store.pickKey(nowMs, (keys) => inOrder(store, keys))),
   },
   {
     ...read,
@@ -98,40 +110,11 @@ export const databaseCommands: readonly CommandSpec[] = [
     name: 'dbsize',
     since: '1.0.0',
     arity: 1,
-    keys: null,
     summary: 'Returns the number of keys in the database.',
     categories: ['fast', 'keyspace'],
     cost: { elements: null },
     run: (store) => integerReply(store.size),
   },
-  {
-    ...removal,
-    name: 'flushall',
-    since: '1.0.0',
-    arity: -1,
-    keys: null,
-    summary: 'Removes all keys from all databases.',
-    categories: ['dangerous', 'keyspace'],
-    cost: { elements: null },
-    check: checkFlush,
-    run: ({ owner }) => {
-      owner.clear();
-      return okReply;
-    },
-  },
-  {
-    ...removal,
-    name: 'flushdb',
-    since: '1.0.0',
-    arity: -1,
-    keys: null,
-    summary: 'Removes all keys from the selected database.',
-    categories: ['dangerous', 'keyspace'],
-    cost: { elements: null },
-    check: checkFlush,
-    run: (store) => {
-      store.clear();
-      return okReply;
-    },
-  },
+  flushCommand('flushall', 'all databases', ({ owner }) => owner.clear()),
+  flushCommand('flushdb', 'the selected database', (store) => store.clear()),
 ];

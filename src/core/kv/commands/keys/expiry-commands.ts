@@ -5,33 +5,34 @@
  */
 
 import { type ByteString, integerReply, type Reply } from '../../../base/index.js';
-import { checkBy } from '../../arguments/arguments.js';
-import { type CommandSpec, oneKey } from '../../command-spec/command.js';
+import { type Args, checkBy } from '../../arguments/arguments.js';
+import { basesOf, type CommandSpec } from '../../command-spec/command.js';
 import { forkedKey } from '../../costs/size-estimates.js';
 import { refuseCommand } from '../../replies/refusal.js';
 import type { Store } from '../../store/store.js';
 import { dateAheadOf, epochMsOf, lifetimeOf } from './lifetime.js';
 
 /** These writes are allowed while memory is full, because expiring a key frees memory. */
-const write = { kind: 'write', group: 'generic', growsMemory: false, keys: oneKey } as const;
-const read = { kind: 'read', group: 'generic', growsMemory: false, keys: oneKey } as const;
+const { read, removal } = basesOf('generic');
 
 const missingKey = -2;
 const noDeadline = -1;
 
-interface ExpireCommand extends Pick<CommandSpec, 'name' | 'since' | 'summary'> {
-  readonly unitMs: number;
-  /** True when the argument is a Unix timestamp instead of a TTL. */
-  readonly isDate: boolean;
-}
+/** A unit of time, with the words for a duration and for a date in that unit. */
+const seconds = { unitMs: 1000, duration: 'seconds', date: 'a Unix timestamp' };
+const milliseconds = { unitMs: 1, duration: 'milliseconds', date: 'a Unix milliseconds timestamp' };
+type Unit = typeof seconds;
 
-function expireCommand({ unitMs, isDate, ...facts }: ExpireCommand): CommandSpec {
-  const { name } = facts;
+function expireCommand(name: string, since: string, unit: Unit, form: 'ttl' | 'date'): CommandSpec {
+  const { unitMs, duration, date } = unit;
+  const isDate = form === 'date';
   const timeOf = isDate ? epochMsOf : lifetimeOf;
   return {
-    ...write,
-    ...facts,
+    ...removal,
+    name,
+    since,
     arity: -3,
+    summary: `Sets the expiration time of a key ${isDate ? `to ${date}` : `in ${duration}`}.`,
     categories: ['fast'],
     event: 'expire',
     cost: { elements: null, sizes: [forkedKey], inScripts: ['quick', 'tree'] },
@@ -51,12 +52,12 @@ function expireCommand({ unitMs, isDate, ...facts }: ExpireCommand): CommandSpec
   };
 }
 
-function conditionsOf([, , ...words]: readonly ByteString[]): readonly string[] {
+function conditionsOf([, , ...words]: Args): readonly string[] {
   return words.map((word) => word.toLowerCase());
 }
 
 /** Validates the NX, XX, GT and LT options of EXPIRE, and refuses unknown or conflicting ones. */
-function checkConditions(args: readonly ByteString[]): void {
+function checkConditions(args: Args): void {
   const words = conditionsOf(args);
   const unknownAt = words.findIndex((word) => !['nx', 'xx', 'gt', 'lt'].includes(word));
   if (unknownAt !== -1) refuseCommand(`ERR Unsupported option ${args[unknownAt + 2]}`);
@@ -67,7 +68,7 @@ function checkConditions(args: readonly ByteString[]): void {
 }
 
 /** Checks the NX, XX, GT and LT conditions. For GT and LT, a key without expiry has an infinite TTL. */
-function isAllowed(store: Store, args: readonly ByteString[], deadlineMs: number): boolean {
+function isAllowed(store: Store, args: Args, deadlineMs: number): boolean {
   const present = store.deadlineMs(args[0] ?? '');
   return conditionsOf(args).every((word) => {
     if (word === 'nx') return present === null;
@@ -90,76 +91,56 @@ function runPersist(store: Store, key: ByteString): Reply {
   return integerReply(1);
 }
 
-/**
- * Returns a key's TTL, rounded to `unitMs` as in Redis. Only a log entry may expire a key, so that it disappears at the
- * same index on all nodes. Until then, a key that is past its deadline has a TTL of 0.
- */
-function timeToLive(store: Store, key: ByteString, unitMs: number, nowMs: number): Reply {
-  if (!store.has(key)) return integerReply(missingKey);
-  const deadlineMs = store.deadlineMs(key);
-  if (deadlineMs === null) return integerReply(noDeadline);
-  return integerReply(Math.round(Math.max(0, deadlineMs - nowMs) / unitMs));
+/** Builds the `run` of a command that shows a key's deadline as `toMs` converts it, rounded to the unit as in Redis. */
+function showDeadline(
+  unitMs: number,
+  toMs: (deadlineMs: number, store: Store, nowMs: number) => number,
+): CommandSpec['run'] {
+  return (store, [key = ''], nowMs) => {
+    if (!store.has(key)) return integerReply(missingKey);
+    const deadlineMs = store.deadlineMs(key);
+    if (deadlineMs === null) return integerReply(noDeadline);
+    return integerReply(Math.round(toMs(deadlineMs, store, nowMs) / unitMs));
+  };
 }
 
-/** Returns the Unix time at which a key expires, rounded to the unit as in Redis. */
-function expiryDate(store: Store, key: ByteString, unitMs: number): Reply {
-  if (!store.has(key)) return integerReply(missingKey);
-  const deadlineMs = store.deadlineMs(key);
-  if (deadlineMs === null) return integerReply(noDeadline);
-  return integerReply(Math.round((deadlineMs + dateAheadOf(store)) / unitMs));
+function ttlCommand(name: string, since: string, { unitMs, duration }: Unit): CommandSpec {
+  return {
+    ...read,
+    name,
+    since,
+    arity: 2,
+    summary: `Returns the remaining lifetime of a key in ${duration}, or -1 if it does not expire.`,
+    categories: ['fast'],
+    cost: { elements: null, inScripts: ['quick'] },
+    // Only a log entry may expire a key, so that it disappears at the same index on all nodes. Until then, a key that
+    // is past its deadline has a TTL of 0.
+    run: showDeadline(unitMs, (deadlineMs, _store, nowMs) => Math.max(0, deadlineMs - nowMs)),
+  };
+}
+
+function expireTimeCommand(name: string, since: string, { unitMs, date }: Unit): CommandSpec {
+  return {
+    ...read,
+    name,
+    since,
+    arity: 2,
+    summary: `Returns the expiration time of a key as ${date}.`,
+    categories: ['fast'],
+    cost: { elements: null, inScripts: ['quick', 'tree'] },
+    run: showDeadline(unitMs, (deadlineMs, store) => deadlineMs + dateAheadOf(store)),
+  };
 }
 
 export const expiryCommands: readonly CommandSpec[] = [
-  expireCommand({
-    name: 'expire',
-    unitMs: 1000,
-    isDate: false,
-    since: '1.0.0',
-    summary: 'Sets the expiration time of a key in seconds.',
-  }),
-  expireCommand({
-    name: 'pexpire',
-    unitMs: 1,
-    isDate: false,
-    since: '2.6.0',
-    summary: 'Sets the expiration time of a key in milliseconds.',
-  }),
-  expireCommand({
-    name: 'expireat',
-    unitMs: 1000,
-    isDate: true,
-    since: '1.2.0',
-    summary: 'Sets the expiration time of a key to a Unix timestamp.',
-  }),
-  expireCommand({
-    name: 'pexpireat',
-    unitMs: 1,
-    isDate: true,
-    since: '2.6.0',
-    summary: 'Sets the expiration time of a key to a Unix milliseconds timestamp.',
-  }),
+  expireCommand('expire', '1.0.0', seconds, 'ttl'),
+  expireCommand('pexpire', '2.6.0', milliseconds, 'ttl'),
+  expireCommand('expireat', '1.2.0', seconds, 'date'),
+  expireCommand('pexpireat', '2.6.0', milliseconds, 'date'),
+  expireTimeCommand('expiretime', '7.0.0', seconds),
+  expireTimeCommand('pexpiretime', '7.0.0', milliseconds),
   {
-    ...read,
-    name: 'expiretime',
-    since: '7.0.0',
-    arity: 2,
-    summary: 'Returns the expiration time of a key as a Unix timestamp.',
-    categories: ['fast'],
-    cost: { elements: null, inScripts: ['quick', 'tree'] },
-    run: (store, [key = '']) => expiryDate(store, key, 1000),
-  },
-  {
-    ...read,
-    name: 'pexpiretime',
-    since: '7.0.0',
-    arity: 2,
-    summary: 'Returns the expiration time of a key as a Unix milliseconds timestamp.',
-    categories: ['fast'],
-    cost: { elements: null, inScripts: ['quick', 'tree'] },
-    run: (store, [key = '']) => expiryDate(store, key, 1),
-  },
-  {
-    ...write,
+    ...removal,
     name: 'persist',
     since: '2.2.0',
     arity: 2,
@@ -168,25 +149,6 @@ export const expiryCommands: readonly CommandSpec[] = [
     cost: { elements: null, sizes: [forkedKey], inScripts: ['quick', 'tree'] },
     run: (store, [key = '']) => runPersist(store, key),
   },
-  {
-    ...read,
-    name: 'ttl',
-    since: '1.0.0',
-    arity: 2,
-    summary: 'Returns the remaining lifetime of a key in seconds, or -1 if it does not expire.',
-    categories: ['fast'],
-    cost: { elements: null, inScripts: ['quick'] },
-    run: (store, [key = ''], nowMs) => timeToLive(store, key, 1000, nowMs),
-  },
-  {
-    ...read,
-    name: 'pttl',
-    since: '2.6.0',
-    arity: 2,
-    summary:
-      'Returns the remaining lifetime of a key in milliseconds, or -1 if it does not expire.',
-    categories: ['fast'],
-    cost: { elements: null, inScripts: ['quick'] },
-    run: (store, [key = ''], nowMs) => timeToLive(store, key, 1, nowMs),
-  },
+  ttlCommand('ttl', '1.0.0', seconds),
+  ttlCommand('pttl', '2.6.0', milliseconds),
 ];

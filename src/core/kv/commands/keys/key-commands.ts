@@ -10,16 +10,21 @@ import {
   okReply,
   type Reply,
 } from '../../../base/index.js';
-import { allKeys, type CommandSpec, oneKey } from '../../command-spec/command.js';
+import type { Args } from '../../arguments/arguments.js';
+import { allKeys, basesOf, type CommandSpec, twoKeys } from '../../command-spec/command.js';
 import { forkedKey } from '../../costs/size-estimates.js';
 import type { Store } from '../../store/store.js';
-import { typeOf } from './type-of.js';
 
-const removal = { kind: 'write', group: 'generic', growsMemory: false } as const;
-const read = { kind: 'read', group: 'generic', growsMemory: false } as const;
-const twoKeys = { first: 1, last: 2, step: 1 };
+const { read, removal } = basesOf('generic');
 
 const noSuchKey = errorReply('ERR no such key');
+
+/** Returns the name of the type of a key's value, or `none`. */
+export function typeOf(store: Store, key: ByteString): string {
+  const value = store.value(key);
+  if (value === undefined) return 'none';
+  return typeof value === 'string' ? 'string' : value.type;
+}
 
 function move(store: Store, from: ByteString, to: ByteString): void {
   const [value = '', deadlineMs] = [store.value(from), store.deadlineMs(from)];
@@ -27,13 +32,13 @@ function move(store: Store, from: ByteString, to: ByteString): void {
   store.set(to, value, deadlineMs);
 }
 
-function runRename(store: Store, [from = '', to = '']: readonly ByteString[]): Reply {
+function runRename(store: Store, [from = '', to = '']: Args): Reply {
   if (!store.has(from)) return noSuchKey;
   move(store, from, to);
   return okReply;
 }
 
-function runRenameNx(store: Store, [from = '', to = '']: readonly ByteString[]): Reply {
+function runRenameNx(store: Store, [from = '', to = '']: Args): Reply {
   if (!store.has(from)) return noSuchKey;
   if (store.has(to)) return integerReply(0);
   move(store, from, to);
@@ -46,76 +51,65 @@ function runDelete(store: Store, keys: readonly ByteString[]): Reply {
   return integerReply(removed);
 }
 
+const deletion = { ...removal, arity: -2, keys: allKeys, run: runDelete };
+
+const del: CommandSpec = {
+  ...deletion,
+  name: 'del',
+  since: '1.0.0',
+  summary: 'Deletes one or more keys.',
+  access: 'RM delete',
+  cost: { elements: null, inScripts: ['quick', 'lookUp'] },
+};
+
+const exists: CommandSpec = {
+  ...read,
+  name: 'exists',
+  since: '1.0.0',
+  arity: -2,
+  keys: allKeys,
+  summary: 'Determines whether one or more keys exist.',
+  categories: ['fast'],
+  access: 'RO',
+  cost: { elements: null, inScripts: ['quick', 'lookUp'] },
+  run: (store, keys) => integerReply(keys.filter((key) => store.has(key)).length),
+};
+
 export const keyCommands: readonly CommandSpec[] = [
+  del,
   {
-    ...removal,
-    name: 'del',
-    since: '1.0.0',
-    arity: -2,
-    keys: allKeys,
-    summary: 'Deletes one or more keys.',
-    access: 'RM delete',
-    cost: { elements: null, inScripts: ['quick', 'lookUp'] },
-    run: runDelete,
-  },
-  {
-    ...removal,
+    ...deletion,
     name: 'delete',
     usage: {
       args: 'key [key ...]',
       reply: 'The number of keys that were deleted.',
       details: 'Scripts cannot call it; use `DEL` there.',
     },
-    arity: -2,
-    keys: allKeys,
     summary: 'Deletes one or more keys. Alias of DEL.',
     event: 'del',
     cost: { elements: null },
-    run: runDelete,
   },
   {
-    ...removal,
+    ...del,
     name: 'unlink',
     since: '4.0.0',
-    arity: -2,
-    keys: allKeys,
     summary: 'Deletes one or more keys. Alias of DEL.',
     categories: ['fast'],
-    access: 'RM delete',
     event: 'del',
-    cost: { elements: null, inScripts: ['quick', 'lookUp'] },
-    run: runDelete,
   },
+  exists,
   {
-    ...read,
-    name: 'exists',
-    since: '1.0.0',
-    arity: -2,
-    keys: allKeys,
-    summary: 'Determines whether one or more keys exist.',
-    categories: ['fast'],
-    access: 'RO',
-    cost: { elements: null, inScripts: ['quick', 'lookUp'] },
-    run: (store, keys) => integerReply(keys.filter((key) => store.has(key)).length),
-  },
-  {
-    ...read,
+    ...exists,
     name: 'touch',
     since: '3.2.1',
-    arity: -2,
-    keys: allKeys,
     summary: 'Returns the number of existing keys. Alias of EXISTS.',
-    categories: ['fast'],
-    access: 'RO',
     cost: { elements: null, inScripts: ['quick'] },
-    run: (store, keys) => integerReply(keys.filter((key) => store.has(key)).length),
   },
   {
     ...read,
     name: 'type',
     since: '1.0.0',
     arity: 2,
-    keys: oneKey,
     summary: 'Determines the type of value stored at a key.',
     categories: ['fast'],
     access: 'RO',

@@ -1,7 +1,7 @@
 /** Parses the TTLs and Unix timestamps of EXPIRE, EXPIREAT, SET, GETEX and related commands. */
 
 import type { ByteString } from '../../../base/index.js';
-import { integerOf, numberOf } from '../../arguments/arguments.js';
+import { type Args, integerOf, numberOf } from '../../arguments/arguments.js';
 import { refuseCommand } from '../../replies/refusal.js';
 import type { Store } from '../../store/store.js';
 
@@ -15,15 +15,6 @@ export function lifetimeOf(
 ): number {
   const lifetimeMs = numberOf(digits) * unitMs;
   return Math.abs(lifetimeMs) <= lifetimeMsMax ? lifetimeMs : refuseLifetime(command);
-}
-
-export function positiveLifetimeOf(
-  digits: ByteString | undefined,
-  unitMs: number,
-  command: string,
-): number {
-  const lifetimeMs = lifetimeOf(digits, unitMs, command);
-  return lifetimeMs > 0 ? lifetimeMs : refuseLifetime(command);
 }
 
 /** Parses a Unix timestamp to ms. Like Redis, accepts any 64-bit value, but clamps it to `lifetimeMsMax`. */
@@ -48,7 +39,7 @@ export function isExpiryOption(word: string): word is ExpiryOption {
 }
 
 /** Returns whether EXAT or PXAT appears at or after index `from`. This runs for every SET. */
-export function haveDate(args: readonly ByteString[], from: number): boolean {
+export function haveDate(args: Args, from: number): boolean {
   for (let at = from; at < args.length; at += 1)
     if (/^(ex|px)at$/i.test(args[at] as ByteString)) return true;
   return false;

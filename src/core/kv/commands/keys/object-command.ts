@@ -1,11 +1,11 @@
 /** OBJECT, which shows how a value is stored, and the internal command behind MEMORY USAGE. */
 
 import { bulkReply, integerReply, nullReply, type Reply } from '../../../base/index.js';
-import { type CommandSpec, oneKey } from '../../command-spec/command.js';
+import { basesOf, type CommandSpec } from '../../command-spec/command.js';
 import { parseInt64 } from '../../numbers/integers.js';
 import { refuseCommand } from '../../replies/refusal.js';
+import { helpReply } from '../../replies/reply-forms.js';
 import type { Value } from '../../store/store-snapshot.js';
-import { helpReply } from '../help.js';
 import { type SubcommandShape, subcommandCheck } from '../subcommands.js';
 import { keyAfterSubcommand } from '../users/key-access.js';
 
@@ -66,12 +66,10 @@ const subcommands: Readonly<Record<string, SubcommandShape & { readonly show: Sh
 };
 
 export const objectCommand: CommandSpec = {
+  ...basesOf('generic').read,
   name: 'object',
-  kind: 'read',
-  group: 'generic',
   arity: -2,
   keys: null,
-  growsMemory: false,
   since: '2.2.3',
   summary: 'Shows how the value of a key is stored.',
   isContainer: true,
@@ -89,12 +87,9 @@ export const objectCommand: CommandSpec = {
 };
 
 export const memoryUsageCommand: CommandSpec = {
+  ...basesOf('server').read,
   name: 'memory_usage',
-  kind: 'read',
-  group: 'server',
   arity: 2,
-  keys: oneKey,
-  growsMemory: false,
   summary: 'Estimates the memory of a key and its value, as MEMORY USAGE shows it.',
   internalTo: 'MEMORY USAGE',
   cost: { elements: null },

@@ -1,19 +1,13 @@
 /** SORT and SORT_RO, which sort the elements of a list, set or sorted set. */
 
-import {
-  arrayReply,
-  type ByteString,
-  bulkReply,
-  integerReply,
-  nullReply,
-  type Reply,
-} from '../../../base/index.js';
-import { checkBy, numberOf, readOptions } from '../../arguments/arguments.js';
-import { type CommandSpec, oneKey } from '../../command-spec/command.js';
+import { arrayReply, type ByteString, integerReply, type Reply } from '../../../base/index.js';
+import { type Args, checkBy, numberOf, readOptions } from '../../arguments/arguments.js';
+import { basesOf, type CommandSpec } from '../../command-spec/command.js';
 import { wholeKeys } from '../../costs/element-estimates.js';
 import { longElementsOfKey } from '../../costs/size-estimates.js';
 import { toDouble } from '../../numbers/doubles.js';
 import { refusalIn, refuseAtLimit, refuseCommand } from '../../replies/refusal.js';
+import { bulkOrNull } from '../../replies/reply-forms.js';
 import type { Store } from '../../store/store.js';
 import { stepsPerVisit, WorkMeter } from '../../store/work-meter.js';
 import { textOf } from '../../values/chunked-string.js';
@@ -22,8 +16,6 @@ import { List } from '../../values/list.js';
 import { MemberSet } from '../../values/member-set.js';
 import { SortedSet } from '../../values/sorted-set.js';
 import { keyAndDestinations } from '../users/key-access.js';
-
-type Args = readonly ByteString[];
 
 interface SortOptions {
   isDescending: boolean;
@@ -199,62 +191,54 @@ function runSort(store: Store, args: Args, isReadOnly: boolean): Reply {
     shown.length === 0
       ? parts
       : parts.flatMap((part) => shown.map((pattern) => lookUp(sorting, pattern, part)));
-  if (storedIn === null)
-    return arrayReply(found.map((value) => (value === undefined ? nullReply : bulkReply(value))));
+  if (storedIn === null) return arrayReply(found.map(bulkOrNull));
   checkStored(store, found);
   const list = List.of(found.map((value) => value ?? ''));
   store.put(storedIn, list);
   return integerReply(list.size);
 }
 
-const common = { group: 'generic', arity: -2, keys: oneKey } as const;
+const { read, write } = basesOf('generic');
+
+const common = {
+  arity: -2,
+  categories: ['dangerous', 'set', 'sortedset', 'list'],
+  hasMovableKeys: true,
+  readsOtherKeys,
+  cost: {
+    elements: sortedValues,
+    sizes: [longElementsOfKey],
+    inScripts: ['thorough', 'slow'],
+    scriptSteps: sortSteps,
+  },
+} as const;
 
 export const sortCommands: readonly CommandSpec[] = [
   {
+    ...write,
     ...common,
     name: 'sort',
-    kind: 'write',
-    growsMemory: true,
     since: '1.0.0',
     summary: 'Sorts the elements in a list, a set, or a sorted set, and may store the result.',
-    categories: ['dangerous', 'set', 'sortedset', 'list'],
     findKeys: keyAndDestinations(1, 'store'),
-    hasMovableKeys: true,
     access: ['RO access', 'OW update'],
-    readsOtherKeys,
     event: 'sortstore',
-    cost: {
-      elements: sortedValues,
-      sizes: [longElementsOfKey],
-      multiplies: true,
-      inScripts: ['thorough', 'slow'],
-      scriptSteps: sortSteps,
-    },
+    cost: { ...common.cost, multiplies: true },
     check: checkBy((args) => readSort(args, false)),
     run: (store, args) => runSort(store, args, false),
   },
   {
+    ...read,
     ...common,
     name: 'sort_ro',
-    kind: 'read',
-    growsMemory: false,
     since: '7.0.0',
     summary: 'Returns the sorted elements of a list, a set, or a sorted set.',
-    categories: ['dangerous', 'set', 'sortedset', 'list'],
-    hasMovableKeys: true,
-    readsOtherKeys,
-    cost: {
-      elements: sortedValues,
-      sizes: [longElementsOfKey],
-      inScripts: ['thorough', 'slow'],
-      scriptSteps: sortSteps,
-    },
     run: (store, args) => runSort(store, args, true),
   },
 ];
 
 /** Returns whether a BY or GET pattern contains `*`, and so reads keys that the command does not name. */
-function readsOtherKeys(args: readonly ByteString[]): boolean {
+function readsOtherKeys(args: Args): boolean {
   return args.some(
     (arg, at) =>
       at > 1 && ['by', 'get'].includes(args[at - 1]?.toLowerCase() ?? '') && arg.includes('*'),

@@ -1,4 +1,4 @@
-/** The commands that push, pop and move elements at the ends of a list. */
+/** The commands that push, pop and move elements at the ends of a list, and their blocking forms. */
 
 import {
   arrayReply,
@@ -9,19 +9,16 @@ import {
   nullReply,
   type Reply,
 } from '../../../base/index.js';
-import { checkBy, countOf } from '../../arguments/arguments.js';
-import { readMultiPop } from '../../arguments/multi-pop.js';
-import { type CommandSpec, keysAfterCount, oneKey } from '../../command-spec/command.js';
-import { countAfterKey, poppedCount } from '../../costs/element-estimates.js';
+import { type Args, checkBy, countOf } from '../../arguments/arguments.js';
+import { basesOf, type CommandSpec, twoKeys } from '../../command-spec/command.js';
+import { countAfterKey } from '../../costs/element-estimates.js';
 import { refuseCommand, refuseSyntax } from '../../replies/refusal.js';
 import type { Store } from '../../store/store.js';
 import { type End, List } from '../../values/list.js';
+import { blockingMultiPop, blockingPop, multiPop, type Popping } from '../popping.js';
+import { timeoutOf, waitReply, withLastTimeout } from '../waiting.js';
 
-type Args = readonly ByteString[];
-
-const write = { kind: 'write', group: 'list', growsMemory: true, keys: oneKey } as const;
-const removal = { ...write, growsMemory: false } as const;
-const twoKeys = { first: 1, last: 2, step: 1 };
+const { write, removal } = basesOf('list');
 
 /** Builds the push and pop commands for one end of a list. `prefix` is `l` for LPUSH, or `r` for RPUSH. */
 function endCommands(end: End, prefix: string): readonly CommandSpec[] {
@@ -75,23 +72,18 @@ function popCountOf([, count, ...rest]: Args, name: string): number | null {
   return count === undefined ? null : countOf(count);
 }
 
-export function popFrom(store: Store, key: ByteString, end: End, count: number | null): Reply {
+function popFrom(store: Store, key: ByteString, end: End, count: number | null): Reply {
   if (!store.read(key, List)) return count === null ? nullReply : nullArrayReply;
   const popped = store.update(key, List, (list) => list.pop(end, count ?? 1));
   return count === null ? bulkReply(popped[0] ?? '') : arrayReply(popped.map(bulkReply));
 }
 
-export function endOf(word = ''): End {
+function endOf(word = ''): End {
   const end = word.toLowerCase();
   return end === 'left' || end === 'right' ? end : refuseSyntax();
 }
 
-export function move(
-  store: Store,
-  from: ByteString,
-  to: ByteString,
-  ends: readonly [End, End],
-): Reply {
+function move(store: Store, from: ByteString, to: ByteString, ends: readonly [End, End]): Reply {
   if (!store.read(from, List)) return nullReply;
   store.read(to, List);
   const [element = ''] = store.update(from, List, (list) => list.pop(ends[0], 1));
@@ -99,28 +91,32 @@ export function move(
   return bulkReply(element);
 }
 
-export function readPop(args: Args): ReturnType<typeof readMultiPop<End>> {
-  return readMultiPop<End>(args, ['left', 'right']);
+function moveOrWait(store: Store, args: Args, ends: readonly [End, End]): Reply {
+  const timeoutMs = timeoutOf(args.at(-1));
+  const [from = '', to = ''] = args;
+  if (store.read(from, List)) return move(store, from, to, ends);
+  return waitReply(store, 'list', { keys: [from], timeoutMs, args }, nullReply);
 }
 
-function runLmpop(store: Store, args: Args): Reply {
-  const { keys, end, count } = readPop(args);
-  const key = keys.find((candidate) => store.read(candidate, List));
-  if (key === undefined) return nullArrayReply;
-  return arrayReply([bulkReply(key), popFrom(store, key, end, count)]);
-}
+const moving = { ...write, keys: twoKeys, access: ['RW access delete', 'RW insert'] } as const;
+
+const lists: Popping<End> = {
+  type: 'list',
+  collection: List,
+  ends: ['left', 'right'],
+  event: (end) => `${letterOf(end)}pop`,
+  pop: (store, key, end, count) => [popFrom(store, key, end, count)],
+};
 
 export const listEndCommands: readonly CommandSpec[] = [
   ...endCommands('left', 'l'),
   ...endCommands('right', 'r'),
   {
-    ...write,
+    ...moving,
     name: 'lmove',
     arity: 5,
-    keys: twoKeys,
     since: '6.2.0',
     summary: 'Moves an element from an end of one list to an end of another, and returns it.',
-    access: ['RW access delete', 'RW insert'],
     event: moveEvents,
     cost: { elements: null, inScripts: ['quick'] },
     check: checkBy(([, , from, to]) => [endOf(from), endOf(to)]),
@@ -128,37 +124,62 @@ export const listEndCommands: readonly CommandSpec[] = [
       move(store, from, to, [endOf(fromEnd), endOf(toEnd)]),
   },
   {
-    ...write,
+    ...moving,
     name: 'rpoplpush',
     arity: 3,
-    keys: twoKeys,
     since: '1.2.0',
     summary: 'Moves the last element of a list to the start of another, and returns it.',
-    access: ['RW access delete', 'RW insert'],
     event: ['rpop', 'lpush'],
     cost: { elements: null, inScripts: ['quick'] },
     run: (store, [from = '', to = '']) => move(store, from, to, ['right', 'left']),
   },
   {
     ...removal,
+    ...multiPop(lists),
     name: 'lmpop',
-    arity: -4,
-    keys: keysAfterCount(1),
-    since: '7.0.0',
     summary: 'Removes elements from the first list that is not empty, and returns them.',
-    access: 'RW access delete',
-    event: (args) => `${letterOf(readMultiPop(args, ['left', 'right']).end)}pop`,
-    cost: { elements: poppedCount },
-    check: checkBy(readPop),
-    run: runLmpop,
+  },
+  ...lists.ends.map((end) => ({
+    ...removal,
+    ...blockingPop(lists, end),
+    name: `b${letterOf(end)}pop`,
+    since: '2.0.0',
+    summary: `Pops an element from the ${end} end of a list, or waits for one.`,
+  })),
+  {
+    ...removal,
+    ...blockingMultiPop(lists),
+    name: 'blmpop',
+    summary: 'Pops elements from the first list that is not empty, or waits for one.',
+  },
+  {
+    ...moving,
+    ...withLastTimeout,
+    name: 'blmove',
+    arity: 6,
+    since: '6.2.0',
+    summary: 'Moves an element from one list to another, or waits for one.',
+    event: moveEvents,
+    check: checkBy(([, , from, to, timeout]) => [endOf(from), endOf(to), timeoutOf(timeout)]),
+    run: (store, args) => moveOrWait(store, args, [endOf(args[2]), endOf(args[3])]),
+  },
+  {
+    ...moving,
+    ...withLastTimeout,
+    name: 'brpoplpush',
+    arity: 4,
+    since: '2.2.0',
+    summary: 'Moves the last element of a list to the start of another, or waits for one.',
+    event: ['rpop', 'lpush'],
+    run: (store, args) => moveOrWait(store, args, ['right', 'left']),
   },
 ];
 
 /** Returns the prefix for a list end in command and event names: `l` for left, `r` for right. */
-export function letterOf(end = ''): string {
+function letterOf(end = ''): string {
   return end.toLowerCase() === 'left' ? 'l' : 'r';
 }
 
-export function moveEvents([, , from, to]: readonly ByteString[]): readonly [string, string] {
+function moveEvents([, , from, to]: Args): readonly [string, string] {
   return [`${letterOf(from)}pop`, `${letterOf(to)}push`];
 }

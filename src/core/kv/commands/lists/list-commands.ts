@@ -9,8 +9,9 @@ import {
   okReply,
   type Reply,
 } from '../../../base/index.js';
-import { checkBy, countOf, numberOf, readOptions } from '../../arguments/arguments.js';
-import { type CommandSpec, oneKey } from '../../command-spec/command.js';
+import { type Args, checkBy, countOf, numberOf, readOptions } from '../../arguments/arguments.js';
+import { ranksOf } from '../../arguments/ranges.js';
+import { basesOf, type CommandSpec } from '../../command-spec/command.js';
 import {
   inRankRange,
   outsideRankRange,
@@ -19,35 +20,25 @@ import {
 } from '../../costs/element-estimates.js';
 import { comparedElements, repeatedOptions } from '../../costs/size-estimates.js';
 import { refuseCommand, refuseSyntax } from '../../replies/refusal.js';
+import { bulkOrNull } from '../../replies/reply-forms.js';
 import type { Store } from '../../store/store.js';
 import { List } from '../../values/list.js';
+import { counting } from '../collections.js';
 
-type Args = readonly ByteString[];
-
-const common = { group: 'list', keys: oneKey } as const;
-const write = { ...common, kind: 'write', growsMemory: true } as const;
-const read = { ...common, kind: 'read', growsMemory: false } as const;
-
-/** Converts an inclusive index range to [from, to). Negative indexes count from the end. */
-function positionsOf(
-  size: number,
-  first: number,
-  last: number,
-): readonly [from: number, to: number] {
-  const from = Math.max(0, first < 0 ? size + first : first);
-  return [from, Math.min(size, (last < 0 ? size + last : last) + 1)];
-}
+const { read, write, removal } = basesOf('list');
 
 function runLrange(store: Store, [key = '', first, last]: Args): Reply {
-  const [start, end] = [numberOf(first), numberOf(last)];
+  const range = ranksOf(first, last);
   const list = store.read(key, List);
-  return arrayReply(list ? list.slice(...positionsOf(list.size, start, end)).map(bulkReply) : []);
+  if (!list) return arrayReply([]);
+  const { from, to } = range(list);
+  return arrayReply(list.slice(from, to).map(bulkReply));
 }
 
 function runLtrim(store: Store, [key = '', first, last]: Args): Reply {
-  const [start, end] = [numberOf(first), numberOf(last)];
+  const range = ranksOf(first, last);
   store.update(key, List, (list) => {
-    const [from, to] = positionsOf(list.size, start, end);
+    const { from, to } = range(list);
     const isEmpty = from >= to;
     list.remove(isEmpty ? 0 : to, list.size);
     list.remove(0, isEmpty ? 0 : from);
@@ -59,8 +50,7 @@ function runLindex(store: Store, [key = '', index]: Args): Reply {
   const list = store.read(key, List);
   if (!list) return nullReply;
   const position = numberOf(index);
-  const element = list.at(position < 0 ? list.size + position : position);
-  return element === undefined ? nullReply : bulkReply(element);
+  return bulkOrNull(list.at(position < 0 ? list.size + position : position));
 }
 
 function runLset(store: Store, [key = '', index, element = '']: Args): Reply {
@@ -135,11 +125,8 @@ function runLpos(store: Store, args: Args): Reply {
   const countMax = count === 0 ? Number.POSITIVE_INFINITY : (count ?? 1);
   const found: number[] = [];
   let skipped = 0;
-  for (const position of list?.find(
-    element,
-    rank < 0 ? 'right' : 'left',
-    comparedMax || list.size,
-  ) ?? []) {
+  const end = rank < 0 ? 'right' : 'left';
+  for (const position of list?.find(element, end, comparedMax || list.size) ?? []) {
     skipped += 1;
     if (skipped >= Math.abs(rank)) found.push(position);
     if (found.length === countMax) break;
@@ -151,14 +138,10 @@ function runLpos(store: Store, args: Args): Reply {
 export const listCommands: readonly CommandSpec[] = [
   {
     ...read,
+    ...counting(List),
     name: 'llen',
-    arity: 2,
     since: '1.0.0',
     summary: 'Returns the length of a list.',
-    categories: ['fast'],
-    access: 'RO',
-    cost: { elements: null, inScripts: ['quick', 'lookUp'] },
-    run: (store, [key = '']) => integerReply(store.read(key, List)?.size ?? 0),
   },
   {
     ...read,
@@ -213,8 +196,7 @@ export const listCommands: readonly CommandSpec[] = [
     run: runLinsert,
   },
   {
-    ...write,
-    growsMemory: false,
+    ...removal,
     name: 'lrem',
     arity: 4,
     since: '1.0.0',
@@ -225,8 +207,7 @@ export const listCommands: readonly CommandSpec[] = [
     run: runLrem,
   },
   {
-    ...write,
-    growsMemory: false,
+    ...removal,
     name: 'ltrim',
     arity: 4,
     since: '1.0.0',

@@ -4,6 +4,7 @@
  */
 
 import type { ByteString } from '../../../base/index.js';
+import type { Args } from '../../arguments/arguments.js';
 import type { CommandSpec } from '../../command-spec/command.js';
 import type { CommandCost, ScriptTrait } from '../../command-spec/command-cost.js';
 import { estimatedElements, sizeVisits } from '../../costs/estimated-visits.js';
@@ -12,8 +13,6 @@ import { ruleCountsOf } from '../../store/user.js';
 import { stepsPerVisit } from '../../store/work-meter.js';
 import type { Collection } from '../../values/collection.js';
 import { keysOf } from '../users/key-access.js';
-
-type Args = readonly ByteString[];
 
 /** The Lua steps charged to a script for each command, argument, scanned key and RANDOMKEY candidate. */
 const callSteps = 40;

@@ -4,58 +4,48 @@ import {
   arrayReply,
   type ByteString,
   bulkReply,
-  integerReply,
-  mapReply,
-  nullReply,
   okReply,
   type Reply,
 } from '../../../base/index.js';
-import { type CommandSpec, keysAfterCount } from '../../command-spec/command.js';
+import type { Args } from '../../arguments/arguments.js';
+import type { CommandSpec } from '../../command-spec/command.js';
 import { parseInt64 } from '../../numbers/integers.js';
 import { refuseCommand } from '../../replies/refusal.js';
+import { fieldsReply, helpReply, simpleReply } from '../../replies/reply-forms.js';
 import type { FunctionLibrary } from '../../store/function-libraries.js';
 import { globMatcher, matchesGlob } from '../../store/glob.js';
 import type { Store } from '../../store/store.js';
 import { WorkMeter } from '../../store/work-meter.js';
-import { helpReply } from '../help.js';
 import { type SubcommandShape, subcommandCheck } from '../subcommands.js';
+import { beginCall, readingCall, writingCall } from './calls.js';
 import { chargeCompiling } from './compiled-texts.js';
 import { functionHelp } from './function-help.js';
 import type { FunctionRunner } from './function-runner.js';
 import { readLibraryHeader } from './library-header.js';
-
-type Args = readonly ByteString[];
+import type { RunScope } from './redis-engine.js';
 
 /** The subcommands of FUNCTION that change no library. */
 const readingSubcommands = new Set(['list', 'stats', 'dump', 'help', 'kill']);
 
 /** Builds the function commands. `runner` looks up the FunctionRunner of the state machine that owns a store. */
 export function functionCommands(runner: (store: Store) => FunctionRunner): readonly CommandSpec[] {
-  const call = { group: 'scripting', arity: -3, keys: keysAfterCount(2), since: '7.0.0' } as const;
   return [
     {
-      ...call,
+      ...writingCall,
       name: 'fcall',
-      kind: 'write',
-      growsMemory: true,
-      needsDate: () => true,
+      since: '7.0.0',
       summary: 'Invokes a function.',
-      access: 'RW access update',
-      runsScript: () => true,
       mayChangeKeys: ([name = ''], scripts) =>
         !scripts.libraries.find(name)?.flags.includes('no-writes'),
-      cost: { elements: null, multiplies: true },
-      run: (store, args, nowMs) => runCall(runner(store), store, args, nowMs, false),
+      run: (store, args, nowMs) =>
+        runCall(runner(store), args, { store, nowMs, isReadOnly: false }),
     },
     {
-      ...call,
+      ...readingCall,
       name: 'fcall_ro',
-      kind: 'read',
-      growsMemory: false,
+      since: '7.0.0',
       summary: 'Invokes a read-only function.',
-      runsScript: () => true,
-      cost: { elements: null },
-      run: (store, args, nowMs) => runCall(runner(store), store, args, nowMs, true),
+      run: (store, args, nowMs) => runCall(runner(store), args, { store, nowMs, isReadOnly: true }),
     },
     {
       name: 'function',
@@ -78,13 +68,9 @@ export function functionCommands(runner: (store: Store) => FunctionRunner): read
   ];
 }
 
-function runCall(
-  runner: FunctionRunner,
-  store: Store,
-  [wanted = '', digits = '', ...words]: Args,
-  nowMs: number,
-  isReadOnly: boolean,
-): Reply {
+function runCall(runner: FunctionRunner, args: Args, scope: RunScope): Reply {
+  const [wanted = '', digits = '', ...words] = args;
+  const { store, nowMs, isReadOnly } = scope;
   const { name, library, flags } =
     store.scripts.libraries.find(wanted) ?? refuseCommand('ERR Function not found');
   const count = Number(parseInt64(digits) ?? refuseCommand('ERR Bad number of keys provided'));
@@ -94,10 +80,7 @@ function runCall(
   const neverWrites = flags.includes('no-writes');
   if (isReadOnly && !neverWrites)
     return refuseCommand('ERR Can not execute a script with write flag using *_ro command.');
-  // `runCount`, which seeds a script's random numbers, is replicated, so a read-only call must not increment it.
-  if (!isReadOnly) store.scripts.runCount += 1;
-  const seed = isReadOnly ? nowMs : store.scripts.runCount;
-  const call = { keys: words.slice(0, count), args: words.slice(count), seed };
+  const call = beginCall(words, count, scope);
   return runner.run(library, name, call, { store, nowMs, isReadOnly: neverWrites });
 }
 
@@ -170,34 +153,20 @@ function list(store: Store, args: Args): Reply {
 
 function describe({ name, code, functions }: FunctionLibrary, withCode: boolean): Reply {
   const described = functions.map(({ name: own, description, flags }) =>
-    mapReply([
-      [bulkReply('name'), bulkReply(own)],
-      [bulkReply('description'), description === null ? nullReply : bulkReply(description)],
-      [bulkReply('flags'), arrayReply(flags.map(simple), 'set')],
-    ]),
+    fieldsReply({ name: own, description, flags: arrayReply(flags.map(simpleReply), 'set') }),
   );
-  return mapReply([
-    [bulkReply('library_name'), bulkReply(name)],
-    [bulkReply('engine'), bulkReply('LUA')],
-    [bulkReply('functions'), arrayReply(described)],
-    ...(withCode ? [[bulkReply('library_code'), bulkReply(code)] as const] : []),
-  ]);
-}
-
-function simple(text: string): Reply {
-  return { type: 'simple', text };
+  return fieldsReply({
+    library_name: name,
+    engine: 'LUA',
+    functions: arrayReply(described),
+    ...(withCode && { library_code: code }),
+  });
 }
 
 /** FUNCTION STATS. `running_script` is always null, because a function finishes before the next command runs. */
 function showStats({ scripts: { libraries } }: Store): Reply {
-  const counts = mapReply([
-    [bulkReply('libraries_count'), integerReply(libraries.size)],
-    [bulkReply('functions_count'), integerReply(libraries.functionCount)],
-  ]);
-  return mapReply([
-    [bulkReply('running_script'), nullReply],
-    [bulkReply('engines'), mapReply([[bulkReply('LUA'), counts]])],
-  ]);
+  const counts = { libraries_count: libraries.size, functions_count: libraries.functionCount };
+  return fieldsReply({ running_script: null, engines: fieldsReply({ LUA: fieldsReply(counts) }) });
 }
 
 function refusePayload(): Reply {

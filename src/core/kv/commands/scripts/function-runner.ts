@@ -15,7 +15,7 @@ import {
   ScriptLimitError,
   type ScriptLimits,
 } from '../../../lua/index.js';
-import type { CommandSpec } from '../../command-spec/command.js';
+import type { FindCommand } from '../../command-spec/command.js';
 import { refuseCommand } from '../../replies/refusal.js';
 import type { RedisVersion } from '../../rule-sets.js';
 import {
@@ -24,6 +24,7 @@ import {
   type LibraryFunction,
 } from '../../store/function-libraries.js';
 import type { Store } from '../../store/store.js';
+import type { Call } from './calls.js';
 import { type CompiledTexts, chargeCompiling, warmBytesMax } from './compiled-texts.js';
 import { invalidName, isLibraryName, readLibraryHeader } from './library-header.js';
 import { messageOf, RedisEngine, type RunScope } from './redis-engine.js';
@@ -31,12 +32,6 @@ import { scriptFlags } from './script-header.js';
 import { field, isTable, onOneLine } from './script-replies.js';
 
 const librarySource = '@user_function';
-
-interface FunctionCall {
-  readonly keys: readonly ByteString[];
-  readonly args: readonly ByteString[];
-  readonly seed: number;
-}
 
 interface Registered extends LibraryFunction {
   readonly callback: LuaFunction;
@@ -49,11 +44,7 @@ export class FunctionRunner {
   #registered: Map<ByteString, Registered> | null = null;
 
   /** `find` resolves the command names that a Lua function passes to redis.call. */
-  constructor(
-    find: (name: string) => CommandSpec | undefined,
-    texts: CompiledTexts,
-    version: RedisVersion,
-  ) {
+  constructor(find: FindCommand, texts: CompiledTexts, version: RedisVersion) {
     this.#texts = texts;
     this.#redis = new RedisEngine(find, version, (engine, redis) =>
       this.#addRegister(engine, redis),
@@ -84,7 +75,7 @@ export class FunctionRunner {
     }
   }
 
-  run(library: FunctionLibrary, name: ByteString, call: FunctionCall, scope: RunScope): Reply {
+  run(library: FunctionLibrary, name: ByteString, call: Call, scope: RunScope): Reply {
     if (scope.store.scripts.libraries.bytes > warmBytesMax)
       chargeCompiling(scope.store, library.code);
     const program = this.#compile(library.code);

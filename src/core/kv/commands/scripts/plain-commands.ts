@@ -2,7 +2,6 @@
 
 import {
   arrayReply,
-  type ByteString,
   bulkReply,
   errorReply,
   integerReply,
@@ -10,6 +9,7 @@ import {
   type Reply,
 } from '../../../base/index.js';
 import { ScriptLimitError } from '../../../lua/index.js';
+import type { Args } from '../../arguments/arguments.js';
 import { findDatabase } from '../../arguments/database-number.js';
 import type { CommandCost, ScriptTrait } from '../../command-spec/command-cost.js';
 import type { Store } from '../../store/store.js';
@@ -36,7 +36,7 @@ interface PlainScope {
   publishedBytes: number;
 }
 
-type Run = (args: readonly ByteString[], scope: PlainScope) => Reply;
+type Run = (args: Args, scope: PlainScope) => Reply;
 
 interface PlainCommand extends JudgedCommand {
   readonly argCount: readonly [min: number, max: number];
@@ -117,13 +117,13 @@ function publishCommand(isSharded: boolean): Run {
   };
 }
 
-function ping([text, ...others]: readonly ByteString[]): Reply {
+function ping([text, ...others]: Args): Reply {
   if (others.length > 0) return errorReply("ERR wrong number of arguments for 'ping' command");
   return text === undefined ? { type: 'simple', text: 'PONG' } : bulkReply(text);
 }
 
 /** Selects a database for the rest of the script. The calling client's selected database does not change. */
-function select([text = '']: readonly ByteString[], scope: PlainScope): Reply {
+function select([text = '']: Args, scope: PlainScope): Reply {
   const number = findDatabase(text);
   if (typeof number !== 'number') return number;
   scope.store = scope.store.owner.database(number);

@@ -9,7 +9,7 @@ import {
   ScriptLimitError,
   type ScriptLimits,
 } from '../../../lua/index.js';
-import type { CommandSpec } from '../../command-spec/command.js';
+import type { FindCommand } from '../../command-spec/command.js';
 import type { RedisVersion } from '../../rule-sets.js';
 import type { Store } from '../../store/store.js';
 import { redisLibrary, type ScriptScope } from './script-library.js';
@@ -30,7 +30,7 @@ export class RedisEngine {
 
   /** `find` resolves the command names passed to redis.call. `extend` adds functions to the Lua `redis` table. */
   constructor(
-    find: (name: string) => CommandSpec | undefined,
+    find: FindCommand,
     readonly version: RedisVersion,
     extend: (engine: Engine, redis: LuaTable) => void = () => {},
   ) {

@@ -2,16 +2,16 @@
 
 import {
   arrayReply,
-  type ByteString,
   bulkReply,
   errorReply,
   integerReply,
   okReply,
   type Reply,
 } from '../../../base/index.js';
-import type { CommandSpec } from '../../command-spec/command.js';
+import type { Args } from '../../arguments/arguments.js';
+import { basesOf, type CommandSpec } from '../../command-spec/command.js';
+import { helpReply } from '../../replies/reply-forms.js';
 import type { Store } from '../../store/store.js';
-import { helpReply } from '../help.js';
 import { type SubcommandShape, subcommandCheck } from '../subcommands.js';
 import type { ScriptRunner } from './script-runner.js';
 
@@ -37,13 +37,11 @@ const helpLines = [
 
 export function scriptCommand(runner: (store: Store) => ScriptRunner): CommandSpec {
   return {
-    group: 'scripting',
+    ...basesOf('scripting').write,
     name: 'script',
-    kind: 'write',
     since: '2.6.0',
     arity: -2,
     keys: null,
-    growsMemory: true,
     summary: 'Loads, checks and flushes Lua scripts.',
     isContainer: true,
     mayChangeKeys: () => false,
@@ -68,17 +66,13 @@ const refusals: ReadonlyMap<string, Reply> = new Map([
   ['debug', noDebugger],
 ]);
 
-function check([name = '', mode = 'sync', ...more]: readonly ByteString[]): Reply | null {
+function check([name = '', mode = 'sync', ...more]: Args): Reply | null {
   const subcommand = name.toLowerCase();
   if (subcommand !== 'flush') return refusals.get(subcommand) ?? null;
   return /^a?sync$/i.test(mode) && more.length === 0 ? null : flushSyntax;
 }
 
-function run(
-  runner: ScriptRunner,
-  store: Store,
-  [name = '', ...args]: readonly ByteString[],
-): Reply {
+function run(runner: ScriptRunner, store: Store, [name = '', ...args]: Args): Reply {
   const [first = ''] = args;
   switch (name.toLowerCase()) {
     case 'help':

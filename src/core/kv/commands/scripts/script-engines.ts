@@ -3,7 +3,7 @@
  * simulator, share the command table, and Lua state must not leak between them through it.
  */
 
-import type { CommandSpec } from '../../command-spec/command.js';
+import type { FindCommand } from '../../command-spec/command.js';
 import type { RedisVersion } from '../../rule-sets.js';
 import type { ScriptCache } from '../../store/script-cache.js';
 import type { Store } from '../../store/store.js';
@@ -20,12 +20,12 @@ interface Engines {
 
 /** Creates each state machine's Lua engines on first use, because most state machines never run a script. */
 export class ScriptEngines {
-  readonly #find: (name: string) => CommandSpec | undefined;
+  readonly #find: FindCommand;
   /** The Lua engines of each state machine, which is identified by its one ScriptCache. */
   readonly #engines = new WeakMap<ScriptCache, Engines>();
 
   /** `find` resolves the command names that scripts and functions pass to redis.call. */
-  constructor(find: (name: string) => CommandSpec | undefined) {
+  constructor(find: FindCommand) {
     this.#find = find;
   }
 

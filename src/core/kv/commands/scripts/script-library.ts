@@ -10,6 +10,7 @@ import {
   ScriptLimitError,
   sha1,
 } from '../../../lua/index.js';
+import type { Args } from '../../arguments/arguments.js';
 import {
   arityUnder,
   type CommandSpec,
@@ -203,7 +204,7 @@ const wordBytesMax = 2 * valueBytesMax;
  * Aborts the script if the arguments of a redis.call are too many or too large. A script can pass one large string many
  * times at almost no cost, but the command then has to read it each time.
  */
-function checkSize(words: readonly ByteString[]): void {
+function checkSize(words: Args): void {
   const bytes = words.reduce((sum, word) => sum + word.length, 0);
   if (words.length <= wordsMax && bytes <= wordBytesMax) return;
   const limit = words.length > wordsMax ? `${wordsMax} arguments` : `${wordBytesMax} bytes`;
@@ -213,7 +214,7 @@ function checkSize(words: readonly ByteString[]): void {
 }
 
 function runCommand(
-  [name = '', ...args]: readonly ByteString[],
+  [name = '', ...args]: Args,
   scope: ScriptScope,
   spec: CommandSpec | undefined,
 ): Reply {
@@ -244,7 +245,7 @@ function runCommand(
 function writeRefusal(
   { store, isReadOnly, hasWritten }: ScriptScope,
   spec: CommandSpec,
-  args: readonly ByteString[],
+  args: Args,
 ): Reply | null {
   if (spec.kind !== 'write') return null;
   if (isReadOnly) return refuseWrite(store);
@@ -253,13 +254,13 @@ function writeRefusal(
 }
 
 /** True if a stream read has the BLOCK option. Arguments after STREAMS are keys and IDs, so they do not count. */
-function hasBlockOption(args: readonly ByteString[]): boolean {
+function hasBlockOption(args: Args): boolean {
   const words = args.map((arg) => (arg.length > 'streams'.length ? '' : arg.toLowerCase()));
   const at = words.indexOf('block');
   return at !== -1 && at < words.indexOf('streams');
 }
 
-function runPlainCommand(name: string, args: readonly ByteString[], scope: ScriptScope): Reply {
+function runPlainCommand(name: string, args: Args, scope: ScriptScope): Reply {
   const command = plainCommands.get(name);
   if (!command) return refusedNames.has(name) ? refused : unknown;
   const [countMin, countMax] = command.argCount;
@@ -267,11 +268,7 @@ function runPlainCommand(name: string, args: readonly ByteString[], scope: Scrip
   return denialFor(scope.store, command, args) ?? command.run(args, scope);
 }
 
-function denialFor(
-  store: Store,
-  command: JudgedCommand,
-  args: readonly ByteString[],
-): Reply | null {
+function denialFor(store: Store, command: JudgedCommand, args: Args): Reply | null {
   const { actor } = store.owner.users;
   const denial = actor && denialOf(actor, command, args);
   return denial && deniedReplies[denial.reason];

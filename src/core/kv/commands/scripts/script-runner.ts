@@ -2,9 +2,10 @@
 
 import { type ByteString, errorReply, type Reply } from '../../../base/index.js';
 import { LuaError, ScriptLimitError, sha1 } from '../../../lua/index.js';
-import type { CommandSpec } from '../../command-spec/command.js';
+import type { FindCommand } from '../../command-spec/command.js';
 import type { RedisVersion } from '../../rule-sets.js';
 import type { Store } from '../../store/store.js';
+import type { Call } from './calls.js';
 import {
   type CompiledTexts,
   chargeCompiling,
@@ -15,12 +16,6 @@ import { RedisEngine, type RunScope } from './redis-engine.js';
 import { readHeader } from './script-header.js';
 import { onOneLine } from './script-replies.js';
 
-interface ScriptCall {
-  readonly keys: readonly ByteString[];
-  readonly args: readonly ByteString[];
-  readonly seed: number;
-}
-
 const scriptSource = '@user_script';
 
 export class ScriptRunner {
@@ -28,11 +23,7 @@ export class ScriptRunner {
   readonly #texts: CompiledTexts;
 
   /** `find` resolves the command names that a script passes to redis.call. */
-  constructor(
-    find: (name: string) => CommandSpec | undefined,
-    texts: CompiledTexts,
-    version: RedisVersion,
-  ) {
+  constructor(find: FindCommand, texts: CompiledTexts, version: RedisVersion) {
     this.#redis = new RedisEngine(find, version);
     this.#texts = texts;
   }
@@ -63,7 +54,7 @@ export class ScriptRunner {
     }
   }
 
-  run({ program, sha, isReadOnly }: Script, call: ScriptCall, scope: RunScope): Reply {
+  run({ program, sha, isReadOnly }: Script, call: Call, scope: RunScope): Reply {
     const own = { ...scope, isReadOnly: scope.isReadOnly || isReadOnly };
     const { keys, args, seed } = call;
     return this.#redis.run(sha, own, (limits) =>

@@ -1,14 +1,8 @@
 /** The commands that combine several sets: intersections, unions and differences. */
 
-import {
-  arrayReply,
-  type ByteString,
-  bulkReply,
-  integerReply,
-  type Reply,
-} from '../../../base/index.js';
-import { checkBy, countOf, numberOf, readOptions } from '../../arguments/arguments.js';
-import { allKeys, type CommandSpec, keysAfterCount } from '../../command-spec/command.js';
+import { arrayReply, bulkReply, integerReply, type Reply } from '../../../base/index.js';
+import { type Args, checkBy, countOf, positiveOf, readOptions } from '../../arguments/arguments.js';
+import { allKeys, basesOf, type CommandSpec, keysAfterCount } from '../../command-spec/command.js';
 import { wholeKeys } from '../../costs/element-estimates.js';
 import { longElementsOfKeys, subtractedFrom } from '../../costs/size-estimates.js';
 import { refuseCommand } from '../../replies/refusal.js';
@@ -17,9 +11,10 @@ import { type DictionaryEntry, joinEntries } from '../../values/dictionary.js';
 import { MemberSet } from '../../values/member-set.js';
 import { joinParts } from '../../values/sequence.js';
 
-type Args = readonly ByteString[];
 type Sets = readonly (MemberSet | undefined)[];
 type Members = DictionaryEntry<null>[];
+
+const { read, write } = basesOf('set');
 
 /** Returns up to `countMax` members that are in every set. Iterates over the smallest set. */
 function intersection(sets: Sets, countMax = Number.POSITIVE_INFINITY): Members {
@@ -62,10 +57,8 @@ function commandsFor(
 ): readonly CommandSpec[] {
   return [
     {
+      ...read,
       name,
-      kind: 'read',
-      group: 'set',
-      growsMemory: false,
       arity: -2,
       keys: allKeys,
       since: '1.0.0',
@@ -79,10 +72,8 @@ function commandsFor(
         arrayReply(joinParts(combine(store, keys, operation).parts()).map(bulkReply), 'set'),
     },
     {
+      ...write,
       name: `${name}store`,
-      kind: 'write',
-      group: 'set',
-      growsMemory: true,
       arity: -3,
       keys: allKeys,
       since: '1.0.0',
@@ -104,9 +95,7 @@ function commandsFor(
 }
 
 function readInterCard([keyCount, ...rest]: Args) {
-  const error = 'ERR numkeys should be greater than 0';
-  const count = numberOf(keyCount, error);
-  if (count < 1) refuseCommand(error);
+  const count = positiveOf(keyCount, 'ERR numkeys should be greater than 0');
   if (count > rest.length) refuseCommand("ERR Number of keys can't be greater than number of args");
   let limit = 0;
   readOptions(rest.slice(count), {
@@ -128,10 +117,8 @@ export const setAlgebraCommands: readonly CommandSpec[] = [
   ...commandsFor('sunion', 'the union', union),
   ...commandsFor('sdiff', 'the difference', difference),
   {
+    ...read,
     name: 'sintercard',
-    kind: 'read',
-    group: 'set',
-    growsMemory: false,
     arity: -3,
     keys: keysAfterCount(1),
     since: '7.0.0',

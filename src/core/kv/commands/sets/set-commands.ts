@@ -5,27 +5,22 @@ import {
   type ByteString,
   bulkReply,
   integerReply,
-  nullReply,
   type Reply,
 } from '../../../base/index.js';
-import { checkBy, countOf } from '../../arguments/arguments.js';
-import { type CommandSpec, oneKey } from '../../command-spec/command.js';
-import { countAfterKey, drawnCount, upToOption, wholeKeys } from '../../costs/element-estimates.js';
-import { comparedArguments, repeatedOptions } from '../../costs/size-estimates.js';
+import { type Args, checkBy, popCountOf } from '../../arguments/arguments.js';
+import { basesOf, type CommandSpec, twoKeys } from '../../command-spec/command.js';
+import { countAfterKey, drawnCount, wholeKeys } from '../../costs/element-estimates.js';
+import { comparedArguments } from '../../costs/size-estimates.js';
 import { refuseSyntax } from '../../replies/refusal.js';
+import { bulkOrNull } from '../../replies/reply-forms.js';
 import { drawCountOf, drawPositions } from '../../store/random.js';
 import type { Store } from '../../store/store.js';
 import { MemberSet } from '../../values/member-set.js';
 import { joinParts } from '../../values/sequence.js';
-import { scanOptionsOf, scanReply } from '../scanning.js';
-import { elementScanSteps } from '../scripts/command-steps.js';
+import { counting, deleting } from '../collections.js';
+import { elementScanCost, scanOptionsOf, scanReply } from '../scanning.js';
 
-type Args = readonly ByteString[];
-
-const common = { group: 'set', keys: oneKey } as const;
-const write = { ...common, kind: 'write', growsMemory: true } as const;
-const removal = { ...write, growsMemory: false } as const;
-const read = { ...common, kind: 'read', growsMemory: false } as const;
+const { read, write, removal } = basesOf('set');
 
 function isMember(store: Store, key: ByteString, member: ByteString): boolean {
   return store.read(key, MemberSet)?.has(member) ?? false;
@@ -34,12 +29,6 @@ function isMember(store: Store, key: ByteString, member: ByteString): boolean {
 function runSadd(store: Store, [key = '', ...members]: Args): Reply {
   return integerReply(
     store.update(key, MemberSet, (set) => members.filter((member) => set.add(member)).length),
-  );
-}
-
-function runSrem(store: Store, [key = '', ...members]: Args): Reply {
-  return integerReply(
-    store.update(key, MemberSet, (set) => members.filter((member) => set.delete(member)).length),
   );
 }
 
@@ -54,11 +43,6 @@ function runSmove(store: Store, [from = '', to = '', member = '']: Args): Reply 
   return integerReply(1);
 }
 
-function popCountOf([, count, ...rest]: Args): number | null {
-  if (rest.length > 0) refuseSyntax();
-  return count === undefined ? null : countOf(count);
-}
-
 function runSpop(store: Store, args: Args): Reply {
   const [key = ''] = args;
   const count = popCountOf(args);
@@ -68,7 +52,7 @@ function runSpop(store: Store, args: Args): Reply {
     return drawn;
   });
   if (count !== null) return arrayReply(members.map(bulkReply), 'set');
-  return members[0] === undefined ? nullReply : bulkReply(members[0]);
+  return bulkOrNull(members[0]);
 }
 
 function runSrandMember(store: Store, [key = '', count, ...rest]: Args): Reply {
@@ -77,7 +61,7 @@ function runSrandMember(store: Store, [key = '', count, ...rest]: Args): Reply {
   const set = store.read(key, MemberSet);
   const members = set ? set.pick(drawPositions(store.draws.prng(), set.size, drawn)) : [];
   if (count !== undefined) return arrayReply(members.map(bulkReply));
-  return members[0] === undefined ? nullReply : bulkReply(members[0]);
+  return bulkOrNull(members[0]);
 }
 
 function runSscan(store: Store, [key = '', ...words]: Args): Reply {
@@ -100,20 +84,17 @@ export const setCommands: readonly CommandSpec[] = [
   },
   {
     ...removal,
+    ...deleting(MemberSet),
     name: 'srem',
-    arity: -3,
     since: '1.0.0',
     summary: 'Removes members from a set, and the set with its last member.',
-    categories: ['fast'],
-    access: 'RW delete',
     cost: { elements: null, sizes: [comparedArguments], inScripts: ['quick', 'searching'] },
-    run: runSrem,
   },
   {
     ...removal,
     name: 'smove',
     arity: 4,
-    keys: { first: 1, last: 2, step: 1 },
+    keys: twoKeys,
     since: '1.0.0',
     summary: 'Moves a member from one set to another.',
     categories: ['fast'],
@@ -136,14 +117,10 @@ export const setCommands: readonly CommandSpec[] = [
   },
   {
     ...read,
+    ...counting(MemberSet),
     name: 'scard',
-    arity: 2,
     since: '1.0.0',
     summary: 'Returns the number of members in a set.',
-    categories: ['fast'],
-    access: 'RO',
-    cost: { elements: null, inScripts: ['quick', 'lookUp'] },
-    run: (store, [key = '']) => integerReply(store.read(key, MemberSet)?.size ?? 0),
   },
   {
     ...read,
@@ -192,12 +169,7 @@ export const setCommands: readonly CommandSpec[] = [
     arity: -3,
     since: '2.8.0',
     summary: 'Iterates over members of a set.',
-    cost: {
-      elements: upToOption('count', 10),
-      sizes: [repeatedOptions(0)],
-      inScripts: ['scanning'],
-      scriptSteps: elementScanSteps,
-    },
+    cost: elementScanCost,
     run: runSscan,
   },
 ];

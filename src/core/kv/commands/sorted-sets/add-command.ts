@@ -1,16 +1,14 @@
 /** ZADD and ZINCRBY. */
 
 import { type ByteString, integerReply, nullReply, type Reply } from '../../../base/index.js';
-import { checkBy } from '../../arguments/arguments.js';
-import { type CommandSpec, oneKey } from '../../command-spec/command.js';
+import { type Args, checkBy } from '../../arguments/arguments.js';
+import { basesOf, type CommandSpec } from '../../command-spec/command.js';
 import { comparedArguments } from '../../costs/size-estimates.js';
 import { parseDouble } from '../../numbers/doubles.js';
 import { refuseCommand, refuseSyntax } from '../../replies/refusal.js';
 import type { Store } from '../../store/store.js';
 import { SortedSet } from '../../values/sorted-set.js';
 import { scoreReply } from './scored-reply.js';
-
-type Args = readonly ByteString[];
 
 const optionWords = ['nx', 'xx', 'gt', 'lt', 'ch', 'incr'] as const;
 
@@ -21,7 +19,7 @@ interface Addition {
   readonly pairs: readonly (readonly [score: number, member: ByteString])[];
 }
 
-const write = { kind: 'write', group: 'sorted-set', keys: oneKey, growsMemory: true } as const;
+const { write } = basesOf('sorted-set');
 
 function scoreOf(text: ByteString): number {
   return parseDouble(text) ?? refuseCommand('ERR value is not a valid float');
@@ -113,7 +111,7 @@ export const addCommands: readonly CommandSpec[] = [
 ];
 
 /** Looks for INCR only among the options before the first score, because a member may also be named `incr`. */
-function hasIncrement([, ...args]: readonly ByteString[]): boolean {
+function hasIncrement([, ...args]: Args): boolean {
   const scoreAt = args.findIndex((word) => !/^(nx|xx|gt|lt|ch|incr)$/i.test(word));
   return args.slice(0, scoreAt).some((word) => word.toLowerCase() === 'incr');
 }

@@ -1,45 +1,31 @@
-/** ZPOPMIN, ZPOPMAX and ZMPOP, which remove and return the lowest- or highest-scored members of a sorted set. */
+/** ZPOPMIN, ZPOPMAX, ZMPOP and their blocking forms, which pop the lowest- or highest-scored members. */
 
-import {
-  arrayReply,
-  type ByteString,
-  bulkReply,
-  nullArrayReply,
-  type Reply,
-} from '../../../base/index.js';
-import { checkBy, countOf } from '../../arguments/arguments.js';
-import { readMultiPop } from '../../arguments/multi-pop.js';
-import { type CommandSpec, keysAfterCount, oneKey } from '../../command-spec/command.js';
+import { arrayReply, type ByteString } from '../../../base/index.js';
+import { checkBy, popCountOf } from '../../arguments/arguments.js';
+import { basesOf, type CommandSpec } from '../../command-spec/command.js';
 import { countAfterKey, poppedCount } from '../../costs/element-estimates.js';
-import { refuseSyntax } from '../../replies/refusal.js';
 import type { Store } from '../../store/store.js';
 import { type Scored, SortedSet } from '../../values/sorted-set.js';
+import { blockingMultiPop, blockingPop, multiPop, type Popping } from '../popping.js';
 import { pairOf, scoredReply } from './scored-reply.js';
 
-type Args = readonly ByteString[];
-export type ScoreEnd = 'min' | 'max';
+type ScoreEnd = 'min' | 'max';
 
-const write = { kind: 'write', group: 'sorted-set', growsMemory: false } as const;
+const { removal } = basesOf('sorted-set');
 
 /** Removes up to `countMax` members from one end, and returns them in pop order. */
-export function pop(store: Store, key: ByteString, end: ScoreEnd, countMax: number): Scored[] {
+function pop(store: Store, key: ByteString, end: ScoreEnd, countMax: number): Scored[] {
   return store.update(key, SortedSet, (set) => {
     const count = Math.min(countMax, set.size);
     return end === 'min' ? set.remove(0, count) : set.remove(set.size - count, count).reverse();
   });
 }
 
-function popCountOf([, count, ...rest]: Args): number | null {
-  if (rest.length > 0) refuseSyntax();
-  return count === undefined ? null : countOf(count);
-}
-
 function popCommand(name: string, end: ScoreEnd, which: string): CommandSpec {
   return {
-    ...write,
+    ...removal,
     name,
     arity: -2,
-    keys: oneKey,
     since: '5.0.0',
     summary: `Returns the ${which} members of a sorted set after removing them.`,
     categories: ['fast'],
@@ -54,32 +40,44 @@ function popCommand(name: string, end: ScoreEnd, which: string): CommandSpec {
   };
 }
 
-export function readScorePop(args: Args): ReturnType<typeof readMultiPop<ScoreEnd>> {
-  return readMultiPop<ScoreEnd>(args, ['min', 'max']);
-}
+const sortedSets: Popping<ScoreEnd> = {
+  type: 'zset',
+  collection: SortedSet,
+  ends: ['min', 'max'],
+  event: (end) => `zpop${end}`,
+  pop: (store, key, end, count) => {
+    const pairs = pop(store, key, end, count ?? 1).map(pairOf);
+    return count === null ? pairs.flat() : [arrayReply(pairs.map((pair) => arrayReply(pair)))];
+  },
+};
 
-function runZmpop(store: Store, args: Args): Reply {
-  const { keys, end, count } = readScorePop(args);
-  const key = keys.find((candidate) => store.read(candidate, SortedSet));
-  if (key === undefined) return nullArrayReply;
-  const popped = pop(store, key, end, count).map((entry) => arrayReply(pairOf(entry)));
-  return arrayReply([bulkReply(key), arrayReply(popped)]);
+function blockingCommand(name: string, end: ScoreEnd, which: string): CommandSpec {
+  return {
+    ...removal,
+    ...blockingPop(sortedSets, end),
+    name,
+    since: '5.0.0',
+    summary: `Pops the ${which} member of a sorted set, or waits for one.`,
+    categories: ['fast', 'blocking'],
+  };
 }
 
 export const popCommands: readonly CommandSpec[] = [
   popCommand('zpopmin', 'min', 'lowest-scoring'),
   popCommand('zpopmax', 'max', 'highest-scoring'),
   {
-    ...write,
+    ...removal,
+    ...multiPop(sortedSets),
     name: 'zmpop',
-    arity: -4,
-    keys: keysAfterCount(1),
-    since: '7.0.0',
     summary: 'Removes members from the first sorted set that is not empty, and returns them.',
-    access: 'RW access delete',
-    event: (args) => `zpop${readMultiPop(args, ['min', 'max']).end}`,
     cost: { elements: poppedCount, inScripts: ['tree'] },
-    check: checkBy(readScorePop),
-    run: runZmpop,
+  },
+  blockingCommand('bzpopmin', 'min', 'lowest-scoring'),
+  blockingCommand('bzpopmax', 'max', 'highest-scoring'),
+  {
+    ...removal,
+    ...blockingMultiPop(sortedSets),
+    name: 'bzmpop',
+    summary: 'Pops members from the first sorted set that is not empty, or waits for one.',
   },
 ];

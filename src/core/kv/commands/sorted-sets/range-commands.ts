@@ -1,9 +1,9 @@
 /** The commands on ranges of sorted sets. Range syntax is parsed in core/kv/arguments/ranges.ts. */
 
-import { type ByteString, integerReply } from '../../../base/index.js';
-import { checkBy, numberOf, readOptions } from '../../arguments/arguments.js';
+import { integerReply } from '../../../base/index.js';
+import { type Args, checkBy, numberOf, readOptions } from '../../arguments/arguments.js';
 import { type Range, type RangeKind, rangeOf } from '../../arguments/ranges.js';
-import { type CommandSpec, oneKey } from '../../command-spec/command.js';
+import { basesOf, type CommandSpec, twoKeys } from '../../command-spec/command.js';
 import type { CommandCost } from '../../command-spec/command-cost.js';
 import { inChosenRange, inRangeOf } from '../../costs/element-estimates.js';
 import { longElementsOfKeys, repeatedOptions } from '../../costs/size-estimates.js';
@@ -12,10 +12,7 @@ import type { Store } from '../../store/store.js';
 import { type Scored, SortedSet } from '../../values/sorted-set.js';
 import { scoredReply } from './scored-reply.js';
 
-type Args = readonly ByteString[];
-
-const common = { group: 'sorted-set', keys: oneKey, growsMemory: false } as const;
-const read = { ...common, kind: 'read' } as const;
+const { read, write, removal } = basesOf('sorted-set');
 
 /** The ZRANGE options that a variant such as ZREVRANGEBYSCORE implies by its name. */
 interface Form {
@@ -152,8 +149,7 @@ function countCommand(name: string, kind: RangeKind, since: string, summary: str
 
 function removeCommand(name: string, kind: RangeKind, since: string, what: string): CommandSpec {
   return {
-    ...common,
-    kind: 'write',
+    ...removal,
     name,
     arity: 4,
     since,
@@ -199,12 +195,10 @@ export const rangeCommands: readonly CommandSpec[] = [
     },
   ),
   {
-    ...common,
-    kind: 'write',
-    growsMemory: true,
+    ...write,
     name: 'zrangestore',
     arity: -5,
-    keys: { first: 1, last: 2, step: 1 },
+    keys: twoKeys,
     since: '6.2.0',
     summary: 'Stores a range of a sorted set in a key.',
     access: ['OW update', 'RO access'],

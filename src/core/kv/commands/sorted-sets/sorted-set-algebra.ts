@@ -1,7 +1,7 @@
 /** ZUNION, ZINTER, ZDIFF and their variants. Plain sets are valid inputs, with a score of 1 for each member. */
 
 import { type ByteString, integerReply } from '../../../base/index.js';
-import { checkBy, countOf, numberOf, readOptions } from '../../arguments/arguments.js';
+import { type Args, checkBy, countOf, numberOf, readOptions } from '../../arguments/arguments.js';
 import { type CommandSpec, keysAfterCount } from '../../command-spec/command.js';
 import { wholeKeys } from '../../costs/element-estimates.js';
 import { longElementsOfKeys, subtractedFrom } from '../../costs/size-estimates.js';
@@ -14,7 +14,6 @@ import { joinParts } from '../../values/sequence.js';
 import { type Scored, SortedSet } from '../../values/sorted-set.js';
 import { scoredReply } from './scored-reply.js';
 
-type Args = readonly ByteString[];
 type Operation = 'union' | 'inter' | 'diff';
 type Aggregate = (a: number, b: number) => number;
 

@@ -2,36 +2,27 @@
 
 import {
   arrayReply,
-  type ByteString,
   bulkReply,
   integerReply,
   nullArrayReply,
   nullReply,
   type Reply,
 } from '../../../base/index.js';
-import { type CommandSpec, oneKey } from '../../command-spec/command.js';
-import { drawnCount, upToOption } from '../../costs/element-estimates.js';
-import { comparedArguments, repeatedOptions } from '../../costs/size-estimates.js';
+import type { Args } from '../../arguments/arguments.js';
+import { basesOf, type CommandSpec } from '../../command-spec/command.js';
+import { drawnCount } from '../../costs/element-estimates.js';
+import { comparedArguments } from '../../costs/size-estimates.js';
 import { formatDouble } from '../../numbers/doubles.js';
 import { wrongArity } from '../../replies/command-errors.js';
 import { refuseSyntax } from '../../replies/refusal.js';
-import { drawCountOf, drawPositions } from '../../store/random.js';
+import { drawPositions, readDraw } from '../../store/random.js';
 import type { Store } from '../../store/store.js';
 import { SortedSet } from '../../values/sorted-set.js';
-import { scanOptionsOf, scanReply } from '../scanning.js';
-import { elementScanSteps } from '../scripts/command-steps.js';
+import { counting, deleting } from '../collections.js';
+import { elementScanCost, scanOptionsOf, scanReply } from '../scanning.js';
 import { scoredReply, scoreReply } from './scored-reply.js';
 
-type Args = readonly ByteString[];
-
-const common = { group: 'sorted-set', keys: oneKey, growsMemory: false } as const;
-const read = { ...common, kind: 'read' } as const;
-
-function runZrem(store: Store, [key = '', ...members]: Args): Reply {
-  return integerReply(
-    store.update(key, SortedSet, (set) => members.filter((member) => set.delete(member)).length),
-  );
-}
+const { read, removal } = basesOf('sorted-set');
 
 function rankCommand(name: string, first: 'lowest' | 'highest'): CommandSpec {
   return {
@@ -55,20 +46,12 @@ function rankCommand(name: string, first: 'lowest' | 'highest'): CommandSpec {
   };
 }
 
-function randomOptionsOf([, count, option, ...rest]: Args) {
-  if (count === undefined) return null;
-  const drawn = drawCountOf(count);
-  const isKnown = option === undefined || option.toLowerCase() === 'withscores';
-  if (!isKnown || rest.length > 0) refuseSyntax();
-  return { count: drawn, hasScores: option !== undefined };
-}
-
 function runZrandMember(store: Store, args: Args): Reply {
-  const options = randomOptionsOf(args);
+  const options = readDraw(args, 'withscores');
   const set = store.read(args[0] ?? '', SortedSet);
   if (!set) return options ? arrayReply([]) : nullReply;
   const entries = set.pick(drawPositions(store.draws.prng(), set.size, options?.count ?? 1));
-  return options ? scoredReply(entries, options.hasScores) : bulkReply(entries[0]?.key ?? '');
+  return options ? scoredReply(entries, options.hasValues) : bulkReply(entries[0]?.key ?? '');
 }
 
 function runZscan(store: Store, [key = '', ...words]: Args): Reply {
@@ -83,27 +66,19 @@ function runZscan(store: Store, [key = '', ...words]: Args): Reply {
 
 export const sortedSetCommands: readonly CommandSpec[] = [
   {
-    ...common,
-    kind: 'write',
+    ...removal,
+    ...deleting(SortedSet),
     name: 'zrem',
-    arity: -3,
     since: '1.2.0',
     summary: 'Removes members from a sorted set, and the set with its last member.',
-    categories: ['fast'],
-    access: 'RW delete',
     cost: { elements: null, sizes: [comparedArguments], inScripts: ['quick', 'tree', 'searching'] },
-    run: runZrem,
   },
   {
     ...read,
+    ...counting(SortedSet),
     name: 'zcard',
-    arity: 2,
     since: '1.2.0',
     summary: 'Returns the number of members in a sorted set.',
-    categories: ['fast'],
-    access: 'RO',
-    cost: { elements: null, inScripts: ['quick', 'lookUp'] },
-    run: (store, [key = '']) => integerReply(store.read(key, SortedSet)?.size ?? 0),
   },
   {
     ...read,
@@ -146,12 +121,7 @@ export const sortedSetCommands: readonly CommandSpec[] = [
     arity: -3,
     since: '2.8.0',
     summary: 'Iterates over members and scores of a sorted set.',
-    cost: {
-      elements: upToOption('count', 10),
-      sizes: [repeatedOptions(0)],
-      inScripts: ['tree', 'scanning'],
-      scriptSteps: elementScanSteps,
-    },
+    cost: { ...elementScanCost, inScripts: ['tree', 'scanning'] },
     run: runZscan,
   },
 ];

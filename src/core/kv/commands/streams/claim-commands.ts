@@ -1,8 +1,8 @@
 /** XCLAIM and XAUTOCLAIM, which let a consumer take over the pending entries of other consumers. */
 
 import { arrayReply, type ByteString, type Reply } from '../../../base/index.js';
-import { numberOf, readOptions } from '../../arguments/arguments.js';
-import { type CommandSpec, oneKey } from '../../command-spec/command.js';
+import { type Args, numberOf, readOptions } from '../../arguments/arguments.js';
+import { basesOf, type CommandSpec } from '../../command-spec/command.js';
 import { membersOfKey, repeatedOptions } from '../../costs/size-estimates.js';
 import { refuseCommand } from '../../replies/refusal.js';
 import type { Store } from '../../store/store.js';
@@ -14,8 +14,6 @@ import { attemptsPerEntry, autoClaimedDefault, autoClaimedEntries } from './entr
 import { entryReply, idReply } from './entry-reply.js';
 import { autoClaimedFields, claimedFields } from './field-estimates.js';
 import { changeGroup, checkNewName } from './group-commands.js';
-
-type Args = readonly ByteString[];
 
 const autoClaimedMax = 100_000;
 /** The largest COUNT that XAUTOCLAIM accepts. Redis has this limit to avoid an integer overflow. */
@@ -109,12 +107,8 @@ function readClaimOptions(words: Args, readers: Parameters<typeof readOptions>[1
 function runXclaim(store: Store, args: Args, nowMs: number): Reply {
   const [key = '', name = '', consumer = ''] = args;
   checkGroup(store, key, name, consumer);
-  const {
-    ids,
-    claim: given,
-    isForced,
-    lastId,
-  } = readClaim(args, nowMs, store.owner.dateAheadMs ?? 0);
+  const aheadMs = store.owner.dateAheadMs ?? 0;
+  const { ids, claim: given, isForced, lastId } = readClaim(args, nowMs, aheadMs);
   return changeGroup(store, key, name, (group, stream) => {
     if (lastId > group.lastId) group.lastId = lastId;
     const claimed: Reply[] = [];
@@ -173,11 +167,11 @@ function runXautoClaim(store: Store, args: Args, nowMs: number): Reply {
   });
 }
 
-const common = { group: 'stream', kind: 'write', growsMemory: false, keys: oneKey } as const;
+const { removal } = basesOf('stream');
 
 export const streamClaimCommands: readonly CommandSpec[] = [
   {
-    ...common,
+    ...removal,
     name: 'xclaim',
     arity: -6,
     since: '5.0.0',
@@ -196,7 +190,7 @@ export const streamClaimCommands: readonly CommandSpec[] = [
     run: runXclaim,
   },
   {
-    ...common,
+    ...removal,
     name: 'xautoclaim',
     arity: -6,
     since: '6.2.0',

@@ -4,6 +4,7 @@
  */
 
 import type { ByteString } from '../../../base/index.js';
+import type { Args } from '../../arguments/arguments.js';
 import type { Estimate } from '../../command-spec/command-cost.js';
 import type { Store } from '../../store/store.js';
 import type { ConsumerGroup } from '../../values/consumer-group.js';
@@ -11,8 +12,6 @@ import { Stream } from '../../values/stream.js';
 import { readId, readRangeEnd, readRangeStart } from '../../values/stream-id.js';
 import { readReading } from './reading.js';
 import { surplusIn, TrimmingReader } from './trimming.js';
-
-type Args = readonly ByteString[];
 
 /** How many pending entries XAUTOCLAIM may scan for each one that its COUNT option requests. */
 export const attemptsPerEntry = 10;

@@ -5,6 +5,7 @@
  */
 
 import type { ByteString } from '../../../base/index.js';
+import type { Args } from '../../arguments/arguments.js';
 import type { FieldCount } from '../../command-spec/command-cost.js';
 import { fieldsPerVisit } from '../../costs/size-estimates.js';
 import { refusalIn } from '../../replies/refusal.js';
@@ -15,7 +16,6 @@ import { idMax, parseId, readId, readRangeEnd, readRangeStart } from '../../valu
 import { attemptsPerEntry, autoClaimedDefault } from './entry-estimates.js';
 import { type Reading, readReading } from './reading.js';
 
-type Args = readonly ByteString[];
 /** The stream entries that a command may return or, if they cannot be predicted, an estimate of their field count. */
 type Returned = readonly (StreamEntry | undefined)[] | number;
 type Find = (store: Store, args: Args) => Iterable<Returned>;

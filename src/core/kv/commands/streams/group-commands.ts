@@ -10,24 +10,21 @@ import {
   okReply,
   type Reply,
 } from '../../../base/index.js';
-import { checkBy, integerOf, numberOf, readOptions } from '../../arguments/arguments.js';
-import type { KeyFlags } from '../../command-spec/command.js';
-import { type CommandSpec, oneKey } from '../../command-spec/command.js';
+import { type Args, checkBy, integerOf, numberOf, readOptions } from '../../arguments/arguments.js';
+import { basesOf, type CommandSpec, type KeyFlags } from '../../command-spec/command.js';
 import { membersOfKey, summedMembers } from '../../costs/size-estimates.js';
 import { refuseAtLimit, refuseCommand, refuseSyntax } from '../../replies/refusal.js';
+import { helpReply } from '../../replies/reply-forms.js';
 import type { Store } from '../../store/store.js';
 import { ConsumerGroup } from '../../values/consumer-group.js';
 import { Stream } from '../../values/stream.js';
 import { readId, readIdOrEnd, readRangeEnd, readRangeStart } from '../../values/stream-id.js';
-import { helpReply } from '../help.js';
 import { type SubcommandShape, subcommandCheck } from '../subcommands.js';
 import { keyAfterSubcommand } from '../users/key-access.js';
 import { pendingEntries, releasedEntries } from './entry-estimates.js';
 import { idReply } from './entry-reply.js';
 
-type Args = readonly ByteString[];
-
-const common = { group: 'stream', keys: oneKey, growsMemory: false } as const;
+const { read, write, removal } = basesOf('stream');
 
 const helpLines = [
   'XGROUP <subcommand> [<arg> [value] [opt] ...]. Subcommands are:',
@@ -107,7 +104,7 @@ function streamOf(store: Store, key: ByteString): Stream {
   );
 }
 
-function groupOf(store: Store, key: ByteString, name: ByteString): ConsumerGroup {
+export function groupOf(store: Store, key: ByteString, name: ByteString): ConsumerGroup {
   return (
     streamOf(store, key).group(name) ??
     refuseCommand(`NOGROUP No such consumer group '${name}' for key name '${key}'`)
@@ -244,10 +241,8 @@ function pendingSummary(group: ConsumerGroup): Reply {
 
 export const streamGroupCommands: readonly CommandSpec[] = [
   {
-    ...common,
+    ...write,
     name: 'xgroup',
-    kind: 'write',
-    growsMemory: true,
     arity: -2,
     keys: null,
     since: '5.0.0',
@@ -262,9 +257,8 @@ export const streamGroupCommands: readonly CommandSpec[] = [
     run: runXgroup,
   },
   {
-    ...common,
+    ...removal,
     name: 'xack',
-    kind: 'write',
     arity: -4,
     since: '5.0.0',
     summary: 'Acknowledges pending entries of a consumer group, and returns their number.',
@@ -274,9 +268,8 @@ export const streamGroupCommands: readonly CommandSpec[] = [
     run: runXack,
   },
   {
-    ...common,
+    ...read,
     name: 'xpending',
-    kind: 'read',
     arity: -3,
     since: '5.0.0',
     summary: 'Returns the pending entries of a consumer group.',

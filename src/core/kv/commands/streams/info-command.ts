@@ -1,31 +1,22 @@
 /** XINFO, which describes a stream, its groups and their consumers. */
 
-import {
-  arrayReply,
-  type ByteString,
-  bulkReply,
-  integerReply,
-  mapReply,
-  nullReply,
-  type Reply,
-} from '../../../base/index.js';
-import { numberOf } from '../../arguments/arguments.js';
-import type { CommandSpec } from '../../command-spec/command.js';
+import { arrayReply, bulkReply, integerReply, nullReply, type Reply } from '../../../base/index.js';
+import { type Args, numberOf } from '../../arguments/arguments.js';
+import { basesOf, type CommandSpec } from '../../command-spec/command.js';
 import { describedMembers, membersOfKey } from '../../costs/size-estimates.js';
 import { refuseCommand } from '../../replies/refusal.js';
+import { fieldsReply, helpReply } from '../../replies/reply-forms.js';
 import type { Store } from '../../store/store.js';
 import type { ConsumerGroup, Pending } from '../../values/consumer-group.js';
 import { lagOf } from '../../values/group-lag.js';
 import { Stream } from '../../values/stream.js';
 import { idMax } from '../../values/stream-id.js';
-import { helpReply } from '../help.js';
 import { type SubcommandShape, subcommandCheck } from '../subcommands.js';
 import { keyAfterSubcommand } from '../users/key-access.js';
 import { describedEntries } from './entry-estimates.js';
 import { entryReply, idReply } from './entry-reply.js';
 import { describedFields } from './field-estimates.js';
-
-type Args = readonly ByteString[];
+import { groupOf } from './group-commands.js';
 
 /** Redis stores about this many entries per radix tree node. Used to emulate the `radix-tree-*` fields. */
 const entriesPerNode = 100;
@@ -43,58 +34,50 @@ const helpLines = [
   '    Print this help.',
 ] as const;
 
-function describe(fields: Readonly<Record<string, Reply>>): Reply {
-  return mapReply(Object.entries(fields).map(([name, reply]) => [bulkReply(name), reply]));
-}
-
-function countReply(count: bigint | null): Reply {
-  return count === null ? nullReply : integerReply(count);
-}
-
-function describeStream(stream: Stream): Record<string, Reply> {
+function describeStream(stream: Stream) {
   const nodes = Math.ceil(stream.size / entriesPerNode);
   return {
-    length: integerReply(stream.size),
-    'radix-tree-keys': integerReply(nodes),
-    'radix-tree-nodes': integerReply(nodes + 1),
+    length: stream.size,
+    'radix-tree-keys': nodes,
+    'radix-tree-nodes': nodes + 1,
     'last-generated-id': idReply(stream.lastId),
     'max-deleted-entry-id': idReply(stream.deletedIdMax),
-    'entries-added': integerReply(stream.addedCount),
+    'entries-added': stream.addedCount,
     'recorded-first-entry-id': idReply(stream.first?.id ?? 0n),
   };
 }
 
 function briefly(stream: Stream): Reply {
   const { first, last, groupNames } = stream;
-  return describe({
+  return fieldsReply({
     ...describeStream(stream),
-    groups: integerReply(groupNames.length),
+    groups: groupNames.length,
     'first-entry': first ? entryReply(first) : nullReply,
     'last-entry': last ? entryReply(last) : nullReply,
   });
 }
 
 function inFull(stream: Stream, countMax: number, hasActivity: boolean): Reply {
-  return describe({
+  return fieldsReply({
     ...describeStream(stream),
     entries: arrayReply(stream.range(0n, idMax, countMax).map(entryReply)),
     groups: arrayReply(
       stream.groupNames.map((name) => {
         const group = stream.group(name) as ConsumerGroup;
-        return describe({
-          name: bulkReply(name),
+        return fieldsReply({
+          name,
           'last-delivered-id': idReply(group.lastId),
-          'entries-read': countReply(group.entriesRead),
-          lag: countReply(lagOf(stream, group)),
-          'pel-count': integerReply(group.pendingCount),
+          'entries-read': group.entriesRead,
+          lag: lagOf(stream, group),
+          'pel-count': group.pendingCount,
           pending: pendingReply(group.pendingFrom(0n), countMax, true),
           consumers: arrayReply(
             group.consumers.map((consumer) =>
-              describe({
-                name: bulkReply(consumer.name),
-                'seen-time': integerReply(consumer.seenMs),
-                ...(hasActivity && { 'active-time': integerReply(consumer.seenMs) }),
-                'pel-count': integerReply(consumer.ids.size),
+              fieldsReply({
+                name: consumer.name,
+                'seen-time': consumer.seenMs,
+                ...(hasActivity && { 'active-time': consumer.seenMs }),
+                'pel-count': consumer.ids.size,
                 pending: pendingReply(group.pendingFrom(0n, consumer), countMax, false),
               }),
             ),
@@ -120,13 +103,13 @@ function describeGroups(stream: Stream): Reply {
   return arrayReply(
     stream.groupNames.map((name) => {
       const group = stream.group(name) as ConsumerGroup;
-      return describe({
-        name: bulkReply(name),
-        consumers: integerReply(group.consumers.length),
-        pending: integerReply(group.pendingCount),
+      return fieldsReply({
+        name,
+        consumers: group.consumers.length,
+        pending: group.pendingCount,
         'last-delivered-id': idReply(group.lastId),
-        'entries-read': countReply(group.entriesRead),
-        lag: countReply(lagOf(stream, group)),
+        'entries-read': group.entriesRead,
+        lag: lagOf(stream, group),
       });
     }),
   );
@@ -139,11 +122,11 @@ function describeConsumers(
 ): Reply {
   return arrayReply(
     consumers.map(({ name, ids, seenMs }) =>
-      describe({
-        name: bulkReply(name),
-        pending: integerReply(ids.size),
-        idle: integerReply(Math.max(0, nowMs - seenMs)),
-        ...(hasActivity && { inactive: integerReply(Math.max(0, nowMs - seenMs)) }),
+      fieldsReply({
+        name,
+        pending: ids.size,
+        idle: Math.max(0, nowMs - seenMs),
+        ...(hasActivity && { inactive: Math.max(0, nowMs - seenMs) }),
       }),
     ),
   );
@@ -153,16 +136,13 @@ function runStream(stream: Stream, options: Args, hasActivity: boolean): Reply {
   if (options.length === 0) return briefly(stream);
   const [full = '', count = 'count', digits = String(shownDefault)] = options;
   const isKnown = full.toLowerCase() === 'full' && count.toLowerCase() === 'count';
-  if (!isKnown || options.length === 2 || options.length > 3) return refuseSubcommand('STREAM');
+  if (!isKnown || options.length === 2 || options.length > 3)
+    refuseCommand(
+      "ERR unknown subcommand or wrong number of arguments for 'STREAM'. Try XINFO HELP.",
+    );
   const countMax = numberOf(digits);
   if (countMax === 0) return inFull(stream, Number.POSITIVE_INFINITY, hasActivity);
   return inFull(stream, countMax < 0 ? shownDefault : countMax, hasActivity);
-}
-
-function refuseSubcommand(word: string): never {
-  return refuseCommand(
-    `ERR unknown subcommand or wrong number of arguments for '${word}'. Try XINFO HELP.`,
-  );
 }
 
 const subcommands: Readonly<Record<string, SubcommandShape>> = {
@@ -174,27 +154,21 @@ const subcommands: Readonly<Record<string, SubcommandShape>> = {
 function runXinfo(store: Store, [word = '', ...args]: Args, nowMs: number): Reply {
   const subcommand = word.toLowerCase();
   if (subcommand === 'help') return helpReply(helpLines);
-  const [key = '', name = '', ...rest] = args;
+  const [key = '', name = ''] = args;
   const stream = store.read(key, Stream) ?? refuseCommand('ERR no such key');
   // Redis 7.2 reports a consumer's last successful read (active-time) besides its last attempt (seen-time). We report
   // one timestamp for both, as Redis does for data from an older version.
   const hasActivity = store.owner.rules.redisVersion !== '7.0.0';
-  if (subcommand === 'stream')
-    return runStream(stream, args.length > 1 ? [name, ...rest] : [], hasActivity);
+  if (subcommand === 'stream') return runStream(stream, args.slice(1), hasActivity);
   if (subcommand === 'groups') return describeGroups(stream);
-  const group = stream.group(name);
-  if (!group)
-    return refuseCommand(`NOGROUP No such consumer group '${name}' for key name '${key}'`);
-  return describeConsumers(group, nowMs, hasActivity);
+  return describeConsumers(groupOf(store, key, name), nowMs, hasActivity);
 }
 
 export const streamInfoCommand: CommandSpec = {
+  ...basesOf('stream').read,
   name: 'xinfo',
-  kind: 'read',
-  group: 'stream',
   arity: -2,
   keys: null,
-  growsMemory: false,
   since: '5.0.0',
   summary: 'Describes a stream, its groups, or the consumers of a group.',
   isContainer: true,

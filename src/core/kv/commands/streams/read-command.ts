@@ -7,10 +7,12 @@ import {
   nullArrayReply,
   type Reply,
 } from '../../../base/index.js';
+import type { Args } from '../../arguments/arguments.js';
 import type { CommandSpec, TimeoutPlace } from '../../command-spec/command.js';
 import { membersOfFirstStream } from '../../costs/size-estimates.js';
 import { refuseCommand } from '../../replies/refusal.js';
 import type { Store } from '../../store/store.js';
+import type { ConsumerGroup } from '../../values/consumer-group.js';
 import { advance } from '../../values/group-lag.js';
 import type { StreamEntry } from '../../values/saved-stream.js';
 import { Stream } from '../../values/stream.js';
@@ -23,8 +25,6 @@ import { fieldsRead } from './field-estimates.js';
 import { changeGroup, checkNewName } from './group-commands.js';
 import type { Reading } from './reading.js';
 import { readReading } from './reading.js';
-
-type Args = readonly ByteString[];
 
 /** Builds the reply from each stream's entries: an array of [key, entries] pairs in RESP2, and a map in RESP3. */
 function streamsReply(found: readonly (readonly [key: ByteString, entries: Reply])[]): Reply {
@@ -77,8 +77,8 @@ function runXreadGroup(store: Store, args: Args, nowMs: number): Reply {
     const entries = changeGroup(store, key, name, (group, changed) => {
       group.see(consumer, nowMs);
       return from === '>'
-        ? deliverNew(changed, name, consumer, reading, nowMs)
-        : deliverAgain(changed, name, consumer, readId(from), reading.countMax, nowMs);
+        ? deliverNew(changed, group, consumer, reading, nowMs)
+        : deliverAgain(changed, group, consumer, readId(from), reading.countMax, nowMs);
     });
     found.push([key, arrayReply(entries)]);
   }
@@ -105,13 +105,11 @@ function checkGroupSource(store: Store, key: ByteString, name: ByteString, from:
 /** Serves XREADGROUP with the ID `>`: delivers the entries that the consumer group has not read yet. */
 function deliverNew(
   stream: Stream,
-  name: ByteString,
+  group: ConsumerGroup,
   consumer: ByteString,
   { countMax, isAcknowledged }: Reading,
   nowMs: number,
 ): Reply[] {
-  const group = stream.group(name);
-  if (!group) return [];
   return stream.range(group.lastId + 1n, idMax, countMax).map((entry) => {
     advance(stream, group, entry.id);
     if (!isAcknowledged)
@@ -123,15 +121,14 @@ function deliverNew(
 /** Redelivers a consumer's pending entries. A deleted entry is returned with null fields. */
 function deliverAgain(
   stream: Stream,
-  name: ByteString,
+  group: ConsumerGroup,
   consumer: ByteString,
   after: bigint,
   countMax: number,
   nowMs: number,
 ): Reply[] {
-  const group = stream.group(name);
-  const ids = group?.consumer(consumer)?.ids;
-  if (!group || !ids) return [];
+  const ids = group.consumer(consumer)?.ids;
+  if (!ids) return [];
   const start = ids.countBefore((id) => id <= after);
   return ids.slice(start, Math.min(ids.size, start + countMax)).map((id) => {
     const entry: StreamEntry | undefined = stream.find(id);

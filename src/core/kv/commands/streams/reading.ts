@@ -1,10 +1,8 @@
 /** Parses the arguments of XREAD and XREADGROUP, both to execute them and to estimate their running time. */
 
 import type { ByteString } from '../../../base/index.js';
-import { countOf, numberOf, readOptions } from '../../arguments/arguments.js';
+import { type Args, countOf, numberOf, readOptions } from '../../arguments/arguments.js';
 import { refuseCommand, refuseSyntax } from '../../replies/refusal.js';
-
-type Args = readonly ByteString[];
 
 export interface Reading {
   readonly countMax: number;

@@ -9,24 +9,20 @@ import {
   okReply,
   type Reply,
 } from '../../../base/index.js';
-import { checkBy, integerOf, numberOf, readOptions } from '../../arguments/arguments.js';
-import { type CommandSpec, oneKey } from '../../command-spec/command.js';
+import { type Args, checkBy, integerOf, numberOf, readOptions } from '../../arguments/arguments.js';
+import { basesOf, type CommandSpec } from '../../command-spec/command.js';
 import { repeatedOptions } from '../../costs/size-estimates.js';
 import { refuseCommand, refuseSyntax } from '../../replies/refusal.js';
 import type { Store } from '../../store/store.js';
 import { Stream } from '../../values/stream.js';
 import { idMax, idOf, msOf, readId, readRangeEnd, readRangeStart } from '../../values/stream-id.js';
+import { counting } from '../collections.js';
 import { entriesInRange, entriesInReverseRange, trimmedEntries } from './entry-estimates.js';
 import { entryReply, idReply } from './entry-reply.js';
 import { fieldsInRange } from './field-estimates.js';
 import { type Trimming, TrimmingReader, trim } from './trimming.js';
 
-type Args = readonly ByteString[];
-
-const common = { group: 'stream', keys: oneKey } as const;
-const write = { ...common, kind: 'write', growsMemory: true } as const;
-const removal = { ...write, growsMemory: false } as const;
-const read = { ...common, kind: 'read', growsMemory: false } as const;
+const { read, write, removal } = basesOf('stream');
 
 /** Matches the `-*` of an ID such as `5-*`, whose sequence number is generated automatically. */
 const openSerial = /(?<=^[0-9]+)-\*$/;
@@ -127,6 +123,23 @@ function runRange(store: Store, [key = '', start, end, ...words]: Args, isRevers
   return arrayReply(stream.range(from, to, count, isReverse).map(entryReply));
 }
 
+function rangeCommand(name: string, isReverse: boolean): CommandSpec {
+  return {
+    ...read,
+    name,
+    arity: -4,
+    since: '5.0.0',
+    summary: `Returns the entries of a stream in a range of IDs${isReverse ? ', the newest first' : ''}.`,
+    cost: {
+      elements: isReverse ? entriesInReverseRange : entriesInRange,
+      sizes: [repeatedOptions(0)],
+      fields: fieldsInRange(isReverse),
+      inScripts: ['quick', 'estimated'],
+    },
+    run: (store, args) => runRange(store, args, isReverse),
+  };
+}
+
 function readSetId([, id, ...words]: Args) {
   const given = { lastId: readId(id), addedCount: null as bigint | null, deletedIdMax: 0n };
   readOptions(words, {
@@ -215,41 +228,11 @@ export const streamCommands: readonly CommandSpec[] = [
   },
   {
     ...read,
+    ...counting(Stream),
     name: 'xlen',
-    arity: 2,
     since: '5.0.0',
     summary: 'Returns the number of entries in a stream.',
-    categories: ['fast'],
-    access: 'RO',
-    cost: { elements: null, inScripts: ['quick', 'lookUp'] },
-    run: (store, [key = '']) => integerReply(store.read(key, Stream)?.size ?? 0),
   },
-  {
-    ...read,
-    name: 'xrange',
-    arity: -4,
-    since: '5.0.0',
-    summary: 'Returns the entries of a stream in a range of IDs.',
-    cost: {
-      elements: entriesInRange,
-      sizes: [repeatedOptions(0)],
-      fields: fieldsInRange(false),
-      inScripts: ['quick', 'estimated'],
-    },
-    run: (store, args) => runRange(store, args, false),
-  },
-  {
-    ...read,
-    name: 'xrevrange',
-    arity: -4,
-    since: '5.0.0',
-    summary: 'Returns the entries of a stream in a range of IDs, the newest first.',
-    cost: {
-      elements: entriesInReverseRange,
-      sizes: [repeatedOptions(0)],
-      fields: fieldsInRange(true),
-      inScripts: ['quick', 'estimated'],
-    },
-    run: (store, args) => runRange(store, args, true),
-  },
+  rangeCommand('xrange', false),
+  rangeCommand('xrevrange', true),
 ];

@@ -1,7 +1,7 @@
 /** How XADD and XTRIM remove the oldest entries of a stream. */
 
 import type { ByteString } from '../../../base/index.js';
-import { integerOf, numberOf } from '../../arguments/arguments.js';
+import { type Args, integerOf, numberOf } from '../../arguments/arguments.js';
 import { refuseCommand } from '../../replies/refusal.js';
 import type { Stream } from '../../values/stream.js';
 import { readId } from '../../values/stream-id.js';
@@ -25,7 +25,7 @@ export class TrimmingReader {
   #limit: number | null = null;
 
   /** Parses MAXLEN, MINID or LIMIT at `words[at]`. Returns the number of words consumed, or 0 for any other word. */
-  take(words: readonly ByteString[], at: number): number {
+  take(words: Args, at: number): number {
     const word = words[at]?.toLowerCase();
     const next = words[at + 1];
     if (next === undefined) return 0;

@@ -8,13 +8,20 @@ import {
   notAnIntegerReply,
   type Reply,
 } from '../../../base/index.js';
-import { type CommandSpec, oneKey } from '../../command-spec/command.js';
+import type { Args } from '../../arguments/arguments.js';
+import { basesOf, type CommandSpec } from '../../command-spec/command.js';
 import { addedDigits } from '../../costs/size-estimates.js';
 import { int64Min, isInt64, parseInt64 } from '../../numbers/integers.js';
 import { addLongDoubles, formatLongDouble, parseLongDouble } from '../../numbers/long-doubles.js';
 import type { Store } from '../../store/store.js';
 
-const write = { kind: 'write', group: 'string', growsMemory: true, keys: oneKey } as const;
+const counter = {
+  ...basesOf('string').write,
+  categories: ['fast'],
+  access: 'RW access update',
+  since: '1.0.0',
+  cost: { elements: null },
+} as const;
 
 const notAFloat = errorReply('ERR value is not a valid float');
 const notFinite = errorReply('ERR increment would produce NaN or Infinity');
@@ -34,17 +41,17 @@ function negated(value: bigint | null): bigint | null {
   return value === null ? null : -value;
 }
 
-function checkDelta([, delta = '']: readonly ByteString[]): Reply | null {
+function checkDelta([, delta = '']: Args): Reply | null {
   return parseInt64(delta) === null ? notAnIntegerReply : null;
 }
 
 /** As in Redis, DECRBY always rejects INT64_MIN, because it cannot be negated. */
-function checkDecrement(args: readonly ByteString[]): Reply | null {
+function checkDecrement(args: Args): Reply | null {
   const isMin = parseInt64(args[1] ?? '') === int64Min;
   return isMin ? decrementOverflowReply : checkDelta(args);
 }
 
-function runIncrByFloat(store: Store, [key = '', delta = '']: readonly ByteString[]): Reply {
+function runIncrByFloat(store: Store, [key = '', delta = '']: Args): Reply {
   const [before, change] = [parseLongDouble(store.get(key) ?? '0'), parseLongDouble(delta)];
   if (before === null || change === null) return notAFloat;
   const sum = addLongDoubles(before, change);
@@ -56,66 +63,44 @@ function runIncrByFloat(store: Store, [key = '', delta = '']: readonly ByteStrin
 
 export const counterCommands: readonly CommandSpec[] = [
   {
-    ...write,
+    ...counter,
     name: 'incr',
-    since: '1.0.0',
     arity: 2,
-    keys: oneKey,
     summary: 'Increments the integer value of a key by one. A missing key counts as 0.',
-    categories: ['fast'],
-    access: 'RW access update',
     event: 'incrby',
-    cost: { elements: null },
     run: (store, [key = '']) => runIncrement(store, key, 1n),
   },
   {
-    ...write,
+    ...counter,
     name: 'decr',
-    since: '1.0.0',
     arity: 2,
-    keys: oneKey,
     summary: 'Decrements the integer value of a key by one. A missing key counts as 0.',
-    categories: ['fast'],
-    access: 'RW access update',
     event: 'incrby',
-    cost: { elements: null },
     run: (store, [key = '']) => runIncrement(store, key, -1n),
   },
   {
-    ...write,
+    ...counter,
     name: 'incrby',
-    since: '1.0.0',
     arity: 3,
-    keys: oneKey,
     summary: 'Increments the integer value of a key by a number. A missing key counts as 0.',
-    categories: ['fast'],
-    access: 'RW access update',
-    cost: { elements: null },
     check: checkDelta,
     run: (store, [key = '', delta = '']) => runIncrement(store, key, parseInt64(delta)),
   },
   {
-    ...write,
+    ...counter,
     name: 'decrby',
-    since: '1.0.0',
     arity: 3,
-    keys: oneKey,
     summary: 'Decrements the integer value of a key by a number. A missing key counts as 0.',
-    categories: ['fast'],
-    access: 'RW access update',
     event: 'incrby',
-    cost: { elements: null },
     check: checkDecrement,
     run: (store, [key = '', delta = '']) => runIncrement(store, key, negated(parseInt64(delta))),
   },
   {
-    ...write,
+    ...counter,
     name: 'incrbyfloat',
     since: '2.6.0',
     arity: 3,
     summary: 'Increments the floating point value of a key by a number. A missing key counts as 0.',
-    categories: ['fast'],
-    access: 'RW access update',
     cost: { elements: null, sizes: [addedDigits], inScripts: ['slow'] },
     run: runIncrByFloat,
   },

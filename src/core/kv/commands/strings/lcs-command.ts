@@ -6,15 +6,16 @@ import {
   bulkReply,
   errorReply,
   integerReply,
-  mapReply,
   notAnIntegerReply,
   type Reply,
   syntaxErrorReply,
 } from '../../../base/index.js';
-import type { CommandSpec } from '../../command-spec/command.js';
+import type { Args } from '../../arguments/arguments.js';
+import { basesOf, type CommandSpec, twoKeys } from '../../command-spec/command.js';
 import { bytesPerVisit, sizeOf } from '../../costs/element-estimates.js';
 import { readTexts } from '../../costs/size-estimates.js';
 import { limitReply } from '../../replies/refusal.js';
+import { fieldsReply } from '../../replies/reply-forms.js';
 import type { Store } from '../../store/store.js';
 import { textOf } from '../../values/chunked-string.js';
 
@@ -24,7 +25,7 @@ export const cellsMax = 4 * 1024 * 1024;
 const cellsPerVisit = 128;
 
 /** Estimates the running time of LCS. Returns 0 for strings so long that LCS refuses to compare them. */
-function comparedCells(store: Store, [one = '', other = '']: readonly ByteString[]): number {
+function comparedCells(store: Store, [one = '', other = '']: Args): number {
   const cells = sizeOf(store.value(one)) * sizeOf(store.value(other)) * bytesPerVisit ** 2;
   return cells > cellsMax ? 0 : cells / cellsPerVisit;
 }
@@ -50,7 +51,7 @@ interface Match {
   readonly b: readonly [first: number, last: number];
 }
 
-function parseLcs(words: readonly ByteString[]): LcsOptions | Reply {
+function parseLcs(words: Args): LcsOptions | Reply {
   let matchLengthMin = 0;
   const flags = new Set<string>();
   for (let at = 0; at < words.length; at += 1) {
@@ -116,20 +117,15 @@ function describeMatches(matches: readonly Match[], length: number, options: Lcs
         options.wantsMatchLength ? [...ranges, integerReply(lengthOf(match))] : ranges,
       );
     });
-  return mapReply([
-    [bulkReply('matches'), arrayReply(described)],
-    [bulkReply('len'), integerReply(length)],
-  ]);
+  return fieldsReply({ matches: arrayReply(described), len: length });
 }
 
 export const lcsCommand: CommandSpec = {
+  ...basesOf('string').read,
   name: 'lcs',
   since: '7.0.0',
-  kind: 'read',
-  group: 'string',
   arity: -3,
-  keys: { first: 1, last: 2, step: 1 },
-  growsMemory: false,
+  keys: twoKeys,
   summary: 'Finds the longest common subsequence of two strings.',
   cost: {
     elements: comparedCells,

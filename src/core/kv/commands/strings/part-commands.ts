@@ -9,7 +9,8 @@ import {
   type Reply,
   valueBytesMax,
 } from '../../../base/index.js';
-import { type CommandSpec, oneKey } from '../../command-spec/command.js';
+import type { Args } from '../../arguments/arguments.js';
+import { basesOf, type CommandSpec } from '../../command-spec/command.js';
 import { copiedText, joinedText } from '../../costs/size-estimates.js';
 import { copiedSlice } from '../../encoding/detached-slice.js';
 import { parseInt64 } from '../../numbers/integers.js';
@@ -18,8 +19,7 @@ import type { Store } from '../../store/store.js';
 import { textLengthOf } from '../../values/chunked-string.js';
 import { readBitmapBytes } from '../bitmaps/bytes.js';
 
-const write = { kind: 'write', group: 'string', growsMemory: true, keys: oneKey } as const;
-const read = { kind: 'read', group: 'string', growsMemory: false, keys: oneKey } as const;
+const { read, write } = basesOf('string');
 
 /**
  * How far past the end of a value SETRANGE may write. Without this limit, short commands could fill memory with zeros
@@ -30,7 +30,7 @@ const paddingBytesMax = 1024 * 1024;
 const tooLong = 'ERR string exceeds maximum allowed size (proto-max-bulk-len)';
 const badOffset = 'ERR offset is out of range';
 
-function runAppend(store: Store, [key = '', tail = '']: readonly ByteString[]): Reply {
+function runAppend(store: Store, [key = '', tail = '']: Args): Reply {
   const value = (store.get(key) ?? '') + tail;
   if (value.length > valueBytesMax) return limitReply(tooLong);
   store.set(key, value, store.deadlineMs(key));
@@ -38,10 +38,7 @@ function runAppend(store: Store, [key = '', tail = '']: readonly ByteString[]): 
 }
 
 /** Returns the bytes from `first` to `last`, both included; negative positions count from the end. */
-function runGetRange(
-  store: Store,
-  [key = '', first = '', last = '']: readonly ByteString[],
-): Reply {
+function runGetRange(store: Store, [key = '', first = '', last = '']: Args): Reply {
   const [from, to] = [parseInt64(first), parseInt64(last)];
   if (from === null || to === null) return notAnIntegerReply;
   if (from < 0n && to < 0n && from > to) return bulkReply('');
@@ -61,7 +58,7 @@ function lengthAt(store: Store, key: ByteString): number {
   return textLengthOf(store.value(key)) || (store.get(key) ?? '').length;
 }
 
-function checkSetRange([, offset = '', part = '']: readonly ByteString[]): Reply | null {
+function checkSetRange([, offset = '', part = '']: Args): Reply | null {
   const at = parseInt64(offset);
   if (at === null) return notAnIntegerReply;
   if (at < 0n) return errorReply(badOffset);
@@ -71,7 +68,7 @@ function checkSetRange([, offset = '', part = '']: readonly ByteString[]): Reply
 }
 
 /** Overwrites part of a string, padding it with zeros if the offset is past its end. */
-function runSetRange(store: Store, args: readonly ByteString[]): Reply {
+function runSetRange(store: Store, args: Args): Reply {
   const refusal = checkSetRange(args);
   if (refusal) return refusal;
   const [key = '', offset = '', part = ''] = args;
@@ -94,7 +91,6 @@ export const stringPartCommands: readonly CommandSpec[] = [
     name: 'append',
     since: '2.0.0',
     arity: 3,
-    keys: oneKey,
     summary: 'Appends a string to the value of a key. The key is created if it is new.',
     categories: ['fast'],
     access: 'RW insert',
@@ -106,7 +102,6 @@ export const stringPartCommands: readonly CommandSpec[] = [
     name: 'strlen',
     since: '2.2.0',
     arity: 2,
-    keys: oneKey,
     summary: 'Returns the length of a string value.',
     categories: ['fast'],
     access: 'RO',

@@ -1,13 +1,12 @@
 /** SET with its options. */
 
-import { type ByteString, bulkReply, nullReply, okReply, type Reply } from '../../../base/index.js';
-import { checkBy, readOptions } from '../../arguments/arguments.js';
-import { type CommandSpec, oneKey } from '../../command-spec/command.js';
+import { type ByteString, nullReply, okReply, type Reply } from '../../../base/index.js';
+import { type Args, checkBy, readOptions } from '../../arguments/arguments.js';
+import { basesOf, type CommandSpec } from '../../command-spec/command.js';
 import { refuseSyntax } from '../../replies/refusal.js';
+import { bulkOrNull } from '../../replies/reply-forms.js';
 import type { Store } from '../../store/store.js';
 import { deadlineAfter, type ExpiryOption, haveDate, timeAfter } from '../keys/lifetime.js';
-
-type Args = readonly ByteString[];
 
 interface SetOptions {
   condition: 'nx' | 'xx' | null;
@@ -80,17 +79,14 @@ function runSet(store: Store, args: Args): Reply {
   const hasPassed = deadlineMs !== null && deadlineMs <= store.logTimeMs;
   if (conditionHolds && hasPassed) store.delete(key);
   else if (conditionHolds) store.set(key, value, deadlineMs);
-  if (options.returnsOld) return before === undefined ? nullReply : bulkReply(before);
+  if (options.returnsOld) return bulkOrNull(before);
   return conditionHolds ? okReply : nullReply;
 }
 
 export const setCommand: CommandSpec = {
+  ...basesOf('string').write,
   name: 'set',
-  kind: 'write',
-  group: 'string',
   arity: -3,
-  keys: oneKey,
-  growsMemory: true,
   since: '1.0.0',
   summary: 'Sets the string value of a key, ignoring its type. The key is created if it is new.',
   access: ([, , ...options]) =>

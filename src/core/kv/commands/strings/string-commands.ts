@@ -3,53 +3,45 @@
 import {
   arrayReply,
   type ByteString,
-  bulkReply,
-  errorReply,
   integerReply,
-  nullReply,
   okReply,
   type Reply,
 } from '../../../base/index.js';
-import { checkBy } from '../../arguments/arguments.js';
-import { allKeys, type CommandSpec, oneKey } from '../../command-spec/command.js';
+import { type Args, checkBy } from '../../arguments/arguments.js';
+import { allKeys, basesOf, type CommandSpec } from '../../command-spec/command.js';
 import { joinedChunks, joinedText } from '../../costs/size-estimates.js';
+import { wrongArity } from '../../replies/command-errors.js';
 import { refuseSyntax } from '../../replies/refusal.js';
+import { bulkOrNull } from '../../replies/reply-forms.js';
 import type { Store } from '../../store/store.js';
-import type { Value } from '../../store/store-snapshot.js';
 import { textOf } from '../../values/chunked-string.js';
 import {
   deadlineAfter,
   type ExpiryOption,
   haveDate,
   isExpiryOption,
-  positiveLifetimeOf,
+  timeAfter,
 } from '../keys/lifetime.js';
 import { setCommand } from './set-command.js';
 
-const write = { kind: 'write', group: 'string', growsMemory: true, keys: oneKey } as const;
-const read = { kind: 'read', group: 'string', growsMemory: false, keys: oneKey } as const;
+const { read, write, removal } = basesOf('string');
 
-function valueReply(value: Value | undefined): Reply {
-  const text = textOf(value);
-  return text === undefined ? nullReply : bulkReply(text);
-}
-
-function runGetSet(store: Store, [key = '', value = '']: readonly ByteString[]): Reply {
+function runGetSet(store: Store, [key = '', value = '']: Args): Reply {
   const before = store.get(key);
   store.set(key, value);
-  return valueReply(before);
+  return bulkOrNull(before);
 }
 
-function runGetDel(store: Store, [key = '']: readonly ByteString[]): Reply {
+function runGetDel(store: Store, [key = '']: Args): Reply {
   const value = store.get(key);
   store.delete(key);
-  return valueReply(value);
+  return bulkOrNull(value);
 }
 
 /** What GETEX does to a key's TTL: removes it, keeps it, or sets it with an option such as `EX 10`. */
 type GetEx = 'persist' | 'keep' | { readonly digits: ByteString; readonly option: ExpiryOption };
 
-function readGetEx([, option, digits, ...rest]: readonly ByteString[]): GetEx {
+function readGetEx([, option, digits, ...rest]: Args): GetEx {
   if (option === undefined) return 'keep';
   const word = option.toLowerCase();
   if (word === 'persist' && digits === undefined) return 'persist';
@@ -57,34 +49,33 @@ function readGetEx([, option, digits, ...rest]: readonly ByteString[]): GetEx {
   return isComplete && isExpiryOption(word) ? { digits, option: word } : refuseSyntax();
 }
 
-function runGetEx(store: Store, args: readonly ByteString[]): Reply {
+function runGetEx(store: Store, args: Args): Reply {
   const [key = ''] = args;
   const change = readGetEx(args);
   const value = store.get(key);
-  if (value === undefined || change === 'keep') return valueReply(value);
+  if (value === undefined || change === 'keep') return bulkOrNull(value);
   const deadlineMs =
     change === 'persist' ? null : deadlineAfter(change.option, change.digits, 'getex', store);
   if (deadlineMs !== null && deadlineMs <= store.logTimeMs) store.delete(key);
   else store.setDeadline(key, deadlineMs);
-  return valueReply(value);
+  return bulkOrNull(value);
 }
 
-function runMset(store: Store, args: readonly ByteString[]): Reply {
+function runMset(store: Store, args: Args): Reply {
   for (let at = 0; at + 1 < args.length; at += 2) {
     store.set(args[at] as ByteString, args[at + 1] as ByteString);
   }
   return okReply;
 }
 
-function setExCommand(name: string, unitMs: number, since: string, summary: string): CommandSpec {
-  const lifetimeIn = ([, digits]: readonly ByteString[]) =>
-    positiveLifetimeOf(digits, unitMs, name);
+function setExCommand(name: string, option: 'ex' | 'px', since: string, unit: string): CommandSpec {
+  const lifetimeIn = ([, digits = '']: Args) => timeAfter(option, digits, name);
   return {
     ...write,
     name,
     arity: 4,
     since,
-    summary,
+    summary: `Sets the value and the expiration time of a key in ${unit}.`,
     access: 'OW update',
     event: 'set',
     cost: { elements: null },
@@ -96,12 +87,10 @@ function setExCommand(name: string, unitMs: number, since: string, summary: stri
   };
 }
 
-function runMsetNx(store: Store, args: readonly ByteString[]): Reply {
+function runMsetNx(store: Store, args: Args): Reply {
   const keys = args.filter((_, at) => at % 2 === 0);
   if (keys.some((key) => store.has(key))) return integerReply(0);
-  keys.forEach((key, at) => {
-    store.set(key, args[2 * at + 1] as ByteString);
-  });
+  runMset(store, args);
   return integerReply(1);
 }
 
@@ -117,8 +106,7 @@ export const stringCommands: readonly CommandSpec[] = [
     access: 'OW update',
     event: 'set',
     cost: { elements: null, inScripts: ['searching'] },
-    check: (args) =>
-      args.length % 2 === 0 ? null : errorReply("ERR wrong number of arguments for 'mset' command"),
+    check: (args) => (args.length % 2 === 0 ? null : wrongArity('mset')),
     run: runMset,
   },
   {
@@ -126,11 +114,10 @@ export const stringCommands: readonly CommandSpec[] = [
     name: 'get',
     since: '1.0.0',
     arity: 2,
-    keys: oneKey,
     summary: 'Returns the string value of a key.',
     categories: ['fast'],
     cost: { elements: null, sizes: [joinedText], inScripts: ['quick', 'lookUp'] },
-    run: (store, args) => valueReply(store.get(args[0] ?? '')),
+    run: (store, args) => bulkOrNull(store.get(args[0] ?? '')),
   },
   {
     ...read,
@@ -141,7 +128,7 @@ export const stringCommands: readonly CommandSpec[] = [
     summary: 'Atomically returns the string values of one or more keys.',
     categories: ['fast'],
     cost: { elements: null, sizes: [joinedChunks], inScripts: ['quick'] },
-    run: (store, keys) => arrayReply(keys.map((key) => valueReply(store.value(key)))),
+    run: (store, keys) => arrayReply(keys.map((key) => bulkOrNull(textOf(store.value(key))))),
   },
   {
     ...write,
@@ -156,8 +143,7 @@ export const stringCommands: readonly CommandSpec[] = [
     run: runGetSet,
   },
   {
-    ...write,
-    growsMemory: false,
+    ...removal,
     name: 'getdel',
     since: '6.2.0',
     arity: 2,
@@ -169,8 +155,7 @@ export const stringCommands: readonly CommandSpec[] = [
     run: runGetDel,
   },
   {
-    ...write,
-    growsMemory: false,
+    ...removal,
     name: 'getex',
     since: '6.2.0',
     arity: -2,
@@ -199,18 +184,8 @@ export const stringCommands: readonly CommandSpec[] = [
       return integerReply(1);
     },
   },
-  setExCommand(
-    'setex',
-    1000,
-    '2.0.0',
-    'Sets the value and the expiration time of a key in seconds.',
-  ),
-  setExCommand(
-    'psetex',
-    1,
-    '2.6.0',
-    'Sets the value and the expiration time of a key in milliseconds.',
-  ),
+  setExCommand('setex', 'ex', '2.0.0', 'seconds'),
+  setExCommand('psetex', 'px', '2.6.0', 'milliseconds'),
   {
     ...write,
     name: 'msetnx',
@@ -221,10 +196,7 @@ export const stringCommands: readonly CommandSpec[] = [
     access: 'OW insert',
     event: 'set',
     cost: { elements: null, inScripts: ['searching'] },
-    check: (args) =>
-      args.length % 2 === 0
-        ? null
-        : errorReply("ERR wrong number of arguments for 'msetnx' command"),
+    check: (args) => (args.length % 2 === 0 ? null : wrongArity('msetnx')),
     run: runMsetNx,
   },
 ];

@@ -1,9 +1,9 @@
 /** Finds a command's keys and whether it reads or writes each, because ACL rules can grant these separately. */
 
 import type { ByteString } from '../../../base/index.js';
+import type { Args } from '../../arguments/arguments.js';
 import type { AccessFacts, KeyFlags, KeyPositions } from '../../command-spec/command.js';
 
-type Args = readonly ByteString[];
 type FindKeys = (args: Args) => readonly ByteString[];
 
 export interface KeyAccess {
@@ -64,7 +64,7 @@ export function keysAfterStreams(from: number): FindKeys {
   };
 }
 
-function keysAt(positions: KeyPositions, args: readonly ByteString[]): ByteString[] {
+function keysAt(positions: KeyPositions, args: Args): ByteString[] {
   const { first, last, step, countAt } = positions;
   const end = last < 0 ? args.length + 1 + last : last;
   const isCounted = countAt === first - 1;

@@ -1,6 +1,7 @@
 /** ACL checks: whether a user may run a command, and access its keys and channels. */
 
 import type { ByteString } from '../../../base/index.js';
+import type { Args } from '../../arguments/arguments.js';
 import type { KeyPositions } from '../../command-spec/command.js';
 import { matchesGlob } from '../../store/glob.js';
 import { everyChannel, everyKey, mayDoAll, type Selector, type User } from '../../store/user.js';
@@ -21,18 +22,11 @@ export interface Denial {
 }
 
 /** Returns a command's name as ACL rules spell it, such as `get` or `config|set`. */
-function ruleWordOf(
-  { name, isContainer }: JudgedCommand,
-  [subcommand]: readonly ByteString[],
-): string {
+function ruleWordOf({ name, isContainer }: JudgedCommand, [subcommand]: Args): string {
   return isContainer && subcommand !== undefined ? `${name}|${subcommand.toLowerCase()}` : name;
 }
 
-export function denialOf(
-  user: User,
-  command: JudgedCommand,
-  args: readonly ByteString[],
-): Denial | null {
+export function denialOf(user: User, command: JudgedCommand, args: Args): Denial | null {
   if (mayDoAll(user)) return null;
   const word = ruleWordOf(command, args);
   let worst: Denial = { reason: 'command', object: word };
@@ -54,7 +48,7 @@ function denialBy(
   selector: Selector,
   command: JudgedCommand,
   word: string,
-  args: readonly ByteString[],
+  args: Args,
   keys: readonly KeyAccess[],
   channels: readonly ByteString[],
 ): Denial | null {
@@ -70,12 +64,7 @@ function denialBy(
 }
 
 /** Returns whether an ACL selector allows a command. The last matching rule, such as `+get` or `-@all`, wins. */
-function mayRun(
-  { commands }: Selector,
-  command: JudgedCommand,
-  word: string,
-  args: readonly ByteString[],
-): boolean {
+function mayRun({ commands }: Selector, command: JudgedCommand, word: string, args: Args): boolean {
   if (command.isAllowedBeforeAuth) return true;
   const first = args[0]?.toLowerCase();
   const withFirstArgument = `${command.name}|${first}`;
@@ -101,10 +90,7 @@ function mayReadAll({ keys }: Selector): boolean {
   return keys.some((rule) => rule === everyKey || rule === '%R~*');
 }
 
-function channelsOf(
-  { channels }: JudgedCommand,
-  args: readonly ByteString[],
-): readonly ByteString[] {
+function channelsOf({ channels }: JudgedCommand, args: Args): readonly ByteString[] {
   if (channels === 'first') return args.slice(0, 1);
   return channels ? args : [];
 }

@@ -10,6 +10,7 @@ import {
   okReply,
   type Reply,
 } from '../../../base/index.js';
+import type { Args } from '../../arguments/arguments.js';
 import {
   type Command,
   type CommandSpec,
@@ -31,7 +32,7 @@ const malformed = errorReply('ERR a command of a user is its name and the words 
  */
 function runSet(
   { owner: { users } }: Store,
-  [secret = '', password = '', name = '', ...rules]: readonly ByteString[],
+  [secret = '', password = '', name = '', ...rules]: Args,
 ): Reply {
   users.set(users.preview(name, rules, password));
   // Never replace the inter-node secret, so that nodes that authenticated with it stay connected.
@@ -43,10 +44,7 @@ function runSet(
 const rulesPerVisit = 64;
 
 /** Estimates the running time of ACL SETUSER, which compares each new ACL rule with all earlier ones. */
-function userVisits(
-  { owner: { users } }: Store,
-  [, , name = '', ...rules]: readonly ByteString[],
-): number {
+function userVisits({ owner: { users } }: Store, [, , name = '', ...rules]: Args): number {
   const user = users.get(name);
   const counts = user ? ruleCountsOf(user) : { commands: 0, patterns: 0 };
   const held = counts.commands + counts.patterns + (user?.passwords.length ?? 0);
@@ -82,7 +80,7 @@ export const userCommands: readonly CommandSpec[] = [
 ];
 
 /** Strips the inter-node secret and the password from the arguments of `user_set`, the logged form of ACL SETUSER. */
-export function withoutSecret(name: string, args: readonly ByteString[]): readonly ByteString[] {
+export function withoutSecret(name: string, args: Args): readonly ByteString[] {
   return name === 'user_set' ? args.slice(2) : args;
 }
 
@@ -98,7 +96,7 @@ export function onBehalfOf(user: User, { spec, args, ...where }: Command, find: 
 /** Builds the wrapper commands that run a script as a given user. `find` looks up the commands they may wrap. */
 export function behalfCommands(find: FindCommand): readonly CommandSpec[] {
   return (['write', 'read'] as const).map((kind) => {
-    const decode = ([, name = '', ...args]: readonly ByteString[]): Command | null => {
+    const decode = ([, name = '', ...args]: Args): Command | null => {
       const spec = find(name);
       return spec?.kind === kind && hasRightArity(spec.arity, args.length) ? { spec, args } : null;
     };

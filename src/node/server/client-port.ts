@@ -1,25 +1,35 @@
-/** Graceful server shutdown: stop accepting, wait for clients to disconnect, then wait for the port to close. */
+/** What the RESP port and the HTTP port share: renewing certificates, and shutting down gracefully. */
 
 import { once } from 'node:events';
 import type { Server } from 'node:net';
 import { setTimeout } from 'node:timers/promises';
+import type { NodeSettings } from '../../core/control/index.js';
+import { renewCertificates } from '../transport/index.js';
 
 /** How long a node that stops gracefully waits for its clients to move to the new leader. */
 const clientsLeaveMsMax = 1000;
 
-export class ServerShutdown {
-  readonly #server: Server;
+export abstract class ClientPort<S extends Server = Server> {
+  readonly #settings: NodeSettings;
   #closed: Promise<unknown> | null = null;
 
-  constructor(server: Server) {
-    this.#server = server;
+  constructor(
+    protected readonly server: S,
+    settings: NodeSettings,
+  ) {
+    this.#settings = settings;
+  }
+
+  /** Makes new connections use the TLS certificates in the node's settings. Must be called when those change. */
+  renewCertificates(): void {
+    renewCertificates(this.server, this.#settings.tls);
   }
 
   /** Accepts no new connections; the open ones are still served. Later calls do nothing. */
-  begin(): void {
+  stopListening(): void {
     if (this.#closed) return;
-    this.#closed = once(this.#server, 'close');
-    this.#server.close();
+    this.#closed = once(this.server, 'close');
+    this.server.close();
   }
 
   /**
@@ -34,8 +44,8 @@ export class ServerShutdown {
   }
 
   /** Resolves when the port is free and all connections are closed. */
-  async done(): Promise<void> {
-    this.begin();
+  async close(): Promise<void> {
+    this.stopListening();
     await this.#closed;
   }
 }

@@ -1,0 +1,29 @@
+/** What the commands on different types of collections have in common. For popping see popping.ts. */
+
+import { type ByteString, integerReply } from '../../base/index.js';
+import type { CommandSpec } from '../command-spec/command.js';
+import type { Collection } from '../values/collection.js';
+
+/** Returns what the specs of HLEN, LLEN, SCARD, ZCARD and XLEN share. */
+export function counting(type: new () => Collection) {
+  return {
+    arity: 2,
+    categories: ['fast'],
+    access: 'RO',
+    cost: { elements: null, inScripts: ['quick', 'lookUp'] },
+    run: (store, [key = '']) => integerReply(store.read(key, type)?.size ?? 0),
+  } satisfies Partial<CommandSpec>;
+}
+
+/** Returns what the specs of HDEL, SREM and ZREM share. */
+export function deleting(type: new () => Collection & { delete(name: ByteString): boolean }) {
+  return {
+    arity: -3,
+    categories: ['fast'],
+    access: 'RW delete',
+    run: (store, [key = '', ...names]) =>
+      integerReply(
+        store.update(key, type, (all) => names.filter((name) => all.delete(name)).length),
+      ),
+  } satisfies Partial<CommandSpec>;
+}
