@@ -41,12 +41,12 @@ export { userBytesMax, usersMax } from '../../src/core/kv/store/users.js';
 export { nativeDepthMax, turnoverMax } from '../../src/core/lua/meter.js';
 export { membersMax } from '../../src/core/raft/index.js';
 export { defaultReplicaOptions } from '../../src/core/replica/index.js';
+export { recordingLimits } from '../../src/engines/recording/format.js';
 export { recordingInMemoryBytesMax } from '../../src/engines/recording/index.js';
 export {
   changesQueuedCharsMax,
   messagesQueuedCharsMax,
 } from '../../src/engines/recording/recorder.js';
-export { recordingLimits } from '../../src/engines/recording/recording-limits.js';
 export { recipeShape } from '../../src/engines/world/check-recipe.js';
 export { actsMax } from '../../src/engines/world/index.js';
 export { advanceMsMax, replayMsMax } from '../../src/engines/world/world.js';

@@ -9,8 +9,7 @@ export {
 } from '../raft/index.js';
 export { describeEvent, toClusterEvent } from './events/describe-event.js';
 export { logEndsText } from './events/describe-reason.js';
-export type { DiskFault } from './events/disk-fault.js';
-export { describeDisk } from './events/disk-fault.js';
+export { type DiskFault, describeDisk } from './events/disk-fault.js';
 export {
   type ClusterEvent,
   isEndOfCluster,
@@ -24,7 +23,7 @@ export { describeLink, diffLinks, type FaultyLink, type LinkFault } from './even
 export { forwardedSessionPrefix, type LogEntryView } from './events/log-entry-view.js';
 export type { LinkRate, MessageFields, MessageNote, TrafficReport } from './events/message-note.js';
 export { predictEvent } from './events/predict-event.js';
-export { checkDiskIntent } from './intents/disk-intent.js';
+export { checkDiskIntent, checkTimeIntent } from './intents/check-intent.js';
 export {
   defaultClusterName,
   type HeldIntent,
@@ -34,7 +33,6 @@ export {
   type NodeIntent,
   type TimeIntent,
 } from './intents/intents.js';
-export { checkTimeIntent } from './intents/time-intent.js';
 export {
   type DirectAction,
   isDirectAction,
@@ -55,7 +53,6 @@ export {
   keyTip,
   keyTopicTitles,
 } from './keys/key-table.js';
-export { adminError, adminLateError, adminMsMax } from './planner/admin-error.js';
 export { AlignmentTrigger, canReachPeers } from './planner/alignment-trigger.js';
 export {
   diskEvent,
@@ -66,24 +63,29 @@ export {
   publishSpeed,
 } from './planner/engine-board.js';
 export type { Fault } from './planner/fault-history.js';
-export { type LifeState, lifeError } from './planner/life-error.js';
 export { faultyLinksWith, type LinkSetting } from './planner/link-changes.js';
-export { noLeaderError } from './planner/no-leader.js';
 export type { NodeOrder, Order } from './planner/order.js';
 export { type IntentPlan, Planner } from './planner/planner.js';
+export {
+  adminError,
+  adminLateError,
+  adminMsMax,
+  checkTimeStopped,
+  type LifeState,
+  lifeError,
+  noLeaderError,
+  noTimeoutError,
+  notHeldError,
+  nothingHeldError,
+  stateError,
+  timerError,
+} from './planner/refusals.js';
 export {
   mayLeaveNodesOpen,
   nodesToChange,
   resolveTarget,
   type StateLookup,
 } from './planner/targets.js';
-export {
-  checkTimeStopped,
-  noTimeoutError,
-  notHeldError,
-  nothingHeldError,
-  timerError,
-} from './planner/time-errors.js';
 export { diskErrorTexts, diskFailedError } from './protocol/disk-error.js';
 export type {
   FromKeeper,
@@ -113,13 +115,13 @@ export {
   type TransportKind,
   transportKinds,
 } from './setup/node-settings.js';
-export { checkOptionNames } from './setup/option-names.js';
 export {
   type ClientAccess,
   type ClusterOptions,
   type ClusterPlan,
   checkMasterName,
   checkName,
+  checkOptionNames,
   checkPair,
   clusterDefaults,
   isValidName,
@@ -163,12 +165,7 @@ export { nearestWord } from './verbs/did-you-mean.js';
 export { isOption, type VerbField } from './verbs/fields.js';
 export { quoteWord } from './verbs/quoting.js';
 export { parseVerbLine, parseVerbWords, unknownVerbError } from './verbs/read-verb.js';
-export {
-  checkAmounts,
-  expandWord,
-  readSendLine,
-  writeSendLine,
-} from './verbs/send-line.js';
+export { checkAmounts, expandWord, readSendLine, writeSendLine } from './verbs/send-line.js';
 export {
   type ClientLine,
   clientLineText,
@@ -179,7 +176,13 @@ export {
 export { type IntentVerb, type Verb, verbGroups } from './verbs/verb-forms.js';
 export { nodeNamesOf, withNodesReplaced } from './verbs/verb-nodes.js';
 export { intentVerbs, type ShellVerbName, sharedOptions, verbs } from './verbs/verb-table.js';
-export { commandLineFor, commandLineOf, usageOfVerb, verbLineOf } from './verbs/write-verb.js';
+export {
+  commandLineFor,
+  commandLineOf,
+  shownCommand,
+  usageOfVerb,
+  verbLineOf,
+} from './verbs/write-verb.js';
 export { type ArmedFaults, disksWith, noArmedFaults } from './view/armed-faults.js';
 export type { ClientSide, RequestNote, RequestSample, StoreSample } from './view/client-side.js';
 export { clockText } from './view/clock-text.js';
@@ -229,6 +232,7 @@ export {
   isOutdated,
   isReady,
   isReadyBesideFailed,
+  lastIndexOf,
   leaderOf,
   type NodeState,
   type NodeView,

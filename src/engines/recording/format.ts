@@ -4,6 +4,7 @@
  * version. parse-line.ts validates the lines, and version-1.ts migrates old ones.
  */
 
+import type { ShapeLimits } from '../../core/base/index.js';
 import type { ClusterView, Telemetry } from '../../core/control/index.js';
 
 export const recordingFormat = 'leto-cluster recording';
@@ -33,3 +34,14 @@ export interface Missed {
   /** How many changes of the cluster's state were not recorded. If any, the next line holds the full state. */
   readonly changes: number;
 }
+
+/** Limits for reading a recording, which is untrusted input. They are far above what a cluster writes. */
+export const recordingLimits = {
+  lineLengthMax: 16 * 1024 ** 2,
+  /** Limits on the JSON value of one line. */
+  shape: { depthMax: 32, itemsMax: 10_000, textLengthMax: 65_536 } satisfies ShapeLimits,
+  /** The longest recording that is accepted: ten years. */
+  durationMsMax: 3650 * 24 * 3_600_000,
+  /** Limits both the nodes in one view and the distinct node ids in the whole recording. */
+  nodeIdsMax: 64,
+} as const;

@@ -1,6 +1,6 @@
 /** The public interface of recorded runs: writing and replaying them. */
 
-export type { Missed } from './format.js';
+export { type Missed, recordingLimits } from './format.js';
 export {
   isCompleteLine,
   type LineSource,
@@ -9,7 +9,6 @@ export {
   type TextLine,
 } from './line-source.js';
 export { Player } from './player.js';
-export { Recorder, type RecordingSink } from './recorder.js';
+export { Recorder, type RecordingSink, type RecordingSource } from './recorder.js';
 export { Recording, type TimedEvent } from './recording.js';
-export { recordingLimits } from './recording-limits.js';
 export { withoutClients } from './without-clients.js';

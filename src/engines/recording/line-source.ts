@@ -27,12 +27,14 @@ export const recordingInMemoryBytesMax = 256 * 1024 ** 2;
 
 /** True if `text` is complete JSON. A recording's last line may be cut short if the recorder was killed. */
 export function isCompleteLine(text: string): boolean {
-  if (!text.trimEnd().endsWith('}')) return false;
+  return text.trimEnd().endsWith('}') && jsonValueOf(text) !== null;
+}
+
+export function jsonValueOf(text: string): unknown {
   try {
-    JSON.parse(text);
-    return true;
+    return JSON.parse(text);
   } catch {
-    return false;
+    return null;
   }
 }
 

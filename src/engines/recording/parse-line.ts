@@ -1,17 +1,16 @@
-/** Parses single lines of a recording, and validates them with line-schemas.ts. */
+/** Parses and validates single lines of a recording. Each error names the file and says what the user can do. */
 
 import * as v from 'valibot';
-import { checkFormatVersion, excessIn } from '../../core/base/index.js';
+import { checkFormatVersion, excessIn, LetoError } from '../../core/base/index.js';
 import {
   type RecordingHead,
   type RecordingLine,
   recordingFormat,
+  recordingLimits,
   recordingVersion,
 } from './format.js';
 import { anyObject, headSchema, linesSchema } from './line-schemas.js';
-import type { LineSource } from './line-source.js';
-import { damagedRecordingError, notARecordingError } from './recording-errors.js';
-import { recordingLimits } from './recording-limits.js';
+import { jsonValueOf, type LineSource } from './line-source.js';
 import { type OldLine, Version1Migration } from './version-1.js';
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -76,10 +75,17 @@ function parse(text: string): Fields | string {
   return isLate ? `the time is beyond the limit of ${durationMsMax} ms` : value;
 }
 
-function jsonValueOf(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return null;
-  }
+export function notARecordingError(path: string): LetoError {
+  const message = `${path}, line 1: not a recording; give a file written by \`leto-cluster up --record\``;
+  return new LetoError('LETO_DATA_FOREIGN', message);
+}
+
+export function emptyRecordingError(path: string): LetoError {
+  const message = `${path} is an empty recording: the cluster had not started when it was written`;
+  return new LetoError('LETO_DATA_FOREIGN', message);
+}
+
+export function damagedRecordingError(path: string, number: number, what: string): LetoError {
+  const message = `${path}, line ${number}: ${what}; \`head -n ${number - 1}\` keeps the intact part`;
+  return new LetoError('LETO_DATA_DAMAGED', message);
 }

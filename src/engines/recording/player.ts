@@ -10,6 +10,7 @@ import {
   type ClusterView,
   clockText,
   entryHistoryInView,
+  type KeyAction,
   type Question,
   speedText,
 } from '../../core/control/index.js';
@@ -95,48 +96,43 @@ export class Player implements ClusterHandle {
    * Advances the playback by `realMs`, scaled by the speed. No effect while paused or at the end.
    */
   advance(realMs: number): void {
-    if (!this.#isPaused && !this.#isOver) this.#goTo(this.#t + realMs * this.#speed);
+    if (this.isPlaying) this.#goTo(this.#t + realMs * this.#speed);
+  }
+
+  /** Carries out what a key or a button asks for. */
+  control(action: KeyAction<'replay'>): void {
+    const { durationMs, eventTimesMs } = this.#recording;
+    const actions: Record<typeof action, () => void> = {
+      playOrPause: () => this.#playOrPause(),
+      nextEvent: () => this.#goTo(eventTimesMs.find((t) => t > this.#t) ?? durationMs),
+      backSecond: () => this.#goTo(this.#t - 1000),
+      forwardSecond: () => this.#goTo(this.#t + 1000),
+      backTenSeconds: () => this.#goTo(this.#t - 10_000),
+      forwardTenSeconds: () => this.#goTo(this.#t + 10_000),
+      playSlower: () => this.#setSpeed(playbackSpeeds.findLast((speed) => speed < this.#speed)),
+      playFaster: () => this.#setSpeed(playbackSpeeds.find((speed) => speed > this.#speed)),
+      toStart: () => this.#goTo(0),
+      toEnd: () => this.#goTo(durationMs),
+    };
+    actions[action]();
   }
 
   /** Toggles between playing and paused. At the end, restarts from the beginning. */
-  playOrPause(): void {
+  #playOrPause(): void {
     const isOver = this.#isOver;
     this.#isPaused = isOver ? false : !this.#isPaused;
     this.#goTo(isOver ? 0 : this.#t);
   }
 
-  faster(): void {
-    this.#speed = playbackSpeeds.find((speed) => speed > this.#speed) ?? this.#speed;
+  #setSpeed(speed = this.#speed): void {
+    this.#speed = speed;
     this.#goTo(this.#t);
-  }
-
-  slower(): void {
-    this.#speed = playbackSpeeds.findLast((speed) => speed < this.#speed) ?? this.#speed;
-    this.#goTo(this.#t);
-  }
-
-  moveBy(ms: number): void {
-    this.#goTo(this.#t + ms);
   }
 
   /** Seeks to `t` and pauses. */
   pauseAt(t: number): void {
     this.#isPaused = true;
     this.#goTo(t);
-  }
-
-  toStart(): void {
-    this.#goTo(0);
-  }
-
-  toEnd(): void {
-    this.#goTo(this.#recording.durationMs);
-  }
-
-  /** Jumps to the next event, or to the end when there is none. */
-  toNextEvent(): void {
-    const next = this.#recording.eventTimesMs.find((t) => t > this.#t);
-    this.#goTo(next ?? this.#recording.durationMs);
   }
 
   /** Returns what the recorded cluster's monotonic clock showed at the current playback position. */

@@ -5,15 +5,16 @@
 
 import { assertPresent } from '../../core/base/index.js';
 import { type ClusterEvent, type ClusterView, foldTelemetry } from '../../core/control/index.js';
-import type { Missed, RecordingHead, RecordingLine } from './format.js';
+import { type Missed, type RecordingHead, type RecordingLine, recordingLimits } from './format.js';
 import type { LineSource, TextLine } from './line-source.js';
-import { type LineParser, lineParserFor, parseHead } from './parse-line.js';
 import {
   damagedRecordingError,
   emptyRecordingError,
+  type LineParser,
+  lineParserFor,
   notARecordingError,
-} from './recording-errors.js';
-import { recordingLimits } from './recording-limits.js';
+  parseHead,
+} from './parse-line.js';
 
 /** An event and its time, in milliseconds since the recording began. */
 export interface TimedEvent {
@@ -199,7 +200,11 @@ export class Recording {
     let view: ClusterView | null = null;
     for (const numbered of this.#lines()) {
       const before: ClusterView | null = view;
-      view = this.#folded(before, numbered);
+      const { line, number } = numbered;
+      if (before) view = fold(before, line);
+      else if ('view' in line) view = line.view;
+      else
+        throw damagedRecordingError(this.path, number, 'a recording must begin with a full view');
       yield { ...numbered, before, view };
     }
   }
@@ -217,12 +222,6 @@ export class Recording {
       for (const line of lines) yield { line, offset, number };
       number += 1;
     }
-  }
-
-  #folded(before: ClusterView | null, { line, number }: NumberedLine): ClusterView {
-    if (before) return fold(before, line);
-    if ('view' in line) return line.view;
-    throw damagedRecordingError(this.path, number, 'a recording must begin with a full view');
   }
 
   /** Returns the events that `line` adds. A line with the full state repeats older events, which are skipped. */

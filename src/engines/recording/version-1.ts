@@ -17,8 +17,7 @@ import {
   type Telemetry,
   toClusterEvent,
 } from '../../core/control/index.js';
-import type { RecordingLine } from './format.js';
-import { recordingLimits } from './recording-limits.js';
+import { type RecordingLine, recordingLimits } from './format.js';
 
 /** An event in a version 1 recording. It has no `order` or `text`, and a `reason` only for a crash or a warning. */
 type OldEvent = Omit<ClusterEvent, 'order' | 'text' | 'reason'> & { readonly reason?: string };

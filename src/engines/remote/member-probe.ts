@@ -60,11 +60,8 @@ export class MemberProbe {
     let connection: ClientConnection | undefined;
     try {
       ({ connection } = await connectToMember(this.address, access, memberSilenceMsMax, signal));
-      for (
-        let runs: readonly TermRun[] = [];
-        ;
-        await setTimeout(pauseMs.answered, null, { signal })
-      ) {
+      let runs: readonly TermRun[] = [];
+      for (;;) {
         const reading = await readMember(connection);
         if (reading.clusterId !== clusterId) throw foreignNodeError(reading);
         runs = await termRunsOf(connection, reading.report, runs);
@@ -72,6 +69,7 @@ export class MemberProbe {
         this.failure = null;
         this.#hasWorked = true;
         onUpdate();
+        await setTimeout(pauseMs.answered, null, { signal });
       }
     } catch (error) {
       return error;

@@ -14,6 +14,7 @@ import {
   type Question,
   resolveNode,
   resolveTarget,
+  stateError,
 } from '../../core/control/index.js';
 import { integerIn, itemsIn, type RespReply, stringIn } from '../../node/client/index.js';
 import { Board, type ClusterEngine } from '../cluster/index.js';
@@ -46,7 +47,7 @@ export async function attachToMembers(
 ): Promise<{ readonly engine: ClusterEngine; readonly password: string | null }> {
   const { first, password } = await firstContact(address, access).catch((error) => {
     const why = describeFailure(error, access, false);
-    throw new LetoError('LETO_NODE_STATE', `can't attach to ${formatAddress(address)}: ${why}`);
+    throw stateError(`can't attach to ${formatAddress(address)}: ${why}`);
   });
   return {
     engine: new RemoteEngine(address, { tls: access.tls, password, passwordAlias: null }, first),
@@ -105,11 +106,7 @@ class RemoteEngine implements ClusterEngine {
 
   async #transfer(target: string): Promise<void> {
     const leader = leaderOf(this.board.view);
-    if (!leader)
-      throw new LetoError(
-        'LETO_NODE_STATE',
-        'no leader is reachable, and only the leader can hand over',
-      );
+    if (!leader) throw stateError('no leader is reachable, and only the leader can hand over');
     await this.#send(leader.id, ['raft', 'transfer', target], adminReplyMsMax);
   }
 
@@ -140,12 +137,9 @@ class RemoteEngine implements ClusterEngine {
   /** Sends a command on a new connection, after verifying that the node at the other end is `id`. */
   async #send(id: NodeId, words: readonly string[], replyMsMax: number) {
     const { state, host = '', respPort: port, error } = this.board.node(id) ?? {};
-    const failure = (why: string) => new LetoError('LETO_NODE_STATE', `${id}: ${why}`);
+    const failure = (why: string) => stateError(`${id}: ${why}`);
     if (state !== 'running' || !port)
-      throw new LetoError(
-        'LETO_NODE_STATE',
-        `${id} is unreachable: ${error ?? 'it has not answered yet'}`,
-      );
+      throw stateError(`${id} is unreachable: ${error ?? 'it has not answered yet'}`);
     try {
       const { connection } = await connectToMember(
         { host, port },

@@ -7,17 +7,14 @@ import type { WorldPlan } from './options.js';
 import { Version1Replica } from './version-1-replica.js';
 import { WorldBoard } from './world-board.js';
 import { WorldCluster } from './world-cluster.js';
-import { WorldEngine, type WorldParts } from './world-engine.js';
+import type { WorldParts } from './world-engine.js';
 import { WorldNode } from './world-node.js';
 import { OpenRequest } from './world-request.js';
 import { WorldTime } from './world-time.js';
 import { viewOfNode, WorldWatch } from './world-watch.js';
 
 /** Builds a simulated cluster. With `version` 1, nodes act as in release 0.1.0, so its saved runs still replay. */
-export function buildWorld(
-  plan: WorldPlan,
-  version: number,
-): WorldParts & { readonly engine: WorldEngine } {
+export function buildWorld(plan: WorldPlan, version: number): WorldParts {
   const { name, speed, seed, ids, latencyMs, reads, maxMemoryBytes } = plan;
   const { electionTimeoutMsMin, electionTimeoutMsMax, heartbeatIntervalMs } = plan;
   const { preVote, checkQuorum, fastFailover } = plan;
@@ -27,6 +24,7 @@ export function buildWorld(
     ...{ preVote, checkQuorum, fastFailover, maxMemoryBytes },
     ...(plan.oneEntryPerMessage ? { appendBytesMax: 1 } : {}),
     ...(plan.logTail ? {} : { trailingBytesMax: 0 }),
+    peersRunSameVersion: true,
     logBytesMax: memoryBudget(maxMemoryBytes).logBytes,
   };
   const cluster = new WorldCluster(
@@ -49,10 +47,9 @@ export function buildWorld(
   );
   const watch = new WorldWatch(cluster, board);
   const changes = new MemberChanges(cluster);
-  const parts = { seed, cluster, board, watch, changes, time: new WorldTime(cluster, board) };
   for (const [index, id] of ids.entries()) {
     cluster.nodes.set(id, new WorldNode(index, { voters: ids, learners: [] }, seed));
   }
   for (const node of cluster.nodes.values()) watch.lifeBegins(node, true);
-  return { ...parts, engine: new WorldEngine(parts) };
+  return { cluster, board, watch, changes, time: new WorldTime(cluster, board) };
 }

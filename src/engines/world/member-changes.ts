@@ -3,7 +3,6 @@
 import type { LetoError } from '../../core/base/index.js';
 import {
   type AdminCommand,
-  type AdminOutcome,
   adminError,
   adminLateError,
   adminMsMax,
@@ -61,7 +60,8 @@ export class MemberChanges {
   answered({ request, outcome }: AdminAnswer): void {
     if (request !== this.#asked?.request) return;
     this.#asked = null;
-    if (outcome.type !== 'notLeader') this.#end(errorOf(request.command, outcome));
+    if (outcome.type === 'notLeader') return;
+    this.#end(outcome.type === 'done' ? null : adminError(request.command, outcome));
   }
 
   #end(error: LetoError | null): void {
@@ -70,8 +70,4 @@ export class MemberChanges {
     change?.onEnd(error);
     this.proceed();
   }
-}
-
-function errorOf(command: AdminCommand, outcome: AdminOutcome): LetoError | null {
-  return outcome.type === 'done' ? null : adminError(command, outcome);
 }

@@ -33,7 +33,7 @@ export function sendRequest(
   if (!spec) return settled('done', unknownCommand(name, args));
   if (!hasRightArity(spec.arity, args.length)) return settled('done', wrongArity(spec.name));
   node.connection ??= new WorldConnection(clientPortMin + node.life);
-  const client = new WorldClient(node.connection, options.reads ?? cluster.reads);
+  const client = new WorldClient(node.connection, options.reads ?? cluster.settings.reads);
   const request = new OpenRequest(
     node.id,
     words,

@@ -39,10 +39,10 @@ export class WorldBoard implements EngineBoard {
     this.publish({ type: 'node', id, change });
   }
 
-  /** Publishes an event at a time in simulated milliseconds. `id` is null for cluster-wide events. */
-  record(id: NodeId | null, event: RawEvent, atMs = this.nowMs()): void {
+  /** Publishes an event at the current simulated time. `id` is null for cluster-wide events. */
+  record(id: NodeId | null, event: RawEvent): void {
     this.#lastOrder += 1;
-    const place = { at: dateOf(atMs), node: id, order: this.#lastOrder };
+    const place = { at: dateOf(this.nowMs()), node: id, order: this.#lastOrder };
     this.publish({ type: 'event', event: toClusterEvent(place, event) });
   }
 

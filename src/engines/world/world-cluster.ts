@@ -23,6 +23,7 @@ interface ClusterSettings {
   readonly replicaClass: typeof Replica;
   readonly seed: number;
   readonly latencyMs: readonly [min: number, max: number];
+  /** The default consistency of client reads. */
   readonly reads: ReadMode;
   readonly options: Omit<ReplicaOptions, 'id' | 'prngSeed'>;
 }
@@ -55,21 +56,13 @@ type WorldEvent = Scheduled<WorldNode, string>;
 export class WorldCluster extends VirtualCluster<WorldNode> {
   readonly nodes = new Map<NodeId, WorldNode>();
   readonly links: Links;
-  /** The default consistency of client reads. */
-  readonly reads: ReadMode;
-  readonly #replicaClass: typeof Replica;
-  readonly #seed: number;
-  readonly #options: ClusterSettings['options'];
+  readonly settings: ClusterSettings;
   readonly #listener: ClusterListener;
 
   constructor(settings: ClusterSettings, listener: ClusterListener) {
     super();
-    const { replicaClass, seed, latencyMs, reads, options } = settings;
-    this.#replicaClass = replicaClass;
-    this.#seed = seed;
-    this.reads = reads;
-    this.links = new Links(seed, latencyMs);
-    this.#options = { ...options, peersRunSameVersion: true };
+    this.settings = settings;
+    this.links = new Links(settings.seed, settings.latencyMs);
     this.#listener = listener;
   }
 
@@ -97,13 +90,9 @@ export class WorldCluster extends VirtualCluster<WorldNode> {
 
   /** Starts a new replica on the node, from the state on its disk. */
   begin(node: WorldNode): Replica {
-    const options = { ...this.#options, id: node.id, prngSeed: lifeSeed(this.#seed, node) };
-    const replica = new this.#replicaClass(
-      options,
-      node.disk.load(),
-      this.nowMs,
-      machineOn(node.disk),
-    );
+    const { replicaClass, seed, options } = this.settings;
+    const own = { ...options, id: node.id, prngSeed: lifeSeed(seed, node) };
+    const replica = new replicaClass(own, node.disk.load(), this.nowMs, machineOn(node.disk));
     node.replica = replica;
     this.scheduleTick(node, replica);
     return replica;
@@ -163,12 +152,16 @@ export class WorldCluster extends VirtualCluster<WorldNode> {
     }
   }
 
-  #nextHeldAtMs(): number {
-    const arrivals = [...this.links.flights].filter(
+  /** The messages in flight that will reach a running node. */
+  get arriving(): readonly LinkMessage[] {
+    return [...this.links.flights].filter(
       ({ isLost, message }) => !isLost && this.nodes.get(message.to)?.state === 'running',
     );
+  }
+
+  #nextHeldAtMs(): number {
     return Math.min(
-      ...arrivals.map(({ dueAtMs }) => dueAtMs),
+      ...this.arriving.map(({ dueAtMs }) => dueAtMs),
       ...this.running.map((node) => this.timerAtMs(node)),
     );
   }

@@ -21,11 +21,12 @@ import {
   publishDisk,
   publishLinks,
   publishRemoval,
+  publishSpeed,
   resolveTarget,
 } from '../../core/control/index.js';
 import { bestTransferTarget } from '../../core/raft/index.js';
 import type { MemberChanges } from './member-changes.js';
-import { noMembers } from './virtual-node.js';
+import { nodeIdOf, noMembers } from './virtual-node.js';
 import type { Work } from './work.js';
 import type { WorldBoard } from './world-board.js';
 import type { WorldCluster } from './world-cluster.js';
@@ -34,7 +35,6 @@ import type { WorldTime } from './world-time.js';
 import { viewOfNode, type WorldWatch } from './world-watch.js';
 
 export interface WorldParts {
-  readonly seed: number;
   readonly cluster: WorldCluster;
   readonly board: WorldBoard;
   readonly watch: WorldWatch;
@@ -96,13 +96,21 @@ export class WorldEngine {
         publishDisk(board, order);
         break;
       case 'speed':
+        publishSpeed(board, order.factor);
+        break;
       case 'step':
+        yield* time.step(order.count);
+        break;
       case 'align':
+        time.align();
+        break;
       case 'timeout':
+        time.expireTimer(nodeId(order.target));
+        break;
       case 'run':
       case 'lose':
       case 'delay':
-        yield* time.change(order);
+        time.actOnHeld(order);
         break;
       case 'disarm':
         time.trigger.disarm();
@@ -163,29 +171,26 @@ export class WorldEngine {
     if (intent.type !== 'snapshot' && !cluster.leader) throw noLeaderError(board.view);
     if (intent.type === 'add') return [this.#add(intent.learner)];
     const ids = resolveTarget(board.view, intent);
-    for (const id of ids) this.#changeMember(intent.type, id);
-    return ids;
-  }
-
-  #changeMember(type: Exclude<MemberIntent['type'], 'add'>, id: NodeId): void {
-    switch (type) {
-      case 'snapshot': {
-        const request = { command: { type } };
-        this.#parts.cluster.deliver(this.#node(id), { type: 'admin', request });
-        break;
+    const { type } = intent;
+    for (const id of ids) {
+      switch (type) {
+        case 'snapshot':
+          cluster.deliver(this.#node(id), { type: 'admin', request: { command: { type } } });
+          break;
+        case 'remove':
+          this.#submit({ type, id }, id, () => this.#remove(id));
+          break;
+        case 'promote':
+          this.#submit({ type, id }, id);
+          break;
+        case 'transfer':
+          this.#submit({ type, target: id }, id);
+          break;
+        default:
+          unreachable(type);
       }
-      case 'remove':
-        this.#submit({ type, id }, id, () => this.#remove(id));
-        break;
-      case 'promote':
-        this.#submit({ type, id }, id);
-        break;
-      case 'transfer':
-        this.#submit({ type, target: id }, id);
-        break;
-      default:
-        unreachable(type);
     }
+    return ids;
   }
 
   #submit(command: AdminCommand, id: NodeId, onDone = () => {}): void {
@@ -200,13 +205,14 @@ export class WorldEngine {
 
   /** Adds a node under the first free id. A node that was removed rejoins with its old disk (dissertation 3.8). */
   #add(isLearner: boolean): NodeId {
-    const { cluster, board, watch, seed } = this.#parts;
-    const ids = Array.from({ length: nodesMax }, (_, at) => nodeId(`n${at + 1}`));
+    const { cluster, board, watch } = this.#parts;
+    const ids = Array.from({ length: nodesMax }, (_, at) => nodeIdOf(at));
     const id = ids.find((one) => !cluster.nodes.has(one));
     if (!id) {
       throw badOption(`no id from n1 to n${nodesMax} is free; remove a node first`);
     }
-    const node = this.#former.get(id) ?? new WorldNode(ids.indexOf(id), noMembers, seed);
+    const node =
+      this.#former.get(id) ?? new WorldNode(ids.indexOf(id), noMembers, cluster.settings.seed);
     cluster.nodes.set(id, node);
     board.publish({ type: 'nodeAdded', node: viewOfNode(id) });
     watch.lifeBegins(node, true);

@@ -1,9 +1,3 @@
-/**
- * Executes the actions that control simulated time, such as `speed` and `step`. Timers, messages and disks share one
- * clock, so changing the speed or single-stepping does not change the outcome.
- */
-
-import { unreachable } from '../../core/base/index.js';
 import {
   AlignmentTrigger,
   checkTimeStopped,
@@ -13,8 +7,6 @@ import {
   noTimeoutError,
   notHeldError,
   nothingHeldError,
-  publishSpeed,
-  type TimeIntent,
   timerError,
 } from '../../core/control/index.js';
 import type { Work } from './work.js';
@@ -33,38 +25,18 @@ export class WorldTime {
     this.trigger = new AlignmentTrigger(board);
   }
 
-  /** @throws {LetoError} LETO_BAD_OPTION, LETO_NODE_STATE */
-  *change(intent: TimeIntent): Work<void, number> {
-    switch (intent.type) {
-      case 'speed':
-        return publishSpeed(this.#board, intent.factor);
-      case 'step':
-        return yield* this.#step(intent.count);
-      case 'align':
-        return this.#align();
-      case 'timeout':
-        return this.#expireTimer(nodeId(intent.target));
-      case 'run':
-      case 'lose':
-      case 'delay':
-        return this.#actOnHeld(intent);
-      default:
-        return unreachable(intent);
-    }
-  }
-
   /** Forces a split vote if the user requested one and the leader is now lost. Call after any node or link fault. */
   maybeExpireTimers(): void {
     if (this.trigger.takeLeaderLoss()) this.#expireTimers();
   }
 
-  #step(count: number): Work<void, number> {
+  step(count: number): Work<void, number> {
     checkTimeStopped(this.#board.view);
     if (this.#cluster.running.length === 0) throw nothingHeldError();
     return this.#cluster.stepping(count);
   }
 
-  #actOnHeld({ type, event }: HeldIntent): void {
+  actOnHeld({ type, event }: HeldIntent): void {
     checkTimeStopped(this.#board.view);
     const { links, nodes } = this.#cluster;
     const flight = links.find(Number(event));
@@ -78,14 +50,14 @@ export class WorldTime {
     else flight.isLost = true;
   }
 
-  #expireTimer(id: NodeId): void {
+  expireTimer(id: NodeId): void {
     const node = this.#cluster.nodes.get(id);
     const isLeader = Boolean(node?.replica?.raftState.leadership);
     if (node?.state !== 'running' || isLeader) throw noTimeoutError(id, isLeader);
     this.#cluster.deliver(node, { type: 'electionTimeout' });
   }
 
-  #align(): void {
+  align(): void {
     this.#board.record(null, { type: 'timersAligned' });
     this.trigger.arm();
     if (!this.trigger.isArmed) this.#expireTimers();

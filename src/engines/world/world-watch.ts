@@ -57,10 +57,7 @@ export class WorldWatch {
     const { nowMs } = this.#cluster;
     const replica = this.#cluster.begin(node);
     const clock = () => this.#cluster.nowMs;
-    const takeOrder = () => {
-      this.#lastRequestOrder += 1;
-      return this.#lastRequestOrder;
-    };
+    const takeOrder = () => ++this.#lastRequestOrder;
     node.telemetry = new LifeTelemetry(
       node.ledger,
       replica,
@@ -71,7 +68,7 @@ export class WorldWatch {
     );
     const life = { state: 'running', error: null, startedAtMs: nowMs } as const;
     this.#board.change(node.id, { ...life, report: node.telemetry.takeReport(0) });
-    this.#board.record(node.id, { type: isFirst ? 'started' : 'restarted' }, nowMs);
+    this.#board.record(node.id, { type: isFirst ? 'started' : 'restarted' });
   }
 
   /** Terminates a simulated node and reports it as dead. `error` is null unless the node crashed. */
@@ -82,27 +79,20 @@ export class WorldWatch {
     this.#cluster.end(node);
     const message = error?.message ?? null;
     this.#board.change(node.id, { state: 'dead', error: message, startedAtMs: null });
-    if (!error) this.#board.record(node.id, { type }, nowMs);
-    else {
-      const reason = { type: 'error', ...error } as const;
-      this.#board.record(node.id, { type: 'crashed', reason }, nowMs);
-    }
+    if (error)
+      this.#board.record(node.id, { type: 'crashed', reason: { type: 'error', ...error } });
+    else this.#board.record(node.id, { type });
   }
 
   /** Publishes the Raft events in `effects`. Call it before performing the sends and disk writes in `effects`. */
   turnTaken(node: WorldNode, effects: Effects): void {
-    const { nowMs } = this.#cluster;
     for (const event of node.telemetry?.turnTaken(effects) ?? []) {
-      this.#board.record(node.id, event, nowMs);
+      this.#board.record(node.id, event);
     }
-    if (effects.dropped.length > 0) this.#publishDropped(effects);
-    if (!this.#wasReady) this.#maybeRecordReady();
-  }
-
-  #publishDropped({ dropped }: Effects): void {
-    for (const { index } of dropped.slice(0, droppedHistoriesMax)) {
+    for (const { index } of effects.dropped.slice(0, droppedHistoriesMax)) {
       this.#board.publish({ type: 'dropped', biography: this.historyOf(index, null) });
     }
+    if (!this.#wasReady) this.#maybeRecordReady();
   }
 
   #maybeRecordReady(): void {
@@ -111,7 +101,7 @@ export class WorldWatch {
     this.refresh();
     if (!isReady(this.#board.view)) return;
     this.#wasReady = true;
-    this.#board.record(null, { type: 'ready' }, this.#cluster.nowMs);
+    this.#board.record(null, { type: 'ready' });
   }
 
   /** Returns the history of a log index, merged from all nodes, or from the node `only` if given. */
@@ -174,10 +164,9 @@ export class WorldWatch {
 
   /** Returns the pending messages and timers, in the order in which single-stepping would run them. */
   #heldEvents(): readonly HeldEvent[] {
-    const { nowMs, links, nodes, running } = this.#cluster;
+    const { nowMs, arriving, running } = this.#cluster;
     const due: { readonly atMs: number; readonly event: HeldEvent }[] = [];
-    for (const { number, message, dueAtMs: atMs, isLost } of links.flights) {
-      if (isLost || nodes.get(message.to)?.state !== 'running') continue;
+    for (const { number, message, dueAtMs: atMs } of arriving) {
       const note = toMessageNote(message, false);
       due.push({ atMs, event: { type: 'message', node: message.to, number, message: note } });
     }

@@ -39,7 +39,7 @@ import {
 } from './recipe.js';
 import { sendRequest } from './send-request.js';
 import { finished, type Work } from './work.js';
-import type { WorldEngine, WorldParts } from './world-engine.js';
+import { WorldEngine, type WorldParts } from './world-engine.js';
 import type { WorldNode } from './world-node.js';
 import { checkRequestOptions, type RequestOptions, type WorldRequest } from './world-request.js';
 
@@ -84,9 +84,8 @@ export class World {
   constructor(options: WorldOptions = {}, version = recipeVersion) {
     this.#version = version;
     this.#options = options;
-    const { engine, ...parts } = buildWorld(planWorld(options), version);
-    this.#engine = engine;
-    this.#parts = parts;
+    this.#parts = buildWorld(planWorld(options), version);
+    this.#engine = new WorldEngine(this.#parts);
   }
 
   get nowMs(): number {

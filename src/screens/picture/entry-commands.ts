@@ -4,7 +4,7 @@
  * a node reports its latest commands (`lastCommands`), and its older ones are cached per node.
  */
 
-import type { AnswerTo, ClusterView, NodeView, Question } from '../../core/control/index.js';
+import type { ClusterHandle, ClusterView, NodeView } from '../../core/control/index.js';
 import { reportedCommand } from './log-facts.js';
 import { isFold, type LogGrid, type LogRow } from './log-grid.js';
 import type { CommandOf } from './log-labels.js';
@@ -12,8 +12,6 @@ import type { CommandOf } from './log-labels.js';
 const commandsKeptMax = 2000;
 /** The delay before fetching more log entries' commands: after a success, and after a node failed to answer. */
 const pauseMs = { answered: 80, failed: 1000 };
-
-type Ask = <Q extends Question>(question: Q) => Promise<AnswerTo<Q>>;
 
 interface Wanted {
   readonly index: number;
@@ -42,14 +40,14 @@ export function commandsIn(
 
 export class EntryCommands {
   readonly #known: Map<string, string>;
-  readonly #ask: Ask;
+  readonly #ask: ClusterHandle['ask'];
   readonly #onLearned: () => void;
   #grid: LogGrid | null = null;
   #isBusy = false;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
   /** `known` is the cache of fetched commands, keyed by "<index> <term>". Each cluster needs its own. */
-  constructor(known: Map<string, string>, ask: Ask, onLearned: () => void) {
+  constructor(known: Map<string, string>, ask: ClusterHandle['ask'], onLearned: () => void) {
     this.#known = known;
     this.#ask = ask;
     this.#onLearned = onLearned;

@@ -7,6 +7,7 @@ export { type Episode, type EpisodeLine, episodesOf } from './episodes.js';
 export { isFaultOrLoss } from './event-marks.js';
 export { type EventRun, eventRuns, placeOfRun, runWords } from './event-runs.js';
 export { cut, cutStart, widthOf, wrap, wrapIndented } from './fit-text.js';
+export { HistoryReader } from './history-reader.js';
 export { type Interval, IntervalBuilder } from './intervals.js';
 export { type LeaderTimeline, TimelineSampler } from './leader-timeline.js';
 export { checkLinkLength, damagedLinkError, fieldsOfLink, linkLimits } from './link-fields.js';
@@ -27,7 +28,6 @@ export { type NodePhase, phaseGlyphs, phaseOf, phaseText } from './node-phase.js
 export { palettes, termColour } from './palette.js';
 export { partitionOf } from './partition.js';
 export { pluralize } from './pluralize.js';
-export { asReplayed, controlReplay, type ReplayControls } from './replay.js';
 export {
   isFailure,
   type LineReply,
@@ -37,7 +37,7 @@ export {
 } from './reply-lines.js';
 export { type RoleHistory, roleHistoryOf } from './role-history.js';
 export { roleTimeline } from './role-timeline.js';
-export { withRequestsAfter } from './shown-requests.js';
+export { asReplayed, withRequestsAfter } from './shown-view.js';
 export type { Comparison, Vote } from './slide/comparisons.js';
 export {
   type Direction,

@@ -1,6 +1,7 @@
 /** Reconstructs, event by event, who led a cluster and which nodes could reach each other. */
 
 import type { ClusterEvent, ClusterView } from '../../core/control/index.js';
+import { changeLinks } from './role-history.js';
 import { nodesNamedIn } from './standing.js';
 
 export class PastCluster {
@@ -39,7 +40,7 @@ export class PastCluster {
 
   take(change: ClusterEvent): void {
     const { event, node, term = 0, voters, learners } = change;
-    if (event === 'linkChanged' || event === 'removed') this.#takeLinks(change);
+    changeLinks(this.cuts, change, ({ cut }) => Boolean(cut));
     if (node === null) return;
     const isDeath = ['killed', 'crashed', 'stopped', 'removed'].includes(event);
     if (isDeath || event === 'paused') this.#down.add(node);
@@ -48,12 +49,6 @@ export class PastCluster {
     if (isByLeader(change) && term > this.term) [this.leader, this.term] = [node, term];
     // Followers repeat old configurations while they catch up.
     if (voters && node === this.leader) [this.voters, this.learners] = [voters, learners ?? []];
-  }
-
-  #takeLinks({ node, from, to, cut, oneWay }: ClusterEvent): void {
-    const directions = oneWay ? [`${from} ${to}`] : [`${from} ${to}`, `${to} ${from}`];
-    const changed = node ? [...this.cuts].filter((one) => one.includes(node)) : directions;
-    for (const direction of changed) this.cuts[cut ? 'add' : 'delete'](direction);
   }
 }
 

@@ -5,8 +5,7 @@
 
 import type { ClusterEvent } from '../../core/control/index.js';
 import { briefWords, isFaultOrLoss } from './event-marks.js';
-import { withoutChatter } from './event-news.js';
-import { type EventRun, groupEvents, placeOfRun, runWords } from './event-runs.js';
+import { type EventRun, groupEvents, placeOfRun, runWords, withoutChatter } from './event-runs.js';
 import { type CausingMessage, MessageCauses } from './message-causes.js';
 import { isSameStanding, nodesNamedIn, type Standing, Standings } from './standing.js';
 import {

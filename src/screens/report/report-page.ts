@@ -2,12 +2,10 @@
 
 import { type Biography, clockText, type EntryBiography } from '../../core/control/index.js';
 import { roleTimeline, spaceTimeFigure, termStyle } from '../picture/index.js';
-import { figureHtml } from './drawing-svg.js';
-import { joined, Markup, markup } from './html.js';
+import { figureHtml, joined, Markup, markup } from './html.js';
 import { reportStyle } from './report-style.js';
 import { type RunStatistics, runStatisticsOf } from './run-statistics.js';
 import type { RunSummary } from './summary.js';
-import { preciseText } from './times.js';
 
 /** The report lists at most this many events: half from the start of the recording, and half from its end. */
 export const eventsListedMax = 2000;
@@ -145,4 +143,15 @@ function entryHistoryHtml(
   return markup`<details${fate === 'committed' ? '' : ' open'}><summary>${title}</summary>
 <table><tbody>${joined(rows)}</tbody></table>
 <p>${because}</p></details>`;
+}
+
+const second = 1000;
+const minute = 60 * second;
+
+/** Formats milliseconds to the millisecond, as `34.210 s` or `2:04.210`. */
+export function preciseText(ms: number): string {
+  const fraction = String(Math.round(ms) % second).padStart(3, '0');
+  return ms < minute
+    ? `${Math.floor(Math.round(ms) / second)}.${fraction} s`
+    : `${clockText(ms)}.${fraction}`;
 }

@@ -3,24 +3,9 @@
 import type { Interval } from '../picture/index.js';
 import type { RunSummary } from './summary.js';
 
-export interface RunStatistics {
-  readonly durationMs: number;
-  readonly terms: readonly number[];
-  /** The nodes that led and their total time as leader, longest first. */
-  readonly leaders: readonly { readonly node: string; readonly ms: number }[];
-  readonly campaigns: number;
-  readonly electionsWon: number;
-  /** The time from the start of the recording until there was a leader. Null if there never was one. */
-  readonly firstLeaderMs: number | null;
-  /** The longest period without a leader, between the first election won and the death of the last node. */
-  readonly leaderlessMsMax: number;
-  /** The total time without a leader, between the first election won and the death of the last node. */
-  readonly leaderlessMs: number;
-  /** The number of entries committed during the recording. */
-  readonly commits: number;
-}
+export type RunStatistics = Readonly<ReturnType<typeof runStatisticsOf>>;
 
-export function runStatisticsOf(summary: RunSummary): RunStatistics {
+export function runStatisticsOf(summary: RunSummary) {
   const { durationMs, terms, leaders, commits, events } = summary;
   const firstLeader = leaders.find(({ value }) => value !== null) ?? null;
   const leaderless = leaderlessIntervals(summary, firstLeader?.fromMs ?? 0).map(durationOf);
@@ -28,12 +13,17 @@ export function runStatisticsOf(summary: RunSummary): RunStatistics {
   return {
     durationMs,
     terms: terms.map(({ value }) => value).filter((term) => term > 0),
+    /** The nodes that led and their total time as leader, longest first. */
     leaders: timesOfLeaders(leaders),
     campaigns: countOf('becameCandidate'),
     electionsWon: countOf('becameLeader'),
+    /** The time from the start of the recording until there was a leader. Null if there never was one. */
     firstLeaderMs: firstLeader?.fromMs ?? null,
+    /** The longest period without a leader, between the first election won and the death of the last node. */
     leaderlessMsMax: leaderless.reduce((most, ms) => Math.max(most, ms), 0),
+    /** The total time without a leader, between the first election won and the death of the last node. */
     leaderlessMs: leaderless.reduce((sum, ms) => sum + ms, 0),
+    /** The number of entries committed during the recording. */
     commits: (commits.at(-1)?.value ?? 0) - (commits[0]?.value ?? 0),
   };
 }
@@ -49,7 +39,7 @@ function leaderlessIntervals(summary: RunSummary, sinceMs: number): readonly Int
     .map(({ fromMs, toMs }) => ({ fromMs, toMs: Math.min(toMs, lastLifeMs), value: null }));
 }
 
-function timesOfLeaders(leaders: RunSummary['leaders']): RunStatistics['leaders'] {
+function timesOfLeaders(leaders: RunSummary['leaders']): { node: string; ms: number }[] {
   const times = new Map<string, number>();
   for (const interval of leaders) {
     const { value } = interval;

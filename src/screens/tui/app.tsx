@@ -11,42 +11,32 @@ import {
   useState,
   useSyncExternalStore,
 } from 'react';
-import type { ClusterView } from '../../core/control/index.js';
-import { actionOf } from '../../core/control/index.js';
+import { actionOf, type ClusterView } from '../../core/control/index.js';
 import { TimelineSampler, wrap } from '../picture/index.js';
 import { statusLines } from './bars/status-line.js';
 import type { ExternalStore } from './external-store.js';
 import type { Controls } from './input/controls.js';
 import { compose, drawn } from './layout/compose.js';
 import { columnsMin, isTooSmall, rowsMin, type Size } from './layout/layout.js';
-import { type Guide, type GuideText, mentionsProgress, noGuide } from './panels/guide.js';
+import { type GuideText, mentionsProgress, noGuide } from './panels/guide.js';
 import { logLayoutOf } from './panels/log-panel.js';
 import { timelineColumns } from './panels/timeline-panel.js';
 import type { Scene, ShownName } from './scene.js';
 import { ScreenView } from './screen-view.js';
-import { isMouse, type TerminalInput } from './terminal/input-parser.js';
 import type { Line, Paint } from './terminal/paint.js';
+import type { TerminalReader } from './terminal/terminal-reader.js';
 import { frameColumns } from './text/frame.js';
 import { Lines, PaintContext } from './text/lines.js';
-import type { Playback, TuiOptions } from './tui-options.js';
+import type { TuiOptions } from './tui-options.js';
 
-interface InputSource {
-  /** Returns a function that unsubscribes the listener. */
-  subscribe(listener: (input: TerminalInput) => void): () => void;
-}
-
-interface AppProps {
+interface AppProps
+  extends Pick<TuiOptions, 'version' | 'playback' | 'isWatcher' | 'guide' | 'currentStep'> {
   readonly view: ExternalStore<ClusterView>;
   readonly size: ExternalStore<Size>;
   readonly controls: Controls;
-  readonly input: InputSource;
+  readonly input: Pick<TerminalReader, 'subscribe'>;
   readonly paint: Paint;
-  readonly version: string;
   readonly now: () => Pick<Scene, 'nowMs'>;
-  readonly playback?: Playback | undefined;
-  readonly isWatcher?: boolean | undefined;
-  readonly guide?: Guide | undefined;
-  readonly currentStep?: TuiOptions['currentStep'] | undefined;
 }
 
 export function App(props: AppProps): ReactNode {
@@ -73,7 +63,7 @@ export function App(props: AppProps): ReactNode {
   useEffect(() =>
     input.subscribe((event) => {
       if (event.type === 'paste') controls.paste(event.text);
-      if (isMouse(event) && screen) {
+      if ('row' in event && screen) {
         controls.point({ ...event, row: event.row - screen.title.length }, scene, screen.bands);
       }
       if (event.type === 'burst' && screen) controls.pressTogether(event.keys);

@@ -5,13 +5,13 @@ import { endingSignals } from '../../node/platform/index.js';
 import { App } from './app.js';
 import { Controls } from './input/controls.js';
 import { hasUnicode, inAscii } from './terminal/ascii.js';
-import { attributesQuery, backgroundQuery, type TerminalInput } from './terminal/input-parser.js';
+import { attributesQuery, backgroundQuery } from './terminal/input-parser.js';
 import { paintFor, paintPlain } from './terminal/paint.js';
 import { acquireScreen, FrameStream, renderOn, restoreScreen } from './terminal/screen.js';
 import { Suspension } from './terminal/suspension.js';
 import { TerminalReader } from './terminal/terminal-reader.js';
 import { TerminalSize } from './terminal/terminal-size.js';
-import { type Theme, themeFor } from './terminal/theme.js';
+import { type Background, type Theme, themeFor } from './terminal/theme.js';
 import { frameMs, ThrottledView } from './throttled-view.js';
 import type { TuiOptions } from './tui-options.js';
 
@@ -64,7 +64,7 @@ async function runUntilQuit(
   options: TuiOptions,
   { frames, reader, theme, suspend }: Terminal,
 ): Promise<void> {
-  const { cluster, stdout, colour, version, playback } = options;
+  const { cluster, stdout, colour, playback } = options;
   const quit = () => ink.unmount();
   const controls = new Controls(options, { redraw: () => frames.redraw(), suspend, quit });
   const isUnicode = hasUnicode({
@@ -76,24 +76,22 @@ async function runUntilQuit(
   const paint = colour ? paintFor(stdout.getColorDepth(), theme) : paintPlain;
   const app = (
     <App
+      {...options}
       view={playback ? new ThrottledView(cluster, frameMs) : new ThrottledView(cluster)}
       size={new TerminalSize(stdout)}
       controls={controls}
       input={reader}
       paint={isUnicode ? paint : inAscii(paint)}
-      version={version}
       now={() => ({ nowMs: cluster.nowMs() })}
-      playback={playback}
-      isWatcher={options.isWatcher}
-      guide={options.guide}
-      currentStep={options.currentStep}
     />
   );
   const ink = renderOn(frames, app);
   for (const signal of quittingSignals) process.on(signal, quit);
   options.signal?.addEventListener('abort', quit);
   if (options.signal?.aborted) quit();
-  quitWhenTerminalCloses(options, quit);
+  options.stdin.once('end', quit);
+  // Never removed: later errors of a closed terminal must not end the process while the cluster is being stopped.
+  options.stdin.on('error', quit);
   try {
     await ink.waitUntilExit();
   } finally {
@@ -103,19 +101,8 @@ async function runUntilQuit(
   }
 }
 
-/**
- * Ends the UI when the terminal closes. The error listener is never removed: later errors of the
- * terminal must not end the process while the cluster is being stopped.
- */
-function quitWhenTerminalCloses({ stdin }: TuiOptions, quit: () => void): void {
-  stdin.once('end', quit);
-  stdin.on('error', quit);
-}
-
 /** How long to wait for the terminal to answer the query for its background colour. */
 const answerMsMax = 500;
-
-type Background = Extract<TerminalInput, { readonly type: 'background' }>['rgb'];
 
 /**
  * Returns the background colour, or null if the terminal does not report it. Keys typed before the response are

@@ -5,6 +5,7 @@ import {
   type ClusterView,
   isSupported,
   type KeysAnswer,
+  type NodeId,
   type NodeView,
   type Supporting,
 } from '../../core/control/index.js';
@@ -62,8 +63,6 @@ export function hasPanel(view: Supporting, name: ShownName): boolean {
   if (name === 'links') return isSupported(view, 'messages') || isSupported(view, 'heal');
   return (name !== 'log' && name !== 'messages') || isSupported(view, name);
 }
-
-type NodeId = NodeView['id'];
 
 /** What `q` does to the cluster: stop it, stop it and delete its data, or leave it running. */
 export type QuitMode = 'stop' | 'delete' | 'detach';
@@ -129,7 +128,13 @@ export interface StatusNote {
   readonly isFailure: boolean;
 }
 
-export type Prompt = ChoicePrompt | RemovalPrompt | QuitPrompt | TextPrompt;
+export type Prompt =
+  | ChoicePrompt
+  | TextPrompt
+  /** Asks whether to remove `node` from the cluster. */
+  | { readonly type: 'remove'; readonly node: NodeId }
+  /** Asks for confirmation when quitting would stop the cluster and delete its data. */
+  | { readonly type: 'quit' };
 
 /** A menu for choosing one of `node`'s links to cut or degrade, or a fault for a link or the node's disk. */
 export interface ChoicePrompt {
@@ -140,17 +145,6 @@ export interface ChoicePrompt {
   readonly options: readonly string[];
   /** The index of the highlighted option. */
   readonly at: number;
-}
-
-/** Asks whether to remove `node` from the cluster. */
-export interface RemovalPrompt {
-  readonly type: 'remove';
-  readonly node: NodeId;
-}
-
-/** Asks for confirmation when quitting would stop the cluster and delete its data. */
-export interface QuitPrompt {
-  readonly type: 'quit';
 }
 
 /** A text input: an event filter, a key prefix, the groups of a partition, or a command line. */

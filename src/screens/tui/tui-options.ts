@@ -1,13 +1,14 @@
 /** What the terminal UI needs from its caller. */
 
-import type { ClientLine, ClusterHandle } from '../../core/control/index.js';
-import type { LineReply, ReplayControls } from '../picture/index.js';
+import type { ClientLine, ClusterHandle, KeyAction } from '../../core/control/index.js';
+import type { LineReply } from '../picture/index.js';
 import type { Guide } from './panels/guide.js';
 import type { GuideLook, QuitMode } from './scene.js';
 import type { Theme } from './terminal/theme.js';
 
 /** Controls of a recording, which is played in place of a live cluster. */
-export interface Playback extends ReplayControls {
+export interface Playback {
+  control(action: KeyAction<'replay'>): void;
   /** The position for the title line, for example `REPLAY 0:34 / 2:10`. */
   statusText(): string;
 }

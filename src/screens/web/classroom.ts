@@ -4,7 +4,7 @@
  */
 
 import type { WebSocket } from 'ws';
-import { LetoError } from '../../core/base/index.js';
+import { stateError } from '../../core/control/index.js';
 import type { DeskState, LessonDesk, ViewerRequest } from '../lesson/index.js';
 import { encode, unreadBytesMax } from './broadcast.js';
 import type { ViewerAddresses } from './viewer-addresses.js';
@@ -56,14 +56,14 @@ export class Classroom {
   /** @throws {LetoError} LETO_NODE_STATE, LETO_BAD_OPTION */
   take(page: WebSocket, request: ViewerRequest): void {
     const seat = this.#seats.get(page);
-    if (!seat || seat.mayAct) throw refusal('only viewers vote');
+    if (!seat || seat.mayAct) throw stateError('only viewers vote');
     countRequest(seat);
     if (request.type === 'join') {
       if ((seat.voter ?? request.voter) !== request.voter)
-        throw refusal('a page votes under one name');
+        throw stateError('a page votes under one name');
       seat.voter = request.voter;
       this.#showSoon();
-    } else if (seat.voter === null) throw refusal('this page has not joined');
+    } else if (seat.voter === null) throw stateError('this page has not joined');
     else this.#lessons.vote(seat.voter, request.step, request.choice);
   }
 
@@ -110,9 +110,5 @@ function countRequest(seat: Seat): void {
     seat.requests = 0;
   }
   seat.requests += 1;
-  if (seat.requests > viewerRequestsMax) throw refusal('too many votes; wait a few seconds');
-}
-
-function refusal(message: string): LetoError {
-  return new LetoError('LETO_NODE_STATE', message);
+  if (seat.requests > viewerRequestsMax) throw stateError('too many votes; wait a few seconds');
 }

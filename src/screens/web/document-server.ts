@@ -1,9 +1,8 @@
 /** Serves a self-contained HTML document that needs no running cluster: a recorded run or a simulation. */
 
 import { randomBytes } from 'node:crypto';
-import { once } from 'node:events';
-import { createServer, type Server } from 'node:http';
-import { answerWith, listenOn } from './http-document.js';
+import { createServer } from 'node:http';
+import { answerWith, closeServer, listenOn } from './http-document.js';
 import type { PageDocument } from './page-html.js';
 
 interface DocumentServerOptions {
@@ -20,32 +19,18 @@ const host = '127.0.0.1';
 const secretBytes = 16;
 
 export class DocumentServer {
-  /** The document's URL. Its path is a random secret, so only someone who has the URL can open it. */
-  readonly address: string;
-  readonly #http: Server;
-
-  private constructor(http: Server, address: string) {
-    this.#http = http;
-    this.address = address;
-  }
+  private constructor(
+    /** The document's URL. Its path is a random secret, so only someone who has the URL can open it. */
+    readonly address: string,
+    readonly close: () => Promise<void>,
+  ) {}
 
   /** @throws {LetoError} LETO_PORT_TAKEN */
-  static async start({
-    document,
-    linked,
-    fragment,
-    port,
-  }: DocumentServerOptions): Promise<DocumentServer> {
+  static async start(options: DocumentServerOptions): Promise<DocumentServer> {
+    const { document, linked, fragment, port } = options;
     const path = `/${randomBytes(secretBytes).toString('base64url')}`;
     const http = createServer(answerWith({ document, linked, path, host }));
     const site = await listenOn(http, host, port);
-    return new DocumentServer(http, `${site}${path}${fragment}`);
-  }
-
-  async close(): Promise<void> {
-    const closed = once(this.#http, 'close');
-    this.#http.close();
-    this.#http.closeAllConnections();
-    await closed;
+    return new DocumentServer(`${site}${path}${fragment}`, () => closeServer(http));
   }
 }

@@ -2,12 +2,11 @@
 
 import { once } from 'node:events';
 import type { IncomingMessage, RequestListener, Server } from 'node:http';
-import type { AddressInfo } from 'node:net';
+import { type AddressInfo, isIP } from 'node:net';
 import { LetoError } from '../../core/base/index.js';
 import { formatAddress, isWildcard } from '../../core/control/index.js';
 import { whyPortIsTaken } from '../../node/platform/index.js';
 import type { PageDocument } from './page-html.js';
-import { isOwnRequest } from './web-guard.js';
 
 interface DocumentAt {
   readonly document: PageDocument;
@@ -79,4 +78,29 @@ export async function listenOn(http: Server, host: string, port: number): Promis
   http.on('error', () => {});
   const own = { host, port: (http.address() as AddressInfo).port };
   return `http://${formatAddress(isWildcard(own) ? { ...own, host: '127.0.0.1' } : own)}`;
+}
+
+/** A name or an IPv4 address, or an IPv6 address in brackets, and an optional port. */
+const hostPattern = /^(?:\[([0-9a-f:.]+)\]|([^\s:@/[\]]+))(?::[0-9]{1,5})?$/;
+
+/**
+ * Guards against cross-origin requests and DNS rebinding.
+ * True if the Host header is an IP address, `localhost` or `ownHost`, and the Origin header, if any, matches it. Any IP
+ * address is allowed, because only names are open to DNS rebinding.
+ */
+export function isOwnRequest({ headers }: IncomingMessage, ownHost: string): boolean {
+  const host = (headers.host ?? '').toLowerCase();
+  const [, ipv6, name = ''] = hostPattern.exec(host) ?? [];
+  const hostname = ipv6 ?? name;
+  const isOwnHost =
+    isIP(hostname) > 0 || hostname === 'localhost' || hostname === ownHost.toLowerCase();
+  const { origin } = headers;
+  return isOwnHost && (origin === undefined || origin.toLowerCase() === `http://${host}`);
+}
+
+export async function closeServer(http: Server): Promise<void> {
+  const closed = once(http, 'close');
+  http.close();
+  http.closeAllConnections();
+  await closed;
 }

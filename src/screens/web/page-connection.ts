@@ -1,12 +1,13 @@
 /** The server side of one page's WebSocket: checks its token, then answers its requests. */
 
 import type { WebSocket } from 'ws';
-import { LetoError, toErrorData, unreachable } from '../../core/base/index.js';
+import { toErrorData, unreachable } from '../../core/base/index.js';
 import {
   type ClientLine,
   type ClusterHandle,
   checkSupported,
   readClientLine,
+  stateError,
 } from '../../core/control/index.js';
 import type { LineReply } from '../picture/index.js';
 import { encode } from './broadcast.js';
@@ -84,7 +85,6 @@ export class PageConnection {
     }
     const request = readRequest(text);
     if (!request) this.#socket.close(protocolErrorCode, 'this is not a request');
-    else if (this.#pending >= requestsMax) this.#refuse(request, 'too many requests at once');
     else void this.#answer(request);
   }
 
@@ -110,6 +110,7 @@ export class PageConnection {
     const { number } = request;
     this.#pending += 1;
     try {
+      if (this.#pending > requestsMax) throw stateError('too many requests at once');
       this.#send({ type: 'answer', number, answer: await this.#carryOut(request) });
     } catch (error) {
       this.#send({ type: 'failure', number, error: toErrorData(error) });
@@ -126,7 +127,7 @@ export class PageConnection {
       classroom.take(this.#socket, lessonRequest);
       return [];
     }
-    if (this.#right !== 'act') throw new LetoError('LETO_NODE_STATE', 'this page only looks');
+    if (this.#right !== 'act') throw stateError('this page only looks');
     switch (request.type) {
       case 'act': {
         const intent = readIntent(request.line);
@@ -143,10 +144,6 @@ export class PageConnection {
       default:
         return unreachable(request);
     }
-  }
-
-  #refuse({ number }: PageRequest, message: string): void {
-    this.#send({ type: 'failure', number, error: { code: 'LETO_NODE_STATE', message } });
   }
 
   #send(message: ServerMessage): void {

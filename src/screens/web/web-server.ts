@@ -1,20 +1,12 @@
-/**
- * The server of the page: it serves one document by GET, and everything else goes over a WebSocket.
- * Reasons: docs/internals/design.md#the-browser-page
- */
-
-import { once } from 'node:events';
-import { createServer, type Server } from 'node:http';
+import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { WebSocketServer } from 'ws';
 import { Broadcast } from './broadcast.js';
 import { Classroom } from './classroom.js';
-import { answerWith, listenOn } from './http-document.js';
-import type { PageBackend } from './page-connection.js';
-import { PageConnection } from './page-connection.js';
+import { answerWith, closeServer, isOwnRequest, listenOn } from './http-document.js';
+import { type PageBackend, PageConnection } from './page-connection.js';
 import { pageDocument } from './page-html.js';
 import { viewerAddresses } from './viewer-addresses.js';
-import { isOwnRequest } from './web-guard.js';
 import { WebTokens } from './web-tokens.js';
 
 /** The maximum number of concurrent connections: enough for a class of students, with headroom. */
@@ -39,15 +31,10 @@ interface WebAddress {
 }
 
 export class WebServer {
-  readonly address: WebAddress;
-  readonly #http: Server;
-  readonly #sockets: WebSocketServer;
-
-  private constructor(http: Server, sockets: WebSocketServer, address: WebAddress) {
-    this.#http = http;
-    this.#sockets = sockets;
-    this.address = address;
-  }
+  private constructor(
+    readonly address: WebAddress,
+    readonly close: () => Promise<void>,
+  ) {}
 
   /** @throws {LetoError} LETO_PORT_TAKEN; LETO_BAD_OPTION if `host` is not an address of this machine */
   static async start({ backend, host, port }: WebServerOptions): Promise<WebServer> {
@@ -82,14 +69,9 @@ export class WebServer {
     });
     http.once('close', () => classroom?.close());
     const presenter = `${site}/#${tokens.presenter}`;
-    return new WebServer(http, sockets, { presenter, viewer: invitation.addresses[0] ?? '' });
-  }
-
-  async close(): Promise<void> {
-    const closed = once(this.#http, 'close');
-    this.#http.close();
-    for (const page of this.#sockets.clients) page.terminate();
-    this.#http.closeAllConnections();
-    await closed;
+    return new WebServer({ presenter, viewer: invitation.addresses[0] ?? '' }, () => {
+      for (const page of sockets.clients) page.terminate();
+      return closeServer(http);
+    });
   }
 }

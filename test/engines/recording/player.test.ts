@@ -28,34 +28,34 @@ test('playback runs at the recorded pace and stops at the end', (context) => {
 
 test('a pause stops playback, and playing at the end restarts it', (context) => {
   const player = play(context, 10_000);
-  player.playOrPause();
+  player.control('playOrPause');
   player.advance(5000);
   assert.equal(player.statusText(), 'REPLAY 0:10 / 2:10 paused');
-  player.playOrPause();
+  player.control('playOrPause');
   player.advance(5000);
   assert.equal(player.statusText(), 'REPLAY 0:15 / 2:10');
-  player.toEnd();
-  player.playOrPause();
+  player.control('toEnd');
+  player.control('playOrPause');
   assert.equal(player.statusText(), 'REPLAY 0:00 / 2:10');
 });
 
 test('playback speed ranges from 0.1x to 16x', (context) => {
   const player = play(context);
-  for (const _ of playbackSpeeds) player.faster();
+  for (const _ of playbackSpeeds) player.control('playFaster');
   player.advance(1000);
   assert.equal(player.statusText(), 'REPLAY 0:16 / 2:10 16x');
-  for (const _ of playbackSpeeds) player.slower();
+  for (const _ of playbackSpeeds) player.control('playSlower');
   player.advance(10_000);
   assert.equal(player.statusText(), 'REPLAY 0:17 / 2:10 0.1x');
 });
 
 test('playback seeks by time, to the next event, and to either end', (context) => {
   const player = play(context, 40_000);
-  player.moveBy(-10_000);
+  player.control('backTenSeconds');
   assert.equal(player.view().events.length, 3);
-  const moves = ['toNextEvent', 'toNextEvent', 'toNextEvent', 'toNextEvent', 'toStart'] as const;
+  const moves = ['nextEvent', 'nextEvent', 'nextEvent', 'nextEvent', 'toStart'] as const;
   const texts = moves.map((move) => {
-    player[move]();
+    player.control(move);
     return player.statusText();
   });
   assert.deepEqual(texts, [
@@ -65,8 +65,18 @@ test('playback seeks by time, to the next event, and to either end', (context) =
     'REPLAY 2:10 / 2:10 ended',
     'REPLAY 0:00 / 2:10',
   ]);
-  player.moveBy(-1000);
+  player.control('backSecond');
   assert.equal(player.statusText(), 'REPLAY 0:00 / 2:10');
+});
+
+test('playback seeks by one second and by ten, in both directions', (context) => {
+  const player = play(context, 40_000);
+  const moves = ['forwardSecond', 'forwardTenSeconds', 'backSecond', 'backTenSeconds'] as const;
+  const positions = moves.map((move) => {
+    player.control(move);
+    return player.positionMs;
+  });
+  assert.deepEqual(positions, [41_000, 51_000, 50_000, 40_000]);
 });
 
 test('subscribers are notified of each step, which has a new view object', (context) => {

@@ -45,8 +45,7 @@ import { inspectorPanel } from '../../../src/screens/tui/panels/inspector-panel.
 import { logPanel } from '../../../src/screens/tui/panels/log-panel.js';
 import { messagesPanel } from '../../../src/screens/tui/panels/messages-panel.js';
 import { nodeTable } from '../../../src/screens/tui/panels/node-table.js';
-import { clusterButtons } from '../../../src/screens/web/page/input/cluster-buttons.js';
-import { nodeButtons } from '../../../src/screens/web/page/input/node-buttons.js';
+import { clusterButtons, nodeButtons } from '../../../src/screens/web/page/input/buttons.js';
 import { logTableLayout } from '../../../src/screens/web/page/panels/log-table-layout.js';
 import { checkFits, linesOf, sceneOf, textOf } from '../../screens/tui/panel-fixtures.js';
 import { askVote, electWith, runSteps, sendAppend, setAt, timeoutAt } from './short-steps.js';

@@ -1,8 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { verbs } from '../../../src/core/control/index.js';
-import { complete, completionsOf } from '../../../src/screens/tui/input/complete.js';
-import { isForNode } from '../../../src/screens/tui/input/decide-command.js';
+import {
+  complete,
+  completionsOf,
+  isForNode,
+} from '../../../src/screens/tui/input/decide-command.js';
 import { healthy } from './fixtures.js';
 
 const view = healthy();

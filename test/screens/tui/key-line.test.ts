@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { ClusterView } from '../../../src/core/control/index.js';
 import { nodeId } from '../../../src/core/raft/index.js';
-import { decideAsWatcher } from '../../../src/screens/tui/input/watcher.js';
+import { decideAsWatcher } from '../../../src/screens/tui/input/read-only.js';
 import { compose } from '../../../src/screens/tui/layout/compose.js';
 import { panels } from '../../../src/screens/tui/panels/panels.js';
 import { panelNames, type Scene, type UiState } from '../../../src/screens/tui/scene.js';

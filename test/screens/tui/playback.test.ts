@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { keyBindings } from '../../../src/core/control/index.js';
 import { keyLine } from '../../../src/screens/tui/bars/key-line.js';
 import { titleLines } from '../../../src/screens/tui/bars/title-line.js';
-import { decideInPlayback, isViewOnly } from '../../../src/screens/tui/input/playback.js';
+import { decideInPlayback, isViewOnly } from '../../../src/screens/tui/input/read-only.js';
 import { helpPanel } from '../../../src/screens/tui/panels/help.js';
 import { initialUi, type Scene, type UiState } from '../../../src/screens/tui/scene.js';
 import type { Line } from '../../../src/screens/tui/terminal/paint.js';
@@ -15,16 +15,9 @@ import { linesOf, sceneOf } from './panel-fixtures.js';
 class FakePlayback implements Playback {
   readonly calls: string[] = [];
   statusText = () => 'REPLAY 0:34 / 2:10';
-  playOrPause = () => this.#record('playOrPause');
-  faster = () => this.#record('faster');
-  slower = () => this.#record('slower');
-  moveBy = (ms: number) => this.#record(`moveBy ${ms}`);
-  toStart = () => this.#record('toStart');
-  toEnd = () => this.#record('toEnd');
-  toNextEvent = () => this.#record('toNextEvent');
 
-  #record(what: string): void {
-    this.calls.push(what);
+  control(action: string): void {
+    this.calls.push(action);
   }
 }
 
@@ -36,15 +29,15 @@ function press(key: string, ui: UiState = initialUi) {
 
 const keys: readonly (readonly [key: string, does: string])[] = [
   [' ', 'playOrPause'],
-  ['n', 'toNextEvent'],
-  ['←', 'moveBy -1000'],
-  [',', 'moveBy -1000'],
-  ['→', 'moveBy 1000'],
-  ['.', 'moveBy 1000'],
-  ['PageUp', 'moveBy -10000'],
-  ['PageDown', 'moveBy 10000'],
-  ['[', 'slower'],
-  [']', 'faster'],
+  ['n', 'nextEvent'],
+  ['←', 'backSecond'],
+  [',', 'backSecond'],
+  ['→', 'forwardSecond'],
+  ['.', 'forwardSecond'],
+  ['PageUp', 'backTenSeconds'],
+  ['PageDown', 'forwardTenSeconds'],
+  ['[', 'playSlower'],
+  [']', 'playFaster'],
   ['g', 'toStart'],
   ['Home', 'toStart'],
   ['G', 'toEnd'],

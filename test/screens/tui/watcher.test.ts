@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { keyBindings } from '../../../src/core/control/index.js';
-import { decideAsWatcher } from '../../../src/screens/tui/input/watcher.js';
+import { decideAsWatcher } from '../../../src/screens/tui/input/read-only.js';
 import { initialUi } from '../../../src/screens/tui/scene.js';
 import { healthy } from './fixtures.js';
 

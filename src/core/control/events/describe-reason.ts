@@ -3,7 +3,7 @@
  * describe-event.ts combines each reason with a description of the event.
  */
 
-import { unreachable } from '../../base/index.js';
+import { joinNames, unreachable } from '../../base/index.js';
 import type {
   CampaignReason,
   ConflictReason,
@@ -12,7 +12,7 @@ import type {
   VoteRefusal,
   VoteTally,
 } from '../../raft/index.js';
-import type { UncertainReason } from './events.js';
+import type { EventReason, UncertainReason } from './events.js';
 
 /** Says why `node` campaigns. */
 export function campaignText(node: string, reason: CampaignReason): string {
@@ -25,7 +25,9 @@ export function campaignText(node: string, reason: CampaignReason): string {
       return 'its election timer was made to expire';
     case 'preVotesGranted': {
       const others = reason.granted.filter((id) => id !== node);
-      return others.length === 0 ? 'it is the only voter' : `${listOf(others)} would vote for it`;
+      return others.length === 0
+        ? 'it is the only voter'
+        : `${joinNames(others)} would vote for it`;
     }
     case 'askedByLeader':
       return `${reason.leader} hands its leadership over`;
@@ -37,14 +39,14 @@ export function campaignText(node: string, reason: CampaignReason): string {
 /** Lists the nodes that voted for the winner of an election. */
 export function victoryText({ granted, refused, silent }: VoteTally): string {
   const voters = granted.length + refused.length + silent.length;
-  return `${listOf(granted)} voted for it, ${granted.length} of ${voters}`;
+  return `${joinNames(granted)} voted for it, ${granted.length} of ${voters}`;
 }
 
 export function defeatText({ granted, refused, silent, needed }: VoteTally): string {
   const voters = granted.length + refused.length + silent.length;
-  const refusals = refused.length === 0 ? [] : [`${listOf(refused)} refused`];
+  const refusals = refused.length === 0 ? [] : [`${joinNames(refused)} refused`];
   // `silent` includes voters that replied in another term, because such replies do not count in this election.
-  const silence = silent.length === 0 ? [] : [`no vote came from ${listOf(silent)}`];
+  const silence = silent.length === 0 ? [] : [`no vote came from ${joinNames(silent)}`];
   const others = [...refusals, ...silence].join(', ');
   const votes = granted.length === 1 ? '1 vote' : `${granted.length} votes`;
   return `it got ${votes} of ${voters} and needs ${needed} (${others})`;
@@ -121,14 +123,8 @@ export function conflictText({ leader, leaderTerm }: ConflictReason): string {
 }
 
 /** Lists the voters that store a committed entry. */
-export function storedText({
-  storedBy,
-  voters,
-}: {
-  readonly storedBy: readonly string[];
-  readonly voters: number;
-}): string {
-  return `${listOf(storedBy)} ${storedBy.length === 1 ? 'stores' : 'store'} it, ${storedBy.length} of ${voters}`;
+export function storedText({ storedBy, voters }: Extract<EventReason, { type: 'stored' }>): string {
+  return `${joinNames(storedBy)} ${storedBy.length === 1 ? 'stores' : 'store'} it, ${storedBy.length} of ${voters}`;
 }
 
 /** Explains why the outcome of a write is still unknown. */
@@ -142,8 +138,4 @@ export function uncertainText(reason: UncertainReason, isOne: boolean): string {
     default:
       return unreachable(reason);
   }
-}
-
-function listOf(ids: readonly string[]): string {
-  return ids.length < 2 ? ids.join('') : `${ids.slice(0, -1).join(', ')} and ${ids.at(-1)}`;
 }

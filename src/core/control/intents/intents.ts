@@ -1,10 +1,10 @@
 /**
  * An intent is a user action on a cluster, as plain data. verbs/verb-table.ts maps subcommands to intents, and
- * planner/planner.ts validates them and works out the steps to execute. Disk faults are in disk-intent.ts.
+ * planner/planner.ts validates them and works out the steps to execute.
  */
 
 import { badOption, type LetoError } from '../../base/index.js';
-import type { DiskIntent } from './disk-intent.js';
+import type { DiskFault } from '../events/disk-fault.js';
 
 /** Starts, ends, pauses or resumes nodes. */
 export type NodeIntent =
@@ -41,6 +41,14 @@ export type LinkIntent =
       readonly delayMs: number;
       readonly jitterMs: number;
     };
+
+/** Sets the disk fault of a node, whether the node runs or not. */
+export interface DiskIntent {
+  readonly type: 'disk';
+  /** The id of the node whose disk gets the fault. */
+  readonly target: string;
+  readonly fault: DiskFault;
+}
 
 /** Changes the cluster's membership or leader, or takes a snapshot. */
 export type MemberIntent =

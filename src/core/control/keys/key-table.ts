@@ -15,15 +15,7 @@ import {
 export type KeyScreen = 'terminal' | 'page';
 
 /** The help section that a key is listed under. */
-export type KeyTopic =
-  | 'selection'
-  | 'nodes'
-  | 'links'
-  | 'time'
-  | 'clients'
-  | 'log'
-  | 'scrolling'
-  | 'screen';
+export type KeyTopic = keyof typeof keyTopicTitles;
 
 export interface KeyBinding<Action extends string = string> {
   /** The keys that trigger the action. Hints and messages show the first. */
@@ -202,7 +194,7 @@ export function keyTip<Mode extends KeyMode>(action: KeyAction<Mode>, mode: Mode
 }
 
 /** The section headings of the shortcut list, in the order in which the web UI and the manual show them. */
-export const keyTopicTitles: Readonly<Record<KeyTopic, string>> = {
+export const keyTopicTitles = {
   selection: 'Selection',
   nodes: 'Nodes',
   links: 'Links',

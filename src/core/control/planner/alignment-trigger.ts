@@ -1,6 +1,7 @@
 /** Decides when a pending `align` (a forced split vote) fires: as soon as the current leader is lost. */
 
 import type { NodeId } from '../../raft/index.js';
+import { isCutFrom } from '../view/cut-links.js';
 import { type ClusterView, leaderOf } from '../view/view.js';
 import type { EngineBoard } from './engine-board.js';
 
@@ -58,7 +59,5 @@ export class AlignmentTrigger {
 export function canReachPeers({ nodes, links }: ClusterView, id: NodeId): boolean {
   if (nodes.find((node) => node.id === id)?.state !== 'running') return false;
   const others = nodes.filter((node) => node.id !== id);
-  const isCut = (to: NodeId) =>
-    links.some((link) => link.from === id && link.to === to && link.cut);
-  return others.length === 0 || others.some((node) => !isCut(node.id));
+  return others.length === 0 || others.some((node) => !isCutFrom({ links }, id, node.id));
 }

@@ -9,8 +9,8 @@ import {
   type LinkFault,
   noFault,
 } from '../events/link-fault.js';
+import { checkLinkIntent } from '../intents/check-intent.js';
 import type { LinkIntent } from '../intents/intents.js';
-import { checkLinkIntent } from '../intents/link-intent.js';
 import { resolveNode } from '../view/node-names.js';
 import type { ClusterView } from '../view/view.js';
 import { resolveTarget } from './targets.js';
@@ -96,11 +96,7 @@ function faultChangeFor(
 
 function changeBetween(
   view: ClusterView,
-  {
-    from,
-    to,
-    oneWay,
-  }: Pick<Extract<LinkIntent, { readonly type: 'cut' }>, 'from' | 'to' | 'oneWay'>,
+  { from, to, oneWay }: { from: string; to: string; oneWay: boolean },
   change: Partial<LinkFault>,
 ): (link: FaultyLink) => Partial<LinkFault> {
   const [a, b] = [resolveNode(view, from), resolveNode(view, to)];

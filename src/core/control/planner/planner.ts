@@ -6,9 +6,8 @@
  */
 
 import type { NodeId } from '../../raft/index.js';
-import { checkDiskIntent } from '../intents/disk-intent.js';
+import { checkDiskIntent, checkTimeIntent } from '../intents/check-intent.js';
 import { type Intent, unknownIntent } from '../intents/intents.js';
-import { checkTimeIntent } from '../intents/time-intent.js';
 import { verbLineOf } from '../verbs/write-verb.js';
 import { checkSupported } from '../view/support.js';
 import type { ClusterView } from '../view/view.js';

@@ -5,7 +5,7 @@ import type { Intent, NodeIntent, TargetIntent } from '../intents/intents.js';
 import { verbOfIntent } from '../verbs/verb-table.js';
 import { exactName, idsIn, resolveLeader, resolveNode } from '../view/node-names.js';
 import type { ClusterView } from '../view/view.js';
-import { type LifeState, lifeError } from './life-error.js';
+import { type LifeState, lifeError } from './refusals.js';
 
 /** Returns the targets that a user action accepts besides a node id: `leader`, `all`, or both. */
 function groupTargetsOf(intent: Intent): readonly string[] {

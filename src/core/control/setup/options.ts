@@ -4,16 +4,18 @@
  */
 
 import { badOption } from '../../base/index.js';
-import { type NodeId, nodeId, type ReadMode } from '../../raft/index.js';
+import { nodeId, type ReadMode } from '../../raft/index.js';
+import { checkSpeed } from '../intents/check-intent.js';
 import { defaultClusterName } from '../intents/intents.js';
-import { checkSpeed } from '../intents/time-intent.js';
 import { portMax } from './address.js';
 import { checkSentinelOptions, type EngineName, engineNames } from './engines.js';
 import {
   type FollowerMode,
   followerModes,
+  readModes,
   type TlsSettings,
   type TransportKind,
+  transportKinds,
 } from './node-settings.js';
 
 /** The options of `up` and `startCluster`. Each has a default. */
@@ -74,46 +76,7 @@ export interface ClusterOptions {
 export type ClientAccess = Pick<ClusterOptions, 'password' | 'tls'>;
 
 /** Checked options, with every default filled in. */
-export interface ClusterPlan {
-  readonly name: string;
-  readonly engine: EngineName;
-  /** The nodes of a new cluster. An existing data folder has its own list. */
-  readonly ids: readonly NodeId[];
-  /** True if the user specified the node count. A data folder with a different count is then rejected. */
-  readonly isSizeGiven: boolean;
-  readonly port: number;
-  readonly raftPort: number;
-  /** Null when HTTP is off. */
-  readonly httpPort: number | null;
-  readonly transport: TransportKind;
-  readonly dataDir: string | null;
-  readonly follower: FollowerMode;
-  /** The name by which Sentinel clients ask for the master. Null when the user chose none. */
-  readonly masterName: string | null;
-  readonly reads: ReadMode;
-  readonly electionTimeoutMsMin: number;
-  readonly electionTimeoutMsMax: number;
-  readonly heartbeatIntervalMs: number;
-  readonly fastFailover: boolean;
-  readonly preVote: boolean;
-  readonly checkQuorum: boolean;
-  /** @internal */
-  readonly oneEntryPerMessage: boolean;
-  /** @internal */
-  readonly logTail: boolean;
-  /** @internal */
-  readonly trustClocks: boolean;
-  /** @internal */
-  readonly firstLeader: boolean;
-  readonly maxMemoryBytes: number;
-  readonly speed: number;
-  readonly password: string | null;
-  /** @internal */
-  readonly passwordAlias: string | null;
-  readonly tls: TlsSettings | null;
-  readonly hideValues: boolean;
-  readonly record: string | null;
-}
+export type ClusterPlan = Readonly<ReturnType<typeof planCluster>>;
 
 export const nodesMax = 9;
 const timeoutMsMax = 60_000;
@@ -156,39 +119,29 @@ const allDefaults = {
  * Checks options and fills in the defaults.
  * @throws {LetoError} LETO_BAD_OPTION, with the option's name and its allowed values
  */
-export function planCluster(options: ClusterOptions): ClusterPlan {
+export function planCluster(options: ClusterOptions) {
   const given = Object.entries(options).filter(([, value]) => value !== undefined);
   const all = { ...allDefaults, ...(Object.fromEntries(given) as ClusterOptions) };
   const nodes = checkWholeNumber('nodes', all.nodes, 1, nodesMax);
-  const [electionTimeoutMsMin, electionTimeoutMsMax] = checkPair(
-    'election timeout',
-    all.electionTimeoutMs,
-  );
-  const plan: ClusterPlan = {
+  const [shortestMs, longestMs] = checkPair('election timeout', all.electionTimeoutMs);
+  const plan = {
     name: all.name,
     engine: checkEngine(all.engine, given),
+    /** The nodes of a new cluster. An existing data folder has its own list. */
     ids: Array.from({ length: nodes }, (_, at) => nodeId(`n${at + 1}`)),
+    /** True if the user specified the node count. A data folder with a different count is then rejected. */
     isSizeGiven: options.nodes !== undefined,
     port: checkPort('port', all.port, nodes),
     raftPort: toRaftPort(all, nodes),
+    /** Null when HTTP is off. */
     httpPort: all.httpPort === null ? null : checkPort('http port', all.httpPort, nodes),
-    transport: checkOneOf('transport', all.transport, ['message-port', 'tcp']),
+    transport: checkOneOf('transport', all.transport, transportKinds),
     dataDir: all.dataDir,
     follower: checkOneOf('follower', all.follower, followerModes),
     masterName: all.masterName === null ? null : checkMasterName(all.masterName),
-    reads: checkOneOf('reads', all.reads, ['linearizable', 'lease', 'local']),
-    electionTimeoutMsMin: checkWholeNumber(
-      'election timeout',
-      electionTimeoutMsMin,
-      1,
-      timeoutMsMax,
-    ),
-    electionTimeoutMsMax: checkWholeNumber(
-      'election timeout',
-      electionTimeoutMsMax,
-      2,
-      timeoutMsMax,
-    ),
+    reads: checkOneOf('reads', all.reads, readModes),
+    electionTimeoutMsMin: checkWholeNumber('election timeout', shortestMs, 1, timeoutMsMax),
+    electionTimeoutMsMax: checkWholeNumber('election timeout', longestMs, 2, timeoutMsMax),
     heartbeatIntervalMs: checkWholeNumber('heartbeat', all.heartbeatMs, 1, timeoutMsMax),
     fastFailover: checkOneOf('failover', all.failover, ['timeout', 'fast']) === 'fast',
     preVote: checkOneOf('pre-vote', all.preVote, [true, false]),
@@ -318,3 +271,15 @@ function checkNoOverlap(
 
 /** @internal The options that only a lesson file can set. */
 export type LessonOption = 'oneEntryPerMessage' | 'logTail' | 'trustClocks' | 'firstLeader';
+
+/**
+ * Rejects unknown option names, so that a misspelt option is not silently ignored.
+ * @throws {LetoError} LETO_BAD_OPTION when `options` has a name that is not `allowed`
+ * @example checkOptionNames({ delay: 5 }, ['drop', 'delayMs']); // there is no option delay; use drop or ...
+ */
+export function checkOptionNames(options: object, allowed: readonly string[]): void {
+  const unknown = Object.keys(options).find((name) => !allowed.includes(name));
+  if (unknown === undefined) return;
+  const names = allowed.join(' or ');
+  throw badOption(`there is no option ${unknown}; use ${names}`);
+}

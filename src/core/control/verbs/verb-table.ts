@@ -9,10 +9,8 @@
 
 import { assertPresent, badOption } from '../../base/index.js';
 import { type DiskFault, diskFaultTypes } from '../events/disk-fault.js';
-import { checkDiskIntent } from '../intents/disk-intent.js';
+import { checkDiskIntent, checkLinkIntent, checkTimeIntent } from '../intents/check-intent.js';
 import { defaultClusterName, type Intent } from '../intents/intents.js';
-import { checkLinkIntent } from '../intents/link-intent.js';
-import { checkTimeIntent } from '../intents/time-intent.js';
 import { anyNumber, durationInMs, ratio, share } from '../values/quantities.js';
 import {
   anyWord,

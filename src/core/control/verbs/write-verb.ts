@@ -1,6 +1,8 @@
 /** Formats cluster actions as command lines, the reverse of read-verb.ts, and builds subcommands' usage text. */
 
 import { defaultClusterName, type Intent } from '../intents/intents.js';
+import { isSupported } from '../view/support.js';
+import type { ClusterView } from '../view/view.js';
 import { isOption, type VerbField } from './fields.js';
 import { quoteWord } from './quoting.js';
 import type { IntentVerb } from './verb-forms.js';
@@ -44,6 +46,11 @@ export function commandLineOf(intent: Intent, cluster: string): string {
 export function commandLineFor(cluster: string, verbLine: string): string {
   const name = cluster === defaultClusterName ? '' : ` --name ${cluster}`;
   return `leto-cluster${name} ${verbLine}`;
+}
+
+/** Returns a verb as the UIs echo it: as a whole command line, if a shell can reach the cluster. */
+export function shownCommand(view: ClusterView, verbLine: string): string {
+  return isSupported(view, 'shell') ? commandLineFor(view.cluster, verbLine) : verbLine;
 }
 
 /** Returns a subcommand's usage text, as in `kill <node|leader|all>` or `cut <a> <b> [--one-way]`. */

@@ -8,11 +8,12 @@ import type { ClusterView } from './view.js';
  */
 export function armedFaultTexts({ links, faults }: ClusterView, nowMs: number): string[] {
   const changes = diffLinks([], links);
+  const open = changes.filter(({ cut }) => !cut);
   const { disks, alignArmed, recording } = faults;
   return [
-    ...countText(changes.filter(({ cut }) => cut).length, 'cut'),
-    ...countText(changes.filter(({ cut, drop }) => !cut && drop > 0).length, 'lossy'),
-    ...countText(changes.filter(({ cut, ...delay }) => !cut && isDelay(delay)).length, 'slow'),
+    ...countText(changes.length - open.length, 'cut'),
+    ...countText(open.filter(({ drop }) => drop > 0).length, 'lossy'),
+    ...countText(open.filter(({ delayMs, jitterMs }) => delayMs + jitterMs > 0).length, 'slow'),
     ...disks.map(({ node, type }) => `disk ${node} ${type}`),
     ...(alignArmed ? ['votes will split'] : []),
     ...(recording ? [`REC ${clockText(nowMs - recording.startedAtMs)}`] : []),
@@ -21,8 +22,4 @@ export function armedFaultTexts({ links, faults }: ClusterView, nowMs: number): 
 
 function countText(count: number, fault: string): string[] {
   return count === 0 ? [] : [`${count} ${count === 1 ? 'link' : 'links'} ${fault}`];
-}
-
-function isDelay({ delayMs, jitterMs }: { delayMs: number; jitterMs: number }): boolean {
-  return delayMs + jitterMs > 0;
 }

@@ -1,5 +1,6 @@
 /** Describes in words which node leads in which term, and whether the cluster can serve clients. */
 
+import { isLinkCut } from './cut-links.js';
 import type { NodeStatus, Status } from './status.js';
 import { inEngineWords, isSupported, type Supporting } from './support.js';
 
@@ -73,25 +74,16 @@ export function serviceOf(seen: Seen, view: Supporting = {}): Service {
     const answering = nodes.filter(({ state }) => state === 'running').length;
     return { isServing: leader !== null, text: `${answering} of ${nodes.length} nodes reachable` };
   }
+  const running = voters.filter(({ state }) => state === 'running');
   if (leader === null) {
-    const running = voters.filter(({ state }) => state === 'running').length;
-    const outcome = isSure ? 'writes fail' : `${running} of ${voters.length} nodes running`;
+    const outcome = isSure ? 'writes fail' : `${running.length} of ${voters.length} nodes running`;
     return {
       isServing: false,
-      text: `${hasRaft && running < quorum ? 'no quorum: ' : ''}${outcome}`,
+      text: `${hasRaft && running.length < quorum ? 'no quorum: ' : ''}${outcome}`,
     };
   }
-  const reached = voters.filter(({ id }) => isReached(seen, leader, id)).length;
+  const reached = running.filter(({ id }) => !isLinkCut(seen, leader, id)).length;
   const share = `${reached} of ${voters.length} nodes`;
   if (reached < quorum) return waiting(hasRaft ? 'no quorum' : `reaches ${share}`);
   return { isServing: true, text: `${isSure ? 'serving,' : 'reaches'} ${share}` };
-}
-
-/** True if node `id` is the leader, or is running and its link to the leader is cut in neither direction. */
-function isReached({ nodes, links }: Seen, leader: string, id: string): boolean {
-  if (id === leader) return true;
-  const isCut = links.some(
-    ({ from, to, cut }) => cut && [from, to].every((end) => end === leader || end === id),
-  );
-  return !isCut && nodes.some((node) => node.id === id && node.state === 'running');
 }

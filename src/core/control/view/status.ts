@@ -67,6 +67,8 @@ export interface NodeStatus {
 /** Builds the output of `status --json`. `nowMs` must be on the same clock as `NodeView.startedAtMs`. */
 export function toStatus(view: ClusterView, nowMs: number): Status {
   const leader = leaderOf(view);
+  const { disks, alignArmed, recording } = view.faults;
+  const durationMs = Math.round(nowMs - (recording?.startedAtMs ?? nowMs));
   return {
     cluster: view.cluster,
     ready: isReady(view),
@@ -75,19 +77,7 @@ export function toStatus(view: ClusterView, nowMs: number): Status {
     speed: view.speed,
     nodes: view.nodes.map((node) => toNodeStatus(node, nowMs, view)),
     links: view.links,
-    faults: toFaultsStatus(view.faults, nowMs),
-  };
-}
-
-function toFaultsStatus(
-  { disks, alignArmed, recording }: ArmedFaults,
-  nowMs: number,
-): FaultsStatus {
-  const durationMs = Math.round(nowMs - (recording?.startedAtMs ?? nowMs));
-  return {
-    disks,
-    alignArmed,
-    recording: recording && { file: recording.file, durationMs },
+    faults: { disks, alignArmed, recording: recording && { file: recording.file, durationMs } },
   };
 }
 

@@ -231,6 +231,11 @@ export function isOutdated({ state }: Pick<NodeView, 'state'>): boolean {
   return state === 'dead' || state === 'unreachable';
 }
 
+/** Returns the last index of the longest log. */
+export function lastIndexOf(view: ClusterView): number {
+  return Math.max(0, ...view.nodes.map((node) => node.report?.lastLogIndex ?? 0));
+}
+
 /** Returns the highest term of any node. */
 export function termOf(view: ClusterView): number {
   return Math.max(0, ...view.nodes.map((node) => node.report?.term ?? 0));
@@ -246,10 +251,7 @@ export function isReady(view: ClusterView): boolean {
 
 /** Returns true when the cluster is ready apart from the nodes that could not start. */
 export function isReadyBesideFailed(view: ClusterView): boolean {
-  return isReadyExcept(
-    view,
-    failedNodes(view).map(({ id }) => id),
-  );
+  return isReadyExcept(view, failedNodes(view));
 }
 
 /** Returns the nodes that died of an error, such as damaged data, rather than being killed or stopped. */
@@ -257,16 +259,17 @@ export function failedNodes({ nodes }: ClusterView): NodeView[] {
   return nodes.filter(({ state, error }) => state === 'dead' && error !== null);
 }
 
-function isReadyExcept(view: ClusterView, except: readonly NodeId[]): boolean {
+function isReadyExcept(view: ClusterView, except: readonly NodeView[]): boolean {
   const leader = leaderOf(view)?.report;
   if (!leader) return false;
   const { term } = leader;
   // Student-written Raft nodes need not begin a term with a no-op, so do not wait for one from them.
   const termStartIndex = leader.termStartIndex ?? (isSupported(view, 'guarantees') ? null : 0);
-  const members = [...leader.voters, ...leader.learners].filter((id) => !except.includes(id));
+  const members = [...leader.voters, ...leader.learners];
   if (termStartIndex === null || leader.commitIndex < termStartIndex) return false;
   return members.every((member) => {
     const node = view.nodes.find(({ id }) => id === member);
+    if (node && except.includes(node)) return true;
     if (node?.state !== 'running' || node.report?.term !== term) return false;
     return isSupported(view, 'raft')
       ? node.report.lastApplied >= termStartIndex

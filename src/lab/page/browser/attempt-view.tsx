@@ -2,17 +2,20 @@
 
 import { type ReactNode, useEffect, useMemo } from 'react';
 import type { Intent } from '../../../core/control/index.js';
+import { pluralize } from '../../../screens/picture/index.js';
 import { scrolledByKeys, useKeys, useSize } from '../../../screens/web/page/index.js';
 import {
   type Challenge,
+  type ChallengeAttempt,
   challengeStepsMax,
   challenges,
   type LabStep,
+  labLeaderOf,
   messageMoves,
   playChallenge,
+  stepSentences,
   stepsOfText,
 } from '../../harness/index.js';
-import { attemptSentences, stepCountText } from './attempt-text.js';
 import { type ChallengePosition, toChallengeLink } from './challenge-link.js';
 import { AttemptVerdict } from './harm-banner.js';
 import { LabPicture } from './lab-picture.js';
@@ -83,7 +86,7 @@ function UndoButtons(props: Omit<AttemptViewProps, 'onRestore' | 'onProblem'>): 
         Start again
       </button>
       <output aria-live="off">
-        <b>{stepCountText(steps.length)}</b> shortest known:{' '}
+        <b>{pluralize(steps.length, 'step')}</b> shortest known:{' '}
         {stepsOfText(challenge.solution).length}
       </output>
     </div>
@@ -105,7 +108,7 @@ function Solved({ challenge, count, onRestore }: SolvedProps): ReactNode {
       : `That ${count === shortest ? 'equals' : 'beats'} the shortest known solution.`;
   return (
     <div className="solved">
-      <h2>Solved in {stepCountText(count)}</h2>
+      <h2>Solved in {pluralize(count, 'step')}</h2>
       <p>{comparison}</p>
       <button type="button" className="primary" onClick={onRestore}>
         Replay with the rule restored
@@ -133,4 +136,12 @@ function TakenSteps({ sentences }: { sentences: readonly string[] }): ReactNode 
       </ol>
     </section>
   );
+}
+
+/** Narrates a challenge attempt: one sentence for the cluster's initial state, then one for each player step. */
+export function attemptSentences({ records, start }: ChallengeAttempt): string[] {
+  const own = records.slice(start);
+  const leader = own[0] && labLeaderOf(own[0].after);
+  const opening = leader ? `${leader.id} leads term ${leader.currentTerm}.` : 'Nobody leads yet.';
+  return [`${opening} Time stands still.`, ...stepSentences(own).slice(1)];
 }

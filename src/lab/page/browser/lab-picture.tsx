@@ -8,8 +8,12 @@ import {
   type Intent,
   unsupportedText,
 } from '../../../core/control/index.js';
-import type { ShownCluster, ShownState } from '../../../screens/web/page/index.js';
-import { History, NodeStage } from '../../../screens/web/page/index.js';
+import {
+  blankState,
+  History,
+  NodeStage,
+  type ShownCluster,
+} from '../../../screens/web/page/index.js';
 import { heldEventsOf, LabWatcher, labSupport, type StepRecord } from '../../harness/index.js';
 import { NodeCard } from './node-card.js';
 
@@ -57,9 +61,7 @@ export function LabPicture({
         onOpen={ignore}
         mayAct={false}
         act={act}
-      >
-        {null}
-      </History>
+      />
       {children}
     </div>
   );
@@ -77,10 +79,7 @@ function clusterAfter(
   const moment = records[at]?.after;
   const held = moment ? heldEventsOf(moment) : [];
   const view = { ...watcher.view, held: mayAct ? held : takenBy(records.slice(at + 1), held) };
-  const state: ShownState = {
-    ...{ view, mayAct, timersRun: false, course: '' },
-    ...{ trouble: null, playback: null, lessons: null, prediction: null },
-  };
+  const state = { ...blankState, view, mayAct };
   const nowMs = () => moment?.nowMs ?? 0;
   const refuse = () => Promise.reject(badOption(unsupportedText('this')));
   const cluster: ShownCluster = {

@@ -4,13 +4,14 @@
  */
 
 import { type ReactNode, useEffect, useMemo, useRef } from 'react';
+import { pluralize } from '../../../screens/picture/index.js';
 import {
   type Challenge,
   type FoundSolution,
   playChallenge,
   playRestored,
 } from '../../harness/index.js';
-import { attemptSentences, stepCountText } from './attempt-text.js';
+import { attemptSentences } from './attempt-view.js';
 import { AttemptVerdict, Verdict } from './harm-banner.js';
 import { LabPicture } from './lab-picture.js';
 import { StepList } from './step-list.js';
@@ -99,7 +100,7 @@ function ReplayCard({ replay, ownSteps, onRestore, onLeave }: ReplayViewProps): 
 }
 
 function introductionOf({ type, steps, keptSteps }: ChallengeReplay, ownSteps: number): string {
-  const count = stepCountText(steps.length - keptSteps);
+  const count = pluralize(steps.length - keptSteps, 'step');
   if (type === 'restored') return 'These are the same steps, on nodes that keep every rule.';
   if (type === 'shortest') return `The shortest known solution has ${count}.`;
   if (keptSteps > 0)

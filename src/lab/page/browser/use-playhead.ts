@@ -15,12 +15,7 @@ export interface Playhead {
   readonly toggle: () => void;
 }
 
-interface PlayheadStart {
-  readonly at: number;
-  readonly isPlaying: boolean;
-}
-
-export function usePlayhead(last: number, start: PlayheadStart): Playhead {
+export function usePlayhead(last: number, start: Pick<Playhead, 'at' | 'isPlaying'>): Playhead {
   const [{ at, isPlaying }, set] = useState(start);
   useEffect(() => {
     if (!isPlaying) return;

@@ -12,7 +12,7 @@ import {
 } from '../../../core/control/index.js';
 import { cut, dropsOf, widthOf } from '../../picture/index.js';
 import { hasHeldCursor } from '../input/decide-held.js';
-import { isViewOnly } from '../input/playback.js';
+import { isViewOnly } from '../input/read-only.js';
 import { hasNodeRows, type Prompt, type Scene, selectedNode } from '../scene.js';
 import type { Line } from '../terminal/paint.js';
 import { keyHints, lengthOf } from '../text/format.js';

@@ -3,8 +3,7 @@
 import { unreachable } from '../../../core/base/index.js';
 import { type ClusterView, isOutdated, namesNode, typedVerb } from '../../../core/control/index.js';
 import { cutStart, pluralize, wrap } from '../../picture/index.js';
-import { completionsOf } from '../input/complete.js';
-import { isForNode } from '../input/decide-command.js';
+import { completionsOf, isForNode } from '../input/decide-command.js';
 import { digitOf, groupsOf } from '../input/decide-prompt.js';
 import { needsDiskRepair } from '../panels/node-summary.js';
 import {
@@ -48,12 +47,12 @@ function promptLine({ view, ui }: Scene, prompt: Prompt, columns: number): Line 
   switch (prompt.type) {
     case 'remove': {
       const text = `remove ${prompt.node} from the cluster? its data is kept (y/N) `;
-      return [{ text, tone: 'strong' }, cursor];
+      return [strong(text), cursor];
     }
     case 'quit': {
       const keys = pluralize(keysWritten(ui, view), 'key');
       const text = `stop the cluster? its data is temporary: ${keys} will be lost (y/N) `;
-      return [{ text, tone: 'strong' }, cursor];
+      return [strong(text), cursor];
     }
     case 'cut':
       return choiceLine(`cut or heal link ${prompt.node} to:`, prompt);
@@ -84,7 +83,7 @@ function commandLine(view: ClusterView, ui: UiState, text: string, columns: numb
     return typedLine(`${selectedNode(view, ui)?.id ?? ''}> `, text.replace(/^>/, ''), columns);
   }
   const typed = typedLine('leto-cluster ', typedVerb(text) ?? text, columns);
-  return [...typed, { text: ` ${completionsOf(text, view).join(' ')}`, tone: 'quiet' }];
+  return [...typed, quiet(` ${completionsOf(text, view).join(' ')}`)];
 }
 
 /** Renders the partition prompt with a preview of the groups. Nodes that are not named form one extra group. */
@@ -95,7 +94,7 @@ function partitionLine({ nodes }: ClusterView, text: string, columns: number): L
   const all = [...groups, others].filter((group) => group.length > 0);
   const hint =
     groups.length === 0 ? 'for example 12 345' : all.map((it) => it.join(',')).join(' | ');
-  return [...typedLine('groups: ', text, columns), { text: `  ${hint}`, tone: 'quiet' }];
+  return [...typedLine('groups: ', text, columns), quiet(`  ${hint}`)];
 }
 
 const cursor: Span = { text: '_', tone: 'accent' };
@@ -103,7 +102,7 @@ const cursor: Span = { text: '_', tone: 'accent' };
 /** Renders a label, the typed text and the cursor. Long text is truncated at the start. */
 function typedLine(label: string, text: string, columns: number): Line {
   const shown = cutStart(text, columns - label.length - 1);
-  return [{ text: label, tone: 'strong' }, { text: shown }, cursor];
+  return [strong(label), { text: shown }, cursor];
 }
 
 /** Renders a menu. The selected option is in brackets, so that it can be recognized without colour. */
@@ -113,5 +112,5 @@ function choiceLine(question: string, prompt: ChoicePrompt): Line {
     const label = option.endsWith(key) ? option : `${key} ${option}`;
     return at === prompt.at ? strong(` [${label}]`) : quiet(`  ${label} `);
   });
-  return [{ text: question, tone: 'strong' }, ...options];
+  return [strong(question), ...options];
 }

@@ -11,13 +11,12 @@ import {
   type ClientLine,
   type ClusterHandle,
   type ClusterView,
-  commandLineOf,
   type Intent,
-  isSupported,
   readClientLine,
+  shownCommand,
   verbLineOf,
 } from '../../../core/control/index.js';
-import { BackgroundWriter, type LogGrid } from '../../picture/index.js';
+import { BackgroundWriter, HistoryReader, type LogGrid } from '../../picture/index.js';
 import type { ExternalStore } from '../external-store.js';
 import type { Band } from '../layout/arrange.js';
 import { followGuide, wantsPanels } from '../layout/focus.js';
@@ -35,25 +34,13 @@ import type { TuiOptions } from '../tui-options.js';
 import { actsOnSelected, decide } from './decide.js';
 import { decideMouse } from './decide-mouse.js';
 import { decidePaste } from './decide-prompt.js';
-import { HistoryReader } from './history-reader.js';
 import { Inspector } from './inspector.js';
 import { LogReader } from './log-reader.js';
-import { decideInPlayback } from './playback.js';
+import { asWatcher, decideAsWatcher, decideInPlayback } from './read-only.js';
 import { typedKeysOf } from './typed-keys.js';
 import { refuse, type UiDecision } from './ui-decision.js';
-import { asWatcher, decideAsWatcher } from './watcher.js';
 
-type ControlOptions = Pick<
-  TuiOptions,
-  | 'cluster'
-  | 'sendCommand'
-  | 'sendInBackground'
-  | 'quitMode'
-  | 'playback'
-  | 'guide'
-  | 'isWatcher'
-  | 'greeting'
->;
+type ControlOptions = Omit<TuiOptions, 'stdin' | 'stdout' | 'hasMouse' | 'colour' | 'version'>;
 
 interface Terminal {
   readonly redraw: () => void;
@@ -81,7 +68,7 @@ export class Controls implements ExternalStore<UiState> {
     this.#ui = { ...initialUi, quitMode, note };
     this.#actOfNote = this.#view().lastAct;
     this.#terminal = terminal;
-    const ask: ClusterHandle['ask'] = (question) => options.cluster.ask(question);
+    const ask: ClusterHandle['ask'] = async (question) => options.cluster.ask(question);
     this.#backgroundWriter = new BackgroundWriter({
       view: () => this.#view(),
       send: (node, words) => sendInBackground(readClientLine(words.join(' '), node, this.#view())),
@@ -208,10 +195,7 @@ export class Controls implements ExternalStore<UiState> {
   }
 
   async #dispatch(intent: Intent): Promise<void> {
-    const view = this.#view();
-    const command = isSupported(view, 'shell')
-      ? commandLineOf(intent, view.cluster)
-      : verbLineOf(intent);
+    const command = shownCommand(this.#view(), verbLineOf(intent));
     const note = { text: `running: ${command}`, isFailure: false };
     this.#setNote(note);
     try {

@@ -7,15 +7,18 @@ import { LetoError } from '../../../core/base/index.js';
 import {
   type ClusterView,
   checkSupported,
+  completeWith,
   parseVerbLine,
   readClientLine,
   typedVerb,
+  verbCompletions,
 } from '../../../core/control/index.js';
 import { showBelow } from '../layout/focus.js';
 import { historyLinesMax, selectedNode, type UiState } from '../scene.js';
-import { uiWords } from './complete.js';
-import { quit } from './quit.js';
-import { dispatchIntent, refuse, type UiDecision, updateUi } from './ui-decision.js';
+import { dispatchIntent, quit, refuse, type UiDecision, updateUi } from './ui-decision.js';
+
+/** Commands that exist only in the terminal UI. */
+const uiWords: readonly string[] = ['help', 'q', 'quit'];
 
 /** True if the text typed so far would be sent to a node as a Redis command. */
 export function isForNode(text: string): boolean {
@@ -47,4 +50,14 @@ function sendToNode(text: string, ui: UiState, view: ClusterView): UiDecision {
   const line = readClientLine(text, selectedNode(view, ui)?.id ?? '', view);
   const scroll = { ...ui.scroll, client: 0 };
   return { type: 'sendCommand', line, ui: { ...showBelow(ui, 'client'), scroll, note: null } };
+}
+
+/** Returns the possible completions of the last word in `text`. Empty for a Redis command. */
+export function completionsOf(text: string, view: ClusterView): string[] {
+  return verbCompletions(text, view, uiWords);
+}
+
+/** Extends the last word of `text` to the longest common prefix of its completions. */
+export function complete(text: string, view: ClusterView): string {
+  return completeWith(text, completionsOf(text, view));
 }

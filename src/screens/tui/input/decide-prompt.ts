@@ -13,8 +13,7 @@ import {
 import { diskChoices } from '../../picture/index.js';
 import type { ChoicePrompt, TextPrompt, UiState } from '../scene.js';
 import { isChar } from '../terminal/keys.js';
-import { complete } from './complete.js';
-import { decideCommand } from './decide-command.js';
+import { complete, decideCommand } from './decide-command.js';
 import { dispatchIntent, refuse, type UiDecision, updateUi } from './ui-decision.js';
 
 export function decidePrompt(key: string, ui: UiState, view: ClusterView): UiDecision {

@@ -1,7 +1,7 @@
 /**
  * Maps a key press to a decision: a UI state change, a cluster operation, a Redis command or a terminal action. The
  * functions are pure; Controls executes the decision. decide-prompt.ts handles keys while a prompt is open, and
- * playback.ts while a recording is playing.
+ * read-only.ts in a replay and with `attach --watch`.
  */
 
 import {
@@ -21,8 +21,7 @@ import { openEntryHistory, scrollBy } from '../layout/scroll.js';
 import { hasNodeRows, hasPanel, panelNames, selectedNode, type UiState } from '../scene.js';
 import { decideHeld } from './decide-held.js';
 import { decidePrompt, emptyPrompt } from './decide-prompt.js';
-import { quit } from './quit.js';
-import { dispatchIntent, refuse, type UiDecision, updateUi } from './ui-decision.js';
+import { dispatchIntent, quit, refuse, type UiDecision, updateUi } from './ui-decision.js';
 
 /** Decides what a key does in the given state. `key` is a key name from terminal/keys.ts. */
 export function decide(key: string, ui: UiState, view: ClusterView): UiDecision {
@@ -100,9 +99,9 @@ const decisions: Readonly<Record<Exclude<KeyAction, DirectAction>, Decide>> = {
 const decisionsInHelp: Partial<Record<KeyAction, Decide>> = {
   help: (ui) => updateUi(ui, { isHelpOpen: false }),
   back: (ui) => updateUi(ui, { isHelpOpen: false }),
-  redraw: () => ({ type: 'redraw' }),
-  suspend: () => ({ type: 'suspend' }),
-  quit: (ui, view, key) => (key === 'q' ? quit(ui, view) : { type: 'quit' }),
+  redraw: decisions.redraw,
+  suspend: decisions.suspend,
+  quit: decisions.quit,
   up: (ui) => updateUi(ui, { helpTop: Math.max(0, ui.helpTop - 1) }),
   down: (ui) => updateUi(ui, { helpTop: ui.helpTop + 1 }),
 };

@@ -1,7 +1,7 @@
 /** Polls a node for its log output and its keys, which the inspector panel shows. */
 
 import { isDeepStrictEqual } from 'node:util';
-import type { ClusterHandle, NodeView } from '../../../core/control/index.js';
+import type { ClusterHandle } from '../../../core/control/index.js';
 import type { Inspection } from '../scene.js';
 
 const askEveryMs = 1000;
@@ -42,23 +42,10 @@ export class Inspector {
   }
 
   async #inspect({ node, prefix }: InspectionTarget): Promise<Inspection> {
-    const [lines, keys] = await Promise.all([this.#linesOf(node), this.#keysOf(node, prefix)]);
+    const [{ lines }, keys] = await Promise.all([
+      this.#ask({ type: 'lines', node }).catch(() => ({ lines: [] })),
+      this.#ask({ type: 'keys', node, prefix, max: keysMax }).catch(() => null),
+    ]);
     return { node, prefix, lines, keys };
-  }
-
-  async #linesOf(node: NodeView['id']): Promise<readonly string[]> {
-    try {
-      return (await this.#ask({ type: 'lines', node })).lines;
-    } catch {
-      return [];
-    }
-  }
-
-  async #keysOf(node: NodeView['id'], prefix: string): Promise<Inspection['keys']> {
-    try {
-      return await this.#ask({ type: 'keys', node, prefix, max: keysMax });
-    } catch {
-      return null;
-    }
   }
 }

@@ -1,7 +1,7 @@
 /** What the terminal UI's input handlers (decide*.ts) return: an action for the `Controls` class to execute. */
 
-import type { ClientLine, Intent } from '../../../core/control/index.js';
-import type { UiState } from '../scene.js';
+import type { ClientLine, ClusterView, Intent } from '../../../core/control/index.js';
+import { keysWritten, type UiState } from '../scene.js';
 
 /** What to do in response to user input. Variants with `ui` also replace the UI state. */
 export type UiDecision =
@@ -24,4 +24,10 @@ export function refuse(ui: UiState, text: string): UiDecision {
 /** Returns a decision that runs a cluster operation, such as killing a node. */
 export function dispatchIntent(ui: UiState, intent: Intent): UiDecision {
   return { type: 'dispatch', intent, ui };
+}
+
+/** Handles `q`. Asks for confirmation if quitting would delete the data of a cluster that holds keys. */
+export function quit(ui: UiState, view: ClusterView): UiDecision {
+  const isAsked = ui.quitMode === 'delete' && keysWritten(ui, view) > 0;
+  return isAsked ? updateUi(ui, { prompt: { type: 'quit' } }) : { type: 'quit' };
 }

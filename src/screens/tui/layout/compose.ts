@@ -1,6 +1,6 @@
 /** Puts one whole screen together: the title, the panels, a lesson's text, the status line and the keys. */
 
-import { commandLineFor, isSupported } from '../../../core/control/index.js';
+import { shownCommand } from '../../../core/control/index.js';
 import { slideOf } from '../../picture/index.js';
 import { keyLine, lessonKeyLine } from '../bars/key-line.js';
 import { requestLine } from '../bars/request-line.js';
@@ -120,6 +120,5 @@ function footerOf(scene: Scene): Partial<Frame> {
   if (!view.lastAct || isGuided) return { bottomLeft };
   // The view also names what was undone, but the verb takes no arguments.
   const verb = oneLine(view.lastAct.verb).replace(/^undo .*/, 'undo');
-  const command = isSupported(view, 'shell') ? commandLineFor(view.cluster, verb) : verb;
-  return { bottomLeft, bottomRight: [quiet(`last action: ${command}`)] };
+  return { bottomLeft, bottomRight: [quiet(`last action: ${shownCommand(view, verb)}`)] };
 }

@@ -1,7 +1,7 @@
 /** Scrolls the focused panel within its content, and moves the cursor in the log panel. */
 
 import { unreachable } from '../../../core/base/index.js';
-import { type ClusterView, ledgerEntriesMin } from '../../../core/control/index.js';
+import { type ClusterView, lastIndexOf, ledgerEntriesMin } from '../../../core/control/index.js';
 import { eventRuns } from '../../picture/index.js';
 import type { PanelName, UiState } from '../scene.js';
 import { focusOn } from './focus.js';
@@ -16,14 +16,10 @@ export function scrollBy(ui: UiState, view: ClusterView, by: number): UiState {
 
 /** Moves the log cursor back `by` entries. Moving past the newest entry clears the cursor and resumes tailing. */
 function moveCursor(ui: UiState, view: ClusterView, by: number): UiState {
-  const last = lastEntry(view);
+  const last = lastIndexOf(view);
   const entry = Math.max((ui.entry ?? last + 1) - by, last - ledgerEntriesMin, 1);
   if (entry > last) return { ...ui, entry: null, entryHistory: null };
   return { ...ui, entry, entryHistory: ui.entryHistory && { result: null, top: 0 } };
-}
-
-function lastEntry({ nodes }: ClusterView): number {
-  return Math.max(0, ...nodes.map(({ report }) => report?.lastLogIndex ?? 0));
 }
 
 /**
@@ -31,7 +27,7 @@ function lastEntry({ nodes }: ClusterView): number {
  * no longer visible in the log, or else the newest entry.
  */
 export function openEntryHistory(ui: UiState, view: ClusterView): UiState {
-  const entry = ui.entry ?? view.dropped.at(-1)?.index ?? lastEntry(view);
+  const entry = ui.entry ?? view.dropped.at(-1)?.index ?? lastIndexOf(view);
   if (entry === 0) return ui;
   return { ...focusOn(ui, 'log'), entry, entryHistory: { result: null, top: 0 } };
 }

@@ -3,7 +3,7 @@
 import { cut, wrap } from '../../picture/index.js';
 import { type ClientExchange, type Scene, selectedNode } from '../scene.js';
 import type { Line } from '../terminal/paint.js';
-import { oneLine, strong } from '../text/format.js';
+import { alert, oneLine, quiet, strong } from '../text/format.js';
 import type { Frame } from '../text/frame.js';
 import type { Panel } from './panel.js';
 import { scrollLabel, visibleItems } from './visible-items.js';
@@ -14,7 +14,7 @@ function draw({ view, ui, isReadOnly }: Scene, columns: number, rows: number): F
   const back = ui.scroll.client ?? 0;
   const node = selectedNode(view, ui)?.id ?? 'a node';
   const usage = cut(`: sends a command to ${node}, for example :set a 1`, columns);
-  const hint: Line[] = [[{ text: usage, tone: 'quiet' }]];
+  const hint: Line[] = [[quiet(usage)]];
   const lines = ui.transcript.flatMap((exchange) => exchangeLines(exchange, columns));
   return {
     title: [strong(`Client${scrollLabel(back, 'lines')}`)],
@@ -30,12 +30,12 @@ function exchangeLines({ command, reply, isFailure }: ClientExchange, columns: n
   const words = oneLine(command.slice(prompt.length));
   const shown = reply.slice(0, replyLinesMax);
   const missing = reply.length - shown.length;
-  const more: Line[] = missing > 0 ? [[{ text: `and ${missing} more lines`, tone: 'quiet' }]] : [];
+  const more: Line[] = missing > 0 ? [[quiet(`and ${missing} more lines`)]] : [];
   return [
-    [{ text: prompt, tone: 'strong' }, { text: cut(words, columns - prompt.length) }],
+    [strong(prompt), { text: cut(words, columns - prompt.length) }],
     ...shown
       .flatMap((line, at) => replyLines(line, isFailure && at === 0, columns))
-      .map((text): Line => [isFailure ? { text, tone: 'alert' } : { text }]),
+      .map((text): Line => [isFailure ? alert(text) : { text }]),
     ...more,
   ];
 }
@@ -44,7 +44,7 @@ function exchangeLines({ command, reply, isFailure }: ClientExchange, columns: n
 const rowsPerReplyLineMax = 3;
 
 function replyLines(line: string, isMarked: boolean, columns: number): string[] {
-  const indent = cut(indentOf(line), Math.floor(columns / 2));
+  const indent = cut(/^ */.exec(line)?.[0] ?? '', Math.floor(columns / 2));
   const texts = wrap(
     oneLine(line),
     columns - indent.length - failureMark.length,
@@ -54,7 +54,3 @@ function replyLines(line: string, isMarked: boolean, columns: number): string[] 
 }
 
 const failureMark = '✗ ';
-
-function indentOf(line: string): string {
-  return /^ */.exec(line)?.[0] ?? '';
-}

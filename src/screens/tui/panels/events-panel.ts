@@ -11,10 +11,11 @@ import {
 } from '../../picture/index.js';
 import { hasPanel, type PanelName, panelNames, type Scene, type UiState } from '../scene.js';
 import type { Line, Tone } from '../terminal/paint.js';
-import { keyHints, oneLine, quiet, strong, tintTerms } from '../text/format.js';
+import { keyHints, labelled, oneLine, quiet, strong } from '../text/format.js';
 import type { Frame } from '../text/frame.js';
 import { episodeLines } from './episode-lines.js';
 import type { Panel } from './panel.js';
+import { visibleWholeItems } from './visible-items.js';
 
 const linesPerEventMax = 3;
 
@@ -59,20 +60,17 @@ function eventLines({ view, ui }: Scene, columns: number, linesMax: number): Lin
     back === 0
       ? runs.length
       : Math.max(countFittingRuns(runs, columns, linesMax), runs.length - back);
-  const lines: Line[] = [];
-  for (const run of runs.slice(Math.max(0, end - linesMax), end).reverse()) {
-    const added = runLines(run, columns, Math.min(linesPerEventMax, linesMax));
-    if (lines.length + added.length > linesMax) break;
-    lines.unshift(...added);
-  }
-  return lines;
+  const items = runs
+    .slice(Math.max(0, end - linesMax), end)
+    .map((run) => runLines(run, columns, linesMax));
+  return visibleWholeItems(items, linesMax, 0);
 }
 
 /** Returns how many events fill the panel when it is scrolled to the top. A group of repeats counts as one. */
 function countFittingRuns(runs: readonly EventRun[], columns: number, linesMax: number): number {
   let left = linesMax;
   const beyond = runs.findIndex((run) => {
-    left -= runLines(run, columns, Math.min(linesPerEventMax, linesMax)).length;
+    left -= runLines(run, columns, linesMax).length;
     return left < 0;
   });
   return beyond < 0 ? runs.length : beyond;
@@ -86,12 +84,8 @@ function headText({ filter, scroll }: UiState): string {
 
 function runLines(run: EventRun, columns: number, linesMax: number): Line[] {
   const time = `${timeOfDay(placeOfRun(run).at)}  `;
-  const tone = tones[run.first.event];
-  const text = wrap(textOf(run), columns - time.length, linesMax);
-  return text.map((line, at) => {
-    const prefix = quiet(at === 0 ? time : ' '.repeat(time.length));
-    return [prefix, ...(tone ? [{ text: line, tone }] : tintTerms(line))];
-  });
+  const texts = wrap(textOf(run), columns - time.length, Math.min(linesPerEventMax, linesMax));
+  return labelled(quiet(time), texts, tones[run.first.event]);
 }
 
 function textOf(run: EventRun): string {

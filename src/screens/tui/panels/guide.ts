@@ -128,7 +128,7 @@ function pagesOf(lines: readonly Line[], rows: number): Line[][] {
 
 /** Word-wraps a paragraph, preserving the style of each span. */
 function paragraphLines({ prefix = '', spans }: GuideParagraph, columns: number): Line[] {
-  const text = spans.map((span) => span.text).join('');
+  const text = paintPlain(spans);
   const indent = widthOf(prefix);
   let end = 0;
   return wrap(text, columns - indent, Number.POSITIVE_INFINITY).map((line, row) => {

@@ -7,7 +7,7 @@ import {
   keyBindings,
   type Supporting,
 } from '../../../core/control/index.js';
-import { isViewOnly } from '../input/playback.js';
+import { isViewOnly } from '../input/read-only.js';
 import type { PanelName, QuitMode, Scene } from '../scene.js';
 import type { Line } from '../terminal/paint.js';
 import { glyphLegend, quiet, strong } from '../text/format.js';
@@ -41,14 +41,7 @@ function descriptionOf(panel: PanelName, view: Supporting): string {
 /** Returns `rows` lines of the help, scrolled down by `helpTop`. */
 function draw(scene: Scene, columns: number, rows: number): Frame {
   const { view, ui, playback } = scene;
-  const keys =
-    playback === undefined
-      ? [
-          ...keysInLesson(scene, columns),
-          ...keysOfPanel(ui.focus, view, columns),
-          ...generalKeys(ui.focus, view, columns),
-        ]
-      : keysInPlayback(view, columns);
+  const keys = playback === undefined ? liveKeys(scene, columns) : keysInPlayback(view, columns);
   const lines = [...keys, ...legend(view, playback === undefined ? quitTexts[ui.quitMode] : '')];
   return {
     title: [strong('Help')],
@@ -77,34 +70,26 @@ export function isKeyOfPanel({ topic = 'screen' }: KeyBinding, panel: PanelName)
 
 const clusterKeys = (view: Supporting) => keyBindings('cluster', 'terminal', view);
 
-function keysInLesson({ isGuided }: Scene, columns: number): Line[] {
-  if (!isGuided) return [];
-  const keys = inColumns(keyBindings('lesson', 'terminal'), columns);
-  return [[{ text: 'in the lesson:', tone: 'strong' }], ...keys];
-}
-
-function keysOfPanel(panel: PanelName, view: Supporting, columns: number): Line[] {
-  const own = clusterKeys(view).filter((binding) => isKeyOfPanel(binding, panel));
+function liveKeys({ view, ui: { focus }, isGuided }: Scene, columns: number): Line[] {
+  const lesson = inColumns(keyBindings('lesson', 'terminal'), columns);
+  const held = focus === 'messages' ? keyBindings('held', 'terminal', view) : [];
+  const own = clusterKeys(view).filter((binding) => isKeyOfPanel(binding, focus));
+  const others = clusterKeys(view).filter((binding) => !isKeyOfPanel(binding, focus));
   return [
-    [{ text: `${panel}: `, tone: 'strong' }, { text: descriptionOf(panel, view) }],
-    ...inColumns(
-      panel === 'messages' ? [...keyBindings('held', 'terminal', view), ...own] : own,
-      columns,
-    ),
+    ...(isGuided ? [[strong('in the lesson:')], ...lesson] : []),
+    [strong(`${focus}: `), { text: descriptionOf(focus, view) }],
+    ...inColumns([...held, ...own], columns),
+    [strong('in any panel:')],
+    ...inColumns(others, columns),
   ];
-}
-
-function generalKeys(panel: PanelName, view: Supporting, columns: number): Line[] {
-  const others = clusterKeys(view).filter((binding) => !isKeyOfPanel(binding, panel));
-  return [[{ text: 'in any panel:', tone: 'strong' }], ...inColumns(others, columns)];
 }
 
 function keysInPlayback(view: Supporting, columns: number): Line[] {
   const viewing = clusterKeys(view).filter(({ action }) => isViewOnly(action));
   return [
-    [{ text: 'a recording: ', tone: 'strong' }, { text: 'it can be played but not changed' }],
+    [strong('a recording: '), { text: 'it can be played but not changed' }],
     ...inColumns(keyBindings('replay', 'terminal'), columns),
-    [{ text: 'other keys:', tone: 'strong' }],
+    [strong('other keys:')],
     ...inColumns(viewing, columns),
   ];
 }
@@ -126,7 +111,7 @@ function inColumns(bindings: readonly KeyBinding[], columns: number): Line[] {
 function spansOf({ keys, help }: KeyBinding): Line {
   const names = keys.length > 2 ? `${keys[0]}-${keys.at(-1)}` : keys.join(' ');
   return [
-    { text: `  ${names}`.padEnd(keysColumns + 2), tone: 'strong' },
+    strong(`  ${names}`.padEnd(keysColumns + 2)),
     { text: help.padEnd(bindingColumns - keysColumns - 2) },
   ];
 }

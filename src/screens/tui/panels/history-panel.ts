@@ -4,7 +4,7 @@ import type { Biography, EntryBiography } from '../../../core/control/index.js';
 import { timeOfDay, wrap } from '../../picture/index.js';
 import type { Scene } from '../scene.js';
 import type { Line } from '../terminal/paint.js';
-import { oneLine, strong, tintTerms } from '../text/format.js';
+import { labelled, oneLine, quiet, strong } from '../text/format.js';
 import type { Frame } from '../text/frame.js';
 import type { Panel } from './panel.js';
 import { scrolledLines } from './visible-items.js';
@@ -48,10 +48,6 @@ const timeColumns = '03:04:05.678 '.length;
 
 function textLines(text: string, time: string, columns: number): Line[] {
   const indent = time === '' ? 0 : timeColumns;
-  return wrap(oneLine(text), columns - indent, linesPerTextMax).map(
-    (line, at): Line => [
-      { text: (at === 0 ? time : '').padEnd(indent), tone: 'quiet' },
-      ...tintTerms(line),
-    ],
-  );
+  const texts = wrap(oneLine(text), columns - indent, linesPerTextMax);
+  return labelled(quiet(time.padEnd(indent)), texts);
 }

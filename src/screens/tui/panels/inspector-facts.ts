@@ -11,7 +11,7 @@ import {
 } from '../../../core/control/index.js';
 import { phaseText, pluralize, wrap } from '../../picture/index.js';
 import type { Line } from '../terminal/paint.js';
-import { addressOf, noValue, oneLine, stateWord, tintTerms } from '../text/format.js';
+import { addressOf, labelled, noValue, oneLine, quiet, stateWord } from '../text/format.js';
 import { bytesText, durationText } from '../text/quantities.js';
 
 /** The maximum number of lines per fact. A longer one is cut. */
@@ -29,14 +29,10 @@ export function factLines(
 ): Line[] {
   const facts = factsOf(node, nowMs, view);
   const width = Math.max(nameColumns, ...facts.map(([name]) => name.length + 1));
+  const tone = isOutdated(node) ? 'quiet' : undefined;
   return facts.flatMap(([name, fact]) => {
     const texts = wrap(oneLine(fact), columns - width, factLinesMax);
-    return texts.map((text, at): Line => {
-      const first = { text: (at === 0 ? name : '').padEnd(width), tone: 'quiet' } as const;
-      return name === errorName
-        ? [first, { text, tone: 'alert' }]
-        : [first, ...(!isOutdated(node) ? tintTerms(text) : [{ text, tone: 'quiet' } as const])];
-    });
+    return labelled(quiet(name.padEnd(width)), texts, name === errorName ? 'alert' : tone);
   });
 }
 

@@ -7,7 +7,7 @@ import { isSupported, type NodeView, type Supporting } from '../../../core/contr
 import { cut, pluralize } from '../../picture/index.js';
 import { type Inspection, type Scene, selectedNode } from '../scene.js';
 import type { Line } from '../terminal/paint.js';
-import { cutLine, headLine, lengthOf, oneLine, strong } from '../text/format.js';
+import { cutLine, headLine, oneLine, quiet, spread, strong } from '../text/format.js';
 import type { Frame } from '../text/frame.js';
 import { factLines } from './inspector-facts.js';
 import type { Panel } from './panel.js';
@@ -87,9 +87,8 @@ function sideBySide(inspected: InspectedNode, columns: number, rows: number): Li
   );
   const keys = keyLines(inspected, columns - width - gap.length, upper);
   const both = Array.from({ length: upper }, (_, at): Line => {
-    const left = cutLine(facts[at] ?? [], width);
-    const rest = ' '.repeat(width - lengthOf(left));
-    return [...left, { text: rest }, { text: gap, tone: 'faint' }, ...(keys[at] ?? [])];
+    const left = spread(cutLine(facts[at] ?? [], width), [], width);
+    return [...left, { text: gap, tone: 'faint' }, ...(keys[at] ?? [])];
   });
   return [...both, ...ownLogLines(inspected, columns, rows - upper)];
 }
@@ -105,7 +104,7 @@ function keyLines({ node, inspection }: InspectedNode, columns: number, rows: nu
   const count = keys ? pluralize(keys.count, 'key') : 'keys';
   const title = cut(prefix === '' ? count : `${count} with prefix ${prefix}`, columns - 2);
   const lines = (keys?.pairs ?? []).map((pair) => pairLine(pair, columns));
-  const hint: Line = [{ text: keys ? 'none' : unknownKeys(node), tone: 'quiet' }];
+  const hint: Line = [quiet(keys ? 'none' : unknownKeys(node))];
   return [headLine(title, columns), ...(lines.length > 0 ? lines : [hint])].slice(0, rows);
 }
 
@@ -121,7 +120,7 @@ type Pair = NonNullable<Inspection['keys']>['pairs'][number];
 function pairLine({ key, value }: Pair, columns: number): Line {
   const name = cut(oneLine(key), Math.floor(columns / 2) - 3);
   const text = cut(oneLine(value), columns - name.length - 3);
-  return [{ text: name, tone: 'strong' }, { text: ' = ', tone: 'quiet' }, { text }];
+  return [strong(name), quiet(' = '), { text }];
 }
 
 function ownLogLines(

@@ -3,7 +3,7 @@
 import type { NodeView } from '../../../core/control/index.js';
 import type { Scene } from '../scene.js';
 import type { Line } from '../terminal/paint.js';
-import { oneLine, quiet } from '../text/format.js';
+import { oneLine, quiet, strong } from '../text/format.js';
 import type { Frame } from '../text/frame.js';
 import { rowStart, rowsTitle, visibleNodeRows } from './node-rows.js';
 import type { Panel } from './panel.js';
@@ -21,17 +21,17 @@ function draw(scene: Scene, _columns: number, rows: number): Frame {
 
 /** Renders a node's key-value pairs, sorted by key so that they line up across nodes. */
 export function pairSpans({ state, store }: NodeView): Line {
-  if (!store) return [{ text: state === 'dead' ? 'its memory is gone' : '', tone: 'quiet' }];
-  if (store.count === 0) return [{ text: 'no keys', tone: 'quiet' }];
+  if (!store) return [quiet(state === 'dead' ? 'its memory is gone' : '')];
+  if (store.count === 0) return [quiet('no keys')];
   const pairs = store.pairs.toSorted((a, b) => (a.key < b.key ? -1 : 1));
   const more = store.count - pairs.length;
   return [
     ...pairs.flatMap(
       ({ key, value }, at): Line => [
         { text: `${at > 0 ? '  ' : ''}${oneLine(key)} = ` },
-        { text: oneLine(value), tone: 'strong' },
+        strong(oneLine(value)),
       ],
     ),
-    { text: more > 0 ? `  and ${more} more` : '', tone: 'quiet' },
+    quiet(more > 0 ? `  and ${more} more` : ''),
   ];
 }

@@ -12,7 +12,7 @@ import {
 import { cut, wrap } from '../../picture/index.js';
 import type { Scene } from '../scene.js';
 import type { Line, Span } from '../terminal/paint.js';
-import { noValue, quiet, strong } from '../text/format.js';
+import { alert, noValue, quiet, strong } from '../text/format.js';
 import type { Frame } from '../text/frame.js';
 import { shortNumber } from '../text/quantities.js';
 import { nodeWithGlyph, pickNode, visibleNodeRows } from './node-rows.js';
@@ -31,9 +31,12 @@ export const linksPanel: Panel = {
 function draw(scene: Scene, columns: number, rows: number): Frame {
   const faults = diffLinks([], scene.view.links);
   const matrix = matrixLines(scene, columns, rows);
-  const descriptions = faultsToDescribe(scene.view).flatMap((fault) =>
-    wrap(describeLink(fault), columns - descriptionIndent.length, linesPerFaultMax),
-  );
+  // Cuts need no description: the matrix shows them in full.
+  const descriptions = faults
+    .filter(({ cut }) => !cut)
+    .flatMap((fault) =>
+      wrap(describeLink(fault), columns - descriptionIndent.length, linesPerFaultMax),
+    );
   const room = Math.max(0, rows - matrix.length);
   const text = descriptions.slice(0, room).map((line, at): Line => {
     const isCutShort = at === room - 1 && descriptions.length > room;
@@ -47,11 +50,6 @@ function draw(scene: Scene, columns: number, rows: number): Frame {
     topRight: [quiet(faultSummary(faults))],
     lines: [...matrix, ...text].slice(0, rows),
   };
-}
-
-/** Returns the link faults to spell out below the table of links. Cuts are omitted: the table shows them in full. */
-function faultsToDescribe({ links }: ClusterView): readonly LinkFault[] {
-  return diffLinks([], links).filter(({ cut }) => !cut);
 }
 
 const descriptionIndent = '  ';
@@ -86,7 +84,7 @@ function matrixLines(scene: Scene, columns: number, rows: number): Line[] {
   );
   const to = width > idColumns + toWord.length ? toWord : '';
   const titles = nodes.map(({ id }) => cut(to + id, width - 1).padEnd(width)).join('');
-  const titleRow: Line = [{ text: ' from'.padEnd(indent) + titles, tone: 'quiet' }];
+  const titleRow: Line = [quiet(' from'.padEnd(indent) + titles)];
   const body = nodes.map((from): Line => {
     const cells = nodes.map((to) => cellOf(linkBetween(view, from, to), width));
     return [...nodeWithGlyph(scene, from), { text: '  ' }, ...cells];
@@ -112,8 +110,8 @@ function linkBetween(view: ClusterView, from: NodeView, to: NodeView): LinkCell 
 function cellOf(link: LinkCell, width: number): Span {
   const text = cut(textThatFits(link, width - 1), width - 1).padEnd(width);
   const isAlive = link.from.state === 'running' && link.to.state === 'running';
-  if (!isAlive || link.from === link.to) return { text, tone: 'quiet' };
-  return link.fault ? { text, tone: 'alert' } : { text };
+  if (!isAlive || link.from === link.to) return quiet(text);
+  return link.fault ? alert(text) : { text };
 }
 
 /** Returns a label for a link's message rate and fault, abbreviated to fit `columns` if possible. */

@@ -194,8 +194,8 @@ function nodeLine(
  * matchIndex. Hiding either index loses nothing, because both also appear as numbers at the end of the row.
  */
 function gapOf(before: readonly LogMark[], after: readonly LogMark[]): Span {
-  if (after.includes('dropped')) return { text: glyphs.dropped, tone: 'alert' };
-  if (after.includes('nextIndex')) return { text: glyphs.nextIndex, tone: 'strong' };
+  if (after.includes('dropped')) return alert(glyphs.dropped);
+  if (after.includes('nextIndex')) return strong(glyphs.nextIndex);
   return { text: before.includes('matchIndex') ? glyphs.matchIndex : ' ' };
 }
 

@@ -5,7 +5,7 @@ import { cut, wrap } from '../../picture/index.js';
 import { hasHeldCursor, heldCursor } from '../input/decide-held.js';
 import type { Scene, UiState } from '../scene.js';
 import type { Line } from '../terminal/paint.js';
-import { headLine, oneLine, quiet, strong, tintTerms } from '../text/format.js';
+import { headLine, labelled, oneLine, quiet, strong, tintTerms } from '../text/format.js';
 import type { Frame } from '../text/frame.js';
 import { shortNumber } from '../text/quantities.js';
 import { selectionMark } from './node-rows.js';
@@ -76,10 +76,7 @@ const typeColumns = 'InstallSnapshotReply'.length;
 function noteLines(note: MessageNote, count: string, columns: number, linesMax: number): Line[] {
   const prefix = `${note.from} → ${note.to}  ${count}`;
   const texts = wrap(textOf(note, columns), columns - prefix.length, linesMax);
-  return texts.map((text, at): Line => {
-    const start = { text: at === 0 ? prefix : ' '.repeat(prefix.length) };
-    return [start, ...(note.isLost ? [{ text, tone: 'alert' } as const] : tintTerms(text))];
-  });
+  return labelled({ text: prefix }, texts, note.isLost ? 'alert' : undefined);
 }
 
 function textOf({ type, term, details, isLost }: MessageNote, columns: number): string {
@@ -97,7 +94,7 @@ function heldLines({ view, ui, isReadOnly }: Scene, columns: number, rows: numbe
   const these = isTight ? held.length : 'these';
   const some = isReadOnly ? `${these} are held` : `n runs the first of ${these}`;
   const hint = held.length === 0 ? 'nothing is held' : some;
-  const title: Line = [{ text: cut(`time is stopped: ${hint}`, columns), tone: 'strong' }];
+  const title: Line = [strong(cut(`time is stopped: ${hint}`, columns))];
   const cursor = hasHeldCursor(ui, view) ? heldCursor(ui, view) : null;
   const { from, count } = heldRange(held.length, cursor ?? 0, rows);
   const shown = held.slice(from, from + count);

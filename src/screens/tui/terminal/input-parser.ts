@@ -24,10 +24,6 @@ export interface MouseInput {
   readonly row: number;
 }
 
-export function isMouse(input: TerminalInput): input is MouseInput {
-  return input.type === 'click' || input.type === 'wheelUp' || input.type === 'wheelDown';
-}
-
 export const backgroundQuery = '\x1b]11;?\x1b\\';
 export const attributesQuery = '\x1b[c';
 

@@ -126,7 +126,7 @@ function channelsOf(hexColour: string): number[] {
 }
 
 /** A background colour: red, green and blue, from 0 to 1. */
-type Background = readonly [number, number, number];
+export type Background = readonly [number, number, number];
 
 /** The light colour numbers in COLORFGBG: white, and all bright colours except dark grey. */
 const lightColours: ReadonlySet<string> = new Set(['7', '9', '10', '11', '12', '13', '14', '15']);

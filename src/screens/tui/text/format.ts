@@ -8,7 +8,7 @@ import {
   type Supporting,
 } from '../../../core/control/index.js';
 import { cut, phaseText, widthOf } from '../../picture/index.js';
-import type { Line, Span } from '../terminal/paint.js';
+import type { Line, Span, Tone } from '../terminal/paint.js';
 
 export const noValue = '-';
 
@@ -64,6 +64,15 @@ export function tintTerms(text: string): Line {
     const term = /^(?:term|epoch) (\d+)$/.exec(part)?.[1];
     return term === undefined ? { text: part } : { text: part, term: Number(term) };
   });
+}
+
+/** Puts `label` before the first of some wrapped lines, and indents the others. Without a tone, terms are tinted. */
+export function labelled(label: Span, texts: readonly string[], tone?: Tone): Line[] {
+  const indent = { ...label, text: ' '.repeat(label.text.length) };
+  return texts.map((text, at) => [
+    at === 0 ? label : indent,
+    ...(tone ? [{ text, tone }] : tintTerms(text)),
+  ]);
 }
 
 /** Returns a heading: the text, then a rule to the right edge. */

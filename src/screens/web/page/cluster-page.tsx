@@ -4,8 +4,9 @@ import type { ReactNode } from 'react';
 import { type ClusterView, isSupported, keyTip } from '../../../core/control/index.js';
 import { asReplayed, slideOf, withRequestsAfter } from '../../picture/index.js';
 import { type PageControls, useControls } from './input/use-controls.js';
-import { useLogsInView } from './input/use-logs-in-view.js';
-import { useStageInView } from './input/use-stage-in-view.js';
+import { useLogsInView, useStageInView } from './input/use-lesson-scroll.js';
+import { LessonAtPresent } from './lesson/lesson-at-present.js';
+import { LessonPanel } from './lesson/lesson-panel.js';
 import { LessonPicker } from './lesson/lesson-picker.js';
 import { EntryHistoryPanel } from './panels/entry-history-panel.js';
 import { Header } from './panels/header.js';
@@ -28,10 +29,10 @@ interface ClusterProps {
   readonly timeline: ReactNode;
   /** Rewinds to a point in time. Must be a stable reference, or the event list re-renders on every change. */
   readonly onGoBack: (dateMs: number) => void;
-  /** The lesson panel, rendered beside the node drawing. */
-  readonly lesson?: ReactNode;
-  /** The cluster that gives the lessons. Unset while the past is shown, which no step is about. */
-  readonly teacher?: TeachingCluster | undefined;
+  /** The cluster that gives the lessons. */
+  readonly teacher?: TeachingCluster;
+  /** Returns to the present. Set only while the past is shown, which no lesson step is about. */
+  readonly onReturn?: (() => void) | undefined;
   /** Set only until the user first acts on a simulated cluster. While it is set, the welcome panel is shown. */
   readonly newCluster?: TeachingCluster | undefined;
 }
@@ -39,7 +40,7 @@ interface ClusterProps {
 type PartProps = ClusterProps & { readonly controls: PageControls };
 
 export function ClusterPage(props: ClusterProps): ReactNode {
-  const { cluster, view, mayAct, lesson, teacher } = props;
+  const { cluster, view, mayAct, teacher, onReturn } = props;
   const controls = useControls(cluster, view, mayAct);
   useStageInView();
   const { chosen, set, side, act } = controls;
@@ -47,8 +48,8 @@ export function ClusterPage(props: ClusterProps): ReactNode {
   const card = lessons?.card;
   const direction = card?.direction;
   useLogsInView(card);
-  const isSlide =
-    teacher && lessons?.isDirected && !side.content && !direction?.layers.includes('dashboard');
+  const hasPanels = side.content || direction?.layers.includes('dashboard');
+  const isSlide = teacher && !onReturn && lessons?.isDirected && !hasPanels;
   const stage = {
     ...{ mayAct, act, timersRun, onSelect: set.node },
     view: withRequestsAfter(view, card?.hiddenOrder ?? 0),
@@ -65,7 +66,8 @@ export function ClusterPage(props: ClusterProps): ReactNode {
       ) : (
         <DashboardHeader {...props} controls={controls} />
       )}
-      {lesson}
+      {teacher && !onReturn && <LessonPanel cluster={teacher} />}
+      {teacher && onReturn && <LessonAtPresent cluster={teacher} onReturn={onReturn} />}
       {isSlide && direction && (
         <SlideView {...stage} cluster={cluster} slide={slideOf(view, direction)} />
       )}
@@ -176,7 +178,7 @@ function ViewButtons({ cluster, controls: { side, set } }: PartProps): ReactNode
 
 function SideColumn(props: PartProps): ReactNode {
   const { cluster, view, mayAct, onGoBack, controls } = props;
-  const { chosen, side, actOn, actOnNode, press } = controls;
+  const { chosen, side } = controls;
   const { content } = side;
   // `course` is an id that changes when the user rewinds or the cluster is replaced. Using it as a React key remounts
   // the panels, which discards their stale content.
@@ -194,18 +196,7 @@ function SideColumn(props: PartProps): ReactNode {
       {content?.type === 'legend' && <Legend view={view} onClose={side.close} />}
       {/* Hidden rather than removed, so that the command line keeps its replies. */}
       <div className="details" hidden={content !== null && content.type !== 'details'}>
-        {chosen.node && (
-          <NodePanel
-            key={course}
-            view={view}
-            node={chosen.node}
-            cluster={cluster}
-            mayAct={mayAct}
-            act={actOnNode}
-            press={press}
-            actOn={actOn}
-          />
-        )}
+        {chosen.node && <NodePanel key={course} {...props} node={chosen.node} />}
         <Narration
           events={view.events}
           timeText={cluster.timeText}

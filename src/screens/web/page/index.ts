@@ -6,7 +6,7 @@ export { CopyLink } from './panels/copy-link.js';
 export { History } from './panels/history.js';
 export { Problem } from './panels/problem.js';
 export { ThemeButton } from './panels/theme-button.js';
-export type { ShownCluster, ShownState } from './sources/shown-cluster.js';
+export { blankState, type ShownCluster } from './sources/shown-cluster.js';
 export { unpackedText } from './sources/unpacked-text.js';
 export { NodeStage } from './stage/node-stage.js';
 export { useSize } from './use-size.js';

@@ -2,15 +2,13 @@
 
 import { type ReactNode, useCallback, useSyncExternalStore } from 'react';
 import { ClusterPage } from './cluster-page.js';
-import { LessonAtPresent } from './lesson/lesson-at-present.js';
-import { LessonPanel } from './lesson/lesson-panel.js';
 import { Problem } from './panels/problem.js';
 import type { LiveCluster } from './sources/live-cluster.js';
 import { useRecording } from './sources/use-recording.js';
 import { LiveTimeline, PlaybackTimeline } from './time/timelines.js';
 
 export function PageRoot({ live }: { live: LiveCluster }): ReactNode {
-  const { recorded, problem, open, leave, closeProblem } = useRecording();
+  const { recorded, problem, open, leave, setProblem } = useRecording();
   const goBack = useCallback(
     (dateMs: number) => {
       const { tape, commands } = live;
@@ -47,21 +45,15 @@ export function PageRoot({ live }: { live: LiveCluster }): ReactNode {
           {trouble}
         </p>
       )}
-      {problem && !trouble && <Problem text={problem} onClose={closeProblem} />}
+      {problem && !trouble && <Problem text={problem} onClose={() => setProblem(null)} />}
       <ClusterPage
         cluster={cluster}
         view={view}
         mayAct={mayAct}
         timeline={timeline}
         onGoBack={goBack}
-        teacher={recorded ? undefined : live}
-        lesson={
-          recorded ? (
-            <LessonAtPresent cluster={live} onReturn={leave} />
-          ) : (
-            <LessonPanel cluster={live} />
-          )
-        }
+        teacher={live}
+        onReturn={recorded ? leave : undefined}
       />
     </>
   );

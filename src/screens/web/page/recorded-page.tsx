@@ -1,13 +1,15 @@
-/** Adds a "Play this run" button to an HTML report, and switches between the report and the player. */
+/** The pages that play a recording when there is no live cluster. */
 
-import { type ReactNode, useEffect, useState } from 'react';
+import { type ReactNode, useEffect, useState, useSyncExternalStore } from 'react';
+import { ClusterPage } from './cluster-page.js';
 import { RecordedCluster } from './sources/recorded-cluster.js';
 import { unpackedText } from './sources/unpacked-text.js';
-import { Playing } from './time/playing.js';
+import { PlaybackTimeline } from './time/timelines.js';
 
 /** The id of the element in which a report embeds its recording, gzipped and in base64. */
 export const recordingId = 'recording';
 
+/** Adds a "Play this run" button to an HTML report, and switches between the report and the player. */
 export function RecordedPage({ recording }: { recording: HTMLElement }): ReactNode {
   const [cluster, setCluster] = useState<RecordedCluster | null>(null);
   const play = () =>
@@ -38,4 +40,25 @@ function showReport(isShown: boolean): void {
   }
   const text = document.querySelector<HTMLElement>('body > main');
   if (text) text.hidden = !isShown;
+}
+
+interface PlayingProps {
+  readonly cluster: RecordedCluster;
+  readonly leaveText: string;
+  readonly onLeave: () => void;
+}
+
+export function Playing(props: PlayingProps): ReactNode {
+  const { cluster } = props;
+  const { view, playback } = useSyncExternalStore(cluster.subscribe, cluster.state);
+  if (!view || !playback) return null;
+  return (
+    <ClusterPage
+      cluster={cluster}
+      view={view}
+      mayAct={false}
+      timeline={<PlaybackTimeline {...props} playback={playback} />}
+      onGoBack={cluster.pauseAtDate}
+    />
+  );
 }

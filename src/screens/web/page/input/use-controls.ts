@@ -1,44 +1,29 @@
 /** The page's UI state, such as the selected node, and the handlers for its keys and buttons. */
 
 import { useEffect, useRef, useState } from 'react';
+import { toErrorData } from '../../../../core/base/index.js';
 import {
   type ClusterView,
   type DirectAction,
   type Intent,
+  isSupported,
   keyOutcomeOf,
   leaderOf,
   type NodeView,
+  parseVerbLine,
+  shownCommand,
+  unsupportedText,
+  verbLineOf,
 } from '../../../../core/control/index.js';
 import { writeSteadily } from '../../../picture/index.js';
 import type { ShownCluster } from '../sources/shown-cluster.js';
 import { decideKey, type KeyDecision } from './decide-key.js';
-import { type Actions, useActions } from './use-actions.js';
 import { useKeys } from './use-keys.js';
-import { type Side, useSide } from './use-side.js';
+import { useSide } from './use-side.js';
 
-export interface PageControls extends Pick<Actions, 'act' | 'actOn' | 'refuse'> {
-  readonly side: Side;
-  readonly chosen: Pick<Actions, 'note'> & {
-    readonly node: NodeView | null;
-    readonly isHelpOpen: boolean;
-    readonly isWriting: boolean;
-  };
-  readonly set: {
-    readonly node: (id: string) => void;
-    readonly isHelpOpen: (isOpen: boolean) => void;
-    readonly isWriting: (isOn: boolean) => void;
-  };
-  /** Runs an action such as a kill, and keeps the selection on the current node instead of following the leader. */
-  readonly actOnNode: Actions['act'];
-  /** Runs an action as if its shortcut key had been pressed. */
-  readonly press: (action: DirectAction) => void;
-}
+export type PageControls = Readonly<ReturnType<typeof useControls>>;
 
-export function useControls(
-  cluster: ShownCluster,
-  view: ClusterView,
-  mayAct: boolean,
-): PageControls {
+export function useControls(cluster: ShownCluster, view: ClusterView, mayAct: boolean) {
   const [chosen, setChosen] = useState<string | null>(null);
   const side = useSide(cluster.state().lessons);
   const select = (id: string) => {
@@ -71,6 +56,7 @@ export function useControls(
     else if (decision?.type === 'back') closeTopmost();
     return decision !== null;
   };
+  /** Runs an action as if its shortcut key had been pressed. */
   const press = (action: DirectAction) => void perform(keyOutcomeOf(action, context));
   useKeys((key) => perform(decideKey(key, context, mayAct)));
 
@@ -102,4 +88,37 @@ function useWrites(cluster: ShownCluster, isOn: boolean): void {
       ({ id }) => cluster.send(id, `SET trickle ${++count}`),
     );
   }, [cluster, isOn]);
+}
+
+interface ActionNote {
+  /** The equivalent CLI command, or the error message. */
+  readonly text: string;
+  readonly isFailure: boolean;
+}
+
+/** Runs user actions on the cluster, and keeps the result of the latest for display. */
+function useActions(cluster: ShownCluster) {
+  const [latest, setLatest] = useState<{ note: ActionNote; course: string } | null>(null);
+  const setNote = (note: ActionNote) => setLatest({ note, course: cluster.state().course });
+  /** The result of the latest action. Null before the first. */
+  const note = latest?.course === cluster.state().course ? latest.note : null;
+  /** Shows why an action was refused. */
+  const refuse = (why: string) => setNote({ text: why, isFailure: true });
+  const fail = (error: unknown) => refuse(toErrorData(error).message);
+  const act = (intent: Intent) => {
+    const { view } = cluster.state();
+    if (!view) return;
+    const text = shownCommand(view, verbLineOf(intent));
+    if (!isSupported(view, intent.type)) refuse(unsupportedText(intent.type, view));
+    else cluster.dispatch(intent).then(() => setNote({ text, isFailure: false }), fail);
+  };
+  /** Parses and runs a command such as `kill leader`. */
+  const actOn = (line: string) => {
+    try {
+      act(parseVerbLine(line));
+    } catch (error) {
+      fail(error);
+    }
+  };
+  return { act, actOn, refuse, note };
 }

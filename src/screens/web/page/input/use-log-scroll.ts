@@ -6,17 +6,8 @@ import { type IndexRange, isFold, type LogGrid } from '../../../picture/index.js
 /** The wheel or touch distance that scrolls by one entry. */
 const entryPixels = 24;
 
-interface LogScroll {
+export function useLogScroll(ref: RefObject<HTMLElement | null>) {
   /** The log index at the centre of the table. Null while the table follows the newest entries. */
-  readonly focus: number | null;
-  /** Updates the scroll bounds from the log table's columns. Must be called after every render. */
-  readonly shown: (grid: LogGrid) => void;
-  readonly unfold: (fold: IndexRange) => void;
-  /** Scrolls back to the newest entries. Null if the table already follows them. */
-  readonly follow: (() => void) | null;
-}
-
-export function useLogScroll(ref: RefObject<HTMLElement | null>): LogScroll {
   const [focus, setFocus] = useState<number | null>(null);
   /** The log indexes that bound scrolling. `folded` ends the last collapsed range, and `end` ends the table. */
   const limits = useRef({ folded: 0, end: 0 });
@@ -31,13 +22,15 @@ export function useLogScroll(ref: RefObject<HTMLElement | null>): LogScroll {
   }, [ref]);
   return {
     focus,
-    shown: ({ columns }) => {
+    /** Updates the scroll bounds from the log table's columns. Must be called after every render. */
+    shown: ({ columns }: LogGrid) => {
       const folded = columns.findLast(isFold)?.to ?? 0;
       const end = columns.at(-1)?.to ?? 0;
       limits.current = { folded, end };
       if (focus !== null && (folded === 0 || focus >= end)) setFocus(null);
     },
-    unfold: ({ from, to }) => setFocus(focus !== null && focus < from ? from : to),
+    unfold: ({ from, to }: IndexRange) => setFocus(focus !== null && focus < from ? from : to),
+    /** Scrolls back to the newest entries. Null if the table already follows them. */
     follow: focus === null ? null : () => setFocus(null),
   };
 }

@@ -2,7 +2,7 @@
 
 import { type ReactNode, useEffect, useState } from 'react';
 import type { Biography, EntryBiography } from '../../../../core/control/index.js';
-import { termColour } from '../../../picture/index.js';
+import { HistoryReader, termColour } from '../../../picture/index.js';
 import { scrolledByKeys } from '../input/scrolled-by-keys.js';
 import { useFittedText } from '../lesson/use-fitted-text.js';
 import type { ShownCluster } from '../sources/shown-cluster.js';
@@ -12,9 +12,6 @@ interface EntryHistoryPanelProps {
   readonly index: number;
   readonly onClose: () => void;
 }
-
-/** The polling interval. An entry's history can grow while the panel is open. */
-const askEveryMs = 1000;
 
 export function EntryHistoryPanel({ cluster, index, onClose }: EntryHistoryPanelProps): ReactNode {
   const entryHistory = useEntryHistory(cluster, index);
@@ -62,23 +59,9 @@ function EntrySteps({ entry, timeText }: EntryStepsProps): ReactNode {
 function useEntryHistory(cluster: ShownCluster, index: number): Biography | null {
   const [entryHistory, setEntryHistory] = useState<Biography | null>(null);
   useEffect(() => {
-    let timer: ReturnType<typeof setTimeout> | undefined;
-    let isOver = false;
-    const show = (answer: Biography) => {
-      if (isOver) return;
-      setEntryHistory(answer);
-      timer = setTimeout(ask, askEveryMs);
-    };
-    const ask = () => {
-      cluster
-        .ask({ type: 'why', node: null, index })
-        .then(show, (error: Error) => show({ index, entries: [], note: error.message }));
-    };
-    ask();
-    return () => {
-      isOver = true;
-      clearTimeout(timer);
-    };
+    const reader = new HistoryReader((question) => cluster.ask(question), setEntryHistory);
+    reader.watch(index);
+    return () => reader.watch(null);
   }, [cluster, index]);
   return entryHistory?.index === index ? entryHistory : null;
 }

@@ -4,7 +4,6 @@ import type { ReactNode } from 'react';
 import {
   armedFaultTexts,
   type ClusterView,
-  type DirectAction,
   defaultClusterName,
   describeLeader,
   isSupported,
@@ -12,20 +11,15 @@ import {
   toStatus,
 } from '../../../../core/control/index.js';
 import { termColour } from '../../../picture/index.js';
-import { TimeControls } from '../time/time-controls.js';
+import { TimeControls, type TimeControlsProps } from '../time/time-controls.js';
 
-interface HeaderProps {
+interface HeaderProps extends Omit<TimeControlsProps, 'speed'> {
   readonly view: ClusterView;
   readonly nowMs: number;
-  readonly press: (action: DirectAction) => void;
-  readonly mayAct: boolean;
-  /** True while a lesson, rather than the user, is advancing the cluster's clock. */
-  readonly isPlayed: boolean;
   readonly children: ReactNode;
 }
 
-export function Header(props: HeaderProps): ReactNode {
-  const { view, nowMs, press, mayAct, isPlayed, children } = props;
+export function Header({ view, nowMs, children, ...time }: HeaderProps): ReactNode {
   const status = toStatus(view, nowMs);
   // Pass speed 1, so that a clock stopped by the user is not shown as an outage. The speed controls already show it.
   const { isServing, text } = serviceOf({ ...status, speed: 1 }, view);
@@ -52,9 +46,7 @@ export function Header(props: HeaderProps): ReactNode {
           </p>
         ))}
       </div>
-      {isSupported(view, 'speed') && (
-        <TimeControls speed={view.speed} press={press} mayAct={mayAct} isPlayed={isPlayed} />
-      )}
+      {isSupported(view, 'speed') && <TimeControls speed={view.speed} {...time} />}
       <div className="views">{children}</div>
       {view.faults.harm !== undefined && (
         <p className="harm" role="alert">

@@ -20,7 +20,7 @@ interface HistoryProps {
   readonly mayAct: boolean;
   readonly act: (intent: Intent) => void;
   /** Extra content to show beside the tab buttons. */
-  readonly children: ReactNode;
+  readonly children?: ReactNode;
 }
 
 const tabs = ['Logs', 'Space and time', 'Roles'] as const;

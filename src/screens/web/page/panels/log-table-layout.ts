@@ -1,6 +1,6 @@
 /** Computes the column widths of the log table. All widths are in em. */
 
-import type { ClusterView } from '../../../../core/control/index.js';
+import { type ClusterView, lastIndexOf } from '../../../../core/control/index.js';
 import {
   type CommandOf,
   type LogGrid,
@@ -49,10 +49,9 @@ export function logTableLayout(
 ): LogTableLayout {
   const name = nameWidthOf(view);
   const { numbers, column, roomyColumn, digit, char } = logWidths;
-  const last = Math.max(0, ...view.nodes.map(({ report }) => report?.lastLogIndex ?? 0));
   const narrowest = Math.max(
     column + (termDigitsOf(view) - 1) * digit,
-    String(last + 1).length * digit,
+    String(lastIndexOf(view) + 1).length * digit,
   );
   const hasPeers = view.nodes.length > 1;
   const isWide = hasPeers && width >= numbersAlwaysWidthMin;

@@ -3,8 +3,6 @@
 import { type ReactNode, useState } from 'react';
 import {
   type ClusterView,
-  type DirectAction,
-  type Intent,
   inEngineWords,
   isIsolated,
   isOutdated,
@@ -13,7 +11,8 @@ import {
   type NodeView,
 } from '../../../../core/control/index.js';
 import { diskChoices, phaseOf, phaseText, termColour } from '../../../picture/index.js';
-import { nodeButtons } from '../input/node-buttons.js';
+import { nodeButtons } from '../input/buttons.js';
+import type { PageControls } from '../input/use-controls.js';
 import type { ShownCluster } from '../sources/shown-cluster.js';
 import { reconnectIntents } from '../stage/walls.js';
 import { CommandLine } from './command-line.js';
@@ -23,15 +22,11 @@ interface NodePanelProps {
   readonly node: NodeView;
   readonly cluster: ShownCluster;
   readonly mayAct: boolean;
-  readonly act: (intent: Intent) => void;
-  /** Runs an action as if its shortcut key had been pressed. */
-  readonly press: (action: DirectAction) => void;
-  /** Runs a cluster command such as `kill leader`. */
-  readonly actOn: (line: string) => void;
+  readonly controls: PageControls;
 }
 
-export function NodePanel(props: NodePanelProps): ReactNode {
-  const { view, node, cluster, mayAct, act, press, actOn } = props;
+export function NodePanel({ view, node, cluster, mayAct, controls }: NodePanelProps): ReactNode {
+  const { actOnNode: act, press, actOn } = controls;
   const { report } = node;
   const hasRaft = isSupported(view, 'raft');
   return (
@@ -90,7 +85,7 @@ function Fact({ name, value }: { name: string; value: string | number }): ReactN
   );
 }
 
-type ButtonProps = Pick<NodePanelProps, 'view' | 'node' | 'act'>;
+type ButtonProps = Pick<NodePanelProps, 'view' | 'node'> & Pick<PageControls, 'act'>;
 
 function ReconnectButton({ view, node, act }: ButtonProps): ReactNode {
   const reconnect = () => {

@@ -2,13 +2,11 @@
 
 import { type ReactNode, useEffect, useSyncExternalStore } from 'react';
 import { ClusterPage } from '../cluster-page.js';
-import { LessonAtPresent } from '../lesson/lesson-at-present.js';
-import { LessonPanel } from '../lesson/lesson-panel.js';
 import { LessonPicker } from '../lesson/lesson-picker.js';
+import { Playing } from '../recorded-page.js';
 import { fragmentOf, keepAddress } from '../sources/address-keeper.js';
 import type { SimulatedCluster } from '../sources/simulated-cluster.js';
 import { useRecording } from '../sources/use-recording.js';
-import { Playing } from '../time/playing.js';
 import { Timeline } from '../time/timeline.js';
 import { CopyLink } from './copy-link.js';
 import { Problem } from './problem.js';
@@ -21,14 +19,14 @@ interface SimulatedPageProps {
 
 /** Shows the simulated cluster. If the user drops a recording file on the page, pauses it and plays that instead. */
 export function SimulatedPage({ cluster, problem: firstProblem }: SimulatedPageProps): ReactNode {
-  const { recorded, problem, leave, showProblem, closeProblem } = useRecording(firstProblem);
+  const { recorded, problem, leave, setProblem } = useRecording(firstProblem);
   return (
     <>
-      {problem && <Problem text={problem} onClose={closeProblem} />}
+      {problem && <Problem text={problem} onClose={() => setProblem(null)} />}
       {recorded ? (
         <Playing cluster={recorded} leaveText="Back to the simulation" onLeave={leave} />
       ) : (
-        <Simulation cluster={cluster} onProblem={showProblem} />
+        <Simulation cluster={cluster} onProblem={setProblem} />
       )}
     </>
   );
@@ -100,14 +98,8 @@ function Simulation({ cluster, onProblem }: SimulationProps): ReactNode {
       mayAct={mayAct}
       timeline={timeline}
       onGoBack={cluster.seek}
-      teacher={isPast ? undefined : cluster}
-      lesson={
-        isPast ? (
-          <LessonAtPresent cluster={cluster} onReturn={() => cluster.show(branch)} />
-        ) : (
-          <LessonPanel cluster={cluster} />
-        )
-      }
+      teacher={cluster}
+      onReturn={isPast ? () => cluster.show(branch) : undefined}
       newCluster={cluster.isUntouched && !isPast ? cluster : undefined}
     />
   );

@@ -7,7 +7,7 @@ import {
   isSupported,
   keyTip,
 } from '../../../../core/control/index.js';
-import { type ClusterButton, clusterButtons } from '../input/cluster-buttons.js';
+import { type ClusterButton, clusterButtons } from '../input/buttons.js';
 import type { PageControls } from '../input/use-controls.js';
 
 interface ToolbarProps {

@@ -22,7 +22,12 @@ import {
   pageProtocolVersion,
   type ServerMessage,
 } from '../../protocol.js';
-import type { ShownCluster, ShownState, TeachingCluster } from './shown-cluster.js';
+import {
+  blankState,
+  type ShownCluster,
+  type ShownState,
+  type TeachingCluster,
+} from './shown-cluster.js';
 import { hideToken } from './tab-token.js';
 import { Tape } from './tape.js';
 
@@ -62,16 +67,7 @@ export class LiveCluster implements ShownCluster, TeachingCluster {
   #isPresenter = false;
   #clusters = 0;
   #tape: Tape | null = null;
-  #state: ShownState = {
-    view: null,
-    mayAct: false,
-    trouble: null,
-    timersRun: true,
-    course: 'live 0',
-    playback: null,
-    lessons: null,
-    prediction: null,
-  };
+  #state = blankState;
 
   constructor(token: string) {
     this.#token = token;

@@ -1,7 +1,6 @@
-import type { AnswerTo, Question } from '../../../../core/control/index.js';
 import { linesOfText, Player, Recording } from '../../../../engines/recording/index.js';
 import { timeOfDay } from '../../../picture/index.js';
-import type { ShownCluster, ShownState } from './shown-cluster.js';
+import { blankState, type ShownCluster, type ShownState } from './shown-cluster.js';
 
 export class RecordedCluster implements ShownCluster {
   readonly player: Player;
@@ -31,6 +30,9 @@ export class RecordedCluster implements ShownCluster {
   readonly nowMs = () => this.player.nowMs();
   readonly timeText = timeOfDay;
   readonly dateMs = () => this.player.dateMs();
+  readonly ask: ShownCluster['ask'] = (question) => this.player.ask(question);
+  readonly dispatch = () => this.player.dispatch();
+  readonly send = this.dispatch;
 
   readonly subscribe = (listener: () => void) => {
     this.player.start();
@@ -47,30 +49,14 @@ export class RecordedCluster implements ShownCluster {
     player.pauseAt(player.positionMs + dateMs - player.dateMs());
   };
 
-  dispatch(): Promise<never> {
-    return this.player.dispatch();
-  }
-
-  ask<Q extends Question>(question: Q): Promise<AnswerTo<Q>> {
-    return this.player.ask(question);
-  }
-
-  send(): Promise<never> {
-    return this.player.dispatch();
-  }
-
   #current(): ShownState {
     const { positionMs, isPlaying, speed } = this.player;
     const playback = { positionMs, isPlaying, speed, durationMs: this.#durationMs };
     return {
+      ...blankState,
       view: this.player.view(),
-      mayAct: false,
-      trouble: null,
-      timersRun: false,
       course: `recorded ${this.#rewinds}`,
       playback,
-      lessons: null,
-      prediction: null,
     };
   }
 }

@@ -23,6 +23,18 @@ export interface ShownState {
   readonly prediction: readonly string[] | null;
 }
 
+/** The state of a read-only cluster that has nothing to show yet. Each kind of cluster overrides what it offers. */
+export const blankState: ShownState = {
+  view: null,
+  mayAct: false,
+  trouble: null,
+  timersRun: false,
+  course: '',
+  playback: null,
+  lessons: null,
+  prediction: null,
+};
+
 export interface PlaybackState {
   /** The position and the duration are in milliseconds from the start of the recording. */
   readonly positionMs: number;

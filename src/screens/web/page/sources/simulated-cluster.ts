@@ -19,7 +19,12 @@ import { type LineReply, lastReplyText, lineReplyOf } from '../../../picture/ind
 import { SimulatedLessonCluster } from '../lesson/lesson-cluster.js';
 import type { LessonBookmark } from './lesson-link.js';
 import { Predictor } from './predictor.js';
-import type { ShownCluster, ShownState, TeachingCluster } from './shown-cluster.js';
+import {
+  blankState,
+  type ShownCluster,
+  type ShownState,
+  type TeachingCluster,
+} from './shown-cluster.js';
 import { SlicedReplay } from './sliced-replay.js';
 import { requestAll } from './world-client.js';
 
@@ -220,7 +225,7 @@ export class SimulatedCluster implements ShownCluster, TeachingCluster {
         const { busy, quiet } = lookIntervalMs;
         return new Promise((resolve) => setTimeout(resolve, isExpected ? busy : quiet));
       },
-      takeStudentActions: () => this.#takeStudentActions(),
+      takeStudentActions: () => this.#studentActions.splice(0),
     });
     const desk = new LessonDesk({ lessons, cluster, pace: null });
     desk.subscribe(() => this.#changed());
@@ -237,12 +242,6 @@ export class SimulatedCluster implements ShownCluster, TeachingCluster {
   #addStudentAction(command: string, reply: string | null): void {
     if (this.isTaught && this.#studentActions.length < studentActionsMax)
       this.#studentActions.push({ command, reply });
-  }
-
-  #takeStudentActions(): readonly StudentAction[] {
-    const actions = this.#studentActions;
-    this.#studentActions = [];
-    return actions;
   }
 
   #advance(ms: number): void {
@@ -270,19 +269,15 @@ export class SimulatedCluster implements ShownCluster, TeachingCluster {
   }
 
   #current(): ShownState {
-    const lessons = this.#desk?.state() ?? null;
-    // After a rewind in a lesson, actions are disabled: they would fork a timeline that the lesson is not running on.
-    const mayAct = !this.#past || !this.isTaught;
-    const prediction = this.#predictor.forecastFor(this.#shown);
     return {
+      ...blankState,
       view: this.#shown.view,
-      mayAct,
-      trouble: null,
+      // After a rewind in a lesson, actions are disabled: they would fork a timeline that the lesson is not running on.
+      mayAct: !this.#past || !this.isTaught,
       timersRun: !this.#past,
       course: `simulated ${this.#jumps}`,
-      playback: null,
-      lessons,
-      prediction,
+      lessons: this.#desk?.state() ?? null,
+      prediction: this.#predictor.forecastFor(this.#shown),
     };
   }
 }

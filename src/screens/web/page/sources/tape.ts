@@ -3,18 +3,11 @@
  * recording is kept in memory in parts, and the oldest part is discarded.
  */
 
-import type { ClusterView, Telemetry } from '../../../../core/control/index.js';
-import { Recorder } from '../../../../engines/recording/index.js';
+import { Recorder, type RecordingSource } from '../../../../engines/recording/index.js';
 
 /** The recording is held in chunks of about `partCharsMax`, of which only the newest `partsMax` are kept. */
 const partCharsMax = 4 * 1024 ** 2;
 const partsMax = 4;
-
-interface TapeSource {
-  view(): ClusterView;
-  nowMs(): number;
-  watch(listener: (telemetry: Telemetry) => void): () => void;
-}
 
 /** Added to the start time of each chunk of the recording, so that rounding cannot make timestamps go backwards. */
 const partGapMs = 1;
@@ -25,24 +18,20 @@ interface Part {
 }
 
 export class Tape {
-  readonly #source: TapeSource;
+  readonly #source: RecordingSource;
   readonly #startedMs = performance.now();
-  readonly #startDateMs = Date.now();
+  readonly startDateMs = Date.now();
   #parts: Part[] = [];
   #recorder: Recorder | null = null;
   #stoppedMs: number | null = null;
 
-  constructor(source: TapeSource) {
+  constructor(source: RecordingSource) {
     this.#source = source;
   }
 
   /** The time from the start of the recording until now, or until it was stopped. */
   get durationMs(): number {
     return (this.#stoppedMs ?? performance.now()) - this.#startedMs;
-  }
-
-  get startDateMs(): number {
-    return this.#startDateMs;
   }
 
   /** Starts a new chunk with the full cluster state. Call it to begin recording, and after any gap in the updates. */
@@ -59,8 +48,8 @@ export class Tape {
     this.#recorder = new Recorder({ write, close: async () => {} }, () => {});
     this.#recorder.begin(
       this.#source,
-      this.#startDateMs + this.durationMs + partGapMs,
-      this.#startDateMs,
+      this.startDateMs + this.durationMs + partGapMs,
+      this.startDateMs,
     );
   }
 

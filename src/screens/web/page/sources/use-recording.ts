@@ -1,64 +1,37 @@
 /** Replays a recording in place of the live cluster, when the user drops a file on the page or rewinds time. */
 
-import { useCallback, useEffect, useRef, useState } from 'react';
-import { decodeText, textFormOf } from '../../../../core/base/index.js';
+import { useCallback, useEffect, useState } from 'react';
+import { decodeText, textFormOf, thrownMessage } from '../../../../core/base/index.js';
 import { recordingInMemoryBytesMax } from '../../../../engines/recording/index.js';
 import { RecordedCluster } from './recorded-cluster.js';
 
-interface OpenRecording {
-  readonly recorded: RecordedCluster | null;
-  /** Why the last recording failed to open. Null after a success, or once dismissed. */
-  readonly problem: string | null;
-  /** Opens a recording, or returns null on failure. The function is stable across renders. */
-  readonly open: (
-    ...recording: ConstructorParameters<typeof RecordedCluster>
-  ) => RecordedCluster | null;
-  readonly leave: () => void;
-  readonly showProblem: (text: string) => void;
-  readonly closeProblem: () => void;
-}
-
 /** Tracks the open recording, and opens files dropped on the page. `firstProblem` is an error to show initially. */
-export function useRecording(firstProblem: string | null = null): OpenRecording {
+export function useRecording(firstProblem: string | null = null) {
   const [recorded, setRecorded] = useState<RecordedCluster | null>(null);
+  /** Why the last recording failed to open. Null after a success, or once dismissed. */
   const [problem, setProblem] = useState(firstProblem);
-  const open = useCallback<OpenRecording['open']>((...recording) => {
+  /** Opens a recording, or returns null on failure. */
+  const open = useCallback((...recording: ConstructorParameters<typeof RecordedCluster>) => {
     try {
       const opened = new RecordedCluster(...recording);
       setRecorded(opened);
       setProblem(null);
       return opened;
     } catch (error) {
-      setProblem(error instanceof Error ? error.message : String(error));
+      setProblem(thrownMessage(error));
       return null;
     }
   }, []);
-  useDroppedFile((file) => {
-    droppedText(file).then(
-      (text) => open(file.name, text),
-      (error: Error) => setProblem(`${file.name} ${error.message}`),
-    );
-  });
-  const leave = () => setRecorded(null);
-  return {
-    recorded,
-    problem,
-    open,
-    leave,
-    showProblem: setProblem,
-    closeProblem: () => setProblem(null),
-  };
-}
-
-function useDroppedFile(onFile: (file: File) => void): void {
-  const latest = useRef(onFile);
-  latest.current = onFile;
   useEffect(() => {
     const allow = (event: DragEvent) => event.preventDefault();
     const take = (event: DragEvent) => {
       event.preventDefault();
       const file = event.dataTransfer?.files[0];
-      if (file) latest.current(file);
+      if (!file) return;
+      droppedText(file).then(
+        (text) => open(file.name, text),
+        (error: Error) => setProblem(`${file.name} ${error.message}`),
+      );
     };
     addEventListener('dragover', allow);
     addEventListener('drop', take);
@@ -66,7 +39,9 @@ function useDroppedFile(onFile: (file: File) => void): void {
       removeEventListener('dragover', allow);
       removeEventListener('drop', take);
     };
-  }, []);
+  }, [open]);
+  const leave = () => setRecorded(null);
+  return { recorded, problem, open, leave, setProblem };
 }
 
 /** Reads a dropped recording. Rejects with an error whose message completes the sentence "<file> ...". */

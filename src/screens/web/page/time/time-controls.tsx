@@ -9,7 +9,7 @@ import {
   speedText,
 } from '../../../../core/control/index.js';
 
-interface TimeControlsProps {
+export interface TimeControlsProps {
   readonly speed: number;
   /** Runs an action as if its shortcut key had been pressed. */
   readonly press: (action: DirectAction) => void;

@@ -1,9 +1,13 @@
 /** The timeline of a running cluster, and that of a recording with its controls. */
 
 import type { ReactNode } from 'react';
-import type { ClusterEvent } from '../../../../core/control/index.js';
-import { actionOf, keyTip, speedText } from '../../../../core/control/index.js';
-import { controlReplay } from '../../../picture/index.js';
+import {
+  actionOf,
+  type ClusterEvent,
+  type KeyAction,
+  keyTip,
+  speedText,
+} from '../../../../core/control/index.js';
 import { useKeys } from '../input/use-keys.js';
 import { LessonPicker } from '../lesson/lesson-picker.js';
 import type { LiveCluster } from '../sources/live-cluster.js';
@@ -48,9 +52,13 @@ export function PlaybackTimeline(props: PlaybackTimelineProps): ReactNode {
   const { positionMs, durationMs, isPlaying, speed } = playback;
   useKeys((key) => {
     const action = actionOf(key, 'replay', 'page');
-    if (action) controlReplay(player, action);
+    if (action) player.control(action);
     return action !== null;
   }, 'first');
+  const doing = (action: KeyAction<'replay'>) => ({
+    title: keyTip(action, 'replay'),
+    onClick: () => player.control(action),
+  });
   return (
     <Timeline
       positionMs={positionMs}
@@ -59,28 +67,14 @@ export function PlaybackTimeline(props: PlaybackTimelineProps): ReactNode {
       events={player.view().events}
       onSeek={(t) => player.pauseAt(t)}
     >
-      <button
-        type="button"
-        title={keyTip('playOrPause', 'replay')}
-        onClick={() => player.playOrPause()}
-      >
+      <button type="button" {...doing('playOrPause')}>
         {isPlaying ? 'Pause' : 'Play'}
       </button>
-      <button
-        type="button"
-        title={keyTip('playSlower', 'replay')}
-        aria-label="Play slower"
-        onClick={() => player.slower()}
-      >
+      <button type="button" aria-label="Play slower" {...doing('playSlower')}>
         −
       </button>
       <output aria-label="Speed of the recording">{speedText(speed)}</output>
-      <button
-        type="button"
-        title={keyTip('playFaster', 'replay')}
-        aria-label="Play faster"
-        onClick={() => player.faster()}
-      >
+      <button type="button" aria-label="Play faster" {...doing('playFaster')}>
         +
       </button>
       <button type="button" className="primary" onClick={onLeave}>

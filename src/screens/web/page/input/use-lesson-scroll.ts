@@ -1,9 +1,25 @@
-/** Keeps the log table visible on short phone screens, where the lesson text that explains it could cover it. */
+/** Scrolls what a lesson is about into view on phones, where the lesson's text could cover it or push it away. */
 
 import { useEffect } from 'react';
 import type { LessonCard } from '../../../lesson/index.js';
 import { prefersReducedMotion } from '../stage/use-flights.js';
-import { hiddenShareMax } from './use-stage-in-view.js';
+
+/** How much of the cluster diagram may be scrolled off the top of the screen while it still counts as visible. */
+const hiddenShareMax = 0.5;
+
+/** Scrolls back to the node drawing when a lesson button is clicked. */
+export function useStageInView(): void {
+  useEffect(() => {
+    const follow = ({ target }: MouseEvent) => {
+      if (!(target instanceof Element && target.closest('.lesson button'))) return;
+      const stage = document.querySelector('.stage')?.getBoundingClientRect();
+      if (stage && -stage.top > hiddenShareMax * stage.height) scrollTo({ top: 0 });
+    };
+    // Use the capture phase to run before React, which may replace the button.
+    addEventListener('click', follow, { capture: true });
+    return () => removeEventListener('click', follow, { capture: true });
+  }, []);
+}
 
 /** On phones, scrolls the log table into view while a lesson's explanation would cover it, and back afterwards. */
 export function useLogsInView(card: LessonCard | null | undefined): void {

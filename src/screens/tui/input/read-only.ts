@@ -1,11 +1,6 @@
-/**
- * Handles key presses while a recording is replayed: they control the playback or the display, never a cluster.
- * decide.ts handles key presses for a live cluster.
- */
+/** Handles input in a terminal that must not change the cluster: during a replay, and with `attach --watch`. */
 
-import type { ClusterView } from '../../../core/control/index.js';
-import { actionOf, type KeyAction } from '../../../core/control/index.js';
-import { controlReplay } from '../../picture/index.js';
+import { actionOf, type ClusterView, type KeyAction } from '../../../core/control/index.js';
 import type { UiState } from '../scene.js';
 import type { Playback } from '../tui-options.js';
 import { decide } from './decide.js';
@@ -48,9 +43,27 @@ export function decideInPlayback(
   if (ui.focus === 'log' && (action === 'left' || action === 'right')) return decide(key, ui, view);
   const replayAction = actionOf(key, 'replay', 'terminal');
   if (replayAction) {
-    controlReplay(playback, replayAction);
+    playback.control(replayAction);
     return updateUi(ui, { note: null });
   }
   if (action === null || isViewOnly(action)) return decide(key, ui, view);
   return refuse(ui, 'this is a recording; it cannot be changed');
+}
+
+export function decideAsWatcher(key: string, ui: UiState, view: ClusterView): UiDecision {
+  return asWatcher(decide(key, ui, view), ui);
+}
+
+/** Refuses user input whose effect (`decision`) would change the cluster. `ui` is the UI state before that input. */
+export function asWatcher(decision: UiDecision, ui: UiState): UiDecision {
+  if (!changesCluster(decision)) return decision;
+  return refuse({ ...ui, prompt: null }, 'you are watching: this terminal changes nothing');
+}
+
+function changesCluster(decision: UiDecision): boolean {
+  if (decision.type === 'dispatch' || decision.type === 'sendCommand') return true;
+  if (decision.type !== 'update') return false;
+  const { prompt, isWriting } = decision.ui;
+  const isForView = !prompt || prompt.type === 'filter' || prompt.type === 'prefix';
+  return !isForView || isWriting;
 }

@@ -1,7 +1,7 @@
-/** Polls the nodes for the history of one log entry while the entry history panel is open. */
+/** Polls the nodes for the history of one log entry, which can grow while a panel shows it. */
 
-import { toErrorData } from '../../../core/base/index.js';
-import type { Biography, ClusterHandle } from '../../../core/control/index.js';
+import { toErrorData } from '../../core/base/index.js';
+import type { Biography, ClusterHandle } from '../../core/control/index.js';
 
 const askEveryMs = 1000;
 
@@ -9,7 +9,7 @@ export class HistoryReader {
   readonly #ask: ClusterHandle['ask'];
   readonly #onRead: (result: Biography) => void;
   #index: number | null = null;
-  #timer: NodeJS.Timeout | null = null;
+  #timer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(ask: ClusterHandle['ask'], onRead: (result: Biography) => void) {
     this.#ask = ask;
@@ -20,7 +20,7 @@ export class HistoryReader {
   watch(index: number | null): void {
     if (index === this.#index) return;
     this.#index = index;
-    if (this.#timer) clearTimeout(this.#timer);
+    clearTimeout(this.#timer);
     if (index !== null) void this.#askAbout(index);
   }
 
@@ -29,8 +29,8 @@ export class HistoryReader {
     if (index !== this.#index) return;
     this.#onRead(result);
     // After a move to another entry and back, two questions about this one may have been under way.
-    if (this.#timer) clearTimeout(this.#timer);
-    this.#timer = setTimeout(() => void this.#askAbout(index), askEveryMs).unref();
+    clearTimeout(this.#timer);
+    this.#timer = setTimeout(() => void this.#askAbout(index), askEveryMs);
   }
 
   async #entryHistoryOf(index: number): Promise<Biography> {

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { setImmediate as turn } from 'node:timers/promises';
-import { HistoryReader } from '../../../src/screens/tui/input/history-reader.js';
-import { FakeCluster, healthy } from './fixtures.js';
+import { HistoryReader } from '../../../src/screens/picture/history-reader.js';
+import { FakeCluster, healthy } from '../tui/fixtures.js';
 
 test('after a move to another entry and back, the entry is polled once a second until it is closed', async (t) => {
   t.mock.timers.enable({ apis: ['setTimeout'] });

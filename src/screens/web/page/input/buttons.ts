@@ -1,10 +1,12 @@
-/** The toolbar buttons that act on the whole cluster, and the reasons for disabling them. */
+/** The buttons that apply to the cluster and to a node in their current state, and the reasons for disabling them. */
 
 import {
   type ClusterView,
   type DirectAction,
+  isIsolated,
   keyRefusal,
   leaderOf,
+  type NodeView,
   nodesMax,
 } from '../../../../core/control/index.js';
 
@@ -51,4 +53,23 @@ function addObstacle(view: ClusterView): string | null {
 function isBroken({ nodes, links, faults }: ClusterView): boolean {
   const isDown = nodes.some(({ state }) => state === 'dead' || state === 'paused');
   return isDown || links.length > 0 || faults.disks.length > 0 || faults.alignArmed;
+}
+
+type NodeButton = readonly [label: string, action: DirectAction];
+
+export function nodeButtons(view: ClusterView, node: NodeView): NodeButton[] {
+  return fittingButtons(view, node).filter(([, action]) => keyRefusal(action, view) === null);
+}
+
+function fittingButtons(view: ClusterView, { id, state, report }: NodeView): NodeButton[] {
+  if (state === 'unreachable') return [];
+  if (state === 'dead') return [['Restart', 'restart']];
+  const buttons: NodeButton[] = [['Kill', 'kill']];
+  if (state === 'paused') return [...buttons, ['Resume', 'pauseOrResume']];
+  buttons.push(['Pause', 'pauseOrResume']);
+  if (!isIsolated(view, id)) buttons.push(['Isolate', 'isolate']);
+  if (report?.role === 'learner') buttons.push(['Promote', 'promote']);
+  else if (leaderOf(view)?.id !== id)
+    buttons.push(['Make leader', 'transfer'], ['Time out', 'timeout']);
+  return [...buttons, ['Snapshot', 'snapshot']];
 }
