@@ -13,12 +13,12 @@ import { endedChildrenCpuMs } from './usage.js';
 const script = fileURLToPath(new URL('run-fresh.js', import.meta.url));
 const jobMsMax = 60_000;
 
-type Job = Pick<FreshJob, 'task' | 'system'>;
+type Job = Pick<FreshJob, 'task' | 'system' | 'flush'>;
 
 /** Returns what the job prints, and the time and CPU time of its whole process. */
-async function runFresh({ task, system }: Job, { nodes, transport }: PeerSettings) {
+async function runFresh({ task, system, flush }: Job, { nodes, transport }: PeerSettings) {
   const folder = newFolder();
-  const job = { task, system, nodes, transport, folder, port: await reservePorts(6) };
+  const job = { task, system, flush, nodes, transport, folder, port: await reservePorts(6) };
   const began = { ms: performance.now(), cpuMs: endedChildrenCpuMs() };
   const child = launch([process.execPath, script, JSON.stringify(job)], 'pipe');
   const timer = setTimeout(() => endProcess(child, 'SIGKILL'), jobMsMax);
@@ -56,14 +56,16 @@ export async function startSection(settings: PeerSettings): Promise<string> {
 }
 
 export async function testSection(settings: PeerSettings): Promise<string> {
-  const systems = new Map<Job['system'], string>([['fast', 'leto-cluster']]);
-  if (settings.hasEtcd) systems.set('etcd', 'etcd');
-  if (settings.hasRedis) systems.set('sentinel', 'Sentinel');
-  const jobs = [...systems.keys()].map((system) => ({ task: 'test' as const, system }));
-  const figure = await runJobs(jobs, settings);
+  const jobs = new Map<string, Job>([
+    ['leto-cluster', { task: 'test', system: 'fast' }],
+    ['`flush: true`', { task: 'test', system: 'fast', flush: true }],
+  ]);
+  if (settings.hasEtcd) jobs.set('etcd', { task: 'test', system: 'etcd' });
+  if (settings.hasRedis) jobs.set('Sentinel', { task: 'test', system: 'sentinel' });
+  const figure = await runJobs([...jobs.values()], settings);
   return comparison(
     'Start, write, kill, write, read, exit',
-    [...systems.values()],
+    [...jobs.keys()],
     [
       ['Whole process, ms', figure('wholeMs')],
       ['Until the first write, ms', figure('firstWriteMs')],
@@ -77,7 +79,7 @@ export async function testSection(settings: PeerSettings): Promise<string> {
 export async function failoverSection(settings: PeerSettings): Promise<string> {
   const peers = settings.hasEtcd ? (['etcd'] as const) : [];
   const systems = ['timeout', 'fast', ...peers] as const;
-  const jobs = systems.map((system) => ({ task: 'failover' as const, system }));
+  const jobs = systems.map((system) => ({ task: 'failover' as const, system, flush: true }));
   const [timeout = [], fast = [], ...others] = (await runJobs(jobs, settings))('gapMs');
   return comparison(
     'Longest gap between writes, ms',

@@ -11,6 +11,7 @@ export interface FreshJob {
   readonly task: keyof typeof tasks;
   /** `timeout` and `fast` are our cluster, by its option `failover`. */
   readonly system: 'timeout' | 'fast' | 'sentinel' | 'etcd';
+  readonly flush?: boolean;
   readonly nodes: number;
   readonly transport: 'message-port' | 'tcp';
   /** An empty folder and the first of six free ports, for what does not find its own. */
@@ -27,9 +28,9 @@ function importLibrary(name = 'leto-cluster'): Promise<typeof Library> {
   return import(name);
 }
 
-function optionsOf({ system, nodes, transport }: FreshJob): Library.StartOptions {
+function optionsOf({ system, nodes, transport, flush = false }: FreshJob): Library.StartOptions {
   if (system === 'sentinel') return { engine: 'sentinel' };
-  return { nodes, transport, failover: system === 'fast' ? 'fast' : 'timeout' };
+  return { nodes, transport, flush, failover: system === 'fast' ? 'fast' : 'timeout' };
 }
 
 async function startStore(): Promise<ReplicatedStore> {

@@ -118,11 +118,11 @@ function countCalls(): void {
     calls.immediates += 1;
     return setImmediate(...args);
   }, setImmediate);
-  const { fdatasync } = fs;
-  fs.fdatasync = ((descriptor, callback) => {
+  const { fdatasyncSync } = fs;
+  fs.fdatasyncSync = (descriptor) => {
     calls.syncs += 1;
-    fdatasync(descriptor, callback);
-  }) as typeof fdatasync;
+    fdatasyncSync(descriptor);
+  };
   const { writeSync } = fs;
   fs.writeSync = ((...args: Parameters<typeof writeSync>) => {
     const written = writeSync(...args);

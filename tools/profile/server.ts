@@ -44,7 +44,14 @@ async function serve(options: ServerOptions): Promise<void> {
     return;
   }
   const { nodes, transport } = options;
-  const settings = { name: 'profile', port: 0, nodes, transport, electionTimeoutMs } as const;
+  const settings = {
+    name: 'profile',
+    port: 0,
+    nodes,
+    transport,
+    electionTimeoutMs,
+    flush: true,
+  } as const;
   const cluster = await LocalCluster.start(settings, threads);
   process.once('disconnect', () => void cluster.close().then(() => process.exit()));
   await cluster.waitForReady();

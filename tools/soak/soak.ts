@@ -42,6 +42,7 @@ export async function soak({
   await using cluster = await LocalCluster.start({
     ...(await clusterPorts()),
     transport,
+    flush: true,
     ...hasty,
   });
   await cluster.waitForReady(patienceMs);

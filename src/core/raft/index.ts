@@ -34,7 +34,7 @@ export type {
   TimeoutNow,
 } from './messages.js';
 export { defaultRaftOptions, type RaftOptions } from './options.js';
-export type { Persist, SnapshotInstall, SnapshotPersist } from './persist.js';
+export type { Persist, SnapshotDrop, SnapshotInstall, SnapshotPersist } from './persist.js';
 export type { Progress, ProgressMode } from './progress.js';
 export { majority } from './quorum.js';
 export { Raft } from './raft.js';

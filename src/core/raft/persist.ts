@@ -20,7 +20,12 @@ export interface SnapshotPersist {
   readonly chunks: readonly SnapshotChunk[];
   /** Makes the new snapshot replace the old one. Set only with its last chunk, in a write that has no entries. */
   readonly install: SnapshotInstall | null;
+  /** True for the node's own snapshot. The log holds all that it covers, so the disk may drop it and carry on. */
+  readonly isOptional?: boolean;
 }
+
+/** Why a disk dropped an optional snapshot: it could not write it, or not without holding up the log. */
+export type SnapshotDrop = 'failed' | 'busy';
 
 export interface SnapshotInstall {
   readonly snapshot: LogBase;

@@ -55,6 +55,7 @@ import { becomeFollower } from './roles.js';
 import { maybeEvictEntries } from './snapshots/log-eviction.js';
 import {
   beginSnapshot,
+  dropSnapshot,
   maySnapshot,
   needsSnapshot,
   stageChunk,
@@ -313,6 +314,14 @@ export class Raft {
     recordPersisted(this.#state);
     maybeFinishCampaign(this.#state);
     maybeAdvanceCommitIndex(this.#state);
+  }
+
+  /**
+   * Reports that the disk has dropped the optional snapshot of the write in flight. Call `persisted` afterwards.
+   * @example raft.snapshotDropped();
+   */
+  snapshotDropped(): void {
+    dropSnapshot(this.#state);
   }
 
   /**

@@ -1,6 +1,6 @@
 /** The events that drive a replica through `Replica.handle`: time, messages, requests and finished disk I/O. */
 
-import type { ChunkRequest, Message, NodeId, SnapshotChunk } from '../raft/index.js';
+import type { ChunkRequest, Message, NodeId, SnapshotChunk, SnapshotDrop } from '../raft/index.js';
 import type { AdminRequest } from './admin-request.js';
 import type { Request } from './request.js';
 
@@ -13,7 +13,8 @@ export type Input =
   /** Makes the election timer expire now. */
   | { readonly type: 'electionTimeout' }
   | { readonly type: 'message'; readonly message: Message }
-  | { readonly type: 'persisted' }
+  /** Confirms the write in flight, apart from its optional snapshot if `snapshotDrop` is set. */
+  | { readonly type: 'persisted'; readonly snapshotDrop?: SnapshotDrop | null }
   | { readonly type: 'request'; readonly request: Request }
   | { readonly type: 'admin'; readonly request: AdminRequest }
   /** Delivers a snapshot chunk that `Effects.chunkRequests` asked for, or null if that snapshot was replaced. */

@@ -63,6 +63,12 @@ export class PendingAdminRequests {
     }
   }
 
+  snapshotFailed(): void {
+    for (const pending of this.#pending)
+      if (pending.request.command.type === 'snapshot')
+        pending.proceed = () => ({ type: 'refused', reason: 'diskFailed' });
+  }
+
   takeAnswers(): AdminAnswer[] {
     const answers = this.#answers;
     this.#answers = [];

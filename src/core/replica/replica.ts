@@ -20,6 +20,7 @@ import {
   Raft,
   type RaftState,
   type ReadResult,
+  type SnapshotDrop,
 } from '../raft/index.js';
 import { Calendar } from './calendar.js';
 import { type Effects, joinEffects } from './effects.js';
@@ -161,6 +162,7 @@ export class Replica {
         this.#logClock.handleMessage(input.message, this.machine.logTimeMs);
         break;
       case 'persisted':
+        if (input.snapshotDrop) this.#dropSnapshot(input.snapshotDrop);
         this.#raft.persisted();
         break;
       case 'request':
@@ -236,11 +238,17 @@ export class Replica {
 
   /** Begins a snapshot when the log has grown enough (dissertation chapter 5), or an operator or a peer needs one. */
   #maybeSnapshot(): void {
-    if (!this.#raft.maySnapshot) return;
+    if (!this.#raft.maySnapshot || this.#snapshotSchedule.isPostponed(this.raftState)) return;
     const isDue = this.#snapshotSchedule.isDue(this.raftState, this.machine);
     if (!isDue && !this.#adminRequests.wantsSnapshot && !this.#raft.needsSnapshot) return;
     this.#snapshotSchedule.restart();
     this.#snapshots.begin(this.machine);
+  }
+
+  #dropSnapshot(drop: SnapshotDrop): void {
+    this.#raft.snapshotDropped();
+    this.#snapshotSchedule.postpone(this.raftState);
+    if (drop === 'failed') this.#adminRequests.snapshotFailed();
   }
 
   #handleRequest(request: Request): void {

@@ -25,6 +25,9 @@ const idleGrowthShareMax = 1 / 1024;
 /** How long log growth must stay low for a node to count as idle, in maximum election timeouts. */
 const idleTimeouts = 5;
 
+/** The pause after a snapshot that the disk has dropped, in maximum election timeouts. */
+const retryTimeouts = 5;
+
 export class SnapshotSchedule {
   readonly #options: ReplicaOptions;
   /** The size of the entries that were applied since the last snapshot began. */
@@ -32,6 +35,7 @@ export class SnapshotSchedule {
   /** The start of the current period of low log growth, and `#appliedBytes` at that time. */
   #idleSinceMs = 0;
   #idleFromBytes = 0;
+  #postponedUntilMs = Number.NEGATIVE_INFINITY;
 
   constructor(options: ReplicaOptions) {
     this.#options = options;
@@ -45,6 +49,14 @@ export class SnapshotSchedule {
   restart(): void {
     this.#appliedBytes = 0;
     this.#idleFromBytes = 0;
+  }
+
+  postpone({ nowMs }: Readonly<RaftState>): void {
+    this.#postponedUntilMs = nowMs + retryTimeouts * this.#options.electionTimeoutMsMax;
+  }
+
+  isPostponed({ nowMs }: Readonly<RaftState>): boolean {
+    return nowMs < this.#postponedUntilMs;
   }
 
   /**

@@ -7,15 +7,25 @@ import { isDescriptorShortage, readDescriptorsMax } from '../../node/platform/in
 const processDescriptors = 25;
 /** Estimated descriptors per node: its thread's event loop, its data files and its listening sockets. */
 const nodeDescriptors = 15;
+/** The descriptors of one more thread's event loop. Each node that flushes has its own disk thread. */
+const threadDescriptors = 4;
 /** The fraction of the open-file limit at which nodes start to refuse clients (see node/server/descriptors.ts). */
 const shareMax = 3 / 4;
 const descriptorsAdvised = 4096;
 
 /** @throws {LetoError} LETO_DATA_UNWRITABLE if the limit on open files is too low for this many nodes */
-export function checkDescriptors(nodes: number, transport: ClusterPlan['transport']): void {
+export function checkDescriptors(
+  nodes: number,
+  transport: ClusterPlan['transport'],
+  flush = true,
+): void {
   // Each node dials every other one, and both ends are in this process.
   const links = transport === 'tcp' ? 2 * nodes * (nodes - 1) : 0;
-  if (processDescriptors + nodes * nodeDescriptors + links >= shareMax * readDescriptorsMax())
+  const disks = flush ? (nodes - 1) * threadDescriptors : 0;
+  if (
+    processDescriptors + nodes * nodeDescriptors + links + disks >=
+    shareMax * readDescriptorsMax()
+  )
     throw tooFewDescriptors(nodes);
 }
 

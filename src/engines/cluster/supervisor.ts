@@ -66,13 +66,13 @@ const lifeActions: {
 /** Opens the data folder and starts the nodes. Cleans up if that fails. */
 export async function startSupervisor(plan: ClusterPlan, threads: Threads): Promise<ClusterEngine> {
   // Start the disk thread first, because it has the most to do before a node can run.
-  DiskThread.start(threads.disk);
+  DiskThread.start(threads.disk, plan.flush);
   const folder = await openClusterFolder(plan).catch((error) => {
     throw explainShortage(error, plan.ids.length);
   });
   let supervisor: Supervisor | null = null;
   try {
-    checkDescriptors(folder.ids.length, plan.transport);
+    checkDescriptors(folder.ids.length, plan.transport, plan.flush);
     supervisor = new Supervisor(plan, folder, threads);
     await Promise.all([supervisor.start(), deleteAbandonedFolders()]);
     return supervisor;
@@ -154,6 +154,7 @@ class Supervisor implements ClusterEngine {
         nodeId: id,
         voters: isJoining ? [] : this.#folder.ids,
         isNew: isJoining || !this.#folder.isComplete,
+        flush: this.#plan.flush,
       });
       if (threads.letProcessEnd) disk.unref();
       return disk;

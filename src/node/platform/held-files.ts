@@ -1,11 +1,12 @@
 /**
  * Renames and deletes files, retrying while another program holds them open. Windows refuses both operations on an open
  * file, and its virus scanners and indexers briefly open every new file. Linux reports the same errors for a Windows
- * drive, as under WSL, so the retries apply on every system.
+ * drive, as under WSL, so the retries apply on every system. Single files do not go through Node's thread pool, because
+ * a write to the log may wait for them.
  */
 
 import { renameSync, unlinkSync } from 'node:fs';
-import { rename, rm } from 'node:fs/promises';
+import { rm } from 'node:fs/promises';
 import { setTimeout as delay } from 'node:timers/promises';
 import { codeOf } from './system.js';
 import { isMissing } from './system-errors.js';
@@ -52,7 +53,7 @@ function retryWhileHeldSync(task: () => void): void {
 
 /** Renames a file or folder. It replaces a file, but Windows never replaces a folder, not even an empty one. */
 export function renamePath(from: string, to: string): Promise<void> {
-  return retryWhileHeld(() => rename(from, to), isHeld);
+  return retryWhileHeld(async () => renameSync(from, to), isHeld);
 }
 
 export function renamePathSync(from: string, to: string): void {
@@ -61,12 +62,16 @@ export function renamePathSync(from: string, to: string): void {
 
 /** Deletes a file, if it exists. */
 export function deleteFile(path: string): Promise<void> {
-  return retryWhileHeld(() => rm(path, { force: true }), isHeld);
+  return retryWhileHeld(async () => unlinkIfPresent(path), isHeld);
 }
 
 export function deleteFileSync(path: string): void {
+  retryWhileHeldSync(() => unlinkIfPresent(path));
+}
+
+function unlinkIfPresent(path: string): void {
   try {
-    retryWhileHeldSync(() => unlinkSync(path));
+    unlinkSync(path);
   } catch (error) {
     if (!isMissing(error)) throw error;
   }

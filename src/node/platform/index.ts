@@ -8,7 +8,8 @@ export { readDescriptorsMax } from './descriptor-limit.js';
 export { folderForBrowser, usesXdgOpen } from './desktop.js';
 export { locksByOpening } from './file-locks.js';
 export { isOpenToOthers } from './file-privacy.js';
-export { createFolder, syncFolder } from './folders.js';
+export { isFlushing, skipFlushes, syncFile, syncFolder } from './flush.js';
+export { createFolder } from './folders.js';
 export {
   deleteFile,
   deleteFileSync,
@@ -30,6 +31,7 @@ export {
   codeOrMessageOf,
   isDenied,
   isDescriptorShortage,
+  isDiskFull,
   isMissing,
   pathExists,
 } from './system-errors.js';

@@ -40,6 +40,14 @@ export function isDescriptorShortage(error: unknown): boolean {
   return shortage.test(error.message) || isDescriptorShortage(error.cause);
 }
 
+/** True when `error`, or what caused it, is a lack of disk space. It goes by the message, for the same reasons. */
+export function isDiskFull(error: unknown): boolean {
+  if (!(error instanceof Error)) return false;
+  return (
+    /no space left|quota exceeded|not enough space/i.test(error.message) || isDiskFull(error.cause)
+  );
+}
+
 /** Returns the code of a failed system call, such as EACCES, and the message of any other error. */
 export function codeOrMessageOf(error: unknown): string {
   const isFromSystem = (error as NodeJS.ErrnoException | null)?.syscall !== undefined;

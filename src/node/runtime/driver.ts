@@ -12,6 +12,7 @@ import type {
   NodeId,
   Persist,
   SnapshotChunk,
+  SnapshotDrop,
 } from '../../core/raft/index.js';
 import type {
   AdminAnswer,
@@ -33,7 +34,7 @@ export interface EffectHandlers {
    * called while the node is at rest, as there is no new state.
    */
   turnTaken(effects: Effects): void;
-  persist(persist: Persist, onPersisted: () => void): void;
+  persist(persist: Persist, onPersisted: (snapshotDrop?: SnapshotDrop | null) => void): void;
   send(messages: readonly Message[]): void;
   answer(answers: readonly Answer[]): void;
   answerAdmin(answers: readonly AdminAnswer[]): void;
@@ -339,7 +340,9 @@ export class Driver {
     if (messages.length > 0) this.#effectHandlers.send(messages);
     if (persist) {
       this.#diskTasks += 1;
-      this.#effectHandlers.persist(persist, () => this.#pushFromDisk({ type: 'persisted' }));
+      this.#effectHandlers.persist(persist, (snapshotDrop = null) =>
+        this.#pushFromDisk({ type: 'persisted', snapshotDrop }),
+      );
     }
     if (answers.length > 0) this.#effectHandlers.answer(answers);
     if (adminAnswers.length > 0) this.#effectHandlers.answerAdmin(adminAnswers);

@@ -203,14 +203,15 @@ export class Node {
     const disk = this.#disk;
     const handlers: EffectHandlers = {
       turnTaken: (effects) => this.#turnTaken(effects),
-      persist: (persist: Persist, onPersisted) =>
-        disk.persist(
-          persist,
-          this.#telemetry.timedSync((ms) => {
-            this.#metrics?.observeSync(ms);
-            this.#driver.promptly(onPersisted);
-          }),
-        ),
+      persist: (persist: Persist, onPersisted) => {
+        const onSynced = this.#telemetry.timedSync((ms) => this.#metrics?.observeSync(ms));
+        disk.persist(persist, (drop) => {
+          onSynced();
+          if (drop === 'failed')
+            this.#telemetry.warn('a snapshot was dropped: the disk is full or failing');
+          this.#driver.promptly(() => onPersisted(drop));
+        });
+      },
       send: (messages) => this.#network?.transport.send(messages),
       answer: (answers) => {
         this.#metrics?.requestsAnswered(answers);
@@ -387,7 +388,7 @@ export class Node {
     this.#telemetry.stop();
     this.#idleCollector.stop();
     await Promise.all([this.#server.close(), this.#http?.close(), this.#network?.close()]);
-    await this.#disk.close();
+    this.#disk.close();
   }
 
   #turnTaken(effects: Effects): void {

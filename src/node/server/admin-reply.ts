@@ -16,6 +16,7 @@ const refusals = {
   tooManyMembers: errorReply(
     'ERR the cluster has as many members as it may have; remove one first',
   ),
+  diskFailed: errorReply('ERR the disk is full or failing; free some space and try again'),
   busy: errorReply('BUSY too many admin commands are in progress; try again'),
 } as const satisfies Readonly<Record<AdminRefusal, Reply>>;
 

@@ -7,6 +7,7 @@ import { LetoError, printable, thrownMessage } from '../../core/base/index.js';
 import { diskFailedError } from '../../core/control/index.js';
 import {
   isDescriptorShortage,
+  isDiskFull,
   isMissing,
   nativeBuildAdvice,
   nativeTarget,
@@ -70,6 +71,14 @@ export function diskFailed(location: string, error: unknown): LetoError {
   return diskFailedError(location, textOf(error));
 }
 
+export function dataRemoved(path: string): LetoError {
+  return new LetoError(
+    'LETO_DISK_FAILED',
+    `${path} was deleted, moved or replaced while the node ran, so it has stopped confirming writes; if the data ` +
+      'was moved, put it back and restart the node; otherwise remove the node from the cluster and add a new one',
+  );
+}
+
 function tooManyOpenFiles(path: string): LetoError {
   return new LetoError(
     'LETO_DATA_UNWRITABLE',
@@ -116,7 +125,7 @@ export function toDataError(path: string, error: unknown): LetoError {
   const { code = '' } = Object(cause) as { readonly code?: string };
   if (code === 'LEVEL_LOCKED') return dataLocked(path);
   if (code === 'LEVEL_CORRUPTION') return dataDamaged(path, textOf(cause));
-  if (isDescriptorShortage(cause) || unwritable.test(textOf(cause)))
+  if (isDescriptorShortage(cause) || isDiskFull(cause) || unwritable.test(textOf(cause)))
     return dataUnwritable(path, cause);
   const advice =
     code === 'EBUSY'
@@ -139,9 +148,8 @@ function causeOf(error: unknown): unknown {
   return (error as Error | null)?.cause ?? error;
 }
 
-/** Matches permission and disk-full errors on POSIX and Windows by text, as LevelDB has one code for all OS errors. */
-const unwritable =
-  /permission denied|not permitted|read-only file system|no space left|quota exceeded|access is denied|not enough space/i;
+/** Matches permission errors on POSIX and Windows by text, as LevelDB has one code for all OS errors. */
+const unwritable = /permission denied|not permitted|read-only file system|access is denied/i;
 
 /** Returns an error's message, escaped and shortened, because LevelDB may quote bytes of a damaged file. */
 function textOf(error: unknown): string {

@@ -14,12 +14,15 @@ import {
   deleteFile,
   deleteFolder,
   deleteFolderIfEmpty,
+  isDiskFull,
   type Lock,
   renamePath,
+  retryWhileHeld,
   syncFolder,
 } from '../platform/index.js';
-import { dataDamaged, dataUnwritable, toDataError } from './data-errors.js';
+import { dataDamaged, dataRemoved, dataUnwritable, toDataError } from './data-errors.js';
 import { DiskStore } from './disk-store.js';
+import { BlockingFile } from './files/blocking-file.js';
 import { exists } from './files/exists.js';
 import {
   checkOwner,
@@ -30,8 +33,6 @@ import {
 } from './identity.js';
 import { databaseName, loadLevelDb } from './leveldb/database.js';
 import { claimData, whileUnused } from './leveldb/database-lock.js';
-import { storeMarkOf } from './log/log-record.js';
-import { readSynced } from './log/synced-mark.js';
 import { inspectUnlocked } from './verify/inspect-store.js';
 import { nothingExpected } from './verify/verify-content.js';
 
@@ -85,11 +86,25 @@ export class DataFolder {
     }
     const claim = await claimData(options.folder);
     try {
-      return new DataFolder(options, await openStore(options), claim);
+      // An attempt that finds the disk full deletes this node's spare files, as do the other nodes on the same disk.
+      const store = await retryWhileHeld(() => openStore(options), isDiskFull);
+      return new DataFolder(options, store, claim);
     } catch (error) {
       await claim.release();
       throw error instanceof LetoError ? error : toDataError(options.folder, error);
     }
+  }
+
+  /**
+   * Writes to an open file go on succeeding after it was deleted, but no later start would find them.
+   * @throws {LetoError} LETO_DISK_FAILED if the folder, or a file that a start needs, is no longer in its place
+   */
+  checkInPlace(): void {
+    const { folder } = this.#options;
+    const paths = [folder, identityPath(folder), join(folder, databaseName, 'CURRENT')];
+    const files = [...paths.map((path) => new BlockingFile(path, 'r')), ...this.store.files];
+    const removed = files.find((file) => file.isRemoved);
+    if (removed) throw dataRemoved(removed.path);
   }
 
   /** Saves the database's write count in node.json and closes the database. `keepsIdentity` skips the saving. */
@@ -114,9 +129,9 @@ export function deleteUnusedData(folder: string): Promise<void> {
     const identity = await readIdentity(folder);
     if (!identity) return;
     await renamePath(locationOf(folder, identity), stagingPath(folder, identity.storeId));
-    await syncFolder(folder);
+    syncFolder(folder);
     await deleteFile(identityPath(folder));
-    await syncFolder(folder);
+    syncFolder(folder);
     await removeStagedDatabases(folder);
     await deleteFolderIfEmpty(folder);
   });
@@ -201,7 +216,7 @@ function stagingPath(folder: string, storeId: string): string {
 
 async function moveIntoPlace(folder: string, storeId: string): Promise<void> {
   await renamePath(stagingPath(folder, storeId), join(folder, databaseName));
-  await syncFolder(folder);
+  syncFolder(folder);
 }
 
 /** Returns the database's path, which is still the staging path if a restore was interrupted before its rename. */
@@ -233,9 +248,5 @@ async function updateIdentity(
   { storeId, records, batches }: DiskStore,
 ): Promise<void> {
   const { folder, clusterId, nodeId } = options;
-  // A node can append to its log without this disk thread, and be killed before it reports that. So also consult the
-  // file synced.mark, which counts those log records too.
-  const marked = await readSynced(join(folder, databaseName), storeMarkOf(storeId));
-  const writes = Math.max(records, marked.records);
-  await writeIdentity(folder, { clusterId, nodeId, storeId, writes, batches });
+  await writeIdentity(folder, { clusterId, nodeId, storeId, writes: records, batches });
 }

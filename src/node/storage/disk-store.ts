@@ -1,7 +1,7 @@
 /**
  * The on-disk LogStore. The log and the hard state are in segment files (segment-log.ts), snapshots and the meta record
- * in LevelDB (store-content.ts), and the bulk of a large snapshot in a separate file (chunk-files.ts). The only other
- * writer of a running node's store is log-appender.ts. data-folder.ts manages the identity file.
+ * in LevelDB (store-content.ts), and the bulk of a large snapshot in a separate file (chunk-files.ts). data-folder.ts
+ * manages the identity file.
  */
 
 import { join } from 'node:path';
@@ -13,10 +13,14 @@ import {
   type LogIndex,
   type Persist,
   type SnapshotChunk,
+  type SnapshotDrop,
+  type SnapshotInstall,
   successor,
 } from '../../core/raft/index.js';
 import { ByteWriter, damaged } from '../codec/index.js';
+import { isFlushing } from '../platform/index.js';
 import { diskFailed, toDataError, toReadError } from './data-errors.js';
+import type { BlockingFile } from './files/blocking-file.js';
 import { waitOutShortage } from './files/descriptor-shortage.js';
 import { type DiskChange, FaultyDisk } from './files/faulty-disk.js';
 import { chunkKey, type Database, metaKey, openDatabase } from './leveldb/database.js';
@@ -27,9 +31,8 @@ import {
   encodePersist,
   encodeSnapshotPersist,
 } from './log/encoded-persist.js';
-import type { LogEnd } from './log/log-appender.js';
 import { gatherParts, type LogPart } from './log/log-part.js';
-import { type LogRecord, storeMarkOf } from './log/log-record.js';
+import { storeMarkOf } from './log/log-record.js';
 import type { Run } from './log/run-list.js';
 import { createSegments, segmentsName } from './log/segment-file.js';
 import type { SegmentLog } from './log/segment-log.js';
@@ -37,8 +40,9 @@ import { type Synced, SyncedMark } from './log/synced-mark.js';
 import type { LogStore } from './log-store.js';
 import { type OpenStore, openStore, reopenContent } from './open-store.js';
 import { ChunkFiles } from './snapshots/chunk-files.js';
+import { hasRoomFor, isPoolFree } from './snapshots/headroom.js';
 import { decodeSnapshotChunk, type EncodedSnapshotChunk } from './snapshots/snapshot-chunk.js';
-import { filedBytesOf } from './snapshots/snapshot-slots.js';
+import { filedBytesOf, otherSlot } from './snapshots/snapshot-slots.js';
 import type { StoreContent } from './snapshots/store-content.js';
 import { checkChunks, checkWrite, type StoredState, toCheckedWrite } from './verify/check-write.js';
 import { type Expected, nothingExpected } from './verify/verify-content.js';
@@ -75,11 +79,13 @@ export class DiskStore implements LogStore {
   /** Creates the files of a new store in an empty folder. Call `initialize` next, to write its first snapshot. */
   static async create(location: string, storeId: string): Promise<void> {
     await createSegments(join(location, segmentsName));
-    await new SyncedMark(location, storeMarkOf(storeId)).close();
+    new SyncedMark(location, storeMarkOf(storeId)).close();
     // LevelDB syncs the folder when it writes its MANIFEST, which also makes the files created above durable.
     const database = await openDatabase(location, { createIfMissing: true });
     try {
-      await database.put(metaKey, encodeMeta(new ByteWriter(), newMeta(storeId)), { sync: true });
+      await database.put(metaKey, encodeMeta(new ByteWriter(), newMeta(storeId)), {
+        sync: isFlushing(),
+      });
     } finally {
       await database.close();
     }
@@ -186,33 +192,29 @@ export class DiskStore implements LogStore {
   }
 
   /**
-   * Like `persist`, for entries that are already encoded.
+   * Like `persist`, for entries that are already encoded. If an optional snapshot was dropped, resolves to why.
+   * The log is written first: a crash may then leave the term, vote and entries without the chunks, which is valid.
    * @throws {LetoError} LETO_DISK_FAILED, or LETO_ASSERTION for a write that Raft would never make
    */
-  async persistEncoded(persist: EncodedPersist): Promise<void> {
+  async persistEncoded(persist: EncodedPersist): Promise<SnapshotDrop | null> {
     const snapshot = persist.snapshot && encodeSnapshotPersist(persist.snapshot);
     checkWrite(this.#stored, toCheckedWrite(persist, snapshot?.install ?? null));
     if (snapshot) checkChunks(snapshot, this.#content.slots.stagedChunks);
-    await this.#runWrite(async () =>
-      this.#disk.write(await this.#prepareChanges(persist, snapshot)),
-    );
-    if (this.#disk.hasUnsynced) return;
-    this.#log.release(this.#content.meta.start);
-    if (!snapshot?.install) return;
-    // Ignore a failure to shrink the snapshot files: it only wastes disk space until the next snapshot.
-    await this.#chunkFiles.trim(filedBytesOf(this.#content.slots.installedChunks)).catch(() => {});
+    return await this.#runWrite(async () => {
+      await this.#disk.wait();
+      if (persist.hardState || persist.runs.length > 0)
+        await this.#disk.write(await this.#log.append(persist, this.#disk.onShortage));
+      const drop = snapshot && (await this.#writeSnapshot(snapshot));
+      if (!this.#disk.hasUnsynced) this.#log.release(this.#content.meta.start);
+      return drop;
+    });
   }
 
-  /** Where the Raft thread may append to the log, bypassing this store. Null if that would evade a disk fault. */
-  get logEnd(): LogEnd | null {
-    if (this.#state !== 'ready' || !this.#disk.isHealthy) return null;
-    const store = { location: this.#location, storeMark: storeMarkOf(this.storeId) };
-    return { ...store, ...this.#log.end, stored: this.#stored, synced: this.#synced };
-  }
-
-  /** Registers log records that the Raft thread wrote directly. Pass them all before this store's next write. */
-  takeAppended(records: readonly LogRecord[]): void {
-    for (const record of records) this.#log.take(record);
+  /** The files that hold the log and the current snapshot, apart from LevelDB's. */
+  get files(): BlockingFile[] {
+    const { slot, installedChunks } = this.#content.slots;
+    const filed = filedBytesOf(installedChunks) > 0 ? [this.#chunkFiles.fileOf(slot)] : [];
+    return [...this.#log.files, ...filed];
   }
 
   /** Sets the callback for when a write has to wait for a free file descriptor. */
@@ -226,8 +228,6 @@ export class DiskStore implements LogStore {
 
   /** Writes and syncs the changes that the simulated `lying` disk has acknowledged but only buffered. */
   async flush(): Promise<void> {
-    // Skip an empty flush. It would write our record count to synced.mark, lowering the count there if the node's own
-    // thread has appended records that it has not reported yet.
     if (this.#state === 'failed' || !this.#disk.hasUnsynced) return;
     await this.#runWrite(() => this.#disk.flush());
   }
@@ -252,7 +252,7 @@ export class DiskStore implements LogStore {
   async close(): Promise<void> {
     await this.#log.close();
     this.#chunkFiles.close();
-    await this.#mark.close();
+    this.#mark.close();
     await this.#database.close();
   }
 
@@ -272,26 +272,49 @@ export class DiskStore implements LogStore {
     return { hardState: this.#log.hardState, snapshot: snapshot.lastIncluded, base, lastIndex };
   }
 
-  /**
-   * Turns a write into disk operations, the log's before the snapshot's. A crash between the two then leaves the term,
-   * vote and entries on disk without the new snapshot chunk, which is a valid Raft state.
-   */
-  async #prepareChanges(
-    { hardState, runs }: EncodedPersist,
-    snapshot: EncodedSnapshotPersist | null,
-  ): Promise<DiskChange[]> {
+  async #writeSnapshot({
+    chunks,
+    install,
+    isOptional,
+  }: EncodedSnapshotPersist): Promise<SnapshotDrop | null> {
+    const bytes = chunks.reduce((sum, chunk) => sum + chunk.bytes.length, 0);
+    if (isOptional && !hasRoomFor(this.#location, bytes)) return this.#dropSnapshot('failed');
+    try {
+      await this.#writeChunks(chunks);
+    } catch (error) {
+      if (!isOptional) throw error;
+      return this.#dropSnapshot('failed');
+    }
+    if (!install) return null;
+    if (isOptional && !(await isPoolFree(this.#location))) return this.#dropSnapshot('busy');
+    await this.#install(install);
+    return null;
+  }
+
+  async #writeChunks(chunks: readonly EncodedSnapshotChunk[]): Promise<void> {
     const changes: DiskChange[] = [];
-    if (hardState || runs.length > 0)
-      changes.push(...(await this.#log.append({ hardState, runs }, this.#disk.onShortage)));
-    if (!snapshot) return changes;
-    const { filed, operations } = this.#content.prepareChunks(snapshot, (install) =>
-      this.#log.cut(install),
-    );
-    for (const chunk of filed)
-      changes.push(
-        ...(await waitOutShortage(() => this.#chunkFiles.prepare(chunk), this.#disk.onShortage)),
-      );
-    return operations.length > 0 ? [...changes, { type: 'batch', operations }] : changes;
+    for (const filed of chunks.flatMap((chunk) => this.#content.slots.stage(chunk) ?? [])) {
+      const prepare = () => this.#chunkFiles.prepare(filed);
+      changes.push(...(await waitOutShortage(prepare, this.#disk.onShortage)));
+    }
+    await this.#disk.write(changes);
+  }
+
+  async #install(install: SnapshotInstall): Promise<void> {
+    const operations = this.#content.install(install, this.#log.cut(install));
+    await this.#disk.write([{ type: 'batch', operations }]);
+    if (this.#disk.hasUnsynced) return;
+    // Ignore a failure to shrink the snapshot files: it only wastes disk space until the next snapshot.
+    await this.#chunkFiles.trim(filedBytesOf(this.#content.slots.installedChunks)).catch(() => {});
+  }
+
+  async #dropSnapshot(drop: SnapshotDrop): Promise<SnapshotDrop> {
+    const { slots } = this.#content;
+    slots.dropStaged();
+    // On a lying disk, the spare file may still hold the last snapshot that is really durable.
+    const spare = this.#chunkFiles.fileOf(otherSlot(slots.slot));
+    if (!this.#disk.hasUnsynced) await this.#chunkFiles.delete(spare).catch(() => {});
+    return drop;
   }
 
   #wrapReadErrors<T>(read: () => T): T {
@@ -302,13 +325,14 @@ export class DiskStore implements LogStore {
     }
   }
 
-  async #runWrite(write: () => Promise<void>): Promise<void> {
+  async #runWrite<T>(write: () => Promise<T>): Promise<T> {
     assert(this.#state === 'ready', 'a write to a store that is not ready', this.#state);
     this.#state = 'writing';
     try {
-      await write();
+      const result = await write();
       this.#markSynced();
       this.#state = 'ready';
+      return result;
     } catch (error) {
       throw this.#fail(error);
     }

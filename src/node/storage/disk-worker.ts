@@ -1,9 +1,12 @@
-/** The entry point of the disk thread, which serves the storage of all nodes in the process. */
+/** The entry point of a disk thread, which serves the storage of one or more nodes. */
 
-import { parentPort } from 'node:worker_threads';
+import { parentPort, workerData } from 'node:worker_threads';
 import { assertPresent, unreachable } from '../../core/base/index.js';
+import { skipFlushes } from '../platform/index.js';
 import type { DiskThreadCommand } from './thread/disk-messages.js';
 import { DiskServer } from './thread/disk-server.js';
+
+if (workerData === 'temporary disks') skipFlushes();
 
 const supervisor = assertPresent(parentPort, 'not a worker thread');
 supervisor.on('message', (command: DiskThreadCommand) => {

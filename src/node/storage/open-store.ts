@@ -2,13 +2,13 @@
 
 import { truncate } from 'node:fs/promises';
 import { join } from 'node:path';
-import { deleteFile } from '../platform/index.js';
+import { deleteFile, isDiskFull, isFlushing } from '../platform/index.js';
 import { type Database, metaKey, openDatabase, readAheadBytes } from './leveldb/database.js';
 import type { StoredDatabase } from './leveldb/database-files.js';
 import { upgradeDatabase } from './leveldb/upgrade.js';
 import { storeMarkOf } from './log/log-record.js';
 import { hasGrown } from './log/read-segments.js';
-import { segmentsName, syncSegments } from './log/segment-file.js';
+import { segmentPath, segmentsName, syncSegments } from './log/segment-file.js';
 import { SegmentLog } from './log/segment-log.js';
 import { SyncedMark } from './log/synced-mark.js';
 import { chunkFileNames } from './snapshots/chunk-files.js';
@@ -36,22 +36,29 @@ export interface OpenStore extends OpenContent {
 /** Verifies and opens a store, upgrading it from format version 1 if needed. Damaged data is left untouched. */
 export async function openStore(location: string, expected: Expected): Promise<OpenStore> {
   const { database: stored, content: inspected } = await inspectUnlocked(location, expected);
-  const database = await openSoundDatabase(location, stored);
+  const database = await openSoundDatabase(location, stored).catch(async (error) => {
+    // LevelDB takes its lock before it writes, so this error also proves that no other process uses the files.
+    if (inspected && isDiskFull(error)) await deleteSpareFiles(location, inspected);
+    throw error;
+  });
   try {
     if (!inspected) await upgradeDatabase(location, await recordsOf(database), database, expected);
     const isCurrent = inspected && (await isUnchanged(location, database, stored, inspected));
     const verified = isCurrent
       ? inspected
       : await verifyContent(location, await recordsOf(database), expected);
-    if (verified.log.end.number > 0) await syncSegments(join(location, segmentsName), verified.log);
+    if (verified.log.end.number > 0) syncSegments(join(location, segmentsName), verified.log);
     const opened = await takeContent(location, database, verified);
-    const mark = await SyncedMark.open(location, storeMarkOf(verified.meta.storeId)).catch(
-      async (error) => {
-        await opened.log.close();
-        throw error;
-      },
-    );
-    return { ...opened, database, mark };
+    try {
+      return {
+        ...opened,
+        database,
+        mark: new SyncedMark(location, storeMarkOf(verified.meta.storeId)),
+      };
+    } catch (error) {
+      await opened.log.close();
+      throw error;
+    }
   } catch (error) {
     await database.close();
     throw error;
@@ -102,12 +109,22 @@ async function takeContent(
   verified: VerifiedContent,
 ): Promise<OpenContent> {
   const removals = verified.leftovers.map((key) => ({ type: 'del' as const, key }));
-  if (removals.length > 0) await database.batch(removals, { sync: true });
-  const { storeId, snapshot } = verified.meta;
-  // Snapshots alternate between two files. Delete the one not in use, which holds an old or unfinished snapshot.
-  await deleteFile(join(location, chunkFileNames[otherSlot(snapshot.slot)]));
+  await deleteSpareSnapshot(location, verified);
+  if (removals.length > 0) await database.batch(removals, { sync: isFlushing() });
+  const { storeId } = verified.meta;
   return {
     content: new StoreContent(verified),
     log: new SegmentLog(join(location, segmentsName), storeMarkOf(storeId), verified.log),
   };
+}
+
+/** Snapshots alternate between two files. The one not in use holds an old or unfinished snapshot. */
+function deleteSpareSnapshot(location: string, { meta }: VerifiedContent): Promise<void> {
+  return deleteFile(join(location, chunkFileNames[otherSlot(meta.snapshot.slot)]));
+}
+
+async function deleteSpareFiles(location: string, verified: VerifiedContent): Promise<void> {
+  await deleteSpareSnapshot(location, verified);
+  for (const { number } of [...verified.log.obsolete, ...verified.log.unused])
+    await deleteFile(segmentPath(join(location, segmentsName), number));
 }

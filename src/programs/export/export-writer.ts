@@ -80,7 +80,7 @@ export class ExportWriter implements CopyTarget {
     await this.#file.close();
     await (await ExportReader.open(this.#temporaryPath)).close();
     await this.#publish();
-    await syncFolder(dirname(resolve(this.label)));
+    syncFolder(dirname(resolve(this.label)));
     return 0;
   }
 

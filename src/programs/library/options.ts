@@ -41,6 +41,7 @@ const checks = {
   httpPort: v.nullable(port),
   transport: oneOf(...transportKinds),
   dataDir: v.nullable(text),
+  flush: flag,
   follower: oneOf(...followerModes),
   masterName: v.nullable(text),
   reads: oneOf(...readModes),

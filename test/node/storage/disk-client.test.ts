@@ -27,22 +27,22 @@ async function nextRequest(disk: MessagePort): Promise<DiskRequest> {
 
 test('a second request before the reply is refused', async (t) => {
   const { client } = connect(t);
-  client.persist(logWrite(hardState(1), []), assert.fail);
-  const again = () => client.persist(logWrite(hardState(2), []), assert.fail);
+  client.persist(logWrite(hardState(1), []), () => assert.fail());
+  const again = () => client.persist(logWrite(hardState(2), []), () => assert.fail());
   assert.throws(again, { code: 'LETO_ASSERTION' });
 });
 
 test('a failure is reported once, and nothing is confirmed after it', async (t) => {
   const failures: Error[] = [];
   const { client, port, disk } = connect(t, (error) => failures.push(error));
-  client.persist(logWrite(hardState(1), []), assert.fail);
+  client.persist(logWrite(hardState(1), []), () => assert.fail());
   await nextRequest(disk);
   const error = { code: 'LETO_DISK_FAILED', message: 'no space' } as const;
   disk.postMessage({ type: 'failed', error } satisfies DiskReply);
   disk.postMessage({ type: 'failed', error } satisfies DiskReply);
   disk.close();
   await once(port, 'close');
-  client.persist(logWrite(hardState(2), []), assert.fail);
+  client.persist(logWrite(hardState(2), []), () => assert.fail());
   await assert.rejects(client.load(), error);
   assert.deepEqual(
     failures.map(({ message }) => message),
@@ -65,7 +65,9 @@ test('chunks are read while a write is under way, several at once', async (t) =>
   const { client, disk } = connect(t);
   const requests: DiskRequest[] = [];
   disk.on('message', (request: DiskRequest) => requests.push(request));
-  const confirmed = new Promise<void>((resolve) => client.persist(logWrite(null, []), resolve));
+  const confirmed = new Promise<void>((resolve) =>
+    client.persist(logWrite(null, []), () => resolve()),
+  );
   const reads = [3, 4, 5].map((number) => client.readSnapshotChunk(9 as LogIndex, number));
   while (requests.length < 4) await once(disk, 'message');
   assert.deepEqual(
@@ -73,7 +75,7 @@ test('chunks are read while a write is under way, several at once', async (t) =>
     [3, 4, 5].map((number) => ({ type: 'readChunk', chunkId: chunkIdOf(number) })),
   );
   disk.postMessage(chunkReply(4, 'second'));
-  disk.postMessage({ type: 'persisted', loan: null } satisfies DiskReply);
+  disk.postMessage({ type: 'persisted', snapshotDrop: null } satisfies DiskReply);
   disk.postMessage({ type: 'chunk', chunkId: chunkIdOf(5), chunk: null } satisfies DiskReply);
   disk.postMessage(chunkReply(3, '\x00\xff'));
   const data = (await Promise.all(reads)).map((chunk) => chunk?.data ?? null);

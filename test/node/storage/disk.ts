@@ -62,7 +62,7 @@ export function persisted(
   client: DiskClient,
   persist: Parameters<DiskClient['persist']>[0],
 ): Promise<void> {
-  return new Promise((resolve) => client.persist(persist, resolve));
+  return new Promise((resolve) => client.persist(persist, () => resolve()));
 }
 
 function unexpected(error: LetoError): void {

@@ -127,7 +127,7 @@ test('a write that Raft would never make is refused', async (t) => {
   const { client, append } = await begin(t);
   await append(1);
   const gap = logWrite(null, entries(3, 1, 1));
-  assert.throws(() => client.persist(gap, assert.fail), /a write leaves a gap/);
+  assert.throws(() => client.persist(gap, () => assert.fail()), /a write leaves a gap/);
 });
 
 test('a real failure of a write is reported, and nothing is confirmed (P4)', {

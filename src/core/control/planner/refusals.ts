@@ -85,6 +85,7 @@ const adminRefusals = {
   lastVoter: 'it is the last voter; stop the cluster instead',
   addressTaken: 'another member has that address',
   tooManyMembers: 'the cluster has as many members as it may have; remove one first',
+  diskFailed: 'the disk is full or failing; free some space and try again',
   busy: 'too many admin commands are in progress; try again',
 } as const;
 

@@ -38,6 +38,8 @@ export interface ClusterOptions {
   readonly transport?: TransportKind;
   /** The folder for the data. Without it, a temporary folder is used and deleted at the end. */
   readonly dataDir?: string;
+  /** Makes a temporary cluster flush its writes to the device. With `dataDir`, a cluster always does. */
+  readonly flush?: boolean;
   readonly follower?: FollowerMode;
   /** The name by which Sentinel clients ask for the master, if it is neither `mymaster` nor the cluster's name. */
   readonly masterName?: string;
@@ -91,6 +93,7 @@ export const clusterDefaults = {
   httpPort: null,
   transport: 'message-port',
   dataDir: null,
+  flush: false,
   follower: 'error',
   masterName: null,
   reads: 'linearizable',
@@ -137,6 +140,7 @@ export function planCluster(options: ClusterOptions) {
     httpPort: all.httpPort === null ? null : checkPort('http port', all.httpPort, nodes),
     transport: checkOneOf('transport', all.transport, transportKinds),
     dataDir: all.dataDir,
+    flush: all.flush || all.dataDir !== null,
     follower: checkOneOf('follower', all.follower, followerModes),
     masterName: all.masterName === null ? null : checkMasterName(all.masterName),
     reads: checkOneOf('reads', all.reads, readModes),

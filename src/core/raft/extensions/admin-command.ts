@@ -30,4 +30,5 @@ export type AdminOutcome =
 /** Why an admin command was rejected for good. `busy` means that too many admin commands are in progress. */
 export type AdminRefusal =
   | Exclude<MembershipRefusal, 'notLeader' | 'notReady' | 'notCaughtUp'>
-  | 'busy';
+  | 'busy'
+  | 'diskFailed';

@@ -120,7 +120,8 @@ export function takeSnapshotPersist(state: RaftState): SnapshotPersist | null {
   const chunks = installs ? next : next.filter(({ isLast }) => !isLast);
   if (chunks.length === 0 || state.staging !== staging) return null;
   staging.waiting.splice(0, chunks.length);
-  return { chunks, install: installs ? installOf(state, staging) : null };
+  const install = installs ? installOf(state, staging) : null;
+  return { chunks, install, isOptional: staging.leaderId === null };
 }
 
 /**
@@ -157,6 +158,17 @@ function installOf({ log, options }: RaftState, { snapshot, leaderId }: Staging)
   if (leaderId !== null) return { snapshot, base: snapshot, keepsLog: false };
   const baseIndex = log.trailingBaseIndex(snapshot.index, options.trailingBytesMax);
   return { snapshot, base: log.baseAt(baseIndex), keepsLog: true };
+}
+
+/** Forgets the optional snapshot whose chunks the write in flight carries. The rest of that write still counts. */
+export function dropSnapshot(state: RaftState): void {
+  const { writing } = state.durable;
+  assert(
+    writing?.snapshot?.isOptional === true,
+    'the disk dropped a snapshot that is not optional',
+  );
+  if (state.staging === writing.staging) state.staging = null;
+  state.durable.writing = { ...writing, snapshot: null, staging: null };
 }
 
 /** Records that chunks are durable, and installs the snapshot after the last chunk. */

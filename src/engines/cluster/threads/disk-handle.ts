@@ -1,4 +1,4 @@
-/** The main thread's handle to a node's storage, which runs in the shared disk thread (disk-thread.ts). */
+/** The main thread's handle to a node's storage, which runs in a disk thread (disk-thread.ts). */
 
 import type { MessagePort } from 'node:worker_threads';
 import {

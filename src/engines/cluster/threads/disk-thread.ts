@@ -1,4 +1,4 @@
-/** Manages the worker thread that does the disk I/O of all nodes. It runs node/storage/disk-worker.ts. */
+/** Manages the worker threads that do the disk I/O of the nodes. They run node/storage/disk-worker.ts. */
 
 import { MessageChannel, type MessagePort, Worker } from 'node:worker_threads';
 import { fromErrorData, LetoError, toErrorData } from '../../../core/base/index.js';
@@ -9,8 +9,7 @@ const youngGenerationMiBMax = 12;
 /** How long the disk thread stays alive after the last node's storage closes, so that a new cluster can reuse it. */
 const idleMsMax = 5000;
 
-/** The running disk I/O threads that can take on another node's storage, by the URL of their script. */
-const threads = new Map<string, DiskThread>();
+const threads = new Set<DiskThread>();
 
 /** The options for opening one node's storage. They must match `DataOptions` in node/storage/data-folder.ts. */
 export interface DiskOptions {
@@ -22,6 +21,8 @@ export interface DiskOptions {
   readonly addresses?: Readonly<Record<string, string>>;
   /** True when this node never had data. Otherwise an empty folder counts as damaged. */
   readonly isNew: boolean;
+  /** False for data that is deleted when the cluster stops, and so need not reach the device. */
+  readonly flush?: boolean;
 }
 
 /** The connection to one node's storage in the disk thread. */
@@ -33,41 +34,46 @@ interface OpenedDisk {
 }
 
 /**
- * All disks share one thread, because it never blocks on fsync. The thread is never force-terminated, because that
- * would crash the process during a LevelDB operation.
+ * A flush blocks its thread, so each disk that flushes has a thread to itself, and all others share one. A thread is
+ * never force-terminated, because that would crash the process during a LevelDB operation.
  */
 export class DiskThread {
   readonly #url: URL;
+  readonly #flush: boolean;
   readonly #worker: Worker;
   readonly #end: Promise<LetoError>;
   #diskCount = 0;
   #idleTimer: NodeJS.Timeout | undefined;
 
-  private constructor(url: URL) {
+  private constructor(url: URL, flush: boolean) {
     this.#url = url;
+    this.#flush = flush;
     const resourceLimits = { maxYoungGenerationSizeMb: youngGenerationMiBMax };
-    // `workerData` labels the thread in profiles.
-    this.#worker = new Worker(url, { ...threadOptions(), workerData: 'disk', resourceLimits });
+    const workerData = flush ? 'disk' : 'temporary disks';
+    this.#worker = new Worker(url, { ...threadOptions(), workerData, resourceLimits });
     // Only the MessagePorts of open disks should keep the process alive.
     this.#worker.unref();
     this.#end = new Promise((resolve) => {
       this.#worker.once('error', (error) => resolve(fromErrorData(toErrorData(error))));
       this.#worker.once('exit', () => {
-        this.#retire();
+        threads.delete(this);
         resolve(new LetoError('LETO_DISK_FAILED', 'the disk thread ended; restart the node'));
       });
     });
-    threads.set(url.href, this);
+    threads.add(this);
     this.#endWhenIdle();
   }
 
-  /** Returns the disk I/O thread, starting it if needed. It exits once no node has used it for `idleMsMax`. */
-  static start(url: URL): DiskThread {
-    return threads.get(url.href) ?? new DiskThread(url);
+  /** Returns a thread for one more disk, starting it if needed. It exits once no node has used it for `idleMsMax`. */
+  static start(url: URL, flush = true): DiskThread {
+    const fitting = [...threads].filter(
+      (each) => each.#url.href === url.href && each.#flush === flush,
+    );
+    return fitting.find((each) => !flush || each.#diskCount === 0) ?? new DiskThread(url, flush);
   }
 
   static open(url: URL, options: DiskOptions): OpenedDisk {
-    const thread = DiskThread.start(url);
+    const thread = DiskThread.start(url, options.flush);
     clearTimeout(thread.#idleTimer);
     thread.#diskCount += 1;
     const { port1, port2: port } = new MessageChannel();
@@ -83,13 +89,9 @@ export class DiskThread {
 
   #endWhenIdle(): void {
     this.#idleTimer = setTimeout(() => {
-      this.#retire();
+      threads.delete(this);
       this.#worker.postMessage({ type: 'end' });
     }, idleMsMax);
     this.#idleTimer.unref();
-  }
-
-  #retire(): void {
-    if (threads.get(this.#url.href) === this) threads.delete(this.#url.href);
   }
 }

@@ -17,9 +17,10 @@ import {
   isDevice,
   keepAtExit,
   renamePath,
+  syncFile,
   syncFolder,
 } from '../../platform/index.js';
-import { fileMode, syncFile } from '../files/durable-file.js';
+import { fileMode } from '../files/blocking-file.js';
 import { type BackupHeader, encodeChunkHead, encodeHeader } from './backup-format.js';
 
 interface WriterOptions {
@@ -76,11 +77,15 @@ export class BackupWriter {
    */
   async finish(check?: (path: string) => Promise<void>): Promise<void> {
     assert(this.#isWhole, 'a backup ends without its last chunk');
-    await explain(this.#path, syncFile(this.#file));
+    await explain(this.#path, this.#sync());
     await this.#file.close();
     await check?.(this.#temporaryPath);
     await this.#publish();
-    await syncFolder(dirname(resolve(this.#path)));
+    syncFolder(dirname(resolve(this.#path)));
+  }
+
+  async #sync(): Promise<void> {
+    syncFile(this.#file.fd);
   }
 
   /** Deletes the unfinished file. Does nothing after `finish`. */

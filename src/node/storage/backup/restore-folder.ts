@@ -59,7 +59,7 @@ async function restoreClaimed(
     await removeStagedDatabases(folder);
     await createDatabase(folder, async (staging) => {
       const counts = await fillStore(staging, options, backup);
-      await syncFolder(folder);
+      syncFolder(folder);
       // Write the node's identity file before moving the database into place. Otherwise a crash in between would leave
       // data without that file, which startup treats as damaged.
       await writeIdentity(folder, { clusterId, nodeId: id, ...counts });

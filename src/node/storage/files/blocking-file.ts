@@ -1,28 +1,27 @@
-/**
- * An existing file with synchronous reads and writes. These only touch the page cache, so they are faster than
- * asynchronous calls. Only `sync` waits for the disk, and it runs in Node's thread pool.
- */
+/** A file whose reads, writes and syncs block the thread, and so never queue in Node's thread pool. */
 
-import { closeSync, openSync, readSync, writeSync } from 'node:fs';
-import { syncFileData } from './durable-file.js';
+import { closeSync, fstatSync, openSync, readSync, statSync, writeSync } from 'node:fs';
+import { isMissing, syncFile } from '../../platform/index.js';
+
+export const fileMode = 0o600;
 
 export class BlockingFile {
   readonly path: string;
   readonly #flags: string;
   #descriptor: number | null = null;
 
-  constructor(path: string, flags: 'r' | 'r+') {
+  constructor(path: string, flags: 'r' | 'r+' | 'w') {
     this.path = path;
     this.#flags = flags;
   }
 
-  /** Returns false when the file cannot be opened. */
-  maybeOpen(): boolean {
+  /** True if the file was deleted or moved, or if its path now names another file than the open one. */
+  get isRemoved(): boolean {
     try {
-      this.#open();
-      return true;
-    } catch {
-      return false;
+      const { ino } = statSync(this.path);
+      return this.#descriptor !== null && fstatSync(this.#descriptor).ino !== ino;
+    } catch (error) {
+      return isMissing(error);
     }
   }
 
@@ -33,9 +32,8 @@ export class BlockingFile {
       at += writeSync(this.#open(), bytes, at, bytes.length - at, position + at);
   }
 
-  /** Flushes the data to disk. Do not close the file until the promise has settled. */
-  sync(): Promise<void> {
-    return syncFileData({ fd: this.#open() });
+  sync(): void {
+    syncFile(this.#open());
   }
 
   /** Fills `bytes` from `position`. If the file ends early, the rest of `bytes` is left unchanged. */
@@ -54,7 +52,7 @@ export class BlockingFile {
   }
 
   #open(): number {
-    this.#descriptor ??= openSync(this.path, this.#flags);
+    this.#descriptor ??= openSync(this.path, this.#flags, fileMode);
     return this.#descriptor;
   }
 }

@@ -5,6 +5,7 @@
 
 import { setTimeout as delay } from 'node:timers/promises';
 import { type DiskFault, diskErrorTexts } from '../../../core/control/index.js';
+import { isFlushing } from '../../platform/index.js';
 import type { BatchOperation, Database } from '../leveldb/database.js';
 import type { BlockingFile } from './blocking-file.js';
 import { waitOutShortage } from './descriptor-shortage.js';
@@ -57,11 +58,6 @@ export class FaultyDisk {
     return this.#unsynced.length > 0;
   }
 
-  /** True when no fault is injected and no write is buffered, so writes may bypass this layer. */
-  get isHealthy(): boolean {
-    return this.#fault.type === 'ok' && !this.hasUnsynced;
-  }
-
   get(key: Uint8Array): Uint8Array | undefined {
     for (const change of [...this.#unsynced].reverse()) {
       if (change.type !== 'batch') continue;
@@ -80,11 +76,20 @@ export class FaultyDisk {
     return bytes;
   }
 
+  /** Resolves after the delay of the `slow` fault. Each of Raft's writes waits once, however many files it changes. */
+  async wait(): Promise<void> {
+    if (this.#fault.type !== 'slow') return;
+    const { signal } = this.#delayController;
+    await delay(this.#fault.delayMs, undefined, { signal }).catch(() => {});
+  }
+
   /** Writes and syncs the changes in order. With the `lying` fault, it only buffers them. */
   async write(changes: readonly DiskChange[]): Promise<void> {
-    if (this.#fault.type !== 'ok') await this.#simulateFault();
-    if (this.#fault.type !== 'lying') {
-      await this.flush();
+    const { type } = this.#fault;
+    // Errors use the OS's wording, so that they read like real faults.
+    if (type === 'full' || type === 'failing') throw new Error(diskErrorTexts[type]);
+    if (type !== 'lying') {
+      if (this.hasUnsynced) await this.flush();
       await this.#carryOut(changes);
       return;
     }
@@ -108,16 +113,6 @@ export class FaultyDisk {
     return length > 0;
   }
 
-  /** Delays or fails a write. Errors use the OS's wording, so that they read like real faults. */
-  async #simulateFault(): Promise<void> {
-    const fault = this.#fault;
-    if (fault.type === 'full' || fault.type === 'failing')
-      throw new Error(diskErrorTexts[fault.type]);
-    if (fault.type !== 'slow') return;
-    const { signal } = this.#delayController;
-    await delay(fault.delayMs, undefined, { signal }).catch(() => {});
-  }
-
   /** Writes the changes. Consecutive appends to the same file share one sync. */
   async #carryOut(changes: readonly DiskChange[]): Promise<void> {
     for (const [at, change] of changes.entries()) {
@@ -130,7 +125,7 @@ export class FaultyDisk {
       await waitOutShortage(async () => file.write(bytes, position), this.onShortage);
       const next = changes[at + 1];
       if (next?.type === 'append' && next.file === file) continue;
-      await file.sync();
+      file.sync();
       if (change.isSeal) file.close();
     }
   }
@@ -171,7 +166,7 @@ export async function writeSyncedBatch(
       await database.open();
     }
     hasFailed = true;
-    await database.batch([...operations], { sync: true });
+    await database.batch([...operations], { sync: isFlushing() });
   };
   await waitOutShortage(write, onShortage);
 }

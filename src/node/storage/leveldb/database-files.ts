@@ -51,7 +51,9 @@ export async function readDatabase(location: string): Promise<StoredDatabase> {
   const logs = logsFrom(manifest.logNumber, names);
   checkPresent(location, logs, fileName(manifest.logNumber, '.log'), manifestName);
   const scan = new WriteAheadLogScan((write) => visitWrite(write, latest.take));
-  for (const name of logs) await readAs(join(location, name), (log) => scan.take(log));
+  // Only data without synced.mark, which counts the batches, needs a search for those after a damaged one.
+  const searches = !names.includes(markName);
+  for (const name of logs) await readAs(join(location, name), (log) => scan.take(log, searches));
   return { records: latest.sorted(), logNames: logs.join(' or '), manifestPath, manifest };
 }
 

@@ -48,7 +48,7 @@ export async function convertLog(old: Version1Content, location: string): Promis
   const folder = join(location, segmentsName);
   await deleteFolder(folder);
   await createSegments(folder);
-  await syncFolder(location);
+  syncFolder(location);
   const mark = storeMarkOf(storeId);
   const log = new SegmentLog(folder, mark, await readSegments(folder, mark, start, nothingSynced));
   await copyLog(old, log).finally(() => log.close());
@@ -60,7 +60,7 @@ async function copyLog({ meta, runs: records }: Version1Content, log: SegmentLog
   const write = async (hardState: HardState | null, runs: readonly EncodedRun[]) => {
     for (const { file, bytes, position } of await log.append({ hardState, runs })) {
       file.write(bytes, position);
-      await file.sync();
+      file.sync();
     }
     log.closeRead();
   };

@@ -18,6 +18,8 @@ const last = 4;
 
 const put = 1;
 
+type Fragment = [type: number, bytes: ByteString, end: number];
+
 /**
  * Finds the complete writes in a write-ahead log. LevelDB silently drops damaged writes, which is safe only for the
  * last one: a crash may have torn it before it was acknowledged. Every earlier write was synced and acknowledged before
@@ -36,11 +38,12 @@ export class WriteAheadLogScan {
 
   /**
    * Scans the next file, and returns the offset at which its last complete write ends. Files must be passed in order.
+   * With `searches`, it looks for records inside a damaged one, where it may mistake a client's value for them.
    * @throws {LetoError} LETO_DATA_DAMAGED when a damaged write has later writes after it
    */
-  take(file: Buffer): number {
+  take(file: Buffer, searches = true): number {
     let wholeBytes = 0;
-    for (const [type, fragment, end] of recordsIn(file)) {
+    for (const [type, fragment, end] of recordsIn(file, searches)) {
       this.#takeRecord(type);
       this.#write = (type === full || type === first ? '' : this.#write) + fragment;
       if ((type !== full && type !== last) || this.#isBroken) continue;
@@ -73,18 +76,23 @@ export function visitWrite(write: ByteString, onRecord: RecordVisitor): void {
   }
 }
 
-/** Yields the records of a LevelDB log file. Each byte outside a valid record is yielded as a `broken` record. */
-function* recordsIn(file: Buffer): Generator<[type: number, fragment: ByteString, end: number]> {
+/** Yields the records of a LevelDB log file. Bytes outside a valid record are yielded as `broken` records. */
+function* recordsIn(file: Buffer, searches: boolean): Generator<Fragment> {
   for (let block = 0; block < file.length; block += blockBytes) {
     const blockEnd = Math.min(block + blockBytes, file.length);
     for (let at = block; at + headerBytes <= blockEnd; ) {
-      const end = at + headerBytes + file.readUInt16LE(at + 4);
-      const type = file[at + 6] as number;
-      const isRecord = type >= full && type <= last && end <= blockEnd;
-      const isWhole = isRecord && file.readUInt32LE(at) === maskedChecksum(file, at + 6, end);
-      const fragment = isWhole ? toByteString(file.subarray(at + headerBytes, end)) : '';
-      at = isWhole ? end : at + 1;
-      yield [isWhole ? type : broken, fragment, at];
+      const record = recordAt(file, at, blockEnd);
+      const [type, , end] = record;
+      at = searches && type === broken ? at + 1 : end;
+      yield record;
     }
   }
+}
+
+function recordAt(file: Buffer, at: number, blockEnd: number): Fragment {
+  const end = at + headerBytes + file.readUInt16LE(at + 4);
+  const type = file[at + 6] as number;
+  if (type < full || type > last || end > blockEnd) return [broken, '', blockEnd];
+  if (file.readUInt32LE(at) !== maskedChecksum(file, at + 6, end)) return [broken, '', end];
+  return [type, toByteString(file.subarray(at + headerBytes, end)), end];
 }

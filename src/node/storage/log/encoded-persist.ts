@@ -3,12 +3,7 @@
  * buffers only on the disk thread, because malloc retains freed memory for the thread that allocated it.
  */
 
-import type {
-  HardState,
-  Persist,
-  SnapshotInstall,
-  SnapshotPersist,
-} from '../../../core/raft/index.js';
+import type { HardState, Persist, SnapshotPersist } from '../../../core/raft/index.js';
 import type { ByteWriter } from '../../codec/index.js';
 import { type EncodedSnapshotChunk, encodeSnapshotChunk } from '../snapshots/snapshot-chunk.js';
 import { type EncodedRun, encodeRuns } from './encoded-run.js';
@@ -21,9 +16,8 @@ export interface EncodedPersist {
 }
 
 /** A write of snapshot chunks to disk, with each chunk encoded into its own buffer. */
-export interface EncodedSnapshotPersist {
+export interface EncodedSnapshotPersist extends Omit<SnapshotPersist, 'chunks'> {
   readonly chunks: readonly EncodedSnapshotChunk[];
-  readonly install: SnapshotInstall | null;
 }
 
 export function encodePersist(writer: ByteWriter, persist: Persist): EncodedPersist {
@@ -32,5 +26,5 @@ export function encodePersist(writer: ByteWriter, persist: Persist): EncodedPers
 }
 
 export function encodeSnapshotPersist(persist: SnapshotPersist): EncodedSnapshotPersist {
-  return { chunks: persist.chunks.map(encodeSnapshotChunk), install: persist.install };
+  return { ...persist, chunks: persist.chunks.map(encodeSnapshotChunk) };
 }

@@ -63,10 +63,7 @@ export interface EncodedRecord extends LogRecord {
   readonly bytes: Uint8Array;
 }
 
-/**
- * Returns the magic number that starts every record of a store. Clients do not know the store's id, so they cannot
- * craft a value that looks like a record.
- */
+/** Returns the magic number that starts every record of a store. A value may contain it too, as in a copy of a file. */
 export function storeMarkOf(storeId: string): number {
   return crc32c(Buffer.from(storeId));
 }
@@ -155,13 +152,9 @@ export function readRecord(
   mark: number,
   previous: ChainEnd,
 ): LogRecord | 'seal' | 'cut' | null {
-  if (readRecordNumber(segment, at, mark) !== previous.number + 1) return null;
-  const headLength = segment.readUInt32LE(at + headBytesAt);
-  const length = segment.readUInt32LE(at + recordBytesAt);
-  if (headLength < headerBytes || length < headLength || at + headLength > segment.length)
-    return null;
-  const checksum = crc32c(segment, at + checkedFrom, at + headLength, previous.checksum);
-  if (segment.readUInt32LE(at + checksumAt) !== checksum) return null;
+  const head = readHead(segment, at, mark, previous);
+  if (!head) return null;
+  const { headLength, length, end } = head;
   if (at + length > segment.length) return 'cut';
   if (headLength === headerBytes) return 'seal';
   const reader = new ByteReader(segment.subarray(at + headerBytes, at + headLength));
@@ -173,9 +166,25 @@ export function readRecord(
     ({ offset, length, checksum }) =>
       crc32c(segment, at + offset, at + offset + length) === checksum,
   );
-  return isWhole
-    ? { hardState, runs, length, end: { number: previous.number + 1, checksum } }
-    : null;
+  return isWhole ? { hardState, runs, length, end } : null;
+}
+
+/** Verifies only the head of the record at `at`. Returns null unless it is that of the successor of `previous`. */
+export function readHead(
+  segment: Buffer,
+  at: number,
+  mark: number,
+  previous: ChainEnd,
+): { headLength: number; length: number; end: ChainEnd } | null {
+  const number = previous.number + 1;
+  if (readRecordNumber(segment, at, mark) !== number) return null;
+  const headLength = segment.readUInt32LE(at + headBytesAt);
+  const length = segment.readUInt32LE(at + recordBytesAt);
+  if (headLength < headerBytes || length < headLength || at + headLength > segment.length)
+    return null;
+  const checksum = crc32c(segment, at + checkedFrom, at + headLength, previous.checksum);
+  if (segment.readUInt32LE(at + checksumAt) !== checksum) return null;
+  return { headLength, length, end: { number, checksum } };
 }
 
 /** Returns the record number from the header at `at` without verifying the record. Null if there is no header. */

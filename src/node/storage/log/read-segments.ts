@@ -12,6 +12,7 @@ import {
   alignRecord,
   type ChainEnd,
   type LogRecord,
+  readHead,
   readRecord,
   readRecordNumber,
   sealBytes,
@@ -71,7 +72,7 @@ export async function readSegments(
     const isFullSize = number >= synced.firstFullSize && number <= synced.lastSegment;
     if (segment.bytes < (isFullSize ? segmentBytesOf(number) : segmentBytesMin))
       throw cutShort(segment);
-    await reader.take(segment);
+    await reader.take(segment, synced);
   }
   const unused = segments.filter(({ number }) => number > reader.lastSegment);
   for (const { number } of unused) await reader.checkUnused(number);
@@ -142,7 +143,7 @@ class LogReader {
     };
   }
 
-  async take({ number, bytes }: SegmentSize): Promise<void> {
+  async take({ number, bytes }: SegmentSize, synced: Synced): Promise<void> {
     const segment = await readSegment(this.#folder, number, bytes);
     this.#segments.push({ number, bytes, previous: this.#end });
     this.#position = 0;
@@ -157,6 +158,18 @@ class LogReader {
       this.#takeRecord(record);
     }
     this.#hasMore = false;
+    this.#checkEnd(segment, synced);
+  }
+
+  /** Throws if a record follows the one that ends the chain. Each write is synced before the next, so that is damage. */
+  #checkEnd(segment: Buffer, { records, lastSegment }: Synced): void {
+    const torn = readHead(segment, this.#position, this.#mark, this.#end);
+    if (torn && readHead(segment, alignRecord(this.#position + torn.length), this.#mark, torn.end))
+      throw this.#damagedBefore(torn.end.number + 1);
+    // The rest of a reused segment holds old values, which can imitate anything but our chain of checksums. So do not
+    // search it if synced.mark confirms the end. A kill can leave the mark one record behind.
+    const unmarked = this.#end.number - records;
+    if (lastSegment > 0 && (unmarked === 0 || unmarked === 1)) return;
     const later = findLaterRecord(segment, this.#position, this.#mark, this.#end.number + 1);
     if (later !== null) throw this.#damagedBefore(later);
   }
@@ -191,10 +204,7 @@ class LogReader {
   }
 }
 
-/**
- * Searches after offset `from` for a record numbered above `number`. Each write is synced before the next begins, so
- * finding one means corruption rather than a torn write.
- */
+/** Searches for a header whose number could follow at its place, if record `number` begins at offset `from`. */
 function findLaterRecord(
   segment: Buffer,
   from: number,
@@ -209,7 +219,7 @@ function findLaterRecord(
     at = segment.indexOf(markBytes, at + 1)
   ) {
     const found = at === alignRecord(at) ? readRecordNumber(segment, at, mark) : null;
-    if (found !== null && found > number) return found;
+    if (found !== null && found > number && found <= number + (at - from) / sealBytes) return found;
   }
   return null;
 }

@@ -5,9 +5,9 @@
 
 import { open, readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { createFolder, deleteFile, syncFolder } from '../../platform/index.js';
 import { BlockingFile } from '../files/blocking-file.js';
-import { fileMode, syncFileData } from '../files/durable-file.js';
 
 export interface SegmentSize {
   readonly number: number;
@@ -41,7 +41,7 @@ export function segmentBytesOf(number: number): number {
   return Math.min(segmentBytesMin * growthFactor ** (number - firstSegment), segmentBytesMax);
 }
 
-/** Preallocation syncs after this many bytes, so that log writes do not wait behind one large sync. */
+/** Preallocation syncs and yields after this many bytes, so that log writes do not wait behind one large sync. */
 const pieceBytes = 1024 * 1024;
 /**
  * Preallocation writes this many zeros at a time. Larger writes would make Linux cache the file in larger units, which
@@ -98,39 +98,42 @@ export async function preallocateSegment(
   number: number,
   bytes: number,
 ): Promise<void> {
-  const path = segmentPath(folder, number);
-  const handle = await open(path, 'w', fileMode);
+  const file = new BlockingFile(segmentPath(folder, number), 'w');
   try {
     const zeros = Buffer.alloc(zerosBytes);
     for (let at = 0; at < bytes; ) {
-      // When the disk fills up, this write is partial and only the next one fails.
-      const { bytesWritten } = await handle.write(zeros, 0, Math.min(zeros.length, bytes - at), at);
-      at += bytesWritten;
-      if (at === bytes || at % pieceBytes === 0) await syncFileData(handle);
+      await nextTurn();
+      const end = Math.min(at + pieceBytes, bytes);
+      for (; at < end; at += zerosBytes) file.write(zeros.subarray(0, end - at), at);
+      file.sync();
     }
   } catch (error) {
-    await deleteFile(path);
+    await deleteFile(file.path);
     throw error;
   } finally {
-    await handle.close();
+    file.close();
   }
-  await syncFolder(folder);
+  syncFolder(folder);
 }
 
 /**
  * Syncs the last segments of a log at startup. A killed process may have left its last write or a new segment only in
  * the page cache, and we are about to treat them as durable.
  */
-export async function syncSegments(
+export function syncSegments(
   folder: string,
   { segments, unused }: Record<'segments' | 'unused', readonly SegmentSize[]>,
-): Promise<void> {
+): void {
   // Include the second-to-last segment, whose end-of-segment record may not be synced yet.
   for (const { number } of [...segments.slice(-2), ...unused]) {
-    const handle = await open(segmentPath(folder, number), 'r+');
-    await syncFileData(handle).finally(() => handle.close());
+    const file = new SegmentFile(folder, number);
+    try {
+      file.sync();
+    } finally {
+      file.close();
+    }
   }
-  await syncFolder(folder);
+  syncFolder(folder);
 }
 
 export class SegmentFile extends BlockingFile {

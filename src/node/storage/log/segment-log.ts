@@ -8,7 +8,6 @@ import { assert, assertPresent } from '../../../core/base/index.js';
 import type { HardState, SnapshotInstall } from '../../../core/raft/index.js';
 import { waitOutShortage } from '../files/descriptor-shortage.js';
 import type { AppendChange } from '../files/faulty-disk.js';
-import type { LogEnd } from './log-appender.js';
 import {
   alignRecord,
   type ChainEnd,
@@ -78,14 +77,12 @@ export class SegmentLog {
     const record = this.#encoder.encode(this.#end, write);
     const seals = this.#hasRoomFor(record) ? [] : [await this.#beginSegment(onShortage)];
     const change = this.#change(record.bytes);
-    this.take(record);
+    this.#take(record);
     return [...seals, change];
   }
 
-  /** The segment file and the offset at which the next log record will be written. */
-  get end(): Pick<LogEnd, 'segmentPath' | 'segmentBytes' | 'position' | 'chainEnd'> {
-    const { file, bytes: segmentBytes } = this.#current;
-    return { segmentPath: file.path, segmentBytes, position: this.#position, chainEnd: this.#end };
+  get files(): SegmentFile[] {
+    return this.#segments.map(({ file }) => file);
   }
 
   /** Compacts the log in memory and returns its new start, which the caller must persist for it to survive a crash. */
@@ -157,7 +154,7 @@ export class SegmentLog {
   }
 
   /** Adds a record to the log's in-memory state. The caller is responsible for writing it to disk. */
-  take(record: LogRecord): void {
+  #take(record: LogRecord): void {
     assert(record.end.number === this.records + 1, 'a record does not continue the log');
     const segment = this.#current;
     for (const { firstIndex, lastIndex, offset, length, checksum } of record.runs) {

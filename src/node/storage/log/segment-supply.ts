@@ -87,7 +87,7 @@ export class SegmentSupply {
     const next = this.#last.number + 1;
     await renamePath(path, segmentPath(this.#folder, next));
     // Make the rename durable before any records are written to the segment.
-    await syncFolder(this.#folder);
+    syncFolder(this.#folder);
     this.#add({ number: next, bytes });
   }
 

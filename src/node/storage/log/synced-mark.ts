@@ -2,19 +2,19 @@
  * The file `synced.mark` records how far the log and the database have been synced. Without it, a log that has lost its
  * last records would look like one that simply ended there in a crash.
  *
- * The mark is written after each sync and before the write is acknowledged, but is itself synced only in the
- * background. It is therefore exact after a process crash, may lag after a power loss, and is never ahead. Its counts
+ * The mark is written after each sync and before the write is acknowledged, but is itself synced only once a
+ * second. It is therefore exact after a process crash, may lag after a power loss, and is never ahead. Its counts
  * never decrease, so it remains a valid lower bound after a release that ignores it has used the data. It holds no node
  * state, so a missing or damaged mark is ignored.
  * Reasons: docs/internals/design.md#the-synced-mark
  */
 
-import { closeSync, constants, openSync, writeSync } from 'node:fs';
+import { closeSync, openSync, writeSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { crc32c } from '../../../core/base/index.js';
-import { syncFolder } from '../../platform/index.js';
-import { fileMode, syncFileData } from '../files/durable-file.js';
+import { syncFile, syncFolder } from '../../platform/index.js';
+import { fileMode } from '../files/blocking-file.js';
 import { exists } from '../files/exists.js';
 
 export const markName = 'synced.mark';
@@ -60,27 +60,18 @@ export async function readSynced(location: string, storeMark: number): Promise<S
 /** Records in synced.mark how far the log is synced. Write errors are ignored: a stale or missing file is harmless. */
 export class SyncedMark {
   readonly #bytes = Buffer.alloc(markBytes);
-  readonly #path: string;
   #fd: number | null;
   #timer: NodeJS.Timeout | null = null;
-  #syncing: Promise<void> | null = null;
 
+  /** Opens the file, or creates it durably. */
   constructor(location: string, storeMark: number) {
-    this.#path = join(location, markName);
-    this.#fd = openSync(this.#path, constants.O_RDWR | constants.O_CREAT, fileMode);
+    const path = join(location, markName);
+    if (!exists(path)) {
+      closeSync(openSync(path, 'a', fileMode));
+      syncFolder(location);
+    }
+    this.#fd = openSync(path, 'r+');
     this.#bytes.writeUInt32LE(storeMark);
-  }
-
-  /** Opens or creates the file synced.mark, and syncs its folder if the file is new. */
-  static async open(location: string, storeMark: number): Promise<SyncedMark> {
-    const isNew = !exists(join(location, markName));
-    const mark = new SyncedMark(location, storeMark);
-    if (!isNew) return mark;
-    await syncFolder(location).catch(async (error) => {
-      await mark.close();
-      throw error;
-    });
-    return mark;
   }
 
   /** Writes the given counts to synced.mark. Everything that they count must already be durable. */
@@ -97,36 +88,23 @@ export class SyncedMark {
     } catch {
       return;
     }
-    this.#scheduleSync();
-  }
-
-  async close(): Promise<void> {
-    const fd = this.#fd;
-    if (fd === null) return;
-    this.#fd = null;
-    if (this.#timer) clearTimeout(this.#timer);
-    await this.#syncing;
-    if (this.#timer) await syncFileData({ fd }).catch(() => {});
-    closeSync(fd);
-  }
-
-  #scheduleSync(): void {
     this.#timer ??= setTimeout(() => this.#sync(), syncDelayMs).unref();
   }
 
-  #sync(): void {
-    this.#timer = null;
-    if (this.#syncing) this.#scheduleSync();
-    if (this.#syncing || this.#fd === null) return;
-    const end = () => {
-      this.#syncing = null;
-    };
-    this.#syncing = this.#syncApart().then(end, end);
+  close(): void {
+    this.#sync();
+    if (this.#fd !== null) closeSync(this.#fd);
+    this.#fd = null;
   }
 
-  /** Syncs through a separate descriptor, because on Windows a sync blocks writes on the same descriptor. */
-  async #syncApart(): Promise<void> {
-    const fd = openSync(this.#path, 'r+');
-    await syncFileData({ fd }).finally(() => closeSync(fd));
+  #sync(): void {
+    if (this.#fd === null || !this.#timer) return;
+    clearTimeout(this.#timer);
+    this.#timer = null;
+    try {
+      syncFile(this.#fd);
+    } catch {
+      // The mark stays a valid lower bound.
+    }
   }
 }

@@ -5,11 +5,11 @@
  * Reasons: docs/internals/design.md#snapshots-on-disk
  */
 
-import { open, stat, truncate, writeFile } from 'node:fs/promises';
+import { statSync, truncateSync, writeFileSync } from 'node:fs';
+import { open, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { deleteFile, syncFolder } from '../../platform/index.js';
-import { BlockingFile } from '../files/blocking-file.js';
-import { fileMode } from '../files/durable-file.js';
+import { BlockingFile, fileMode } from '../files/blocking-file.js';
 import { exists } from '../files/exists.js';
 import type { AppendChange } from '../files/faulty-disk.js';
 import type { Slot } from '../leveldb/database.js';
@@ -46,8 +46,8 @@ export class ChunkFiles {
   async prepare({ slot, position, bytes }: FiledChunk): Promise<AppendChange[]> {
     const file = this.#files[slot];
     if (position === chunkLengthBytes) {
-      await writeFile(file.path, '', { flag: 'a', mode: fileMode });
-      await syncFolder(this.#location);
+      writeFileSync(file.path, '', { flag: 'a', mode: fileMode });
+      syncFolder(this.#location);
     }
     const length = Buffer.alloc(chunkLengthBytes);
     length.writeUInt32LE(bytes.length);
@@ -65,12 +65,16 @@ export class ChunkFiles {
     for (const file of this.#files) {
       if (!exists(file.path)) continue;
       if (usedBytes === 0) {
-        file.close();
-        await deleteFile(file.path);
-      } else if ((await stat(file.path)).size > 2 * usedBytes) {
-        await truncate(file.path, usedBytes);
+        await this.delete(file);
+      } else if (statSync(file.path).size > 2 * usedBytes) {
+        truncateSync(file.path, usedBytes);
       }
     }
+  }
+
+  async delete(file: BlockingFile): Promise<void> {
+    file.close();
+    await deleteFile(file.path);
   }
 
   close(): void {

@@ -13,15 +13,6 @@ import type { EncodedSnapshotChunk } from './snapshot-chunk.js';
  */
 export const databaseBytesMax = 256 * 1024;
 
-/**
- * Pending writes of snapshot data. Write the file chunks (`filed`) before the LevelDB batch (`operations`), because
- * that batch may make the new snapshot the current one.
- */
-export interface SlotChanges {
-  readonly filed: FiledChunk[];
-  readonly operations: BatchOperation[];
-}
-
 /** The size, checksum and location of a snapshot chunk on disk. */
 export interface StoredChunk {
   readonly bytes: number;
@@ -36,6 +27,8 @@ export class SnapshotSlots {
   #slot: Slot;
   #installedChunks: readonly StoredChunk[];
   #stagedChunks: StoredChunk[] = [];
+  /** The staged chunks for LevelDB. They wait for the installing batch, so an unfinished snapshot leaves none there. */
+  #stagedPuts: BatchOperation[] = [];
 
   constructor(slot: Slot, installedChunks: readonly StoredChunk[]) {
     this.#slot = slot;
@@ -55,26 +48,35 @@ export class SnapshotSlots {
     return this.#stagedChunks;
   }
 
-  /** Adds a chunk to the snapshot being written. Chunk 0 starts a new snapshot, and drops any unfinished one. */
-  stage(
-    { number, bytes, checksum }: EncodedSnapshotChunk,
-    { filed, operations }: SlotChanges,
-  ): void {
+  /**
+   * Adds a chunk to the snapshot being written, and returns it if it belongs in the file. Chunk 0 starts a new
+   * snapshot, and drops any unfinished one.
+   */
+  stage({ number, bytes, checksum }: EncodedSnapshotChunk): FiledChunk | null {
     const slot = otherSlot(this.#slot);
-    if (number === 0) deleteChunks(slot, this.#stagedChunks.splice(0), operations);
+    if (number === 0) this.dropStaged();
     const position = positionAfter(this.#stagedChunks);
     this.#stagedChunks.push({ bytes: bytes.length, checksum, position });
-    if (position === null)
-      operations.push({ type: 'put', key: chunkKey({ slot, number }), value: bytes });
-    else filed.push({ slot, position, bytes });
+    if (position !== null) return { slot, position, bytes };
+    this.#stagedPuts.push({ type: 'put', key: chunkKey({ slot, number }), value: bytes });
+    return null;
   }
 
-  /** Makes the newly written snapshot current, and adds the deletion of the old one's chunks to `operations`. */
-  install({ operations }: SlotChanges): void {
-    deleteChunks(this.#slot, this.#installedChunks, operations);
+  dropStaged(): void {
+    this.#stagedChunks = [];
+    this.#stagedPuts = [];
+  }
+
+  /** Makes the staged snapshot current. Returns the operations that replace the old one's chunks in LevelDB. */
+  install(): BatchOperation[] {
+    const operations = this.#stagedPuts;
+    for (const [number, { position }] of this.#installedChunks.entries())
+      if (position === null)
+        operations.push({ type: 'del', key: chunkKey({ slot: this.#slot, number }) });
     this.#slot = otherSlot(this.#slot);
     this.#installedChunks = this.#stagedChunks;
-    this.#stagedChunks = [];
+    this.dropStaged();
+    return operations;
   }
 }
 
@@ -93,13 +95,4 @@ function positionAfter(chunks: readonly StoredChunk[]): number | null {
   const end = filedBytesOf(chunks);
   const isSmall = end === 0 && chunks.reduce((sum, { bytes }) => sum + bytes, 0) < databaseBytesMax;
   return isSmall ? null : end + chunkLengthBytes;
-}
-
-function deleteChunks(
-  slot: Slot,
-  chunks: readonly StoredChunk[],
-  operations: BatchOperation[],
-): void {
-  for (const [number, { position }] of chunks.entries())
-    if (position === null) operations.push({ type: 'del', key: chunkKey({ slot, number }) });
 }

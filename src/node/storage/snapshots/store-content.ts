@@ -1,6 +1,6 @@
 /**
- * Keeps in memory a node's storage metadata and where its snapshot chunks are stored, and turns each snapshot write
- * into at most one LevelDB batch. segment-log.ts handles the Raft log.
+ * Keeps in memory a node's storage metadata and where its snapshot chunks are stored, and turns each finished snapshot
+ * into one LevelDB batch. segment-log.ts handles the Raft log.
  */
 
 import { assert } from '../../../core/base/index.js';
@@ -13,10 +13,9 @@ import {
   type MetaRecord,
   type SnapshotMeta,
 } from '../leveldb/meta-record.js';
-import type { EncodedSnapshotPersist } from '../log/encoded-persist.js';
 import type { LogStart } from '../log/log-start.js';
 import type { VerifiedContent } from '../verify/verify-content.js';
-import { type SlotChanges, SnapshotSlots } from './snapshot-slots.js';
+import { SnapshotSlots } from './snapshot-slots.js';
 
 export class StoreContent {
   readonly slots: SnapshotSlots;
@@ -40,24 +39,14 @@ export class StoreContent {
   }
 
   /**
-   * Returns the disk changes that write snapshot chunks. The last chunk also installs the snapshot and compacts the log
-   * through `cutLog`. The in-memory state is updated immediately, so this object must be discarded if a change fails.
+   * Returns the batch that installs the staged snapshot and makes the log begin at `start`. The in-memory state is
+   * updated immediately, so this object must be discarded if the batch fails.
    */
-  prepareChunks(
-    { chunks, install }: EncodedSnapshotPersist,
-    cutLog: (install: SnapshotInstall) => LogStart,
-  ): SlotChanges {
-    const changes: SlotChanges = { filed: [], operations: [] };
-    for (const chunk of chunks) this.slots.stage(chunk, changes);
-    if (!install && changes.operations.length === 0) return changes;
-    this.#meta = { ...this.#meta, batches: this.#meta.batches + 1 };
-    if (install) {
-      this.slots.install(changes);
-      const snapshot = this.#snapshotMeta(install.snapshot);
-      this.#meta = { ...this.#meta, snapshot, base: install.base, start: cutLog(install) };
-    }
-    changes.operations.push(this.#putMeta());
-    return changes;
+  install({ snapshot, base }: SnapshotInstall, start: LogStart): BatchOperation[] {
+    const operations = this.slots.install();
+    const batches = this.#meta.batches + 1;
+    this.#meta = { ...this.#meta, batches, snapshot: this.#snapshotMeta(snapshot), base, start };
+    return [...operations, this.#putMeta()];
   }
 
   #snapshotMeta(lastIncluded: LogBase): SnapshotMeta {

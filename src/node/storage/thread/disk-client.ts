@@ -1,7 +1,4 @@
-/**
- * The node's client for the disk thread (disk-server.ts). It encodes writes and decodes reads. Most writes bypass the
- * disk thread and go through log-appender.ts.
- */
+/** The node's client for its disk thread (disk-server.ts). It encodes writes and decodes reads. */
 
 import type { MessagePort } from 'node:worker_threads';
 import {
@@ -11,29 +8,25 @@ import {
   LetoError,
   unreachable,
 } from '../../../core/base/index.js';
-import type { DurableState, LogIndex, Persist, SnapshotChunk } from '../../../core/raft/index.js';
+import type {
+  DurableState,
+  LogIndex,
+  Persist,
+  SnapshotChunk,
+  SnapshotDrop,
+} from '../../../core/raft/index.js';
 import { ByteWriter } from '../../codec/index.js';
-import { type EncodedPersist, encodePersist } from '../log/encoded-persist.js';
-import { LogAppender } from '../log/log-appender.js';
+import { encodePersist } from '../log/encoded-persist.js';
 import { gatherParts, type LogPart } from '../log/log-part.js';
-import type { LogRecord } from '../log/log-record.js';
 import { decodeSnapshotChunk, type EncodedSnapshotChunk } from '../snapshots/snapshot-chunk.js';
 import type { ChunkId, DiskReply, DiskRequest } from './disk-messages.js';
-import { isLoanValid, type LogLoan } from './log-loan.js';
 
 /** The maximum number of snapshot chunk reads in flight, enough to send a few to each peer at once. */
 const readsMax = 32;
 
-/**
- * The node's thread appends to the log itself, and tells the disk thread after this many records or this share of a
- * segment file. The disk thread needs to know, to prepare the next segment file in time.
- */
-const unreportedRecordsMax = 64;
-const unreportedShareMax = 1 / 8;
-
 /** The callbacks of the load or write in flight. */
 interface ReplyHandlers {
-  readonly onReply: (reply?: DiskReply) => void;
+  readonly onReply: (reply: DiskReply) => void;
   readonly onFailed: (error: LetoError) => void;
 }
 
@@ -52,11 +45,6 @@ export class DiskClient {
   readonly #reads = new Map<string, ChunkRead>();
   #replyHandlers: ReplyHandlers | null = null;
   #failure: LetoError | null = null;
-  #loan: LogLoan | null = null;
-  #appender: LogAppender | null = null;
-  /** Log records that this thread has written and synced itself, but not yet reported to the disk thread. */
-  #unreported: LogRecord[] = [];
-  #unreportedBytes = 0;
   /** Called when the disk thread has to wait for a free file descriptor. */
   onShortage: () => void = () => {};
 
@@ -77,46 +65,13 @@ export class DiskClient {
   }
 
   /** Writes as `LogStore.persist` does, and calls `onPersisted` once the write is durable. */
-  persist(persist: Persist, onPersisted: () => void): void {
+  persist(persist: Persist, onPersisted: (snapshotDrop: SnapshotDrop | null) => void): void {
     if (this.#failure) return;
-    this.#awaitReply({ onReply: onPersisted, onFailed: this.#onFailed });
-    const encoded = encodePersist(this.#writer, persist);
-    if (this.#maybeAppend(encoded)) return;
-    this.#reportAppended();
-    this.#post({ type: 'persist', ...encoded });
-  }
-
-  #maybeAppend(write: EncodedPersist): boolean {
-    const loan = this.#loan;
-    if (write.snapshot || !loan || !isLoanValid(loan) || !this.#appender) return false;
-    const onSynced = (record: LogRecord) => {
-      this.#unreported.push(record);
-      this.#unreportedBytes += record.length;
-      if (this.#failure) return;
-      this.#finishRequest();
-      const isDue = this.#unreportedBytes >= unreportedShareMax * loan.end.segmentBytes;
-      if (isDue || this.#unreported.length >= unreportedRecordsMax) this.#reportAppended();
+    const onReply = (reply: DiskReply) => {
+      if (reply.type === 'persisted') onPersisted(reply.snapshotDrop);
     };
-    return this.#appender.maybeAppend(write, onSynced, (error) => this.#fail(error));
-  }
-
-  #reportAppended(): void {
-    if (this.#unreported.length > 0) this.#post({ type: 'appended', records: this.#unreported });
-    this.#unreported = [];
-    this.#unreportedBytes = 0;
-  }
-
-  #takeLoan(loan: LogLoan | null): void {
-    this.#loan = loan;
-    if (!loan) return;
-    try {
-      this.#appender ??= new LogAppender(loan.end);
-      this.#appender.moveTo(loan.end);
-    } catch {
-      // This thread cannot open the log file, so leave the next write to the disk thread. That thread waits if no file
-      // descriptor is free, and reports any other error.
-      this.#loan = null;
-    }
+    this.#awaitReply({ onReply, onFailed: this.#onFailed });
+    this.#post({ type: 'persist', ...encodePersist(this.#writer, persist) });
   }
 
   /**
@@ -139,11 +94,9 @@ export class DiskClient {
   }
 
   /** Disconnects gracefully. Without this call, the disk thread assumes that the node was killed. */
-  async close(): Promise<void> {
+  close(): void {
     this.#failure ??= threadGoneError();
     this.#port.removeAllListeners();
-    await this.#appender?.close();
-    this.#reportAppended();
     this.#post({ type: 'detach' });
     this.#port.close();
   }
@@ -154,11 +107,10 @@ export class DiskClient {
         reject(this.#failure);
         return;
       }
-      const onReply = (reply?: DiskReply) => {
-        if (reply?.type === 'loaded') resolve(reply.part);
+      const onReply = (reply: DiskReply) => {
+        if (reply.type === 'loaded') resolve(reply.part);
       };
       this.#awaitReply({ onReply, onFailed: reject });
-      this.#reportAppended();
       this.#post({ type: 'load', from });
     });
   }
@@ -185,7 +137,6 @@ export class DiskClient {
         break;
       case 'loaded':
       case 'persisted':
-        this.#takeLoan(reply.loan);
         this.#finishRequest(reply);
         break;
       default:
@@ -193,7 +144,7 @@ export class DiskClient {
     }
   }
 
-  #finishRequest(reply?: DiskReply): void {
+  #finishRequest(reply: DiskReply): void {
     const handlers = assertPresent(this.#replyHandlers, 'a disk reply without a request');
     this.#replyHandlers = null;
     handlers.onReply(reply);

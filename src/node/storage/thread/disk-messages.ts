@@ -6,13 +6,11 @@
 import type { MessagePort } from 'node:worker_threads';
 import type { ErrorData } from '../../../core/base/index.js';
 import type { DiskFault } from '../../../core/control/index.js';
-import type { LogIndex } from '../../../core/raft/index.js';
+import type { LogIndex, SnapshotDrop } from '../../../core/raft/index.js';
 import type { DataOptions } from '../data-folder.js';
 import type { EncodedPersist } from '../log/encoded-persist.js';
 import type { LogPart } from '../log/log-part.js';
-import type { LogRecord } from '../log/log-record.js';
 import type { EncodedSnapshotChunk } from '../snapshots/snapshot-chunk.js';
-import type { LogLoan } from './log-loan.js';
 
 /**
  * A message from the supervisor to the disk thread. The supervisor must never terminate that thread, and the process
@@ -51,11 +49,6 @@ export type DiskReport =
 export type DiskRequest =
   | { readonly type: 'load'; readonly from: LogIndex }
   | ({ readonly type: 'persist' } & EncodedPersist)
-  /**
-   * Reports log records that the node wrote and synced on its own thread, bypassing the disk thread. It must precede
-   * the next `persist` or `load`, and has no reply.
-   */
-  | { readonly type: 'appended'; readonly records: readonly LogRecord[] }
   /** The last request on a graceful stop. If the port closes without it, the node was killed. */
   | { readonly type: 'detach' }
   | { readonly type: 'readChunk'; readonly chunkId: ChunkId };
@@ -68,8 +61,8 @@ export interface ChunkId {
 export type DiskReply =
   /** The process is out of file descriptors. The disk thread keeps retrying, and sends the real reply later. */
   | { readonly type: 'delayed' }
-  | { readonly type: 'loaded'; readonly part: LogPart; readonly loan: LogLoan | null }
-  | { readonly type: 'persisted'; readonly loan: LogLoan | null }
+  | { readonly type: 'loaded'; readonly part: LogPart }
+  | { readonly type: 'persisted'; readonly snapshotDrop: SnapshotDrop | null }
   | {
       readonly type: 'chunk';
       readonly chunkId: ChunkId;

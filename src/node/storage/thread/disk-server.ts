@@ -1,5 +1,5 @@
 /**
- * Serves one node's storage inside the shared disk thread, across restarts of the node. disk-client.ts is the other
+ * Serves one node's storage inside a disk thread, across restarts of the node. disk-client.ts is the other
  * end, and engines/cluster/threads/disk-handle.ts starts it.
  */
 
@@ -16,7 +16,9 @@ import { DataFolder, type DataOptions } from '../data-folder.js';
 import type { DiskStore } from '../disk-store.js';
 import { waitOutShortage } from '../files/descriptor-shortage.js';
 import type { DiskCommand, DiskReply, DiskReport, DiskRequest } from './disk-messages.js';
-import { LogLender, type LogLoan } from './log-loan.js';
+
+/** How often a running node checks that its files have not been deleted. */
+const checkIntervalMs = 1000;
 
 /**
  * Keeps a node's data open across kills and restarts, as a real disk outlives a process. All requests share one queue,
@@ -26,7 +28,7 @@ import { LogLender, type LogLoan } from './log-loan.js';
 export class DiskServer {
   readonly #supervisor: MessagePort;
   readonly #options: DataOptions;
-  readonly #lender = new LogLender();
+  readonly #checkTimer = setTimeout(() => this.#checkInPlace(), checkIntervalMs).unref();
   #queue: Promise<void> = Promise.resolve();
   #data: DataFolder | null = null;
   #port: MessagePort | null = null;
@@ -111,7 +113,6 @@ export class DiskServer {
   #detach(): void {
     this.#port?.close();
     this.#port = null;
-    this.#lender.endLoan();
   }
 
   /** Disconnects a killed node. If an injected fault made the disk fake its fsyncs, the unsynced writes are lost. */
@@ -122,7 +123,6 @@ export class DiskServer {
 
   #setFault(fault: DiskFault): void {
     this.#fault = fault;
-    this.#lender.endLoan();
     this.#data?.store.setFault(fault);
     if (fault.type !== 'lying') this.#enqueue(async () => this.#data?.store.flush());
   }
@@ -132,17 +132,14 @@ export class DiskServer {
       case 'load':
         this.#serve((store) => {
           const part = store.readLog(request.from);
-          reply(port, { type: 'loaded', part, loan: this.#lend(port, store) }, [part.runs.buffer]);
+          reply(port, { type: 'loaded', part }, [part.runs.buffer]);
         });
         break;
       case 'persist':
         this.#serve(async (store) => {
-          await store.persistEncoded(request);
-          reply(port, { type: 'persisted', loan: this.#lend(port, store) });
+          const snapshotDrop = await store.persistEncoded(request);
+          reply(port, { type: 'persisted', snapshotDrop });
         });
-        break;
-      case 'appended':
-        this.#serve((store) => store.takeAppended(request.records));
         break;
       case 'readChunk':
         this.#serve((store) => {
@@ -159,9 +156,11 @@ export class DiskServer {
     }
   }
 
-  /** Permits the node on `port` to append to its log directly. Returns null if the node has disconnected. */
-  #lend(port: MessagePort, store: DiskStore): LogLoan | null {
-    return port === this.#port ? this.#lender.lend(store.logEnd) : null;
+  #checkInPlace(): void {
+    this.#enqueue(async () => {
+      if (this.#port && !this.#failure) this.#data?.checkInPlace();
+      this.#checkTimer.refresh();
+    });
   }
 
   #serve(task: (store: DiskStore) => unknown): void {
@@ -177,13 +176,14 @@ export class DiskServer {
   }
 
   #close(): void {
+    clearTimeout(this.#checkTimer);
     this.#handleUnread();
     this.#detach();
     this.#setFault({ type: 'ok' });
     this.#enqueue(async () => {
       const data = this.#data;
       this.#data = null;
-      await data?.close();
+      await data?.close({ keepsIdentity: this.#failure !== null });
     });
     this.#enqueue(async () => {
       this.#detach();
@@ -197,7 +197,6 @@ export class DiskServer {
   }
 
   #fail(error: unknown): void {
-    this.#lender.endLoan();
     if (!this.#failure) {
       this.#failure = toErrorData(error);
       this.#report({ type: 'failed', error: this.#failure });

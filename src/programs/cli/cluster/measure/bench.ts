@@ -88,7 +88,13 @@ async function measure(
   { seconds: secondsPerCell, rounds, nodes, transport, against }: BenchFlags,
   shutdown: ProcessShutdown,
 ): Promise<BenchReport> {
-  const cluster = await startLocalCluster({ name: 'bench', port: 0, nodes, transport });
+  const cluster = await startLocalCluster({
+    name: 'bench',
+    port: 0,
+    nodes,
+    transport,
+    flush: true,
+  });
   shutdown.setTarget(cluster);
   await untilFirstWrite(cluster, shutdown.signal);
   // The time from process start to the first write: performance.now() is 0 when the process starts.

@@ -76,6 +76,7 @@ async function runOnOwnCluster(flags: StressFlags, shutdown: ProcessShutdown): P
     port: 0,
     nodes,
     transport,
+    flush: true,
     ...dataOption,
   });
   shutdown.setTarget(cluster);

@@ -39,6 +39,7 @@ export interface UpFlags extends HostFlags, AccessFlags {
   readonly httpPort?: number;
   readonly transport?: 'message-port' | 'tcp';
   readonly dataDir?: string;
+  readonly flush?: boolean;
   readonly follower?: FollowerMode;
   readonly masterName?: string;
   readonly reads?: 'linearizable' | 'lease' | 'local';
@@ -122,6 +123,7 @@ function addClusterOptions(command: Command): void {
       '--data-dir <folder>',
       'folder for the data, kept when the cluster stops (default: a temporary folder)',
     )
+    .option('--flush', 'flush temporary data to the device too, as --data-dir always does')
     .addOption(portOption())
     .option('--http-port <port>', `HTTP port of n1; ${ports} (default: off)`, readNumber)
     .addOption(transportOption())
@@ -195,6 +197,7 @@ export const flagsByOption = {
   httpPort: 'httpPort',
   transport: 'transport',
   dataDir: 'dataDir',
+  flush: 'flush',
   follower: 'follower',
   masterName: 'masterName',
   reads: 'reads',
