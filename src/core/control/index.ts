@@ -124,6 +124,7 @@ export {
   checkOptionNames,
   checkPair,
   clusterDefaults,
+  firstFreeId,
   isValidName,
   type LessonOption,
   nodesMax,
@@ -162,7 +163,7 @@ export { fasterThan, slowerThan, speedText } from './values/speeds.js';
 export { refusalOf, type ValueKind } from './values/value-kind.js';
 export { completeWith, verbCompletions } from './verbs/complete-verb.js';
 export { nearestWord } from './verbs/did-you-mean.js';
-export { isOption, type VerbField } from './verbs/fields.js';
+export { isOption, oneOf, type VerbField } from './verbs/fields.js';
 export { quoteWord } from './verbs/quoting.js';
 export { parseVerbLine, parseVerbWords, unknownVerbError } from './verbs/read-verb.js';
 export { checkAmounts, expandWord, readSendLine, writeSendLine } from './verbs/send-line.js';

@@ -14,6 +14,7 @@ export {
 export type { RaftEvent } from './events.js';
 export type { AdminCommand, AdminOutcome, AdminRefusal } from './extensions/admin-command.js';
 export type { MembershipChange, MembershipRefusal } from './extensions/membership.js';
+export { votersAfter } from './extensions/membership.js';
 export { bestTransferTarget } from './extensions/transfer.js';
 export { MemoryDisk, newMemoryDisk } from './memory/memory-disk.js';
 export type {

@@ -34,6 +34,7 @@ import {
   maybeSendHeartbeats,
   maybeStartReadRound,
   requestRead,
+  startRound,
   voidLease,
 } from './extensions/read-index.js';
 import { checkTransfer, maybeSendTimeoutNow, startTransfer } from './extensions/transfer.js';
@@ -206,6 +207,11 @@ export class Raft {
    */
   requestRead(readId: number, proof: LeadershipProof): void {
     requestRead(this.#state, readId, proof);
+  }
+
+  /** @internal Starts a round of heartbeats now, and returns its number. Only for a leader. */
+  startRound(): number {
+    return startRound(this.#state);
   }
 
   /**

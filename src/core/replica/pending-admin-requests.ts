@@ -4,15 +4,16 @@
  */
 
 import { unreachable } from '../base/index.js';
-import type {
-  AdminCommand,
-  AdminOutcome,
-  LogIndex,
-  MembershipChange,
-  MembershipRefusal,
-  NodeId,
-  Raft,
-  RaftState,
+import {
+  type AdminCommand,
+  type AdminOutcome,
+  type LogIndex,
+  type MembershipChange,
+  majority,
+  type NodeId,
+  type Raft,
+  type RaftState,
+  votersAfter,
 } from '../raft/index.js';
 import type { AdminAnswer, AdminRequest } from './admin-request.js';
 
@@ -20,6 +21,11 @@ import type { AdminAnswer, AdminRequest } from './admin-request.js';
 const adminRequestsMax = 64;
 
 const done: AdminOutcome = { type: 'done' };
+
+type Change = Extract<AdminCommand, MembershipChange> & {
+  /** The round of heartbeats that finds out which voters are reachable. */
+  poll?: { readonly round: number; readonly untilMs: number } | null;
+};
 
 interface PendingAdminRequest {
   readonly request: AdminRequest;
@@ -32,6 +38,8 @@ export class PendingAdminRequests {
   readonly #raft: Raft;
   #pending: PendingAdminRequest[] = [];
   #answers: AdminAnswer[] = [];
+  /** True while a membership change waits for voters to answer. Later changes must not overtake it. */
+  #isPolling = false;
 
   constructor(raft: Raft) {
     this.#raft = raft;
@@ -58,6 +66,7 @@ export class PendingAdminRequests {
 
   /** Advances all pending admin commands and answers the finished ones. Call whenever Raft's state may have changed. */
   proceed(): void {
+    this.#isPolling = false;
     if (this.#pending.length > 0) {
       this.#pending = this.#pending.filter((pending) => !this.#maybeAnswer(pending));
     }
@@ -91,7 +100,7 @@ export class PendingAdminRequests {
       case 'addVoter':
         return this.#beginChanges([
           { ...command, type: 'addLearner' },
-          { type: 'promote', id: command.id },
+          { ...command, type: 'promote' },
         ]);
       case 'addLearner':
       case 'promote':
@@ -126,10 +135,10 @@ export class PendingAdminRequests {
   }
 
   /** Proposes the changes one after the other, each once the previous one is committed. */
-  #beginChanges(changes: readonly MembershipChange[]): PendingAdminRequest['proceed'] {
+  #beginChanges(changes: readonly Change[]): PendingAdminRequest['proceed'] {
     const { leadership, currentTerm } = this.#raft.state;
     if (!leadership) return () => this.#notLeader();
-    const rest = [...changes];
+    const rest = changes.map((change) => ({ ...change }));
     let index: LogIndex | null = null;
     const proceed = (): AdminOutcome | null => {
       const { state } = this.#raft;
@@ -141,18 +150,43 @@ export class PendingAdminRequests {
       if (isCommitted && isOwn && rest.length === 0) return done;
       if (!isStillLeader) return this.#notLeader();
       if (index !== null && !isCommitted) return null;
-      const answer = this.#raft.proposeChange(rest[0] as MembershipChange);
-      if ('refusal' in answer) return this.#outcomeOf(answer.refusal);
+      const answer = this.#propose(rest[0] as Change);
+      if (typeof answer !== 'number') return answer;
       rest.shift();
-      index = answer.index;
+      index = answer;
       // If the membership change was already in effect, there is no commit to wait for, so continue immediately.
       return state.commitIndex >= index ? proceed() : null;
     };
     return proceed;
   }
 
-  /** Converts Raft's refusal of a membership change to the admin command's outcome, or null to retry later. */
-  #outcomeOf(refusal: MembershipRefusal): AdminOutcome | null {
+  /**
+   * Refuses a change unless a majority of the resulting voters answer a new heartbeat within an election timeout, and
+   * sets `#isPolling` meanwhile. Earlier answers do not count, because a voter may have died a moment ago.
+   */
+  #pollVoters(change: Change): AdminOutcome | null {
+    const { id, leadership, nowMs, options } = this.#raft.state;
+    const voters = votersAfter(this.#raft.state, change);
+    const isOver = nowMs > (change.poll?.untilMs ?? nowMs);
+    if (!voters && isOver) change.poll = null;
+    if (!voters) return null;
+    const untilMs = nowMs + options.electionTimeoutMsMax;
+    change.poll ??= { round: this.#raft.startRound(), untilMs };
+    const { round } = change.poll;
+    const ackedRound = (voter: NodeId) => leadership?.progress.get(voter)?.ackedRound ?? 0;
+    const silent = voters.filter((voter) => voter !== id && ackedRound(voter) < round);
+    if (voters.length - silent.length >= majority(voters.length)) return null;
+    this.#isPolling = !isOver;
+    return isOver ? { type: 'refused', reason: 'noQuorum', silent } : null;
+  }
+
+  /** Returns the index of the change's entry, or the outcome of a refusal, or null to retry later. */
+  #propose(change: Change): LogIndex | AdminOutcome | null {
+    const noQuorum = change.force || this.#isPolling ? null : this.#pollVoters(change);
+    if (noQuorum || this.#isPolling) return noQuorum;
+    const answer = this.#raft.proposeChange(change);
+    if ('index' in answer) return answer.index;
+    const { refusal } = answer;
     if (refusal === 'notReady' || refusal === 'notCaughtUp') return null;
     return refusal === 'notLeader' ? this.#notLeader() : { type: 'refused', reason: refusal };
   }

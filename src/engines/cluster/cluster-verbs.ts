@@ -141,34 +141,39 @@ export abstract class ClusterVerbs {
   }
 
   /**
-   * Adds a node. It becomes a voter once it has caught up, or stays a learner with `learner`.
+   * Adds a node. It becomes a voter once it has caught up, or stays a learner with `learner`. For `force`, see `remove`.
    * @throws {LetoError} LETO_BAD_OPTION when there are nine nodes, LETO_NODE_STATE when there is no leader,
    * LETO_TIMED_OUT
    * @example const { nodes: [added] } = await cluster.add();
    */
-  async add(options: { readonly learner?: boolean } = {}): Promise<MetNodes> {
-    checkOptionNames(options, ['learner']);
+  async add(
+    options: { readonly learner?: boolean; readonly force?: boolean } = {},
+  ): Promise<MetNodes> {
+    checkOptionNames(options, ['learner', 'force']);
     const { learner = false } = options;
-    return this.carryOut({ type: 'add', learner });
+    return this.carryOut({ ...options, type: 'add', learner });
   }
 
   /**
-   * Makes a learner a voter.
+   * Makes a learner a voter. For `force`, see `remove`.
    * @throws {LetoError} LETO_NO_SUCH_NODE, LETO_NODE_STATE when there is no leader, LETO_TIMED_OUT
    * @example await cluster.promote('n4');
    */
-  promote(target: string): Promise<MetNodes> {
-    return this.carryOut({ type: 'promote', target });
+  async promote(target: string, options: { readonly force?: boolean } = {}): Promise<MetNodes> {
+    checkOptionNames(options, ['force']);
+    return this.carryOut({ ...options, type: 'promote', target });
   }
 
   /**
    * Removes a node or `leader` from the cluster; its data stays on disk, so that it can rejoin.
+   * Without `force`, a change after which the reachable voters are no majority fails with LETO_NODE_STATE.
    * @throws {LetoError} LETO_NO_SUCH_NODE, LETO_NODE_STATE when it is the last voter or there is no leader,
    * LETO_TIMED_OUT
    * @example await cluster.remove('n3');
    */
-  remove(target: string): Promise<MetNodes> {
-    return this.carryOut({ type: 'remove', target });
+  async remove(target: string, options: { readonly force?: boolean } = {}): Promise<MetNodes> {
+    checkOptionNames(options, ['force']);
+    return this.carryOut({ ...options, type: 'remove', target });
   }
 
   /**

@@ -3,22 +3,21 @@
  * core/raft/extensions/membership.ts has the rules; this file creates and removes the threads and folders.
  */
 
-import { badOption, LetoError, unreachable } from '../../core/base/index.js';
+import { LetoError, unreachable } from '../../core/base/index.js';
 import {
   type AdminCommand,
-  type AdminOutcome,
   adminError,
   adminLateError,
   adminMsMax,
+  firstFreeId,
   leaderOf,
   type MemberIntent,
   type NodeId,
-  nodeId,
-  nodesMax,
   noLeaderError,
   resolveTarget,
 } from '../../core/control/index.js';
 import type { ClusterFolder } from './data/cluster-folder.js';
+import type { Departures } from './departures.js';
 import type { NodeHandle } from './threads/node-handle.js';
 import type { Board } from './watch/board.js';
 
@@ -35,6 +34,7 @@ const leaderWaitMsMax = 4000;
 export interface Members {
   readonly board: Board;
   readonly folder: ClusterFolder;
+  readonly departures: Departures;
   readonly nodes: ReadonlyMap<NodeId, NodeHandle>;
   /** Creates a node, opens its disk and adds it to the view, without starting it. */
   createNode(id: NodeId): NodeHandle;
@@ -47,7 +47,7 @@ export interface Members {
  * @throws {LetoError} LETO_NO_SUCH_NODE, LETO_NODE_STATE, LETO_TIMED_OUT, LETO_BAD_OPTION
  */
 export async function changeMembers(members: Members, intent: MemberIntent): Promise<NodeId[]> {
-  if (intent.type === 'add') return [await addMember(members, intent.learner)];
+  if (intent.type === 'add') return [await addMember(members, intent.learner, intent.force)];
   const targets = resolveTarget(members.board.view, intent);
   const isServing = (id: NodeId) => members.nodes.get(id)?.state === 'running';
   const ids = intent.target === 'all' ? targets.filter(isServing) : targets;
@@ -65,10 +65,11 @@ async function changeMember(
       await takeSnapshot(members, id);
       break;
     case 'remove':
-      await removeMember(members, id);
+      await submit(members, { type: 'remove', id, force: intent.force ?? false });
+      await retire(members, id);
       break;
     case 'promote':
-      await submit(members, { type: 'promote', id });
+      await submit(members, { type: 'promote', id, force: intent.force ?? false });
       await untilVoter(members.board, id);
       break;
     case 'transfer':
@@ -80,14 +81,10 @@ async function changeMember(
   }
 }
 
-function submit({ board, nodes }: Members, command: Parameters<typeof submitToLeader>[2]) {
-  return submitToLeader(board, nodes, command);
-}
-
 /** Starts a new node and adds it: as a learner, or as a voter once it has caught up (dissertation 4.2.1). */
-async function addMember(members: Members, staysLearner: boolean): Promise<NodeId> {
+async function addMember(members: Members, staysLearner: boolean, force = false): Promise<NodeId> {
   const { folder } = members;
-  const id = freeId(members);
+  const id = firstFreeId((one) => folder.isFreeId(one));
   const isFormer = folder.isFormer(id);
   await folder.addNode(id);
   const node = members.createNode(id);
@@ -101,7 +98,8 @@ async function addMember(members: Members, staysLearner: boolean): Promise<NodeI
     throw error;
   }
   // No rollback from here on: the node may become a member even if the command reports an error.
-  await submit(members, { type: staysLearner ? 'addLearner' : 'addVoter', id });
+  const type = staysLearner ? 'addLearner' : 'addVoter';
+  await submit(members, { type, id, force }).finally(() => members.departures.expected.add(id));
   if (!staysLearner) await untilVoter(members.board, id);
   return id;
 }
@@ -118,27 +116,17 @@ async function untilVoter(board: Board, id: NodeId): Promise<void> {
  */
 async function rollBackAdd(members: Members, id: NodeId, isFormer: boolean): Promise<void> {
   await members.nodes.get(id)?.close(true);
-  if (isFormer) await members.folder.removeNode(id);
-  else await members.folder.discardNode(id);
+  await (isFormer ? members.folder.removeNode(id) : members.folder.discardNode(id));
   members.forget(id);
 }
 
-function freeId({ folder }: Members): NodeId {
-  for (let number = 1; number <= nodesMax; number += 1) {
-    const id = nodeId(`n${number}`);
-    if (folder.isFreeId(id)) return id;
-  }
-  throw badOption(`no id from n1 to n${nodesMax} is free; remove a node first`);
-}
-
-async function removeMember(members: Members, id: NodeId): Promise<void> {
-  await submit(members, { type: 'remove', id });
+/** Stops a node whose removal is committed, and takes it out of cluster.json and the view. */
+export async function retire(members: Members, id: NodeId): Promise<void> {
   const node = members.nodes.get(id);
   // Stop gracefully, so that the node's clients get replies to their requests in flight.
   if (node?.state === 'running') await node.stop();
   await node?.close(false);
-  await members.folder.removeNode(id);
-  members.forget(id);
+  await members.folder.removeNode(id).finally(() => members.forget(id));
 }
 
 async function takeSnapshot({ nodes }: Members, id: NodeId): Promise<void> {
@@ -163,32 +151,18 @@ export async function untilLeader(board: Board): Promise<void> {
  * commands are idempotent.
  * @throws {LetoError} LETO_TIMED_OUT, or LETO_NODE_STATE when the command is refused or there is no leader
  */
-async function submitToLeader(
-  board: Board,
-  nodes: ReadonlyMap<NodeId, NodeHandle>,
-  command: AdminCommand,
-): Promise<void> {
+async function submit({ board, nodes }: Members, command: AdminCommand): Promise<void> {
   const deadlineMs = performance.now() + adminMsMax;
   for (;;) {
     await untilLeader(board);
     const leader = leaderOf(board.view);
     const node = leader ? nodes.get(leader.id) : undefined;
-    const outcome = node ? await outcomeFrom(node, command) : noLeaderOutcome;
-    if (outcome.type === 'done') return;
-    if (outcome.type !== 'notLeader') throw adminError(command, outcome);
+    // There is no outcome if the leader dies before it answers.
+    const outcome = await node?.admin(command).catch(() => null);
+    if (outcome?.type === 'done') return;
+    if (outcome && outcome.type !== 'notLeader') throw adminError(command, outcome);
     if (!(await board.untilChange(() => true, deadlineMs - performance.now()))) {
       throw adminLateError(command);
     }
-  }
-}
-
-const noLeaderOutcome: AdminOutcome = { type: 'notLeader', leader: null };
-
-/** Sends `command` to the leader `node`. If it dies before it answers, the outcome is `notLeader`. */
-async function outcomeFrom(node: NodeHandle, command: AdminCommand): Promise<AdminOutcome> {
-  try {
-    return await node.admin(command);
-  } catch {
-    return noLeaderOutcome;
   }
 }

@@ -33,9 +33,10 @@ import {
 import { allDone } from './all-done.js';
 import { type ClusterFolder, openClusterFolder } from './data/cluster-folder.js';
 import { deleteAbandonedFolders } from './data/temporary-folders.js';
+import { Departures } from './departures.js';
 import { checkDescriptors, explainShortage } from './descriptor-need.js';
 import type { ClusterEngine } from './engine.js';
-import { changeMembers, type Members, untilLeader } from './members.js';
+import { changeMembers, type Members, retire, untilLeader } from './members.js';
 import { DiskHandle } from './threads/disk-handle.js';
 import { DiskThread } from './threads/disk-thread.js';
 import { Mesh } from './threads/mesh.js';
@@ -77,13 +78,12 @@ export async function startSupervisor(plan: ClusterPlan, threads: Threads): Prom
     await Promise.all([supervisor.start(), deleteAbandonedFolders()]);
     return supervisor;
   } catch (error) {
-    try {
-      supervisor?.board.close();
-      await supervisor?.endNodes(true);
-      await folder.discardIfNew();
-    } finally {
-      await folder.close();
-    }
+    supervisor?.board.close();
+    // A failure of the cleanup must not hide why the start failed.
+    await Promise.resolve(supervisor?.endNodes(true))
+      .then(() => folder.discardIfNew())
+      .finally(() => folder.close())
+      .catch(() => {});
     throw explainShortage(error, folder.ids.length);
   }
 }
@@ -105,6 +105,8 @@ class Supervisor implements ClusterEngine {
   readonly #lines = new NodeLines();
   readonly #recording: RunRecording;
   readonly #threads: Threads;
+  readonly #departures = new Departures();
+  #isRetiring = false;
   #lastChange: Promise<unknown> = Promise.resolve();
   #closing: Promise<void> | null = null;
 
@@ -145,11 +147,12 @@ class Supervisor implements ClusterEngine {
 
   #addNode(id: NodeId): NodeHandle {
     const threads = this.#threads;
+    const view = this.#initialView(id);
     const { clusterId } = this.#folder;
     const isJoining = this.#folder.isJoining(id);
     const openDisk = () => {
       const disk = new DiskHandle(threads.disk, {
-        folder: this.#view(id).dataDir,
+        folder: view.dataDir,
         clusterId,
         nodeId: id,
         voters: isJoining ? [] : this.#folder.ids,
@@ -159,7 +162,7 @@ class Supervisor implements ClusterEngine {
       if (threads.letProcessEnd) disk.unref();
       return disk;
     };
-    const settings = toNodeSettings(this.#plan, clusterId, this.#view(id));
+    const settings = toNodeSettings(this.#plan, clusterId, view);
     const resources = {
       pool: this.#pool.threads,
       worker: threads.node,
@@ -182,19 +185,30 @@ class Supervisor implements ClusterEngine {
   async #changeMembers(intent: MemberIntent): Promise<NodeId[]> {
     if (intent.type === 'snapshot') return changeMembers(this.#members, intent);
     await untilLeader(this.board);
-    const change = this.#lastChange.then(async () => {
-      // Check again: the leader may have been lost while this change was queued.
-      await untilLeader(this.board);
-      return changeMembers(this.#members, intent);
-    });
+    // Check again: the leader may have been lost while this change was queued.
+    const turn = this.#lastChange.then(() => untilLeader(this.board));
+    const change = turn.then(() => changeMembers(this.#members, intent));
     this.#lastChange = change.catch(() => {});
     return change;
+  }
+
+  /** Retires the nodes that have left the committed configuration, once the queued changes have ended. */
+  #followConfiguration(): void {
+    const departed = () => (this.board.isClosing ? [] : this.#departures.find(this.board.view));
+    if (departed().length === 0 || this.#isRetiring) return;
+    this.#isRetiring = true;
+    this.#lastChange = this.#lastChange.then(async () => {
+      this.#isRetiring = false;
+      // If cluster.json cannot be written now, the next start retires the node again.
+      for (const id of departed()) await retire(this.#members, id).catch(() => {});
+    });
   }
 
   get #members(): Members {
     return {
       board: this.board,
       folder: this.#folder,
+      departures: this.#departures,
       nodes: this.#nodes,
       createNode: (id) => {
         this.board.publish({ type: 'nodeAdded', node: this.#initialView(id) });
@@ -225,6 +239,8 @@ class Supervisor implements ClusterEngine {
     await Promise.all(nodes.filter((_, at) => sound[at]).map((node) => node.start()));
     await this.#time.refresh();
     this.#recording.begin({ sinceStart: true });
+    this.board.onChange(() => this.#followConfiguration());
+    this.#followConfiguration();
   }
 
   async #hasSoundData(node: NodeHandle): Promise<boolean> {
@@ -370,11 +386,5 @@ class Supervisor implements ClusterEngine {
     const node = this.#nodes.get(id);
     if (!node) throw new LetoError('LETO_NO_SUCH_NODE', `there is no node ${id}`);
     return node;
-  }
-
-  #view(id: NodeId): NodeView {
-    const view = this.board.node(id);
-    if (!view) throw new LetoError('LETO_NO_SUCH_NODE', `there is no node ${id}`);
-    return view;
   }
 }

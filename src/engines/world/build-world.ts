@@ -4,6 +4,7 @@ import { memoryBudget, newClusterView } from '../../core/control/index.js';
 import { defaultReplicaOptions, Replica } from '../../core/replica/index.js';
 import { MemberChanges } from './member-changes.js';
 import type { WorldPlan } from './options.js';
+import { checkedChangesVersion } from './recipe.js';
 import { Version1Replica } from './version-1-replica.js';
 import { WorldBoard } from './world-board.js';
 import { WorldCluster } from './world-cluster.js';
@@ -46,7 +47,7 @@ export function buildWorld(plan: WorldPlan, version: number): WorldParts {
     () => cluster.nowMs,
   );
   const watch = new WorldWatch(cluster, board);
-  const changes = new MemberChanges(cluster);
+  const changes = new MemberChanges(cluster, version < checkedChangesVersion);
   for (const [index, id] of ids.entries()) {
     cluster.nodes.set(id, new WorldNode(index, { voters: ids, learners: [] }, seed));
   }

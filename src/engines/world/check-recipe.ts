@@ -11,7 +11,7 @@ import {
   type ShapeLimits,
 } from '../../core/base/index.js';
 import { planWorld } from './options.js';
-import { actsMax, passedTimeVersion, type WorldAct, type WorldRecipe } from './recipe.js';
+import { actsMax, recipeVersion, type WorldAct, type WorldRecipe } from './recipe.js';
 
 /** Size limits for a saved simulation's options and for each of its actions. A Redis command's text is exempt. */
 export const recipeShape: ShapeLimits = { depthMax: 8, itemsMax: 100, textLengthMax: 4096 };
@@ -41,7 +41,7 @@ export function checkRecipe(recipe: WorldRecipe): void {
   if (!isObject(recipe)) throw notARecipeError();
   const { version, options, acts, nowMs } = recipe;
   if (version !== undefined && typeof version !== 'number') throw notARecipeError();
-  checkFormatVersion('this world', version, passedTimeVersion);
+  checkFormatVersion('this world', version, recipeVersion);
   if (!isObject(options) || !Array.isArray(acts) || !isTime(nowMs)) throw notARecipeError();
   const excess = excessIn(options, recipeShape);
   if (excess !== null) throw badOption(`the options of the world have ${excess}`);

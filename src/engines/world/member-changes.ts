@@ -7,6 +7,7 @@ import {
   adminLateError,
   adminMsMax,
 } from '../../core/control/index.js';
+import { isMember, type NodeId } from '../../core/raft/index.js';
 import type { AdminAnswer, AdminRequest } from '../../core/replica/index.js';
 import type { WorldCluster } from './world-cluster.js';
 import type { WorldNode } from './world-node.js';
@@ -30,8 +31,14 @@ export class MemberChanges {
   #waiting: MemberChange[] = [];
   #asked: Asked | null = null;
   #askedAtMs = Number.NEGATIVE_INFINITY;
+  #askedTerm = 0;
+  /** Replays an old recipe: every change is forced, one that timed out is sent once more, and none is followed up. */
+  readonly #isLegacy: boolean;
+  /** For nodes whose change has failed: what to do if the committed configuration turns out to lack them. */
+  readonly onDeparture = new Map<NodeId, () => void>();
 
-  constructor(cluster: WorldCluster) {
+  constructor(cluster: WorldCluster, isLegacy: boolean) {
+    this.#isLegacy = isLegacy;
     this.#cluster = cluster;
   }
 
@@ -43,17 +50,20 @@ export class MemberChanges {
   /** Submits the oldest admin command, or resubmits it to a new leader. Call whenever a node has handled input. */
   proceed(): void {
     const [change] = this.#waiting;
+    if (!change && this.onDeparture.size > 0 && !this.#isLegacy) this.#followConfiguration();
     if (!change) return;
     const { nowMs } = this.#cluster;
     if (nowMs >= change.untilMs) this.#end(adminLateError(change.command));
+    if (nowMs >= change.untilMs && !this.#isLegacy) return;
     if (this.#asked && this.#asked.node.life !== this.#asked.life) this.#asked = null;
     // Retry only after time has advanced: at the same instant the leader would refuse again.
     if (this.#asked || nowMs <= this.#askedAtMs) return;
     const leader = this.#cluster.leader;
     if (!leader) return;
-    const request = { command: change.command };
+    const request = { command: { ...change.command, ...(this.#isLegacy && { force: true }) } };
     this.#asked = { request, node: leader, life: leader.life };
     this.#askedAtMs = nowMs;
+    this.#askedTerm = Math.max(this.#askedTerm, leader.replica?.raftState.currentTerm ?? 0);
     this.#cluster.submit(leader, { type: 'admin', request });
   }
 
@@ -62,6 +72,13 @@ export class MemberChanges {
     this.#asked = null;
     if (outcome.type === 'notLeader') return;
     this.#end(outcome.type === 'done' ? null : adminError(request.command, outcome));
+  }
+
+  #followConfiguration(): void {
+    const raft = this.#cluster.leader?.replica?.raftState;
+    if (!raft?.leadership || raft.currentTerm < this.#askedTerm) return;
+    if (raft.commitIndex < Math.max(raft.leadership.noopIndex, raft.log.configurationIndex)) return;
+    for (const [id, depart] of this.onDeparture) if (!isMember(raft.configuration, id)) depart();
   }
 
   #end(error: LetoError | null): void {

@@ -20,12 +20,12 @@ export type WorldAct =
  * keep the outcome of older recipes; test/product/releases/world-links.test.ts detects such changes. Version 2 has two
  * bug fixes of release 0.2.0, which version-1-replica.ts undoes for version 1.
  */
-export const recipeVersion = 2;
+export const recipeVersion = 4;
 
-/**
- * The format version of a saved simulation in which a lesson moved the clock forward while time was stopped. All other
- * simulations are saved as version 2, which older releases can open.
- */
+/** From this version on, membership changes are checked, and followed up after a failure (member-changes.ts). */
+export const checkedChangesVersion = 4;
+
+/** From this version on, a lesson may have moved the clock forward while time was stopped. */
 export const passedTimeVersion = 3;
 
 /** The limit on actions in one simulation, because all of them are kept for replay. */

@@ -8,13 +8,13 @@ import {
   type AdminCommand,
   diskEvent,
   faultyLinksWith,
+  firstFreeId,
   type Intent,
   type IntentPlan,
   type MemberIntent,
   type NodeId,
   type NodeIntent,
   nodeId,
-  nodesMax,
   noLeaderError,
   type Order,
   Planner,
@@ -26,7 +26,7 @@ import {
 } from '../../core/control/index.js';
 import { bestTransferTarget } from '../../core/raft/index.js';
 import type { MemberChanges } from './member-changes.js';
-import { nodeIdOf, noMembers } from './virtual-node.js';
+import { noMembers } from './virtual-node.js';
 import type { Work } from './work.js';
 import type { WorldBoard } from './world-board.js';
 import type { WorldCluster } from './world-cluster.js';
@@ -169,7 +169,8 @@ export class WorldEngine {
   #changeMembers(intent: MemberIntent): readonly NodeId[] {
     const { cluster, board } = this.#parts;
     if (intent.type !== 'snapshot' && !cluster.leader) throw noLeaderError(board.view);
-    if (intent.type === 'add') return [this.#add(intent.learner)];
+    const force = 'force' in intent && intent.force === true;
+    if (intent.type === 'add') return [this.#add(intent.learner, force)];
     const ids = resolveTarget(board.view, intent);
     const { type } = intent;
     for (const id of ids) {
@@ -178,10 +179,8 @@ export class WorldEngine {
           cluster.deliver(this.#node(id), { type: 'admin', request: { command: { type } } });
           break;
         case 'remove':
-          this.#submit({ type, id }, id, () => this.#remove(id));
-          break;
         case 'promote':
-          this.#submit({ type, id }, id);
+          this.#submit({ type, id, force }, id);
           break;
         case 'transfer':
           this.#submit({ type, target: id }, id);
@@ -193,36 +192,34 @@ export class WorldEngine {
     return ids;
   }
 
-  #submit(command: AdminCommand, id: NodeId, onDone = () => {}): void {
-    this.#parts.changes.add(command, (error) => {
-      if (!error) onDone();
-      else {
-        const reason = { type: 'warning', message: error.message } as const;
-        this.#parts.board.record(id, { type: 'warned', reason });
-      }
+  #submit(command: AdminCommand, id: NodeId): void {
+    const { board, changes } = this.#parts;
+    changes.add(command, (error) => {
+      if (!error && command.type === 'remove') this.#remove(id);
+      if (!error) return;
+      board.record(id, { type: 'warned', reason: { type: 'warning', message: error.message } });
+      const mayStillJoin = command.type !== 'remove' && error.code === 'LETO_TIMED_OUT';
+      if (!mayStillJoin) changes.onDeparture.set(id, () => this.#remove(id));
     });
   }
 
   /** Adds a node under the first free id. A node that was removed rejoins with its old disk (dissertation 3.8). */
-  #add(isLearner: boolean): NodeId {
+  #add(isLearner: boolean, force: boolean): NodeId {
     const { cluster, board, watch } = this.#parts;
-    const ids = Array.from({ length: nodesMax }, (_, at) => nodeIdOf(at));
-    const id = ids.find((one) => !cluster.nodes.has(one));
-    if (!id) {
-      throw badOption(`no id from n1 to n${nodesMax} is free; remove a node first`);
-    }
-    const node =
-      this.#former.get(id) ?? new WorldNode(ids.indexOf(id), noMembers, cluster.settings.seed);
+    const id = firstFreeId((one) => !cluster.nodes.has(one));
+    const index = Number(id.slice(1)) - 1;
+    const node = this.#former.get(id) ?? new WorldNode(index, noMembers, cluster.settings.seed);
     cluster.nodes.set(id, node);
     board.publish({ type: 'nodeAdded', node: viewOfNode(id) });
     watch.lifeBegins(node, true);
-    this.#submit({ type: isLearner ? 'addLearner' : 'addVoter', id }, id);
+    this.#submit({ type: isLearner ? 'addLearner' : 'addVoter', id, force }, id);
     return id;
   }
 
   /** Takes a removed member out of the simulation, keeping its disk. Idempotent, as removal may be requested twice. */
   #remove(id: NodeId): void {
-    const { cluster, board, watch } = this.#parts;
+    const { cluster, board, watch, changes } = this.#parts;
+    changes.onDeparture.delete(id);
     const node = cluster.nodes.get(id);
     if (!node) return;
     if (node.state !== 'dead') watch.lifeEnds(node, 'stopped', null);

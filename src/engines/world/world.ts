@@ -285,7 +285,7 @@ export class World {
   /** @internal Moves a stopped clock forward by at most `ms`, without reaching the next message or timer. */
   static pass(world: World, ms: number): void {
     if (world.#parts.board.view.speed > 0) return;
-    world.#version = passedTimeVersion;
+    world.#version = Math.max(world.#version, passedTimeVersion);
     world.#parts.cluster.pass(ms);
   }
 }

@@ -10,7 +10,7 @@ export {
   loadLevelDb,
   whileUnused,
 } from '../storage/index.js';
-export { isRaftPort, toTlsDialOptions } from '../transport/index.js';
+export { probePort, toTlsDialOptions } from '../transport/index.js';
 export { type BackupContent, backupFolder, restoreBackup, writeBackup } from './backup.js';
 export { untilConversionIsSafe } from './before-conversion.js';
 export { clusterIdIn, describeData, nodeIdIn } from './data-report.js';

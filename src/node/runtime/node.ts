@@ -94,12 +94,15 @@ export async function startNode(
   options: NodeOptions,
 ): Promise<Node> {
   const disk = new DiskClient(diskPort, options.onDiskFailed);
-  const node = new Node(settings, disk, await recover(disk), options);
+  let node: Node | undefined;
   try {
+    node = new Node(settings, disk, await recover(disk), options);
     await node.start();
     return node;
   } catch (error) {
-    await node.stop();
+    // Neither a failure of this cleanup nor the end of a disk that is still connected may hide the first cause.
+    if (node) await node.stop().catch(() => {});
+    else disk.close();
     throw error;
   }
 }

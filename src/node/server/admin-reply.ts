@@ -18,7 +18,7 @@ const refusals = {
   ),
   diskFailed: errorReply('ERR the disk is full or failing; free some space and try again'),
   busy: errorReply('BUSY too many admin commands are in progress; try again'),
-} as const satisfies Readonly<Record<AdminRefusal, Reply>>;
+} as const satisfies Readonly<Record<Exclude<AdminRefusal, 'noQuorum'>, Reply>>;
 
 /** Submits an admin command and reserves its place in the client's reply queue. Returns null, meaning "reply later". */
 export function submitAdminCommand(
@@ -48,7 +48,10 @@ export function replyToAdmin(outcome: AdminOutcome, { addresses }: NodeContext):
     case 'timedOut':
       return errorReply('UNCERTAIN the command timed out: it may or may not happen');
     case 'refused':
-      return refusals[outcome.reason];
+      if (outcome.reason !== 'noQuorum') return refusals[outcome.reason];
+      return errorReply(
+        `NOQUORUM no answer from ${outcome.silent?.join(', ')}, so the reachable voters would be no majority; try again later, or add FORCE`,
+      );
     default:
       return unreachable(outcome);
   }

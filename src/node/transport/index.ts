@@ -6,7 +6,7 @@ export { paceHandshakes } from './paced-handshakes.js';
 export { type DigestReport, isOfRaft, type PeerMessage, type Publication } from './peer-message.js';
 export { PortTransport } from './port-transport.js';
 export type { AdvertisedAddresses, HistoryClaim } from './tcp-hello.js';
-export { isRaftPort } from './tcp-probe.js';
+export { probePort } from './tcp-probe.js';
 export { type TcpHandlers, TcpTransport, type TcpTransportOptions } from './tcp-transport.js';
 export {
   createServer,

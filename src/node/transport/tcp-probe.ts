@@ -20,20 +20,24 @@ const strangerHello = {
   ruleSetMax: 1,
 };
 
-/** Sends a peer handshake without a cluster id. True if it is refused as a Raft port would; false otherwise. */
-export async function isRaftPort(address: Address, tls: TlsSettings | null): Promise<boolean> {
+/** A `silent` port accepts a connection and then neither answers nor hangs up, like that of a frozen node. */
+type PortKind = 'raft' | 'silent' | 'other';
+
+/** Sends a peer handshake without a cluster id, which a Raft port refuses. */
+export async function probePort(address: Address, tls: TlsSettings | null): Promise<PortKind> {
   const socket = dial(address, tls);
-  const timer = setTimeout(() => socket.destroy(), answerMsMax);
+  const silence = new Error('no answer');
+  const timer = setTimeout(() => socket.destroy(socket.pending ? undefined : silence), answerMsMax);
   const decoder = new FrameDecoder(helloBytesMax);
   try {
     socket.write(encodeFrame(encodeHello(strangerHello, null)));
     for await (const chunk of socket) {
       const [frame] = decoder.decode(chunk);
-      if (frame) return readHelloAnswer(frame).type === 'refusal';
+      if (frame) return readHelloAnswer(frame).type === 'refusal' ? 'raft' : 'other';
     }
-    return false;
-  } catch {
-    return false;
+    return 'other';
+  } catch (error) {
+    return error === silence ? 'silent' : 'other';
   } finally {
     clearTimeout(timer);
     socket.destroy();

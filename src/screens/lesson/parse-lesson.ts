@@ -360,8 +360,10 @@ class LessonParser {
       isDeferred: late !== '',
       ...(this.#controlsTime && late + reply !== '' ? { needsReply: true } : {}),
     };
+    // Lessons of earlier versions were written when no change of members was refused, and may rely on that.
+    const forced = (line: string) => line.replace(/^(add|promote|remove)(?=\s|$)/i, '$& --force');
     return this.#parseAll(items, key, (line) =>
-      parseActionLine(line, expectation, this.#checkNode),
+      parseActionLine(this.#cue ? line : forced(line), expectation, this.#checkNode),
     );
   }
 

@@ -140,10 +140,10 @@ test('when a new member never catches up the command times out and it stays a le
   assert.deepEqual(cluster.leader.state.configuration, { voters: [n1, n2, n3], learners: [n4] });
 });
 
-test('a change without a quorum times out, and may still take effect (4.1)', () => {
+test('a forced change without a quorum times out, and may still take effect (4.1)', () => {
   const cluster = threeReplicas({ checkQuorum: false });
   cluster.isolate(n2, n3);
-  const request = cluster.member(n1).sendAdmin({ type: 'addLearner', id: n4 });
+  const request = cluster.member(n1).sendAdmin({ type: 'addLearner', id: n4, force: true });
   cluster.advance(10_000);
   assert.deepEqual(cluster.member(n1).adminOutcome(request), { type: 'timedOut' });
 });
@@ -161,7 +161,7 @@ test('another entry that is committed at its index does not count as the change 
   const cluster = threeReplicas({ checkQuorum: false });
   const old = cluster.leader;
   cluster.isolate(n1);
-  const request = old.sendAdmin({ type: 'remove', id: n3 });
+  const request = old.sendAdmin({ type: 'remove', id: n3, force: true });
   old.run();
   assert.equal(old.state.log.lastIndex, 2);
   cluster.elect(n2);
@@ -295,4 +295,30 @@ test('a snapshot command during another snapshot waits for one that covers what 
   assert.deepEqual(node.adminOutcome(first), done);
   assert.deepEqual(node.adminOutcome(second), done);
   assert.equal(node.store.state.snapshot.index, write.client.lastWriteIndex);
+});
+
+test('a removal that needs a voter that has just gone silent is refused, and names it', () => {
+  const cluster = threeReplicas();
+  cluster.isolate(n3);
+  const refused = { type: 'refused', reason: 'noQuorum', silent: [n3] };
+  for (const id of [n1, n2]) assert.deepEqual(outcomeOf(cluster, { type: 'remove', id }), refused);
+  assert.deepEqual(votersOf(cluster), [n1, n2, n3]);
+  assert.deepEqual(outcomeOf(cluster, { type: 'remove', id: n3 }), done);
+});
+
+test('a silent learner is not promoted if the majority would need it', () => {
+  const cluster = threeReplicas();
+  join(cluster, n4);
+  outcomeOf(cluster, { type: 'addLearner', id: n4 });
+  cluster.isolate(n3, n4);
+  const refused = { type: 'refused', reason: 'noQuorum', silent: [n3, n4] };
+  assert.deepEqual(outcomeOf(cluster, { type: 'promote', id: n4 }), refused);
+  assert.deepEqual(outcomeOf(cluster, { type: 'addVoter', id: n4 }), refused);
+});
+
+test('a change does not overtake one that waits for the voters to answer', () => {
+  const cluster = threeReplicas();
+  cluster.leader.sendAdmin({ type: 'remove', id: n3 });
+  assert.deepEqual(outcomeOf(cluster, { type: 'addVoter', id: n3 }), done);
+  assert.deepEqual(votersOf(cluster), [n1, n2, n3]);
 });

@@ -14,12 +14,14 @@ export interface SimAdminRequest extends AdminRequest {
   handledAtMs: number;
   appliedIndex: number;
   term: number;
+  /** The leader's latest round of heartbeats at that time. */
+  round: number;
   outcome: AdminAnswer['outcome'] | null;
 }
 
 export function newAdminRequest(node: SimNode, command: AdminCommand): SimAdminRequest {
   const { life } = node;
-  return { node, life, command, handledAtMs: 0, appliedIndex: 0, term: 0, outcome: null };
+  return { node, life, command, handledAtMs: 0, appliedIndex: 0, term: 0, round: 0, outcome: null };
 }
 
 /**
@@ -31,5 +33,11 @@ export function memberOf(command: AdminCommand): NodeId | null {
 
 export function adminRequestText({ command }: AdminRequest): string {
   if (command.type === 'transfer') return `transfer to ${command.target}`;
-  return [command.type, memberOf(command) ?? ''].join(' ');
+  return [command.type, memberOf(command) ?? '', ...(isForced(command) ? ['by force'] : [])].join(
+    ' ',
+  );
+}
+
+export function isForced(command: AdminCommand): boolean {
+  return 'force' in command && command.force === true;
 }

@@ -69,7 +69,7 @@ export class Operators {
         return { type: 'transfer', target: prng.pick(this.#nodes).id };
       case 'membership': {
         const type = prng.pick(changeTypes);
-        return { type, id: this.#drawId(type, members, learners) };
+        return { type, id: this.#drawId(type, members, learners), force: prng.chance(0.5) };
       }
     }
   }

@@ -36,6 +36,7 @@ export const invariants = [
   'dates',
   'read-your-writes',
   'true-admin-answers',
+  'reachable-majority',
   'bounds',
   'convergence',
   'core-assertion',

@@ -350,3 +350,43 @@ test('a moment to which the world has not come is refused', () => {
     assert.throws(() => replayWorld(world.recipe, ms), { code: 'LETO_BAD_OPTION' });
   }
 });
+
+/** Kills one follower, and asks for the removal of the other. */
+function removeBesideDead(world: World, force: boolean): void {
+  const [dead = '', target = ''] = ['n1', 'n2', 'n3'].filter((id) => id !== leaderIn(world));
+  world.act({ type: 'kill', target: dead });
+  world.act({ type: 'remove', target, force });
+  world.advance(2000);
+}
+
+test('a removal that would cost the quorum is refused, except in a recipe of an earlier version', () => {
+  const world = readyWorld();
+  removeBesideDead(world, false);
+  assert.match(eventsIn(world).join(), /can't remove: n\d is not answering/);
+  assert.equal(leaderOf(world.view)?.report?.voters.length, 3);
+  assert.equal(leaderOf(replayWorld({ ...world.recipe, version: 2 }).view), null);
+});
+
+test('a node leaves when its removal commits after it has timed out', () => {
+  const world = readyWorld({ checkQuorum: false });
+  removeBesideDead(world, true);
+  world.advance(60_000);
+  assert.match(eventsIn(world).join(), /it may still happen/);
+  assert.equal(world.view.nodes.length, 3);
+  world.act({ type: 'restart', target: 'all' });
+  world.advance(2000);
+  assert.equal(world.view.nodes.length, 2);
+});
+
+test('a change that has timed out is not sent again, and does not hold up the next', () => {
+  const world = readyWorld();
+  world.act({ type: 'add', learner: false });
+  world.act({ type: 'kill', target: 'n4' });
+  world.advance(30_000);
+  const old = leaderIn(world);
+  world.act({ type: 'kill', target: old });
+  world.advance(31_000);
+  world.act({ type: 'remove', target: old });
+  world.advance(1000);
+  assert.equal(leaderOf(world.view)?.report?.voters.length, 2);
+});

@@ -68,6 +68,7 @@ const wrong: readonly [line: string, reply: RegExp][] = [
   ['join 0.0.0.0:15380 n4', /^-ERR 0\.0\.0\.0 is no address at which peers reach a node/],
   ['join [::]:15380 n4', /^-ERR :: is no address at which peers reach a node/],
   ['leave n/4', /^-ERR a node id is 1 to 64 letters/],
+  ['leave n3 now', /^-ERR syntax error$/],
   ['leave', /^-ERR wrong number of arguments for 'leave' command$/],
 ];
 

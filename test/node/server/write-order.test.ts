@@ -141,7 +141,7 @@ test('a leader that removes itself finishes the writes of its clients at its suc
   // The followers store the write behind the removal, but the leader hears of the removal only.
   const held: Message[] = [];
   cluster.loses = (message) => message.to === n1 && held.push(message) > 0;
-  operator.send('leave n1');
+  operator.send('leave n1 force');
   await next.until(() => held.length === 2 && log.lastIndex === removalIndex);
   const acknowledgements = [...held];
   client.send('rpush l 1', 'rpush l 2');

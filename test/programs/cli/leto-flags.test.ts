@@ -6,7 +6,7 @@ import { homedir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { test } from 'node:test';
 import { parseFlags, usage } from '../../../src/programs/cli/leto/flags.js';
-import { planLeto } from '../../../src/programs/cli/leto/plan.js';
+import { planLeto, toLetoNodeSettings } from '../../../src/programs/cli/leto/plan.js';
 import { temporaryFolder } from '../../helpers/resources.js';
 
 function plan(line: string) {
@@ -47,6 +47,7 @@ for (const line of spellings) {
       },
       follower: 'error',
       level: 'v',
+      timing: { electionTimeoutMs: [300, 600], heartbeatMs: 50 },
       warnings: [],
     });
   });
@@ -179,7 +180,7 @@ test('-h asks for the usage, which names every flag with its default', () => {
   assert.equal(lines[0], 'Usage of leto:');
   const names = lines.flatMap((line) => /^ {2}-([\w-]+)/.exec(line)?.[1] ?? []);
   const expected =
-    'advertise backup before-index cluster cluster-id config debug follower h http id init insecure join listen master-name node p password-file ' +
+    'advertise backup before-index cluster cluster-id config debug election-timeout follower h heartbeat http id init insecure join listen master-name node p password-file ' +
     'raftbind raftdir restore secret-file tls-ca tls-cert tls-key trace v verify';
   assert.equal(names.join(' '), expected);
   for (const initial of [':5379', ':15379', './']) {
@@ -189,4 +190,15 @@ test('-h asks for the usage, which names every flag with its default', () => {
 
 test('adding -p to a command line with -id keeps its data directory', () => {
   assert.equal(plan('-id id1 -p 4001').folder, plan('-id id1').folder);
+});
+
+test('the election timeout and the heartbeat reach the node, and must fit together', () => {
+  const node = toLetoNodeSettings(plan('-id a -election-timeout 1-2s -heartbeat 200'), 'c1');
+  const { electionTimeoutMsMin, electionTimeoutMsMax, heartbeatIntervalMs } = node;
+  assert.deepEqual(
+    [electionTimeoutMsMin, electionTimeoutMsMax, heartbeatIntervalMs],
+    [1000, 2000, 200],
+  );
+  assert.throws(() => plan('-id a -heartbeat 200'), /needs an election timeout of at least 400/);
+  assert.throws(() => plan('-id a -election-timeout soon'), /-election-timeout is "soon"/);
 });

@@ -2,10 +2,12 @@
 
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
+import { StateMachineRestorer } from '../../../src/core/kv/index.js';
 import { parseFlags } from '../../../src/programs/cli/leto/flags.js';
 import { LetoNode } from '../../../src/programs/cli/leto/leto-node.js';
 import { LetoLog } from '../../../src/programs/cli/leto/log.js';
 import { planLeto } from '../../../src/programs/cli/leto/plan.js';
+import { until } from '../../helpers/leto.js';
 import { connectTo } from '../../helpers/load.js';
 import { reservePorts } from '../../helpers/ports.js';
 import { atEnd, temporaryFolder } from '../../helpers/resources.js';
@@ -25,7 +27,7 @@ async function createRunner(t: TestContext) {
   const run = async () => {
     const node = new LetoNode(plan, new LetoLog(plan.id, 'quiet', () => {}), t.signal);
     nodes.push(node);
-    await node.start();
+    await Promise.race([node.start(), node.failed]);
     return node;
   };
   return { port, run };
@@ -47,4 +49,20 @@ test('a node that crashes closes its connections and its folder, and can run aga
   await again.connect();
   assert.equal(await again.ping(), 'PONG');
   again.disconnect();
+});
+
+test('a start that cannot read its snapshot fails with that cause', async (t) => {
+  const { port, run } = await createRunner(t);
+  const node = await run();
+  const client = connectTo(t, port);
+  await client.connect();
+  await until(async () => (await client.set('a', '1').catch(() => null)) === 'OK');
+  await client.call('snapshot');
+  client.disconnect();
+  await node.close({ force: false });
+  const cause = new Error('a newer version wrote it');
+  t.mock.method(StateMachineRestorer.prototype, 'take', () => {
+    throw cause;
+  });
+  await assert.rejects(run(), cause);
 });

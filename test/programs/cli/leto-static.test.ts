@@ -32,6 +32,7 @@ test("goraft's flags plan a member of a static cluster, with its own folder and 
     protection: { password: null, passwordAlias: null, secret: null, secretAlias: null, tls: null },
     follower: 'error',
     level: 'quiet',
+    timing: { electionTimeoutMs: [300, 600], heartbeatMs: 50 },
     warnings: [],
   });
   assert.deepEqual([...(cluster?.members.keys() ?? [])], ['1', '2', '3']);

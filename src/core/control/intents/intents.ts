@@ -50,14 +50,14 @@ export interface DiskIntent {
   readonly fault: DiskFault;
 }
 
-/** Changes the cluster's membership or leader, or takes a snapshot. */
+/** Changes the cluster's membership or leader, or takes a snapshot. `force` allows a change that costs the quorum. */
 export type MemberIntent =
   /** Adds a node. It becomes a voter once it has caught up, unless `learner` is set. */
-  | { readonly type: 'add'; readonly learner: boolean }
+  | { readonly type: 'add'; readonly learner: boolean; readonly force?: boolean }
   /** Makes a learner a voter. */
-  | { readonly type: 'promote'; readonly target: string }
+  | { readonly type: 'promote'; readonly target: string; readonly force?: boolean }
   /** Removes `target` (a node id or `leader`) from the cluster. Its data stays on disk, so it can rejoin. */
-  | { readonly type: 'remove'; readonly target: string }
+  | { readonly type: 'remove'; readonly target: string; readonly force?: boolean }
   /** Transfers leadership to `target`. */
   | { readonly type: 'transfer'; readonly target: string }
   /** Takes a snapshot on `target`, which is a node id, `leader` or `all`. */

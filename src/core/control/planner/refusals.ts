@@ -87,12 +87,16 @@ const adminRefusals = {
   tooManyMembers: 'the cluster has as many members as it may have; remove one first',
   diskFailed: 'the disk is full or failing; free some space and try again',
   busy: 'too many admin commands are in progress; try again',
+  noQuorum: 'the reachable voters would be no majority',
 } as const;
 
 /** Returns the error for an admin command that was refused, failed or timed out. */
 export function adminError({ type }: AdminCommand, outcome: AdminOutcome): LetoError {
   if (outcome.type === 'refused') {
-    return stateError(`can't ${verbs[type]}: ${adminRefusals[outcome.reason]}`);
+    const { reason, silent } = outcome;
+    const cause = silent ? `${listed(silent)} not answering, so ` : '';
+    const advice = silent ? `; bring ${oneOf(silent)} back, or use --force` : '';
+    return stateError(`can't ${verbs[type]}: ${cause}${adminRefusals[reason]}${advice}`);
   }
   if (outcome.type === 'failed') {
     return stateError('the target did not take over in time; it may be slow or cut off: try again');

@@ -4,7 +4,7 @@
  */
 
 import { badOption } from '../../base/index.js';
-import { nodeId, type ReadMode } from '../../raft/index.js';
+import { type NodeId, nodeId, type ReadMode } from '../../raft/index.js';
 import { checkSpeed } from '../intents/check-intent.js';
 import { defaultClusterName } from '../intents/intents.js';
 import { portMax } from './address.js';
@@ -286,4 +286,11 @@ export function checkOptionNames(options: object, allowed: readonly string[]): v
   if (unknown === undefined) return;
   const names = allowed.join(' or ');
   throw badOption(`there is no option ${unknown}; use ${names}`);
+}
+
+/** Returns the id for a node that is added. @throws {LetoError} LETO_BAD_OPTION when none is free */
+export function firstFreeId(isFree: (id: NodeId) => boolean): NodeId {
+  const id = Array.from({ length: nodesMax }, (_, at) => nodeId(`n${at + 1}`)).find(isFree);
+  if (id) return id;
+  throw badOption(`no id from n1 to n${nodesMax} is free; remove a node first`);
 }

@@ -34,6 +34,7 @@ export const sharedOptions = {
   noColor: flag('--no-color', 'print without colours, as with NO_COLOR in the environment'),
 };
 
+const force = flag('--force', 'even if the reachable voters are no majority afterwards');
 const nodeOrLeader = required('node', 'a node or `leader`', nodeOr('leader'));
 const nodeOrAll = required('node', 'a node or `all`', nodeOr('all'));
 const anyNodes = required('node', 'a node, `leader` or `all`', nodeOr('leader', 'all'));
@@ -88,20 +89,21 @@ const table = [
       'Membership changes go through Raft while clients are served. The node becomes a voter when it has caught up.',
     fields: {
       learner: flag('--learner', 'the node receives the log, but has no vote until it is promoted'),
+      force,
     },
     examples: ['add', 'add --learner'],
   }),
   intentVerb('promote', {
     group: 'run',
     summary: 'turns a learner that has caught up into a voter',
-    fields: { target: required('node', 'a learner', nodeName) },
+    fields: { target: required('node', 'a learner', nodeName), force },
     examples: ['promote n4'],
   }),
   intentVerb('remove', {
     group: 'run',
     summary: 'removes a node from the cluster',
     details: 'The change goes through Raft. The node keeps its data, and `add` brings it back.',
-    fields: { target: nodeOrLeader },
+    fields: { target: nodeOrLeader, force },
     examples: ['remove n4', 'remove leader'],
   }),
   intentVerb('transfer', {

@@ -14,8 +14,11 @@ export type AdminCommand =
   /** Transfers leadership to `target` (3.10). Like membership changes, it must be sent to the leader. */
   | { readonly type: 'transfer'; readonly target: NodeId }
   /** Adds a server as a learner, and promotes it once it has caught up (4.2.1). */
-  | { readonly type: 'addVoter'; readonly id: NodeId; readonly address?: string }
-  | MembershipChange;
+  | ({ readonly type: 'addVoter'; readonly id: NodeId; readonly address?: string } & Forcible)
+  | (MembershipChange & Forcible);
+
+/** With `force`, a membership change is made even if the reachable voters are no majority afterwards. */
+type Forcible = { readonly force?: boolean };
 
 /**
  * The result of an admin command. `done`: it took effect, now or earlier. `nothingNew`: there is nothing new to
@@ -25,10 +28,15 @@ export type AdminCommand =
 export type AdminOutcome =
   | { readonly type: 'done' | 'nothingNew' | 'failed' | 'timedOut' }
   | { readonly type: 'notLeader'; readonly leader: NodeId | null }
-  | { readonly type: 'refused'; readonly reason: AdminRefusal };
+  | {
+      readonly type: 'refused';
+      readonly reason: AdminRefusal;
+      readonly silent?: readonly NodeId[];
+    };
 
-/** Why an admin command was rejected for good. `busy` means that too many admin commands are in progress. */
+/** Why an admin command was rejected. `busy`: too many are in progress. `noQuorum`: a majority would need `silent` voters. */
 export type AdminRefusal =
   | Exclude<MembershipRefusal, 'notLeader' | 'notReady' | 'notCaughtUp'>
   | 'busy'
-  | 'diskFailed';
+  | 'diskFailed'
+  | 'noQuorum';

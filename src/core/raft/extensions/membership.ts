@@ -66,6 +66,13 @@ export function proposeChange(state: RaftState, change: MembershipChange): Propo
   return { index };
 }
 
+/** Returns the voters that proposing the change now would leave. Null if it would be refused, or have no effect. */
+export function votersAfter(state: RaftState, change: MembershipChange): readonly NodeId[] | null {
+  const { leadership, log } = state;
+  if (!leadership || refusalOfAll(state, leadership) || refusalOf(state, change)) return null;
+  return configurationAfter(log.configuration, change)?.voters ?? null;
+}
+
 /**
  * Resets the leader's replication progress for joining servers, even former members, whose disks may have been wiped.
  * Also starts a new heartbeat round, whose number tells their new replies from delayed ones sent before they rejoined.

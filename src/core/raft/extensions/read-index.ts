@@ -92,8 +92,8 @@ export function maybeSendHeartbeats(state: RaftState): void {
   startRound(state);
 }
 
-/** Starts a round of heartbeats to confirm leadership for pending reads. `replicate` sends the messages later. */
-export function startRound(state: RaftState): void {
+/** Starts a round of heartbeats for the pending reads, and returns its number. `replicate` sends the messages later. */
+export function startRound(state: RaftState): number {
   const leadership = assertPresent(state.leadership, 'only a leader starts rounds');
   const { rounds } = leadership;
   rounds.latest += 1;
@@ -102,6 +102,7 @@ export function startRound(state: RaftState): void {
   unconfirmed.push({ number, startMs: state.nowMs, readIndex: state.commitIndex, reads });
   if (unconfirmed.length > roundsMax) mergeOldestRounds(unconfirmed);
   confirmRounds(state);
+  return number;
 }
 
 /** The limit on heartbeat rounds awaiting a majority. With CheckQuorum, a leader steps down before reaching it. */

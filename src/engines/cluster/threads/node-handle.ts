@@ -4,7 +4,7 @@
  */
 
 import { MessageChannel, type MessagePort } from 'node:worker_threads';
-import { fromErrorData, LetoError } from '../../../core/base/index.js';
+import { fromErrorData, type LetoError } from '../../../core/base/index.js';
 import {
   type AdminCommand,
   type AdminOutcome,
@@ -20,6 +20,7 @@ import {
   type NodePorts,
   type NodeQuestion,
   type NodeSettings,
+  stateError,
   type ToNode,
 } from '../../../core/control/index.js';
 import { sharedNowMs } from '../watch/board.js';
@@ -260,10 +261,6 @@ export class NodeHandle {
   #keepPorts({ respPort, raftPort, httpPort }: NodePorts): void {
     this.#settings = { ...this.#settings, respPort, raftPort: raftPort ?? 0, httpPort };
   }
-}
-
-function stateError(message: string): LetoError {
-  return new LetoError('LETO_NODE_STATE', message);
 }
 
 function deathError(id: NodeId, death: Death): LetoError {

@@ -2,7 +2,7 @@
  * JOIN and LEAVE, which any node accepts, and RAFT JOIN and RAFT LEAVE, which only the leader does.
  */
 
-import { errorReply, type Reply } from '../../../core/base/index.js';
+import { errorReply } from '../../../core/base/index.js';
 import {
   formatAddress,
   isValidName,
@@ -10,23 +10,23 @@ import {
   parseAddress,
 } from '../../../core/control/index.js';
 import { type AdminCommand, nodeId } from '../../../core/raft/index.js';
-import { replyToAdmin, submitAdminCommand } from '../admin-reply.js';
+import { replyToAdmin } from '../admin-reply.js';
 import { PendingReply } from '../client/pending-command.js';
 import type { NodeContext } from '../node-context.js';
-import type { Args, CommandContext, ServerCommand } from './server-command.js';
-
-type Run = (context: CommandContext, args: Args) => Reply | null;
+import type { Args, ServerCommand } from './server-command.js';
 
 /** Returns the admin command of a request, or the error text of an invalid request. */
 type ParseAdminCommand = (node: NodeContext, args: Args) => AdminCommand | string;
 
+const changeReply =
+  '`OK` when the change is committed. Without `FORCE`, the error `NOQUORUM` if the reachable voters would be no majority.';
 const invalidId = 'ERR a node id is 1 to 64 letters, digits, - and _';
 
 /**
  * JOIN raftAddr id: adds a voter, or changes a member's address. In a cluster run by `leto-cluster`, only `leto-cluster
  * add` can add nodes, so there JOIN just promotes a learner, and does nothing for a voter.
  */
-function joinCommand({ replica }: NodeContext, [text = '', id = '']: Args) {
+function joinCommand({ replica }: NodeContext, [text = '', id = '', ...rest]: Args) {
   const { voters, learners, addresses } = replica.raftState.configuration;
   const address = parseAddress(text);
   if (!address) return 'ERR the Raft address must be host:port, or :port on this machine';
@@ -36,20 +36,30 @@ function joinCommand({ replica }: NodeContext, [text = '', id = '']: Args) {
   if (!isValidName(id)) return invalidId;
   if (voters.length > 0 && !addresses) {
     const member = [...voters, ...learners].find((known) => known === id);
-    if (member) return { type: 'promote', id: member } as const;
+    if (member) return withForce({ type: 'promote', id: member }, rest);
     return 'ERR only the supervisor adds nodes to this cluster; use `leto-cluster add`';
   }
-  return { type: 'addVoter', id: nodeId(id), address: formatAddress(address) } as const;
+  return withForce({ type: 'addVoter', id: nodeId(id), address: formatAddress(address) }, rest);
 }
 
 /** LEAVE id: removes a member. */
-function leaveCommand(_node: NodeContext, [id = '']: Args) {
+function leaveCommand(_node: NodeContext, [id = '', ...rest]: Args) {
   if (!isValidName(id)) return invalidId;
-  return { type: 'remove', id: nodeId(id) } as const;
+  return withForce({ type: 'remove', id: nodeId(id) }, rest);
 }
 
-/** Returns a handler for a membership command that any node accepts; a follower forwards it to the leader. */
-function onAnyNode(name: string, parse: ParseAdminCommand): Run {
+function withForce(command: Extract<AdminCommand, { id: string }>, rest: Args) {
+  if (rest.length === 0) return command;
+  return rest.join(' ').toLowerCase() === 'force'
+    ? { ...command, force: true }
+    : 'ERR syntax error';
+}
+
+/**
+ * Returns a handler for a membership command. A follower forwards it to the leader as RAFT `name`. That subcommand has
+ * no `name` and is never forwarded, which prevents loops.
+ */
+function handlerOf(parse: ParseAdminCommand, name?: string): ServerCommand['run'] {
   return ({ connection, node }, args) => {
     const command = parse(node, args);
     if (typeof command === 'string') return errorReply(command);
@@ -57,7 +67,7 @@ function onAnyNode(name: string, parse: ParseAdminCommand): Run {
     node.admin({
       command,
       settle: (outcome) => {
-        if (outcome.type !== 'notLeader') slot.settle(replyToAdmin(outcome, node));
+        if (outcome.type !== 'notLeader' || !name) slot.settle(replyToAdmin(outcome, node));
         else connection.routes.forwardAdmin(['raft', name, ...args], slot);
       },
     });
@@ -65,48 +75,38 @@ function onAnyNode(name: string, parse: ParseAdminCommand): Run {
   };
 }
 
-/** Returns a handler that only the leader accepts. It never forwards, which prevents forwarding loops. */
-function onLeader(parse: ParseAdminCommand): Run {
-  return ({ connection, node }, args) => {
-    const command = parse(node, args);
-    return typeof command === 'string'
-      ? errorReply(command)
-      : submitAdminCommand(connection, node, command);
-  };
-}
-
-export const joinOnLeader = onLeader(joinCommand);
-export const leaveOnLeader = onLeader(leaveCommand);
+export const joinOnLeader = handlerOf(joinCommand);
+export const leaveOnLeader = handlerOf(leaveCommand);
 
 export const memberCommands: readonly ServerCommand[] = [
   {
     name: 'join',
-    arity: 3,
+    arity: -3,
     group: 'raft',
     summary: 'Adds a node to the cluster as a voter, once it has caught up.',
     usage: {
-      args: 'raftAddr id',
-      reply: '`OK` when the change is committed.',
+      args: 'raftAddr id [FORCE]',
+      reply: changeReply,
       details:
         '`raftAddr` is `host:port`, or `:port` on this machine. For an existing member it changes the address. Any node ' +
         'accepts the command, and a follower forwards it to the leader. In a cluster started by `leto-cluster up` it ' +
         'only promotes a learner; add nodes there with `leto-cluster add`.',
     },
     categories: ['admin'],
-    run: onAnyNode('join', joinCommand),
+    run: handlerOf(joinCommand, 'join'),
   },
   {
     name: 'leave',
-    arity: 2,
+    arity: -2,
     group: 'raft',
     summary: 'Removes a node from the cluster.',
     usage: {
-      args: 'id',
-      reply: '`OK` when the change is committed.',
+      args: 'id [FORCE]',
+      reply: changeReply,
       details:
         'Any node accepts the command, and a follower forwards it to the leader. The last voter cannot leave.',
     },
     categories: ['admin'],
-    run: onAnyNode('leave', leaveCommand),
+    run: handlerOf(leaveCommand, 'leave'),
   },
 ];

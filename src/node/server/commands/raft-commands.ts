@@ -132,13 +132,13 @@ export const raftSubcommands: ReadonlyMap<string, RaftSubcommand> = new Map(
     },
     join: {
       summary: 'Same as JOIN, but only the leader accepts it.',
-      usage: { args: 'raftAddr id', reply: 'As for `JOIN`.' },
+      usage: { args: 'raftAddr id [FORCE]', reply: 'As for `JOIN`.' },
       isAdmin: true,
       run: joinOnLeader,
     },
     leave: {
       summary: 'Same as LEAVE, but only the leader accepts it.',
-      usage: { args: 'id', reply: 'As for `LEAVE`.' },
+      usage: { args: 'id [FORCE]', reply: 'As for `LEAVE`.' },
       isAdmin: true,
       run: leaveOnLeader,
     },

@@ -62,6 +62,12 @@ export const flags = [
   },
   { name: 'debug', help: 'also log votes, snapshots and connections' },
   {
+    name: 'election-timeout',
+    argument: 'min-max',
+    defaultValue: '300-600',
+    help: 'range of the random election timeout, in ms; give every node the same',
+  },
+  {
     name: 'follower',
     argument: 'mode',
     defaultValue: 'error',
@@ -72,6 +78,7 @@ export const flags = [
     argument: 'host',
     help: 'host of the three ports of -p (default: localhost); without -p or a folder, print the help',
   },
+  { name: 'heartbeat', argument: 'ms', defaultValue: '50', help: 'interval between heartbeats' },
   { name: 'http', argument: 'host:port', help: 'HTTP listen address (default: no HTTP)' },
   {
     name: 'id',

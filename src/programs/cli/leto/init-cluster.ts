@@ -7,10 +7,10 @@ import { randomUUID } from 'node:crypto';
 import { assertPresent, LetoError } from '../../../core/base/index.js';
 import { formatAddress } from '../../../core/control/index.js';
 import { DiskHandle } from '../../../engines/cluster/index.js';
-import { clusterIdIn } from '../../../node/runtime/index.js';
+import { clusterIdIn, probePort } from '../../../node/runtime/index.js';
 import { diskWorker } from '../own-files.js';
 import { restore } from './backup.js';
-import { askForCluster } from './join.js';
+import { askForCluster, noClusterYet } from './join.js';
 import { checkOwnData } from './named-cluster.js';
 import { initialMembers, type LetoPlan } from './plan.js';
 
@@ -34,9 +34,12 @@ async function checkThereIsNoCluster({ clusterId, join, protection }: LetoPlan):
   if (clusterId) throw secondClusterError(`this node belongs to the cluster ${clusterId}`);
   if (!join) return;
   const limits = { retryMsMax: 0, signal: new AbortController().signal };
-  const running = await askForCluster({ ...join, ...protection }, limits).catch((error) => {
-    if (error instanceof LetoError && error.code === 'LETO_TIMED_OUT') return null;
-    throw error;
+  const member = { ...join, ...protection };
+  const running = await askForCluster(member, limits).catch(async (error) => {
+    if (!(error instanceof LetoError && error.code === 'LETO_TIMED_OUT')) throw error;
+    if (error.message.includes(noClusterYet)) return null;
+    if ((await probePort(join, member.tls)) !== 'silent') return null;
+    throw secondClusterError(`${formatAddress(join)} accepts connections, but is silent`);
   });
   if (running) throw secondClusterError(`the cluster ${running} runs at ${formatAddress(join)}`);
 }

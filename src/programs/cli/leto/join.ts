@@ -16,16 +16,18 @@ import {
   ClientConnection,
   ConnectionClosed,
   fieldsIn,
+  integerIn,
   logIn,
   type RespReply,
 } from '../../../node/client/index.js';
-import { isRaftPort, toTlsDialOptions } from '../../../node/runtime/index.js';
+import { probePort, toTlsDialOptions } from '../../../node/runtime/index.js';
 import { askForRespPort, type MemberEndpoint } from './http-member.js';
 
 /** How long to wait for an answer before the member is asked again. */
 const answerMsMax = 5000;
 const backoffMsMin = 50;
 const backoffMsMax = 2000;
+const reportedReasonsMax = 10;
 
 export type { MemberEndpoint };
 
@@ -33,13 +35,14 @@ export type { MemberEndpoint };
 export interface RetryLimits {
   readonly retryMsMax: number;
   readonly signal: AbortSignal;
-  /** Called before each retry, with the reason why the last attempt failed. */
+  /** Called before a retry with the reason why the last attempt failed, once for each reason. */
   readonly onRetry?: (reason: string) => void;
 }
 
 /** The outcome of asking once: a result, or the reason to ask again. */
 export type JoinAttempt<T> = { readonly result: T } | { readonly retryReason: string };
 
+export const noClusterYet = 'it is not in a cluster yet';
 const statusCommand = ['raft', 'status'];
 /** A dummy read, used to wait until a node has applied all entries committed before it (dissertation 6.4). */
 const catchUpCommand = ['exists', 'leto'];
@@ -56,8 +59,7 @@ export function askForCluster(member: MemberEndpoint, limits: RetryLimits): Prom
     const status = fieldsIn(await asking.catch((error) => explainHangUp(member, error, signal)));
     const [clusterId] = textsIn(status.get('clusterId'));
     if (clusterId) return { result: clusterId };
-    if (textsIn(status.get('voters')).length === 0)
-      return { retryReason: 'it is not in a cluster yet' };
+    if (textsIn(status.get('voters')).length === 0) return { retryReason: noClusterYet };
     throw joinRefusedError(member, 'its nodes are managed by a supervisor; use `leto-cluster add`');
   });
 }
@@ -69,7 +71,7 @@ async function explainHangUp(
   signal: AbortSignal,
 ): Promise<never> {
   const isSilent = error instanceof ConnectionClosed && error.foreignStart === null;
-  if (!isSilent || signal.aborted || !(await isRaftPort(member, member.tls))) throw error;
+  if (!isSilent || signal.aborted || (await probePort(member, member.tls)) !== 'raft') throw error;
   throw badOption(
     `${formatAddress(member)} is the Raft port of a node, which is only for its peers; give -join the ` +
       '-p, -http or -listen address of that node',
@@ -127,9 +129,9 @@ export async function askForStatus(
       voters,
       members: [...voters, ...textsIn(status.get('learners'))],
       addresses: new Map(addresses.map(([id, address]) => [id, textsIn(address).join()])),
-      term: numberIn(status.get('term')),
-      lastLogIndex: numberIn(status.get('lastLogIndex')),
-      commitIndex: numberIn(status.get('commitIndex')),
+      term: integerIn(status.get('term')),
+      lastLogIndex: integerIn(status.get('lastLogIndex')),
+      commitIndex: integerIn(status.get('commitIndex')),
     },
   };
 }
@@ -145,7 +147,8 @@ export async function askForChange(
   signal: AbortSignal,
 ): Promise<JoinAttempt<void>> {
   const reply = await ask(member, [command], msMax, signal);
-  return reply.type === 'simple' ? { result: undefined } : { retryReason: textOf(reply) };
+  if (reply.type === 'simple') return { result: undefined };
+  return { retryReason: 'text' in reply ? reply.text : `unexpected reply of type ${reply.type}` };
 }
 
 /**
@@ -161,11 +164,7 @@ export async function askForAddresses(
 ): Promise<ReadonlyMap<NodeId, Address> | null> {
   const status = fieldsIn(await ask(member, [statusCommand], answerMsMax, signal));
   if (textsIn(status.get('clusterId'))[0] !== clusterId) return null;
-  const texts = [
-    ...textsIn(status.get('addresses')),
-    ...textsIn(status.get('id')),
-    ...textsIn(status.get('raftAddress')),
-  ];
+  const texts = ['addresses', 'id', 'raftAddress'].flatMap((name) => textsIn(status.get(name)));
   const addresses = new Map<NodeId, Address>();
   for (let at = 0; at + 1 < texts.length; at += 2) {
     const address = parseAddress(texts[at + 1] ?? '');
@@ -200,13 +199,17 @@ export async function retryUntilDeadline<T>(
   attempt: (leftMs: number) => Promise<JoinAttempt<T>>,
 ): Promise<T> {
   const deadlineMs = performance.now() + retryMsMax;
+  const reported = new Set<string>();
   for (let backoffMs = backoffMsMin; ; backoffMs = Math.min(2 * backoffMs, backoffMsMax)) {
     const leftMs = Math.max(1, deadlineMs - performance.now());
     const outcome = await attempt(leftMs).catch((error) => toAttempt(member, error));
     signal.throwIfAborted();
     if ('result' in outcome) return outcome.result;
     const hasTime = performance.now() + backoffMs < deadlineMs;
-    if (hasTime) onRetry?.(outcome.retryReason);
+    if (hasTime && !reported.has(outcome.retryReason) && reported.size < reportedReasonsMax) {
+      reported.add(outcome.retryReason);
+      onRetry?.(outcome.retryReason);
+    }
     if (hasTime) await setTimeout(backoffMs, null, { signal });
     // Also give up if the sleep left almost no time: a last attempt would time out and hide the real failure.
     if (!hasTime || performance.now() + backoffMsMin >= deadlineMs)
@@ -316,17 +319,9 @@ function checkFinal(member: Address, reply: RespReply): RespReply {
   return reply;
 }
 
-function textOf(reply: RespReply): string {
-  return 'text' in reply ? reply.text : `unexpected reply of type ${reply.type}`;
-}
-
 function textsIn(reply: RespReply | undefined): string[] {
   if (reply?.type === 'bulk') return [reply.bytes];
   return reply?.type === 'array' ? reply.items.flatMap(textsIn) : [];
-}
-
-function numberIn(reply: RespReply | undefined): number {
-  return reply?.type === 'integer' ? Number(reply.value) : Number.NaN;
 }
 
 function joinRefusedError(member: Address, reason: string): LetoError {

@@ -43,14 +43,13 @@ import type { LetoLog } from './log.js';
 import { alreadyMemberError, checkOwnData, NamedCluster } from './named-cluster.js';
 import { initialMembers, type LetoPlan, toLetoNodeSettings } from './plan.js';
 import type { LetoProtection } from './protection.js';
+import { rehearseStart } from './rehearse-start.js';
 import { isClusterOf, type StaticCluster } from './static-members.js';
 
 /** How long a node asks to join before it gives up. */
 export const joinMsMax = 60_000;
 /** How long a leader tries to hand over leadership before it stops. */
 const handOverMsMax = 3000;
-/** How many different reasons for a failed attempt to join are logged. */
-const joinReasonsMax = 10;
 
 export class LetoNode implements Closable {
   #plan: LetoPlan;
@@ -60,7 +59,6 @@ export class LetoNode implements Closable {
   /** Aborted when the node begins to close. */
   readonly #closing = new AbortController();
   readonly #joinDeadlineMs = performance.now() + joinMsMax;
-  readonly #joinReasons = new Set<string>();
   #disk: DiskHandle | null = null;
   #node: Node | null = null;
   #ports: NodePorts | null = null;
@@ -167,10 +165,10 @@ export class LetoNode implements Closable {
     if (join || cluster) await loadLevelDb(folder);
     if (!join) return cluster ? this.#waitForMembers(cluster) : randomUUID();
     this.#log.notice(`${id} has no data in ${folder} yet, and contacts ${formatAddress(join)}`);
-    const clusterId = await askForCluster(join, this.#retryLimits);
+    const clusterId = await askForCluster(join, this.#retryLimits(join));
     if (cluster && !isClusterOf(cluster, clusterId)) throw otherClusterError(join);
     const askOnce = () => askForStatus(join, this.#signal);
-    const { members } = await retryUntilDeadline(join, this.#retryLimits, askOnce);
+    const { members } = await retryUntilDeadline(join, this.#retryLimits(join), askOnce);
     if (members.includes(id)) throw alreadyMemberError(this.#plan);
     return clusterId;
   }
@@ -204,6 +202,7 @@ export class LetoNode implements Closable {
     const { id, folder } = this.#plan;
     const others = [...members].filter(([member]) => member !== id);
     if (others.length === 0) return clusterId;
+    await rehearseStart(this.#plan);
     const places = others.map(([other, address]) => `${other} at ${formatAddress(address)}`);
     this.#log.notice(
       `${id} has no data in ${folder} yet: it waits until the other members run with the same ` +
@@ -248,7 +247,7 @@ export class LetoNode implements Closable {
       await disk.close();
       // Startup failed, so delete the data that it created. The exception is a static cluster (--cluster), whose other
       // members already rely on this node's data.
-      if (!hadData && !cluster) await deleteUnusedData(folder);
+      if (!hadData && !cluster) await deleteUnusedData(folder).catch(() => {});
       throw error;
     }
     this.#log.notice(`${id} is running: ${this.#addressesText()}, data in ${folder}`);
@@ -288,7 +287,7 @@ export class LetoNode implements Closable {
     if (join) {
       this.#log.notice(`${id} asks ${formatAddress(join)} to join its cluster`);
       try {
-        await askToJoin(join, { id, raft: advertised.raft }, this.#retryLimits);
+        await askToJoin(join, { id, raft: advertised.raft }, this.#retryLimits(join));
       } catch (error) {
         this.#isRefused = error instanceof LetoError && error.code === 'LETO_NODE_STATE';
         throw error;
@@ -305,22 +304,13 @@ export class LetoNode implements Closable {
     return join && { ...join, ...protection };
   }
 
-  get #retryLimits(): RetryLimits {
-    return {
-      retryMsMax: this.#joinDeadlineMs - performance.now(),
-      signal: this.#signal,
-      onRetry: (reason) => this.#noticeRetry(reason),
-    };
-  }
-
-  #noticeRetry(reason: string): void {
-    const { id, join } = this.#plan;
-    if (!join || this.#joinReasons.has(reason) || this.#joinReasons.size >= joinReasonsMax) return;
-    this.#joinReasons.add(reason);
-    const seconds = Math.ceil((this.#joinDeadlineMs - performance.now()) / 1000);
-    this.#log.notice(
-      `${id} cannot join through ${formatAddress(join)} yet, and keeps trying for ${seconds} s: ${reason}`,
-    );
+  #retryLimits(join: Address): RetryLimits {
+    const leftMs = () => this.#joinDeadlineMs - performance.now();
+    const onRetry = (reason: string) =>
+      this.#log.notice(
+        `${this.#plan.id} cannot join through ${formatAddress(join)} yet, and keeps trying for ${Math.ceil(leftMs() / 1000)} s: ${reason}`,
+      );
+    return { retryMsMax: leftMs(), signal: this.#signal, onRetry };
   }
 
   #handleNodeMessage(message: FromNode): void {

@@ -6,7 +6,7 @@
 
 import { LetoError } from '../../../core/base/index.js';
 import { formatAddress, type NodeReport } from '../../../core/control/index.js';
-import { isRaftPort } from '../../../node/runtime/index.js';
+import { probePort } from '../../../node/runtime/index.js';
 import {
   askForChange,
   askForStatus,
@@ -16,11 +16,10 @@ import {
   retryUntilDeadline,
 } from './join.js';
 import type { LetoPlan } from './plan.js';
+import { rehearseStart } from './rehearse-start.js';
 
 /** How long to wait for the answer to JOIN or LEAVE before it is sent again. */
 const changeMsMax = 60_000;
-/** The maximum number of distinct retry reasons that are logged while the node waits to join. */
-const reasonsMax = 10;
 
 /**
  * Checks that a node with -cluster-id can run. `own` is the cluster id in its data, or null without data.
@@ -119,9 +118,10 @@ export class NamedCluster {
     // Remove the existing member with this node's id only if it also has this node's address. Otherwise, starting a
     // copy of a member's settings on another machine would evict that member.
     if (addresses.get(id) !== formatAddress(advertised.raft)) throw alreadyMemberError(this.#plan);
-    // Do not evict a member that is still running, as when a node is started twice with different -raftdir values.
-    // Binding the port would reveal the clash only after the removal.
-    if (await isRaftPort(advertised.raft, this.#member.tls)) throw stillRunningError(this.#plan);
+    // Do not evict a member that is running or frozen, as when a node is started twice with different -raftdir values.
+    const port = await probePort(advertised.raft, this.#member.tls);
+    if (port !== 'other') throw stillRunningError(this.#plan);
+    await rehearseStart(this.#plan);
     const left = await this.#change('leave', id);
     if (!('result' in left)) return left;
     return { retryReason: `${id} has lost its data, so it was removed and joins as a new member` };
@@ -142,12 +142,8 @@ export class NamedCluster {
   }
 
   #retry(attempt: () => Promise<JoinAttempt<void>>): Promise<void> {
-    const reasons = new Set<string>();
-    const onRetry = (reason: string) => {
-      if (reasons.has(reason) || reasons.size >= reasonsMax) return;
-      reasons.add(reason);
+    const onRetry = (reason: string) =>
       this.#notice(`${this.#plan.id} keeps asking ${formatAddress(this.#member)}: ${reason}`);
-    };
     const limits = { retryMsMax: Number.POSITIVE_INFINITY, signal: this.#signal, onRetry };
     return retryUntilDeadline(this.#member, limits, attempt);
   }

@@ -5,7 +5,10 @@ import { resolve } from 'node:path';
 import { badOption, type LetoError } from '../../../core/base/index.js';
 import {
   type Address,
+  type ClusterOptions,
   checkMasterName,
+  durationInMs,
+  durationRange,
   type FollowerMode,
   followerModes,
   formatAddress,
@@ -15,8 +18,10 @@ import {
   type NodeId,
   type NodeSettings,
   nodeId,
+  oneOf,
   parseAddress,
   planCluster,
+  type ValueKind,
 } from '../../../core/control/index.js';
 import { userPath } from '../../../node/platform/index.js';
 import { nodeIdIn } from '../../../node/runtime/index.js';
@@ -56,6 +61,7 @@ export interface LetoPlan {
   readonly follower: FollowerMode;
   /** From -master-name: an additional name under which Sentinel clients can look up the leader. */
   readonly masterName?: string;
+  readonly timing: Pick<ClusterOptions, 'electionTimeoutMs' | 'heartbeatMs'>;
   readonly level: LogLevel;
   readonly warnings: readonly string[];
 }
@@ -107,8 +113,9 @@ export function planLeto(given: FlagValues, storedId: string | null = null): Let
     ...clusterIdOf(flags),
     join: flags.has('join') ? joinAddressOf(flags, protection) : null,
     protection,
-    follower: followerOf(flags),
+    follower: readFlag(flags, 'follower', oneOf(followerModes)),
     ...masterNameOf(flags),
+    timing: timingOf(flags),
     level: [...logLevels].reverse().find((level) => flags.get(level)) ?? 'quiet',
     warnings: notes,
   };
@@ -260,11 +267,12 @@ function idOf(flags: FlagValues): NodeId {
   );
 }
 
-function followerOf(flags: FlagValues): FollowerMode {
-  const text = flags.get('follower') ?? defaultValueOf('follower');
-  const mode = followerModes.find((known) => known === text);
-  if (mode) return mode;
-  throw badFlag('follower', `is "${text}"; it must be one of ${followerModes.join(', ')}`);
+function timingOf(flags: FlagValues): LetoPlan['timing'] {
+  const electionTimeoutMs = readFlag(flags, 'election-timeout', durationRange);
+  const timing = { electionTimeoutMs, heartbeatMs: readFlag(flags, 'heartbeat', durationInMs) };
+  // Throws if the two do not fit together.
+  planCluster(timing);
+  return timing;
 }
 
 function masterNameOf(flags: FlagValues): Pick<LetoPlan, 'masterName'> {
@@ -273,10 +281,15 @@ function masterNameOf(flags: FlagValues): Pick<LetoPlan, 'masterName'> {
 }
 
 function addressOf(flags: FlagValues, name: FlagName): Address {
+  const mustBe = 'host:port, or :port on this machine';
+  return readFlag(flags, name, { read: parseAddress, mustBe });
+}
+
+function readFlag<T>(flags: FlagValues, name: FlagName, { read, mustBe }: ValueKind<T>): T {
   const text = flags.get(name) ?? defaultValueOf(name);
-  const address = parseAddress(text);
-  if (address) return address;
-  throw badFlag(name, `is "${text}"; it must be host:port, or :port on this machine`);
+  const value = read(text);
+  if (value !== null) return value;
+  throw badFlag(name, `is "${text}"; it must be ${mustBe}`);
 }
 
 function clientEndpoint(
@@ -324,7 +337,7 @@ export function toLetoNodeSettings(plan: LetoPlan, clusterId: string): NodeSetti
   const { id, folder, listen, http, raftBind, cluster, advertised, protection, follower } = plan;
   const orPort = plan.usesPortFlag ? ' or -p' : '';
   return {
-    ...planCluster({ follower }),
+    ...planCluster({ follower, ...plan.timing }),
     masterName: plan.masterName ?? null,
     id,
     cluster: 'leto',

@@ -43,6 +43,7 @@ function fixedChanges(started: LetoPlan, plan: LetoPlan): string[] {
     ['its folder', of.folder],
     ['its cluster', of.clusterId ?? null],
     ['its addresses', JSON.stringify([of.listen, of.http, of.raftBind, of.advertised])],
+    ['its timing', JSON.stringify(of.timing)],
     ['its secret', of.protection.secret],
     ['whether it uses TLS', `${of.protection.tls !== null}`],
   ];

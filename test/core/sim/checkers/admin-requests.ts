@@ -7,7 +7,7 @@ import type {
   RaftState,
 } from '../../../../src/core/raft/index.js';
 import type { AdminAnswer, Replica } from '../../../../src/core/replica/index.js';
-import { adminRequestText, type SimAdminRequest } from '../admin-request.js';
+import { adminRequestText, isForced, memberOf, type SimAdminRequest } from '../admin-request.js';
 import type { SimNode } from '../node.js';
 import { violate } from '../violation.js';
 import type { Committed } from './committed.js';
@@ -34,6 +34,27 @@ export class AdminRequests {
     request.handledAtMs = raft.nowMs;
     request.appliedIndex = raft.lastApplied;
     request.term = raft.currentTerm;
+    request.round = raft.leadership?.rounds.latest ?? 0;
+  }
+
+  /** Checks that a leader changes the voters only by force, or after most of them answered since the request. */
+  afterEffects(node: SimNode, raft: Readonly<RaftState>, lastIndexBefore: number): void {
+    const { log, leadership } = raft;
+    if (!leadership || log.configurationIndex <= lastIndexBefore) return;
+    const { voters } = log.configuration;
+    const before = log.previousConfiguration?.voters ?? voters;
+    const changed = [...voters, ...before].find(
+      (id) => voters.includes(id) !== before.includes(id),
+    );
+    if (!changed) return;
+    for (const { command, round } of node.openAdminRequests) {
+      if (memberOf(command) !== changed) continue;
+      const heard = voters.filter(
+        (id) => id === raft.id || (leadership.progress.get(id)?.ackedRound ?? 0) > round,
+      );
+      if (isForced(command) || 2 * heard.length > voters.length) return;
+    }
+    violate('reachable-majority', `${node.id} makes ${voters} the voters, but has not heard most`);
   }
 
   /** Called when an answer reaches its operator. */

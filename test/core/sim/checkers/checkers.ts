@@ -144,6 +144,7 @@ export class Checkers {
     this.#snapshotProgress.afterEffects(node, raft, effects.persist);
     this.#machines.afterEffects(node, replica);
     this.#memberships.afterEffects(node, raft);
+    this.adminRequests.afterEffects(node, raft, lastIndexBefore);
     this.#bounds.afterEffects(node, raft, effects);
   }
 

@@ -207,6 +207,17 @@ class KeepsTheLease extends OpenReplica {
   }
 }
 
+/** Changes the voters without asking which of them are reachable. */
+class ForcesEveryChange extends OpenReplica {
+  override handle(input: Input): void {
+    const request = input.type === 'admin' ? input.request : { command: {} };
+    const { command } = request;
+    Object.assign(request, { command: { ...command, force: true } });
+    super.handle(input);
+    Object.assign(request, { command });
+  }
+}
+
 class ForgetsAdminAnswers extends OpenReplica {
   override takeEffects(): Effects {
     return { ...super.takeEffects(), adminAnswers: [] };
@@ -251,6 +262,7 @@ export const membershipMutants: readonly Mutant[] = [
     ['transferAndCut', 'heal'],
     plant('keeps its lease during a transfer', KeepsTheLease, 'lease-reads'),
   ),
+  plant('forces every change of members', ForcesEveryChange, 'reachable-majority'),
   plant('never answers an admin command', ForgetsAdminAnswers, 'bounds'),
   plant('answers every admin command as done', AnswersDone, 'true-admin-answers'),
 ];

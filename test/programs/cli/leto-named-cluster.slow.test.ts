@@ -1,7 +1,9 @@
 /** `leto -init` and `-cluster-id`: when a node may create or enter a cluster. The member is a fake. */
 
 import assert from 'node:assert/strict';
+import { readdirSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
+import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { listen } from '../../../src/node/platform/index.js';
 import { encodeHelloAnswer } from '../../../src/node/transport/tcp-answers.js';
@@ -10,6 +12,7 @@ import { parseFlags } from '../../../src/programs/cli/leto/flags.js';
 import { initCluster } from '../../../src/programs/cli/leto/init-cluster.js';
 import { checkOwnData, NamedCluster } from '../../../src/programs/cli/leto/named-cluster.js';
 import { checkInit, checkRestore, planLeto } from '../../../src/programs/cli/leto/plan.js';
+import { reservePorts } from '../../helpers/ports.js';
 import { endWithTest, temporaryFolder } from '../../helpers/resources.js';
 
 function flagsOf(line: string, ...more: string[]) {
@@ -51,12 +54,14 @@ async function member(t: TestContext, ...changes: object[]) {
     });
   });
   const port = await listen(endWithTest(t, server), { host, port: 0, flag: '-listen' });
-  const untilNoMember = (raft: string) => {
-    const plan = planLeto(flagsOf(`-id id1 -cluster-id c1 -join :${port} -raftbind ${raft}`));
+  const [folder, own] = [temporaryFolder(t, 'named'), await reservePorts(2)];
+  const untilNoMember = (raft: string, ...more: string[]) => {
+    const addresses = `-join :${port} -listen :${own} -raftbind :${own + 1} -advertise ${raft}`;
+    const plan = planLeto(flagsOf(`-id id1 -cluster-id c1 ${addresses} -raftdir`, folder, ...more));
     const endpoint = { host, port, password: null, tls: null };
     return new NamedCluster(plan, endpoint, t.signal, () => {}).untilNoMember();
   };
-  return { asked, port, untilNoMember };
+  return { asked, port, folder, untilNoMember };
 }
 
 test('a member without data starts only when its removal is committed', async (t) => {
@@ -112,4 +117,29 @@ test('flags that would create a cluster despite -cluster-id are refused', () => 
   const fixed = '-node 1 -cluster 1,:3031 -http :2021';
   assert.throws(() => planLeto(flagsOf(`${fixed} -cluster-id c1`)), /does not go with --cluster/);
   assert.throws(() => checkInit(flagsOf(`${fixed} -init`)), /does not go with -cluster/);
+});
+
+test('a member that accepts a connection but is silent is neither removed nor replaced', async (t) => {
+  const server = createServer((socket) => socket.on('error', () => {}).resume());
+  const raft = `${host}:${await listen(endWithTest(t, server), { host, port: 0, flag: '' })}`;
+  const { asked, untilNoMember } = await member(t, { voters: ['id1'], addresses: ['id1', raft] });
+  await assert.rejects(untilNoMember(raft), /a node already runs at its address/);
+  assert.deepEqual(asked, ['status']);
+  const plan = planLeto(flagsOf(`-id id1 -join ${raft} -raftdir`, temporaryFolder(t, 'init')));
+  await assert.rejects(initCluster(plan, undefined), /second cluster: .* is silent/);
+});
+
+test('a start that cannot use one of its ports or its folder removes no member', async (t) => {
+  const raft = await raftAddress(t, false);
+  const statuses = Array(4).fill({ voters: ['id1'], addresses: ['id1', raft] });
+  const { asked, port, folder, untilNoMember } = await member(t, ...statuses);
+  for (const flag of ['-listen', '-http', '-raftbind']) {
+    await assert.rejects(untilNoMember(raft, flag, `:${port}`), new RegExp(`another ${flag}`));
+  }
+  assert.deepEqual(readdirSync(folder), []);
+  writeFileSync(join(folder, 'file'), '');
+  await assert.rejects(untilNoMember(raft, '-raftdir', join(folder, 'file')), {
+    code: 'LETO_DATA_UNWRITABLE',
+  });
+  assert.ok(!asked.includes('leave'));
 });

@@ -1,0 +1,29 @@
+/**
+ * Finds the nodes that the committed configuration has left out, whether by a change that reported failure and
+ * committed later, or by a client's LEAVE.
+ */
+
+import { type ClusterView, leaderOf, type NodeId } from '../../core/control/index.js';
+
+export class Departures {
+  /** The highest term in which a leader was seen. A deposed leader may not know the latest members. */
+  #term = 0;
+  /** Nodes that the leader of that term was asked to add, and has not reported as members yet. */
+  readonly expected = new Set<NodeId>();
+
+  /** Must be called at every change of the view. */
+  find(view: ClusterView): NodeId[] {
+    const leader = leaderOf(view);
+    if (!leader?.report || leader.report.term < this.#term) return [];
+    const { term, voters, learners, peers, commitIndex, termStartIndex } = leader.report;
+    if (term > this.#term) this.expected.clear();
+    this.#term = term;
+    // A leader keeps a peer until its removal is committed. What it inherited is committed with its no-op.
+    const kept = [leader.id, ...peers.map(({ id }) => id)];
+    if (termStartIndex === null || commitIndex < termStartIndex) return [];
+    // A new leader's role reaches the view before its peers do.
+    if ([...voters, ...learners].some((id) => !kept.includes(id))) return [];
+    for (const id of kept) this.expected.delete(id);
+    return view.nodes.flatMap(({ id }) => (kept.includes(id) || this.expected.has(id) ? [] : id));
+  }
+}

@@ -1,0 +1,51 @@
+/** The running nodes and cluster.json follow the committed configuration. */
+
+import assert from 'node:assert/strict';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { LocalCluster } from '../../../src/engines/cluster/index.js';
+import { clusterPorts } from '../../helpers/ports.js';
+import { temporaryFolder } from '../../helpers/resources.js';
+import { steadyTiming } from '../../helpers/timing.js';
+import { othersThan, patienceMs, withClient, write } from './fault-cluster.js';
+
+async function optionsFor(dataDir: string) {
+  return { ...steadyTiming, ...(await clusterPorts()), dataDir };
+}
+
+async function assertN2Leaves(cluster: LocalCluster, dataDir: string): Promise<void> {
+  await cluster.waitUntil((view) => view.nodes.length === 2, patienceMs, 'two nodes');
+  const { nodes, former } = JSON.parse(readFileSync(join(dataDir, 'cluster.json'), 'utf8'));
+  assert.deepEqual({ nodes, former }, { nodes: ['n1', 'n3'], former: ['n2'] });
+}
+
+test('a removal that costs the quorum needs force, and is finished when it commits late', async (t) => {
+  const dataDir = temporaryFolder(t, 'late');
+  await using cluster = await LocalCluster.start(await optionsFor(dataDir));
+  await cluster.waitForReady();
+  await cluster.transfer('n1');
+  await cluster.kill('n3');
+  await assert.rejects(cluster.remove('n2'), /n3 is not answering/);
+  const leave = withClient(cluster, 'n2', (client) => client.call('leave', 'n2'));
+  await assert.rejects(leave, /NOQUORUM no answer from n3/);
+  await write(cluster, 'n1', 'a', '1');
+  await assert.rejects(cluster.remove('n2', { force: true }), /no leader/);
+  assert.deepEqual(othersThan(cluster), ['n1', 'n2', 'n3']);
+  await cluster.restart('n3');
+  await assertN2Leaves(cluster, dataDir);
+  assert.deepEqual((await cluster.add()).nodes, ['n2']);
+});
+
+test('LEAVE retires a node, and so does the next start if cluster.json has missed it', async (t) => {
+  const dataDir = temporaryFolder(t, 'leave');
+  await using first = await LocalCluster.start(await optionsFor(dataDir));
+  await first.waitForReady();
+  const record = readFileSync(join(dataDir, 'cluster.json'));
+  assert.equal(await withClient(first, 'n2', (client) => client.call('leave', 'n2')), 'OK');
+  await assertN2Leaves(first, dataDir);
+  await first[Symbol.asyncDispose]();
+  writeFileSync(join(dataDir, 'cluster.json'), record);
+  await using second = await LocalCluster.start(await optionsFor(dataDir));
+  await assertN2Leaves(second, dataDir);
+});
