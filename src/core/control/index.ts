@@ -189,7 +189,7 @@ export type { ClientSide, RequestNote, RequestSample, StoreSample } from './view
 export { clockText } from './view/clock-text.js';
 export type { ClusterHandle, HostedCluster, WatchLevel } from './view/cluster-handle.js';
 export { isCutFrom, isIsolated, isLinkCut } from './view/cut-links.js';
-export { armedFaultTexts } from './view/fault-texts.js';
+export { armedFaultTexts, diskFaultsOf } from './view/fault-texts.js';
 export { entryHistoryInView } from './view/history-in-view.js';
 export { newClusterView, newNodeView } from './view/new-view.js';
 export { resolveNode, resolveNodeOrLeader } from './view/node-names.js';

@@ -17,13 +17,14 @@ import { type DurableState, noTerm } from './types.js';
  */
 export function createState(options: RaftOptions, durable: DurableState, nowMs: number): RaftState {
   checkConfiguration(durable.base.configuration);
+  const { hardState } = durable;
   const log = new RaftLog(durable.base, durable.entries);
   const fields: Omit<RaftState, 'configuration'> = {
     id: options.id,
     options,
     prng: new Prng(options.prngSeed),
-    currentTerm: durable.hardState.currentTerm,
-    votedFor: durable.hardState.votedFor,
+    currentTerm: hardState.currentTerm,
+    votedFor: hardState.votedFor,
     log,
     snapshot: durable.snapshot,
     role: 'follower',
@@ -37,9 +38,11 @@ export function createState(options: RaftOptions, durable: DurableState, nowMs: 
     announcedMs: 0,
     announcementCount: 0,
     votes: new Map(),
+    termVotes: null,
+    expectsLateVotes: false,
     leadership: null,
     following: null,
-    durable: { hardState: durable.hardState, lastIndex: log.lastIndex, writing: null },
+    durable: { hardState, lastIndex: log.lastIndex, writing: null, lastWaitedMs: 0 },
     snapshotReadAtMs: Number.NEGATIVE_INFINITY,
     staging: null,
     outbox: [],

@@ -8,6 +8,7 @@ import { isVoter, peersOf } from './configuration.js';
 import { leaderHeardAtMs, majorityContactMs } from './extensions/contact.js';
 import { endLongTurn } from './extensions/long-turn.js';
 import { startRound } from './extensions/read-index.js';
+import { isVoteDelayed } from './extensions/slow-disk.js';
 import { mayTakeOver } from './extensions/transfer.js';
 import type {
   Message,
@@ -22,19 +23,26 @@ import { newProgress } from './progress.js';
 import { countVotes } from './quorum.js';
 import type { CampaignReason, LogEnds, VoteRefusal } from './reasons.js';
 import { appendToOwnLog } from './replication.js';
-import { becomeFollower, enterTerm, resetElectionTimer, startElectionTimer } from './roles.js';
+import {
+  becomeFollower,
+  enterTerm,
+  resetElectionTimer,
+  setLeader,
+  startElectionTimer,
+} from './roles.js';
 import type { RaftState } from './state.js';
 import { emitElectionFailed, tallyOf } from './tally.js';
 import { beforeLog, entryBytes, type NodeId, successor } from './types.js';
 
 /** Starts a campaign after an election timeout without a message from a leader (3.4). */
 export function handleElectionTimeout(state: RaftState, reason: CampaignReason): void {
-  if (!mayCampaign(state)) {
+  if (!mayCampaign(state) || isVoteDelayed(state)) {
     resetElectionTimer(state);
     return;
   }
   if (state.role === 'candidate') emitElectionFailed(state);
-  if (state.options.preVote) becomePreCandidate(state, reason);
+  // Without PreVote, terms would pass faster than a slow disk can vote in them.
+  if (state.options.preVote || state.expectsLateVotes) becomePreCandidate(state, reason);
   else becomeCandidate(state, reason);
 }
 
@@ -87,6 +95,7 @@ function becomeCandidate(state: RaftState, reason: CampaignReason): void {
   enterTerm(state, successor(state.currentTerm));
   state.role = 'candidate';
   state.votedFor = state.id;
+  state.termVotes = new Map([[state.id, true]]);
   startCampaign(state);
   const { id: from, currentTerm: term } = state;
   state.events.push({ type: 'becameCandidate', term, reason });
@@ -116,13 +125,13 @@ function lastLogIndexAndTerm({
 }
 
 /** Becomes leader, appends a no-op (6.4), and sends heartbeats immediately to prevent new elections (3.4). */
-function becomeLeader(state: RaftState): void {
-  const { log, nowMs } = state;
-  const peers = peersOf(state.configuration, state.id);
+function becomeLeader(state: RaftState, votes = state.votes): void {
+  const { log, nowMs, configuration } = state;
+  const peers = peersOf(configuration, state.id);
   const uncommitted = log.slice(successor(state.commitIndex), log.lastIndex, Infinity);
-  const reason = { type: 'majority', ...tallyOf(state) } as const;
+  const reason = { type: 'majority', ...tallyOf({ configuration, votes }) } as const;
   state.role = 'leader';
-  state.leaderId = state.id;
+  setLeader(state, state.id);
   state.votes.clear();
   state.leadership = {
     progress: new Map(peers.map((peer) => [peer, newProgress(log.lastIndex, nowMs, 1)])),
@@ -141,6 +150,7 @@ function becomeLeader(state: RaftState): void {
     transfer: null,
     mayBeDeposed: false,
     settledConfigurationIndex: beforeLog,
+    peerDisks: { index: beforeLog, isIndexNew: false, dueMs: nowMs, quick: [] },
   };
   appendToOwnLog(state, 'noop', '');
   state.events.push({ type: 'becameLeader', term: state.currentTerm, reason });
@@ -266,7 +276,7 @@ export function protectLiveLeader(state: RaftState, message: Message): boolean {
  */
 function mayEndLiveTerm({ leadership }: RaftState, message: Message): boolean {
   if (message.type === 'RequestVote') return message.isTransfer;
-  const isElection = message.type === 'PreVoteReply' || message.type === 'RequestVoteReply';
+  const isElection = ['PreVoteReply', 'RequestVoteReply', 'LongTurn'].includes(message.type);
   return leadership !== null && !isElection;
 }
 
@@ -278,9 +288,20 @@ export function handlePreVoteReply(state: RaftState, message: PreVoteReply): voi
 }
 
 export function handleRequestVoteReply(state: RaftState, message: RequestVoteReply): void {
-  if (state.role !== 'candidate' || message.term !== state.currentTerm) return;
-  state.votes.set(message.from, message.voteGranted);
-  maybeFinishCampaign(state);
+  if (message.term !== state.currentTerm) return;
+  state.termVotes?.set(message.from, message.voteGranted);
+  if (state.role === 'candidate') {
+    state.votes.set(message.from, message.voteGranted);
+    maybeFinishCampaign(state);
+  } else if (state.expectsLateVotes) countLateVotes(state);
+}
+
+/** Lets a campaign that has timed out still win its term. This is as safe as a longer timeout would have been. */
+export function countLateVotes(state: RaftState): void {
+  const { termVotes, configuration } = state;
+  state.expectsLateVotes = state.leaderId === null;
+  if (!termVotes || !isHardStateDurable(state)) return;
+  if (countVotes(configuration.voters, termVotes) === 'won') becomeLeader(state, termVotes);
 }
 
 /** Steps down when a leader had no contact with a majority for an election timeout (6.2). */

@@ -10,6 +10,7 @@ import type {
   ConflictReason,
   FollowerReason,
   LossReason,
+  TransferReason,
   VoteReason,
   VoteRefusal,
   VoteTally,
@@ -80,4 +81,10 @@ export type RaftEvent =
       readonly learners: readonly NodeId[];
     }
   | { readonly type: 'transferStarted'; readonly term: Term; readonly target: NodeId }
+  | {
+      readonly type: 'transferStarted';
+      readonly term: Term;
+      readonly target: NodeId;
+      readonly reason: TransferReason;
+    }
   | { readonly type: 'transferFailed'; readonly term: Term; readonly target: NodeId };

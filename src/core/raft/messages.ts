@@ -136,7 +136,7 @@ export interface TimeoutNow extends Envelope {
  */
 export interface LongTurn extends Envelope {
   readonly type: 'LongTurn';
-  /** The longest time for which the sender may be unresponsive, in ms. */
+  /** The longest time for which the sender may be unresponsive, in ms. 0 means that a slow disk delayed its vote. */
   readonly forMs: number;
 }
 

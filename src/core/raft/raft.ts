@@ -8,6 +8,7 @@ import { assert, type ByteString, unreachable } from '../base/index.js';
 import { createState } from './create-state.js';
 import {
   checkQuorum,
+  countLateVotes,
   handleElectionTimeout,
   handlePeerLost,
   handlePreVote,
@@ -37,6 +38,12 @@ import {
   startRound,
   voidLease,
 } from './extensions/read-index.js';
+import {
+  interruptsVote,
+  isVoteDelayed,
+  maybeLeaveHungDisk,
+  resumeElection,
+} from './extensions/slow-disk.js';
 import { checkTransfer, maybeSendTimeoutNow, startTransfer } from './extensions/transfer.js';
 import { checkInvariants } from './invariants.js';
 import type { LeadershipProof, Message } from './messages.js';
@@ -156,6 +163,7 @@ export class Raft {
   step(message: Message): void {
     const state = this.#state;
     assert(message.to === state.id, 'a message for another node', message.to);
+    if (interruptsVote(state, message)) return;
     if (message.term > state.currentTerm && !handleHigherTerm(state, message)) return;
     dispatch(state, message);
   }
@@ -317,7 +325,9 @@ export class Raft {
    * }
    */
   persisted(): void {
+    const wasVoteDelayed = isVoteDelayed(this.#state);
     recordPersisted(this.#state);
+    if (wasVoteDelayed) resumeElection(this.#state);
     maybeFinishCampaign(this.#state);
     maybeAdvanceCommitIndex(this.#state);
   }
@@ -328,6 +338,18 @@ export class Raft {
    */
   snapshotDropped(): void {
     dropSnapshot(this.#state);
+  }
+
+  /**
+   * Reports that the write in flight has taken another `ms`. Call it six times per minimum election timeout while a
+   * write lasts. Raft does not go by its clock, which cannot tell a slow disk from a paused process.
+   * @example raft.diskWaited(50);
+   */
+  diskWaited(ms: number): void {
+    const { writing } = this.#state.durable;
+    if (!writing) return;
+    writing.waitedMs += ms;
+    maybeLeaveHungDisk(this.#state, writing.waitedMs);
   }
 
   /**
@@ -436,7 +458,8 @@ function dispatch(state: RaftState, message: Message): void {
       handleTimeoutNow(state, message);
       break;
     case 'LongTurn':
-      handleLongTurn(state, message);
+      if (message.forMs === 0) countLateVotes(state);
+      else handleLongTurn(state, message);
       break;
     default:
       unreachable(message);

@@ -75,6 +75,7 @@ function takePersist(state: RaftState): Persist | null {
   durable.writing = {
     hardState: hardState ?? durable.hardState,
     lastIndex: entries.at(-1)?.index ?? durable.lastIndex,
+    waitedMs: 0,
     snapshot,
     staging: snapshot ? staging : null,
   };
@@ -87,6 +88,7 @@ export function recordPersisted(state: RaftState): void {
   assert(writing !== null, 'a write is confirmed, but none is in flight');
   state.durable.hardState = writing.hardState;
   state.durable.lastIndex = writing.lastIndex;
+  state.durable.lastWaitedMs = writing.waitedMs;
   state.durable.writing = null;
   recordChunkWritten(state, writing);
 }

@@ -73,6 +73,9 @@ export type FollowerReason =
   /** The connection to the leader broke, and `fastFailover` is on. */
   | { readonly type: 'connectionLost'; readonly leader: NodeId };
 
+/** Why a leader hands over without being asked to: a write to its disk does not end. */
+export type TransferReason = { readonly type: 'diskHung' };
+
 /** Why entries were truncated: they conflict with the current leader's log (3.5). */
 export interface ConflictReason {
   readonly type: 'conflict';

@@ -15,6 +15,7 @@ export function enterTerm(state: RaftState, term: Term): void {
   assert(term > state.currentTerm, 'a new term is not higher than the current one', term);
   state.currentTerm = term;
   state.votedFor = null;
+  state.termVotes = null;
   state.outbox.length = 0;
   // A leader that warns of a slow command gets a grace period, which puts `leaderHeardAtMs` in the future
   // (long-turn.ts). The grace period ends with that leader's term.
@@ -38,7 +39,7 @@ export function becomeFollower(
   if (term !== state.currentTerm) enterTerm(state, term);
   if (before.role !== 'follower') resetElectionTimer(state);
   state.role = 'follower';
-  state.leaderId = leaderId;
+  setLeader(state, leaderId);
   state.following =
     leaderId === null
       ? null
@@ -53,6 +54,14 @@ export function becomeFollower(
   if (before.role !== 'follower' || isNews || reason.type === 'connectionLost') {
     state.events.push({ type: 'becameFollower', term, leader: leaderId, reason });
   }
+}
+
+/** Records who leads the current term. A known leader ends the wait for late votes. */
+export function setLeader(state: RaftState, leaderId: NodeId | null): void {
+  state.leaderId = leaderId;
+  if (leaderId === null) return;
+  state.termVotes = null;
+  state.expectsLateVotes = false;
 }
 
 function stepDown(state: RaftState, reason: FollowerReason): void {

@@ -58,6 +58,10 @@ export interface RaftState {
   announcementCount: number;
   /** The votes of this node's campaign, or the answers to its PreVote. */
   readonly votes: Map<NodeId, boolean>;
+  /** The votes for this node in this term, kept after its campaign times out. Null without one, or once a node has won. */
+  termVotes: Map<NodeId, boolean> | null;
+  /** True from when a slow disk has delayed some node's vote until a leader is known (slow-disk.ts). */
+  expectsLateVotes: boolean;
   /** Null unless this node leads. */
   leadership: Leadership | null;
   /** Null unless this node follows a leader that it has heard from in the current term. */
@@ -99,6 +103,8 @@ export interface Leadership {
   mayBeDeposed: boolean;
   /** The index of the latest committed configuration whose removed peers have been notified. */
   settledConfigurationIndex: LogIndex;
+  /** Times the peers while this leader's disk is slow: those that store a new `index` by `dueMs` are `quick`. */
+  readonly peerDisks: { index: LogIndex; isIndexNew: boolean; dueMs: number; quick: Progress[] };
 }
 
 export interface Transfer {
@@ -164,11 +170,15 @@ export interface DiskProgress {
   lastIndex: LogIndex;
   /** The disk write in flight. Its `lastIndex` is lowered if its entries are truncated before it completes. */
   writing: InflightWrite | null;
+  /** The `waitedMs` of the previous write. */
+  lastWaitedMs: number;
 }
 
 export interface InflightWrite {
   readonly hardState: HardState;
   lastIndex: LogIndex;
+  /** How long the write has taken so far, according to `Raft.diskWaited`. */
+  waitedMs: number;
   readonly snapshot: SnapshotPersist | null;
   /** The unfinished snapshot whose chunks this disk write carries. Null when it carries none. */
   readonly staging: Staging | null;

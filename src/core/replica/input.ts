@@ -15,6 +15,8 @@ export type Input =
   | { readonly type: 'message'; readonly message: Message }
   /** Confirms the write in flight, apart from its optional snapshot if `snapshotDrop` is set. */
   | { readonly type: 'persisted'; readonly snapshotDrop?: SnapshotDrop | null }
+  /** The write in flight has taken another `ms`: see `Raft.diskWaited`. */
+  | { readonly type: 'diskWaited'; readonly ms: number }
   | { readonly type: 'request'; readonly request: Request }
   | { readonly type: 'admin'; readonly request: AdminRequest }
   /** Delivers a snapshot chunk that `Effects.chunkRequests` asked for, or null if that snapshot was replaced. */

@@ -165,6 +165,9 @@ export class Replica {
         if (input.snapshotDrop) this.#dropSnapshot(input.snapshotDrop);
         this.#raft.persisted();
         break;
+      case 'diskWaited':
+        this.#raft.diskWaited(input.ms);
+        break;
       case 'request':
         this.#handleRequest(input.request);
         break;

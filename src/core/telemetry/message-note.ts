@@ -80,6 +80,7 @@ function detailsOf(message: Message): string {
     case 'TimeoutNow':
       return 'campaign at once';
     case 'LongTurn':
+      if (message.forMs === 0) return 'its votes are late, because its disk is slow';
       return `silent for up to ${message.forMs} ms, since a command takes long`;
     default:
       return unreachable(message);

@@ -1,7 +1,7 @@
 /** The state of a node as it is reported to the supervisor and to `/status`. */
 
 import type { ElectionTimer, NodeReport, NodeRow, TermRun } from '../control/index.js';
-import { type RaftState, tallyOf } from '../raft/index.js';
+import { hasSlowDisk, type RaftState, tallyOf } from '../raft/index.js';
 import { logTermsOf } from './log-terms.js';
 
 /**
@@ -28,6 +28,7 @@ export function toNodeReport(
     })),
     electionTimer: voter ? electionTimerOf(raft, nowMs) : null,
     ...counts,
+    ...(hasSlowDisk(raft) && { slowDisk: true }),
   };
 }
 

@@ -4,7 +4,7 @@ import { memoryBudget, newClusterView } from '../../core/control/index.js';
 import { defaultReplicaOptions, Replica } from '../../core/replica/index.js';
 import { MemberChanges } from './member-changes.js';
 import type { WorldPlan } from './options.js';
-import { checkedChangesVersion } from './recipe.js';
+import { checkedChangesVersion, slowDiskVersion } from './recipe.js';
 import { Version1Replica } from './version-1-replica.js';
 import { WorldBoard } from './world-board.js';
 import { WorldCluster } from './world-cluster.js';
@@ -42,6 +42,7 @@ export function buildWorld(plan: WorldPlan, version: number): WorldParts {
       crashed: (node, error) => watch.lifeEnds(node, 'killed', error),
     },
   );
+  cluster.reportsDiskWaits = version >= slowDiskVersion;
   const board: WorldBoard = new WorldBoard(
     newClusterView(name, speed, ids.map(viewOfNode)),
     () => cluster.nowMs,

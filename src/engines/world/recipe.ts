@@ -25,6 +25,9 @@ export const recipeVersion = 4;
 /** From this version on, membership changes are checked, and followed up after a failure (member-changes.ts). */
 export const checkedChangesVersion = 4;
 
+/** From this version on, nodes notice a slow disk. */
+export const slowDiskVersion = 4;
+
 /** From this version on, a lesson may have moved the clock forward while time was stopped. */
 export const passedTimeVersion = 3;
 

@@ -4,19 +4,21 @@
  * test/core/sim for the test simulator.
  */
 
-import type { ChunkRequest, Persist } from '../../core/raft/index.js';
+import { type ChunkRequest, diskWaitIntervalMs, type Persist } from '../../core/raft/index.js';
 import type { Input, Replica } from '../../core/replica/index.js';
 import { EventQueue, type Scheduled } from './event-queue.js';
 import { nodeIdOf, type VirtualNode } from './virtual-node.js';
 
 /** The kinds of event that the base class handles. */
-type NodeEventKind = 'message' | 'tick' | 'wake' | 'written' | 'chunk' | 'peerLost';
+type NodeEventKind = 'message' | 'tick' | 'wake' | 'written' | 'waited' | 'chunk' | 'peerLost';
 
 /** The base class of simulated clusters. `Kind` lists the extra kinds of event that a subclass schedules. */
 export abstract class VirtualCluster<Node extends VirtualNode, Kind extends string = never> {
   readonly queue = new EventQueue<Node, NodeEventKind | Kind>();
   /** The simulated time in milliseconds, from 0. */
   nowMs = 0;
+  /** Whether nodes are told that a write takes long. */
+  reportsDiskWaits = false;
 
   /** Feeds the node its queued inputs, and carries out the resulting sends, disk writes and replies. */
   protected abstract takeTurn(node: Node, replica: Replica): void;
@@ -34,6 +36,10 @@ export abstract class VirtualCluster<Node extends VirtualNode, Kind extends stri
   /** Begins a write, which is synced after `ms`. */
   write(node: Node, persist: Persist, ms: number): void {
     this.queue.add(this.nowMs + ms, 'written', node, node.disk.begin(persist));
+    if (!this.reportsDiskWaits || !node.replica) return;
+    const intervalMs = diskWaitIntervalMs(node.replica.raftState.options);
+    if (intervalMs < ms)
+      this.queue.add(this.nowMs + intervalMs, 'waited', node, node.disk.writeNumber);
   }
 
   /** Reads a chunk of the current snapshot, which takes `ms`. */
@@ -45,6 +51,7 @@ export abstract class VirtualCluster<Node extends VirtualNode, Kind extends stri
     const { kind, detail } = event;
     if (kind === 'message') this.receive(event, node);
     else if (kind === 'written') this.#completeWrite(node, detail);
+    else if (kind === 'waited') this.#reportDiskWait(node, detail);
     else if (kind === 'peerLost') this.#losePeer(node, detail);
     // Timers, wake-ups and snapshot reads are dropped if the node has died since they were scheduled.
     else if (detail === node.life) this.continueLife(event, node);
@@ -96,6 +103,13 @@ export abstract class VirtualCluster<Node extends VirtualNode, Kind extends stri
     if (number !== node.disk.writeNumber) return;
     this.finishWrite(node);
     this.deliver(node, { type: 'persisted' });
+  }
+
+  #reportDiskWait(node: Node, number: number): void {
+    if (number !== node.disk.writeNumber || !node.replica) return;
+    const ms = diskWaitIntervalMs(node.replica.raftState.options);
+    this.queue.add(this.nowMs + ms, 'waited', node, number);
+    this.deliver(node, { type: 'diskWaited', ms });
   }
 
   #losePeer(node: Node, peer: number): void {

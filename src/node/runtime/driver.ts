@@ -6,13 +6,14 @@
 import { performance } from 'node:perf_hooks';
 import { Fifo } from '../../core/base/index.js';
 import type { ClusterClock } from '../../core/control/index.js';
-import type {
-  ChunkRequest,
-  Message,
-  NodeId,
-  Persist,
-  SnapshotChunk,
-  SnapshotDrop,
+import {
+  type ChunkRequest,
+  diskWaitIntervalMs,
+  type Message,
+  type NodeId,
+  type Persist,
+  type SnapshotChunk,
+  type SnapshotDrop,
 } from '../../core/raft/index.js';
 import type {
   AdminAnswer,
@@ -81,6 +82,7 @@ export class Driver {
   readonly held: HeldMessages;
   /** The number of disk operations in progress: writes and reads of snapshot chunks. */
   #diskTasks = 0;
+  #diskWaitTimer: NodeJS.Timeout | undefined;
   #onIdle: (() => void)[] = [];
   #isRunning = false;
   #timer: NodeJS.Timeout | null = null;
@@ -114,6 +116,7 @@ export class Driver {
     this.#isRunning = false;
     if (this.#timer) clearTimeout(this.#timer);
     this.#timer = null;
+    clearInterval(this.#diskWaitTimer);
     this.#inbox.clear();
     this.#requests.remove(this.#requests.all.length);
     this.#onIdle.length = 0;
@@ -338,12 +341,7 @@ export class Driver {
     const { persist, messages, answers, adminAnswers, chunkRequests } = effects;
     // Send before persisting. Followers need a round trip as well as a disk write, so they should start first.
     if (messages.length > 0) this.#effectHandlers.send(messages);
-    if (persist) {
-      this.#diskTasks += 1;
-      this.#effectHandlers.persist(persist, (snapshotDrop = null) =>
-        this.#pushFromDisk({ type: 'persisted', snapshotDrop }),
-      );
-    }
+    if (persist) this.#persist(persist);
     if (answers.length > 0) this.#effectHandlers.answer(answers);
     if (adminAnswers.length > 0) this.#effectHandlers.answerAdmin(adminAnswers);
     for (const request of chunkRequests) {
@@ -352,6 +350,20 @@ export class Driver {
         this.#pushFromDisk({ type: 'chunk', request, chunk }),
       );
     }
+  }
+
+  /** Times the write by counting intervals, so that a pause of this thread counts as one, however long it is. */
+  #persist(persist: Persist): void {
+    const realMs = diskWaitIntervalMs(this.#replica.raftState.options);
+    this.#diskWaitTimer = setInterval(() => {
+      if (!this.#clock.isStopped)
+        this.#push({ type: 'diskWaited', ms: realMs * this.#clock.speed });
+    }, realMs).unref();
+    this.#diskTasks += 1;
+    this.#effectHandlers.persist(persist, (snapshotDrop = null) => {
+      clearInterval(this.#diskWaitTimer);
+      this.#pushFromDisk({ type: 'persisted', snapshotDrop });
+    });
   }
 
   #pushFromDisk(input: Input): void {

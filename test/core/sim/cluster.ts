@@ -242,6 +242,7 @@ export abstract class Cluster extends VirtualCluster<SimNode, SimEventKind> {
   protected repair(node: SimNode): void {
     node.effectsUntilCrash = -1;
     node.diskSlowness = 1;
+    node.writeDelayMs = 0;
     node.crashesAtInstall = false;
     if (node.disk.writing) this.queue.add(this.nowMs, 'written', node, node.disk.writeNumber);
     if (node.replica === null) {

@@ -37,7 +37,7 @@ const targetsUnderLoad = 3;
 const eventsMax = 2_000_000;
 
 /** Frees memory for the last write. */
-const flush = { spec: assertPresent(findCommand('flushall'), 'FLUSHALL'), args: [] };
+export const flush = { spec: assertPresent(findCommand('flushall'), 'FLUSHALL'), args: [] };
 const set = { spec: assertPresent(findCommand('set'), 'SET'), args: ['last', 'word'] };
 const expire = { spec: assertPresent(findCommand('pexpire'), 'PEXPIRE'), args: ['last', '10'] };
 const get = { spec: assertPresent(findCommand('get'), 'GET'), args: ['last'] };
@@ -111,7 +111,7 @@ function hasApplied(replica: SimNode['replica'], index: number): boolean {
  * writes that are not in a log yet, for what slow disks have begun, and for a long turn of each
  * entry that is still to be applied.
  */
-function limitOf(world: DisturbedCluster): number {
+export function limitOf(world: DisturbedCluster): number {
   const { nowMs, nodes, settings } = world;
   const { electionTimeoutMsMax, commandBytesPerEntryMax } = settings.replica;
   const logs = nodes.map(({ replica, disk }) => replica?.raftState.log.lastIndex ?? disk.lastIndex);
@@ -167,7 +167,7 @@ function waitingBytes(nodes: readonly SimNode[]): number {
 }
 
 /** Returns the nodes of the latest committed configuration. */
-function membersOf({ nodes, checkers: { committed } }: DisturbedCluster): SimNode[] {
+export function membersOf({ nodes, checkers: { committed } }: DisturbedCluster): SimNode[] {
   const { voters, learners } = committed.configuration;
   return nodes.filter(({ id }) => voters.includes(id) || learners.includes(id));
 }
@@ -240,7 +240,7 @@ function ask(
 }
 
 /** Advances the world until `isDone`. When `limitMs` has passed, `extensionMsOf` may extend the limit once. */
-function runUntil(
+export function runUntil(
   world: DisturbedCluster,
   limitMs: number,
   what: string,
@@ -288,7 +288,7 @@ function newestLeader(nodes: readonly SimNode[]): Readonly<RaftState> | null {
   return isOld ? null : leader;
 }
 
-function isConverged(world: DisturbedCluster): boolean {
+export function isConverged(world: DisturbedCluster): boolean {
   const leader = leaderOf(world.nodes)?.replica;
   if (!leader) return false;
   const { commitIndex, log, leadership } = leader.raftState;

@@ -176,7 +176,7 @@ export class Driver {
     if (!this.#survives(node)) return false;
     const { prng, nowMs, disk, trace } = this.#world;
     trace?.add(nowMs, node.id, persistText(persist));
-    const writeMs = disk.writeMsMin + exponential(prng, disk.writeMsMean);
+    const writeMs = node.writeDelayMs + disk.writeMsMin + exponential(prng, disk.writeMsMean);
     this.#keepDiskBusy(node, writeMs * node.diskSlowness);
     this.#world.write(node, persist, writeMs * node.diskSlowness);
     if (persist.snapshot?.install && node.crashesAtInstall) this.#crashAtInstall(node, writeMs);

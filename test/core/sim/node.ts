@@ -27,6 +27,8 @@ export class SimNode extends VirtualNode {
   effectsUntilCrash = -1;
   /** The factor by which the disk is slower than usual. */
   diskSlowness = 1;
+  /** How much longer each write takes. */
+  writeDelayMs = 0;
   /** When the last operation that its disk has begun will be complete. */
   diskBusyUntilMs = 0;
   /** True when the node will crash around its next install of a snapshot. */

@@ -23,6 +23,7 @@ import {
   withEviction,
   withParts,
 } from './settings.js';
+import { surviveSlowDisks } from './slow-disks.js';
 import { withTimeFaults } from './time-faults.js';
 import type { Trace } from './trace.js';
 import { type Invariant, Violation } from './violation.js';
@@ -99,6 +100,8 @@ export function simulate(options: SimulationOptions): SimulationResult {
   ].reduce((sum, withMore) => withMore(sum, load), timed);
   const settings = withDrift(withFaults(loaded, options.faultKinds));
   const world = new DisturbedCluster(settings, prng, { trace, createReplica });
+  // Raft must also work for a caller that never reports slow writes.
+  world.reportsDiskWaits = load.chance(0.5);
   const failure = failureOf(settings, () => run(world, options.steps));
   const statistics = statisticsOf(world);
   const counts = isMeaningful(statistics);
@@ -121,6 +124,7 @@ function run(world: DisturbedCluster, steps: number): void {
     world.checkers.checkWhole(world.nodes);
   }
   converge(world);
+  if (world.reportsDiskWaits) surviveSlowDisks(world);
 }
 
 function failureOf(settings: Settings, body: () => void): Failure | null {

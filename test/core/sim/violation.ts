@@ -39,6 +39,7 @@ export const invariants = [
   'reachable-majority',
   'bounds',
   'convergence',
+  'slow-disks',
   'core-assertion',
 ] as const;
 

@@ -119,7 +119,7 @@ function describeRaftEvent(node: string, event: RaftEvent): string {
     case 'configurationChanged':
       return `${node} now uses the configuration at log index ${event.index}: ${membersText(event)}`;
     case 'transferStarted':
-      return `${node} starts transferring leadership to ${event.target}`;
+      return `${node} starts transferring leadership to ${event.target}${'reason' in event ? ': its own disk hangs' : ''}`;
     case 'transferFailed':
       return `${node} remains the leader of term ${event.term}: ${event.target} did not take over in time`;
     default:

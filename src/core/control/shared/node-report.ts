@@ -23,6 +23,8 @@ export interface NodeReport extends NodeRow {
   readonly electionTimer: ElectionTimer | null;
   /** The 99th percentile latency of recent synced disk writes, in real ms. Null before the first write. */
   readonly syncMsP99: number | null;
+  /** True while the node waits for a disk whose writes take longer than an election timeout. Otherwise absent. */
+  readonly slowDisk?: true;
 }
 
 /** A running election timer, in virtual milliseconds. `timeoutMs` was drawn when it started. */

@@ -60,6 +60,8 @@ export interface NodeStatus {
   readonly sentinelPort?: number;
   /** True when RESP and HTTP are served over TLS. Absent when they are not. */
   readonly tls?: true;
+  /** True while the node waits for a disk whose writes take longer than an election timeout. Otherwise absent. */
+  readonly slowDisk?: true;
   /** Why the node is dead. Absent while it is alive. */
   readonly error?: string;
 }
@@ -109,6 +111,7 @@ export function toNodeStatus(node: NodeView, nowMs: number, view: Supporting = {
     ...(node.sentinelPort !== undefined && { sentinelPort: node.sentinelPort }),
     ...(!isSupported(view, 'raft') && withoutRaft),
     ...(node.tls && { tls: node.tls }),
+    ...(node.state === 'running' && report.slowDisk && { slowDisk: true }),
     ...(error === null ? {} : { error }),
   };
 }

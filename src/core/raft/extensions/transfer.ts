@@ -7,6 +7,7 @@
 import { isVoter } from '../configuration.js';
 import type { TimeoutNow } from '../messages.js';
 import { send } from '../outbox.js';
+import type { TransferReason } from '../reasons.js';
 import type { RaftState } from '../state.js';
 import type { NodeId } from '../types.js';
 
@@ -17,12 +18,13 @@ import type { NodeId } from '../types.js';
  * 3. If the target does not take over within an election timeout, the leader accepts commands again.
  * @returns True when the transfer starts: this node leads, and the target is another voter.
  */
-export function startTransfer(state: RaftState, target: NodeId): boolean {
+export function startTransfer(state: RaftState, target: NodeId, reason?: TransferReason): boolean {
   const { leadership, configuration, options } = state;
   if (!leadership || target === state.id || !isVoter(configuration, target)) return false;
   const deadlineMs = state.nowMs + options.electionTimeoutMsMax;
   leadership.transfer = { target, deadlineMs, timeoutNowIsSent: false };
-  state.events.push({ type: 'transferStarted', term: state.currentTerm, target });
+  const event = { type: 'transferStarted', term: state.currentTerm, target } as const;
+  state.events.push(reason ? { ...event, reason } : event);
   return true;
 }
 

@@ -3,7 +3,7 @@
  * heartbeats, so it compares a few fields instead of building a full report (node-report.ts).
  */
 
-import type { RaftState } from '../../../core/raft/index.js';
+import { hasSlowDisk, type RaftState } from '../../../core/raft/index.js';
 
 export class RaftChanges {
   #seen: readonly unknown[] = [];
@@ -31,6 +31,7 @@ function shownOf(raft: Readonly<RaftState>): unknown[] {
     log.firstIndex,
     log.lastIndex,
     log.lastTerm,
+    hasSlowDisk(raft),
   ];
   if (!leadership) return shown;
   for (const [peer, { nextIndex, matchIndex, mode }] of leadership.progress) {

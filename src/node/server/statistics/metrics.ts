@@ -4,6 +4,7 @@
  */
 
 import type { Histogram, Registry } from 'prom-client';
+import { hasSlowDisk } from '../../../core/raft/index.js';
 import type { Answer } from '../../../core/replica/index.js';
 import type { HttpModules } from '../http/load-http.js';
 import type { NodeContext } from '../node-context.js';
@@ -67,6 +68,11 @@ const readings: readonly Reading[] = [
     name: 'leto_raft_synced_writes_total',
     help: 'Disk writes; each ends with one sync.',
     read: ({ raftCounters }) => raftCounters.syncedWrites,
+  },
+  {
+    name: 'leto_disk_is_slow',
+    help: '1 while the node waits for a disk whose writes take longer than an election timeout.',
+    read: ({ replica }) => Number(hasSlowDisk(replica.raftState)),
   },
   {
     name: 'leto_raft_messages_sent_total',

@@ -5,6 +5,7 @@
 
 import {
   type ClusterView,
+  diskFaultsOf,
   isIsolated,
   leaderOf,
   type MessageNote,
@@ -219,12 +220,9 @@ function faultsOf(view: ClusterView, { id, state }: NodeView): string {
   const cut = isIsolated(view, id)
     ? `✂ ${id} is cut off`
     : `✂ cannot reach ${peers.sort().join(' ')}`;
-  const disks = view.faults.disks
-    .filter(({ node }) => node === id)
-    .map(({ type }) => `${type} disk`);
   const isPoor = view.links.some((link) => link.from === id && !link.cut);
   return [
-    ...disks,
+    ...diskFaultsOf(view, id).map((type) => `${type} disk`),
     ...(isPoor ? ['poor link'] : []),
     ...(peers.length > 0 && state !== 'dead' ? [cut] : []),
   ].join(', ');

@@ -2,6 +2,7 @@
 
 import {
   type ClusterView,
+  diskFaultsOf,
   type FaultyLink,
   isCutFrom,
   isIsolated,
@@ -44,9 +45,8 @@ function faultsOf(view: ClusterView, id: NodeView['id']): Wordings[] {
   const oneWay = links.filter((link) => link.cut && !cuts.includes(link));
   const lossy = links.filter(({ cut, drop }) => !cut && drop > 0);
   const slow = links.filter(({ cut, delayMs, jitterMs }) => !cut && delayMs + jitterMs > 0);
-  const disks = view.faults.disks.filter(({ node }) => node === id);
   return [
-    ...disks.map(({ type }): Wordings => [`${type} disk`]),
+    ...diskFaultsOf(view, id).map((type): Wordings => [`${type} disk`]),
     ...(isIsolated(view, id)
       ? [['✂ isolated'] as const]
       : withPeers(cuts, '✂ cut from', '✂', '✂ cut')),

@@ -9,6 +9,7 @@ import { logMutants } from './log-mutants.js';
 import { membershipMutants } from './membership-mutants.js';
 import type { Mutant } from './mutant.js';
 import { readMutants } from './read-mutants.js';
+import { slowDiskMutants } from './slow-disk-mutants.js';
 import { snapshotMutants } from './snapshot-mutants.js';
 import { stateMutants } from './state-mutants.js';
 import { timeMutants } from './time-mutants.js';
@@ -25,4 +26,5 @@ export const mutants: readonly Mutant[] = [
   ...readMutants,
   ...loadMutants,
   ...stateMutants,
+  ...slowDiskMutants,
 ];

@@ -59,8 +59,10 @@ export function statusTable(status: Status): string {
     columns.map(([title]) => title),
     ...status.nodes.map((node) => columns.map(([, cell]) => cell(node))),
   ];
+  const slow = status.nodes.filter(({ slowDisk }) => slowDisk).map(({ id }) => id);
+  const disks = slow.length > 0 ? `; slow disk on ${slow.join(', ')}` : '';
   return [
-    `cluster ${status.cluster}: ${describeLeader(status, support)}; ${serviceOf(status, support).text}`,
+    `cluster ${status.cluster}: ${describeLeader(status, support)}; ${serviceOf(status, support).text}${disks}`,
     ...alignColumns(rows),
     ...status.nodes.flatMap(({ id, error }) => (error === undefined ? [] : [`${id}: ${error}`])),
     ...diffLinks([], status.links).map(describeLink),

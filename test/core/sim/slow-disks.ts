@@ -1,0 +1,70 @@
+/** The last part of some runs: disks of a cluster that has converged become slower than an election timeout. */
+
+import { majority } from '../../../src/core/raft/index.js';
+import { flush, isConverged, limitOf, membersOf, runUntil } from './convergence.js';
+import type { DisturbedCluster } from './disturbed-cluster.js';
+import type { SimNode } from './node.js';
+import { violate } from './violation.js';
+import { leaderOf } from './workload.js';
+
+const slowShare = 0.3;
+/** An election may take this many of the slowest writes, each with an election timeout. */
+const writesMax = 30;
+/** A leader must leave a hung disk within this many election timeouts, which allows for failed transfers. */
+const handoverTimeoutsMax = 80;
+
+/** @throws {Violation} of `slow-disks`, when no leader is elected or leadership moves wrongly */
+export function surviveSlowDisks(world: DisturbedCluster): void {
+  if (!world.prng.chance(slowShare)) return;
+  runUntil(world, limitOf(world), 'all members are at the same state', () => isConverged(world));
+  const leader = leaderOf(world.nodes);
+  const members = membersOf(world);
+  const ids = world.checkers.committed.configuration.voters;
+  const voters = members.filter(({ id }) => ids.includes(id));
+  if (!leader || !voters.includes(leader) || voters.length < 3) return;
+  for (const node of world.nodes) if (!members.includes(node)) world.stop(node);
+  world.prng.pick([elect, elect, handOver, stay])(world, leader, voters);
+  world.checkers.checkWhole(world.nodes);
+}
+
+/** Any majority elects a leader that commits, however slow its disks are. */
+function elect(world: DisturbedCluster, leader: SimNode, voters: readonly SimNode[]): void {
+  const { prng, checkers } = world;
+  const others = prng.shuffle(voters.filter((node) => node !== leader));
+  const liveCount = prng.pick([majority(voters.length), others.length]);
+  for (const node of [leader, ...others.slice(liveCount)]) world.stop(node);
+  const timeouts = prng.pick([0.3, 1.2, 4, 15]);
+  for (const node of others) slowDown(world, node, timeouts * prng.pick([0, 0.4, 1, 1]));
+  const { lastIndex } = checkers.committed;
+  if (!happens(world, writesMax * (timeouts + 1), () => checkers.committed.lastIndex > lastIndex))
+    violate('slow-disks', `no leader commits with writes of up to ${timeouts} election timeouts`);
+}
+
+/** A leader whose disk hangs is replaced. */
+function handOver(world: DisturbedCluster, leader: SimNode): void {
+  slowDown(world, leader, 2 * handoverTimeoutsMax);
+  const isReplaced = () => (leaderOf(world.nodes) ?? leader) !== leader;
+  for (let timeouts = 0; timeouts < handoverTimeoutsMax; timeouts += 4) {
+    world.send(leader, flush, 'linearizable');
+    if (happens(world, 4, isReplaced)) return;
+  }
+  violate('slow-disks', `${leader.id} still leads although its disk hangs`);
+}
+
+/** A leader does not hand over to disks that hang too, even if they finish first. */
+function stay(world: DisturbedCluster, leader: SimNode, voters: readonly SimNode[]): void {
+  for (const node of voters) slowDown(world, node, node === leader ? 16 : 12);
+  world.send(leader, flush, 'linearizable');
+  if (happens(world, 16, () => Boolean(leader.replica?.raftState.leadership?.transfer)))
+    violate('slow-disks', `${leader.id} hands over although all disks are slow`);
+}
+
+function slowDown({ settings }: DisturbedCluster, node: SimNode, timeouts: number): void {
+  node.writeDelayMs = timeouts * settings.replica.electionTimeoutMsMax;
+}
+
+function happens(world: DisturbedCluster, timeouts: number, isDone: () => boolean): boolean {
+  const deadlineMs = world.nowMs + timeouts * world.settings.replica.electionTimeoutMsMax;
+  while (!isDone() && world.nowMs < deadlineMs) world.advance();
+  return isDone();
+}

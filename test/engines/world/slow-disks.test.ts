@@ -1,0 +1,86 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { armedFaultTexts, toStatus } from '../../../src/core/control/index.js';
+import { createWorld, replayWorld, type World, type WorldOptions } from '../../../src/engines/world/index.js';
+import { statusTable } from '../../../src/programs/cli/cluster/verbs/status-table.js';
+import { momentOf } from '../../product/releases/world-moment.js';
+
+const statusOf = (world: World) => toStatus(world.view, world.nowMs);
+const handoversOf = ({ view }: World) => view.events.filter(({ reason }) => reason?.type === 'diskHung');
+
+/** Returns a world that n1 leads, with one node for each disk delay. */
+function slowed(delaysMs: readonly number[], options: WorldOptions = {}): World {
+  const world = createWorld({ nodes: delaysMs.length, ...options });
+  world.advance(2000);
+  if (statusOf(world).leader !== 'n1') world.act({ type: 'transfer', target: 'n1' });
+  world.advance(1000);
+  for (const [at, delayMs] of delaysMs.entries())
+    if (delayMs > 0) world.act({ type: 'disk', target: `n${at + 1}`, fault: { type: 'slow', delayMs } });
+  return world;
+}
+
+function write(world: World, thenMs: number): string {
+  const request = world.request('leader', 'INCR count');
+  world.advance(thenMs);
+  return request.state;
+}
+
+for (const preVote of [true, false]) {
+  for (const delaysMs of [[0, 700, 0], [0, 280, 280], [0, 60_000, 0], [0, 0, 0, 900, 5000], Array(9).fill(2000)]) {
+    test(`disks with delays of ${delaysMs} ms elect a leader, with preVote ${preVote}`, () => {
+      for (let seed = 1; seed <= 3; seed += 1) {
+        const world = slowed(delaysMs, { preVote, seed });
+        world.act({ type: 'kill', target: 'n1' });
+        for (let writes = 0; statusOf(world).leader === null; writes += 1) {
+          assert.ok(writes < 10, `seed ${seed}`);
+          world.advance(Math.max(...delaysMs));
+        }
+      }
+    });
+  }
+}
+
+test('a leader whose disk hangs commits, is named, and hands over once', () => {
+  const world = slowed([60_000, 0, 0]);
+  assert.equal(write(world, 2000), 'done');
+  assert.match(statusTable(statusOf(world)), /leader n1 .*; slow disk on n1\n/);
+  const { view } = world;
+  const uninjected = { ...view, faults: { ...view.faults, disks: [] } };
+  assert.deepEqual(armedFaultTexts(uninjected, 0), ['disk n1 slow']);
+  world.advance(6000);
+  assert.match(statusOf(world).leader ?? '', /n[23]/);
+  world.act({ type: 'disk', target: 'n1', fault: { type: 'ok' } });
+  assert.equal(write(world, 60_000), 'done');
+  assert.equal(handoversOf(world).length, 1);
+  assert.doesNotMatch(statusTable(statusOf(world)), /slow/);
+});
+
+for (const [why, delaysMs] of Object.entries({
+  'its disk is only slow': [5000, 0, 0],
+  'all disks hang': [20_000, 8000, 9000],
+  'the quick disks are no majority': [20_000, 0, 9000],
+})) {
+  test(`a leader stays if ${why}`, () => {
+    const world = slowed(delaysMs);
+    const { term } = statusOf(world);
+    for (const thenMs of [25_000, ...Array(60).fill(400)]) write(world, thenMs);
+    assert.deepEqual([handoversOf(world), statusOf(world).term], [[], term]);
+  });
+}
+
+test('a leader whose disk hangs stays if its peers could not elect another', () => {
+  const world = slowed([60_000, 0, 0]);
+  write(world, 2000);
+  world.act({ type: 'kill', target: 'n3' });
+  world.advance(20_000);
+  assert.deepEqual([handoversOf(world), statusOf(world).leader], [[], 'n1']);
+});
+
+test('a handover is replayed, except in a recipe of an earlier version', () => {
+  const world = slowed([60_000, 0, 0]);
+  write(world, 10_000);
+  assert.deepEqual(momentOf(world.fork()), momentOf(world));
+  const old = replayWorld({ ...world.recipe, version: 2 });
+  old.act({ type: 'disk', target: 'n2', fault: { type: 'slow', delayMs: 1 } });
+  assert.equal(statusOf(old.fork()).leader, 'n1');
+});
