@@ -24,6 +24,8 @@ interface Refusal {
   readonly reason: VoteRefusal;
 }
 
+type Handover = { readonly term: Term; readonly target: NodeId };
+
 /** An observable change in a node's Raft state, such as a new role (3.3) or a leadership transfer (3.10). */
 export type RaftEvent =
   | {
@@ -80,11 +82,6 @@ export type RaftEvent =
       readonly voters: readonly NodeId[];
       readonly learners: readonly NodeId[];
     }
-  | { readonly type: 'transferStarted'; readonly term: Term; readonly target: NodeId }
-  | {
-      readonly type: 'transferStarted';
-      readonly term: Term;
-      readonly target: NodeId;
-      readonly reason: TransferReason;
-    }
-  | { readonly type: 'transferFailed'; readonly term: Term; readonly target: NodeId };
+  | ({ readonly type: 'transferStarted' } & Handover)
+  | ({ readonly type: 'transferStarted'; readonly reason: TransferReason } & Handover)
+  | ({ readonly type: 'transferFailed' } & Handover);

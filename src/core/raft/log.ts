@@ -187,9 +187,11 @@ export class RaftLog {
   /** Returns the first index of the run of entries that ends at `index` and shares its term. */
   firstIndexOfTermAt(index: LogIndex): LogIndex {
     const term = this.termAt(index);
-    let first = index;
-    while (first > this.firstIndex && this.termAt(predecessor(first)) === term) {
-      first = predecessor(first);
+    let [low, first] = [this.firstIndex, index];
+    while (low < first) {
+      const middle = Math.floor((low + first) / 2) as LogIndex;
+      if (this.termAt(middle) === term) first = middle;
+      else low = successor(middle);
     }
     return first;
   }

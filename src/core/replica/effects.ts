@@ -1,14 +1,6 @@
 /** The I/O that a replica asks its caller to perform: disk writes, messages to peers and answers to clients. */
 
-import type {
-  ChunkRequest,
-  Entry,
-  LogIndex,
-  Message,
-  Persist,
-  RaftEvent,
-  Ready,
-} from '../raft/index.js';
+import type { LogIndex, Ready } from '../raft/index.js';
 import type { AdminAnswer } from './admin-request.js';
 import type { Answer } from './request.js';
 
@@ -24,43 +16,14 @@ export interface UncertainWrites {
 
 /**
  * The I/O that the replica's caller must perform. Any order is safe, because Raft releases a message or an answer only
- * after the state it depends on is durable (src/core/raft/ready.ts).
+ * after the state it depends on is durable (src/core/raft/ready.ts). Report back to `Replica.handle`: with `persisted`
+ * for `persist`, and with a `chunk` for each of `chunkRequests`.
  */
-export interface Effects {
-  /** A batch to write and sync atomically, or null. Confirm it by passing `persisted` to `Replica.handle`. */
-  readonly persist: Persist | null;
-  readonly messages: readonly Message[];
+export interface Effects extends Omit<Ready, 'committed' | 'readResults'> {
   readonly answers: readonly Answer[];
   readonly adminAnswers: readonly AdminAnswer[];
-  /** Snapshot chunks to read from the disk. Pass each to `Replica.handle` as a `chunk` input. */
-  readonly chunkRequests: readonly ChunkRequest[];
-  readonly events: readonly RaftEvent[];
-  /** Entries removed from the log that were not known to be committed (dissertation 3.5). */
-  readonly dropped: readonly Entry[];
   /** The log index ranges of the writes in `answers` whose outcome is unknown. */
   readonly uncertain: readonly UncertainWrites[];
   /** True when work was deferred, so `takeEffects` must be called again soon. */
   readonly hasMore: boolean;
-}
-
-/**
- * Merges Raft's Ready with the replica's own effects. The fields are listed explicitly because this is a hot path, and
- * V8 is 100x slower for an object literal that begins with a spread.
- */
-export function joinEffects(
-  { persist, messages, chunkRequests, events, dropped }: Ready,
-  own: Pick<Effects, 'answers' | 'adminAnswers' | 'uncertain' | 'hasMore'>,
-): Effects {
-  const { answers, adminAnswers, uncertain, hasMore } = own;
-  return {
-    persist,
-    messages,
-    answers,
-    adminAnswers,
-    chunkRequests,
-    events,
-    dropped,
-    uncertain,
-    hasMore,
-  };
 }

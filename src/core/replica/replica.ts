@@ -23,7 +23,7 @@ import {
   type SnapshotDrop,
 } from '../raft/index.js';
 import { Calendar } from './calendar.js';
-import { type Effects, joinEffects } from './effects.js';
+import type { Effects } from './effects.js';
 import { EntryApplier } from './entry-applier.js';
 import type { Input } from './input.js';
 import { LargeWrites, type PartLog } from './large-writes.js';
@@ -225,9 +225,19 @@ export class Replica {
       this.#readBudget.hasPostponed ||
       this.#raft.hasMoreToSend ||
       isSettled;
-    const adminAnswers = this.#adminRequests.takeAnswers();
     const { answers, uncertain } = this.#answers.take();
-    return joinEffects(ready, { answers, adminAnswers, uncertain, hasMore });
+    // The fields are listed because V8 is 100x slower for an object literal that begins with a spread.
+    return {
+      persist: ready.persist,
+      messages: ready.messages,
+      answers,
+      adminAnswers: this.#adminRequests.takeAnswers(),
+      chunkRequests: ready.chunkRequests,
+      events: ready.events,
+      dropped: ready.dropped,
+      uncertain,
+      hasMore,
+    };
   }
 
   /** Switches to the state restored from the leader's snapshot, and serves the reads waiting for entries it covers. */

@@ -11,23 +11,11 @@ export function logTermsOf(log: Log): readonly TermRun[] {
   const runs: TermRun[] = [];
   let last: number = log.lastIndex;
   while (last >= log.firstIndex && runs.length < termRunsMax) {
-    const run = runEndingAt(log, last as LogIndex);
-    runs.unshift(run);
-    last = run.from - 1;
+    const from = log.firstIndexOfTermAt(last as LogIndex);
+    runs.unshift({ from, term: assertPresent(log.termAt(from), 'a run begins inside the log') });
+    last = from - 1;
   }
   return runs;
-}
-
-/** Returns the term of entry `last`, and the first log index with that term, found by binary search. */
-function runEndingAt(log: Log, last: LogIndex): TermRun {
-  const term = assertPresent(log.termAt(last), 'a run ends inside the log');
-  let [low, high]: [number, number] = [log.firstIndex, last];
-  while (low < high) {
-    const middle = Math.floor((low + high) / 2);
-    if (log.termAt(middle as LogIndex) === term) high = middle;
-    else low = middle + 1;
-  }
-  return { from: low as LogIndex, term };
 }
 
 /** Caches the log index at which each term starts, because the node publishes that list very often. */

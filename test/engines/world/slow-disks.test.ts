@@ -1,12 +1,18 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { armedFaultTexts, toStatus } from '../../../src/core/control/index.js';
-import { createWorld, replayWorld, type World, type WorldOptions } from '../../../src/engines/world/index.js';
+import {
+  createWorld,
+  replayWorld,
+  type World,
+  type WorldOptions,
+} from '../../../src/engines/world/index.js';
 import { statusTable } from '../../../src/programs/cli/cluster/verbs/status-table.js';
 import { momentOf } from '../../product/releases/world-moment.js';
 
 const statusOf = (world: World) => toStatus(world.view, world.nowMs);
-const handoversOf = ({ view }: World) => view.events.filter(({ reason }) => reason?.type === 'diskHung');
+const handoversOf = ({ view }: World) =>
+  view.events.filter(({ reason }) => reason?.type === 'diskHung');
 
 /** Returns a world that n1 leads, with one node for each disk delay. */
 function slowed(delaysMs: readonly number[], options: WorldOptions = {}): World {
@@ -15,7 +21,8 @@ function slowed(delaysMs: readonly number[], options: WorldOptions = {}): World 
   if (statusOf(world).leader !== 'n1') world.act({ type: 'transfer', target: 'n1' });
   world.advance(1000);
   for (const [at, delayMs] of delaysMs.entries())
-    if (delayMs > 0) world.act({ type: 'disk', target: `n${at + 1}`, fault: { type: 'slow', delayMs } });
+    if (delayMs > 0)
+      world.act({ type: 'disk', target: `n${at + 1}`, fault: { type: 'slow', delayMs } });
   return world;
 }
 
@@ -26,7 +33,13 @@ function write(world: World, thenMs: number): string {
 }
 
 for (const preVote of [true, false]) {
-  for (const delaysMs of [[0, 700, 0], [0, 280, 280], [0, 60_000, 0], [0, 0, 0, 900, 5000], Array(9).fill(2000)]) {
+  for (const delaysMs of [
+    [0, 700, 0],
+    [0, 280, 280],
+    [0, 60_000, 0],
+    [0, 0, 0, 900, 5000],
+    Array(9).fill(2000),
+  ]) {
     test(`disks with delays of ${delaysMs} ms elect a leader, with preVote ${preVote}`, () => {
       for (let seed = 1; seed <= 3; seed += 1) {
         const world = slowed(delaysMs, { preVote, seed });

@@ -382,3 +382,20 @@ test('what piles up during a stall goes into one turn, though it is given prompt
     [2],
   );
 });
+
+test('a write is timed in cluster time, and a jump of the clock adds nothing', async (t) => {
+  const node = drive(t);
+  await lead(node);
+  t.mock.timers.enable({ apis: ['setInterval'] });
+  node.driver.request(request(connection(), 'set key x'));
+  await turns(2);
+  node.clock.advance(60_000);
+  const waitedMs: unknown[] = [];
+  for (const speed of [0, 0.1, 1]) {
+    setSpeed(node, speed);
+    t.mock.timers.tick(50);
+    await turns(2);
+    waitedMs.push(node.replica.raftState.durable.writing?.waitedMs);
+  }
+  assert.deepEqual(waitedMs, [0, 5, 55]);
+});
