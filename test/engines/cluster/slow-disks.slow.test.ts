@@ -1,0 +1,30 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import {
+  leaderAfter,
+  patienceMs,
+  startCluster,
+  writeAnyhow,
+} from '../../product/releases/library-helpers.js';
+
+test('two nodes of three elect a leader although a sync outlasts the election timeout', async () => {
+  await using cluster = await startCluster({ port: 0 });
+  const old = await leaderAfter(cluster, null);
+  await cluster.disk(old === 'n2' ? 'n3' : 'n2', { type: 'slow', delayMs: 700 });
+  await cluster.kill(old);
+  assert.notEqual(await leaderAfter(cluster, old), old);
+});
+
+test('a leader whose disk hangs is replaced, and its disk is named until it recovers', async () => {
+  await using cluster = await startCluster({ port: 0, httpPort: 0 });
+  const old = await leaderAfter(cluster, null);
+  const node = () => cluster.status().nodes.find(({ id }) => id === old);
+  await cluster.disk(old, { type: 'slow', delayMs: 60_000 });
+  await writeAnyhow(cluster, 'key', 'value');
+  await cluster.waitUntil(() => node()?.slowDisk === true, patienceMs, 'a slow disk');
+  await leaderAfter(cluster, old);
+  const metrics = await fetch(`http://127.0.0.1:${node()?.httpPort}/metrics`);
+  assert.match(await metrics.text(), /^leto_disk_is_slow 1$/m);
+  await cluster.disk(old, { type: 'ok' });
+  await cluster.waitUntil(() => !node()?.slowDisk, patienceMs, 'a healthy disk');
+});
