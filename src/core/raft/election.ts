@@ -272,7 +272,7 @@ export function protectLiveLeader(state: RaftState, message: Message): boolean {
 /**
  * True when a higher-term message may depose a live leader: a RequestVote from a leadership transfer (3.10), or a
  * follower's message to this leader, because that follower could not rejoin otherwise. Late vote replies do not
- * qualify: a follower that adopted their term would depose its leader with its next reply.
+ * qualify, nor does the LongTurn that follows one: a follower that adopted their term would depose its leader.
  */
 function mayEndLiveTerm({ leadership }: RaftState, message: Message): boolean {
   if (message.type === 'RequestVote') return message.isTransfer;
