@@ -11,8 +11,8 @@ export {
   type CheckOptions,
   type CheckProgress,
   type CheckRun,
-  longestGapNs,
   runCheck,
 } from './run-check.js';
 export { runStress, type StressPhase, type StressRun } from './run-stress.js';
 export type { StressProgress } from './stress-progress.js';
+export type { LongestGap } from './write-gaps.js';

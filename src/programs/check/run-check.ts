@@ -17,6 +17,7 @@ import { HistoryRecorder, type Tally } from './history-recorder.js';
 import { Requester } from './requester.js';
 import { sleep } from './sleep.js';
 import { Workload } from './workload.js';
+import { type LongestGap, WriteGaps } from './write-gaps.js';
 
 export interface CheckOptions {
   readonly seconds: number;
@@ -40,8 +41,8 @@ export interface CheckProgress {
 
 /** What `check` recorded under load and faults, before the history is checked for linearizability. */
 export interface CheckRun extends CheckProgress {
+  readonly gap: LongestGap;
   readonly history: readonly Operation[];
-  readonly longestMsWithoutWrite: number;
   /** One line for each crash of a node, with its reason. */
   readonly crashes: readonly string[];
   /** The number of keys that could not be read at the end, after all faults were undone. */
@@ -71,29 +72,29 @@ export async function runCheck(
   const recorder = new HistoryRecorder();
   const workload = new Workload(keys, keyPrefix);
   const changes: FaultChange[] = [];
+  const gaps = new WriteGaps();
+  const status = async () => gaps.observe(await cluster.status(), recorder.nowNs());
   const dispatch: ClusterUnderTest['dispatch'] = async (intent) => {
     const fromNs = recorder.nowNs();
     try {
       return await cluster.dispatch(intent);
     } finally {
       changes.push({ fromNs, toNs: recorder.nowNs() });
+      await status();
     }
   };
-  const runner = new FaultRunner(
-    { ...cluster, status: () => cluster.status(), dispatch },
-    faultsFor(cluster, faults),
-    new Prng(seed),
-  );
+  const observed = { ...cluster, status, dispatch };
+  const runner = new FaultRunner(observed, faultsFor(cluster, faults), new Prng(seed));
   const nodes = new RespAddresses();
   const crashes: string[] = [];
-  const speeds: SpeedChange[] = [{ fromNs: 0, speed: (await cluster.status()).speed }];
+  const speeds: SpeedChange[] = [{ fromNs: 0, speed: (await status()).speed }];
   cluster.onEvent(({ event, text, speed }) => {
     if (event === 'crashed') crashes.push(text);
     if (speed !== undefined) speeds.push({ fromNs: recorder.nowNs(), speed });
   });
   const progress = { tally: recorder.tally, faults: runner.counts };
   const refresh = async () => {
-    await nodes.refresh(cluster);
+    await nodes.refresh(observed);
     observe(progress);
   };
   await refresh();
@@ -104,13 +105,8 @@ export async function runCheck(
     );
   }
   const load = Array.from({ length: clients }, (_, at) => {
-    const client = new Client({
-      nodes,
-      workload,
-      recorder,
-      prng: new Prng(seed + 1 + at),
-      probesWrites,
-    });
+    const prng = new Prng(seed + 1 + at);
+    const client = new Client({ nodes, workload, recorder, prng, probesWrites });
     return (stopSignal: AbortSignal) => client.run(stopSignal);
   });
   await runLoadAndFaults(
@@ -123,8 +119,7 @@ export async function runCheck(
   await refresh();
   const unreadKeys = await readAll(workload.keys, nodes.all, recorder);
   const history = withExpiries(recorder.history, speeds, changes);
-  const longestMsWithoutWrite = longestGapNs(history, loadEndNs) / 1e6;
-  return { ...progress, history, longestMsWithoutWrite, crashes, unreadKeys };
+  return { ...progress, history, gap: gaps.longest(history, loadEndNs), crashes, unreadKeys };
 }
 
 /** Refreshes the addresses of the nodes, and reports progress, twice a second. */
@@ -198,16 +193,4 @@ async function readAll(
   }
   requester.close();
   return unread;
-}
-
-/** Returns the longest time without an acknowledged write, from 0 to `endNs`, in nanoseconds. */
-export function longestGapNs(history: readonly Operation[], endNs: number): number {
-  const writes = history.filter(({ ok, op }) => ok === true && op !== 'get');
-  const timesNs = writes.map((write) => write.endNs).filter((timeNs) => timeNs < endNs);
-  timesNs.push(endNs);
-  timesNs.sort((a, b) => a - b);
-  return timesNs.reduce(
-    (longest, timeNs, at) => Math.max(longest, timeNs - (timesNs[at - 1] ?? 0)),
-    0,
-  );
 }

@@ -39,6 +39,7 @@ test('the answers to clients are linearizable while nodes are killed under load'
   );
   assert.equal(report.seed, 11);
   assert.ok(report.longestMsWithoutWrite > 0);
+  assert.ok(report.longestGapMsWithoutMajority <= report.longestMsWithoutWrite);
   const { ok, failed, unknown } = report.operations;
   const history = readHistory(await readFile(file, 'utf8'));
   assert.equal(history.length, ok + failed + unknown);
@@ -50,6 +51,7 @@ test('check finds that local reads are not linearizable', async () => {
   const check = (seconds: number) => program.run('check', '--seconds', `${seconds}`, ...flags);
   const { code, stdout } = await runLongEnough(3, check, (it) => it.code !== 0);
   assert.equal(code, 1, stdout);
+  assert.match(stdout, / ms\n {2}a majority existed throughout\n/);
   assert.match(stdout, /\nverdict: NOT linearizable\n$/);
   assert.match(stdout, /no order of these operations explains their answers.*:\n {2}\d+\.\d+ to /);
 });

@@ -4,18 +4,19 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { LetoError } from '../../../src/core/base/errors.js';
 import { errorReply, type Reply } from '../../../src/core/base/index.js';
-import { type ClusterEvent, toStatus } from '../../../src/core/control/index.js';
+import { type ClusterEvent, type NodeState, toStatus } from '../../../src/core/control/index.js';
 import { findCommand, StateMachine } from '../../../src/core/kv/index.js';
-import { judge } from '../../../src/core/linearizability/index.js';
+import { judge, type Operation } from '../../../src/core/linearizability/index.js';
 import {
   type CheckOptions,
   type ClusterUnderTest,
-  longestGapNs,
   runCheck,
 } from '../../../src/programs/check/index.js';
+import { WriteGaps } from '../../../src/programs/check/write-gaps.js';
 import { exampleClusterEvent } from '../../core/control/example-events.js';
 import { clusterView, nodeView } from '../../core/control/fixtures.js';
 import { get, incr, set } from '../../core/linearizability/operations.js';
+import { n1, n2 } from '../../core/raft/node.js';
 import { FakeNode } from './fake-node.js';
 
 const bounds = { configurationsMax: 100_000, isOverdue: () => false };
@@ -60,12 +61,13 @@ async function checkNodes(
 test('a run ends when the signal aborts, reads every key, and is linearizable', async () => {
   const machine = new StateMachine();
   const react = (args: string[]) => run(machine, args);
-  const { history, tally, longestMsWithoutWrite, ...rest } = await checkNodes([react, react], 500);
+  const { history, tally, gap, ...rest } = await checkNodes([react, react], 500);
   assert.deepEqual(rest, { faults: {}, crashes: [], unreadKeys: 0 });
   assert.deepEqual(judge(history, bounds), { type: 'linearizable' });
   // On a busy machine a client may give up before the answer.
   assert.equal(tally.ok + tally.unknown, history.length);
-  assert.ok(longestMsWithoutWrite > 0);
+  assert.ok(gap.longestMsWithoutWrite > 0);
+  assert.equal(gap.longestGapMsWithoutMajority, 0);
   const keys = new Set(history.map(({ key }) => key));
   const last = history.slice(-keys.size);
   assert.deepEqual(
@@ -127,9 +129,36 @@ test('an error of the fault runner ends the load', async () => {
 });
 
 test('the longest time without a write includes the beginning and the end', () => {
+  const longestGapMs = (history: readonly Operation[], endMs: number) => {
+    const inNs = history.map((each) => ({ ...each, endNs: each.endNs * 1e6 }));
+    return new WriteGaps().longest(inNs, endMs * 1e6).longestMsWithoutWrite;
+  };
   const history = [set('a', 1, 10), get('a', 12, 13), incr('1', 20, 25), set('b', 26, 99)];
-  assert.equal(longestGapNs(history, 30), 15);
-  assert.equal(longestGapNs(history, 50), 25);
-  assert.equal(longestGapNs([set('a', 1, 40)], 50), 40);
-  assert.equal(longestGapNs([get('a', 12, 13)], 50), 50);
+  assert.equal(longestGapMs(history, 30), 15);
+  assert.equal(longestGapMs(history, 50), 25);
+  assert.equal(longestGapMs([set('a', 1, 40)], 50), 40);
+  assert.equal(longestGapMs([get('a', 12, 13)], 50), 50);
+});
+
+test('only the time without a connected majority inside the longest gap counts', () => {
+  const gaps = new WriteGaps();
+  const observe = (atMs: number, second: NodeState, cut = false) => {
+    const nodes = [
+      nodeView('n1'),
+      nodeView('n2', { state: second }),
+      nodeView('n3', { state: 'dead' }),
+    ];
+    const links = [{ drop: 0, delayMs: 0, jitterMs: 0, from: n1, to: n2, cut }];
+    gaps.observe(toStatus({ ...clusterView(), nodes, links }, 0), atMs * 1e6);
+  };
+  observe(1, 'dead');
+  observe(5, 'running');
+  observe(20, 'paused');
+  observe(30, 'running', true);
+  observe(40, 'running');
+  observe(95, 'dead');
+  assert.deepEqual(gaps.longest([set('a', 0, 10e6)], 100e6), {
+    longestMsWithoutWrite: 90,
+    longestGapMsWithoutMajority: 25,
+  });
 });

@@ -10,17 +10,17 @@ import {
   type CheckProgress,
   type CheckRun,
   type HistoryRecord,
+  type LongestGap,
   toHistoryRecord,
 } from '../../../check/index.js';
 
 /** The output of `check --json`. */
-export interface CheckReport {
+export interface CheckReport extends LongestGap {
   readonly seed: number;
   readonly seconds: number;
   readonly clients: number;
   readonly operations: CheckProgress['tally'];
   readonly faults: CheckProgress['faults'];
-  readonly longestMsWithoutWrite: number;
   readonly crashes: readonly string[];
   readonly verdict: HistoryVerdict['type'];
   /** Why the verdict is unknown; absent for the other verdicts. */
@@ -38,9 +38,8 @@ export function toCheckReport(
   { seed, seconds, clients }: CheckOptions,
   verdict: HistoryVerdict,
 ): CheckReport {
-  const { tally: operations, faults, crashes } = run;
-  const longestMsWithoutWrite = Math.round(run.longestMsWithoutWrite);
-  const facts = { seed, seconds, clients, operations, faults, longestMsWithoutWrite, crashes };
+  const { tally: operations, faults, crashes, gap } = run;
+  const facts = { seed, seconds, clients, operations, faults, ...gap, crashes };
   if (verdict.type === 'NOT linearizable') {
     const { type, key, operations: shown } = verdict;
     const violation = { key, operations: shown.map(toHistoryRecord) };
@@ -71,11 +70,15 @@ export function progressText({ tally, faults }: CheckProgress): string {
 
 export function checkText(report: CheckReport): string {
   const { seed, seconds, clients, operations, faults, longestMsWithoutWrite } = report;
+  const outageMs = report.longestGapMsWithoutMajority;
   return [
     `seed ${seed}: ${clients} clients for ${seconds} s`,
     `operations: ${tallyText(operations)}`,
     `faults: ${faultsText(faults)}`,
     `longest time without an acknowledged write: ${longestMsWithoutWrite} ms`,
+    outageMs > 0
+      ? `  no majority existed for ${outageMs} ms of it`
+      : '  a majority existed throughout',
     ...report.crashes,
     ...violationLines(report),
     `verdict: ${report.verdict}${report.reason === undefined ? '' : ` (${report.reason})`}`,
