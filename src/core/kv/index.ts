@@ -14,6 +14,7 @@ export {
   type Usage,
 } from './command-spec/command.js';
 export type { WatchedKey } from './commands/fingerprint.js';
+export { timeReply } from './commands/scripts/plain-commands.js';
 export { type SubcommandShape, subcommandCheck } from './commands/subcommands.js';
 export { allCommands, findCommand, joinCommands } from './commands/table.js';
 export { transactionWords, transactionWordsMax } from './commands/transaction.js';

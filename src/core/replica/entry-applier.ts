@@ -10,6 +10,8 @@ import { StateDigests } from './state-digests.js';
 
 /** The work budget for applying entries in one event loop iteration, in steps of about 10 ns. */
 const stepsPerTurnMax = 2_000_000;
+/** Cheap entries, such as SETs, count no steps. After this many, the driver is asked whether the turn is overdue. */
+const entriesPerTimeCheck = 256;
 
 export class EntryApplier {
   readonly digests = new StateDigests();
@@ -28,10 +30,11 @@ export class EntryApplier {
     this.#longTurns.beginTurn();
   }
 
-  /** Applies entries in order, calling `applied` after each. Any that exceed the work budget are postponed. */
+  /** Applies entries in order, calling `applied` after each. Any beyond the work budget or the time limit are postponed. */
   apply(
     entries: readonly Entry[],
     machine: StateMachine,
+    isOverdue: () => boolean,
     applied: (entry: Entry, reply: Reply) => void,
   ): void {
     let spentSteps = 0;
@@ -43,8 +46,14 @@ export class EntryApplier {
       }
       this.digests.applied(entry.index, machine);
       applied(entry, reply);
-      spentSteps += machine.takeSteps();
-      if (spentSteps < stepsPerTurnMax) continue;
+      const steps = machine.takeSteps();
+      spentSteps += steps;
+      const isCheckDue = steps > 0 || entry.index % entriesPerTimeCheck === 0;
+      const isLate = isCheckDue && entry !== entries.at(-1) && isOverdue();
+      if (spentSteps < stepsPerTurnMax && !isLate) continue;
+      // A thread with a backlog never sleeps, so a busy machine may keep it from the CPU for an election timeout.
+      if (isLate && steps > 0)
+        this.#raft.announceLongTurn(this.#raft.state.options.electionTimeoutMsMax);
       this.#raft.postponeAfter(entry.index);
       return;
     }

@@ -53,11 +53,8 @@ export class LogClock {
     const searched = this.#searched;
     const isKept = searched.index > lastApplied && log.matches(searched.index, searched.term);
     let latestMs = isKept ? searched.latestMs : 0;
-    for (
-      let index = (isKept ? searched.index : lastApplied) + 1;
-      index <= log.lastIndex;
-      index += 1
-    ) {
+    const searchedIndex = isKept ? searched.index : lastApplied;
+    for (let index = searchedIndex + 1; index <= log.lastIndex; index += 1) {
       const entry = log.entryAt(index as LogIndex);
       if (entry?.kind === 'command') latestMs = Math.max(latestMs, decodeLogTime(entry.data) ?? 0);
     }

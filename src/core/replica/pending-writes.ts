@@ -40,6 +40,11 @@ export class PendingWrites {
       : (this.#deadlinesMs[this.#finished] as number);
   }
 
+  /** True if the oldest write is committed, and only waits to be applied. */
+  hasCommitted(commitIndex: LogIndex): boolean {
+    return this.size > 0 && (this.#indexes[this.#finished] as LogIndex) <= commitIndex;
+  }
+
   /** Adds a pending write. Writes must be added in increasing `index` order. */
   add(request: Request, index: LogIndex, term: Term, deadlineMs: number): void {
     assert(this.size === 0 || this.#term === term, 'writes of two terms wait', index);

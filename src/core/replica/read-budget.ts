@@ -18,7 +18,8 @@ const stepsPerKey = 16;
 
 export class ReadBudget {
   #keysLeft = readKeysPerTurnMax;
-  #postponed: Request[] = [];
+  #isOverdue = () => false;
+  readonly #postponed: Request[] = [];
   /**
    * Read-only scripts that were aborted for running too long. Each is retried once this node has warned its peers that
    * it will be unresponsive for a while.
@@ -50,7 +51,9 @@ export class ReadBudget {
     const reply = wasLong
       ? machine.read(command, nowMs, dateAheadMs)
       : machine.readIfShort(command, nowMs, dateAheadMs, trialSteps);
-    this.#keysLeft -= command.args.length + machine.takeSteps() / stepsPerKey;
+    const steps = machine.takeSteps();
+    this.#keysLeft -= command.args.length + steps / stepsPerKey;
+    if (steps > 0 && this.#isOverdue()) this.#keysLeft = 0;
     if (reply !== null) return reply;
     this.#long.add(request);
     this.#postponed.push(request);
@@ -58,12 +61,10 @@ export class ReadBudget {
   }
 
   /** Renews the read budget at the start of an event loop turn, and returns the reads that were postponed. */
-  beginTurn(): readonly Request[] {
+  beginTurn(isOverdue: () => boolean): readonly Request[] {
+    this.#isOverdue = isOverdue;
     this.#keysLeft = readKeysPerTurnMax;
     this.#longTurns.beginTurn();
-    if (!this.hasPostponed) return [];
-    const postponed = this.#postponed;
-    this.#postponed = [];
-    return postponed;
+    return this.hasPostponed ? this.#postponed.splice(0) : [];
   }
 }

@@ -3,7 +3,7 @@
 import { defaultRaftOptions, type RaftOptions } from '../raft/index.js';
 
 export interface ReplicaOptions extends RaftOptions {
-  /** The timeout of client requests. After it, a write is answered `uncertain` and a read `notLeader`. */
+  /** The timeout of client requests. After it, an uncommitted write is answered `uncertain` and a read `notLeader`. */
   readonly requestTimeoutMs: number;
   /** How long an admin command may take. Then it is answered `timedOut`. */
   readonly adminTimeoutMs: number;

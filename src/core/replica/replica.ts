@@ -130,7 +130,7 @@ export class Replica {
     return Math.min(
       this.#raft.nextDeadlineMs,
       this.#adminRequests.nextDeadlineMs,
-      this.#writes.nextDeadlineMs,
+      this.#writesDeadlineMs(),
       this.#largeWrites.nextDeadlineMs,
       this.#reads.nextDeadlineMs(this.raftState, this.#retryMs),
       this.#nextTimeProposalMs(),
@@ -197,10 +197,13 @@ export class Replica {
     if (this.raftState.leadership !== this.#leadership) this.#handleLeadershipChange();
   }
 
-  /** Returns the disk writes, messages and client answers that inputs have produced since the last call. */
-  takeEffects(): Effects {
+  /**
+   * Returns the disk writes, messages and client answers that inputs have produced since the last call.
+   * @param isOverdue Called between commands. If it returns true, the rest wait for the next call (see `hasMore`).
+   */
+  takeEffects(isOverdue: () => boolean = () => false): Effects {
     this.#entryApplier.beginTurn();
-    for (const request of this.#readBudget.beginTurn()) this.#read(request);
+    for (const request of this.#readBudget.beginTurn(isOverdue)) this.#read(request);
     this.#proceedWithLargeWrites();
     this.#requestReads(this.#reads.takeGathered(this.raftState, this.#deadlineMs()));
     this.#adminRequests.proceed();
@@ -211,7 +214,7 @@ export class Replica {
     const ready = this.#raft.drainReady();
     // Apply the committed entries before serving reads. Reads rely on `lastApplied`, which Raft has already advanced
     // past these entries.
-    this.#entryApplier.apply(ready.committed, this.machine, (entry, reply) =>
+    this.#entryApplier.apply(ready.committed, this.machine, isOverdue, (entry, reply) =>
       this.#applied(entry, reply),
     );
     for (const result of ready.readResults) this.#handleReadResult(result);
@@ -332,12 +335,9 @@ export class Replica {
       const appended = this.#largeWrites.proceed(log, nowMs);
       if (!appended) return;
       this.#awaitCommit(appended.request, appended.index);
-      this.#release(this.#largeWrites.release(appended.request.client));
+      const held = this.#largeWrites.release(appended.request.client);
+      for (const request of held) this.#handleRequest(request);
     }
-  }
-
-  #release(held: readonly Request[]): void {
-    for (const request of held) this.#handleRequest(request);
   }
 
   /** Fails the writes that are still being split into log entries, and later writes on their connections. */
@@ -395,12 +395,17 @@ export class Replica {
     this.#dropLargeWrites(this.#notLeader());
   }
 
+  /** A committed write has found its quorum, so it does not time out, however slowly this node applies entries. */
+  #writesDeadlineMs(): number {
+    const isApplying = this.#writes.hasCommitted(this.raftState.commitIndex);
+    return isApplying ? Number.POSITIVE_INFINITY : this.#writes.nextDeadlineMs;
+  }
+
   #expire(): void {
     const { nowMs } = this.raftState;
-    this.#answers.addUncertain(this.#writes.takeExpired(nowMs), {
-      type: 'noQuorum',
-      waitedMs: this.#options.requestTimeoutMs,
-    });
+    const waitedMs = this.#options.requestTimeoutMs;
+    if (this.#writesDeadlineMs() <= nowMs)
+      this.#answers.addUncertain(this.#writes.takeExpired(nowMs), { type: 'noQuorum', waitedMs });
     if (this.#largeWrites.nextDeadlineMs <= nowMs)
       this.#dropLargeWrites({ type: 'notLeader', leader: null });
     for (const request of this.#reads.takeExpired(nowMs))

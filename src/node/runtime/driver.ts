@@ -46,6 +46,11 @@ export interface EffectHandlers {
 
 /** How long the node may process client requests before it yields, so that heartbeats are not delayed. */
 const turnMsMax = 5;
+/**
+ * How long a turn may run commands. The replica's own budget counts steps, which take many times longer than estimated
+ * on a busy machine, or before V8 has optimized the Lua interpreter.
+ */
+const commandsMsMax = 20;
 /** How many requests are handled between two checks of the clock. */
 const requestsPerClockCheck = 32;
 /** A request with more arguments than this may take long, so the clock is checked after it. */
@@ -90,6 +95,13 @@ export class Driver {
   #timerDueMs = Number.POSITIVE_INFINITY;
   readonly #clockReader: ClockReader;
   readonly #rest: RestDetector;
+  /** The `performance.now()` time at which this turn stops running commands. Null until the replica first asks. */
+  #commandsEndMs: number | null = null;
+  readonly #isOverdue = () => {
+    const nowMs = performance.now();
+    this.#commandsEndMs ??= nowMs + commandsMsMax;
+    return nowMs >= this.#commandsEndMs;
+  };
 
   constructor(
     replica: Replica,
@@ -296,7 +308,8 @@ export class Driver {
   }
 
   #endTurn(): void {
-    const effects = this.#replica.takeEffects();
+    const effects = this.#replica.takeEffects(this.#isOverdue);
+    this.#commandsEndMs = null;
     this.#rest.turnTaken(effects);
     const { isAtRest } = this.#rest;
     if (!isAtRest) this.#effectHandlers.turnTaken(effects);

@@ -5,10 +5,8 @@
 
 import { setImmediate } from 'node:timers/promises';
 import {
-  arrayReply,
   assertPresent,
   type ByteString,
-  bulkReply,
   crc32cOfString,
   errorReply,
   LetoError,
@@ -21,6 +19,7 @@ import {
   hasRightArity,
   type StateMachine,
   StateMachineRestorer,
+  timeReply,
   unknownCommand,
   wrongArity,
 } from '../../core/kv/index.js';
@@ -78,11 +77,7 @@ export class FrozenState {
 
   #answer(name: ByteString, args: readonly ByteString[]): Reply {
     const machine = this.#restored;
-    if (name === 'TIME') {
-      const dateMs = machine.logTimeMs + this.#dateAheadMs;
-      const parts = [Math.floor(dateMs / 1000), (dateMs % 1000) * 1000];
-      return arrayReply(parts.map((part) => bulkReply(`${part}`)));
-    }
+    if (name === 'TIME') return timeReply(machine.logTimeMs + this.#dateAheadMs);
     if (name === 'SELECT') {
       if (Number(args[0]) >= databaseCount) return errorReply('ERR DB index is out of range');
       this.#database = Number(args[0]);

@@ -2,19 +2,20 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { Engine } from '../../../src/core/lua/index.js';
 import type { Cluster } from '../raft/cluster.js';
 import { n2 } from '../raft/node.js';
-import { connection, type ReplicaNode, threeReplicas } from './replica-node.js';
+import { connection, oneReplica, type ReplicaNode, threeReplicas } from './replica-node.js';
 
 const members = Array.from({ length: 2000 }, (_, at) => `m${at}`).join(' ');
 
 /** Lets the leader take one turn in which a heartbeat is due, and the others answer it. */
-function turnOfLeader(cluster: Cluster<ReplicaNode>) {
+function turnOfLeader(cluster: Cluster<ReplicaNode>, isOverdue?: () => boolean) {
   const { leader } = cluster;
   cluster.nowMs += leader.options.heartbeatIntervalMs;
   leader.setClock(cluster.nowMs);
   leader.tick();
-  const { messages, answers } = leader.turn();
+  const { messages, answers } = leader.turn(isOverdue);
   for (const message of messages) cluster.member(message.to).step(message);
   for (const member of cluster.members)
     if (member !== leader) for (const reply of member.run()) leader.step(reply);
@@ -94,3 +95,36 @@ for (const [title, line, isAnnounced] of [
     for (const node of cluster.members)
       assert.equal(node.value('n'), line.startsWith('eval_ro') ? undefined : '1');
   });
+
+for (const line of ['eval TEXT 0', 'script load TEXT'])
+  test(`a long text is announced before it is compiled: ${line}`, (t) => {
+    const node = oneReplica();
+    const compile = t.mock.method(Engine.prototype, 'compile');
+    const request = node.send(connection(), line.replace('TEXT', `--${'x'.repeat(20_000)}`));
+    while (node.state.announcementCount === 0) {
+      node.turn();
+      assert.equal(compile.mock.callCount(), 0);
+    }
+    node.run();
+    assert.match(node.outcome(request)?.type ?? '', /null|bulk/);
+  });
+
+test('a leader that is slow to apply scripts warns its peers, and no committed write times out', () => {
+  const cluster = threeReplicas();
+  const { leader } = cluster;
+  const count = (2 * leader.options.requestTimeoutMs) / leader.options.heartbeatIntervalMs;
+  const line = "eval return(redis.call('incr','n')) 0";
+  const requests = Array.from({ length: count }, () => leader.send(connection(), line));
+  while (leader.answers.length < count) {
+    const { last, answers } = turnOfLeader(cluster, () => true);
+    assert.ok(answers.length <= 1);
+    if (leader.answers.length > 1) assert.equal(last, 'LongTurn');
+  }
+  for (const request of requests) assert.equal(leader.outcome(request)?.type, 'integer');
+});
+
+test('a few plain SETs do not ask for the time', () => {
+  const cluster = threeReplicas();
+  for (let at = 0; at < 100; at += 1) cluster.leader.send(connection(), 'set a 1');
+  while (cluster.leader.answers.length < 100) turnOfLeader(cluster, () => assert.fail('asked'));
+});

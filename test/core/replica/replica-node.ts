@@ -128,8 +128,8 @@ export class ReplicaNode implements Member {
   }
 
   /** Takes effects once and carries them out. */
-  turn(): Effects {
-    const effects = this.replica.takeEffects();
+  turn(isOverdue?: () => boolean): Effects {
+    const effects = this.replica.takeEffects(isOverdue);
     for (const answer of effects.answers) this.answers.push(answer);
     this.adminAnswers.push(...effects.adminAnswers);
     this.events.push(...effects.events);

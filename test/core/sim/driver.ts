@@ -55,6 +55,7 @@ interface DriverContext {
 
 /** The most times that one turn takes effects while more are ready. */
 const turnsMax = 10_000;
+const overdueOneIn = 16;
 
 /** Hands a node its gathered inputs, takes its effects and carries them out. */
 export class Driver {
@@ -73,6 +74,7 @@ export class Driver {
     const inputs = node.takeInbox();
     const { hasWeight } = this.#world;
     node.turnBytes = 0;
+    node.appliedBeforeTurn = replica.raftState.lastApplied;
     for (const input of inputs) {
       // A heartbeat that waited in the same inbox has reset the timer.
       if (input.type === 'electionTimeout' && !this.#world.mayTimeOut(node)) continue;
@@ -101,10 +103,12 @@ export class Driver {
   /** Takes the effects of a turn, and weighs the turn where work takes time. */
   #takeEffects(node: SimNode, replica: Replica): Effects {
     const { hasWeight, settings, prng } = this.#world;
-    if (!hasWeight) return replica.takeEffects();
+    // A busy machine ends a turn early. The hash decides, so that this draws no number from the seed.
+    const isOverdue = () => this.hash % overdueOneIn === 0;
+    if (!hasWeight) return replica.takeEffects(isOverdue);
     const { lastApplied } = replica.raftState;
     const longTurnMs = longTurnMsOf(replica, settings.replica);
-    const effects = replica.takeEffects();
+    const effects = replica.takeEffects(isOverdue);
     node.turnBytes += bytesOfEffects(effects, replica.raftState, lastApplied);
     const isLong = longTurnMs > 0 && replica.raftState.lastApplied > lastApplied;
     node.longTurnMs = isLong ? longTurnMs * prng.next() : 0;

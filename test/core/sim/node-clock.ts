@@ -33,6 +33,8 @@ export class PrivateClock implements NodeClock {
   toldDateMs = startDateMs;
   readonly #bornAtMs: number;
   #startMs: number;
+  /** By how much the date was set, apart from the monotonic clock. */
+  #dateSetMs = 0;
   readonly #rate: number;
 
   constructor(bornAtMs: number, startMs: number, rate: number) {
@@ -44,9 +46,10 @@ export class PrivateClock implements NodeClock {
   /** Others have clocks of their own, so they do not hear of it. */
   countChange(): void {}
 
-  /** Moves the clock forward. It never goes back within a life. */
+  /** Moves the clock forward. It never goes back within a life, but the date may stay, go back or run ahead. */
   jump(byMs: number): void {
     this.#startMs += byMs;
+    this.#dateSetMs += ((Math.floor(byMs) % 4) - 2) * byMs;
   }
 
   at(worldMs: number): number {
@@ -58,7 +61,7 @@ export class PrivateClock implements NodeClock {
   }
 
   tell(replica: Replica, worldMs: number): void {
-    this.toldDateMs = startDateMs + Math.floor(worldMs + this.#startMs);
+    this.toldDateMs = startDateMs + Math.floor(worldMs + this.#startMs + this.#dateSetMs);
     replica.handle({ type: 'clock', nowMs: this.at(worldMs), dateMs: this.toldDateMs });
   }
 }

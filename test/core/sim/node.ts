@@ -21,6 +21,8 @@ export class SimNode extends VirtualNode {
   pausedUntilMs = 0;
   /** The number of bytes that the last turn handled. Counted only when they have weight. */
   turnBytes = 0;
+  /** `lastApplied` when the last turn began. */
+  appliedBeforeTurn = 0;
   /** How long the last turn took because of a command that looks at much. */
   longTurnMs = 0;
   /** How many effects the node still carries out before it crashes. -1 when no crash is planned. */

@@ -399,3 +399,22 @@ test('a write is timed in cluster time, and a jump of the clock adds nothing', a
   }
   assert.deepEqual(waitedMs, [0, 5, 55]);
 });
+
+for (const name of ['eval', 'eval_ro'])
+  test(`on a slow machine, a pipeline of ${name} is spread over many turns`, async (t) => {
+    const node = drive(t);
+    await lead(node);
+    let nowMs = performance.now();
+    t.mock.method(performance, 'now', () => {
+      nowMs += 15;
+      return nowMs;
+    });
+    for (let at = 0; at < 20; at += 1)
+      node.driver.request(request(connection(), `${name} return(1) 0`));
+    const { batches } = node.handlers;
+    while (batches.flat().length < 20) {
+      await turns(1);
+      node.handlers.sync();
+    }
+    for (const { length } of batches) assert.ok(length <= 3, `${length} in one turn`);
+  });

@@ -53,3 +53,41 @@ test('TIME of a script is the date', async (t) => {
   await client.ask('auth ann x');
   assert.deepEqual(await client.ask(line), ['1700000000', '0']);
 });
+
+for (const at of [0, 1] as const)
+  test(`all dates follow a clock that is set, on a ${at === 0 ? 'leader' : 'follower'}`, async (t) => {
+    let nowS = 1_700_000_000;
+    t.mock.method(Date, 'now', () => nowS * 1000);
+    const { nodes } = await startElected(t, { settings: { follower: 'proxy' } });
+    const client = await nodes[at].connect(t);
+    const shows = async (line: string, text: string) =>
+      assert.match(String(await client.ask(line)), new RegExp(text), line);
+    const logStartMs = async () =>
+      Number(/log_start_ms:(\d+)/.exec(`${await client.ask('info all')}`)?.[1]);
+    await client.ask(`set old 1 exat ${nowS + 500}`);
+    for (const byS of [3600, -7200]) {
+      await client.ask('ttl old');
+      const beforeMs = await logStartMs();
+      nowS += byS;
+      assert.equal(await logStartMs(), beforeMs + byS * 1000);
+      await shows('time', `^${nowS},`);
+      await shows('info server', `server_time_usec:${nowS}`);
+      for (const name of ['eval', 'eval_ro'])
+        await shows(`${name} return(redis.call('time')) 0`, `^${nowS},`);
+      for (const line of ['multi', 'time', `set a 1 exat ${nowS + 100}`]) await client.ask(line);
+      await shows('exec', `^${nowS},`);
+      assert.equal(await client.ask('ttl a'), 100);
+      assert.equal(await client.ask('expiretime a'), nowS + 100);
+      assert.equal(await client.ask('ttl old'), 500);
+      await shows(`xadd new${byS} * f v`, `^${nowS}000-0`);
+      await client.ask(`xgroup create new${byS} g 0`);
+      await client.ask(`xreadgroup group g c streams new${byS} >`);
+      await shows(`xinfo stream new${byS} full`, `,c,${nowS}000,.*seen-time,${nowS}000,`);
+      await shows(
+        `eval return(redis.call('xinfo','stream','new${byS}','full')) 0`,
+        'seen-time,\\d{1,6},',
+      );
+      // The IDs of one stream never fall.
+      await shows('xadd kept * f v', '^1700003600000-');
+    }
+  });

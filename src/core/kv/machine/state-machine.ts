@@ -172,8 +172,7 @@ export class StateMachine {
     assert(command.spec.kind === 'write', 'the log holds a read', command.spec.name);
     if (ruleSet !== undefined && ruleSet > this.keyspace.rules.number)
       this.keyspace.rules = findRuleSet(this.ruleSets, ruleSet);
-    if (logTimeMs > this.logTimeMs) this.#advanceTo(logTimeMs);
-    this.keyspace.removeExpired();
+    this.#applyTime(logTimeMs);
     if (dateMs !== undefined) this.keyspace.dateAheadMs = dateMs - logTimeMs;
     if (session === null) return this.runWithin(usedBytesMax, command);
     return this.sessions.runOnce(session, this.logTimeMs, () =>
@@ -213,7 +212,10 @@ export class StateMachine {
   }
 
   #applyTime(logTimeMs: number): Reply {
-    if (logTimeMs > this.logTimeMs) this.#advanceTo(logTimeMs);
+    if (logTimeMs > this.logTimeMs) {
+      this.keyspace.logTimeMs = logTimeMs;
+      this.sessions.expire(logTimeMs);
+    }
     this.keyspace.removeExpired();
     return okReply;
   }
@@ -247,10 +249,12 @@ export class StateMachine {
     const { keyspace } = this;
     const { rules } = keyspace;
     keyspace.rules = this.ruleSets.at(-1) ?? rules;
+    keyspace.isReading = true;
     try {
       return look();
     } finally {
       keyspace.rules = rules;
+      keyspace.isReading = false;
     }
   }
 
@@ -344,11 +348,6 @@ export class StateMachine {
    */
   beginSnapshot(): StateMachineSnapshot {
     return new StateMachineSnapshot(this.keyspace, this.sessions, this.parts.unfinished);
-  }
-
-  #advanceTo(logTimeMs: number): void {
-    this.keyspace.logTimeMs = logTimeMs;
-    this.sessions.expire(logTimeMs);
   }
 }
 

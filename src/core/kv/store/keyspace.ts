@@ -38,6 +38,8 @@ export class Keyspace implements DatabaseOwner {
   rules = firstRuleSet;
   /** Unix time minus the replicated clock, or null if unknown. It is set for each command and is not replicated. */
   dateAheadMs: number | null = null;
+  /** @internal True while a read runs outside the log. Not replicated. */
+  isReading = false;
   /** Generates keyspace notifications. Null while they are off. Not replicated. */
   events: KeyEvents | null = null;
   /** @internal */

@@ -43,6 +43,8 @@ export interface DatabaseOwner {
   readonly logTimeMs: number;
   /** Unix time minus `logTimeMs`, in ms. Null if the running command carries no wall-clock time. */
   readonly dateAheadMs: number | null;
+  /** @internal True while a read runs outside the log. */
+  readonly isReading: boolean;
   /** The estimated memory of all databases, in bytes. */
   readonly usedBytes: number;
   /** Generates keyspace notifications. Null while they are off. */

@@ -231,7 +231,7 @@ function raftSection(context: NodeContext): Record<string, string | number> {
     raft_messages_received: messagesReceived,
     // The Unix time at which the replicated clock for key expiry read 0, as of the latest command. Data exports need it
     // to convert that clock's times to dates.
-    raft_log_start_ms: machine.keyspace.dateAheadMs ?? Date.now() - context.replica.logTimeMs,
+    raft_log_start_ms: logStartMsOf(context),
     raft_rule_set: machine.keyspace.rules.number,
     raft_rule_set_max: machine.ruleSets.length,
   };
@@ -246,4 +246,14 @@ function keyspaceSection({ replica }: NodeContext): Record<string, string | numb
         `keys=${size},expires=${expiringSize},avg_ttl=0`,
       ]),
   );
+}
+
+/** An idle node reads its clocks once a second, so its log time may be this old without the date having moved. */
+const logTimeAgeMsMax = 1100;
+
+/** Returns the date of log time 0. That of the last command is exact, but holds only until the system clock jumps. */
+function logStartMsOf({ replica }: NodeContext): number {
+  const measuredMs = Date.now() - replica.logTimeMs;
+  const lastMs = replica.machine.keyspace.dateAheadMs ?? measuredMs;
+  return Math.abs(lastMs - measuredMs) <= logTimeAgeMsMax ? lastMs : measuredMs;
 }

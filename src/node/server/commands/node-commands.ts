@@ -1,23 +1,28 @@
 /** TIME, LOLWUT and DEBUG. */
 
 import {
-  arrayReply,
   bulkReply,
   errorReply,
   notAnIntegerReply,
   okReply,
   type Reply,
 } from '../../../core/base/index.js';
+import { timeReply } from '../../../core/kv/index.js';
 import { PendingReply } from '../client/pending-command.js';
 import { redisVersion } from './info.js';
 import type { Args, CommandContext, ServerCommand } from './server-command.js';
 import { withSubcommands } from './subcommands.js';
 
-/** TIME: this node's wall-clock time, which may differ from that of other nodes. */
+/** Unix time minus the monotonic clock, in microseconds. It changes when the machine sleeps or its clock is set. */
+let originUs = Math.floor(performance.timeOrigin * 1000);
+
+/** TIME: this node's date, as EXAT and INFO use it. The monotonic clock only supplies the fraction of a millisecond. */
 function showTime(): Reply {
-  const nowMs = performance.timeOrigin + performance.now();
-  const [seconds, microseconds] = [Math.floor(nowMs / 1000), Math.floor((nowMs % 1000) * 1000)];
-  return arrayReply([bulkReply(`${seconds}`), bulkReply(`${microseconds}`)]);
+  const dateUs = Date.now() * 1000;
+  const elapsedUs = Math.floor(performance.now() * 1000);
+  const nowUs = Math.min(Math.max(originUs + elapsedUs, dateUs), dateUs + 999);
+  originUs = nowUs - elapsedUs;
+  return timeReply(dateUs / 1000, nowUs - dateUs);
 }
 
 const raft = [

@@ -54,9 +54,12 @@ export class Bounds {
    * timeouts: one for its index, and one until that index is applied. A large write, and requests
    * behind it, may wait for as long as the large writes of a leader get on.
    */
-  afterTick(node: SimNode, { nowMs, leadership }: Readonly<RaftState>): void {
+  afterTick(node: SimNode, { nowMs, leadership, commitIndex }: Readonly<RaftState>): void {
     const { requestTimeoutMs } = this.#limits;
-    for (const operation of node.openOperations) {
+    // Writes do not time out while committed ones wait to be applied.
+    const wasApplying = leadership !== null && node.appliedBeforeTurn < commitIndex;
+    const mayTimeOut = ({ command }: Operation) => !wasApplying || command.spec.kind === 'read';
+    for (const operation of [...node.openOperations].filter(mayTimeOut)) {
       if (nowMs - operation.handledAtMs <= requestTimeoutMs) continue;
       const isHeld = this.#mayBeHeld(operation);
       if (isHeld && leadership !== null) continue;

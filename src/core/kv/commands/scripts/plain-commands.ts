@@ -134,7 +134,7 @@ function select([text = '']: Args, scope: PlainScope): Reply {
  * Formats the reply to TIME, which is frozen during a script as in Redis. `dateMs` is Unix time or, if the script's log
  * entry carries none, the replicated clock that is used for key expiry.
  */
-function timeReply(dateMs: number): Reply {
+export function timeReply(dateMs: number, fractionUs = 0): Reply {
   const [seconds, milliseconds] = [Math.floor(dateMs / 1000), dateMs % 1000];
-  return arrayReply([bulkReply(`${seconds}`), bulkReply(`${milliseconds * 1000}`)]);
+  return arrayReply([bulkReply(`${seconds}`), bulkReply(`${milliseconds * 1000 + fractionUs}`)]);
 }

@@ -1,7 +1,7 @@
 /** Compiles and runs EVAL scripts. The map from SHA-1 to source is in store/script-cache.ts. */
 
 import { type ByteString, errorReply, type Reply } from '../../../base/index.js';
-import { LuaError, ScriptLimitError, sha1 } from '../../../lua/index.js';
+import { compileSteps, LuaError, ScriptLimitError, sha1 } from '../../../lua/index.js';
 import type { FindCommand } from '../../command-spec/command.js';
 import type { RedisVersion } from '../../rule-sets.js';
 import type { Store } from '../../store/store.js';
@@ -15,6 +15,7 @@ import {
 import { RedisEngine, type RunScope } from './redis-engine.js';
 import { readHeader } from './script-header.js';
 import { onOneLine } from './script-replies.js';
+import { trialEnded } from './trial.js';
 
 const scriptSource = '@user_script';
 
@@ -30,7 +31,7 @@ export class ScriptRunner {
 
   /** Returns a script that is ready to run, or the error reply when it is not valid. */
   load(store: Store, body: ByteString): Script | Reply {
-    const script = this.#compile(body);
+    const script = this.#compile(store, body);
     const isWarm = !('type' in script) && store.scripts.isRecent(script.sha, warmBytesMax);
     // The shebang line is parsed on every call, so it counts toward the command's cost even if the script is cached.
     const header = body.startsWith('#!') ? body.slice(0, body.indexOf('\n')) : '';
@@ -38,12 +39,15 @@ export class ScriptRunner {
     return script;
   }
 
-  #compile(body: ByteString): Script | Reply {
+  #compile({ owner, scripts }: Store, body: ByteString): Script | Reply {
     const header = readHeader(body);
     if ('type' in header) return header;
     const { text, isReadOnly } = header;
     try {
       return this.#texts.use('script', this.#redis.version, body, () => {
+        // Compiling cannot be interrupted, so the peers must be warned of a long text beforehand.
+        if (scripts.spentSteps + compileSteps(body) > (owner.trialEndSteps ?? Infinity))
+          throw trialEnded;
         const program = this.#redis.engine.compile(text, scriptSource);
         return { sha: sha1(body), program, isReadOnly };
       });

@@ -39,9 +39,10 @@ function classify(commands: readonly (readonly ByteString[])[], find: FindComman
   for (const words of commands) {
     const at = words[0]?.toLowerCase().startsWith('for_user') ? 2 : 0;
     const name = words[at]?.toLowerCase() ?? '';
-    if (name === 'function' && words[at + 1]?.toLowerCase() === 'load') return 'unlimited';
+    const isLoadOf = (what: string) => name === what && words[at + 1]?.toLowerCase() === 'load';
+    if (isLoadOf('function')) return 'unlimited';
     const spec = find(name);
-    if (spec?.runsScript?.(words.slice(at + 1))) scriptCount += 1;
+    if (isLoadOf('script') || spec?.runsScript?.(words.slice(at + 1))) scriptCount += 1;
     isLasting ||= spec?.cannotBeUndone ?? false;
   }
   if (scriptCount === 0) return 'none';

@@ -57,7 +57,17 @@ function briefly(stream: Stream): Reply {
   });
 }
 
-function inFull(stream: Stream, countMax: number, hasActivity: boolean): Reply {
+function inFull(stream: Stream, countMax: number, hasActivity: boolean, aheadMs: number): Reply {
+  const pendingReply = (all: Iterable<Pending>, hasNames: boolean): Reply => {
+    const shown: Reply[] = [];
+    for (const { id, consumer, deliveredMs, deliveries } of all) {
+      if (shown.length >= countMax) break;
+      const name = hasNames ? [bulkReply(consumer)] : [];
+      const counts = [integerReply(deliveredMs + aheadMs), integerReply(deliveries)];
+      shown.push(arrayReply([idReply(id), ...name, ...counts]));
+    }
+    return arrayReply(shown);
+  };
   return fieldsReply({
     ...describeStream(stream),
     entries: arrayReply(stream.range(0n, idMax, countMax).map(entryReply)),
@@ -70,15 +80,15 @@ function inFull(stream: Stream, countMax: number, hasActivity: boolean): Reply {
           'entries-read': group.entriesRead,
           lag: lagOf(stream, group),
           'pel-count': group.pendingCount,
-          pending: pendingReply(group.pendingFrom(0n), countMax, true),
+          pending: pendingReply(group.pendingFrom(0n), true),
           consumers: arrayReply(
             group.consumers.map((consumer) =>
               fieldsReply({
                 name: consumer.name,
-                'seen-time': consumer.seenMs,
-                ...(hasActivity && { 'active-time': consumer.seenMs }),
+                'seen-time': consumer.seenMs + aheadMs,
+                ...(hasActivity && { 'active-time': consumer.seenMs + aheadMs }),
                 'pel-count': consumer.ids.size,
-                pending: pendingReply(group.pendingFrom(0n, consumer), countMax, false),
+                pending: pendingReply(group.pendingFrom(0n, consumer), false),
               }),
             ),
           ),
@@ -86,17 +96,6 @@ function inFull(stream: Stream, countMax: number, hasActivity: boolean): Reply {
       }),
     ),
   });
-}
-
-function pendingReply(pending: Iterable<Pending>, countMax: number, hasNames: boolean): Reply {
-  const shown: Reply[] = [];
-  for (const { id, consumer, deliveredMs, deliveries } of pending) {
-    if (shown.length >= countMax) break;
-    const name = hasNames ? [bulkReply(consumer)] : [];
-    const counts = [integerReply(deliveredMs), integerReply(deliveries)];
-    shown.push(arrayReply([idReply(id), ...name, ...counts]));
-  }
-  return arrayReply(shown);
 }
 
 function describeGroups(stream: Stream): Reply {
@@ -132,7 +131,7 @@ function describeConsumers(
   );
 }
 
-function runStream(stream: Stream, options: Args, hasActivity: boolean): Reply {
+function runStream(stream: Stream, options: Args, hasActivity: boolean, aheadMs: number): Reply {
   if (options.length === 0) return briefly(stream);
   const [full = '', count = 'count', digits = String(shownDefault)] = options;
   const isKnown = full.toLowerCase() === 'full' && count.toLowerCase() === 'count';
@@ -141,8 +140,7 @@ function runStream(stream: Stream, options: Args, hasActivity: boolean): Reply {
       "ERR unknown subcommand or wrong number of arguments for 'STREAM'. Try XINFO HELP.",
     );
   const countMax = numberOf(digits);
-  if (countMax === 0) return inFull(stream, Number.POSITIVE_INFINITY, hasActivity);
-  return inFull(stream, countMax < 0 ? shownDefault : countMax, hasActivity);
+  return inFull(stream, countMax < 0 ? shownDefault : countMax || Infinity, hasActivity, aheadMs);
 }
 
 const subcommands: Readonly<Record<string, SubcommandShape>> = {
@@ -159,7 +157,9 @@ function runXinfo(store: Store, [word = '', ...args]: Args, nowMs: number): Repl
   // Redis 7.2 reports a consumer's last successful read (active-time) besides its last attempt (seen-time). We report
   // one timestamp for both, as Redis does for data from an older version.
   const hasActivity = store.owner.rules.redisVersion !== '7.0.0';
-  if (subcommand === 'stream') return runStream(stream, args.slice(1), hasActivity);
+  // In a log entry the times stay in log time, since a script may store them and old logs must replay unchanged.
+  const aheadMs = store.owner.isReading ? (store.owner.dateAheadMs ?? 0) : 0;
+  if (subcommand === 'stream') return runStream(stream, args.slice(1), hasActivity, aheadMs);
   if (subcommand === 'groups') return describeGroups(stream);
   return describeConsumers(groupOf(store, key, name), nowMs, hasActivity);
 }
