@@ -32,6 +32,7 @@ import {
   writeIdentity,
 } from './identity.js';
 import { databaseName, loadLevelDb } from './leveldb/database.js';
+import { lacksLog } from './leveldb/database-files.js';
 import { claimData, whileUnused } from './leveldb/database-lock.js';
 import { inspectUnlocked } from './verify/inspect-store.js';
 import { nothingExpected } from './verify/verify-content.js';
@@ -101,10 +102,12 @@ export class DataFolder {
    */
   checkInPlace(): void {
     const { folder } = this.#options;
-    const paths = [folder, identityPath(folder), join(folder, databaseName, 'CURRENT')];
+    const location = join(folder, databaseName);
+    const paths = [folder, identityPath(folder), join(location, 'CURRENT')];
     const files = [...paths.map((path) => new BlockingFile(path, 'r')), ...this.store.files];
     const removed = files.find((file) => file.isRemoved);
     if (removed) throw dataRemoved(removed.path);
+    if (lacksLog(location)) throw dataRemoved(join(location, '*.log'));
   }
 
   /** Saves the database's write count in node.json and closes the database. `keepsIdentity` skips the saving. */

@@ -210,11 +210,11 @@ export class DiskStore implements LogStore {
     });
   }
 
-  /** The files that hold the log and the current snapshot, apart from LevelDB's. */
+  /** The files in use, apart from LevelDB's. Only the mark is always open, and so reveals any swap of the folder. */
   get files(): BlockingFile[] {
     const { slot, installedChunks } = this.#content.slots;
     const filed = filedBytesOf(installedChunks) > 0 ? [this.#chunkFiles.fileOf(slot)] : [];
-    return [...this.#log.files, ...filed];
+    return [...this.#log.files, ...filed, this.#mark.file];
   }
 
   /** Sets the callback for when a write has to wait for a free file descriptor. */

@@ -3,8 +3,9 @@
 import { truncate } from 'node:fs/promises';
 import { join } from 'node:path';
 import { deleteFile, isDiskFull, isFlushing } from '../platform/index.js';
+import { syncPath } from './files/blocking-file.js';
 import { type Database, metaKey, openDatabase, readAheadBytes } from './leveldb/database.js';
-import type { StoredDatabase } from './leveldb/database-files.js';
+import { logPathsIn, type StoredDatabase } from './leveldb/database-files.js';
 import { upgradeDatabase } from './leveldb/upgrade.js';
 import { storeMarkOf } from './log/log-record.js';
 import { hasGrown } from './log/read-segments.js';
@@ -38,7 +39,7 @@ export async function openStore(location: string, expected: Expected): Promise<O
   const { database: stored, content: inspected } = await inspectUnlocked(location, expected);
   const database = await openSoundDatabase(location, stored).catch(async (error) => {
     // LevelDB takes its lock before it writes, so this error also proves that no other process uses the files.
-    if (inspected && isDiskFull(error)) await deleteSpareFiles(location, inspected);
+    if (isDiskFull(error)) await deleteSpareFiles(location, expected);
     throw error;
   });
   try {
@@ -123,7 +124,12 @@ function deleteSpareSnapshot(location: string, { meta }: VerifiedContent): Promi
   return deleteFile(join(location, chunkFileNames[otherSlot(meta.snapshot.slot)]));
 }
 
-async function deleteSpareFiles(location: string, verified: VerifiedContent): Promise<void> {
+async function deleteSpareFiles(location: string, expected: Expected): Promise<void> {
+  // The meta record says which files are spare, so it must be current and durable. The last owner of the data may have
+  // written one since the first inspection, and may have died before syncing it.
+  const { content: verified } = await inspectUnlocked(location, expected);
+  if (!verified) return;
+  for (const path of logPathsIn(location)) syncPath(path);
   await deleteSpareSnapshot(location, verified);
   for (const { number } of [...verified.log.obsolete, ...verified.log.unused])
     await deleteFile(segmentPath(join(location, segmentsName), number));

@@ -29,17 +29,17 @@ export class BlockingFile {
   write(bytes: Uint8Array, position: number): void {
     // Loop because a write may be partial.
     for (let at = 0; at < bytes.length; )
-      at += writeSync(this.#open(), bytes, at, bytes.length - at, position + at);
+      at += writeSync(this.open(), bytes, at, bytes.length - at, position + at);
   }
 
   sync(): void {
-    syncFile(this.#open());
+    syncFile(this.open());
   }
 
   /** Fills `bytes` from `position`. If the file ends early, the rest of `bytes` is left unchanged. */
   read(bytes: Uint8Array, position: number): void {
     for (let at = 0; at < bytes.length; ) {
-      const count = readSync(this.#open(), bytes, at, bytes.length - at, position + at);
+      const count = readSync(this.open(), bytes, at, bytes.length - at, position + at);
       if (count === 0) return;
       at += count;
     }
@@ -51,8 +51,18 @@ export class BlockingFile {
     this.#descriptor = null;
   }
 
-  #open(): number {
+  open(): number {
     this.#descriptor ??= openSync(this.path, this.#flags, fileMode);
     return this.#descriptor;
+  }
+}
+
+/** Syncs a file that an earlier process may have left only in the page cache. */
+export function syncPath(path: string): void {
+  const file = new BlockingFile(path, 'r+');
+  try {
+    file.sync();
+  } finally {
+    file.close();
   }
 }

@@ -4,6 +4,7 @@
  * verify-content.ts checks the contents of the records.
  */
 
+import { readdirSync } from 'node:fs';
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { ByteString } from '../../../core/base/index.js';
@@ -11,7 +12,7 @@ import { damaged, toBuffer, toByteString } from '../../codec/index.js';
 import { dataDamaged, toReadError } from '../data-errors.js';
 import { checkFileVersion } from '../files/file-version.js';
 import { listSegmentNames, segmentsName } from '../log/segment-file.js';
-import { markName } from '../log/synced-mark.js';
+import { markName, nothingSynced, readSynced } from '../log/synced-mark.js';
 import { chunkFileNames } from '../snapshots/chunk-files.js';
 import { type DatabaseRecord, metaKey, type RecordVisitor } from './database.js';
 import { type Manifest, readManifest } from './manifest-file.js';
@@ -51,10 +52,25 @@ export async function readDatabase(location: string): Promise<StoredDatabase> {
   const logs = logsFrom(manifest.logNumber, names);
   checkPresent(location, logs, fileName(manifest.logNumber, '.log'), manifestName);
   const scan = new WriteAheadLogScan((write) => visitWrite(write, latest.take));
-  // Only data without synced.mark, which counts the batches, needs a search for those after a damaged one.
-  const searches = !names.includes(markName);
+  // Only data without a sound synced.mark, which counts the batches, needs a search for those after a damaged one.
+  const searches = (await readSynced(location)) === nothingSynced;
   for (const name of logs) await readAs(join(location, name), (log) => scan.take(log, searches));
   return { records: latest.sorted(), logNames: logs.join(' or '), manifestPath, manifest };
+}
+
+/** Lists the write-ahead logs. An open database always has one. */
+export function logPathsIn(location: string): string[] {
+  return logsFrom(0, readdirSync(location)).map((name) => join(location, name));
+}
+
+/** True if LevelDB's write-ahead log was deleted, as a clean-up of `*.log` does. False if that cannot be found out. */
+export function lacksLog(location: string): boolean {
+  try {
+    // A single listing may miss both files while LevelDB replaces its log.
+    return logPathsIn(location).length === 0 && logPathsIn(location).length === 0;
+  } catch {
+    return false;
+  }
 }
 
 /** Keeps the latest version of each record. */

@@ -7,7 +7,7 @@ import { open, readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { createFolder, deleteFile, syncFolder } from '../../platform/index.js';
-import { BlockingFile } from '../files/blocking-file.js';
+import { BlockingFile, syncPath } from '../files/blocking-file.js';
 
 export interface SegmentSize {
   readonly number: number;
@@ -125,14 +125,8 @@ export function syncSegments(
   { segments, unused }: Record<'segments' | 'unused', readonly SegmentSize[]>,
 ): void {
   // Include the second-to-last segment, whose end-of-segment record may not be synced yet.
-  for (const { number } of [...segments.slice(-2), ...unused]) {
-    const file = new SegmentFile(folder, number);
-    try {
-      file.sync();
-    } finally {
-      file.close();
-    }
-  }
+  for (const { number } of [...segments.slice(-2), ...unused])
+    syncPath(segmentPath(folder, number));
   syncFolder(folder);
 }
 

@@ -9,12 +9,12 @@
  * Reasons: docs/internals/design.md#the-synced-mark
  */
 
-import { closeSync, openSync, writeSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { crc32c } from '../../../core/base/index.js';
-import { syncFile, syncFolder } from '../../platform/index.js';
-import { fileMode } from '../files/blocking-file.js';
+import { syncFolder } from '../../platform/index.js';
+import { BlockingFile, fileMode } from '../files/blocking-file.js';
 import { exists } from '../files/exists.js';
 
 export const markName = 'synced.mark';
@@ -42,12 +42,13 @@ const markBytes = 40;
 const syncDelayMs = 1000;
 
 /** Reads synced.mark in `location`. Returns `nothingSynced` if it is missing, damaged or from another store. */
-export async function readSynced(location: string, storeMark: number): Promise<Synced> {
+export async function readSynced(location: string, storeMark?: number): Promise<Synced> {
   const bytes = await readFile(join(location, markName)).catch((error: NodeJS.ErrnoException) => {
     if (error.code === 'ENOENT') return Buffer.alloc(0);
     throw error;
   });
-  if (bytes.length < markBytes || bytes.readUInt32LE(0) !== storeMark) return nothingSynced;
+  if (bytes.length < markBytes) return nothingSynced;
+  if (storeMark !== undefined && bytes.readUInt32LE(0) !== storeMark) return nothingSynced;
   if (bytes.readUInt32LE(checksumAt) !== crc32c(bytes, 0, checksumAt)) return nothingSynced;
   return {
     records: bytes.readDoubleLE(recordsAt),
@@ -59,24 +60,24 @@ export async function readSynced(location: string, storeMark: number): Promise<S
 
 /** Records in synced.mark how far the log is synced. Write errors are ignored: a stale or missing file is harmless. */
 export class SyncedMark {
+  readonly file: BlockingFile;
   readonly #bytes = Buffer.alloc(markBytes);
-  #fd: number | null;
   #timer: NodeJS.Timeout | null = null;
 
   /** Opens the file, or creates it durably. */
   constructor(location: string, storeMark: number) {
     const path = join(location, markName);
     if (!exists(path)) {
-      closeSync(openSync(path, 'a', fileMode));
+      writeFileSync(path, '', { flag: 'a', mode: fileMode });
       syncFolder(location);
     }
-    this.#fd = openSync(path, 'r+');
+    this.file = new BlockingFile(path, 'r+');
+    this.file.open();
     this.#bytes.writeUInt32LE(storeMark);
   }
 
   /** Writes the given counts to synced.mark. Everything that they count must already be durable. */
   write({ records, batches, firstFullSize, lastSegment }: Synced): void {
-    if (this.#fd === null) return;
     const bytes = this.#bytes;
     bytes.writeDoubleLE(records, recordsAt);
     bytes.writeDoubleLE(batches, batchesAt);
@@ -84,7 +85,7 @@ export class SyncedMark {
     bytes.writeDoubleLE(lastSegment, lastSegmentAt);
     bytes.writeUInt32LE(crc32c(bytes, 0, checksumAt), checksumAt);
     try {
-      writeSync(this.#fd, bytes, 0, markBytes, 0);
+      this.file.write(bytes, 0);
     } catch {
       return;
     }
@@ -93,16 +94,15 @@ export class SyncedMark {
 
   close(): void {
     this.#sync();
-    if (this.#fd !== null) closeSync(this.#fd);
-    this.#fd = null;
+    this.file.close();
   }
 
   #sync(): void {
-    if (this.#fd === null || !this.#timer) return;
+    if (!this.#timer) return;
     clearTimeout(this.#timer);
     this.#timer = null;
     try {
-      syncFile(this.#fd);
+      this.file.sync();
     } catch {
       // The mark stays a valid lower bound.
     }
