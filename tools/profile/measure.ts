@@ -52,7 +52,7 @@ export class Profiler {
     const allocations = await this.#underLoad(() => this.#process.begin('allocations'));
     const survivors = await this.#underLoad(() => this.#process.begin('survivors'));
     const syscalls = new Map<string, Measured<Syscalls>>();
-    for (const thread of countsSyscalls ? [leader] : []) {
+    for (const thread of countsSyscalls ? [leader, `${leader}-disk`] : []) {
       const id = this.#process.linuxIdOf(thread);
       syscalls.set(thread, await this.#underLoad(() => beginSyscalls(t, id)));
     }

@@ -9,7 +9,14 @@ import type { HeapProfiler, Profiler } from 'node:inspector';
 import { Session } from 'node:inspector/promises';
 import { syncBuiltinESMExports } from 'node:module';
 import { monitorEventLoopDelay, PerformanceObserver, performance } from 'node:perf_hooks';
-import { BroadcastChannel, isMainThread, MessagePort, workerData } from 'node:worker_threads';
+import {
+  BroadcastChannel,
+  isMainThread,
+  MessagePort,
+  parentPort,
+  workerData,
+} from 'node:worker_threads';
+import type { DiskThreadCommand } from '../../src/node/storage/thread/disk-messages.js';
 
 export const channelName = 'leto-profile';
 
@@ -25,7 +32,7 @@ export interface ThreadCounts {
   readonly messages: number;
   /** Calls of setImmediate: each is a hop between turns of the event loop. */
   readonly immediates: number;
-  /** Calls of fsync and fdatasync. */
+  /** Calls of fdatasync. */
   readonly syncs: number;
   readonly writtenBytes: number;
   /** Null where the system is not Linux. */
@@ -81,6 +88,19 @@ export const thread = { name: nameAtStart() };
 
 countCalls();
 serve();
+if (workerData === 'disk') nameAfterNode();
+
+/** Names a disk thread `n1-disk`. It listens only once the thread itself does, so that it takes no message away. */
+function nameAfterNode(): void {
+  const port = parentPort as MessagePort;
+  const on = port.on.bind(port);
+  port.on = ((event: string, listener: (value: unknown) => void) => {
+    on('message', (command: DiskThreadCommand) => {
+      if (command.type === 'open') thread.name = `${command.options.nodeId}-disk`;
+    });
+    return on(event, listener);
+  }) as typeof on;
+}
 
 function nameAtStart(): string {
   if (isMainThread) return 'supervisor';
@@ -126,7 +146,9 @@ function countCalls(): void {
   const { writeSync } = fs;
   fs.writeSync = ((...args: Parameters<typeof writeSync>) => {
     const written = writeSync(...args);
-    calls.writtenBytes += written;
+    // The zeros that preallocate a segment are no part of a write.
+    const data: unknown = args[1];
+    if (!(data instanceof Uint8Array) || data.some(Boolean)) calls.writtenBytes += written;
     return written;
   }) as typeof writeSync;
   syncBuiltinESMExports();

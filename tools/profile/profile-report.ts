@@ -13,7 +13,7 @@ export function profileText(run: ProfileRun, leader: string): string {
   const { opsPerSecond, p50Ms, p99Ms } = run.counts.load;
   const threads = [...run.counts.result.keys()];
   const followers = threads.filter((name) => /^n\d+$/.test(name) && name !== leader);
-  const shown = [leader, ...followers.slice(0, 1)];
+  const shown = [leader, `${leader}-disk`, ...followers.slice(0, 1)];
   return [
     `${opsPerSecond} commands/s, p50 ${p50Ms} ms, p99 ${p99Ms} ms; the leader is ${leader}`,
     '',

@@ -18,7 +18,7 @@ interface ProcessOptions {
   readonly transport: TransportKind;
 }
 
-/** The results of a measurement by the name of the thread: `n1`, `disk` or `supervisor`. */
+/** The results of a measurement by the name of the thread: `n1`, `n1-disk` or `supervisor`. */
 export type ThreadResults<M extends Measurement> = ReadonlyMap<string, Results[M]>;
 
 const probe = new URL('./probe.js', import.meta.url).href;
@@ -42,8 +42,8 @@ export class ProfiledProcess {
   static async start(t: Ending, options: ProcessOptions): Promise<ProfiledProcess> {
     const { isLeto, nodes } = options;
     const { child, ready } = await (isLeto ? startLeto(t) : startCluster(t, options));
-    // Each node has a thread, and so have the disks together and the supervisor of a cluster.
-    const started = new ProfiledProcess(child, ready, isLeto ? 2 : nodes + 2);
+    // Each node has a thread, and so have its disk and the supervisor of a cluster.
+    const started = new ProfiledProcess(child, ready, isLeto ? 2 : 2 * nodes + 1);
     const inserter = new Inserter([started.address], new AbortController().signal);
     await inserter.insert([{ key: 'first', value: 'write' }]);
     inserter.close();

@@ -337,3 +337,21 @@ test('a snapshot waits for a backup that reads the one before it, but not for on
   node.run();
   assert.equal(node.state.snapshot.index, 6);
 });
+
+for (const isLast of [false, true]) {
+  test(`a snapshot that the disk drops at its ${isLast ? 'last' : 'first'} chunk leaves the log whole (5.1)`, () => {
+    const node = follower();
+    node.raft.beginSnapshot();
+    node.raft.stageChunk('dropped', isLast);
+    node.step(appendEntries(n2, n1, 1, { prev: [5, 1], entries: entriesOf([1], 6) }));
+    const { persist } = node.raft.drainReady();
+    assert.ok(persist?.snapshot?.isOptional);
+    node.store.write({ ...persist, snapshot: null });
+    node.raft.snapshotDropped();
+    node.raft.persisted();
+    assert.equal(ofType(node.run(), 'AppendEntriesReply').at(-1)?.matchIndex, 6);
+    assert.deepEqual([node.state.snapshot.index, node.log.length], [0, 6]);
+    node.snapshot('next');
+    assert.equal(node.store.state.snapshot.index, 5);
+  });
+}

@@ -22,6 +22,7 @@ import {
   type RaftEvent,
   type RaftState,
   type ReadMode,
+  type SnapshotDrop,
 } from '../../../src/core/raft/index.js';
 import {
   type AdminAnswer,
@@ -75,6 +76,8 @@ export class ReplicaNode implements Member {
   ruleSets: StateMachine['ruleSets'];
   /** How far the calendar of this machine is ahead of the node's clock. Null when it has none. */
   dateAheadMs: number | null = null;
+  /** Makes its disk drop optional snapshots. */
+  snapshotDrop: SnapshotDrop | null = null;
 
   constructor(setup: ReplicaSetup = {}) {
     this.id = setup.id ?? n1;
@@ -139,8 +142,9 @@ export class ReplicaNode implements Member {
       this.replica.handle({ type: 'chunk', request, chunk });
     }
     if (effects.persist) {
-      this.store.write(effects.persist);
-      this.replica.handle({ type: 'persisted' });
+      const snapshotDrop = effects.persist.snapshot?.isOptional ? this.snapshotDrop : null;
+      this.store.write(snapshotDrop ? { ...effects.persist, snapshot: null } : effects.persist);
+      this.replica.handle({ type: 'persisted', snapshotDrop });
     }
     return effects;
   }

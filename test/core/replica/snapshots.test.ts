@@ -381,3 +381,36 @@ function stateOf(node: ReplicaNode): (string | undefined)[] {
   const keys = ['k', 'last', ...Array.from({ length: 11 }, (_, at) => `key${at}`)];
   return keys.map((key) => node.value(key));
 }
+
+for (const [drop, outcome] of [
+  ['failed', { type: 'refused', reason: 'diskFailed' }],
+  ['busy', { type: 'done' }],
+] as const) {
+  test(`a snapshot that a ${drop} disk drops is taken after a pause, and its request is ${outcome.type}`, () => {
+    const cluster = threeReplicas({ snapshotChunkBytesMax: 12, snapshotLogEntriesMin: 3 });
+    const node = cluster.member(n1);
+    node.snapshotDrop = drop;
+    const request = node.sendAdmin({ type: 'snapshot' });
+    cluster.advance(100);
+    node.snapshotDrop = null;
+    const writes = ['a', 'b'].map((key) => node.send(connection(), `set ${key} 1`));
+    cluster.advance(100);
+    assert.deepEqual(
+      writes.map((write) => node.outcome(write)),
+      [ok, ok],
+    );
+    assert.equal(node.store.state.snapshot.index, 0);
+    cluster.advance(6 * node.options.electionTimeoutMsMax);
+    assert.deepEqual(node.adminOutcome(request), outcome);
+    node.restart();
+    assert.deepEqual([node.value('a'), node.value('b')], ['1', '1']);
+  });
+}
+
+test('the snapshot of a leader is not optional', () => {
+  const node = new ReplicaNode();
+  node.snapshotDrop = 'failed';
+  node.step(receiving(node, snapshotOf('set a 1')));
+  node.run();
+  assert.equal(node.value('a'), '1');
+});

@@ -5,8 +5,13 @@
 
 import type { Prng } from '../../../src/core/base/prng.js';
 import type { StateMachine } from '../../../src/core/kv/index.js';
-import type { DurableState, Message, NodeId } from '../../../src/core/raft/index.js';
-import { machineOn, Replica, type ReplicaOptions } from '../../../src/core/replica/index.js';
+import type { DurableState, Message, NodeId, SnapshotDrop } from '../../../src/core/raft/index.js';
+import {
+  type Input,
+  machineOn,
+  Replica,
+  type ReplicaOptions,
+} from '../../../src/core/replica/index.js';
 import { VirtualCluster } from '../../../src/engines/world/virtual-cluster.js';
 import { nodeIdOf, noMembers } from '../../../src/engines/world/virtual-node.js';
 import { Checkers } from './checkers/checkers.js';
@@ -54,6 +59,7 @@ type SimEvent = NonNullable<ReturnType<SimQueue['take']>>;
 
 /** How likely each peer of a crashed node notices that its connection broke. */
 const peerLostChance = 0.7;
+const snapshotDropChance = 0.4;
 
 /** Runs nodes on virtual disks, links and clocks that fail, and checks them after each step. */
 export abstract class Cluster extends VirtualCluster<SimNode, SimEventKind> {
@@ -276,8 +282,22 @@ export abstract class Cluster extends VirtualCluster<SimNode, SimEventKind> {
   }
 
   protected override finishWrite(node: SimNode): void {
+    node.snapshotDrop = this.#maybeDropSnapshot(node);
     if (node.disk.writing) this.checkers.beforeWritten(node, node.disk.writing);
     super.finishWrite(node);
+  }
+
+  /** A slow disk sometimes writes only the log, and drops the node's own snapshot. */
+  #maybeDropSnapshot({ disk, diskSlowness }: SimNode): SnapshotDrop | null {
+    if (diskSlowness === 1 || !disk.writing?.snapshot?.isOptional) return null;
+    if (!this.prng.chance(snapshotDropChance)) return null;
+    disk.writing = { ...disk.writing, snapshot: null };
+    return this.prng.chance(0.5) ? 'failed' : 'busy';
+  }
+
+  override deliver(node: SimNode, input: Input): void {
+    const { snapshotDrop } = node;
+    super.deliver(node, input.type === 'persisted' ? { type: 'persisted', snapshotDrop } : input);
   }
 
   protected override receive({ detail: from, message, sequence }: SimEvent, node: SimNode): void {

@@ -1,6 +1,6 @@
 /** The state of one simulated node that only the simulator needs: its clock, faults and requests. */
 
-import { newMemoryDisk } from '../../../src/core/raft/index.js';
+import { newMemoryDisk, type SnapshotDrop } from '../../../src/core/raft/index.js';
 import { noMembers, VirtualNode } from '../../../src/engines/world/virtual-node.js';
 import type { SimAdminRequest } from './admin-request.js';
 import { type NodeClock, PrivateClock } from './node-clock.js';
@@ -31,6 +31,8 @@ export class SimNode extends VirtualNode {
   diskSlowness = 1;
   /** How much longer each write takes. */
   writeDelayMs = 0;
+  /** Why the disk dropped the snapshot of its last write, if it did. */
+  snapshotDrop: SnapshotDrop | null = null;
   /** When the last operation that its disk has begun will be complete. */
   diskBusyUntilMs = 0;
   /** True when the node will crash around its next install of a snapshot. */

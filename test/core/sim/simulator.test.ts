@@ -42,3 +42,8 @@ test('the workload sends every command of the table', () => {
   }
   assert.deepEqual([...unsent], []);
 });
+
+test('disks drop snapshots within the first seeds', () => {
+  const seeds = Array.from({ length: quickSeeds }, (_, at) => at + 1);
+  assert.ok(seeds.some((seed) => tracedRun(seed).text.includes('snapshot dropped')));
+});

@@ -35,6 +35,8 @@ export function inputText(input: Input): string {
       return `admin ${adminRequestText(input.request)}`;
     case 'chunk':
       return `chunk ${input.request.number} of ${input.request.snapshotIndex} for ${input.request.peer}${input.chunk ? '' : ': gone'}`;
+    case 'persisted':
+      return input.snapshotDrop ? `persisted, snapshot dropped: ${input.snapshotDrop}` : input.type;
     case 'peerLost':
       return `peerLost ${input.peer}`;
     default:

@@ -31,10 +31,10 @@ test('the threads of a closed cluster wait for the next one of its size', async 
   assert.equal(take(1), first);
 });
 
-test('the disks of all nodes and clusters share one thread', async (t) => {
+test('disks that do not flush share one thread, and each other disk has its own', async (t) => {
   const folder = temporaryFolder(t);
-  const open = (clusterId: string, nodeId: string) => {
-    const place = { folder: join(folder, clusterId, nodeId), clusterId, nodeId };
+  const open = (clusterId: string, nodeId: string, flush = false) => {
+    const place = { folder: join(folder, clusterId, nodeId), clusterId, nodeId, flush };
     const disk = DiskThread.open(threads.disk, { ...place, voters: [nodeId], isNew: true });
     disk.port.start();
     atEnd(t, async () => {
@@ -46,6 +46,7 @@ test('the disks of all nodes and clusters share one thread', async (t) => {
   const first = open('a', 'n1');
   assert.equal(open('a', 'n2'), first);
   assert.equal(open('b', 'n1'), first);
+  assert.equal(new Set([first, open('c', 'n1', true), open('c', 'n2', true)]).size, 3);
 });
 
 test('a node that crashes in the thread of an earlier one tells its own reason', async (t) => {

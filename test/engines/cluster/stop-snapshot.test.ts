@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { connectTo } from '../../helpers/load.js';
 import { temporaryFolder } from '../../helpers/resources.js';
-import { startCluster } from '../../product/releases/library-helpers.js';
+import { startCluster, withClient, write } from '../../product/releases/library-helpers.js';
 
 test('a stop takes a snapshot of a long log, and leaves a short one as it is', async (t) => {
   const dataDir = join(temporaryFolder(t), 'kept');
@@ -36,4 +36,15 @@ test('a node with a long log and a full disk stops, and does not crash', async (
   await cluster.dispatch({ type: 'stop', target: 'n1' });
   const { state, error } = cluster.view().nodes[0] ?? {};
   assert.deepEqual([state, error], ['dead', null]);
+});
+
+test('a snapshot on a full disk is refused, and the node runs on', async () => {
+  await using cluster = await startCluster({ nodes: 1, port: 0 });
+  await cluster.waitForReady();
+  await cluster.disk('n1', { type: 'full' });
+  const reply = withClient(cluster, 'n1', (client) => client.call('RAFT', 'SNAPSHOT'));
+  await assert.rejects(reply, /the disk is full or failing; free some space/);
+  await assert.rejects(cluster.snapshot('n1'), /snapshot/);
+  await cluster.disk('n1', { type: 'ok' });
+  await write(cluster, 'n1', 'key', 'value');
 });

@@ -25,21 +25,23 @@ test('a file that another program holds for a moment is renamed and deleted', as
   writeFileSync(at('held-1'), 'text');
   mkdirSync(at('held-folder'));
   const path = /held-/;
-  failCalls(t, { call: 'rename', code: 'EPERM', path, times: 2 });
+  const held = failCalls(t, { call: 'renameSync', code: 'EPERM', path, times: 2 });
   await renamePath(at('held-1'), at('held-2'));
+  held.end();
   failCalls(t, { call: 'renameSync', code: 'EACCES', path, times: 1 });
   renamePathSync(at('held-2'), at('held-3'));
   assert.equal(readFileSync(at('held-3'), 'utf8'), 'text');
-  const busy = failCalls(t, { call: 'rm', code: 'EBUSY', path, times: 1 });
+  const busy = failCalls(t, { call: 'unlinkSync', code: 'EBUSY', path, times: 1 });
   await deleteFile(at('held-3'));
   busy.end();
+  assert.deepEqual([held.count, busy.count], [2, 1]);
   failCalls(t, { call: 'rm', code: 'ENOTEMPTY', path, times: 1 });
   await deleteFolder(at('held-folder'));
   assert.deepEqual(readdirSync(folder), []);
 });
 
 test('any other error of a rename is not retried', async (t) => {
-  const failing = failCalls(t, { call: 'rename', code: 'EIO', path: /^from$/ });
+  const failing = failCalls(t, { call: 'renameSync', code: 'EIO', path: /^from$/ });
   await assert.rejects(renamePath('from', 'to'), { code: 'EIO' });
   assert.equal(failing.count, 1);
 });
@@ -54,8 +56,9 @@ test('a file that may not be seen is not missing', (t) => {
 
 test('a folder is created where its parent cannot be synced', async (t) => {
   const folder = join(temporaryFolder(t), 'write-only', 'data');
-  failCalls(t, { call: 'open', code: 'EACCES', path: /write-only$/ });
+  const denied = failCalls(t, { call: 'openSync', code: 'EACCES', path: /write-only$/ });
   assert.equal(await createFolder(folder, { isDurable: true }), true);
+  assert.equal(denied.count, process.platform === 'win32' ? 0 : 1);
   assert.equal(await createFolder(folder), false);
 });
 

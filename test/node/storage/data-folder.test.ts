@@ -9,6 +9,7 @@ import {
   renameSync,
   rmSync,
   statSync,
+  unlinkSync,
   writeFileSync,
 } from 'node:fs';
 import promises from 'node:fs/promises';
@@ -26,6 +27,7 @@ import {
 import { DiskStore } from '../../../src/node/storage/disk-store.js';
 import { verifyFolder } from '../../../src/node/storage/verify/verify-folder.js';
 import { temporaryFolder } from '../../helpers/resources.js';
+import { countCalls } from './count-calls.js';
 import { crashImage, dataOptions, entries, hardState, logWrite, withData } from './fixtures.js';
 import { startWriter } from './start-writer.js';
 
@@ -249,12 +251,18 @@ test('a deletion of unused data that is interrupted does not look like damage', 
   const folder = await writeData(dataOptions(nodeFolder(t)));
   const images: string[] = [];
   const { rm } = promises;
+  const unlink = unlinkSync;
+  const unlinkBetweenImages = (path: string) => {
+    images.push(crashImage(folder, nodeFolder(t)));
+    unlink(path);
+    images.push(crashImage(folder, nodeFolder(t)));
+  };
+  countCalls(t, 'unlinkSync').mockImplementation((path: string) =>
+    path === join(folder, 'node.json') ? unlinkBetweenImages(path) : unlink(path),
+  );
   const removals = t.mock.method(promises, 'rm', (path: string, options?: object) => {
-    if (!path.startsWith(folder)) return rm(path, options);
-    images.push(crashImage(folder, nodeFolder(t)));
-    rmSync(join(path, options && 'recursive' in options ? 'CURRENT' : ''));
-    images.push(crashImage(folder, nodeFolder(t)));
-    return rm(path, { ...options, force: true });
+    if (path.startsWith(folder)) unlinkBetweenImages(join(path, 'CURRENT'));
+    return rm(path, options);
   });
   syncBuiltinESMExports();
   await deleteUnusedData(folder).finally(() => {

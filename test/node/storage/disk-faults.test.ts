@@ -91,7 +91,7 @@ class Life {
 
   /** Ends the life as a node that stops by itself. */
   async end(): Promise<void> {
-    await this.client.close();
+    this.client.close();
     await once(this.#diskPort, 'close');
   }
 }
@@ -120,22 +120,18 @@ const put = (key: number, bytes = 1): DiskChange => ({
   operations: [{ type: 'put', key: Uint8Array.of(key), value: new Uint8Array(bytes) }],
 });
 
-test('a slow disk writes late', async () => {
-  const { batches, disk } = fakeDatabase();
-  disk.setFault({ type: 'slow', delayMs: 1 });
-  await disk.write([put(1)]);
-  assert.deepEqual(batches, [1]);
-});
-
-test('a slow disk that is repaired waits no longer', async () => {
-  const { batches, disk } = fakeDatabase();
-  disk.setFault({ type: 'slow', delayMs: hourMs });
-  const write = disk.write([put(1)]);
-  for (let turns = 0; turns < 10; turns += 1) await setImmediate();
-  assert.deepEqual(batches, []);
-  disk.setFault({ type: 'ok' });
-  await write;
-  assert.deepEqual(batches, [1]);
+test('a slow disk writes late, and waits no longer once it is repaired', async (t) => {
+  await withData(dataOptions(temporaryFolder(t)), async ({ store }) => {
+    store.setFault({ type: 'slow', delayMs: 1 });
+    await store.persist(logWrite(hardState(1), []));
+    store.setFault({ type: 'slow', delayMs: hourMs });
+    const write = store.persist(logWrite(hardState(2), []));
+    for (let turns = 0; turns < 10; turns += 1) await setImmediate();
+    assert.equal(store.records, 1);
+    store.setFault({ type: 'ok' });
+    await write;
+    assert.equal(store.records, 2);
+  });
 });
 
 test('a slow disk does not delay its close', async (t) => {
@@ -189,7 +185,7 @@ test('a lying disk confirms, shows what it confirmed, and loses it with a kill (
   await second.kill();
   const third = disk.begin();
   assert.deepEqual(await third.client.load(), before);
-  await third.client.close();
+  third.client.close();
 });
 
 test('a lying disk that is repaired after a kill has lost its unsynced writes', async (t) => {
@@ -216,7 +212,7 @@ test('a new life discards the unsynced writes of one whose kill was not noticed'
   await persisted(life.client, logWrite(hardState(1), entries(1, 2, 1)));
   const next = disk.begin();
   assert.deepEqual((await next.client.load()).entries, []);
-  await next.client.close();
+  next.client.close();
 });
 
 for (const fault of [{ type: 'ok' }, { type: 'slow', delayMs: 1 }, { type: 'full' }] as const) {
@@ -230,7 +226,7 @@ for (const fault of [{ type: 'ok' }, { type: 'slow', delayMs: 1 }, { type: 'full
     await life.kill();
     const next = disk.begin();
     assert.deepEqual((await next.client.load()).entries, entries(1, 2, 1));
-    await next.client.close();
+    next.client.close();
   });
 }
 
@@ -239,10 +235,10 @@ test('a stop is no kill to a lying disk, also when the next life overtakes its l
   disk.setFault({ type: 'lying' });
   const { client } = disk.begin();
   await persisted(client, logWrite(hardState(1), entries(1, 2, 1)));
-  await client.close();
+  client.close();
   const next = disk.begin();
   assert.deepEqual((await next.client.load()).entries, entries(1, 2, 1));
-  await next.client.close();
+  next.client.close();
 });
 
 test('a lying disk writes what it has confirmed before it is closed', async (t) => {
@@ -292,7 +288,7 @@ class Handle {
     }
     await this.#disk.setFault(fault);
     const error = await Promise.race([write(), failure]);
-    await client.close();
+    client.close();
     assert.ok(error instanceof LetoError, 'the disk confirmed a write that it must fail');
     return { error, confirmed };
   }

@@ -5,7 +5,7 @@
 
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
-import { mkdirSync, readFileSync, renameSync, rmdirSync, rmSync } from 'node:fs';
+import { mkdirSync, readFileSync, renameSync, rmdirSync, rmSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import type { MessagePort } from 'node:worker_threads';
@@ -13,6 +13,7 @@ import type { LetoError } from '../../../src/core/base/errors.js';
 import type { LogIndex } from '../../../src/core/raft/index.js';
 import { ByteWriter } from '../../../src/node/codec/index.js';
 import { encodePersist } from '../../../src/node/storage/log/encoded-persist.js';
+import { readSynced } from '../../../src/node/storage/log/synced-mark.js';
 import type { DiskReply, DiskRequest } from '../../../src/node/storage/thread/disk-messages.js';
 import { temporaryFolder } from '../../helpers/resources.js';
 import { Disk, persisted } from './disk.js';
@@ -22,11 +23,13 @@ import {
   entries,
   hardState,
   logWrite,
+  point,
   segmentIn,
+  snapshotWrites,
   withData,
 } from './fixtures.js';
 
-/** Posts a write of `count` entries from `first` on, as DiskClient does with one that it cannot append itself. */
+/** Posts a write of `count` entries from `first` on, as DiskClient does. */
 function postWrite(port: MessagePort, first: number, count: number, pad = ''): void {
   const write = encodePersist(
     new ByteWriter(),
@@ -41,7 +44,7 @@ test('a disk opens, serves and closes', async (t) => {
   const client = disk.attachClient();
   assert.deepEqual((await client.load()).entries, []);
   await persisted(client, logWrite(hardState(2, 'n2'), entries(1, 3, 2)));
-  await client.close();
+  client.close();
   await disk.close();
   assert.deepEqual(disk.reports, [{ type: 'opened' }, { type: 'closed' }]);
   const { writes } = JSON.parse(readFileSync(join(options.folder, 'node.json'), 'utf8'));
@@ -57,7 +60,7 @@ test('a new life finds the writes of the last one on the same open disk', async 
     const client = disk.attachClient();
     assert.deepEqual((await client.load()).entries, entries(1, life - 1, 1));
     await persisted(client, logWrite(hardState(1), entries(life, 1, 1)));
-    await client.close();
+    client.close();
   }
 });
 
@@ -66,7 +69,7 @@ test('a new life is refused when a file was removed after the last one', async (
   const disk = new Disk(t, options);
   const last = disk.attachClient();
   await persisted(last, logWrite(hardState(1), entries(1, 3, 1)));
-  await last.close();
+  last.close();
   rmSync(segmentIn(options.folder, 1));
   const damage = { code: 'LETO_DATA_DAMAGED', message: /00000001\.segment is missing/ };
   await assert.rejects(disk.attachClient().load(), damage);
@@ -78,12 +81,12 @@ test('a new life writes to the copy that has replaced the folder of the last one
   const disk = new Disk(t, options);
   const last = disk.attachClient();
   await persisted(last, logWrite(hardState(1), entries(1, 3, 1)));
-  await last.close();
+  last.close();
   renameSync(folder, `${folder}.old`);
   crashImage(`${folder}.old`, folder);
   const next = disk.attachClient();
   await persisted(next, logWrite(hardState(1), entries(4, 1, 1)));
-  await next.close();
+  next.close();
   await disk.close();
   const state = await withData(options, ({ store }) => store.load());
   assert.deepEqual(state.entries, entries(1, 4, 1));
@@ -94,7 +97,7 @@ test('a new life is served after all writes of the last one', async (t) => {
   for (let round = 0; round < 10; round += 1) {
     const before = disk.attachClient();
     const from = (await before.load()).entries.length;
-    await before.close();
+    before.close();
     const last = disk.attach();
     // A real life has one write under way; this many make sure that the kill interrupts some.
     for (let at = 1; at <= 20; at += 1) {
@@ -108,7 +111,7 @@ test('a new life is served after all writes of the last one', async (t) => {
     await persisted(client, rival);
     const { entries: after } = await client.load();
     assert.deepEqual(after, [...loaded.slice(0, from), ...rival.entries], 'a late write came');
-    await client.close();
+    client.close();
   }
 });
 
@@ -136,7 +139,7 @@ test('a long log is loaded in messages of a bounded size', async (t) => {
     await persisted(client, logWrite(hardState(1), log.slice(at, at + 3000)));
   }
   assert.deepEqual((await client.load()).entries, log);
-  await client.close();
+  client.close();
   const port = disk.attach();
   port.postMessage({ type: 'load', from: 1 as LogIndex } satisfies DiskRequest);
   const [reply] = (await once(port, 'message')) as [DiskReply];
@@ -240,4 +243,57 @@ test('a node is notified when its disk is closed', async (t) => {
   const gone = new Promise<LetoError>((resolve) => disk.attachClient(resolve));
   await disk.close();
   assert.equal((await gone).code, 'LETO_DISK_FAILED');
+});
+
+test('the mark counts each write before it is confirmed, and the identity those of a killed node', async (t) => {
+  const folder = temporaryFolder(t);
+  const disk = new Disk(t, dataOptions(folder));
+  const port = disk.attach();
+  for (let index = 1; index <= 70; index += 1) {
+    postWrite(port, index, 1);
+    await once(port, 'message');
+    assert.equal((await readSynced(join(folder, 'raft-log'))).records, index);
+  }
+  port.close();
+  await disk.close();
+  assert.equal(JSON.parse(readFileSync(join(folder, 'node.json'), 'utf8')).writes, 70);
+});
+
+test('a log continues across segments, large writes and snapshots', async (t) => {
+  const options = dataOptions(temporaryFolder(t));
+  const disk = new Disk(t, options);
+  const client = disk.attachClient();
+  const padOf = (index: number) => 'x'.repeat(index === 30 ? 2_000_000 : 20_000);
+  const log = Array.from({ length: 60 }, (_, at) => entries(1 + at, 1, 1, padOf(1 + at))).flat();
+  const writes = log.map((entry) => logWrite(hardState(1), [entry]));
+  writes.splice(40, 0, ...snapshotWrites(point(25, 1), ['a', 'b'], point(20, 1)));
+  for (const write of writes) await persisted(client, write);
+  client.close();
+  await disk.close();
+  assert.deepEqual((await withData(options, ({ store }) => store.load())).entries, log.slice(20));
+});
+
+test('a write in flight at a stop is stored, but not confirmed', async (t) => {
+  const disk = new Disk(t, dataOptions(temporaryFolder(t)));
+  const client = disk.attachClient();
+  client.persist(logWrite(hardState(1), entries(1, 1, 1)), () => assert.fail('it was confirmed'));
+  client.close();
+  assert.deepEqual((await disk.attachClient().load()).entries, entries(1, 1, 1));
+});
+
+test('a real failure of a write is reported, and nothing is confirmed (P4)', {
+  skip: process.platform !== 'linux' && 'it needs /dev/full',
+}, async (t) => {
+  const options = dataOptions(temporaryFolder(t));
+  const port = new Disk(t, options).attach();
+  port.postMessage({ type: 'load', from: 0 as LogIndex } satisfies DiskRequest);
+  await once(port, 'message');
+  const segment = segmentIn(options.folder, 1);
+  symlinkSync('/dev/full', `${segment}.new`);
+  renameSync(`${segment}.new`, segment);
+  postWrite(port, 1, 1);
+  const [reply] = (await once(port, 'message')) as [DiskReply];
+  assert.ok(reply.type === 'failed');
+  assert.equal(reply.error.code, 'LETO_DISK_FAILED');
+  assert.match(reply.error.message, /failed a write to .*raft-log .*ENOSPC/);
 });

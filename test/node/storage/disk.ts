@@ -25,7 +25,7 @@ export class Disk {
     this.#closed = once(this.#port, 'close');
     post(worker, { type: 'open', port: port2, options }, [port2]);
     atEnd(t, async () => {
-      for (const client of this.#clients) await client.close();
+      for (const client of this.#clients) client.close();
       await this.close();
       post(worker, { type: 'end' });
       await exit;

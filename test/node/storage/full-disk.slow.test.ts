@@ -2,19 +2,25 @@
 
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
-import { join } from 'node:path';
+import { appendFileSync, existsSync, statfsSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import type { LetoError } from '../../../src/core/base/errors.js';
 import type { Persist } from '../../../src/core/raft/index.js';
 import { DataFolder } from '../../../src/node/storage/data-folder.js';
+import { LetoNodes } from '../../helpers/leto.js';
+import { Program } from '../../helpers/program.js';
 import { atEnd, temporaryFolder } from '../../helpers/resources.js';
 import { cannotMount, mount } from '../../helpers/small-disk.js';
+import { steadyFlags, steadyTiming } from '../../helpers/timing.js';
+import { startCluster, withClient, write } from '../../product/releases/library-helpers.js';
 import {
   dataOptions,
   entries,
   hardState,
   logWrite,
   point,
+  segmentIn,
   snapshotWrites,
   withData,
 } from './fixtures.js';
@@ -29,6 +35,12 @@ function smallDisk(t: TestContext, size: string): [folder: string, makeRoom: () 
   assert.ok(mount('-o', `size=${size}`, 'tmpfs', folder));
   atEnd(t, () => spawnSync('umount', ['--lazy', folder]));
   return [folder, () => assert.ok(mount('-o', 'remount,size=64m', 'tmpfs', folder))];
+}
+
+/** Gives all free space to the file at `path`. */
+function fill(path: string): void {
+  const { bavail, bsize } = statfsSync(dirname(path));
+  appendFileSync(path, Buffer.alloc(bavail * bsize, 1));
 }
 
 /** Writes until the disk fails; resolves to the number of confirmed writes. */
@@ -115,6 +127,9 @@ test('a snapshot that does not fit on the disk leaves the old one (S6)', { skip 
   const pieces = Array.from({ length: 1000 }, (_, at) => `${at}${pad}`);
   const confirmed = await writeUntilFull(data, snapshotWrites(point(9, 1), pieces, point(9, 1)));
   await data.close();
+  assert.equal(statfsSync(disk).bavail, 0);
+  assert.deepEqual(await withData(dataOptions(folder), ({ store }) => store.load()), before);
+  fill(join(disk, 'other-files'));
   await checkRefused(folder);
   makeRoom();
   await withData(dataOptions(folder), async ({ store }) => {
@@ -128,4 +143,58 @@ test('a snapshot that does not fit on the disk leaves the old one (S6)', { skip 
   });
   const after = await withData(dataOptions(folder), ({ store }) => store.load());
   assert.deepEqual(after.snapshot, point(9, 1));
+});
+
+test('a start on a full disk deletes spare segments', {
+  skip,
+}, async (t) => {
+  const [disk] = smallDisk(t, '3m');
+  const folder = join(disk, 'n1');
+  const log = entries(1, 8, 1, pad);
+  await withData(dataOptions(folder), ({ store }) => store.persist(logWrite(hardState(1), log)));
+  assert.ok(existsSync(segmentIn(folder, 2)));
+  fill(join(disk, 'other-files'));
+  assert.deepEqual((await withData(dataOptions(folder), ({ store }) => store.load())).entries, log);
+});
+
+/** The file in which release 0.2.0 leaves a first snapshot that did not fit. */
+const remains = join('raft-log', 'snapshot-1.chunks');
+
+test('up starts all nodes on a disk that the unfinished snapshot of one has filled', {
+  skip,
+}, async (t) => {
+  const [disk] = smallDisk(t, '5m');
+  const program = Program.create(t);
+  for (const isFull of [false, true]) {
+    if (isFull) fill(join(disk, 'n3', remains));
+    const flags = ['--port', '0', '--data-dir', disk, '--json', ...steadyFlags];
+    const { code, stdout, stderr } = await program.run('up', '-d', ...flags);
+    assert.equal(code, 0, stderr);
+    const states = JSON.parse(stdout).nodes.map(({ state }: { state: string }) => state);
+    assert.deepEqual(states, ['running', 'running', 'running']);
+    await program.run('down');
+  }
+});
+
+test('leto starts on a disk that its unfinished snapshot has filled', { skip }, async (t) => {
+  const [disk] = smallDisk(t, '3m');
+  const nodes = await LetoNodes.create(t);
+  for (const isFull of [false, true]) {
+    if (isFull) fill(join(disk, remains));
+    const node = nodes.run(1, '-raftdir', disk);
+    await nodes.leader(1);
+    assert.equal(await node.end('SIGTERM'), 0, node.log);
+  }
+});
+
+test('a stop without room for its snapshot leaves room for the next start', { skip }, async (t) => {
+  const [dataDir] = smallDisk(t, '8m');
+  const options = { nodes: 1, dataDir, ...steadyTiming };
+  const value = 'x'.repeat(3 * 2 ** 20);
+  await using first = await startCluster(options);
+  await write(first, 'n1', 'key', value);
+  await first.close();
+  assert.ok(!existsSync(join(dataDir, 'n1', remains)));
+  await using second = await startCluster(options);
+  assert.ok((await withClient(second, 'n1', (client) => client.get('key'))) === value);
 });

@@ -36,9 +36,8 @@ test('a write is one record, one sync and then the mark, and LevelDB has no part
   const writes = countCalls(t, 'writeSync');
   const marks = new Set<string>();
   let syncs = 0;
-  countCalls(t, 'fdatasync').mockImplementation((fd: number, done: (error: null) => void) => {
-    setImmediate(done, null);
-    // The mark is synced too, in the background.
+  countCalls(t, 'fdatasyncSync').mockImplementation((fd: number) => {
+    // The mark is synced too, once a second.
     if (fstatSync(fd).ino !== statSync(segmentIn(folder, 1)).ino) return;
     syncs += 1;
     assert.equal(writes.callCount() % 2, 1, 'the mark is written before the sync');

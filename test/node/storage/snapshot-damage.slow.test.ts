@@ -117,8 +117,10 @@ test('a kill during a write of a snapshot leaves the state before it (S5, S6)', 
   const contents = contentsAfter(await data.store.load(), history);
   let torn = 0;
   for (const [at, persist] of history.entries()) {
-    if (!persist.snapshot) {
+    if (!persist.snapshot?.install) {
+      const log = readFileSync(logFile(folder));
       await data.store.persist(persist);
+      assert.deepEqual(readFileSync(logFile(folder)), log, 'only an install writes to LevelDB');
       continue;
     }
     const interrupt = beforeWrite(folder);
@@ -126,7 +128,11 @@ test('a kill during a write of a snapshot leaves the state before it (S5, S6)', 
     await data.store.persist(persist);
     const { length: after } = readFileSync(logFile(folder));
     assert.ok(after > before, 'the write is not at the end of the log');
-    for (const length of [before, before + 1, Math.floor((before + after) / 2), after - 1]) {
+    const cuts = Array.from(
+      { length: 8 },
+      (_, part) => before + Math.floor(((after - before) * part) / 8),
+    );
+    for (const length of [...cuts, before + 1, after - 1]) {
       const image = interrupt(crashImage(folder, join(parent, `${at}-${length}`)));
       tearLog(image, length);
       assert.deepEqual(await contentIn(image), contents[at], `write ${at}, torn at ${length}`);
@@ -221,11 +227,11 @@ test('a meta record from before an installation is refused', async (t) => {
   await withDatabase(location, (database) => database.put(metaKey, old));
   await assert.rejects(DiskStore.open(location), {
     code: 'LETO_DATA_DAMAGED',
-    message: /holds only 3 of its 4 batches/,
+    message: /holds only 1 of its 2 batches/,
   });
 });
 
-test('chunks of an unfinished snapshot are dropped in one synced batch', async (t) => {
+test('chunks of an unfinished snapshot, which release 0.2.0 leaves in LevelDB, are dropped in one synced batch', async (t) => {
   const location = await withSnapshot(t);
   const store = await DiskStore.open(location);
   const before = await contentOf(store);
@@ -233,6 +239,10 @@ test('chunks of an unfinished snapshot are dropped in one synced batch', async (
   for (const write of unfinished) await store.persist(write);
   await store.close();
   const chunkKeys = () => withDatabase(location, (db) => db.keys({ gt: metaKey }).all());
+  assert.equal((await chunkKeys()).length, 3, 'this release leaves none');
+  await withDatabase(location, async (database) => {
+    for (const number of [0, 1, 2]) await database.put(keyOf(number, 0), Buffer.from('left'));
+  });
   assert.equal((await chunkKeys()).length, 6);
   const batch = mock.method(Level.prototype, 'batch');
   t.after(() => batch.mock.restore());

@@ -99,7 +99,7 @@ test('damage is reported even if the lock cannot be tested', async (t) => {
 });
 
 test('data is created while a virus scanner holds each new file', async (t) => {
-  const held = failCalls(t, { call: 'rename', code: 'EPERM', path: /\.new/, times: 2 });
+  const held = failCalls(t, { call: 'renameSync', code: 'EPERM', path: /\.new/, times: 2 });
   const native = Level.prototype as unknown as { _open(): Promise<void> };
   const refuse = () => Promise.reject(levelError('IO error: RenameFile 000001.dbtmp CURRENT: ?'));
   t.mock.method(native, '_open', refuse, { times: 1 });

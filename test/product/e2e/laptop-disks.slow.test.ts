@@ -169,7 +169,7 @@ test('an output file may be standard output, but a backup may be no pipe', async
 });
 
 test('a rename that is refused for good fails with the error of the system', async (t) => {
-  const failing = failCalls(t, { call: 'rename', code: 'EPERM', path: /^from$/ });
+  const failing = failCalls(t, { call: 'renameSync', code: 'EPERM', path: /^from$/ });
   await assert.rejects(renamePath('from', 'to'), { code: 'EPERM' });
   assert.equal(failing.count, 11);
 });

@@ -15,8 +15,10 @@ import { fileEnding } from '../../helpers/resources.js';
 const alone = {
   syncsMax: 1.1,
   writtenBytesMax: 160,
-  messagesOfLeaderMax: 2.2,
-  messagesOfFollowerMax: 1.2,
+  /** One to each peer that it talks to, and one to its disk. */
+  messagesOfLeaderMax: 3.2,
+  messagesOfFollowerMax: 2.2,
+  messagesOfDiskMax: 1.1,
   immediatesOfLeaderMax: 2.5,
 };
 
@@ -25,7 +27,7 @@ const pipeline = 16;
 const piped = {
   syncsMax: 1.1 / pipeline,
   writtenBytesMax: 100,
-  messagesOfLeaderMax: 2.2 / pipeline,
+  messagesOfLeaderMax: 3.2 / pipeline,
 };
 
 /** The cost of one write where so many come at once that only they count. */
@@ -86,17 +88,22 @@ function nodesIn(results: ThreadResults<'counts'>, except = ''): ThreadCounts[] 
   return nodes.map(([, counts]) => counts);
 }
 
+function disksIn(results: ThreadResults<'counts'>): ThreadCounts[] {
+  return ['n1', 'n2', 'n3'].map((id) => countsOf(results, `${id}-disk`));
+}
+
 test('a write that is sent alone is synced by a majority, and costs few syncs, bytes and hops', async () => {
   const writes = 200;
   const results = await measure('counts', writes, 1);
-  const nodes = nodesIn(results);
-  const syncs = nodes.map((node) => node.syncs);
+  const disks = disksIn(results);
+  const syncs = disks.map((disk) => disk.syncs);
   // Which nodes are the majority may change with each write.
   const sum = syncs.reduce((total, count) => total + count, 0);
   assert.ok(sum >= 2 * writes, `${writes} writes were acknowledged after ${syncs} syncs`);
   assert.ok(Math.max(...syncs) <= alone.syncsMax * writes, `${syncs} syncs`);
-  for (const { writtenBytes } of nodes) assert.ok(writtenBytes <= alone.writtenBytesMax * writes);
-  assert.ok(countsOf(results, 'disk').messages <= 3, 'the disk thread is off the path of a write');
+  for (const { writtenBytes } of disks) assert.ok(writtenBytes <= alone.writtenBytesMax * writes);
+  for (const { messages } of disks) assert.ok(messages <= alone.messagesOfDiskMax * writes);
+  for (const node of nodesIn(results)) assert.deepEqual([node.syncs, node.writtenBytes], [0, 0]);
   const leader = hopsOf(countsOf(results, cluster.leader), writes);
   assert.ok(leader.messages <= alone.messagesOfLeaderMax, `${leader.messages} messages`);
   assert.ok(leader.immediates <= alone.immediatesOfLeaderMax, `${leader.immediates} immediates`);
@@ -121,7 +128,7 @@ test('INFO counts the syncs and messages of a node', async () => {
 test('writes in a pipeline share syncs and messages', async () => {
   const writes = 200 * pipeline;
   const results = await measure('counts', writes, pipeline);
-  for (const { syncs, writtenBytes } of nodesIn(results)) {
+  for (const { syncs, writtenBytes } of disksIn(results)) {
     assert.ok(syncs <= piped.syncsMax * writes, `${syncs} syncs`);
     assert.ok(writtenBytes <= piped.writtenBytesMax * writes, `${writtenBytes} bytes`);
   }

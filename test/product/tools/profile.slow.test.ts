@@ -27,10 +27,10 @@ test('a profile shows what each thread of a leto does and where its time goes', 
     / src\//.test(text) && (!countsSyscalls || text.includes('pwrite'));
   const { run, text } = await runLongEnough(0.3, measure, isEnough);
   assert.match(text, /^\d+ commands\/s, p50 [\d.]+ ms, p99 [\d.]+ ms; the leader is n1\n/);
-  assert.match(text, /^THREAD +CPU +BUSY .*(\n(n1|disk) +[-\d].*){2}/m);
+  assert.match(text, /^THREAD +CPU +BUSY .*(\n(n1|n1-disk) +[-\d].*){2}/m);
   assert.match(text, /^[\d.]+ +[\d.]+ % +\S.* src\/\w+\/\w+\/[\w-]+\.ts:\d+$/m);
   await t.test('it counts system calls', { skip: whyNoSyscalls() ?? false }, () => {
-    assert.match(text, /^n1: system calls .*pwrite/m);
+    assert.match(text, /^n1-disk: system calls .*pwrite/m);
   });
   assert.ok(run.cpu.result.get('n1')?.samples?.length);
 });

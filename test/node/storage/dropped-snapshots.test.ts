@@ -1,0 +1,104 @@
+/** A store drops a node's own snapshot when it cannot write it, and keeps the log and the previous snapshot. */
+
+import assert from 'node:assert/strict';
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { type TestContext, test } from 'node:test';
+import type { Entry, LogIndex } from '../../../src/core/raft/index.js';
+import { ByteWriter } from '../../../src/node/codec/index.js';
+import { DataFolder } from '../../../src/node/storage/data-folder.js';
+import type { DiskStore } from '../../../src/node/storage/disk-store.js';
+import { encodePersist } from '../../../src/node/storage/log/encoded-persist.js';
+import { databaseBytesMax } from '../../../src/node/storage/snapshots/snapshot-slots.js';
+import { failCalls } from '../../helpers/failing-files.js';
+import { atEnd, temporaryFolder } from '../../helpers/resources.js';
+import { countCalls } from './count-calls.js';
+import {
+  crashImage,
+  dataOptions,
+  entries,
+  hardState,
+  logWrite,
+  point,
+  snapshotWrites,
+  withData,
+} from './fixtures.js';
+
+function snapshotAt(index: number) {
+  const pieces = ['x'.repeat(databaseBytesMax), `of ${index}`, 'more', 'last'];
+  return snapshotWrites(point(index, 1), pieces, point(index, 1));
+}
+
+/** Opens a store with nine entries and a snapshot of index 2. */
+async function open(t: TestContext) {
+  const folder = join(temporaryFolder(t), 'n1');
+  const data = await DataFolder.open(dataOptions(folder));
+  atEnd(t, () => data.close());
+  for (const write of [logWrite(hardState(1), entries(1, 9, 1)), ...snapshotAt(2)])
+    await data.store.persist(write);
+  return { folder, store: data.store };
+}
+
+/** Writes one chunk of an optional snapshot of index 5. */
+function writeChunk(store: DiskStore, number: number, log: Entry[] = []) {
+  const snapshot = snapshotAt(5)[number]?.snapshot;
+  assert.ok(snapshot);
+  const write = { ...logWrite(null, log), snapshot: { ...snapshot, isOptional: true } };
+  return store.persistEncoded(encodePersist(new ByteWriter(), write));
+}
+
+async function secondChunkOf(store: DiskStore, index: number) {
+  return (await store.readSnapshotChunk(index as LogIndex, 1))?.data;
+}
+
+function lackRoomOnce(t: TestContext): void {
+  countCalls(t, 'statfsSync').mockImplementationOnce(() => ({
+    blocks: 999,
+    bavail: 9,
+    bsize: 4096,
+  }));
+}
+
+const failures: Record<string, (t: TestContext, store: DiskStore) => unknown> = {
+  'too little room': lackRoomOnce,
+  'a failed write': (t) => failCalls(t, { call: 'writeSync', code: 'EIO', path: /./, times: 1 }),
+  'an injected fault': (_, store) => store.setFault({ type: 'failing' }),
+};
+
+for (const [what, fail] of Object.entries(failures)) {
+  test(`after ${what}, an optional snapshot is deleted and the next one succeeds`, async (t) => {
+    const { folder, store } = await open(t);
+    const before = await store.load();
+    const file = join(folder, 'raft-log', 'snapshot-0.chunks');
+    for (const number of [0, 1, 2]) assert.equal(await writeChunk(store, number), null);
+    assert.ok(existsSync(file));
+    fail(t, store);
+    assert.equal(await writeChunk(store, 3), 'failed');
+    assert.ok(!existsSync(file));
+    const dropped = dataOptions(crashImage(folder, `${folder}-dropped`));
+    assert.deepEqual(await withData(dropped, (data) => data.store.load()), before);
+    store.setFault({ type: 'ok' });
+    for (const write of snapshotAt(7)) await store.persist(write);
+    const later = dataOptions(crashImage(folder, `${folder}-later`));
+    assert.equal(await withData(later, (data) => secondChunkOf(data.store, 7)), 'of 7');
+  });
+}
+
+test('the entries beside a dropped snapshot are written, or fail the store', async (t) => {
+  const { store } = await open(t);
+  lackRoomOnce(t);
+  assert.equal(await writeChunk(store, 0, entries(10, 1, 1)), 'failed');
+  assert.deepEqual((await store.load()).entries, entries(3, 8, 1));
+  store.setFault({ type: 'full' });
+  await assert.rejects(writeChunk(store, 0, entries(11, 1, 1)), { code: 'LETO_DISK_FAILED' });
+});
+
+test('a lying disk that drops a snapshot keeps the file of the durable one', async (t) => {
+  const { store } = await open(t);
+  store.setFault({ type: 'lying' });
+  for (const write of snapshotAt(3)) await store.persist(write);
+  lackRoomOnce(t);
+  assert.equal(await writeChunk(store, 0), 'failed');
+  await store.discardUnsynced();
+  assert.equal(await secondChunkOf(store, 2), 'of 2');
+});

@@ -1,0 +1,138 @@
+/** Values that look like records of the log or of LevelDB are not read as such, while real damage is still refused. */
+
+import assert from 'node:assert/strict';
+import { readFileSync, statSync, truncateSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { type TestContext, test } from 'node:test';
+import type { DiskStore } from '../../../src/node/storage/disk-store.js';
+import { logPathsIn } from '../../../src/node/storage/leveldb/database-files.js';
+import { RecordEncoder, storeMarkOf } from '../../../src/node/storage/log/log-record.js';
+import { temporaryFolder } from '../../helpers/resources.js';
+import {
+  beforeWrite,
+  crashImage,
+  dataOptions,
+  entries,
+  hardState,
+  logWrite,
+  markIn,
+  point,
+  segmentIn,
+  snapshotWrites,
+  withData,
+} from './fixtures.js';
+
+function load(folder: string) {
+  return withData(dataOptions(folder), ({ store }) => store.load());
+}
+
+/** Returns what a kill leaves of the data that `write` creates. */
+function killedAfter(t: TestContext, write: (store: DiskStore, folder: string) => Promise<void>) {
+  const folder = join(temporaryFolder(t), 'n1');
+  return withData(dataOptions(folder), async ({ store }) => {
+    await write(store, folder);
+    return crashImage(folder, `${folder}-killed`);
+  });
+}
+
+function append(store: DiskStore, value = ''): Promise<void> {
+  return store.persist(logWrite(hardState(1), entries(store.records + 1, 1, 1, value)));
+}
+
+async function install(store: DiskStore, state: string): Promise<void> {
+  const last = point(store.records, 1);
+  for (const write of snapshotWrites(last, [state], last)) await store.persist(write);
+}
+
+/** Returns a value full of records that have the store's magic number and a number just ahead, at every alignment. */
+function forgedValue({ storeId }: DiskStore, length: number): string {
+  const write = { hardState: hardState(9), runs: [] };
+  const { bytes } = new RecordEncoder(storeMarkOf(storeId)).encode(
+    { number: 20, checksum: 0 },
+    write,
+  );
+  return ''.padEnd(length, Buffer.from(bytes).toString('latin1').padEnd(41));
+}
+
+function databaseLogIn(folder: string): string {
+  return logPathsIn(join(folder, 'raft-log')).at(-1) ?? '';
+}
+
+function change(path: string, edit: (bytes: Buffer) => Buffer): void {
+  writeFileSync(path, edit(readFileSync(path)));
+}
+
+test('forged records in a reused segment are ignored after a stop and after a kill', async (t) => {
+  const folder = join(temporaryFolder(t), 'n1');
+  await withData(dataOptions(folder), async ({ store }) => {
+    for (const length of [200_000, 1e6, 4e6, 1e6]) await append(store, forgedValue(store, length));
+    await install(store, 'state');
+  });
+  const killed = await withData(dataOptions(folder), async ({ store }) => {
+    await append(store, 'x'.repeat(3.5e6));
+    assert.ok(readFileSync(segmentIn(folder, 5)).includes(forgedValue(store, 999), 0, 'latin1'));
+    const interrupt = beforeWrite(folder);
+    await append(store);
+    return interrupt(crashImage(folder, `${folder}-killed`));
+  });
+  for (const each of [folder, killed]) {
+    const state = await load(each);
+    assert.deepEqual(
+      [state.hardState, state.entries.map(({ index }) => index)],
+      [hardState(1), [5, 6]],
+    );
+  }
+});
+
+for (const [part, from] of [
+  ['head', 0],
+  ['entries', 4096],
+] as const) {
+  test(`forged records are ignored in a write that is torn in its ${part}`, async (t) => {
+    const killed = await killedAfter(t, async (store, folder) => {
+      const interrupt = beforeWrite(folder);
+      await append(store, forgedValue(store, 20_000));
+      interrupt(folder);
+    });
+    change(segmentIn(killed, 1), (bytes) => bytes.fill(0, from, from + 512));
+    assert.deepEqual((await load(killed)).entries, []);
+  });
+}
+
+test('damaged entries before a real record are refused, even if the mark counts neither', async (t) => {
+  const killed = await killedAfter(t, async (store, folder) => {
+    const interrupt = beforeWrite(folder);
+    for (const value of ['x'.repeat(999), '']) await append(store, value);
+    interrupt(folder);
+  });
+  change(segmentIn(killed, 1), (bytes) => bytes.fill(0, 500, 501));
+  await assert.rejects(load(killed), /record 1 .* is damaged, and record 2 follows/);
+});
+
+test('records of LevelDB inside a torn snapshot are ignored', async (t) => {
+  const killed = await killedAfter(t, async (store, folder) => {
+    await append(store);
+    const interrupt = beforeWrite(folder);
+    await install(store, readFileSync(databaseLogIn(folder), 'latin1').repeat(20));
+    interrupt(folder);
+  });
+  const log = databaseLogIn(killed);
+  truncateSync(log, statSync(log).size - 200);
+  const state = await load(killed);
+  assert.deepEqual([state.snapshot.index, state.entries], [0, entries(1, 1, 1)]);
+});
+
+test('a damaged header that hides later writes of LevelDB is refused, even if the mark is damaged too', async (t) => {
+  let headerAt = 0;
+  const killed = await killedAfter(t, async (store, folder) => {
+    headerAt = statSync(databaseLogIn(folder)).size;
+    for (const state of ['one', 'two']) {
+      await append(store);
+      await install(store, state);
+    }
+  });
+  change(databaseLogIn(killed), (bytes) => bytes.fill(0, headerAt, headerAt + 7));
+  await assert.rejects(load(killed), /holds only 0 of its 2 batches/);
+  change(markIn(killed), (bytes) => bytes.fill(0));
+  await assert.rejects(load(killed), /a damaged write with later writes after it/);
+});
