@@ -42,7 +42,7 @@ test('a snapshot on a full disk is refused, and the node runs on', async () => {
   await using cluster = await startCluster({ nodes: 1, port: 0 });
   await cluster.waitForReady();
   await cluster.disk('n1', { type: 'full' });
-  const reply = withClient(cluster, 'n1', (client) => client.call('RAFT', 'SNAPSHOT'));
+  const reply = withClient(cluster, 'n1', (client) => client.call('SAVE'));
   await assert.rejects(reply, /the disk is full or failing; free some space/);
   await assert.rejects(cluster.snapshot('n1'), /snapshot/);
   await cluster.disk('n1', { type: 'ok' });
