@@ -10,7 +10,7 @@ import { fileURLToPath } from 'node:url';
 import { until } from '../../helpers/leto.js';
 import { reservePorts } from '../../helpers/ports.js';
 import { Program, programFile } from '../../helpers/program.js';
-import { atEnd } from '../../helpers/resources.js';
+import { atEnd, endWithTest } from '../../helpers/resources.js';
 
 const fileOf = (path: string) => fileURLToPath(new URL(`../../../../${path}`, import.meta.url));
 const allKinds = ['batch', 'file', 'folder'];
@@ -20,13 +20,17 @@ function run(t: TestContext, ...args: string[]) {
   const { home: cwd, env } = Program.create(t);
   const FLUSH_NOTES = join(cwd, 'flushes');
   writeFileSync(FLUSH_NOTES, '');
-  const LETO_THREAD_OPTIONS = `--import=${new URL('note-flushes.js', import.meta.url)}`;
-  const child = spawn(process.execPath, args, {
-    cwd,
-    env: { ...env, FLUSH_NOTES, LETO_THREAD_OPTIONS },
-    stdio: 'ignore',
-  });
+  const LETO_THREAD_OPTIONS = `--import=${new URL('./note-flushes.js', import.meta.url)}`;
+  const child = endWithTest(
+    t,
+    spawn(process.execPath, args, {
+      cwd,
+      env: { ...env, FLUSH_NOTES, LETO_THREAD_OPTIONS },
+      stdio: 'ignore',
+    }),
+  );
   const exit = once(child, 'exit');
+  // A graceful stop deletes the cluster's temporary folder.
   atEnd(t, () => child.kill() && exit);
   const kinds = () => [...new Set(readFileSync(FLUSH_NOTES, 'utf8').match(/\w+/g))].sort();
   return { child, exit, kinds };
