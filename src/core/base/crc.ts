@@ -11,10 +11,14 @@ const slicedBytesMin = 128;
 function makeTables(): Int32Array {
   const polynomial = 0x82f63b78;
   const all = new Int32Array(8 * 256);
-  for (let at = 0; at < all.length; at += 1) {
-    let crc = at < 256 ? at : (all[at - 256] as number);
+  for (let at = 0; at < 256; at += 1) {
+    let crc = at;
     for (let bit = 0; bit < 8; bit += 1) crc = crc & 1 ? (crc >>> 1) ^ polynomial : crc >>> 1;
     all[at] = crc;
+  }
+  for (let at = 256; at < all.length; at += 1) {
+    const crc = all[at - 256] as number;
+    all[at] = (crc >>> 8) ^ (all[crc & 0xff] as number);
   }
   return all;
 }

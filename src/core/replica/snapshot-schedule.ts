@@ -19,7 +19,7 @@ const smallStateBytesMax = 1024 * 1024;
  * Writing a key to a snapshot costs a good part of what a SET costs. So the log may also grow to this many entries per
  * key, but for at most `snapshotLogEntriesMin` keys, because a restart after a crash has to replay them all.
  */
-const logEntriesPerKeyWanted = 4;
+const logEntriesPerKeyWanted = 5;
 
 /** At shutdown, a snapshot is taken if the log has reached this fraction of the size that normally triggers one. */
 const stopShare = 1 / 64;
@@ -38,6 +38,8 @@ export class SnapshotSchedule {
   readonly #options: ReplicaOptions;
   /** The size of the entries that were applied since the last snapshot began. */
   #appliedBytes = 0;
+  /** The size of the entries that the latest snapshot added to the one before it. */
+  #coveredBytes = 0;
   /** The start of the current period of low log growth, and `#appliedBytes` at that time. */
   #idleSinceMs = 0;
   #idleFromBytes = 0;
@@ -53,11 +55,14 @@ export class SnapshotSchedule {
 
   /** Resets the count of log growth. Must be called when a snapshot begins, and when one has been installed. */
   restart(): void {
+    this.#coveredBytes = this.#appliedBytes;
     this.#appliedBytes = 0;
     this.#idleFromBytes = 0;
   }
 
+  /** Must be called when the disk has dropped a snapshot. What that covered counts as log growth again. */
   postpone({ nowMs }: Readonly<RaftState>): void {
+    this.#appliedBytes += this.#coveredBytes;
     this.#postponedUntilMs = nowMs + retryTimeouts * this.#options.electionTimeoutMsMax;
   }
 

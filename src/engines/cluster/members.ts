@@ -132,6 +132,7 @@ export async function retire(members: Members, id: NodeId): Promise<void> {
 async function takeSnapshot({ nodes }: Members, id: NodeId): Promise<void> {
   const outcome = await nodes.get(id)?.admin({ type: 'snapshot' });
   if (outcome?.type === 'done' || outcome?.type === 'nothingNew') return;
+  if (outcome?.type === 'refused') throw adminError({ type: 'snapshot' }, outcome);
   const message = `${id} did not finish its snapshot in time; it may still finish`;
   throw new LetoError('LETO_TIMED_OUT', message);
 }

@@ -414,3 +414,21 @@ test('the snapshot of a leader is not optional', () => {
   node.run();
   assert.equal(node.value('a'), '1');
 });
+
+test('a log that filled up while snapshots were dropped takes writes again once the disk recovers', () => {
+  const cluster = threeReplicas({ snapshotLogBytesMin: 2000, logBytesMax: 8000, trailingBytesMax: 0 });
+  const node = cluster.member('n1');
+  const set = () => {
+    const request = node.send(connection(), `set k ${'x'.repeat(500)}`);
+    cluster.advance(20);
+    return node.outcome(request);
+  };
+  const accepted = set();
+  node.snapshotDrop = 'busy';
+  for (let count = 0; count < 30; count += 1) set();
+  cluster.advance(5000);
+  assert.notDeepEqual(set(), accepted);
+  node.snapshotDrop = null;
+  cluster.advance(5000);
+  assert.deepEqual(set(), accepted);
+});

@@ -44,7 +44,7 @@ test('a snapshot on a full disk is refused, and the node runs on', async () => {
   await cluster.disk('n1', { type: 'full' });
   const reply = withClient(cluster, 'n1', (client) => client.call('SAVE'));
   await assert.rejects(reply, /the disk is full or failing; free some space/);
-  await assert.rejects(cluster.snapshot('n1'), /snapshot/);
+  await assert.rejects(cluster.snapshot('n1'), /the disk is full or failing/);
   await cluster.disk('n1', { type: 'ok' });
   await write(cluster, 'n1', 'key', 'value');
 });

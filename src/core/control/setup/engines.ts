@@ -7,7 +7,7 @@ export const engineNames = ['raft', 'sentinel'] as const;
 /** `raft` is our own. `sentinel` is a real Redis or Valkey master with replicas and Sentinels. */
 export type EngineName = (typeof engineNames)[number];
 
-/** The options allowed with Redis Sentinel. `hideValues` is among them because that backend never shows values. */
+/** The options allowed with Redis Sentinel. That backend never shows values, and always flushes. */
 const sentinelOptions = [
   'engine',
   'name',
@@ -16,6 +16,7 @@ const sentinelOptions = [
   'masterName',
   'electionTimeoutMs',
   'hideValues',
+  'flush',
 ];
 
 /** How error messages name the options whose flag is not simply the option's name in kebab case. */

@@ -16,7 +16,7 @@ type Shard = KeyMap<StoredValue>;
  * A database stores new keys in byte arrays outside V8's heap only once it has about this many times `keysInOneMapMax`
  * keys. Plain strings are faster to read, and below that count they cost the garbage collector little.
  */
-const unpackedFactor = 16;
+const unpackedFactor = 4;
 
 /** The longest string that V8 hashes by content. Longer `Map` keys of equal length all collide. */
 export const hashedCharsMax = 16_383;
@@ -112,9 +112,9 @@ export class KeyMaps {
     const packed = this.#packed[number] as PackedKeys;
     const isShort =
       typeof stored === 'string' && Math.max(key.length, stored.length) <= packedCharsMax;
-    const before = packed.get(key, hash);
-    if (before !== undefined && isShort && packed.maybeOverwrite(key, stored, hash)) return before;
-    if (before !== undefined) packed.take(key, hash);
+    const overwritten = isShort ? packed.maybeOverwrite(key, stored, hash) : undefined;
+    if (overwritten !== undefined) return overwritten;
+    const before = packed.take(key, hash);
     const isCrowded = this.#shard(number).size >= this.#unpackedKeysMax;
     const isPacked = isShort && isCrowded && packed.maybeAdd(key, stored, hash);
     return this.#replaceInMap(number, key, isPacked ? undefined : stored, hash) ?? before;

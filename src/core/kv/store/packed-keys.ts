@@ -67,15 +67,16 @@ export class PackedKeys {
     return at === noSlot ? undefined : valueAt(this.#bytes, this.#cells[at] as number);
   }
 
-  /** Overwrites a value in place, unless it is absent, of another length, or in use by a snapshot. True on success. */
-  maybeOverwrite(key: ByteString, value: ByteString, hash: number): boolean {
+  /** Overwrites a value in place, unless it is absent, of another length, or in use by a snapshot. Returns the old one. */
+  maybeOverwrite(key: ByteString, value: ByteString, hash: number): ByteString | undefined {
     const at = this.#find(key, hash);
-    if (at === noSlot) return false;
+    if (at === noSlot) return undefined;
     const position = this.#cells[at] as number;
     const fits = recordBytesAt(this.#bytes, position) === recordBytesFor(key, value);
-    if (!fits || position < this.#frozenEnd) return false;
+    if (!fits || position < this.#frozenEnd) return undefined;
+    const before = valueAt(this.#bytes, position);
     writeValue(this.#bytes, position, value);
-    return true;
+    return before;
   }
 
   /** Adds a key, which must be absent. Returns false if the table is full or there are too many hash collisions. */

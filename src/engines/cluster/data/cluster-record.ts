@@ -54,7 +54,7 @@ export async function readFields(path: string): Promise<Partial<ClusterRecord> |
   if (!pathExists(file)) return null;
   try {
     // Accept smart quotes: users may write this file by hand (see `repairAdvice`), and TextEdit inserts them.
-    const text = decodeText(readUserFile(file, recordKind).bytes).replace(/[“”„]/g, '"');
+    const text = decodeText(readUserFile(file, recordKind).bytes).replace(/[\u201c-\u201e]/g, '"');
     return { ...JSON.parse(text) };
   } catch (error) {
     if (error instanceof SyntaxError) return {};

@@ -15,12 +15,11 @@ const retryIntervalMs = 50;
  * first wait.
  */
 export async function waitOutShortage<T>(task: () => Promise<T>, onWait: () => void): Promise<T> {
-  const endMs = performance.now() + shortageMsMax;
   for (let tries = 1; ; tries += 1) {
     try {
       return await task();
     } catch (error) {
-      if (!isDescriptorShortage(error) || performance.now() >= endMs) throw error;
+      if (!isDescriptorShortage(error) || tries * retryIntervalMs > shortageMsMax) throw error;
     }
     if (tries === 1) onWait();
     await delay(retryIntervalMs);

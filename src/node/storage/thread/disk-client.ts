@@ -24,6 +24,8 @@ import type { ChunkId, DiskReply, DiskRequest } from './disk-messages.js';
 /** The maximum number of snapshot chunk reads in flight, enough to send a few to each peer at once. */
 const readsMax = 32;
 
+const persisted: DiskReply = { type: 'persisted', snapshotDrop: null };
+
 /** The callbacks of the load or write in flight. */
 interface ReplyHandlers {
   readonly onReply: (reply: DiskReply) => void;
@@ -52,7 +54,7 @@ export class DiskClient {
   constructor(port: MessagePort, onFailed: (error: LetoError) => void) {
     this.#port = port;
     this.#onFailed = onFailed;
-    port.on('message', (reply: DiskReply) => this.#receive(reply));
+    port.on('message', (reply: DiskReply | null) => this.#receive(reply ?? persisted));
     port.on('close', () => this.#fail(threadGoneError()));
   }
 

@@ -58,6 +58,7 @@ export interface ChunkId {
   readonly number: number;
 }
 
+/** The usual reply, `persisted` without a dropped snapshot, is sent as null, which is cheaper to clone. */
 export type DiskReply =
   /** The process is out of file descriptors. The disk thread keeps retrying, and sends the real reply later. */
   | { readonly type: 'delayed' }

@@ -29,7 +29,7 @@ export class DiskServer {
   readonly #supervisor: MessagePort;
   readonly #options: DataOptions;
   readonly #checkTimer = setTimeout(() => this.#checkInPlace(), checkIntervalMs).unref();
-  #queue: Promise<void> = Promise.resolve();
+  #queue: Promise<unknown> = Promise.resolve();
   #data: DataFolder | null = null;
   #port: MessagePort | null = null;
   #hasServed = false;
@@ -138,7 +138,7 @@ export class DiskServer {
       case 'persist':
         this.#serve(async (store) => {
           const snapshotDrop = await store.persistEncoded(request);
-          reply(port, { type: 'persisted', snapshotDrop });
+          reply(port, snapshotDrop && { type: 'persisted', snapshotDrop });
         });
         break;
       case 'readChunk':
@@ -164,9 +164,7 @@ export class DiskServer {
   }
 
   #serve(task: (store: DiskStore) => unknown): void {
-    this.#enqueue(async () => {
-      await task(this.#store);
-    });
+    this.#enqueue(() => task(this.#store));
   }
 
   /** @throws {LetoError} the error with which the disk has failed */
@@ -192,7 +190,7 @@ export class DiskServer {
     });
   }
 
-  #enqueue(task: () => Promise<void>): void {
+  #enqueue(task: () => unknown): void {
     this.#queue = this.#queue.then(task).catch((error: unknown) => this.#fail(error));
   }
 
@@ -213,6 +211,6 @@ export class DiskServer {
   }
 }
 
-function reply(port: MessagePort, message: DiskReply, transferList?: ArrayBuffer[]): void {
+function reply(port: MessagePort, message: DiskReply | null, transferList?: ArrayBuffer[]): void {
   port.postMessage(message, transferList);
 }

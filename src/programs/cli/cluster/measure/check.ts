@@ -139,7 +139,7 @@ async function runOnOwnCluster(
   const cluster = await startLocalCluster({
     name: 'check',
     port: 0,
-    flush: engine !== 'sentinel',
+    flush: true,
     ...Object.fromEntries(given),
   });
   shutdown.setTarget(cluster);
