@@ -34,8 +34,8 @@ async function runFresh({ task, system, flush }: Job, { nodes, transport }: Peer
   return { ...JSON.parse(printed), wholeMs, wholeCpuMs } as Record<string, number>;
 }
 
-function runJobs(jobs: readonly Job[], settings: PeerSettings) {
-  return inRounds(settings.rounds ?? 5, jobs, (job) => runFresh(job, settings));
+function runJobs(jobs: readonly Job[], settings: PeerSettings, rounds = 5) {
+  return inRounds(settings.rounds ?? rounds, jobs, (job) => runFresh(job, settings));
 }
 
 export async function startSection(settings: PeerSettings): Promise<string> {
@@ -56,18 +56,19 @@ export async function startSection(settings: PeerSettings): Promise<string> {
 }
 
 export async function testSection(settings: PeerSettings): Promise<string> {
-  const jobs = new Map<string, Job>([
-    ['leto-cluster', { task: 'test', system: 'fast' }],
-    ['`flush: true`', { task: 'test', system: 'fast', flush: true }],
-  ]);
-  if (settings.hasEtcd) jobs.set('etcd', { task: 'test', system: 'etcd' });
-  if (settings.hasRedis) jobs.set('Sentinel', { task: 'test', system: 'sentinel' });
-  const figure = await runJobs([...jobs.values()], settings);
+  const systems = new Map<Job['system'], string>([['fast', 'leto-cluster']]);
+  if (settings.hasEtcd) systems.set('etcd', 'etcd');
+  if (settings.hasRedis) systems.set('sentinel', 'Sentinel');
+  const jobs = [...systems.keys()].map((system) => ({ task: 'test' as const, system }));
+  const all = await runJobs([{ task: 'test', system: 'fast', flush: true }, ...jobs], settings, 15);
+  const figure = (name: string) => all(name).slice(1);
+  const [flushing = [], , ...peers] = all('wholeMs');
   return comparison(
     'Start, write, kill, write, read, exit',
-    [...jobs.keys()],
+    [...systems.values()],
     [
       ['Whole process, ms', figure('wholeMs')],
+      ['Whole process with `flush: true`, ms', [flushing, ...peers]],
       ['Until the first write, ms', figure('firstWriteMs')],
       ['From the kill to the next write, ms', figure('failoverMs')],
       ['CPU time, ms', figure('wholeCpuMs')],

@@ -128,7 +128,7 @@ export class Driver {
     this.#isRunning = false;
     if (this.#timer) clearTimeout(this.#timer);
     this.#timer = null;
-    clearTimeout(this.#diskWaitTimer);
+    clearInterval(this.#diskWaitTimer);
     this.#inbox.clear();
     this.#requests.remove(this.#requests.all.length);
     this.#onIdle.length = 0;
@@ -365,21 +365,18 @@ export class Driver {
     }
   }
 
+  /** Times the write by counting intervals, so that a pause of this thread counts as one, however long it is. */
   #persist(persist: Persist): void {
     const realMs = diskWaitIntervalMs(this.#replica.raftState.options);
-    this.#diskWaitTimer?.refresh();
-    this.#diskWaitTimer ??= setTimeout(() => this.#diskWaited(realMs), realMs).unref();
+    this.#diskWaitTimer = setInterval(() => {
+      if (!this.#clock.isStopped)
+        this.#push({ type: 'diskWaited', ms: realMs * this.#clock.speed });
+    }, realMs).unref();
     this.#diskTasks += 1;
-    this.#effectHandlers.persist(persist, (snapshotDrop = null) =>
-      this.#pushFromDisk({ type: 'persisted', snapshotDrop }),
-    );
-  }
-
-  /** Times a write by counting intervals, so that a pause of this thread counts as one, however long it is. */
-  #diskWaited(realMs: number): void {
-    if (!this.#replica.raftState.durable.writing) return;
-    this.#diskWaitTimer?.refresh();
-    if (!this.#clock.isStopped) this.#push({ type: 'diskWaited', ms: realMs * this.#clock.speed });
+    this.#effectHandlers.persist(persist, (snapshotDrop = null) => {
+      clearInterval(this.#diskWaitTimer);
+      this.#pushFromDisk({ type: 'persisted', snapshotDrop });
+    });
   }
 
   #pushFromDisk(input: Input): void {

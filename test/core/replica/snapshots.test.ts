@@ -393,11 +393,11 @@ for (const [drop, outcome] of [
     const request = node.sendAdmin({ type: 'snapshot' });
     cluster.advance(100);
     node.snapshotDrop = null;
-    const writes = ['a', 'b'].map((key) => node.send(connection(), `set ${key} 1`));
+    const writes = [...'ab'.repeat(5)].map((key) => node.send(connection(), `set ${key} 1`));
     cluster.advance(100);
     assert.deepEqual(
       writes.map((write) => node.outcome(write)),
-      [ok, ok],
+      writes.map(() => ok),
     );
     assert.equal(node.store.state.snapshot.index, 0);
     cluster.advance(6 * node.options.electionTimeoutMsMax);
@@ -416,7 +416,11 @@ test('the snapshot of a leader is not optional', () => {
 });
 
 test('a log that filled up while snapshots were dropped takes writes again once the disk recovers', () => {
-  const cluster = threeReplicas({ snapshotLogBytesMin: 2000, logBytesMax: 8000, trailingBytesMax: 0 });
+  const cluster = threeReplicas({
+    snapshotLogBytesMin: 2000,
+    logBytesMax: 8000,
+    trailingBytesMax: 0,
+  });
   const node = cluster.member('n1');
   const set = () => {
     const request = node.send(connection(), `set k ${'x'.repeat(500)}`);
