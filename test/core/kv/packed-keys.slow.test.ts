@@ -113,7 +113,7 @@ function replaceInBoth(
   hash: number,
 ): void {
   assert.equal(packed.get(key, hash), model.get(key));
-  const isOverwritten = value !== null && packed.maybeOverwrite(key, value, hash) !== undefined;
+  const isOverwritten = value !== null && packed.maybeOverwrite(key, value, hash) !== null;
   if (!isOverwritten) assert.equal(packed.take(key, hash), model.get(key));
   const isKept = isOverwritten || (value !== null && packed.maybeAdd(key, value, hash));
   if (isKept) model.set(key, value);

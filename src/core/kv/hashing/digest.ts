@@ -6,7 +6,13 @@
  * machine's behaviour that all nodes switch to together). Reasons: docs/internals/design.md#state-digests
  */
 
-import { type ByteString, copyInto, newByteArray } from '../../base/index.js';
+import {
+  type ByteArray,
+  type ByteString,
+  copyInto,
+  newByteArray,
+  sliceOf,
+} from '../../base/index.js';
 
 const wordBytes = 4;
 /** To keep writes fast, strings longer than this are hashed only by their length and their first and last 4 bytes. */
@@ -24,6 +30,17 @@ export function digestOf(text: ByteString): number {
   for (; at + wordBytes <= length; at += wordBytes) digest = add(digest, wordAt(text, at));
   for (; at < length; at += 1) digest = add(digest, text.charCodeAt(at));
   return finish(digest);
+}
+
+/** Like `digestOf`, for at most `readBytesMax` bytes of an array. It is faster than making a string of them. */
+export function digestOfBytes(bytes: ByteArray, from: number, length: number): number {
+  if (length <= wholeBytesMax) return digestOf(sliceOf(bytes, from, from + length));
+  return finish(add(add(length, wordIn(bytes, from)), wordIn(bytes, from + length - wordBytes)));
+}
+
+function wordIn(bytes: ByteArray, at: number): number {
+  const low = (bytes[at] as number) | ((bytes[at + 1] as number) << 8);
+  return low | ((bytes[at + 2] as number) << 16) | ((bytes[at + 3] as number) << 24);
 }
 
 const pieceBytes = 4096;

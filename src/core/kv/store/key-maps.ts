@@ -50,6 +50,13 @@ export class KeyMaps {
     return this.#packed[number]?.get(key, hash) ?? this.#shard(number).get(key, hash);
   }
 
+  /** Overwrites an off-heap value with one of the same length, and returns the old one's digest. Otherwise null. */
+  maybeOverwrite(key: ByteString, value: ByteString): number | null {
+    if (this.count === 1 || value.length > packedCharsMax) return null;
+    const hash = placeHash(key);
+    return (this.#packed[shardOf(hash)] as PackedKeys).maybeOverwrite(key, value, hash);
+  }
+
   /** Sets what a key holds; undefined removes the key. Returns what it held before. */
   replace(key: ByteString, stored: StoredValue | undefined): StoredValue | undefined {
     if (this.count > 1) return this.#replaceAmongMany(key, stored);
@@ -112,8 +119,6 @@ export class KeyMaps {
     const packed = this.#packed[number] as PackedKeys;
     const isShort =
       typeof stored === 'string' && Math.max(key.length, stored.length) <= packedCharsMax;
-    const overwritten = isShort ? packed.maybeOverwrite(key, stored, hash) : undefined;
-    if (overwritten !== undefined) return overwritten;
     const before = packed.take(key, hash);
     const isCrowded = this.#shard(number).size >= this.#unpackedKeysMax;
     const isPacked = isShort && isCrowded && packed.maybeAdd(key, stored, hash);

@@ -11,6 +11,7 @@ import {
   copyInto,
   newByteArray,
 } from '../../base/index.js';
+import { digestOfBytes } from '../hashing/digest.js';
 import { placeHash, shardOf } from '../hashing/shards.js';
 import {
   copyRecord,
@@ -67,14 +68,14 @@ export class PackedKeys {
     return at === noSlot ? undefined : valueAt(this.#bytes, this.#cells[at] as number);
   }
 
-  /** Overwrites a value in place, unless it is absent, of another length, or in use by a snapshot. Returns the old one. */
-  maybeOverwrite(key: ByteString, value: ByteString, hash: number): ByteString | undefined {
+  /** Overwrites a value and returns its old digest. Null if it is absent, of another length, or in use by a snapshot. */
+  maybeOverwrite(key: ByteString, value: ByteString, hash: number): number | null {
     const at = this.#find(key, hash);
-    if (at === noSlot) return undefined;
+    if (at === noSlot) return null;
     const position = this.#cells[at] as number;
     const fits = recordBytesAt(this.#bytes, position) === recordBytesFor(key, value);
-    if (!fits || position < this.#frozenEnd) return undefined;
-    const before = valueAt(this.#bytes, position);
+    if (!fits || position < this.#frozenEnd) return null;
+    const before = digestOfBytes(this.#bytes, position + recordBytesFor(key, ''), value.length);
     writeValue(this.#bytes, position, value);
     return before;
   }

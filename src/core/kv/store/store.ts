@@ -218,6 +218,8 @@ export class Store {
 
   /** Sets a key's value and replaces its expiry time. With a null `deadlineMs`, the key never expires. */
   set(key: ByteString, value: Value, deadlineMs: number | null = null): void {
+    if (typeof value === 'string' && deadlineMs === null && this.#maybeOverwrite(key, value))
+      return;
     const saved = this.owner.undo?.save(this);
     const stored = this.#newStored(key, value, deadlineMs);
     const before = this.content.maps.replace(key, stored);
@@ -230,6 +232,15 @@ export class Store {
     } else {
       this.#release(key, before);
     }
+  }
+
+  /** Overwrites a value without reading the old one, which only a rollback would need. */
+  #maybeOverwrite(key: ByteString, value: ByteString): boolean {
+    const before = this.owner.undo ? null : this.content.maps.maybeOverwrite(key, value);
+    if (before === null) return false;
+    this.#addToDigest(key, digestOf(value) - before);
+    this.#noteChange(key, value);
+    return true;
   }
 
   /** Changes a key's expiry time; null removes it. Returns whether the key exists. */
