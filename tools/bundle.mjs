@@ -66,7 +66,12 @@ const commonJs = {
  */
 const threads = [
   { entryPoints: ['src/node/runtime/worker.ts'], outfile: 'dist/app/node/node.cjs' },
-  { entryPoints: ['src/node/storage/disk-worker.ts'], outfile: 'dist/app/storage/disk-worker.js' },
+  { entryPoints: ['src/node/storage/disk-worker.ts'], outfile: 'dist/app/storage/disk.cjs' },
+  {
+    entryPoints: ['src/node/storage/cached-worker.ts'],
+    outfile: 'dist/app/storage/disk-worker.js',
+    banner: { js: `'use strict';${ownUrl}` },
+  },
   {
     entryPoints: ['src/node/runtime/cached-worker.ts'],
     outfile: 'dist/app/node/worker.js',

@@ -136,7 +136,7 @@ class Supervisor implements ClusterEngine {
       lines: this.#lines,
     });
     this.#threads = threads;
-    this.#pool = NodePool.take(folder.ids.length, threads);
+    this.#pool = NodePool.take(folder.ids.length, threads, plan.fastFailover);
     for (const id of folder.ids) this.#addNode(id);
   }
 

@@ -15,6 +15,7 @@ const entries = [
     'node/worker.js',
     'node/node.cjs',
     'storage/disk-worker.js',
+    'storage/disk.cjs',
     'sentinel/index.js',
   ],
   ...['library/index.cjs', 'library/lab.js', ...pureEntries],

@@ -197,7 +197,7 @@ const forbidden = [
     from: {
       orphan: true,
       path: '^src/',
-      pathNot: '/(runtime/(cached-)?worker|storage/disk-worker|web/page/page)\\.tsx?$',
+      pathNot: '/(runtime/(cached-)?worker|storage/(cached|disk)-worker|web/page/page)\\.tsx?$',
     },
     to: {},
   },

@@ -44,6 +44,7 @@ export class NodePool {
       concurrentTasksPerWorker: 1,
       idleTimeout: Number.POSITIVE_INFINITY,
       atomics: 'disabled',
+      recordTiming: false,
       resourceLimits: { maxYoungGenerationSizeMb: youngGenerationMiBMax, ...resourceLimits },
     });
     // Only the MessagePorts of nodes and disks should keep the process alive, not the pool.
@@ -52,13 +53,17 @@ export class NodePool {
     this.threads.on('error', () => {});
   }
 
-  /** Returns a pool for `count` nodes, reusing an idle one if possible. */
-  static take(count: number, threads: PoolThreads): NodePool {
+  /**
+   * Returns a pool for `count` nodes, reusing an idle one if possible. With `fastFailover`, a killed thread is replaced
+   * only when a node needs it, because its start would compete with the election for the CPU.
+   */
+  static take(count: number, threads: PoolThreads, fastFailover = false): NodePool {
     const key = JSON.stringify([threads.node.href, count, threads.resourceLimits]);
     const at = idlePools.findLastIndex((pool) => pool.#key === key);
     const [idle] = at < 0 ? [] : idlePools.splice(at, 1);
     const pool = idle ?? new NodePool(key, count, threads);
     clearTimeout(pool.#idleTimer);
+    pool.threads.options.minThreads = fastFailover ? 0 : count;
     pool.#loaded = pool.#load(threads, count);
     pool.#loaded.catch(() => {});
     return pool;
