@@ -11,6 +11,7 @@ import {
   askForStatus,
   askToJoin,
   type MemberEndpoint,
+  withdrawJoin,
 } from '../../../src/programs/cli/leto/join.js';
 import { exitCodeOf } from '../../../src/programs/cli/shell/exit-codes.js';
 import { endWithTest } from '../../helpers/resources.js';
@@ -196,4 +197,17 @@ test('a silent member is not waited for beyond the time limit', async (t) => {
   const { address } = await member(t, '');
   const asking = askToJoin(address, joiner, { retryMsMax: 200, signal });
   await assert.rejects(asking, { code: 'LETO_TIMED_OUT' });
+});
+
+test('a failed join removes its own learner, but no voter and no namesake', async (t) => {
+  for (const [role, raft, isRemoved] of [
+    ['learners', '127.0.0.1:15380', true],
+    ['learners', '127.0.0.1:15381', false],
+    ['voters', '127.0.0.1:15380', false],
+  ] as const) {
+    const status = `*4\r\n${bulks(role)}*1\r\n${bulks('id2', 'addresses')}*2\r\n${bulks('id2', raft)}`;
+    const { address, asked } = await member(t, ':0\r\n', status, '+OK\r\n');
+    assert.equal(await withdrawJoin(address, joiner, signal), isRemoved);
+    assert.deepEqual(asked.slice(2), isRemoved ? [`*2\r\n${bulks('leave', 'id2')}`] : []);
+  }
 });

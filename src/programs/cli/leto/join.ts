@@ -42,6 +42,8 @@ export interface RetryLimits {
 /** The outcome of asking once: a result, or the reason to ask again. */
 export type JoinAttempt<T> = { readonly result: T } | { readonly retryReason: string };
 
+type Joiner = { readonly id: NodeId; readonly raft: Address };
+
 export const noClusterYet = 'it is not in a cluster yet';
 const statusCommand = ['raft', 'status'];
 /** A dummy read, used to wait until a node has applied all entries committed before it (dissertation 6.4). */
@@ -179,7 +181,7 @@ export async function askForAddresses(
  */
 export function askToJoin(
   member: MemberEndpoint,
-  { id, raft }: { readonly id: NodeId; readonly raft: Address },
+  { id, raft }: Joiner,
   limits: RetryLimits,
 ): Promise<void> {
   const { signal } = limits;
@@ -187,6 +189,14 @@ export function askToJoin(
   return retryUntilDeadline(member, limits, (leftMs) =>
     askForChange(member, ['join', formatAddress(raft), id], leftMs, signal),
   );
+}
+
+/** Removes the learner that a failed JOIN has left. True if there was one with this id and address, and it is gone. */
+export async function withdrawJoin(member: MemberEndpoint, joiner: Joiner, signal: AbortSignal) {
+  const status = await askForStatus(member, signal);
+  if (!('result' in status) || status.result.voters.includes(joiner.id)) return false;
+  if (status.result.addresses.get(joiner.id) !== formatAddress(joiner.raft)) return false;
+  return 'result' in (await askForChange(member, ['leave', joiner.id], answerMsMax, signal));
 }
 
 /**

@@ -38,6 +38,7 @@ import {
   type MemberEndpoint,
   type RetryLimits,
   retryUntilDeadline,
+  withdrawJoin,
 } from './join.js';
 import type { LetoLog } from './log.js';
 import { alreadyMemberError, checkOwnData, NamedCluster } from './named-cluster.js';
@@ -284,18 +285,19 @@ export class LetoNode implements Closable {
     if (named) return named.untilVoter(() => this.#report);
     const { voters = [], learners = [] } = this.#report ?? {};
     if (voters.length > 0 && !learners.includes(id)) return;
-    if (join) {
-      this.#log.notice(`${id} asks ${formatAddress(join)} to join its cluster`);
-      try {
-        await askToJoin(join, { id, raft: advertised.raft }, this.#retryLimits(join));
-      } catch (error) {
-        this.#isRefused = error instanceof LetoError && error.code === 'LETO_NODE_STATE';
-        throw error;
-      }
-      this.#log.notice(`${id} has joined the cluster`);
-    } else {
-      this.#log.notice(`${id} is not in a cluster yet: start it again with -join`);
+    if (!join) return this.#log.notice(`${id} is not in a cluster yet: start it again with -join`);
+    this.#log.notice(`${id} asks ${formatAddress(join)} to join its cluster`);
+    const joiner = { id, raft: advertised.raft };
+    try {
+      await askToJoin(join, joiner, this.#retryLimits(join));
+    } catch (error) {
+      this.#isRefused = error instanceof LetoError && error.code === 'LETO_NODE_STATE';
+      // A node that the leader has reached stays a learner, and goes on catching up at its next start.
+      if (this.#isRefused || !this.#node?.isBlank) throw error;
+      const isWithdrawn = await withdrawJoin(join, joiner, this.#signal).catch(() => false);
+      throw isWithdrawn ? unreachedError(this.#plan) : error;
     }
+    this.#log.notice(`${id} has joined the cluster`);
   }
 
   /** The member given as -join, with this node's password and TLS files, which all members of a cluster share. */
@@ -340,6 +342,11 @@ function otherClusterDataError(folder: string, flag: string): LetoError {
     `${folder} holds data of another cluster than ${flag}; choose another -raftdir, or ` +
     'start with the flags that it was created with';
   return new LetoError('LETO_DATA_FOREIGN', message);
+}
+
+function unreachedError({ id, advertised }: LetoPlan): LetoError {
+  const message = `the leader did not reach ${id} at ${formatAddress(advertised.raft)}, so ${id} has not joined; check -advertise, the firewall, and that all nodes have the same secret`;
+  return new LetoError('LETO_TIMED_OUT', message);
 }
 
 function otherClusterError(join: Address): LetoError {
