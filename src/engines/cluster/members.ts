@@ -98,8 +98,7 @@ async function addMember(members: Members, staysLearner: boolean, force = false)
     throw error;
   }
   // No rollback from here on: the node may become a member even if the command reports an error.
-  const type = staysLearner ? 'addLearner' : 'addVoter';
-  await submit(members, { type, id, force }).finally(() => members.departures.expected.add(id));
+  await submit(members, { type: staysLearner ? 'addLearner' : 'addVoter', id, force });
   if (!staysLearner) await untilVoter(members.board, id);
   return id;
 }
@@ -140,11 +139,12 @@ async function takeSnapshot({ nodes }: Members, id: NodeId): Promise<void> {
 /**
  * @throws {LetoError} LETO_NODE_STATE when there is no leader within `leaderWaitMsMax`, LETO_CLUSTER_GONE
  */
-export async function untilLeader(board: Board): Promise<void> {
+export async function untilLeader(board: Board, errorNote = ''): Promise<void> {
   board.checkOpen();
   const hasLeader = () => leaderOf(board.view) !== null;
   if (hasLeader() || (await board.untilChange(hasLeader, leaderWaitMsMax))) return;
-  throw noLeaderError(board.view);
+  const { code, message } = noLeaderError(board.view);
+  throw new LetoError(code, message + errorNote);
 }
 
 /**
@@ -152,18 +152,27 @@ export async function untilLeader(board: Board): Promise<void> {
  * commands are idempotent.
  * @throws {LetoError} LETO_TIMED_OUT, or LETO_NODE_STATE when the command is refused or there is no leader
  */
-async function submit({ board, nodes }: Members, command: AdminCommand): Promise<void> {
+async function submit(members: Members, command: AdminCommand): Promise<void> {
+  const { board } = members;
   const deadlineMs = performance.now() + adminMsMax;
-  for (;;) {
-    await untilLeader(board);
-    const leader = leaderOf(board.view);
-    const node = leader ? nodes.get(leader.id) : undefined;
-    // There is no outcome if the leader dies before it answers.
-    const outcome = await node?.admin(command).catch(() => null);
+  for (let note = ''; ; note = '; the change may still happen') {
+    await untilLeader(board, note);
+    const outcome = await askLeader(members, command);
     if (outcome?.type === 'done') return;
     if (outcome && outcome.type !== 'notLeader') throw adminError(command, outcome);
     if (!(await board.untilChange(() => true, deadlineMs - performance.now()))) {
       throw adminLateError(command);
     }
   }
+}
+
+/** There is no outcome if the leader dies before it answers. A new node may still join unless it was refused. */
+async function askLeader({ board, nodes, departures }: Members, command: AdminCommand) {
+  const leader = leaderOf(board.view);
+  const node = leader ? nodes.get(leader.id) : undefined;
+  const outcome = await node?.admin(command).catch(() => null);
+  if (command.type !== 'addVoter' && command.type !== 'addLearner') return outcome;
+  if (outcome?.type === 'refused') departures.expected.delete(command.id);
+  else departures.expected.add(command.id);
+  return outcome;
 }

@@ -30,7 +30,7 @@ test('a removal that costs the quorum needs force, and is finished when it commi
   const leave = withClient(cluster, 'n2', (client) => client.call('leave', 'n2'));
   await assert.rejects(leave, /NOQUORUM no answer from n3/);
   await write(cluster, 'n1', 'a', '1');
-  await assert.rejects(cluster.remove('n2', { force: true }), /no leader/);
+  await assert.rejects(cluster.remove('n2', { force: true }), /no leader.*may still happen/);
   assert.deepEqual(othersThan(cluster), ['n1', 'n2', 'n3']);
   await cluster.restart('n3');
   await assertN2Leaves(cluster, dataDir);
@@ -48,4 +48,17 @@ test('LEAVE retires a node, and so does the next start if cluster.json has misse
   writeFileSync(join(dataDir, 'cluster.json'), record);
   await using second = await LocalCluster.start(await optionsFor(dataDir));
   await assertN2Leaves(second, dataDir);
+});
+
+test('a node whose `add` is refused does not keep running', async () => {
+  // Without CheckQuorum, no new term begins that would settle the matter.
+  const options = { ...steadyTiming, ...(await clusterPorts()), checkQuorum: false };
+  await using cluster = await LocalCluster.start(options);
+  await cluster.waitForReady();
+  await cluster.transfer('n1');
+  await cluster.kill('n2');
+  await cluster.kill('n3');
+  await assert.rejects(cluster.add(), /n2 and n3 are not answering/);
+  await cluster.waitUntil((view) => view.nodes.length === 3, patienceMs, 'three nodes');
+  assert.deepEqual(othersThan(cluster), ['n1', 'n2', 'n3']);
 });
