@@ -108,7 +108,7 @@ const cases: { readonly [T in RawEvent['type']]: readonly Case[] } = {
   electionFailed: [
     [
       {},
-      'n1 did not win term 2: it got 1 vote of 3 and needs 2 (n2 refused, no vote came from n3)',
+      'n1 did not win term 2 in time: it got 1 vote of 3 and needs 2 (n2 refused, no vote came from n3)',
     ],
   ],
   entryCommitted: [

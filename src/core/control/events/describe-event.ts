@@ -96,8 +96,11 @@ function describeRaftEvent(node: string, event: RaftEvent): string {
       return `${node} is a candidate in term ${event.term} and votes for itself: ${campaignText(node, event.reason)}`;
     case 'becameLeader':
       return `${node} won the election of term ${event.term}: ${victoryText(event.reason)}`;
-    case 'electionFailed':
-      return `${node} did not win term ${event.term}: ${defeatText(event.reason)}`;
+    case 'electionFailed': {
+      const { granted, silent, needed } = event.reason;
+      const isUndecided = granted.length + silent.length >= needed;
+      return `${node} did not win term ${event.term}${isUndecided ? ' in time' : ''}: ${defeatText(event.reason)}`;
+    }
     case 'steppedDown':
       return `${node} stepped down as leader of term ${event.term}: ${followerText(event.reason)}`;
     case 'becameFollower':
