@@ -421,7 +421,7 @@ test('a log that filled up while snapshots were dropped takes writes again once 
     logBytesMax: 8000,
     trailingBytesMax: 0,
   });
-  const node = cluster.member('n1');
+  const node = cluster.member(n1);
   const set = () => {
     const request = node.send(connection(), `set k ${'x'.repeat(500)}`);
     cluster.advance(20);

@@ -54,10 +54,15 @@ export class Bounds {
    * timeouts: one for its index, and one until that index is applied. A large write, and requests
    * behind it, may wait for as long as the large writes of a leader get on.
    */
-  afterTick(node: SimNode, { nowMs, leadership, commitIndex }: Readonly<RaftState>): void {
+  afterTick(
+    node: SimNode,
+    { nowMs, leadership, commitIndex, configuration }: Readonly<RaftState>,
+  ): void {
     const { requestTimeoutMs } = this.#limits;
-    // Writes do not time out while committed ones wait to be applied.
-    const wasApplying = leadership !== null && node.appliedBeforeTurn < commitIndex;
+    // Writes do not time out while committed ones wait to be applied. A leader that has removed itself steps down at
+    // the end of a turn, and answers them in the next.
+    const hasLed = leadership !== null || !configuration.voters.includes(node.id);
+    const wasApplying = hasLed && node.appliedBeforeTurn < commitIndex;
     const mayTimeOut = ({ command }: Operation) => !wasApplying || command.spec.kind === 'read';
     for (const operation of [...node.openOperations].filter(mayTimeOut)) {
       if (nowMs - operation.handledAtMs <= requestTimeoutMs) continue;
