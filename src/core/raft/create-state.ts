@@ -40,6 +40,7 @@ export function createState(options: RaftOptions, durable: DurableState, nowMs: 
     votes: new Map(),
     termVotes: null,
     expectsLateVotes: false,
+    missedRequest: null,
     leadership: null,
     following: null,
     durable: { hardState, lastIndex: log.lastIndex, writing: null, lastWaitedMs: 0 },

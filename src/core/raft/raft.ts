@@ -39,7 +39,7 @@ import {
   voidLease,
 } from './extensions/read-index.js';
 import {
-  interruptsVote,
+  admitMessage,
   isVoteDelayed,
   maybeLeaveHungDisk,
   resumeElection,
@@ -163,9 +163,10 @@ export class Raft {
   step(message: Message): void {
     const state = this.#state;
     assert(message.to === state.id, 'a message for another node', message.to);
-    if (interruptsVote(state, message)) return;
-    if (message.term > state.currentTerm && !handleHigherTerm(state, message)) return;
-    dispatch(state, message);
+    const admitted = admitMessage(state, message);
+    if (!admitted) return;
+    if (admitted.term > state.currentTerm && !handleHigherTerm(state, admitted)) return;
+    dispatch(state, admitted);
   }
 
   /**

@@ -62,6 +62,8 @@ export interface RaftState {
   termVotes: Map<NodeId, boolean> | null;
   /** True from when a slow disk has delayed some node's vote until a leader is known (slow-disk.ts). */
   expectsLateVotes: boolean;
+  /** The RequestVote of the latest term that this node could not join, because its disk was busy with a vote. */
+  missedRequest: Message | null;
   /** Null unless this node leads. */
   leadership: Leadership | null;
   /** Null unless this node follows a leader that it has heard from in the current term. */

@@ -53,6 +53,17 @@ for (const preVote of [true, false]) {
   }
 }
 
+test("two slow disks that write by turns do not end each other's terms for ever", () => {
+  for (let seed = 1; seed <= 12; seed += 1) {
+    const world = slowed([0, 0, 0, 3000, 3000], { seed });
+    for (const target of ['n5', 'n1']) world.act({ type: 'kill', target });
+    world.advance(400 + 100 * seed);
+    world.act({ type: 'restart', target: 'n5' });
+    world.advance(30_000);
+    assert.notEqual(statusOf(world).leader, null, `seed ${seed}`);
+  }
+});
+
 test('a leader whose disk hangs commits, is named, and hands over once', () => {
   const world = slowed([60_000, 0, 0]);
   assert.equal(write(world, 2000), 'done');

@@ -36,10 +36,21 @@ export function isVoteDelayed(state: RaftState): boolean {
   return isSlow && !isHardStateDurable(state);
 }
 
-/** True for a request to join another election, which would void the vote that is still being written. */
-export function interruptsVote(state: RaftState, { type, term }: Message): boolean {
-  const isNewElection = type === 'PreVote' || (type === 'RequestVote' && term > state.currentTerm);
-  return isNewElection && isVoteDelayed(state);
+/**
+ * Returns the message to handle in place of `message`. A request to join another election would void a vote that is
+ * still being written, so it gets none. The node votes in the term that it missed before it helps to end that term:
+ * otherwise two slow disks could take turns, each ending the term that the other is about to decide.
+ */
+export function admitMessage(state: RaftState, message: Message): Message | null {
+  const { currentTerm, missedRequest } = state;
+  if (message.type === 'RequestVote' && message.term > currentTerm && isVoteDelayed(state)) {
+    if (message.term > (missedRequest?.term ?? 0)) state.missedRequest = message;
+    return null;
+  }
+  if (message.type !== 'PreVote') return message;
+  if (isVoteDelayed(state)) return null;
+  state.missedRequest = null;
+  return missedRequest && missedRequest.term > currentTerm ? missedRequest : message;
 }
 
 /** Gives the election a full timeout once a delayed vote can leave, and tells the voters to expect late votes. */

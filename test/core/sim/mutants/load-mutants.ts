@@ -51,7 +51,10 @@ export const loadMutants: readonly Mutant[] = [
     'heartbeats-in-time',
     'convergence',
   ),
-  under(['heal'], plant('leaves a peer behind while clients write', NeglectsAPeer, 'convergence')),
+  under(
+    ['heal'],
+    plant('leaves a peer behind while clients write', NeglectsAPeer, 'convergence', 'slow-disks'),
+  ),
   plantAtStart(
     'appends a large write as one entry',
     (options, ...rest) => [{ ...options, commandBytesPerEntryMax: 1e9 }, ...rest],

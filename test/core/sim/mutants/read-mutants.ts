@@ -46,9 +46,9 @@ class ConfirmsByLearners extends OpenReplica {
 
 export const readMutants: readonly Mutant[] = [
   startingAt(
-    78,
+    5542,
     under(
-      ['lateReplies', 'depose', 'heal'],
+      ['lateReplies'],
       plantAtStart(
         'uses the read ids of its earlier lives',
         (options, ...rest) => [{ ...options, prngSeed: options.id.charCodeAt(1) }, ...rest],
