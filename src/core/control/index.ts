@@ -104,7 +104,7 @@ export type {
 } from './protocol/step-report.js';
 export { formatAddress, isLoopback, isWildcard, parseAddress, portMax } from './setup/address.js';
 export { type EngineName, engineNames } from './setup/engines.js';
-export { memoryBudget } from './setup/memory-budget.js';
+export { type MemoryBudget, memoryBudget } from './setup/memory-budget.js';
 export {
   type Address,
   type FollowerMode,

@@ -10,7 +10,7 @@ const clientBytesMin = 256 * mebibyte;
 /** The log's minimum memory budget. It leaves room for maximum-size writes still in flight when the store fills up. */
 const logBytesMin = 512 * mebibyte;
 
-interface MemoryBudget {
+export interface MemoryBudget {
   /** The memory allowed for stored keys and values. */
   readonly valueBytes: number;
   /** The memory allowed for the log entries since the last snapshot. */

@@ -6,7 +6,7 @@
 import { createHash } from 'node:crypto';
 import type { Socket } from 'node:net';
 import { release, totalmem, type } from 'node:os';
-import { memoryBudget } from '../../../core/control/index.js';
+import { type MemoryBudget, memoryBudget } from '../../../core/control/index.js';
 import { hostAndPort } from '../forward/redirection.js';
 import { knownLeader, type NodeContext } from '../node-context.js';
 import { replicationSection } from './replication-report.js';
@@ -95,8 +95,17 @@ function clientsSection({
   };
 }
 
+interface MemoryUsage {
+  readonly keyBytes: number;
+  readonly keyCount: number;
+  readonly logBytes: number;
+  readonly clientBytes: number;
+  readonly processBytes: number;
+  readonly budget: MemoryBudget;
+}
+
 /** Returns the memory usage. Only keys and values count toward `maxmemory`; log and clients have separate budgets. */
-export function memoryOf({ replica, settings, clientMemory }: NodeContext) {
+export function memoryOf({ replica, settings, clientMemory }: NodeContext): MemoryUsage {
   const { usedBytes, size } = replica.machine.keyspace;
   return {
     keyBytes: usedBytes,
