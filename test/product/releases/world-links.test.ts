@@ -27,6 +27,7 @@ const links: Record<string, { link: string; moment: unknown }> = {
   ...linksOf('833874d', 'world-links.json'),
   ...linksOf('ba1587c', 'world-links.json'),
   ...linksOf('8f183a8', 'world-links.json'),
+  ...linksOf('fe0e424', 'world-links.json'),
 };
 
 function linksOf(commit: string, file: string): typeof links {
