@@ -30,7 +30,7 @@ test('every row has figures for us and for a peer, and nothing is left', { skip 
   const bodies = tables.map((table) => table.trim().split('\n').slice(2));
   assert.deepEqual(
     bodies.map((rows) => rows.length),
-    [4, 5, 2, 2, 16, 16, 6, 3],
+    [4, 6, 2, 2, 16, 16, 6, 3],
   );
   for (const row of bodies.flat()) {
     const [label = '', ...cells] = row.slice(2, -2).split(' | ');
