@@ -239,6 +239,7 @@ export {
   type NodeView,
   type Telemetry,
   termOf,
+  whyNotReady,
 } from './view/view.js';
 export { type Biography, type EntryBiography, entryHistoryOf } from './why/entry-history.js';
 export { nodeAccountOf } from './why/node-account.js';

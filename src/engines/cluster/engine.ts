@@ -33,6 +33,8 @@ export interface ClusterEngine {
   readonly stateOf?: StateLookup;
   /** Waits until `board` reflects all earlier `carryOut` calls. Engines that update it at once omit this method. */
   settle?(): Promise<void>;
+  /** Waits until `board` shows a node's state as of this call or later. Only engines that poll need it. */
+  refresh?(node: NodeId): Promise<unknown>;
   /** Subscribes to telemetry, some of which is collected only while subscribed. Returns the unsubscribe function. */
   watch?(listener: (telemetry: Telemetry) => void, level?: WatchLevel): () => void;
   /** Subscribes to a node's log output, if the engine has it. Returns a function that unsubscribes. */

@@ -15,7 +15,6 @@ import {
   type HostedCluster,
   type Intent,
   type IntentPlan,
-  isReady,
   Planner,
   planCluster,
   type Question,
@@ -32,7 +31,7 @@ import type { ClusterEngine } from './engine.js';
 import { startSentinelEngine } from './sentinel/sentinel-engine.js';
 import { startSupervisor } from './supervisor.js';
 import type { Threads } from './threads/threads.js';
-import { waitUntil } from './wait-until.js';
+import { waitUntil, waitUntilCaughtUp } from './wait-until.js';
 import { sharedNowMs } from './watch/board.js';
 
 /** The entry scripts of the workers. Even tests use these bundled builds, because they load much faster. */
@@ -229,11 +228,11 @@ export class LocalCluster extends ClusterVerbs implements HostedCluster {
   }
 
   /**
-   * Resolves once the leader has committed an entry of its term and every node has applied it.
+   * Resolves once every member is running, follows the leader, and has all that was acknowledged before this call.
    * @throws {LetoError} LETO_TIMED_OUT, LETO_CLUSTER_GONE
    */
   async waitForReady(timeoutMs = readyMsMaxDefault): Promise<void> {
-    await this.waitUntil(isReady, timeoutMs, 'the cluster to be ready');
+    await waitUntilCaughtUp(this.#engine, timeoutMs);
   }
 
   /**
@@ -246,7 +245,7 @@ export class LocalCluster extends ClusterVerbs implements HostedCluster {
     timeoutMs: number,
     what: string,
   ): Promise<void> {
-    return waitUntil(this.#engine.board, predicate, timeoutMs, what);
+    return waitUntil(this.#engine.board, predicate, timeoutMs, () => what);
   }
 
   /** Stops all nodes gracefully, or immediately with `force`, and deletes temporary data. */

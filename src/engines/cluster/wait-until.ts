@@ -1,11 +1,40 @@
 /** Waits until a predicate holds for a cluster's view. The predicate is user code, so it may throw. */
 
 import { LetoError } from '../../core/base/index.js';
-import type { ClusterView } from '../../core/control/index.js';
+import { type ClusterView, isSupported, leaderOf, whyNotReady } from '../../core/control/index.js';
+import type { ClusterEngine } from './engine.js';
 import type { Board } from './watch/board.js';
 
 /** How often to read the nodes' state from shared memory. The status reports that they post lag by up to 100 ms. */
 const refreshIntervalMs = 5;
+/** Node fires a longer timer, such as one of `Infinity`, at once. */
+const timeoutMsMax = 2 ** 31 - 1;
+
+/**
+ * Resolves once every member follows the leader and has all that was acknowledged before this call. The goal is the
+ * leader's position when it is first seen, so that later writes cannot prolong the wait.
+ */
+export function waitUntilCaughtUp(engine: ClusterEngine, timeoutMs: number): Promise<void> {
+  const { board } = engine;
+  const unread = new Set(engine.refresh ? board.view.nodes.map(({ id }) => id) : []);
+  // The empty change wakes the wait, in case the new reading equals the old one.
+  for (const id of unread)
+    void engine.refresh?.(id).then(() => unread.delete(id) && board.change(id, {}));
+  let goal = { leadership: '', position: 0 };
+  const reasons = (view: ClusterView) => {
+    const { id, startedAtMs, report } = leaderOf(view) ?? {};
+    // Redis loses offsets in a failover or a restart, so a goal holds for only one leadership.
+    const leadership = `${id} ${startedAtMs} ${report?.term}`;
+    if (report && unread.size === 0 && leadership !== goal.leadership) {
+      const position = isSupported(view, 'raft') ? report.commitIndex : report.lastLogIndex;
+      goal = { leadership, position };
+    }
+    const known = whyNotReady(view, goal.position);
+    return known.length > 0 ? known : [...unread].map((node) => `${node} does not answer`);
+  };
+  const what = () => `the cluster to be ready: ${reasons(board.view).join(', ')}`;
+  return waitUntil(board, (view) => reasons(view).length === 0, timeoutMs, what);
+}
 
 /**
  * Resolves once `predicate` is true of the view. The predicate runs in a microtask after each change, so an exception
@@ -16,7 +45,7 @@ export function waitUntil(
   board: Board,
   predicate: (view: ClusterView) => boolean,
   timeoutMs: number,
-  what: string,
+  what: () => string,
 ): Promise<void> {
   return new Promise((resolve, reject) => {
     let isDue = false;
@@ -42,10 +71,12 @@ export function waitUntil(
     };
     const stop = board.onChange(checkSoon);
     const timer = setTimeout(
-      () => settle(() => reject(timeoutError(what, timeoutMs, board.view))),
-      timeoutMs,
+      () => settle(() => reject(timeoutError(what(), timeoutMs, board.view))),
+      Math.min(timeoutMs, timeoutMsMax),
     );
     const refreshing = setInterval(() => board.refreshRows(), refreshIntervalMs);
+    // A node writes its row before it replies, so the first check sees all that has been acknowledged.
+    board.refreshRows();
     checkSoon();
   });
 }

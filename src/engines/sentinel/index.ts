@@ -1,4 +1,4 @@
-/** Entry point of the child process that runs Redis. Its cwd is the data folder, and commands arrive over IPC. */
+/** Entry point of the child process that runs Redis. Its argument is the data folder, and commands arrive over IPC. */
 
 import { toErrorData } from '../../core/base/index.js';
 import type { FromKeeper, ToKeeper } from '../../core/control/index.js';
@@ -6,6 +6,7 @@ import { Keeper } from './keeper.js';
 
 /** Sends a message to the parent process. The empty callback swallows the error if the IPC channel has closed. */
 const post = (message: FromKeeper) => process.send?.(message, undefined, undefined, () => {});
+process.chdir(process.argv[2] ?? '.');
 const keeper = new Keeper(post);
 
 process.on('message', ({ number, order }: ToKeeper) => {

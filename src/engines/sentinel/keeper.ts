@@ -51,6 +51,8 @@ export class Keeper {
         return this.#host(order.id).change(order.type);
       case 'transfer':
         return this.#transfer(this.#host(order.id));
+      case 'refresh':
+        return this.#host(order.id).refresh();
       case 'links':
         return this.#network.setLinks(order.links);
       case 'close':
@@ -91,7 +93,7 @@ export class Keeper {
     await host.startPart('server');
     const deadlineMs = performance.now() + firstSyncMsMax;
     while (performance.now() < deadlineMs) {
-      await host.read(['server']);
+      await host.read('server');
       if (this.#roles.reportOf(host.id)?.leader) return;
       await sleep(retryMs);
     }

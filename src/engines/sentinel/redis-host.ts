@@ -86,7 +86,8 @@ export class RedisHost {
   /** Reports the node as running, and polls its server and Sentinel until they exit. */
   async begin(event: 'started' | 'restarted'): Promise<void> {
     const { port: respPort, sentinelPort } = this.member;
-    await this.read();
+    await this.read('server');
+    await this.read('sentinel');
     const report = this.#context.roles.reportOf(this.id);
     const startedAtMs = Date.now();
     this.#show('running', { type: event }, { respPort, sentinelPort, startedAtMs, report });
@@ -127,19 +128,22 @@ export class RedisHost {
     return (await this.#processes.get(part)?.ask(commands)) ?? null;
   }
 
-  async read(parts: readonly Part[] = ['server', 'sentinel']): Promise<void> {
+  /** Reads and reports the state of the server or its Sentinel. Resolves with false if it gave none. */
+  async read(part: Part): Promise<boolean> {
     const { roles, masterName, onReading } = this.#context;
-    if (parts.includes('server')) {
-      const reading = readServer((await this.ask('server', serverQuestions)) ?? []);
-      if (reading) roles.updateServer(this.id, reading);
-    }
-    if (parts.includes('sentinel')) {
-      const reading = readSentinel(
-        (await this.ask('sentinel', sentinelQuestions(masterName))) ?? [],
-      );
-      if (reading) roles.updateSentinel(reading);
-    }
+    const questions = part === 'server' ? serverQuestions : sentinelQuestions(masterName);
+    const replies = (await this.ask(part, questions)) ?? [];
+    const server = part === 'server' && readServer(replies);
+    const sentinel = part === 'sentinel' && readSentinel(replies);
+    if (server) roles.updateServer(this.id, server);
+    if (sentinel) roles.updateSentinel(sentinel);
     onReading();
+    return Boolean(server || sentinel);
+  }
+
+  /** Resolves once the server has been read anew, or is dead. A paused server answers when it is resumed. */
+  async refresh(): Promise<void> {
+    while (this.state !== 'dead' && !(await this.read('server'))) await sleep(pollMs);
   }
 
   async end(): Promise<void> {
@@ -165,7 +169,7 @@ export class RedisHost {
   /** Polls the Redis server or its Sentinel. They are polled separately, so that one cannot delay the other. */
   async #poll(part: Part, isCurrent: () => boolean): Promise<void> {
     while (isCurrent()) {
-      await this.read([part]);
+      await this.read(part);
       await sleep(pollMs);
     }
   }

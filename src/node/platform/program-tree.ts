@@ -60,7 +60,7 @@ function startInGroup(program: string, words: string[], options: TreeOptions): P
 function unrefChild(child: ChildProcess): void {
   child.unref();
   child.channel?.unref();
-  (child.stdin as Socket | null)?.unref();
+  for (const pipe of [child.stdin, child.stderr]) (pipe as Socket | null)?.unref();
 }
 
 const windowsKills = new Set<() => void>();

@@ -13,14 +13,14 @@ import {
   type ClusterView,
   checkOptionNames,
   type Intent,
-  isReady,
+  isLinkCut,
+  isSupported,
   leaderOf,
   matchName,
   type NodeView,
   type Question,
   resolveNode,
   type Status,
-  serviceOf,
 } from '../../core/control/index.js';
 import type { LocalCluster, MetNodes } from '../../engines/cluster/index.js';
 import { ClusterNode, type NodeOwner } from './cluster-node.js';
@@ -187,38 +187,39 @@ export class Cluster extends DeprecatedMethods {
   async waitForLeader(options: LeaderWaitOptions | number = {}): Promise<ClusterNode> {
     const given = toWaitOptions(options);
     checkOptionNames(given, ['not', 'timeoutMs']);
-    const { not, timeoutMs } = given;
+    const { not, ...wait } = given;
     const ids = this.view().nodes.map(({ id }) => id);
     const other = typeof not === 'object' ? not.id : not && matchName(not, ids);
-    const leaderIn = (view: ClusterView) => {
-      const leader = servingLeaderIn(view);
-      return leader?.id === other ? null : leader;
+    let leader = '';
+    const hasLeader = (view: ClusterView) => {
+      leader = servingLeaderIn(view)?.id ?? '';
+      return leader !== '' && leader !== other;
     };
     const what = other === undefined ? 'a leader' : `a leader other than ${other}`;
-    const wait = { what, ...(timeoutMs === undefined ? {} : { timeoutMs }) };
-    await this.waitFor((view) => leaderIn(view) !== null, wait);
-    return this.node((leaderIn(this.view()) ?? this.view().nodes[0])?.id ?? '');
+    await this.waitFor(hasLeader, { what, ...wait });
+    return this.node(leader);
   }
 
   /**
-   * Resolves once a leader reaches a majority, so that writes are answered. Dead nodes do not matter.
+   * Resolves once a majority follows the leader and can reach it, so that writes are answered. Dead nodes do not matter.
    * @throws {LetoError} LETO_TIMED_OUT, LETO_CLUSTER_GONE
    * @example await cluster.waitForQuorum({ timeoutMs: 5000 });
    */
   waitForQuorum(options: WaitOptions | number = {}): Promise<void> {
-    const isServing = (view: ClusterView) =>
-      servingLeaderIn(view) !== null && serviceOf(this.status()).isServing;
-    return this.waitFor(isServing, { what: 'a majority', ...toWaitOptions(options) });
+    return this.waitFor(hasQuorum, { what: 'a majority', ...toWaitOptions(options) });
   }
 
   /**
-   * Resolves once every member is alive and has applied the first entry of the leader's term.
+   * Resolves once every member is running, follows the leader, and has all writes that were acknowledged before this
+   * call. A timeout names the members that lag.
    * @throws {LetoError} LETO_TIMED_OUT, LETO_CLUSTER_GONE
    * @example await cluster.restart('all');
    * await cluster.waitForReady();
    */
-  waitForReady(options: WaitOptions | number = {}): Promise<void> {
-    return this.waitFor(isReady, { what: 'the cluster to be ready', ...toWaitOptions(options) });
+  async waitForReady(options: WaitOptions | number = {}): Promise<void> {
+    const given = toWaitOptions(options);
+    checkOptionNames(given, ['timeoutMs', 'what']);
+    return perform(() => this.#cluster.waitForReady(given.timeoutMs));
   }
 
   /**
@@ -331,11 +332,25 @@ function toWaitOptions<T extends WaitOptions>(options: T | number): Partial<T> {
   return typeof options === 'number' ? ({ timeoutMs: options } as T) : options;
 }
 
-/** Returns the leader if it has committed an entry of its own term, and so serves clients. Otherwise null. */
+/** Returns the leader if it has committed an entry of its own term and has not been replaced. Otherwise null. */
 function servingLeaderIn(view: ClusterView): NodeView | null {
   const leader = leaderOf(view);
-  const { termStartIndex = null, commitIndex = 0 } = leader?.report ?? {};
+  if (!leader?.report) return null;
+  const { termStartIndex, commitIndex, term, voters } = leader.report;
+  // A leader that was cut off may outlive its successor. On Redis, only a failover begins a later term.
+  const later = view.nodes.filter(({ report }) => report?.voter && report.term > term);
+  if (later.length > (isSupported(view, 'raft') ? voters.length / 2 : 0)) return null;
   return termStartIndex !== null && commitIndex >= termStartIndex ? leader : null;
+}
+
+function hasQuorum(view: ClusterView): boolean {
+  const leader = servingLeaderIn(view);
+  if (!leader?.report || view.speed === 0) return false;
+  const { voters } = leader.report;
+  const following = view.nodes
+    .filter(({ state, report }) => state === 'running' && report?.leader === leader.id)
+    .filter(({ id }) => voters.includes(id) && !isLinkCut(view, leader.id, id));
+  return following.length > voters.length / 2;
 }
 
 /** Keeps the process alive until `work` is done, and rewords its errors from CLI terms to library terms. */

@@ -3,15 +3,16 @@
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, readdirSync, readlinkSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, readlinkSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
-import { test } from 'node:test';
+import { type TestContext, test } from 'node:test';
 import type { Status } from '../../../src/core/control/index.js';
 import { until } from '../../helpers/leto.js';
 import { holdPort } from '../../helpers/ports.js';
 import { Program } from '../../helpers/program.js';
-import { endWithTest, temporaryFolder } from '../../helpers/resources.js';
+import { atEnd, endWithTest, temporaryFolder } from '../../helpers/resources.js';
 import { redisCli } from '../../helpers/tools.js';
 import { skip, start } from './engine.js';
 
@@ -44,6 +45,40 @@ test('the rest is refused by name, a shutdown shows, and closing leaves nothing'
   await cluster.pause('n2');
   await cluster.close();
   assert.deepEqual([processesIn(cluster.dataDir), existsSync(cluster.dataDir)], [[], false]);
+});
+
+function setEnvironment(t: TestContext, variables: NodeJS.ProcessEnv): void {
+  const { env } = process;
+  atEnd(t, () => Object.assign(process, { env }));
+  process.env = { ...env, ...variables };
+}
+
+for (const engine of ['sentinel', 'raft'] as const) {
+  test(`${engine} starts without the host's loaders and locale`, { skip }, async (t) => {
+    setEnvironment(t, {
+      NODE_OPTIONS: '--import no-such-loader',
+      LETO_THREAD_OPTIONS: '--require ./package.json',
+      LC_ALL: 'xx_YY.UTF-8',
+    });
+    const cluster = await start(t, { engine, nodes: 1, failover: 'fast' });
+    assert.equal(await cluster.client().ping(), 'PONG');
+    // Redis 7.0 starts with any locale, so look at the keeper's too.
+    const hasLocale = (pid: string) => readFileSync(`/proc/${pid}/environ`).includes('xx_YY');
+    assert.deepEqual(processesIn(cluster.dataDir).filter(hasLocale), []);
+  });
+}
+
+test('a start fails with the error of the keeper', { skip }, async (t) => {
+  setEnvironment(t, { LETO_THREAD_OPTIONS: '--require ./missing.cjs' });
+  await assert.rejects(start(t), { message: /has ended: .*Cannot find module '.\/missing.cjs'$/ });
+});
+
+test('a start fails with the last line of Redis', { skip }, async (t) => {
+  const PATH = temporaryFolder(t);
+  const script = '#!/bin/sh\n[ $1 = --version ] && echo v=7.2.0 && exit\necho no memory; exit 1';
+  writeFileSync(join(PATH, 'redis-server'), script, { mode: 0o755 });
+  setEnvironment(t, { PATH });
+  await assert.rejects(start(t), { message: /exited with code 1 after: no memory$/ });
 });
 
 test('a port in use is an error that leaves nothing', { skip }, async (t) => {

@@ -12,7 +12,6 @@ import { atEnd, endWithTest, temporaryFolder } from '../../helpers/resources.js'
 test('an option that Redis has no counterpart of is refused by name', async (t) => {
   for (const [options, name] of [
     [{ dataDir: 'data' }, '`dataDir`'],
-    [{ failover: 'fast' }, '`failover`'],
     [{ follower: 'proxy' }, '`follower`'],
     [{ password: 'secret' }, 'a password'],
     [{ preVote: false }, 'PreVote'],
@@ -38,6 +37,8 @@ test('without a Redis that is new enough, one line says how to install it', asyn
     mode: 0o755,
   });
   await assert.rejects(start(), { message: /, but found redis-server 6\.0\.16; install/ });
+  writeFileSync(join(folder, 'redis-server'), '#!/bin/sh\necho libssl is missing >&2; exit 127');
+  await assert.rejects(start(), { message: /, but redis-server failed: libssl is missing; / });
 });
 
 test('check leaves out the default faults that an engine lacks, and refuses one that is asked for', () => {

@@ -16,6 +16,7 @@ const program = `
   globalThis.queueMicrotask = () => {};
   startCluster({ nodes: 1 }).then(async (cluster) => {
     await cluster.waitFor(() => false, { timeoutMs: 1 }).catch(({ code }) => console.log(code));
+    await cluster.waitForReady();
     const server = await ControlServer.take('mocked', () => {});
     await server.serve(cluster);
     const client = await ControlClient.connect('mocked');

@@ -246,12 +246,12 @@ export function termOf(view: ClusterView): number {
  * @example while (!isReady(world.view)) world.advance(10);
  */
 export function isReady(view: ClusterView): boolean {
-  return isReadyExcept(view, []);
+  return whyNotReady(view).length === 0;
 }
 
 /** Returns true when the cluster is ready apart from the nodes that could not start. */
 export function isReadyBesideFailed(view: ClusterView): boolean {
-  return isReadyExcept(view, failedNodes(view));
+  return whyNotReady(view, 0, failedNodes(view)).length === 0;
 }
 
 /** Returns the nodes that died of an error, such as damaged data, rather than being killed or stopped. */
@@ -259,20 +259,26 @@ export function failedNodes({ nodes }: ClusterView): NodeView[] {
   return nodes.filter(({ state, error }) => state === 'dead' && error !== null);
 }
 
-function isReadyExcept(view: ClusterView, except: readonly NodeView[]): boolean {
-  const leader = leaderOf(view)?.report;
-  if (!leader) return false;
-  const { term } = leader;
+/**
+ * Returns what keeps the cluster from being ready, such as "n2 is paused". Each member must also have reached
+ * `position`: a log index or, on Redis, a replication offset.
+ */
+export function whyNotReady(view: ClusterView, position = 0, except: NodeView[] = []): string[] {
+  const { id, report: leader } = leaderOf(view) ?? {};
+  if (!leader) return ['there is no leader'];
   // Student-written Raft nodes need not begin a term with a no-op, so do not wait for one from them.
-  const termStartIndex = leader.termStartIndex ?? (isSupported(view, 'guarantees') ? null : 0);
-  const members = [...leader.voters, ...leader.learners];
-  if (termStartIndex === null || leader.commitIndex < termStartIndex) return false;
-  return members.every((member) => {
-    const node = view.nodes.find(({ id }) => id === member);
-    if (node && except.includes(node)) return true;
-    if (node?.state !== 'running' || node.report?.term !== term) return false;
-    return isSupported(view, 'raft')
-      ? node.report.lastApplied >= termStartIndex
-      : node.report.leader === leader.leader;
+  const start = leader.termStartIndex ?? (isSupported(view, 'guarantees') ? null : 0);
+  if (start === null || leader.commitIndex < start) return [`${id} has not committed in its term`];
+  const hasRaft = isSupported(view, 'raft');
+  const wanted = Math.max(position, start);
+  return [...leader.voters, ...leader.learners].flatMap((member) => {
+    const node = view.nodes.find((one) => one.id === member);
+    if (node && except.includes(node)) return [];
+    if (node?.state !== 'running') return `${member} is ${node?.state ?? 'unreachable'}`;
+    const { report } = node;
+    const follows = report?.term === leader.term && (hasRaft || report.leader === id);
+    if (!follows) return `${member} does not follow ${id}`;
+    const [unit, at] = hasRaft ? ['index', report.lastApplied] : ['offset', report.lastLogIndex];
+    return at < wanted ? `${member} is at ${unit} ${at} of ${wanted}` : [];
   });
 }

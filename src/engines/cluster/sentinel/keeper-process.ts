@@ -13,9 +13,11 @@ import type {
   ToKeeper,
 } from '../../../core/control/index.js';
 import { type ProgramTree, startProgramTree } from '../../../node/platform/index.js';
+import { threadOptions } from '../threads/node-options.js';
 import { PendingRequests } from '../threads/pending-requests.js';
 
 const closeMsMax = 5000;
+const stderrCharsMax = 4096;
 
 interface KeeperOptions {
   readonly code: URL;
@@ -29,22 +31,35 @@ export class KeeperProcess {
   readonly #tree: ProgramTree;
   readonly #requests = new PendingRequests<KeeperReply>();
   readonly #ended: Promise<void>;
-  #hasEnded = false;
+  /** Why the child process has exited. Null while it runs. */
+  #ending: string | null = null;
 
   constructor({ code, folder, onNews, onEnd }: KeeperOptions) {
-    this.#tree = startProgramTree([process.execPath, fileURLToPath(code)], {
-      cwd: folder,
-      stdio: ['ignore', 'ignore', 'ignore', 'ipc'],
+    const { execArgv, env } = threadOptions();
+    this.#tree = startProgramTree([process.execPath, ...execArgv, fileURLToPath(code), folder], {
+      // Paths in `execArgv` may be relative to our folder.
+      cwd: '.',
+      // Redis inherits this. From 7.2 on, it exits if its locale is not installed.
+      env: { ...env, LC_ALL: 'C' },
+      stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
     });
     const { child } = this.#tree;
+    let stderr = '';
+    child.stderr?.on('data', (chunk) => {
+      stderr = `${stderr}${chunk}`.slice(-stderrCharsMax);
+    });
     child.on('message', (message: FromKeeper) => {
       if (message.type === 'done') this.#requests.settle(message.number, message);
       else onNews(message);
     });
-    this.#ended = new Promise<unknown>((resolve) => {
-      child.once('exit', resolve).on('error', resolve);
-    }).then(() => {
-      this.#hasEnded = true;
+    this.#ended = new Promise<string>((resolve) => {
+      child.on('error', ({ message }) => resolve(message));
+      child.once('close', (exitCode, signal) => {
+        const said = /^\w*Error\b.*/m.exec(stderr)?.[0] ?? stderr.trim().split('\n').at(-1);
+        resolve(signal ? `it got ${signal}` : said || `it exited with code ${exitCode}`);
+      });
+    }).then((how) => {
+      this.#ending = `the process that runs Redis has ended: ${how}`;
       this.#requests.end();
       onEnd();
     });
@@ -57,9 +72,11 @@ export class KeeperProcess {
 
   /** @throws {LetoError} any error that the child process reports, or LETO_CLUSTER_GONE if the child has exited */
   async order(order: KeeperOrder): Promise<KeeperReply> {
-    const post = (number: number) => this.#tree.child.send({ number, order } satisfies ToKeeper);
-    const reply = this.#hasEnded ? null : await this.#requests.send(post);
-    if (!reply) throw new LetoError('LETO_CLUSTER_GONE', 'the Redis servers have ended');
+    // The callback swallows the error of a closed channel, which would hide why the child has exited.
+    const post = (number: number) =>
+      this.#tree.child.send({ number, order } satisfies ToKeeper, () => {});
+    const reply = this.#ending ? null : await this.#requests.send(post);
+    if (!reply) throw new LetoError('LETO_CLUSTER_GONE', `${this.#ending}`);
     if (reply.error) throw fromErrorData(reply.error);
     return reply;
   }

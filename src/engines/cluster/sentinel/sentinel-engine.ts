@@ -3,7 +3,7 @@
  * (src/engines/sentinel).
  */
 
-import { execFile } from 'node:child_process';
+import { type ExecFileException, execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { assert, assertPresent, badOption, unreachable } from '../../../core/base/index.js';
@@ -151,6 +151,11 @@ class SentinelEngine implements ClusterEngine {
     );
   }
 
+  refresh(id: NodeId): Promise<unknown> {
+    // This fails only if the keeper has ended, and then the view shows every node as dead.
+    return this.#keeper.order({ type: 'refresh', id }).catch(() => {});
+  }
+
   async answer(question: Question): Promise<Answers['lines' | 'keys']> {
     const { type } = question;
     assert(type === 'lines' || type === 'keys', 'an engine is only asked what it supports');
@@ -228,19 +233,13 @@ const versionMsMax = 10_000;
 async function findRedisProgram(): Promise<string> {
   let found = '';
   for (const program of runsRedis ? programs : []) {
-    const version = await versionOf(program);
-    if (version === null) continue;
+    const asked = promisify(execFile)(program, ['--version'], { timeout: versionMsMax });
+    const { stdout = '', stderr = '' } = await asked.catch((error: ExecFileException) => error);
+    const [, version = ''] = /\bv=([\d.]+)/.exec(stdout) ?? [];
     if (Number.parseInt(version, 10) >= majorVersionMin) return program;
-    found = `, but found ${program} ${version}`;
+    if (version) found = `, but found ${program} ${version}`;
+    else if (stderr) found = `, but ${program} failed: ${stderr.trim().split('\n')[0]}`;
   }
   const need = `${programs.join(' or ')} ${majorVersionMin} or later on PATH`;
   throw badOption(`the engine sentinel needs ${need}${found}; ${redisInstallAdvice}`);
-}
-
-async function versionOf(program: string): Promise<string | null> {
-  const asked = promisify(execFile)(program, ['--version'], { timeout: versionMsMax });
-  return asked.then(
-    ({ stdout }) => /\bv=([\d.]+)/.exec(stdout)?.[1] ?? null,
-    () => null,
-  );
 }

@@ -101,7 +101,7 @@ export class NodeHandle {
   }
 
   /**
-   * Starts the node, on the same ports as before; resolves when it serves clients.
+   * Starts the node, on the same ports as before; resolves when it serves clients and has reported its state.
    * @throws {LetoError} LETO_NODE_STATE when the node is alive, or the error that made the start fail
    */
   async start(): Promise<void> {
@@ -139,11 +139,10 @@ export class NodeHandle {
     };
     this.#livesBegun += 1;
     this.#running = new Promise((resolve, reject) => {
+      const awaited = new Set<FromNode['type']>(['running', 'report']);
       const life = new NodeLife(this.#resources, settings, port2, (message) => {
-        if (message.type === 'running') {
-          this.#keepPorts(message);
-          resolve();
-        }
+        if (message.type === 'running') this.#keepPorts(message);
+        if (awaited.delete(message.type) && awaited.size === 0) resolve();
         this.#handlers.onMessage(this, message);
       });
       this.#life = life;
