@@ -43,11 +43,13 @@ export async function diagnose(
   return (await shrunkFailure(sets, trace)) ?? found;
 }
 
+function* shrinkAndReplay(trace: LabTrace) {
+  const failure = yield* explainTrace(trace);
+  return failure && { failure, ...(yield* transcribed(replayTrace(failure.trace))) };
+}
+
 async function shrunkFailure(sets: ProgramSets, trace: LabTrace): Promise<LabFailure | null> {
-  const shrunk = await sets.fresh(async (set) => {
-    const failure = await set.run(explainTrace(trace));
-    return failure && { failure, ...(await set.run(transcribed(replayTrace(failure.trace)))) };
-  });
+  const shrunk = await sets.runFresh(shrinkAndReplay(trace));
   if (!shrunk) return null;
   const { failure, result, exchanges } = shrunk;
   const divergent = await divergentExchanges(sets, exchanges);

@@ -22,9 +22,6 @@ import { type Exchange, exchangesOfRun, transcribed } from './transcript.js';
 export const defaultLabSeed = 1;
 export const labSeedMax = 2 ** 32 - 1;
 
-/** How many clusters of the student's program run at once. Fixed, so that the grade is the same on every machine. */
-const setsSideBySide = 2;
-
 /** The progress of the stage that is being graded. */
 export interface LabProgress {
   readonly stage: LabStage;
@@ -59,7 +56,8 @@ export function gradeProgram(
 
 class Grading {
   readonly #sets: ProgramSets;
-  readonly #workers: readonly NodePrograms[];
+  /** The clusters that run trials at once. Their number is fixed, so that the grade is the same on every machine. */
+  readonly #workers: readonly [NodePrograms, NodePrograms];
   readonly #stages: readonly LabStage[];
   readonly #seed: number;
   readonly #onProgress: LabCheckOptions['onProgress'];
@@ -72,7 +70,7 @@ class Grading {
   constructor(sets: ProgramSets, options: LabCheckOptions, notify: (news: GradingNews) => void) {
     const { stages = labStages, seed = defaultLabSeed, failuresDir, onProgress } = options;
     this.#sets = sets;
-    this.#workers = Array.from({ length: setsSideBySide }, () => sets.open());
+    this.#workers = [sets.open(), sets.open()];
     this.#stages = labStages.filter((stage) => stages.includes(stage));
     this.#seed = seed;
     this.#onProgress = onProgress;
@@ -84,7 +82,7 @@ class Grading {
   async grade(): Promise<LabGrade> {
     // Start a single cluster first, so that a command that compiles the program does so only once.
     const start = replayTrace({ nodes: 3, seed: this.#seed, steps: [] });
-    const startFailure = failureOfRun(await this.#firstWorker.run(start));
+    const startFailure = failureOfRun(await this.#workers[0].run(start));
     if (startFailure) return this.#gradeOf(0, startFailure, null);
     for (const stage of this.#stages) await this.#replaySaved(stage);
     for (const [at, stage] of this.#stages.entries()) {
@@ -95,15 +93,10 @@ class Grading {
     return this.#gradeOf(this.#stages.length, null, null);
   }
 
-  get #firstWorker(): NodePrograms {
-    return assertPresent(this.#workers[0], 'there is a set of processes');
-  }
-
   async #replaySaved(stage: LabStage): Promise<void> {
     const trace = await this.#saved?.read(stage);
     if (!this.#saved || !trace) return;
-    const replay = transcribed(replayTrace(trace));
-    const { result, exchanges } = await this.#sets.fresh((set) => set.run(replay));
+    const { result, exchanges } = await this.#sets.runFresh(transcribed(replayTrace(trace)));
     const isFixed = result.harms.length === 0;
     this.#replays.set(stage, isFixed ? null : { trace, exchanges });
     if (isFixed) await this.#saved.remove(stage);
@@ -118,7 +111,7 @@ class Grading {
       return assertPresent(failure, 'a harmful run is a failure');
     }
     const sample = sampleTraceOf(stage, this.#seed);
-    const { exchanges } = await this.#firstWorker.run(transcribed(replayTrace(sample)));
+    const { exchanges } = await this.#workers[0].run(transcribed(replayTrace(sample)));
     return diagnose(this.#sets, sample, exchanges);
   }
 

@@ -7,7 +7,7 @@ import { NodeProcess, type NodeProcessOptions } from './node-process.js';
 
 const defaultAnswerMsMax = 5000;
 
-export interface NodeProgramOptions {
+interface NodeProgramOptions {
   /** The program and its arguments, run without a shell. */
   readonly command: readonly string[];
   readonly cwd?: string | undefined;

@@ -45,9 +45,9 @@ export async function divergentExchanges(
   sets: ProgramSets,
   first: readonly Exchange[],
 ): Promise<readonly Exchange[] | null> {
-  const second = await sets.fresh((set) => set.run(untilDifferent(first)));
+  const second = await sets.runFresh(untilDifferent(first));
   if (second === null) return null;
-  const third = await sets.fresh((set) => set.run(untilDifferent(second)), { pauseMs: settleMs });
+  const third = await sets.runFresh(untilDifferent(second), settleMs);
   // Non-protocol output on stdout makes answers depend on timing. Report that root cause, not non-determinism.
   const stray = [third, second, first].find((exchanges) => exchanges && endsInStray(exchanges));
   if (stray) return stray;

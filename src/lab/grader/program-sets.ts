@@ -1,6 +1,7 @@
 /** Tracks all processes of a student's program that one grading run starts, so that they can be killed together. */
 
-import { type NodeProgramOptions, NodePrograms } from './node-programs.js';
+import type { LabTask } from '../harness/index.js';
+import { NodePrograms } from './node-programs.js';
 
 export interface LabProgram {
   /** The program and its arguments, such as `['python3', 'raft.py']`, run without a shell. */
@@ -39,22 +40,19 @@ export class ProgramSets {
   }
 
   /** Returns a new cluster of node processes. They are killed when the enclosing `ProgramSets.during` call ends. */
-  open(options: Pick<NodeProgramOptions, 'pauseMs'> = {}): NodePrograms {
+  open(pauseMs = 0): NodePrograms {
     const { command, cwd, signal } = this.#program;
     signal?.throwIfAborted();
-    const set = new NodePrograms({ command, cwd, ...options });
+    const set = new NodePrograms({ command, cwd, pauseMs });
     this.#sets.push(set);
     return set;
   }
 
-  /** Calls `use` with a new set of node processes, and kills them afterwards. */
-  async fresh<Result>(
-    use: (set: NodePrograms) => Promise<Result>,
-    options: Pick<NodeProgramOptions, 'pauseMs'> = {},
-  ): Promise<Result> {
-    const set = this.open(options);
+  /** Runs `task` on a new set of node processes, and kills them afterwards. */
+  async runFresh<Result>(task: LabTask<Result>, pauseMs = 0): Promise<Result> {
+    const set = this.open(pauseMs);
     try {
-      return await use(set);
+      return await set.run(task);
     } finally {
       await set.close();
     }

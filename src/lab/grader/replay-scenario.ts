@@ -27,7 +27,7 @@ export interface LabReplay {
 export function replayOnProgram(options: LabReplayOptions): Promise<LabReplay> {
   const { trace } = options;
   return ProgramSets.during(options, async (sets) => {
-    const first = await sets.fresh((set) => set.run(transcribed(replayTrace(trace))));
+    const first = await sets.runFresh(transcribed(replayTrace(trace)));
     const divergent = await divergentExchanges(sets, first.exchanges);
     const run = divergent ? runOfExchanges(trace, divergent) : first.result;
     const failure = failureOfRun(run);

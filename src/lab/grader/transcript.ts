@@ -3,6 +3,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { assertPresent } from '../../core/base/index.js';
 import {
+  intercepted,
   type JudgedRun,
   type LabAnswer,
   type LabInput,
@@ -10,6 +11,7 @@ import {
   type LabTrace,
   type ProgramFault,
   replayTrace,
+  runTask,
 } from '../harness/index.js';
 
 export interface Exchange {
@@ -24,13 +26,11 @@ interface Transcribed<Result> {
 
 export function* transcribed<Result>(task: LabTask<Result>): LabTask<Transcribed<Result>> {
   const exchanges: Exchange[] = [];
-  let next = task.next();
-  while (!next.done) {
-    const answer = yield next.value;
-    exchanges.push({ input: next.value, answer });
-    next = task.next(answer);
-  }
-  return { result: next.value, exchanges };
+  const result = yield* intercepted(task, (input, answer) => {
+    exchanges.push({ input, answer });
+    return answer;
+  });
+  return { result, exchanges };
 }
 
 /** Given the node inputs and answers of many test runs, returns those from the start of `trace`'s run onwards. */
@@ -41,11 +41,9 @@ export function exchangesOfRun(trace: LabTrace, all: readonly Exchange[]): reado
 
 /** Replays a trace using the nodes' recorded answers. These must cover the whole trace, or end with a node failing. */
 export function runOfExchanges(trace: LabTrace, exchanges: readonly Exchange[]): JudgedRun {
-  const task = replayTrace(trace);
-  let next = task.next();
-  for (let at = 0; !next.done; at += 1)
-    next = task.next(assertPresent(exchanges[at], 'a transcript covers its run').answer);
-  return next.value;
+  const recorded = exchanges.values();
+  const answer = () => assertPresent(recorded.next().value, 'a transcript covers its run').answer;
+  return runTask(replayTrace(trace), answer);
 }
 
 /**

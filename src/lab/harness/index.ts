@@ -6,13 +6,14 @@ export { letTimeRun, messageMoves, nodeMoves } from './challenges/moves.js';
 export { playRestored } from './challenges/restored-rule.js';
 export { type FoundSolution, SolutionSearch } from './challenges/solution-search.js';
 export { challengeStepsMax, stepsAsText, stepsOfText } from './challenges/step-text.js';
-export { LabCluster, type StepEffect } from './cluster/lab-cluster.js';
+export { LabCluster } from './cluster/lab-cluster.js';
 export { nameOfMessage } from './cluster/network.js';
 export { labHeartbeatMs } from './cluster/node-state.js';
 export type * from './cluster/protocol.js';
 export { labLatencyMs, nextDueStep } from './cluster/schedule.js';
 export type * from './cluster/state.js';
 export type * from './cluster/steps.js';
+export { intercepted, runTask } from './cluster/tasks.js';
 export { labLeaderOf } from './judge/calm-goal.js';
 export { labCommandText } from './judge/entries.js';
 export {

@@ -52,7 +52,7 @@ import { askVote, electWith, runSteps, sendAppend, setAt, timeoutAt } from './sh
 
 function watch(steps: readonly LabStep[], NodeClass: LabNodeClass = PaperRaft) {
   const { records, moment } = runSteps(steps, NodeClass);
-  const watcher = new LabWatcher({ cluster: 'lab', startDateMs: 0 });
+  const watcher = new LabWatcher('lab', labSupport.live);
   for (const record of records) watcher.see(record);
   const { view } = watcher;
   return { watcher, view, moment, texts: view.events.map(({ text }) => text) };
@@ -215,7 +215,7 @@ function checkScreens(view: ClusterView): void {
 test('the screens show random runs of faulty nodes as they are', () => {
   for (const [seed, NodeClass] of [...Object.values(raftWithout), WildRaft, WildRaft].entries()) {
     const [prng, run, carryOut] = [new Prng(seed), new JudgedRun(3, seed), nodesOfClass(NodeClass)];
-    const watcher = new LabWatcher({ cluster: 'lab', startDateMs: 0 });
+    const watcher = new LabWatcher('lab', labSupport.live);
     let folded = watcher.view;
     for (let count = 0; count < 150; count += 1) {
       const record = carryOut(count === 0 ? run.start() : run.take(randomStep(prng, run.moment)));

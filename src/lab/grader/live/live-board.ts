@@ -1,16 +1,15 @@
 /** Publishes the state and events of `lab up` to the UIs. Timestamps use the wall clock, as in a real cluster. */
 
-import type {
-  AnswerTo,
-  ClusterView,
-  EngineBoard,
-  HeldEvent,
-  NodeId,
-  Question,
-  RawEvent,
-  Telemetry,
+import {
+  type ClusterView,
+  type EngineBoard,
+  type HeldEvent,
+  type NodeId,
+  type RawEvent,
+  type Telemetry,
+  toClusterEvent,
 } from '../../../core/control/index.js';
-import { type LabTurn, LabWatcher, type StepRecord } from '../../harness/index.js';
+import { type LabTurn, LabWatcher, labSupport, type StepRecord } from '../../harness/index.js';
 
 interface BoardOptions {
   readonly cluster: string;
@@ -23,41 +22,36 @@ interface BoardOptions {
 
 export class LiveBoard implements EngineBoard {
   readonly #options: BoardOptions;
-  readonly #watcher: LabWatcher;
+  readonly watcher: LabWatcher;
 
   constructor(options: BoardOptions) {
-    const { cluster, dateMs } = options;
     this.#options = options;
-    this.#watcher = new LabWatcher({ cluster, startDateMs: dateMs(), dateOf: dateMs });
+    this.watcher = new LabWatcher(options.cluster, labSupport.live, options.dateMs);
   }
 
   get view(): ClusterView {
-    return this.#watcher.view;
+    return this.watcher.view;
   }
 
   publish(change: Telemetry): void {
-    this.#watcher.apply(change);
+    this.watcher.apply(change);
     this.#options.onChange(change);
   }
 
   record(node: NodeId | null, event: RawEvent): void {
-    this.#options.onChange(this.#watcher.record(node, event, 0));
+    this.publish({ type: 'event', event: toClusterEvent(this.watcher.placeOf(node, 0), event) });
   }
 
   /** Publishes a simulation step's changes to the UIs. `end` says how to label a node that the step terminated. */
   see(record: StepRecord, end?: 'killed' | 'stopped'): void {
     const turns = record.turns.map((turn) => this.#withDatedLines(turn));
-    for (const change of this.#watcher.see({ ...record, turns }, end)) {
+    for (const change of this.watcher.see({ ...record, turns }, end)) {
       this.#options.onChange(change);
     }
     for (const { after, stderr } of turns.filter((turn) => turn.stderr !== '')) {
-      const { lines } = this.answer({ type: 'lines', node: after.id });
+      const { lines } = this.watcher.answer({ type: 'lines', node: after.id });
       this.#options.onLines(after.id, lines.slice(-stderr.split('\n').length));
     }
-  }
-
-  clientGaveUp(client: string): void {
-    this.#watcher.clientGaveUp(client);
   }
 
   nowMs(): number {
@@ -73,11 +67,6 @@ export class LiveBoard implements EngineBoard {
   showHarm(harm: string): void {
     if (this.view.faults.harm === undefined) this.publish({ type: 'faults', change: { harm } });
     this.record(null, { type: 'warned', reason: { type: 'warning', message: harm } });
-  }
-
-  /** @throws {LetoError} LETO_BAD_OPTION, LETO_NO_SUCH_NODE */
-  answer<Q extends Question>(question: Q): AnswerTo<Q> {
-    return this.#watcher.answer(question);
   }
 
   /** Prefixes each stderr line with a timestamp, which the `logs` subcommand expects. */

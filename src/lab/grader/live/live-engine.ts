@@ -6,7 +6,6 @@ import {
   faultyLinksWith,
   type Intent,
   type NodeId,
-  type NodeIntent,
   notHeldError,
   nothingHeldError,
   type Order,
@@ -42,13 +41,16 @@ export class LiveEngine {
 
   *#carryOut(order: Order): LabTask<void> {
     switch (order.type) {
-      case 'kill':
+      // A stop is just a kill: the paper's Raft has no leadership transfer, and a node has nothing to flush.
       case 'stop':
+        return yield* this.#kill(order.nodes, 'stopped');
+      case 'kill':
+        return yield* this.#kill(order.nodes, 'killed');
       case 'restart':
+        return yield* this.#restart(order.nodes);
       case 'pause':
       case 'resume':
-        for (const id of order.nodes) yield* this.#changeNodeState(order.type, id);
-        return;
+        return this.#setPaused(order.nodes, order.type === 'pause');
       case 'links':
         publishLinks(this.#board, faultyLinksWith(this.#board.view, order.settings));
         return yield* this.#run.setLinks(this.#board.view.links);
@@ -79,30 +81,21 @@ export class LiveEngine {
     }
   }
 
-  *#changeNodeState(type: NodeIntent['type'], node: NodeId): LabTask<void> {
-    switch (type) {
-      // A stop is just a kill: the paper's Raft has no leadership transfer, and a node has nothing to flush.
-      case 'stop':
-      case 'kill':
-        yield* this.#run.take(
-          { type: 'kill', node },
-          { end: type === 'stop' ? 'stopped' : 'killed' },
-        );
-        break;
-      case 'restart': {
-        const [turn] = yield* this.#run.take({ type, node });
-        if (turn?.fault) throw new LetoError('LETO_NODE_STATE', turn.fault.text);
-        break;
-      }
-      case 'pause':
-      case 'resume': {
-        const state = type === 'pause' ? 'paused' : 'running';
-        this.#board.publish({ type: 'node', id: node, change: { state } });
-        this.#board.record(node, { type: type === 'pause' ? 'paused' : 'resumed' });
-        break;
-      }
-      default:
-        unreachable(type);
+  *#kill(nodes: readonly NodeId[], end: 'killed' | 'stopped'): LabTask<void> {
+    for (const node of nodes) yield* this.#run.take({ type: 'kill', node }, { end });
+  }
+
+  *#restart(nodes: readonly NodeId[]): LabTask<void> {
+    for (const node of nodes) {
+      const [turn] = yield* this.#run.take({ type: 'restart', node });
+      if (turn?.fault) throw new LetoError('LETO_NODE_STATE', turn.fault.text);
+    }
+  }
+
+  #setPaused(nodes: readonly NodeId[], isPaused: boolean): void {
+    for (const id of nodes) {
+      this.#board.publish({ type: 'node', id, change: { state: isPaused ? 'paused' : 'running' } });
+      this.#board.record(id, { type: isPaused ? 'paused' : 'resumed' });
     }
   }
 

@@ -133,7 +133,7 @@ export class LiveLab implements HostedCluster {
   }
 
   async ask<Q extends Question>(question: Q): Promise<AnswerTo<Q>> {
-    return this.#board.answer(question);
+    return this.#board.watcher.answer(question);
   }
 
   async waitForReady(): Promise<void> {

@@ -8,8 +8,10 @@ import type { FaultyLink } from '../../../core/control/index.js';
 import {
   guarantees,
   heldEventsOf,
+  intercepted,
   type LabAnswer,
   LabCluster,
+  type LabInput,
   type LabMoment,
   type LabTask,
   type LabTurn,
@@ -38,7 +40,7 @@ export class LiveRun implements Routes {
   readonly #board: LiveBoard;
   readonly #cluster: LabCluster;
   readonly #links: LiveLinks;
-  readonly #requests = new LiveRequests((client) => this.#board.clientGaveUp(client));
+  readonly #requests = new LiveRequests((client) => this.#board.watcher.clientGaveUp(client));
   readonly #judge = new SafetyJudge();
   readonly #harms = new Map<string, string>();
 
@@ -113,7 +115,7 @@ export class LiveRun implements Routes {
 
   /** Performs one action, such as a delivery or a kill, and then drops the messages lost on faulty links. */
   *take(step: PlainStep, { onSent, end }: StepOptions = {}): LabTask<readonly LabTurn[]> {
-    const effect = yield* withBoundedLogs(this.#cluster.take(step));
+    const effect = yield* intercepted(this.#cluster.take(step), withBoundedLog);
     if (!effect) return [];
     for (const turn of effect.turns) onSent?.(turn);
     this.#see(step, effect, end);
@@ -176,14 +178,7 @@ export class LiveRun implements Routes {
  */
 const entriesMax = 2 * liveLimits.logEntriesMax;
 
-/** Wraps `task` so that a node is reported as faulty if its log grows beyond `entriesMax` entries. */
-function* withBoundedLogs<Result>(task: LabTask<Result>): LabTask<Result> {
-  let next = task.next();
-  while (!next.done) next = task.next(bounded(next.value.dest, yield next.value));
-  return next.value;
-}
-
-function bounded(node: string, answer: LabAnswer | ProgramFault): LabAnswer | ProgramFault {
+function withBoundedLog({ dest: node }: LabInput, answer: LabAnswer | ProgramFault): typeof answer {
   const log = 'fault' in answer ? undefined : answer.done.log;
   if (!log || log.from + log.entries.length - 1 <= entriesMax) return answer;
   const text = `${node} has more than ${entriesMax} entries in its log. Append one for each request, and at most one for each election.`;

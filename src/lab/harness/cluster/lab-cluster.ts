@@ -13,7 +13,7 @@ import {
   type PeerBody,
   type ProgramFault,
 } from './protocol.js';
-import type { LabCall, LabMoment, LabNodeState, LabTurn, WaitingMessage } from './state.js';
+import type { LabCall, LabMoment, LabNodeState, LabTurn, StepEffect } from './state.js';
 import type { DeliverStep, PlainStep, RequestStep } from './steps.js';
 
 /** Only this many of the latest client requests are kept. */
@@ -23,12 +23,6 @@ const replyTypes: Partial<Record<PeerBody['type'], PeerBody['type']>> = {
   RequestVote: 'RequestVoteReply',
   AppendEntries: 'AppendEntriesReply',
 };
-
-export interface StepEffect {
-  readonly turns: readonly LabTurn[];
-  /** The message between nodes that this simulation step delivered or dropped, if any. */
-  readonly message: WaitingMessage | null;
-}
 
 export class LabCluster {
   readonly ids: readonly string[];

@@ -33,12 +33,8 @@ export function nameOfMessage(
 ): MessageName {
   const { src: from, dest: to, body } = waiting;
   const alike = fitting(messages, { from, to, message: body.type });
-  return {
-    from,
-    to,
-    message: body.type,
-    position: alike.at(-1) === waiting ? -1 : alike.indexOf(waiting),
-  };
+  const position = alike.at(-1) === waiting ? -1 : alike.indexOf(waiting);
+  return { from, to, message: body.type, position };
 }
 
 export class LabNetwork {

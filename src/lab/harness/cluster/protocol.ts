@@ -9,7 +9,7 @@ export const protocolVersion = 1;
 /** The `src` of timers and of `Init`, and the `dest` of `Done`. */
 export const harnessName = 'lab';
 
-export interface Envelope<Body = PeerBody | ClientBody> {
+export interface Envelope<Body> {
   readonly src: string;
   readonly dest: string;
   readonly body: Body;
@@ -81,10 +81,6 @@ export type ClientReplyBody =
   | { readonly type: 'ClientReply'; readonly ok: true; readonly value?: string | null }
   /** A failure reply is not definite: the command may still take effect. */
   | { readonly type: 'ClientReply'; readonly ok: false; readonly leaderId?: string | null };
-
-type ClientBody =
-  | { readonly type: 'ClientRequest'; readonly command: LabCommand }
-  | ClientReplyBody;
 
 /** Starts a node, or restarts it: it forgets everything, and continues from what it had persisted. */
 export interface InitBody extends LabDisk {

@@ -58,6 +58,12 @@ export interface LabTurn {
   readonly fault: ProgramFault | null;
 }
 
+export interface StepEffect {
+  readonly turns: readonly LabTurn[];
+  /** The message that the step delivered or dropped, if any. */
+  readonly message: WaitingMessage | null;
+}
+
 export interface LabMoment {
   readonly nowMs: number;
   readonly nodes: readonly LabNodeState[];

@@ -14,10 +14,13 @@ export function isSameCommand(a: LabCommand | null, b: LabCommand | null): boole
 }
 
 export function isSameLabEntry(a: LabEntry | undefined, b: LabEntry | undefined): boolean {
-  if (a === b) return true;
-  return (
-    a !== undefined && b !== undefined && a.term === b.term && isSameCommand(a.command, b.command)
-  );
+  return a === b || (!!a && !!b && a.term === b.term && isSameCommand(a.command, b.command));
+}
+
+/** Returns the length of the common prefix of two logs. */
+export function sharedLength(log: readonly LabEntry[], other: readonly LabEntry[]): number {
+  const at = log === other ? -1 : log.findIndex((entry, i) => !isSameLabEntry(entry, other[i]));
+  return at < 0 ? log.length : at;
 }
 
 /** Formats a command, such as `SET x 1`. */

@@ -1,6 +1,6 @@
 /** The guarantees that a lab run can break, and plain data types that describe a violation (a "harm"). */
 
-import type { LabMoment, LabTurn, WaitingMessage } from '../cluster/state.js';
+import type { LabMoment, StepEffect } from '../cluster/state.js';
 import type { LabStep, LabTrace } from '../cluster/steps.js';
 
 /** The guarantees that the lab checks, with their sections in the Raft paper. */
@@ -55,14 +55,11 @@ export interface Harm {
 }
 
 /** The outcome of one step of a test run, such as a delivery. Record 0 is the nodes' startup. */
-export interface StepRecord {
+export interface StepRecord extends StepEffect {
   /** The step that ran. Null in a run's first record, which describes the nodes' startup. */
   readonly step: LabStep | null;
   /** True if the step was impossible and did nothing, such as delivering a message that is not in flight. */
   readonly isSkipped: boolean;
-  readonly turns: readonly LabTurn[];
-  /** The message that the step delivered or dropped. */
-  readonly message: WaitingMessage | null;
   readonly after: LabMoment;
 }
 

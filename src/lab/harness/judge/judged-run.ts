@@ -1,9 +1,9 @@
 /** Runs a lab cluster and checks every step. The run continues after a violation, because a worse one may follow. */
 
-import { LabCluster, type StepEffect } from '../cluster/lab-cluster.js';
+import { LabCluster } from '../cluster/lab-cluster.js';
 import type { LabTask } from '../cluster/protocol.js';
 import { nextDueStep } from '../cluster/schedule.js';
-import type { LabMoment, LabTurn } from '../cluster/state.js';
+import type { LabMoment, LabTurn, StepEffect } from '../cluster/state.js';
 import type { CalmStep, LabStep, LabTrace, PlainStep } from '../cluster/steps.js';
 import { CalmGoal, longestTimeoutMs } from './calm-goal.js';
 import { judgeCalls } from './client-history.js';

@@ -2,7 +2,7 @@
 
 import type { LabEntry } from '../cluster/protocol.js';
 import type { LabMoment, LabNodeState, LabTurn } from '../cluster/state.js';
-import { isSameCommand, isSameLabEntry, labCommandText } from './entries.js';
+import { isSameCommand, isSameLabEntry, labCommandText, sharedLength } from './entries.js';
 import type { Harm } from './harm.js';
 
 export type HarmSeen = Omit<Harm, 'step'>;
@@ -35,6 +35,11 @@ function hasChanged({ before, after, input, sent }: LabTurn): boolean {
     input.body.type === 'Init' ||
     sent.some(({ body }) => body.type === 'ClientReply')
   );
+}
+
+/** Returns the clients that a node has just sent a success reply. */
+export function servedClients({ sent }: LabTurn): string[] {
+  return sent.flatMap(({ dest, body }) => (body.type === 'ClientReply' && body.ok ? dest : []));
 }
 
 export class SafetyJudge {
@@ -84,10 +89,9 @@ export class SafetyJudge {
     return [{ guarantee: 'election-safety', text, losesWrite: false }];
   }
 
-  #otherDecisions({ before, after, sent }: LabTurn): HarmSeen[] {
-    const acknowledged = sent.flatMap(({ dest, body }) =>
-      body.type === 'ClientReply' && body.ok ? [dest] : [],
-    );
+  #otherDecisions(turn: LabTurn): HarmSeen[] {
+    const { before, after } = turn;
+    const acknowledged = servedClients(turn);
     const decidedTo = Math.max(after.commitIndex, after.lastApplied);
     const findings: HarmSeen[] = [];
     const soundTo = this.#soundLength(after);
@@ -108,21 +112,19 @@ export class SafetyJudge {
 
   /** Detects a node that removed a committed entry. Other nodes may still have it, so no write is lost yet. */
   #takenBack({ before, after, fault }: LabTurn): HarmSeen[] {
-    if (fault || before.log === after.log) return [];
-    const at = before.log
-      .slice(0, before.commitIndex)
-      .findIndex((entry, place) => !isSameLabEntry(entry, after.log[place]));
+    if (fault) return [];
+    const at = sharedLength(before.log, after.log);
     const entry = before.log[at];
-    if (!entry) return [];
+    if (!entry || at >= before.commitIndex) return [];
     const text = `${after.id} removed ${labCommandText(entry.command)} from index ${at + 1} of its log, after it had committed it.`;
     return [{ guarantee: 'durability', text, losesWrite: false }];
   }
 }
 
 /** Detects writes that were acknowledged but are in no node's log, which comparing log entries cannot reveal. */
-function unloggedWrites({ after, sent }: LabTurn, { nodes, calls }: LabMoment): HarmSeen[] {
-  return sent.flatMap(({ dest, body }): HarmSeen[] => {
-    if (body.type !== 'ClientReply' || !body.ok) return [];
+function unloggedWrites(turn: LabTurn, { nodes, calls }: LabMoment): HarmSeen[] {
+  const { after } = turn;
+  return servedClients(turn).flatMap((dest): HarmSeen[] => {
     const command = calls.find((call) => call.command.client === dest)?.command;
     const isLogged = ({ log }: LabNodeState) => log.some((entry) => entry.command?.client === dest);
     if (command?.op !== 'set' || isLogged(after) || nodes.some(isLogged)) return [];

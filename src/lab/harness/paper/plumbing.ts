@@ -18,6 +18,7 @@ import type {
   RequestVoteBody,
   RequestVoteReplyBody,
 } from '../cluster/protocol.js';
+import { runTask } from '../cluster/tasks.js';
 
 export abstract class LabNode {
   readonly id: string;
@@ -142,13 +143,9 @@ export type LabNodeClass = new (init: InitBody) => LabNode;
 /** Returns a function that runs a test task on in-process `NodeClass` nodes, which keep their state between tasks. */
 export function nodesOfClass(NodeClass: LabNodeClass): <Result>(task: LabTask<Result>) => Result {
   const nodes = new Map<string, LabNode>();
-  return (task) => {
-    let next = task.next();
-    while (!next.done) {
-      const input = next.value;
-      if (input.body.type === 'Init') nodes.set(input.dest, new NodeClass(input.body));
-      next = task.next(assertPresent(nodes.get(input.dest), 'Init comes first').answer(input));
-    }
-    return next.value;
+  const answer = (input: LabInput) => {
+    if (input.body.type === 'Init') nodes.set(input.dest, new NodeClass(input.body));
+    return assertPresent(nodes.get(input.dest), 'Init comes first').answer(input);
   };
+  return (task) => runTask(task, answer);
 }

@@ -5,7 +5,7 @@ import type { LabEntry, PeerBody } from '../cluster/protocol.js';
 import type { LabMoment, LabNodeState, LabTurn } from '../cluster/state.js';
 import type { DeliverStep, LabStep } from '../cluster/steps.js';
 import { labLeaderOf } from '../judge/calm-goal.js';
-import { isSameLabEntry, labCommandText } from '../judge/entries.js';
+import { labCommandText, sharedLength } from '../judge/entries.js';
 import type { StepRecord } from '../judge/harm.js';
 
 const entriesNamedMax = 3;
@@ -42,17 +42,12 @@ function roleChanges({ before, after }: LabTurn): string[] {
   if (role === 'leader')
     return [`${before.role === 'leader' ? 'stays' : 'becomes'} leader of term ${currentTerm}`];
   if (role === 'candidate') return [`becomes a candidate in term ${currentTerm}`];
-  return [
-    before.role === 'follower'
-      ? `moves to term ${currentTerm}`
-      : `becomes a follower in term ${currentTerm}`,
-  ];
+  if (before.role === 'follower') return [`moves to term ${currentTerm}`];
+  return [`becomes a follower in term ${currentTerm}`];
 }
 
 function logChanges({ before, after }: LabTurn): string[] {
-  if (before.log === after.log) return [];
-  const differs = before.log.findIndex((entry, at) => !isSameLabEntry(entry, after.log[at]));
-  const kept = differs < 0 ? before.log.length : differs;
+  const kept = sharedLength(before.log, after.log);
   const [removed, added] = [before.log.slice(kept), after.log.slice(kept)];
   return [
     ...(removed.length > 0 ? [`removes ${entriesText(removed)}`] : []),

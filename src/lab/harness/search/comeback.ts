@@ -8,7 +8,7 @@ import type { LabTask } from '../cluster/protocol.js';
 import { labLeaderOf } from '../judge/calm-goal.js';
 import type { Explorer } from './explorer.js';
 import { callsMax, changeLeader, echoTo, preferring, spread } from './moves.js';
-import { attackOnWeakSpot, canWin, mayVoteFor } from './weak-spots.js';
+import { attackOnWeakSpot, canWin, mayVoteFor, votersFor } from './weak-spots.js';
 
 function* writeSome(explorer: Explorer, id: string, count: number): LabTask<void> {
   for (let left = count; left > 0 && explorer.moment.calls.length < callsMax; left -= 1) {
@@ -33,13 +33,10 @@ function* replace(explorer: Explorer, prng: Prng, old: string): LabTask<string |
   const able = explorer.running.filter(
     (node) => !mayVoteFor(explorer.node(old), node) && canWin(explorer, node),
   );
-  const node = preferring(
-    prng,
-    able.filter((other) => other.currentTerm === currentTerm),
-    able,
-  );
+  const inSameTerm = able.filter((other) => other.currentTerm === currentTerm);
+  const node = preferring(prng, inSameTerm, able);
   if (!node) return null;
-  const voters = explorer.peersOf(node.id).filter((id) => mayVoteFor(explorer.node(id), node));
+  const voters = votersFor(explorer, node);
   yield* explorer.elect(node.id, prng.shuffle(voters));
   yield* writeSome(explorer, node.id, prng.pick([0, 1, 1, 1, 1, 2]));
   if (prng.chance(0.5)) return node.id;
@@ -62,13 +59,13 @@ export function* comeback(explorer: Explorer, prng: Prng): LabTask<void> {
     if (hasNews) yield* explorer.take({ type: 'heartbeat', node: successor });
     yield* explorer.replicate(successor, old);
   }
-  const others = prng.shuffle(explorer.peersOf(old).filter((id) => id !== successor));
+  const others = prng.shuffle(explorer.peersOf(old, successor));
   yield* explorer.elect(old, [successor, ...others]);
   if (explorer.node(old).role !== 'leader') return;
   yield* writeSome(explorer, old, prng.pick([0, 1, 1]));
   if (prng.chance(0.7)) yield* echoTo(explorer, prng, old);
   if (prng.chance(0.3)) yield* explorer.replicate(old, successor);
-  yield* attackOnWeakSpot(explorer) ?? [];
+  yield* attackOnWeakSpot(explorer);
   yield* spread(explorer, prng, old, explorer.majority - 1);
-  yield* attackOnWeakSpot(explorer) ?? [];
+  yield* attackOnWeakSpot(explorer);
 }

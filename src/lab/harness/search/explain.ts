@@ -12,7 +12,7 @@ import { tidied } from './edits.js';
 import { Explorer, type HarmTest } from './explorer.js';
 import { InputBudget } from './input-budget.js';
 import { runAtRandom } from './random-run.js';
-import { shrinkRoughly, shrinkRun } from './shrinker.js';
+import { Shrinker } from './shrinker.js';
 import type { SearchPowers } from './stages.js';
 
 const explainInputsMax = 33_000;
@@ -32,11 +32,8 @@ const losesWrite: HarmTest = (harm) => harm.losesWrite;
 
 /** Returns a test for violations of the same class as `found`: lost write, safety, liveness or program failure. */
 function harmsLike(found: Harm): HarmTest {
-  const { guarantee } = found;
   if (found.losesWrite) return losesWrite;
-  return guarantee === 'progress' || guarantee === 'program'
-    ? (harm) => harm.guarantee === guarantee
-    : breaksSafety;
+  return breaksSafety(found) ? breaksSafety : (harm) => harm.guarantee === found.guarantee;
 }
 
 /** Returns which features a test run used. Searches avoid other features, which the student's node may lack. */
@@ -100,8 +97,9 @@ function* findClearerRun(
     if (isShort && (isObvious(best) || !powers.writes || attempt >= briefAttemptsMax)) break;
     const isWanted = isShort ? losesWrite : breaksSafety;
     const run = yield* budget.spendOn(searchAgain(best.trace, isWanted, attempt, powers));
-    const other = run && isPromising(run, best) && (yield* shrinkRoughly(run, isWanted, budget));
-    if (other && stepsOf(other) <= Math.max(clearStepsMax, stepsOf(best))) best = other;
+    if (!run || !isPromising(run, best)) continue;
+    const other = yield* new Shrinker(run, isWanted, budget).roughly();
+    if (stepsOf(other) <= Math.max(clearStepsMax, stepsOf(best))) best = other;
   }
   return best;
 }
@@ -109,11 +107,12 @@ function* findClearerRun(
 function* shrunk(found: JudgedRun, harm: Harm, budget: InputBudget): LabTask<JudgedRun> {
   const fault = found.records[harm.step]?.turns.find((turn) => turn.fault)?.fault;
   if (budget.isSpent || fault?.fault === 'nondeterminism') return found;
-  if (!breaksSafety(harm)) return yield* shrinkRun(found, harmsLike(harm), budget);
-  const rough = yield* shrinkRoughly(found, harmsLike(harm), budget);
+  const shrinker = new Shrinker(found, harmsLike(harm), budget);
+  if (!breaksSafety(harm)) return yield* shrinker.fully();
+  const rough = yield* shrinker.roughly();
   const best = yield* findClearerRun(rough, powersUsedIn(found.trace), budget);
   const isWanted = harmsLike(finalHarm(best) ?? harm);
-  return yield* shrinkRun(best, isWanted, new InputBudget(finishInputsMax));
+  return yield* new Shrinker(best, isWanted, new InputBudget(finishInputsMax)).fully();
 }
 
 /** Returns the violation in the run's last step, preferring one that loses a write. */

@@ -13,6 +13,7 @@ import { JudgedRun } from '../judge/judged-run.js';
 import type { SearchPowers } from './stages.js';
 
 export type HarmTest = (harm: Harm) => boolean;
+type Delivery = Pick<DeliverStep, 'entriesMax' | 'keepsCopy'>;
 
 /** The most elections to try for one node. It may need one to learn the current term, and one to get ahead of it. */
 const electionRoundsMax = 3;
@@ -59,8 +60,8 @@ export class Explorer {
     return assertPresent(node, 'the search names only nodes of the cluster');
   }
 
-  peersOf(id: string): string[] {
-    return this.running.map((node) => node.id).filter((other) => other !== id);
+  peersOf(id: string, except?: string): string[] {
+    return this.running.map((node) => node.id).filter((other) => other !== id && other !== except);
   }
 
   *start(): LabTask<void> {
@@ -80,12 +81,6 @@ export class Explorer {
     return this.take({ type: 'calm', goal: reads ? 'read' : goal });
   }
 
-  /** Delivers the message, and keeps a duplicate in the network. */
-  *deliverCopy(message: WaitingMessage): LabTask<void> {
-    const name = nameOfMessage(this.moment.messages, message);
-    yield* this.take({ type: 'deliver', ...name, keepsCopy: true });
-  }
-
   /** Sends a SET to `node`. Each SET has a unique value, so that a GET reveals which write it saw. */
   write(node: string, key: string): LabTask<void> {
     return this.take({ type: 'set', node, key, value: `${this.moment.calls.length + 1}` });
@@ -97,17 +92,14 @@ export class Explorer {
     );
   }
 
-  deliver(message: WaitingMessage, options: Pick<DeliverStep, 'entriesMax'> = {}): LabTask<void> {
+  deliver(message: WaitingMessage, options: Delivery = {}): LabTask<void> {
     const name = nameOfMessage(this.moment.messages, message);
     const copy = this.keepsCopies && { keepsCopy: true };
     return this.take({ type: 'deliver', ...name, ...options, ...copy });
   }
 
   /** Delivers a request and then its reply, which it returns. */
-  *exchange(
-    request: WaitingMessage,
-    options: Pick<DeliverStep, 'entriesMax'> = {},
-  ): LabTask<PeerBody | null> {
+  *exchange(request: WaitingMessage, options: Delivery = {}): LabTask<PeerBody | null> {
     const sentBefore = this.moment.messages.at(-1)?.number ?? 0;
     yield* this.deliver(request, options);
     const reply = this.moment.messages.find(
@@ -166,10 +158,8 @@ export class Explorer {
       if (request?.body.type !== 'AppendEntries') return;
       const { prevLogIndex, entries } = request.body;
       const entriesMax = Math.max(1, lastIndex - prevLogIndex);
-      const reply = yield* this.exchange(
-        request,
-        entriesMax < entries.length ? { entriesMax } : {},
-      );
+      const delivery = entriesMax < entries.length ? { entriesMax } : {};
+      const reply = yield* this.exchange(request, delivery);
       if (reply?.type !== 'AppendEntriesReply' || this.node(id).role !== 'leader') return;
       if (reply.success && prevLogIndex + entries.length >= lastIndex) return;
       const next = this.newest(id, follower, 'AppendEntries');

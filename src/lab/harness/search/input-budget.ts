@@ -1,6 +1,7 @@
 /** Limits a search by counting the inputs fed to nodes. Unlike a time limit, this is the same on every machine. */
 
 import type { LabTask, ProgramFault } from '../cluster/protocol.js';
+import { intercepted } from '../cluster/tasks.js';
 
 /** When a student's program fails, the time lost to a restart or timeout is counted as this many node inputs. */
 const inputsOfFault: Readonly<Record<ProgramFault['fault'], number>> = {
@@ -24,13 +25,10 @@ export class InputBudget {
   }
 
   /** Runs the task to completion, even past the budget, and deducts each input that the task feeds to a node. */
-  *spendOn<Result>(task: LabTask<Result>): LabTask<Result> {
-    let next = task.next();
-    while (!next.done) {
-      const answer = yield next.value;
+  spendOn<Result>(task: LabTask<Result>): LabTask<Result> {
+    return intercepted(task, (_, answer) => {
       this.#inputsLeft -= 'fault' in answer ? inputsOfFault[answer.fault] : 1;
-      next = task.next(answer);
-    }
-    return next.value;
+      return answer;
+    });
   }
 }

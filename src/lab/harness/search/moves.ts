@@ -10,14 +10,7 @@ import { labLeaderOf } from '../judge/calm-goal.js';
 import { isSameLabEntry } from '../judge/entries.js';
 import type { Explorer } from './explorer.js';
 import { readBeforeWrite, replicateWithOverlap } from './probes.js';
-import {
-  canStandIn,
-  canWin,
-  mayVoteFor,
-  nodesBehind,
-  nodesUnsaved,
-  standIn,
-} from './weak-spots.js';
+import { canStandIn, canWin, nodesBehind, nodesUnsaved, standIn, votersFor } from './weak-spots.js';
 
 export type Move = (explorer: Explorer, prng: Prng) => LabTask<void>;
 
@@ -66,41 +59,31 @@ export const changeLeader: Move = function* (explorer, prng) {
   const able = challengers(explorer).filter((node) => canWin(explorer, node));
   const led = able.filter(({ id }) => explorer.moment.calls.some(({ node }) => node === id));
   const node = preferring(prng, prng.chance(0.5) ? led : [], able);
-  if (!node) return;
-  const voters = explorer.peersOf(node.id).filter((id) => mayVoteFor(explorer.node(id), node));
-  yield* explorer.elect(node.id, prng.shuffle(voters));
+  if (node) yield* explorer.elect(node.id, prng.shuffle(votersFor(explorer, node)));
 };
 
 /** Tries to elect a node that lacks a committed entry, which correct voters must refuse. */
 const usurp: Move = function* (explorer, prng) {
   const behind = nodesBehind(explorer);
   const longest = Math.max(0, ...behind.map(({ log }) => log.length));
-  const node = preferring(
-    prng,
-    behind.filter(({ log }) => log.length === longest),
-    behind,
-  );
+  const strongest = behind.filter(({ log }) => log.length === longest);
+  const node = preferring(prng, strongest, behind);
   if (node) yield* explorer.elect(node.id, prng.shuffle(explorer.peersOf(node.id)));
 };
 
 /** Makes a second node a candidate in the latest term. */
 const rival: Move = function* (explorer, prng) {
   const term = Math.max(...explorer.running.map(({ currentTerm }) => currentTerm));
-  const node = preferring(
-    prng,
-    explorer.running.filter((other) => canStandIn(term, other)),
-  );
+  const able = explorer.running.filter((other) => canStandIn(term, other));
+  const node = preferring(prng, able);
   if (node) yield* standIn(explorer, term, node.id, prng.shuffle(explorer.peersOf(node.id)));
 };
 
 /** Starts an election in which too few voters are asked for the candidate to win. */
 const stand: Move = function* (explorer, prng) {
   const able = explorer.running.filter(({ role }) => role !== 'leader');
-  const node = preferring(
-    prng,
-    able.filter(({ role }) => role === 'candidate'),
-    able,
-  );
+  const candidates = able.filter(({ role }) => role === 'candidate');
+  const node = preferring(prng, candidates, able);
   if (!node) return;
   yield* explorer.take({ type: 'timeout', node: node.id });
   const voter = preferring(prng, explorer.peersOf(node.id));
@@ -111,9 +94,9 @@ const stand: Move = function* (explorer, prng) {
   if (!reply || prng.chance(0.3)) return;
   // Test vote counting: deliver the vote reply either after the candidate's next election has started, or twice.
   if (prng.chance(0.5)) yield* explorer.take({ type: 'timeout', node: node.id });
-  else yield* explorer.deliverCopy(reply);
+  else yield* explorer.deliver(reply, { keepsCopy: true });
   yield* explorer.deliver(reply);
-  const others = explorer.peersOf(node.id).filter((id) => id !== voter);
+  const others = explorer.peersOf(node.id, voter);
   yield* explorer.canvass(node.id, prng.shuffle(others).slice(0, explorer.majority - 2));
 };
 
@@ -131,7 +114,7 @@ const crossRequests: Move = function* (explorer, prng) {
   const { src, dest } = request;
   yield* explorer.take({ type: 'timeout', node: dest });
   yield* explorer.exchange(request);
-  const others = explorer.peersOf(dest).filter((id) => id !== src);
+  const others = explorer.peersOf(dest, src);
   yield* explorer.canvass(dest, [src, ...prng.shuffle(others)]);
 };
 

@@ -33,13 +33,15 @@ const twoStandAtOnce: PlainRun = function* (explorer) {
   yield* explorer.calm();
 };
 
-/** Commits a write that n3 does not hear of. */
-function* writeWithoutN3(explorer: Explorer): LabTask<void> {
-  const others = explorer.peersOf('n1').filter((id) => id !== 'n3');
-  yield* explorer.elect('n1', others);
-  yield* explorer.write('n1', 'x');
-  for (const id of others) yield* explorer.replicate('n1', id);
+/** Elects node `id` and commits a write to `key`, without delivering any message to `absent`. */
+function* leadWithout(explorer: Explorer, absent: string, id: string, key = 'x'): LabTask<void> {
+  const others = explorer.peersOf(id, absent);
+  yield* explorer.elect(id, others);
+  yield* explorer.write(id, key);
+  for (const peer of others) yield* explorer.replicate(id, peer);
 }
+
+const writeWithoutN3: PlainRun = (explorer) => leadWithout(explorer, 'n3', 'n1');
 
 const oneMissesAWrite: PlainRun = function* (explorer) {
   yield* writeWithoutN3(explorer);
@@ -64,13 +66,13 @@ function restartOf(id: string | null): PlainRun {
 const voterRestarts: PlainRun = function* (explorer) {
   yield* explorer.elect('n1', explorer.peersOf('n1'));
   yield* explorer.take({ type: 'restart', node: 'n2' });
-  yield* attackOnWeakSpot(explorer) ?? [];
+  yield* attackOnWeakSpot(explorer);
 };
 
 /** Tests for stale reads: sends a GET to a newly elected leader, and then to the partitioned leader it replaced. */
 const leaderIsCutOff: PlainRun = function* (explorer) {
   yield* writeWithoutN3(explorer);
-  const others = explorer.peersOf('n2').filter((id) => id !== 'n1');
+  const others = explorer.peersOf('n2', 'n1');
   yield* explorer.elect('n2', others);
   yield* explorer.take({ type: 'get', node: 'n2', key: 'x' });
   yield* explorer.write('n2', 'x');
@@ -79,14 +81,6 @@ const leaderIsCutOff: PlainRun = function* (explorer) {
   yield* explorer.calm();
 };
 
-/** Elects node `id` and commits a write to `key`, without delivering any message to n1. */
-function* leadWithoutN1(explorer: Explorer, id: string, key: string): LabTask<void> {
-  const others = explorer.peersOf(id).filter((peer) => peer !== 'n1');
-  yield* explorer.elect(id, others);
-  yield* explorer.write(id, key);
-  for (const peer of others) yield* explorer.replicate(id, peer);
-}
-
 /** Delivers an old AppendEntries after a newer one, whose entry has been committed. */
 const requestIsOvertaken: PlainRun = function* (explorer) {
   yield* writeWithoutN3(explorer);
@@ -94,18 +88,17 @@ const requestIsOvertaken: PlainRun = function* (explorer) {
     ({ dest, body }) => dest === 'n2' && body.type === 'AppendEntries',
   );
   if (early) yield* explorer.deliver(early);
-  yield* attackOnWeakSpot(explorer) ?? [];
+  yield* attackOnWeakSpot(explorer);
 };
 
 /** Tests that ex-leader n1 truncates a stale log that is longer than the new leader's, while n3 lags one entry. */
 const lostEntriesOutlast: PlainRun = function* (explorer) {
   yield* explorer.elect('n1', explorer.peersOf('n1'));
   for (const key of ['x', 'x', 'x', 'x']) yield* explorer.write('n1', key);
-  yield* leadWithoutN1(explorer, 'n2', 'x');
+  yield* leadWithout(explorer, 'n1', 'n2');
   yield* explorer.write('n2', 'x');
-  for (const id of explorer.peersOf('n2').filter((peer) => peer !== 'n3'))
-    yield* explorer.replicate('n2', id);
-  yield* attackOnWeakSpot(explorer) ?? [];
+  for (const id of explorer.peersOf('n2', 'n3')) yield* explorer.replicate('n2', id);
+  yield* attackOnWeakSpot(explorer);
 };
 
 /** Tests that a leader backs up nextIndex to repair the stale log of n1, which was the leader two elections ago. */
@@ -114,8 +107,8 @@ function repairOfOldLeader(entriesMax: number): PlainRun {
     yield* writeWithoutN3(explorer);
     yield* explorer.write('n1', 'x');
     yield* explorer.write('n1', 'x');
-    yield* leadWithoutN1(explorer, 'n2', 'x');
-    yield* leadWithoutN1(explorer, 'n3', 'x');
+    yield* leadWithout(explorer, 'n1', 'n2');
+    yield* leadWithout(explorer, 'n1', 'n3');
     yield* replicateWithOverlap(explorer, 'n3', 'n1', entriesMax);
     yield* explorer.calm();
   };
@@ -136,7 +129,7 @@ function writeIsLost(restarts: boolean): PlainRun {
     yield* readBeforeWrite(explorer, 'n1', 'x');
     yield* explorer.write('n1', 'z');
     if (restarts) yield* explorer.take({ type: 'restart', node: 'n1' });
-    yield* leadWithoutN1(explorer, 'n2', 'y');
+    yield* leadWithout(explorer, 'n1', 'n2', 'y');
     yield* readAtEach(explorer, ['n2', 'n1', 'n2']);
   };
 }

@@ -62,7 +62,7 @@ function* refuseAgainAndAgain(
 ): LabTask<WaitingMessage | undefined> {
   let request = refused;
   for (let round = 0; round < repairRoundsMax; round += 1) {
-    yield* explorer.deliverCopy(refusal);
+    yield* explorer.deliver(refusal, { keepsCopy: true });
     const next = yield* nextRequest(explorer, request);
     if (!next || prevLogIndexOf(next) >= prevLogIndexOf(request)) return next;
     request = next;

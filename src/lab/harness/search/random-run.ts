@@ -61,7 +61,7 @@ function* wander(explorer: Explorer, prng: Prng): LabTask<void> {
     const move = !leader && prng.chance(0.5) ? changeLeader : prng.pick(mix);
     yield* (isNew && prng.chance(eagerness) ? write : move)(explorer, prng);
     if (prng.chance(haste)) yield* restartUnsaved(explorer);
-    yield* attackOnWeakSpot(explorer) ?? [];
+    yield* attackOnWeakSpot(explorer);
   }
 }
 

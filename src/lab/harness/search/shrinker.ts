@@ -37,36 +37,46 @@ const cheapEdits = [withoutEffects, withReplyMerged, withoutSteps(1)];
 const quickLastResorts = [withOtherVoter];
 const allLastResorts = [withOtherVoter, ...[2, 3, 4, 5].map(withoutSteps), withoutPair];
 
-class Shrinker {
-  run: JudgedRun;
+/** Minimizes a run that ends in a violation matching `isWanted`. The first `keptSteps` steps are left unchanged. */
+export class Shrinker {
+  #run: JudgedRun;
   #draft: Draft;
   readonly #isWanted: HarmTest;
   readonly #keptSteps: number;
   readonly #budget: InputBudget;
   readonly #failed = new Set<string>();
 
-  constructor(run: JudgedRun, isWanted: HarmTest, keptSteps: number, budget: InputBudget) {
-    this.run = run;
+  constructor(run: JudgedRun, isWanted: HarmTest, budget: InputBudget, keptSteps = 0) {
+    this.#run = run;
     this.#draft = draftOfRun(run, keptSteps);
     this.#isWanted = isWanted;
     this.#keptSteps = keptSteps;
     this.#budget = budget;
   }
 
-  *shrink(lastResorts: readonly Edit[]): LabTask<void> {
-    yield* this.#shorten(lastResorts);
-    yield* this.#spellOutCalms(lastResorts);
+  *fully(): LabTask<JudgedRun> {
+    yield* this.#shorten(allLastResorts);
+    yield* this.#spellOutCalms(allLastResorts);
+    yield* this.#polish();
+    return this.#run;
+  }
+
+  /** Shortens the run just enough to compare it with other failing runs. About 3x faster than `fully`. */
+  *roughly(): LabTask<JudgedRun> {
+    yield* this.#shorten(quickLastResorts);
+    yield* this.#spellOutCalms(quickLastResorts);
+    return this.#run;
   }
 
   /** Makes a minimized failing run easier to read. Cheap edits are tried even if the shrinking budget is spent. */
-  *polish(): LabTask<void> {
+  *#polish(): LabTask<void> {
     yield* this.#try(tidied(this.#draft, this.#keptSteps), true);
     for (let round = 0; round < optionsMax; round += 1) yield* this.#sweep(withPlainerStep);
     if (this.#keptSteps === 0) {
       yield* this.#try(withNodesInOrder(this.#draft), true);
       yield* this.#try(withPlainRequests(this.#draft), true);
     }
-    if (this.run.records.some(({ isSkipped }) => isSkipped)) yield* this.#try(this.#draft, true);
+    if (this.#run.records.some(({ isSkipped }) => isSkipped)) yield* this.#try(this.#draft, true);
   }
 
   *#shorten(lastResorts: readonly Edit[]): LabTask<void> {
@@ -95,14 +105,14 @@ class Shrinker {
    * the run again. Skipped for liveness failures, which only a `calm` step can detect.
    */
   *#spellOutCalms(lastResorts: readonly Edit[]): LabTask<void> {
-    const { run } = this;
+    const run = this.#run;
     const draft = this.#draft;
     if (run.harms.find(this.#isWanted)?.guarantee === 'progress') return;
     if (!draft.steps.slice(this.#keptSteps).some(({ step }) => step.type === 'calm')) return;
     if (!(yield* this.#try(withCalmsSpelledOut(draft, this.#keptSteps, run.records)))) return;
     yield* this.#shorten(lastResorts);
     if (this.#draft.steps.length <= Math.max(spelledOutStepsMax, draft.steps.length)) return;
-    this.run = run;
+    this.#run = run;
     this.#draft = draft;
   }
 
@@ -128,34 +138,10 @@ class Shrinker {
       this.#failed.add(key);
       return false;
     }
-    this.run = run;
+    this.#run = run;
     this.#draft = draftOfRun(run, this.#keptSteps);
     return true;
   }
-}
-
-/** Minimizes the steps of a failing run, while it still ends in a violation that matches `isWanted`. */
-export function* shrinkRun(
-  run: JudgedRun,
-  isWanted: HarmTest,
-  budget: InputBudget,
-  keptSteps = 0,
-): LabTask<JudgedRun> {
-  const shrinker = new Shrinker(run, isWanted, keptSteps, budget);
-  yield* shrinker.shrink(allLastResorts);
-  yield* shrinker.polish();
-  return shrinker.run;
-}
-
-/** Shortens a failing run just enough to compare it with other failing runs. About 3x faster than `shrinkRun`. */
-export function* shrinkRoughly(
-  run: JudgedRun,
-  isWanted: HarmTest,
-  budget: InputBudget,
-): LabTask<JudgedRun> {
-  const shrinker = new Shrinker(run, isWanted, 0, budget);
-  yield* shrinker.shrink(quickLastResorts);
-  return shrinker.run;
 }
 
 /** Shortens a trace that causes a violation matching `isWanted`. The first `keptSteps` steps are left unchanged. */
@@ -166,5 +152,6 @@ export function* shrinkTrace(
 ): LabTask<LabTrace> {
   const run = yield* runDraft(draftOfTrace(trace), isWanted);
   if (!run.harms.some(isWanted)) return trace;
-  return (yield* shrinkRun(run, isWanted, new InputBudget(shrinkInputsMax), keptSteps)).trace;
+  const shrinker = new Shrinker(run, isWanted, new InputBudget(shrinkInputsMax), keptSteps);
+  return (yield* shrinker.fully()).trace;
 }

@@ -14,19 +14,13 @@ export type LabTrial = () => LabTask<LabTrace | null>;
 /** The size of one randomized test: it keeps starting new runs until the nodes have handled this many inputs. */
 const trialInputs = 1000;
 
-interface RandomTrials {
-  readonly nodes: number;
-  readonly calmChance: number;
-  readonly counts: Readonly<Record<LabStage, number>>;
-}
-
 /**
  * How many random tests each grading stage runs. Three-node clusters come first, as their failures are shorter.
  * Liveness checks (`calmChance`) come last: if a bug both loses data and stalls the cluster, the data loss is easier to
  * understand and far cheaper to minimize. A stage gets more tests if the bugs that we planted to calibrate it are
  * rarely found. The total determines how long a correct node takes to grade.
  */
-const randomTrials: readonly RandomTrials[] = [
+const randomTrials = [
   { nodes: 3, calmChance: 0, counts: { election: 2, replication: 18, persistence: 6, kv: 4 } },
   { nodes: 5, calmChance: 0, counts: { election: 2, replication: 16, persistence: 2, kv: 1 } },
   { nodes: 3, calmChance: 1, counts: { election: 2, replication: 3, persistence: 2, kv: 2 } },
@@ -42,7 +36,7 @@ function* started(stage: LabStage, nodes: number, prng: Prng): LabTask<Explorer>
 
 function* randomTrial(
   stage: LabStage,
-  { nodes, calmChance }: RandomTrials,
+  { nodes, calmChance }: (typeof randomTrials)[number],
   prng: Prng,
 ): LabTask<LabTrace | null> {
   for (let inputs = 0; inputs < trialInputs; ) {

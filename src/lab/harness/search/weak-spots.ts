@@ -5,7 +5,7 @@
 
 import type { LabDisk, LabTask } from '../cluster/protocol.js';
 import type { LabNodeState } from '../cluster/state.js';
-import { isSameLabEntry } from '../judge/entries.js';
+import { isSameLabEntry, sharedLength } from '../judge/entries.js';
 import type { Explorer } from './explorer.js';
 
 /** The most election timeouts to force on a lagging node, to make it a rival candidate in the leader's term. */
@@ -17,10 +17,14 @@ export function mayVoteFor(voter: LabDisk, candidate: LabDisk): boolean {
   return lead > 0 || (lead === 0 && candidate.log.length >= voter.log.length);
 }
 
-/** Whether a majority of nodes, including the candidate itself, is running and could vote for it. */
+/** Returns the running peers that could vote for the candidate. */
+export function votersFor(explorer: Explorer, candidate: LabNodeState): string[] {
+  return explorer.peersOf(candidate.id).filter((id) => mayVoteFor(explorer.node(id), candidate));
+}
+
+/** Whether a running candidate could get the votes of a majority, including its own. */
 export function canWin(explorer: Explorer, candidate: LabNodeState): boolean {
-  const voters = explorer.running.filter((voter) => mayVoteFor(voter, candidate));
-  return voters.length >= explorer.majority;
+  return votersFor(explorer, candidate).length + 1 >= explorer.majority;
 }
 
 /** Returns the running nodes that lack an entry which another node has committed or acknowledged to a client. */
@@ -69,9 +73,7 @@ export function* standIn(
 function unsafeCommit(explorer: Explorer): LabTask<void> | null {
   const able = nodesBehind(explorer).filter((behind) => canWin(explorer, behind));
   const [node] = able.sort((a, b) => b.currentTerm - a.currentTerm);
-  if (!node) return null;
-  const voters = explorer.peersOf(node.id).filter((id) => mayVoteFor(explorer.node(id), node));
-  return explorer.elect(node.id, voters);
+  return node ? explorer.elect(node.id, votersFor(explorer, node)) : null;
 }
 
 /** Exposes a voting bug: elects a second leader in a term that has one, if a majority can still vote in that term. */
@@ -95,10 +97,9 @@ function unmatchedLog(explorer: Explorer): LabTask<void> | null {
   const { running } = explorer;
   for (const leader of running.filter(({ role }) => role === 'leader')) {
     const follower = running.find(({ log, currentTerm }) => {
-      const at = log.findIndex((entry, place) => !isSameLabEntry(entry, leader.log[place]));
-      const agreesLater = () =>
-        log.some((entry, place) => place >= at && entry.term === leader.log[place]?.term);
-      return currentTerm === leader.currentTerm && at >= 0 && agreesLater();
+      if (currentTerm !== leader.currentTerm) return false;
+      const shared = sharedLength(log, leader.log);
+      return log.some(({ term }, at) => at >= shared && term === leader.log[at]?.term);
     });
     if (follower) return commitAt(explorer, leader.id, follower.id);
   }
@@ -111,7 +112,7 @@ function* commitAt(explorer: Explorer, leader: string, follower: string): LabTas
   yield* explorer.replicate(leader, follower);
 }
 
-/** Returns steps that drive the cluster from an unsafe state to a broken Raft guarantee; null if it looks safe. */
-export function attackOnWeakSpot(explorer: Explorer): LabTask<void> | null {
-  return unsafeCommit(explorer) ?? unsafeElection(explorer) ?? unmatchedLog(explorer);
+/** Drives the cluster from an unsafe state to a broken Raft guarantee. Does nothing if it looks safe. */
+export function* attackOnWeakSpot(explorer: Explorer): LabTask<void> {
+  yield* unsafeCommit(explorer) ?? unsafeElection(explorer) ?? unmatchedLog(explorer) ?? [];
 }

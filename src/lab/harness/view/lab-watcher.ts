@@ -19,12 +19,9 @@ import {
   type NodeView,
   newClusterView,
   newNodeView,
-  nodeId,
   type Question,
-  type RawEvent,
   resolveNodeOrLeader,
   type Telemetry,
-  toClusterEvent,
   unsupportedText,
 } from '../../../core/control/index.js';
 import { deadNode, emptyLabDisk } from '../cluster/node-state.js';
@@ -34,23 +31,12 @@ import type { StepRecord } from '../judge/harm.js';
 import { ClientNotes } from './client-notes.js';
 import { electionEvents } from './election-events.js';
 import type { LabEvent } from './lab-event.js';
-import { labSupport } from './lab-support.js';
 import { logEvents, unsavedParts } from './log-events.js';
 import { noteOfMessage } from './message-notes.js';
 import { WatchedNode } from './watched-node.js';
 
 /** The minimum interval between updates of a running timer, in real time. */
 const timerUpdateEveryMs = 50;
-
-interface WatcherOptions {
-  readonly cluster: string;
-  /** The Unix time, in milliseconds, that corresponds to the lab's virtual time 0. */
-  readonly startDateMs: number;
-  /** Maps virtual time to a date. Overrides `startDateMs` for live runs, whose time can slow down or stop. */
-  readonly dateOf?: (atMs: number) => number;
-  /** The features that the UIs should offer. The default, `labSupport.live`, is for a student's running cluster. */
-  readonly supports?: readonly Capability[];
-}
 
 export class LabWatcher {
   readonly #dateOf: (atMs: number) => number;
@@ -60,8 +46,9 @@ export class LabWatcher {
   #changes: Telemetry[] = [];
   #order = 0;
 
-  constructor({ cluster, startDateMs, dateOf, supports = labSupport.live }: WatcherOptions) {
-    this.#dateOf = dateOf ?? ((atMs) => startDateMs + atMs);
+  /** `supports` is what the UIs should offer. `dateOf` maps virtual time, which can slow down or stop, to Unix time. */
+  constructor(cluster: string, supports: readonly Capability[], dateOf = (atMs: number) => atMs) {
+    this.#dateOf = dateOf;
     this.#view = { ...newClusterView(cluster, 1, []), supports };
   }
 
@@ -94,14 +81,9 @@ export class LabWatcher {
     this.#clients.gaveUp(client);
   }
 
-  /** Shows an event that no lab step made, such as `paused`, at virtual time `atMs`. Returns the change for the UIs. */
-  record(node: NodeId | null, event: RawEvent, atMs: number): Telemetry {
-    const change = {
-      type: 'event',
-      event: toClusterEvent(this.#place(node, atMs), event),
-    } as const;
-    this.apply(change);
-    return change;
+  /** Returns the date and order of the next event, at virtual time `atMs`. */
+  placeOf(node: NodeId | null, atMs: number) {
+    return { at: new Date(this.#dateOf(atMs)).toISOString(), node, order: this.#order + 1 };
   }
 
   /** @throws {LetoError} LETO_BAD_OPTION, LETO_NO_SUCH_NODE, LETO_NODE_STATE */
@@ -149,7 +131,7 @@ export class LabWatcher {
     const notes = turn.sent.flatMap(({ src, dest, body }) =>
       body.type === 'ClientReply'
         ? []
-        : [noteOfMessage({ src, dest, body }, isCutFrom(this.#view, nodeId(src), nodeId(dest)))],
+        : [noteOfMessage({ src, dest, body }, isCutFrom(this.#view, src, dest))],
     );
     node.rate.add(notes, atMs);
     if (notes.length > 0) this.#traffic(node, notes, atMs);
@@ -188,8 +170,7 @@ export class LabWatcher {
   /** Shows a dropped message as lost, unless it was already shown as lost due to a cut link or a dead receiver. */
   #lose(message: WaitingMessage, atMs: number): void {
     const { src, dest } = message;
-    if (isCutFrom(this.#view, nodeId(src), nodeId(dest)) || !this.#node(dest).state.isRunning)
-      return;
+    if (isCutFrom(this.#view, src, dest) || !this.#node(dest).state.isRunning) return;
     this.#traffic(this.#node(src), [noteOfMessage(message, true)], atMs);
   }
 
@@ -214,11 +195,7 @@ export class LabWatcher {
   }
 
   #emit({ id }: WatchedNode, event: LabEvent, atMs: number): void {
-    this.#publish({ type: 'event', event: { ...event, ...this.#place(id, atMs) } });
-  }
-
-  #place(node: NodeId | null, atMs: number) {
-    return { at: new Date(this.#dateOf(atMs)).toISOString(), node, order: this.#order + 1 };
+    this.#publish({ type: 'event', event: { ...event, ...this.placeOf(id, atMs) } });
   }
 
   #change({ id }: WatchedNode, change: Partial<NodeView>): void {

@@ -3,9 +3,8 @@
 import { joinNames } from '../../../core/base/index.js';
 import { nodeId } from '../../../core/control/index.js';
 import type { LogIndex, Term } from '../../../core/raft/index.js';
-import type { LabEntry } from '../cluster/protocol.js';
 import type { LabNodeState } from '../cluster/state.js';
-import { isSameLabEntry } from '../judge/entries.js';
+import { isSameLabEntry, sharedLength } from '../judge/entries.js';
 import { type LabEvent, occasionText, type SeenTurn, standardEvent } from './lab-event.js';
 
 /** The maximum number of terms that a truncation event lists. */
@@ -13,12 +12,6 @@ const droppedTermsMax = 8;
 
 export function logEvents(turn: SeenTurn): LabEvent[] {
   return [dropEvent(turn), commitEvent(turn)].flatMap((event) => event ?? []);
-}
-
-/** Returns the length of the common prefix of two logs. */
-export function sharedLength(log: readonly LabEntry[], other: readonly LabEntry[]): number {
-  const at = log === other ? -1 : log.findIndex((entry, i) => !isSameLabEntry(entry, other[i]));
-  return at < 0 ? log.length : at;
 }
 
 function rangeText(from: number, to: number): string {

@@ -17,8 +17,8 @@ import {
 import type { LogIndex, Term } from '../../../core/raft/index.js';
 import type { LabEntry } from '../cluster/protocol.js';
 import type { LabNodeState } from '../cluster/state.js';
+import { sharedLength } from '../judge/entries.js';
 import { shownCommand, shownLabText } from './client-notes.js';
-import { sharedLength } from './log-events.js';
 import { SendingRate } from './message-notes.js';
 import { NodeTraffic } from './node-traffic.js';
 

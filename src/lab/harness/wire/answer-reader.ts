@@ -96,10 +96,8 @@ export function lateOutput(nodeId: string, output: string): Omit<ProgramFault, '
   const advice = isFields(parsed(line))
     ? 'Write Done once for each input, as the last line, and use no timers or threads of your own.'
     : debugAdvice;
-  return {
-    fault: 'protocol',
-    text: `${nodeId} wrote after its Done line: ${quoted(line)} ${advice}`,
-  };
+  const text = `${nodeId} wrote after its Done line: ${quoted(line)} ${advice}`;
+  return { fault: 'protocol', text };
 }
 
 const debugAdvice = 'Only messages go to stdout: to debug, print to stderr.';

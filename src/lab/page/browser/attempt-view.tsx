@@ -21,13 +21,12 @@ import { AttemptVerdict } from './harm-banner.js';
 import { LabPicture } from './lab-picture.js';
 import { MovePanel } from './move-panel.js';
 
-interface AttemptViewProps extends ChallengePosition {
+export interface AttemptProps extends ChallengePosition {
   readonly onSteps: (steps: readonly LabStep[]) => void;
-  readonly onRestore: () => void;
   readonly onProblem: (text: string) => void;
 }
 
-export function AttemptView(props: AttemptViewProps): ReactNode {
+export function AttemptView(props: AttemptProps & { readonly onRestore: () => void }): ReactNode {
   const { challenge, steps, onSteps, onRestore, onProblem } = props;
   const attempt = useMemo(() => playChallenge(challenge, steps), [challenge, steps]);
   const sentences = useMemo(() => attemptSentences(attempt), [attempt]);
@@ -57,7 +56,7 @@ export function AttemptView(props: AttemptViewProps): ReactNode {
         </p>
       </LabPicture>
       <section className="lab-card moves" aria-label="Your move">
-        <UndoButtons {...{ challenge, steps, onSteps }} />
+        <UndoButtons {...props} />
         {win ? (
           <Solved challenge={challenge} count={win.step - start} onRestore={onRestore} />
         ) : (
@@ -69,8 +68,7 @@ export function AttemptView(props: AttemptViewProps): ReactNode {
   );
 }
 
-function UndoButtons(props: Omit<AttemptViewProps, 'onRestore' | 'onProblem'>): ReactNode {
-  const { challenge, steps, onSteps } = props;
+function UndoButtons({ challenge, steps, onSteps }: AttemptProps): ReactNode {
   const undo = () => onSteps(steps.slice(0, -1));
   useKeys((key) => {
     if (key === 'u') undo();

@@ -3,19 +3,14 @@
 import { type ReactNode, useEffect, useState } from 'react';
 import { CopyLink, ThemeButton } from '../../../screens/web/page/index.js';
 import { challenges, type LabStep, stepsOfText } from '../../harness/index.js';
-import { AttemptView } from './attempt-view.js';
+import { type AttemptProps, AttemptView } from './attempt-view.js';
 import { ChallengeBrief } from './challenge-brief.js';
-import { type ChallengePosition, toChallengeLink } from './challenge-link.js';
+import { toChallengeLink } from './challenge-link.js';
 import { type ChallengeReplay, ReplayView } from './replay-view.js';
 import { SearchButton } from './search-button.js';
 
-interface ChallengePageProps extends ChallengePosition {
-  readonly onSteps: (steps: readonly LabStep[]) => void;
-  readonly onProblem: (text: string) => void;
-}
-
-export function ChallengePage(props: ChallengePageProps): ReactNode {
-  const { challenge, steps, onSteps, onProblem } = props;
+export function ChallengePage(props: AttemptProps): ReactNode {
+  const { challenge, steps, onProblem } = props;
   const [replay, setReplay] = useState<ChallengeReplay | null>(null);
   useEffect(() => {
     document.title = `${challenge.title} - Break a rule`;
@@ -52,10 +47,7 @@ export function ChallengePage(props: ChallengePageProps): ReactNode {
           onLeave={() => setReplay(null)}
         />
       ) : (
-        <AttemptView
-          {...{ challenge, steps, onSteps, onProblem }}
-          onRestore={() => restore(steps)}
-        />
+        <AttemptView {...props} onRestore={() => restore(steps)} />
       )}
     </main>
   );

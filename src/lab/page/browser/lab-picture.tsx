@@ -2,12 +2,7 @@
 
 import { type ReactNode, useMemo, useState } from 'react';
 import { badOption } from '../../../core/base/index.js';
-import {
-  type ClusterView,
-  type HeldEvent,
-  type Intent,
-  unsupportedText,
-} from '../../../core/control/index.js';
+import { type HeldEvent, type Intent, unsupportedText } from '../../../core/control/index.js';
 import {
   blankState,
   History,
@@ -31,13 +26,8 @@ interface LabPictureProps {
 
 const ignore = () => {};
 
-export function LabPicture({
-  records,
-  at,
-  onIntent,
-  verdict,
-  children,
-}: LabPictureProps): ReactNode {
+export function LabPicture(props: LabPictureProps): ReactNode {
+  const { records, at, onIntent, verdict, children } = props;
   const mayAct = onIntent !== undefined;
   const { view, cluster } = useMemo(() => clusterAfter(records, at, mayAct), [records, at, mayAct]);
   const [selected, setSelected] = useState<string | null>(null);
@@ -67,13 +57,8 @@ export function LabPicture({
   );
 }
 
-function clusterAfter(
-  records: readonly StepRecord[],
-  at: number,
-  mayAct: boolean,
-): { readonly view: ClusterView; readonly cluster: ShownCluster } {
-  const supports = mayAct ? labSupport.challenge : labSupport.failure;
-  const watcher = new LabWatcher({ cluster: 'lab', startDateMs: 0, supports });
+function clusterAfter(records: readonly StepRecord[], at: number, mayAct: boolean) {
+  const watcher = new LabWatcher('lab', mayAct ? labSupport.challenge : labSupport.failure);
   watcher.apply({ type: 'speed', speed: 0 });
   for (const record of records.slice(0, at + 1)) watcher.see(record);
   const moment = records[at]?.after;

@@ -23,6 +23,8 @@ export function MovePanel(props: Taking & { readonly records: readonly StepRecor
   const { records, onTake } = props;
   const moment = records.at(-1)?.after;
   if (!moment) return null;
+  const move = moveButtons(onTake);
+  const timeTip = 'All messages arrive and timers fire, until a leader stays in office';
   const sentIn = (waiting: WaitingMessage) =>
     records.findIndex(({ after }) => after.messages.includes(waiting));
   return (
@@ -34,13 +36,7 @@ export function MovePanel(props: Taking & { readonly records: readonly StepRecor
       </ul>
       <div className="lab-buttons waiting-head">
         <h2>Messages {moment.messages.length > 1 && <small>newest first</small>}</h2>
-        <Move
-          step={letTimeRun}
-          onTake={onTake}
-          tip="All messages arrive and timers fire, until a leader stays in office"
-        >
-          Let time run
-        </Move>
+        {move('Let time run', letTimeRun, timeTip)}
       </div>
       <ol className="message-moves" aria-label="Waiting messages">
         {moment.messages.toReversed().map((waiting) => (
@@ -58,26 +54,22 @@ export function MovePanel(props: Taking & { readonly records: readonly StepRecor
   );
 }
 
-interface MoveProps extends Taking {
-  /** The step to take on click. Null disables the button. */
-  readonly step: LabStep | null;
-  readonly tip: string;
-  readonly children: ReactNode;
-}
-
-function Move({ step, tip, onTake, children }: MoveProps): ReactNode {
-  return (
+/** Returns a function that renders the button for one move. A null `step` disables it. */
+function moveButtons(onTake: Taking['onTake']) {
+  return (label: string, step: LabStep | null, tip: string) => (
     <button type="button" title={tip} aria-disabled={!step} onClick={() => step && onTake(step)}>
-      {children}
+      {label}
     </button>
   );
 }
 
 function NodeRow(props: Taking & { moment: LabMoment; node: LabNodeState }): ReactNode {
-  const { moment, node, onTake } = props;
+  const { moment, node } = props;
+  const move = moveButtons(props.onTake);
   const { id, isRunning, role, currentTerm, timerDueMs } = node;
   const { timer, write, kill, restart } = nodeMoves(moment, node);
   const leads = timer?.type === 'heartbeat';
+  const writeTip = write ? `A client sends a SET to ${id}` : 'Only a leader takes writes';
   const leftMs = Math.round((timerDueMs ?? 0) - moment.nowMs);
   return (
     <li>
@@ -87,32 +79,12 @@ function NodeRow(props: Taking & { moment: LabMoment; node: LabNodeState }): Rea
           {isRunning && !leads && <small>times out in {leftMs} ms</small>}
         </p>
         <div className="lab-buttons">
-          <Move
-            step={timer}
-            onTake={onTake}
-            tip={
-              leads ? `${id} sends AppendEntries to both others` : `${id} starts an election now`
-            }
-          >
-            {leads ? 'Heartbeat' : 'Time out'}
-          </Move>
-          <Move
-            step={write}
-            onTake={onTake}
-            tip={write ? `A client sends a SET to ${id}` : 'Only a leader takes writes'}
-          >
-            Write
-          </Move>
-          <Move step={kill} onTake={onTake} tip={`${id} stops, and keeps only its disk`}>
-            Kill
-          </Move>
-          <Move
-            step={restart}
-            onTake={onTake}
-            tip={`${id} forgets all that is not on its disk, and starts again`}
-          >
-            Restart
-          </Move>
+          {leads
+            ? move('Heartbeat', timer, `${id} sends AppendEntries to both others`)
+            : move('Time out', timer, `${id} starts an election now`)}
+          {move('Write', write, writeTip)}
+          {move('Kill', kill, `${id} stops, and keeps only its disk`)}
+          {move('Restart', restart, `${id} forgets all that is not on its disk, and starts again`)}
         </div>
       </fieldset>
     </li>
@@ -129,6 +101,9 @@ function MessageRow({ moment, waiting, sentIn, onTake }: MessageRowProps): React
   const { src, dest, body } = waiting;
   const { deliver, oneWay, firstEntry, drop } = messageMoves(moment, waiting);
   const text = labMessageText(body);
+  const move = moveButtons(onTake);
+  const deliverTip = deliver ? 'It arrives, and so does any reply' : `${dest} is dead`;
+  const firstEntryTip = 'It arrives with only its first entry, and so does the reply';
   return (
     <li>
       <fieldset aria-label={`${src} to ${dest}: ${text}, from step ${sentIn}`}>
@@ -139,30 +114,10 @@ function MessageRow({ moment, waiting, sentIn, onTake }: MessageRowProps): React
           {text}
         </p>
         <div className="lab-buttons">
-          <Move
-            step={deliver}
-            onTake={onTake}
-            tip={deliver ? 'It arrives, and so does any reply' : `${dest} is dead`}
-          >
-            Deliver
-          </Move>
-          {oneWay && (
-            <Move step={oneWay} onTake={onTake} tip="It arrives, and its reply waits">
-              One way
-            </Move>
-          )}
-          {firstEntry && (
-            <Move
-              step={firstEntry}
-              onTake={onTake}
-              tip="It arrives with only its first entry, and so does the reply"
-            >
-              First entry
-            </Move>
-          )}
-          <Move step={drop} onTake={onTake} tip="It is lost">
-            Drop
-          </Move>
+          {move('Deliver', deliver, deliverTip)}
+          {oneWay && move('One way', oneWay, 'It arrives, and its reply waits')}
+          {firstEntry && move('First entry', firstEntry, firstEntryTip)}
+          {move('Drop', drop, 'It is lost')}
           <small>from step {sentIn}</small>
         </div>
       </fieldset>

@@ -2,8 +2,8 @@
 
 import { joinNames } from '../../../../core/base/index.js';
 import type { RequestVoteBody } from '../../cluster/protocol.js';
-import type { LabNodeState, LabTurn } from '../../cluster/state.js';
-import { grantsVote, onInput, type PaperRule, termInLog } from './rule.js';
+import type { LabNodeState } from '../../cluster/state.js';
+import { grantsVote, onInput, type PaperRule, sentBodies, termInLog } from './rule.js';
 
 function isBehind({ lastLogIndex, lastLogTerm }: RequestVoteBody, voter: LabNodeState): boolean {
   const ownTerm = termInLog(voter, voter.log.length) ?? 0;
@@ -16,10 +16,6 @@ function logEnd(index: number, term: number | null): string {
 
 function ownLogEnd(node: LabNodeState): string {
   return logEnd(node.log.length, termInLog(node, node.log.length));
-}
-
-function voteRequests({ sent }: LabTurn): RequestVoteBody[] {
-  return sent.flatMap(({ body }) => (body.type === 'RequestVote' ? body : []));
 }
 
 const startRule =
@@ -53,11 +49,8 @@ export const electionRules: readonly PaperRule[] = [
     check: onInput('ElectionTimeout', (_, turn) => {
       if (turn.after.role === 'follower')
         return 'is still a follower after its election timer fired';
-      return (
-        turn.after.role === 'candidate' &&
-        voteRequests(turn).length === 0 &&
-        'asked nobody for a vote'
-      );
+      const isSilent = sentBodies(turn, 'RequestVote').length === 0;
+      return turn.after.role === 'candidate' && isSilent && 'asked nobody for a vote';
     }),
   },
   {
@@ -65,7 +58,7 @@ export const electionRules: readonly PaperRule[] = [
     section: '5.4.1',
     check: (turn) => {
       const { log } = turn.after;
-      const wrong = voteRequests(turn).find(
+      const wrong = sentBodies(turn, 'RequestVote').find(
         ({ lastLogIndex, lastLogTerm }) =>
           lastLogIndex !== log.length || lastLogTerm !== termInLog(turn.after, log.length),
       );
@@ -98,10 +91,8 @@ export const electionRules: readonly PaperRule[] = [
         return `voted for ${input.src} without noting it in votedFor`;
       const hasForgotten =
         term === before.currentTerm && before.votedFor !== null && after.votedFor === null;
-      return (
-        hasForgotten &&
-        `forgot its vote for ${before.votedFor}, although it is still in term ${term}`
-      );
+      if (!hasForgotten) return null;
+      return `forgot its vote for ${before.votedFor}, although it is still in term ${term}`;
     },
   },
   {
@@ -124,12 +115,8 @@ export const electionRules: readonly PaperRule[] = [
       const isFree =
         request.term > before.currentTerm ||
         (request.term === before.currentTerm && before.votedFor === null);
-      const isOwed = isFree && !isBehind(request, before);
-      return (
-        isOwed &&
-        !grantsVote(turn) &&
-        `did not vote for ${input.src} in term ${request.term}, although nothing spoke against it`
-      );
+      if (!isFree || isBehind(request, before) || grantsVote(turn)) return null;
+      return `did not vote for ${input.src} in term ${request.term}, although nothing spoke against it`;
     }),
   },
   {
@@ -148,11 +135,8 @@ export const electionRules: readonly PaperRule[] = [
     isForProgress: true,
     check: ({ after }, memory) => {
       const voters = memory.votersOf(after.id, after.currentTerm);
-      return (
-        after.role === 'candidate' &&
-        voters.length >= memory.majority &&
-        `has the votes of ${joinNames(voters)} in term ${after.currentTerm}, and is still a candidate`
-      );
+      if (after.role !== 'candidate' || voters.length < memory.majority) return null;
+      return `has the votes of ${joinNames(voters)} in term ${after.currentTerm}, and is still a candidate`;
     },
   },
   {

@@ -2,25 +2,22 @@
 
 import type { AppendEntriesBody } from '../../cluster/protocol.js';
 import type { LabTurn } from '../../cluster/state.js';
-import { isSameLabEntry } from '../../judge/entries.js';
-import { acceptsEntries, onInput, type PaperRule, termInLog } from './rule.js';
+import { sharedLength } from '../../judge/entries.js';
+import { acceptsEntries, onInput, type PaperRule, sentBodies, termInLog } from './rule.js';
 
 function lastNewIndex({ prevLogIndex, entries }: AppendEntriesBody): number {
   return prevLogIndex + entries.length;
 }
 
 function actsOn(turn: LabTurn): boolean {
-  return (
-    acceptsEntries(turn) ||
-    turn.after.log !== turn.before.log ||
-    turn.after.commitIndex > turn.before.commitIndex
-  );
+  const { before, after } = turn;
+  return acceptsEntries(turn) || after.log !== before.log || after.commitIndex > before.commitIndex;
 }
 
 /** Returns the first index that the follower removed or changed without a conflict to justify it, or null. */
 function needlessLoss(request: AppendEntriesBody, { before, after }: LabTurn): number | null {
-  const index = 1 + before.log.findIndex((entry, at) => !isSameLabEntry(entry, after.log[at]));
-  if (index === 0) return null;
+  const index = sharedLength(before.log, after.log) + 1;
+  if (index > before.log.length) return null;
   const conflicts = request.entries.some(({ term }, at) => {
     const place = request.prevLogIndex + 1 + at;
     return place <= index && termInLog(before, place) !== term;
@@ -73,10 +70,8 @@ export const followerRules: readonly PaperRule[] = [
     section: '5.3',
     check: onInput('AppendEntries', (request, turn) => {
       const index = needlessLoss(request, turn);
-      return (
-        index !== null &&
-        `removed its entries from index ${index} on, although nothing in the request conflicts with them`
-      );
+      if (index === null) return null;
+      return `removed its entries from index ${index} on, although nothing in the request conflicts with them`;
     }),
   },
   {
@@ -85,10 +80,8 @@ export const followerRules: readonly PaperRule[] = [
     check: onInput('AppendEntries', (request, turn) => {
       if (!acceptsEntries(turn)) return null;
       const { before, after } = turn;
-      const at = request.entries.findIndex(
-        (entry, place) => !isSameLabEntry(entry, after.log[request.prevLogIndex + place]),
-      );
-      if (at >= 0)
+      const at = sharedLength(request.entries, after.log.slice(request.prevLogIndex));
+      if (at < request.entries.length)
         return `answered with success, but does not have the leader's entry at index ${request.prevLogIndex + 1 + at}`;
       return (
         after.log.length > Math.max(before.log.length, lastNewIndex(request)) &&
@@ -100,9 +93,9 @@ export const followerRules: readonly PaperRule[] = [
     rule: 'If an entry conflicts with a new one, a follower removes that entry and all that follow it.',
     section: '5.3',
     check: onInput('AppendEntries', (request, { before, after }) => {
-      const at = before.log.findIndex((entry, place) => !isSameLabEntry(entry, after.log[place]));
+      const at = sharedLength(before.log, after.log);
       return (
-        at >= 0 &&
+        at < before.log.length &&
         after.log.length > Math.max(at, lastNewIndex(request)) &&
         `replaced its entry at index ${at + 1}, and kept its old entries after index ${lastNewIndex(request)}`
       );
@@ -111,14 +104,11 @@ export const followerRules: readonly PaperRule[] = [
   {
     rule: 'A reply confirms only what the request has shown to match: matchIndex is prevLogIndex plus the number of entries that arrived.',
     section: '5.3',
-    check: onInput('AppendEntries', (request, { sent }) => {
-      const [claimed = 0] = sent.flatMap(({ body }) =>
-        body.type === 'AppendEntriesReply' && body.success ? (body.matchIndex ?? []) : [],
-      );
-      return (
-        claimed > lastNewIndex(request) &&
-        `replied with matchIndex ${claimed} to a request that ends at index ${lastNewIndex(request)}`
-      );
+    check: onInput('AppendEntries', (request, turn) => {
+      const confirmations = sentBodies(turn, 'AppendEntriesReply').filter(({ success }) => success);
+      const [claimed = 0] = confirmations.flatMap(({ matchIndex }) => matchIndex ?? []);
+      if (claimed <= lastNewIndex(request)) return null;
+      return `replied with matchIndex ${claimed} to a request that ends at index ${lastNewIndex(request)}`;
     }),
   },
   {

@@ -1,17 +1,14 @@
 /** The Raft paper's rules for leaders (Figure 2) and for replies to clients (section 8). */
 
 import { joinNames } from '../../../../core/base/index.js';
-import type { AppendEntriesBody, LabEntry } from '../../cluster/protocol.js';
+import type { AppendEntriesBody } from '../../cluster/protocol.js';
 import type { LabNodeState, LabTurn } from '../../cluster/state.js';
-import { isSameLabEntry, labCommandText } from '../../judge/entries.js';
-import { onInput, type PaperRule, termInLog } from './rule.js';
+import { isSameLabEntry, labCommandText, sharedLength } from '../../judge/entries.js';
+import { servedClients } from '../../judge/safety-judge.js';
+import { onInput, type PaperRule, sentBodies, termInLog } from './rule.js';
 
 /** A leader counts as stuck after this many rejections of one prevLogIndex. A few are normal when replies are late. */
 const refusalsMax = 20;
-
-function appendRequests({ sent }: LabTurn): (AppendEntriesBody & { readonly dest: string })[] {
-  return sent.flatMap(({ dest, body }) => (body.type === 'AppendEntries' ? { ...body, dest } : []));
-}
 
 function fitsLog(request: AppendEntriesBody, leader: LabNodeState): boolean {
   const { prevLogIndex, prevLogTerm, entries } = request;
@@ -26,10 +23,7 @@ function hasCommitted({ before, after }: LabTurn): boolean {
 }
 
 /** Returns the entries whose clients were just sent a success reply, with the value in each reply. */
-function acknowledged({
-  sent,
-  after,
-}: LabTurn): { index: number; entry: LabEntry; value: string | null }[] {
+function acknowledged({ sent, after }: LabTurn) {
   return sent.flatMap(({ dest, body }) => {
     if (body.type !== 'ClientReply' || !body.ok) return [];
     const at = after.log.findIndex(({ command }) => command?.client === dest);
@@ -46,11 +40,9 @@ function valueBefore({ log }: LabNodeState, index: number, key: string): string 
 }
 
 /** Returns the clients that were just sent a success reply for a command that is not in the node's log. */
-function servedWithoutEntry({ sent, after }: LabTurn): string[] {
-  return sent
-    .filter(({ body }) => body.type === 'ClientReply' && body.ok)
-    .map(({ dest }) => dest)
-    .filter((client) => !after.log.some(({ command }) => command?.client === client));
+function servedWithoutEntry(turn: LabTurn): string[] {
+  const logged = turn.after.log.map(({ command }) => command?.client);
+  return servedClients(turn).filter((client) => !logged.includes(client));
 }
 
 const replyRule =
@@ -63,16 +55,14 @@ export const leaderRules: readonly PaperRule[] = [
     rule: "Only a leader appends a client's command, in an entry of its current term. It never removes or changes its own entries.",
     section: '5.3',
     check: ({ input, before, after }) => {
-      const isChanged = before.log.some((entry, at) => !isSameLabEntry(entry, after.log[at]));
+      const isChanged = sharedLength(before.log, after.log) < before.log.length;
       if (before.role === 'leader' && after.role === 'leader' && isChanged)
         return 'changed its own log as leader';
       const added = after.log[before.log.length];
       if (input.body.type !== 'ClientRequest' || !added) return null;
       if (after.role !== 'leader') return `appended a client's command as a ${after.role}`;
-      return (
-        added.term !== after.currentTerm &&
-        `appended an entry of term ${added.term} in term ${after.currentTerm}`
-      );
+      if (added.term === after.currentTerm) return null;
+      return `appended an entry of term ${added.term} in term ${after.currentTerm}`;
     },
   },
   {
@@ -80,7 +70,7 @@ export const leaderRules: readonly PaperRule[] = [
     section: '5.3',
     check: (turn) => {
       const { after } = turn;
-      const requests = appendRequests(turn);
+      const requests = sentBodies(turn, 'AppendEntries');
       if (requests.length > 0 && after.role !== 'leader')
         return `sent AppendEntries as a ${after.role}`;
       const wrong = requests.find((request) => !fitsLog(request, after));
@@ -109,12 +99,8 @@ export const leaderRules: readonly PaperRule[] = [
     check: (turn) => {
       const { commitIndex, currentTerm } = turn.after;
       const term = termInLog(turn.after, commitIndex);
-      return (
-        hasCommitted(turn) &&
-        term !== null &&
-        term !== currentTerm &&
-        `leads term ${currentTerm}, and committed index ${commitIndex}, which is from term ${term}`
-      );
+      if (!hasCommitted(turn) || term === null || term === currentTerm) return null;
+      return `leads term ${currentTerm}, and committed index ${commitIndex}, which is from term ${term}`;
     },
   },
   {
@@ -123,11 +109,8 @@ export const leaderRules: readonly PaperRule[] = [
     check: (turn, memory) => {
       const { id, commitIndex, currentTerm } = turn.after;
       const holders = memory.holdersOf(id, currentTerm, commitIndex);
-      return (
-        hasCommitted(turn) &&
-        holders.length < memory.majority &&
-        `committed index ${commitIndex}, which only ${joinNames(holders)} had confirmed in term ${currentTerm}`
-      );
+      if (!hasCommitted(turn) || holders.length >= memory.majority) return null;
+      return `committed index ${commitIndex}, which only ${joinNames(holders)} had confirmed in term ${currentTerm}`;
     },
   },
   {
@@ -135,10 +118,8 @@ export const leaderRules: readonly PaperRule[] = [
     section: '5.3',
     check: (turn) => {
       const early = acknowledged(turn).find(({ index }) => index > turn.after.commitIndex);
-      return (
-        early !== undefined &&
-        `acknowledged ${labCommandText(early.entry.command)} before it was committed`
-      );
+      if (!early) return null;
+      return `acknowledged ${labCommandText(early.entry.command)} before it was committed`;
     },
   },
   {
@@ -146,11 +127,9 @@ export const leaderRules: readonly PaperRule[] = [
     section: '8',
     check: onInput(
       'ClientRequest',
-      ({ command }, { sent }, { majority }) =>
+      ({ command }, turn, { majority }) =>
         majority > 1 &&
-        sent.some(
-          ({ dest, body }) => dest === command.client && body.type === 'ClientReply' && body.ok,
-        ) &&
+        servedClients(turn).includes(command.client) &&
         `answered ${labCommandText(command)} without asking any other node`,
     ),
   },
@@ -179,11 +158,8 @@ export const leaderRules: readonly PaperRule[] = [
     rule: 'The state machine applies every entry once, in the order of the log, on followers too, and anew after a restart.',
     section: '5.3',
     check: (turn) => {
-      for (const {
-        index,
-        entry: { command },
-        value,
-      } of acknowledged(turn)) {
+      for (const { index, entry, value } of acknowledged(turn)) {
+        const { command } = entry;
         if (command?.op !== 'get') continue;
         const right = valueBefore(turn.after, index, command.key);
         if (value !== right)
@@ -201,7 +177,7 @@ export const leaderRules: readonly PaperRule[] = [
       (_, turn, { majority }) =>
         majority > 1 &&
         turn.after.role === 'leader' &&
-        appendRequests(turn).length === 0 &&
+        sentBodies(turn, 'AppendEntries').length === 0 &&
         'sent no heartbeat',
     ),
   },
@@ -223,14 +199,12 @@ export const leaderRules: readonly PaperRule[] = [
     section: '5.3',
     isForProgress: true,
     check: (turn, memory) => {
-      const again = appendRequests(turn).find(
+      const again = sentBodies(turn, 'AppendEntries').find(
         ({ dest, term, prevLogIndex }) =>
           memory.refusalsBy(dest, term, prevLogIndex) >= refusalsMax,
       );
-      return (
-        again !== undefined &&
-        `keeps sending prevLogIndex ${again.prevLogIndex} to ${again.dest}, which has refused it ${refusalsMax} times`
-      );
+      if (!again) return null;
+      return `keeps sending prevLogIndex ${again.prevLogIndex} to ${again.dest}, which has refused it ${refusalsMax} times`;
     },
   },
   {
@@ -241,11 +215,8 @@ export const leaderRules: readonly PaperRule[] = [
       const { id, currentTerm, log, commitIndex } = after;
       const holders = memory.holdersOf(id, currentTerm, log.length);
       const isDue = log.at(-1)?.term === currentTerm && holders.length >= memory.majority;
-      return (
-        isDue &&
-        commitIndex < log.length &&
-        `has not committed index ${log.length}, which ${joinNames(holders)} have confirmed`
-      );
+      if (!isDue || commitIndex >= log.length) return null;
+      return `has not committed index ${log.length}, which ${joinNames(holders)} have confirmed`;
     }),
   },
   {
@@ -260,11 +231,8 @@ export const leaderRules: readonly PaperRule[] = [
         .find(
           (entry) => entry.command && entry.term === after.currentTerm && !answered.includes(entry),
         );
-      return (
-        after.role === 'leader' &&
-        silent !== undefined &&
-        `raised lastApplied to ${after.lastApplied}, and sent the client of ${labCommandText(silent.command)} no ClientReply with ok`
-      );
+      if (after.role !== 'leader' || !silent) return null;
+      return `raised lastApplied to ${after.lastApplied}, and sent the client of ${labCommandText(silent.command)} no ClientReply with ok`;
     },
   },
 ];

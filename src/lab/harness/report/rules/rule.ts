@@ -29,6 +29,13 @@ export function termInLog({ log }: LabNodeState, index: number): number | null {
   return index === 0 ? 0 : (log[index - 1]?.term ?? null);
 }
 
+/** Returns the messages of one type that a node sent to its peers, each with its receiver. */
+export function sentBodies<Type extends InputBody['type']>({ sent }: LabTurn, type: Type) {
+  return sent
+    .filter(({ body }) => body.type === type)
+    .map(({ dest, body }) => ({ ...(body as BodyOf<Type>), dest }));
+}
+
 export function grantsVote({ sent }: LabTurn): boolean {
   return sent.some(({ body }) => body.type === 'RequestVoteReply' && body.voteGranted);
 }

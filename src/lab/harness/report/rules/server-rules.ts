@@ -1,7 +1,7 @@
 /** The rules of Figure 2 for all servers: terms, the disk and the state machine. */
 
 import type { LabTurn } from '../../cluster/state.js';
-import { isSameLabEntry } from '../../judge/entries.js';
+import { sharedLength } from '../../judge/entries.js';
 import { acceptsEntries, type PaperRule } from './rule.js';
 
 function unsaved(turn: LabTurn): string | null {
@@ -14,13 +14,9 @@ function unsaved(turn: LabTurn): string | null {
     return `votedFor (${after.votedFor})`;
   }
   // Entries must be on disk before a node acknowledges or commits them. A leader may send them earlier.
-  const needed = acceptsEntries(turn)
-    ? log.length
-    : after.commitIndex > before.commitIndex
-      ? after.commitIndex
-      : 0;
-  const isSaved = log.slice(0, needed).every((entry, at) => isSameLabEntry(entry, disk.log[at]));
-  return isSaved ? null : 'its log';
+  const committed = after.commitIndex > before.commitIndex ? after.commitIndex : 0;
+  const needed = acceptsEntries(turn) ? log : log.slice(0, committed);
+  return sharedLength(needed, disk.log) < needed.length ? 'its log' : null;
 }
 
 export const serverRules: readonly PaperRule[] = [
