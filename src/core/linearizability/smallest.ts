@@ -30,31 +30,26 @@ export function smallestViolation(
   operations: readonly Operation[],
   isOverdue: () => boolean,
 ): Operation[] {
-  const checker = new ViolationChecker(isOverdue);
-  const { answered, unknown, optional } = shrink(shortestPrefix(operations, checker), checker);
+  const isViolation = violationTest(isOverdue);
+  const shortest = shortestPrefix(operations, isViolation);
+  const { answered, unknown, optional } = shrink(shortest, isViolation);
   const seen = [...unknown, ...optional].filter((write) =>
     answered.some((read) => observes(read, write)),
   );
   return [...answered, ...seen].sort((a, b) => a.startNs - b.startNs);
 }
 
-/** Tests candidate counterexamples, sharing one search budget across all attempts. */
-class ViolationChecker {
-  readonly #isOverdue: () => boolean;
-  #configurations = 0;
+type ViolationTest = (candidate: Counterexample) => boolean;
 
-  constructor(isOverdue: () => boolean) {
-    this.#isOverdue = isOverdue;
-  }
-
-  isViolation({ answered, unknown, optional }: Counterexample): boolean {
-    const left = configurationsInTotal - this.#configurations;
-    const configurationsMax = Math.min(left, configurationsPerAttempt);
-    const bounds = { configurationsMax, isOverdue: this.#isOverdue };
+/** Returns a test of candidate counterexamples, which shares one search budget across all attempts. */
+function violationTest(isOverdue: () => boolean): ViolationTest {
+  let left = configurationsInTotal;
+  return ({ answered, unknown, optional }) => {
+    const bounds = { configurationsMax: Math.min(left, configurationsPerAttempt), isOverdue };
     const { verdict, configurations } = search([...answered, ...unknown], bounds, optional);
-    this.#configurations += configurations;
+    left -= configurations;
     return verdict === 'NOT linearizable';
-  }
+  };
 }
 
 /**
@@ -63,7 +58,7 @@ class ViolationChecker {
  */
 function shortestPrefix(
   operations: readonly Operation[],
-  checker: ViolationChecker,
+  isViolation: ViolationTest,
 ): Counterexample {
   const endsNs = operations
     .filter(({ ok }) => ok === true)
@@ -73,7 +68,7 @@ function shortestPrefix(
   let high = endsNs.length - 1;
   while (low < high) {
     const middle = Math.floor((low + high) / 2);
-    if (checker.isViolation(prefix(operations, endsNs[middle] ?? 0))) high = middle;
+    if (isViolation(prefix(operations, endsNs[middle] ?? 0))) high = middle;
     else low = middle + 1;
   }
   return prefix(operations, endsNs[high] ?? 0);
@@ -93,33 +88,23 @@ function prefix(operations: readonly Operation[], untilNs: number): Counterexamp
  * Shrinks a counterexample by removing ranges of completed operations, halving the range length down to 1. Reads are
  * removed first, because a removed write must still be shown if a remaining read observed it.
  */
-function shrink(
-  { answered, unknown, optional }: Counterexample,
-  checker: ViolationChecker,
-): Counterexample {
+function shrink(whole: Counterexample, isViolation: ViolationTest): Counterexample {
+  const { answered } = whole;
   const reads = answered.filter(({ op }) => op === 'get');
   const writes = answered.filter(({ op }) => op !== 'get');
-  let shrunk: Counterexample = { answered: [...reads, ...writes], unknown, optional };
+  let shrunk: Counterexample = { ...whole, answered: [...reads, ...writes] };
   for (let length = answered.length; length >= 1; length = Math.floor(length / 2)) {
     for (let from = 0; from < shrunk.answered.length; ) {
-      const attempt = without(shrunk, from, from + length);
-      if (checker.isViolation(attempt)) shrunk = attempt;
+      const attempt = {
+        unknown: shrunk.unknown,
+        answered: shrunk.answered.toSpliced(from, length),
+        optional: [...shrunk.optional, ...shrunk.answered.slice(from, from + length)],
+      };
+      if (isViolation(attempt)) shrunk = attempt;
       else from += length;
     }
   }
   return shrunk;
-}
-
-function without(
-  { answered, unknown, optional }: Counterexample,
-  from: number,
-  to: number,
-): Counterexample {
-  return {
-    answered: [...answered.slice(0, from), ...answered.slice(to)],
-    unknown,
-    optional: [...optional, ...answered.slice(from, to)],
-  };
 }
 
 /** True when the read's answer may contain the write's value. */

@@ -6,7 +6,7 @@
 import { randomBytes } from 'node:crypto';
 import { type ByteString, LetoError, percentile } from '../../core/base/index.js';
 import type { Address } from '../../core/control/index.js';
-import { ClientConnection, type RespReply } from '../../node/client/index.js';
+import { ClientConnection } from '../../node/client/index.js';
 import { isTransient } from './requests.js';
 
 /** Finds the server to load; it is called again after a pipeline has failed. */
@@ -60,12 +60,39 @@ export async function runCell(
   signal: AbortSignal,
 ): Promise<CellResult> {
   if (cell.op === 'get') await fill(findServer, cell);
-  const load = new CellLoad(findServer, cell, signal);
+  const nextPipeline = pipelinesOf(cell);
+  const latenciesMs: number[] = [];
+  let refused = 0;
+  let server = findServer();
   const beganMs = performance.now();
   const deadlineMs = beganMs + 1000 * seconds;
-  await Promise.all(Array.from({ length: cell.clients }, () => load.runClient(deadlineMs)));
+  // At least one pipeline is tried, so that a slow machine gets a result too.
+  const isOver = () => performance.now() >= deadlineMs && latenciesMs.length + refused > 0;
+
+  const loadUntilRefused = async (connection: ClientConnection) => {
+    while (!isOver() && !signal.aborted) {
+      const sentMs = performance.now();
+      if (!(await runPipeline(connection, nextPipeline()))) {
+        refused += 1;
+        return;
+      }
+      latenciesMs.push(performance.now() - sentMs);
+    }
+  };
+  const runClient = async () => {
+    while (!isOver()) {
+      signal.throwIfAborted();
+      const used = server;
+      const connection = await ClientConnection.open(await used, replyTimeoutMs);
+      await loadUntilRefused(connection);
+      connection.close();
+      // The first client to see that the leader changed looks for the new one, for all clients.
+      if (server === used) server = findServer();
+    }
+  };
+
+  await Promise.all(Array.from({ length: cell.clients }, runClient));
   const elapsedSeconds = (performance.now() - beganMs) / 1000;
-  const { latenciesMs, refused } = load;
   return {
     ...cell,
     opsPerSecond: Math.round((latenciesMs.length * cell.pipeline) / elapsedSeconds),
@@ -89,59 +116,16 @@ class RandomValues {
   }
 }
 
-class CellLoad {
-  readonly latenciesMs: number[] = [];
-  refused = 0;
-  readonly #findServer: FindServer;
-  readonly #cell: BenchCell;
-  readonly #signal: AbortSignal;
-  readonly #values = new RandomValues();
-  #server: Promise<Address>;
-  #lastKey = 0;
-
-  constructor(findServer: FindServer, cell: BenchCell, signal: AbortSignal) {
-    this.#findServer = findServer;
-    this.#cell = cell;
-    this.#signal = signal;
-    this.#server = findServer();
-  }
-
-  async runClient(deadlineMs: number): Promise<void> {
-    while (!this.#isOver(deadlineMs)) {
-      this.#signal.throwIfAborted();
-      const server = this.#server;
-      const connection = await ClientConnection.open(await server, replyTimeoutMs);
-      await this.#load(connection, deadlineMs);
-      connection.close();
-      // The first client to see that the leader changed looks for the new one, for all clients.
-      if (this.#server === server) this.#server = this.#findServer();
-    }
-  }
-
-  async #load(connection: ClientConnection, deadlineMs: number): Promise<void> {
-    while (!this.#isOver(deadlineMs) && !this.#signal.aborted) {
-      const beganMs = performance.now();
-      if (!(await runPipeline(connection, this.#nextCommands()))) {
-        this.refused += 1;
-        return;
-      }
-      this.latenciesMs.push(performance.now() - beganMs);
-    }
-  }
-
-  /** True after the deadline, but only once a pipeline has been tried, so that a slow machine gets a result too. */
-  #isOver(deadlineMs: number): boolean {
-    return performance.now() >= deadlineMs && this.latenciesMs.length + this.refused > 0;
-  }
-
-  #nextCommands(): ByteString[][] {
-    const { op, pipeline, valueBytes } = this.#cell;
-    return Array.from({ length: pipeline }, () => {
-      this.#lastKey = (this.#lastKey + 1) % keyCount;
-      const key = keyOf(this.#lastKey);
-      return op === 'get' ? ['GET', key] : ['SET', key, this.#values.next(valueBytes)];
-    });
-  }
+/** Returns a source of pipelines, which go round all keys. */
+function pipelinesOf({ op, pipeline, valueBytes }: BenchCell): () => ByteString[][] {
+  const values = new RandomValues();
+  let lastKey = 0;
+  const nextCommand = () => {
+    lastKey = (lastKey + 1) % keyCount;
+    const key = keyOf(lastKey);
+    return op === 'get' ? ['GET', key] : ['SET', key, values.next(valueBytes)];
+  };
+  return () => Array.from({ length: pipeline }, nextCommand);
 }
 
 /**
@@ -170,12 +154,8 @@ async function fill(findServer: FindServer, cell: BenchCell): Promise<void> {
  * @throws {LetoError} LETO_NODE_STATE for an error reply that a retry cannot fix
  */
 async function runPipeline(connection: ClientConnection, commands: readonly ByteString[][]) {
-  let replies: readonly RespReply[];
-  try {
-    replies = await connection.askAll(commands);
-  } catch {
-    return false;
-  }
+  const replies = await connection.askAll(commands).catch(() => null);
+  if (!replies) return false;
   const refusal = replies.find((reply) => reply.type === 'error');
   if (refusal && !isTransient(refusal.text)) throw permanentRefusalError(refusal.text);
   return refusal === undefined;

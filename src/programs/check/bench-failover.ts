@@ -33,7 +33,7 @@ export async function measureFailover(
   try {
     const beganMs = performance.now();
     const [endMs] = await Promise.all([
-      untilAnyAcknowledgesWrite(survivors, stopSignal).then(() => performance.now()),
+      timeOfFirstWrite(survivors, stopSignal),
       cluster.dispatch({ type: 'kill', target: status.leader ?? 'leader' }),
     ]);
     return endMs - beganMs;
@@ -57,12 +57,10 @@ async function writeUntil(inserter: Inserter, signal: AbortSignal): Promise<void
 }
 
 /** @throws {LetoError} LETO_TIMED_OUT when none of the nodes acknowledges a write in time */
-async function untilAnyAcknowledgesWrite(
-  nodes: readonly Address[],
-  signal: AbortSignal,
-): Promise<void> {
+async function timeOfFirstWrite(nodes: readonly Address[], signal: AbortSignal): Promise<number> {
   try {
     await Promise.any(nodes.map((node) => untilAcknowledgesWrite(node, signal)));
+    return performance.now();
   } catch {
     const message = `no write was acknowledged within ${failoverMsMax / 1000} s of the kill`;
     throw new LetoError('LETO_TIMED_OUT', message);

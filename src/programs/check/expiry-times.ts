@@ -5,6 +5,7 @@
  */
 
 import type { Expiry, Operation } from '../../core/linearizability/index.js';
+import { writeTimesNs } from './write-gaps.js';
 
 /** A change in the speed of the cluster's clock at time `fromNs`. 1 is real time, and 0 is stopped. */
 export interface SpeedChange {
@@ -35,12 +36,14 @@ export function withExpiries(
   speeds: readonly SpeedChange[],
   changes: readonly FaultChange[] = [],
 ): Operation[] {
-  const steadyTime = new SteadyTime(history, speeds, changes);
+  const { acknowledgedNs, steadyNs } = steadyTimeOf(history, speeds, changes);
   return history.map((operation) => {
     const { ttlMs, startNs, endNs } = operation;
     if (ttlMs === undefined) return operation;
     const fromNs = earliestNs(startNs, startNs + (ttlMs - earlyMsMax) * 1e6, speeds);
-    const toNs = steadyTime.after(endNs, (ttlMs + lateMsMax) * 1e6);
+    const steadyAtWriteNs = steadyNs[lowerBound(acknowledgedNs, endNs)] ?? Number.POSITIVE_INFINITY;
+    const steadyWhenDueNs = steadyAtWriteNs + (ttlMs + lateMsMax) * 1e6;
+    const toNs = acknowledgedNs[lowerBound(steadyNs, steadyWhenDueNs)] ?? null;
     return { ...operation, expiry: { fromNs, toNs } satisfies Expiry };
   });
 }
@@ -57,40 +60,28 @@ function earliestNs(startNs: number, dueNs: number, speeds: readonly SpeedChange
   return Math.min(dueNs, Math.max(startNs, stop?.fromNs ?? dueNs));
 }
 
-/** Measures healthy time: periods in which the cluster steadily acknowledged writes, with its clock at normal speed. */
-class SteadyTime {
-  /** The sorted times at which writes were acknowledged, and the cluster's total healthy time up to each of them. */
-  readonly #acknowledgedNs: readonly number[];
-  readonly #steadyNs: number[] = [];
-
-  constructor(
-    history: readonly Operation[],
-    speeds: readonly SpeedChange[],
-    changes: readonly FaultChange[],
-  ) {
-    const writes = history.filter(({ ok, op }) => ok === true && op !== 'get');
-    this.#acknowledgedNs = writes.map(({ endNs }) => endNs).sort((a, b) => a - b);
-    let steadyNs = 0;
-    let beforeNs = 0;
-    let at = 0;
-    for (const nowNs of this.#acknowledgedNs) {
-      while ((speeds[at + 1]?.fromNs ?? Number.POSITIVE_INFINITY) <= beforeNs) at += 1;
-      const isChanged = speeds[at]?.speed !== 1 || (speeds[at + 1]?.fromNs ?? nowNs) < nowNs;
-      const isDisturbed = changes.some(({ fromNs, toNs }) => fromNs < nowNs && toNs > beforeNs);
-      if (!isChanged && !isDisturbed && nowNs - beforeNs <= pauseMsMax * 1e6)
-        steadyNs += nowNs - beforeNs;
-      this.#steadyNs.push(steadyNs);
-      beforeNs = nowNs;
-    }
-  }
-
-  /** Returns the time by which the cluster had been healthy for `durationNs` after `sinceNs`. Null if it never had. */
-  after(sinceNs: number, durationNs: number): number | null {
-    const first = lowerBound(this.#acknowledgedNs, sinceNs);
-    const since = this.#steadyNs[first];
-    if (since === undefined) return null;
-    return this.#acknowledgedNs[lowerBound(this.#steadyNs, since + durationNs)] ?? null;
-  }
+/**
+ * Measures healthy time: periods in which the cluster steadily acknowledged writes, with its clock at normal speed.
+ * Returns the sorted times at which writes were acknowledged, and the total healthy time up to each of them.
+ */
+function steadyTimeOf(
+  history: readonly Operation[],
+  speeds: readonly SpeedChange[],
+  changes: readonly FaultChange[],
+) {
+  const acknowledgedNs = writeTimesNs(history);
+  let totalNs = 0;
+  let at = 0;
+  const steadyNs = acknowledgedNs.map((nowNs, write) => {
+    const beforeNs = acknowledgedNs[write - 1] ?? 0;
+    while ((speeds[at + 1]?.fromNs ?? Number.POSITIVE_INFINITY) <= beforeNs) at += 1;
+    const isChanged = speeds[at]?.speed !== 1 || (speeds[at + 1]?.fromNs ?? nowNs) < nowNs;
+    const isDisturbed = changes.some(({ fromNs, toNs }) => fromNs < nowNs && toNs > beforeNs);
+    if (!isChanged && !isDisturbed && nowNs - beforeNs <= pauseMsMax * 1e6)
+      totalNs += nowNs - beforeNs;
+    return totalNs;
+  });
+  return { acknowledgedNs, steadyNs };
 }
 
 /** Returns the position of the first number in a sorted list that is at least `least`. */

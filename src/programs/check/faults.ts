@@ -22,18 +22,7 @@ interface FaultInjection {
 /** Returns null when the fault is not possible in the current state of the cluster. */
 type FaultGenerator = (prng: Prng, status: Status, engine?: Supporting) => FaultInjection | null;
 
-export type FaultName =
-  | 'kill'
-  | 'stop'
-  | 'pause'
-  | 'partition'
-  | 'link'
-  | 'disk'
-  | 'transfer'
-  | 'snapshot'
-  | 'member'
-  | 'speed'
-  | 'align';
+export type FaultName = keyof typeof generators;
 
 /** The cluster size at which fault injection stops adding nodes. */
 const membersMax = 7;
@@ -45,7 +34,7 @@ const stepsMax = 50;
  * The fault generators, keyed by their names in `--faults`. Only faults that Raft must survive are included, which
  * rules out disks that lose synced writes, and disk errors that stop the node.
  */
-export const faultGenerators: Readonly<Record<FaultName, FaultGenerator>> = {
+const generators = {
   kill: (prng, status) =>
     onNode(prng.chance(0.1) ? 'all' : drawNode(prng, status), 'kill', 'restart'),
   stop: (prng, status) => onNode(drawNode(prng, status), 'stop', 'restart'),
@@ -103,8 +92,9 @@ export const faultGenerators: Readonly<Record<FaultName, FaultGenerator>> = {
     const loss = { type, target: leader } as const;
     return { intents: [{ type: 'align' }, loss], undo: { type: undo, target: leader } };
   },
-};
+} satisfies Record<string, FaultGenerator>;
 
+export const faultGenerators: Readonly<Record<FaultName, FaultGenerator>> = generators;
 export const faultNames = Object.keys(faultGenerators) as FaultName[];
 
 /** The faults of a run without `--faults`. */

@@ -43,7 +43,10 @@ export class Inserter {
     let missing = await this.#attempt(batch);
     while (missing.length > 0) {
       this.#signal.throwIfAborted();
-      if (performance.now() > deadlineMs) throw this.#batchTimeoutError();
+      if (performance.now() > deadlineMs) {
+        const message = `a batch was not acknowledged within ${batchMsMax / 1000} s: ${this.#lastRefusal}`;
+        throw new LetoError('LETO_TIMED_OUT', message);
+      }
       this.resent += missing.length;
       missing = await this.#attempt(missing);
     }
@@ -82,16 +85,13 @@ export class Inserter {
     const node = this.#nodes[this.#nextNodeIndex % this.#nodes.length];
     this.#nextNodeIndex += 1;
     if (node) return node;
-    throw new LetoError(
-      'LETO_NODE_STATE',
-      'no node of the cluster serves clients; restart the nodes',
-    );
+    throw noNodeError();
   }
+}
 
-  #batchTimeoutError(): LetoError {
-    const message = `a batch was not acknowledged within ${batchMsMax / 1000} s: ${this.#lastRefusal}`;
-    return new LetoError('LETO_TIMED_OUT', message);
-  }
+export function noNodeError(): LetoError {
+  const message = 'no node of the cluster serves clients; restart the nodes';
+  return new LetoError('LETO_NODE_STATE', message);
 }
 
 /** @throws {LetoError} LETO_NODE_STATE for a permanent refusal */

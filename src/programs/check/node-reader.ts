@@ -67,17 +67,18 @@ export class NodeReader {
     const deadlineMs = performance.now() + answerMsMax;
     for (;;) {
       this.#signal.throwIfAborted();
-      const { reply, failure } = await this.#attempt(command);
-      if (reply !== null) return reply;
+      const reply = await this.#attempt(command);
+      if (typeof reply !== 'string') return reply;
       if (performance.now() > deadlineMs) {
-        const message = `${this.node} did not answer ${command[0]} within ${answerMsMax / 1000} s: ${failure}`;
+        const message = `${this.node} did not answer ${command[0]} within ${answerMsMax / 1000} s: ${reply}`;
         throw new LetoError('LETO_TIMED_OUT', message);
       }
       await wait(retryMs);
     }
   }
 
-  async #attempt(command: readonly ByteString[]): Promise<Attempt> {
+  /** Resolves with the reply, or with the reason for a failure that a retry may fix. */
+  async #attempt(command: readonly ByteString[]): Promise<RespReply | string> {
     let reply: RespReply;
     try {
       if (!this.#connection?.isOpen) {
@@ -85,19 +86,13 @@ export class NodeReader {
       }
       reply = await this.#connection.ask(command);
     } catch (error) {
-      return { reply: null, failure: (error as Error).message };
+      return (error as Error).message;
     }
-    if (reply.type !== 'error') return { reply, failure: '' };
-    if (isTransient(reply.text)) return { reply: null, failure: reply.text };
+    if (reply.type !== 'error') return reply;
+    if (isTransient(reply.text)) return reply.text;
     const message = `${this.node} replied to ${command[0]} with "${reply.text}"`;
     throw new LetoError('LETO_NODE_STATE', message);
   }
-}
-
-interface Attempt {
-  readonly reply: RespReply | null;
-  /** Why this attempt to query the node failed. Empty if it succeeded. */
-  readonly failure: string;
 }
 
 function toRaftStatus(reply: RespReply): RaftStatus {

@@ -7,7 +7,7 @@ import type { Address } from '../../core/control/index.js';
 import type { Operation } from '../../core/linearizability/index.js';
 import { ClientConnection } from '../../node/client/index.js';
 import type { HistoryRecorder } from './history-recorder.js';
-import { commandOf, type OperationOutcome, outcomeOf, type PlannedOperation } from './requests.js';
+import { commandOf, outcomeOf, type PlannedOperation } from './requests.js';
 
 /** A logical client (a `process` in the history), with at most one operation in flight. */
 export class Requester {
@@ -28,7 +28,10 @@ export class Requester {
     if (connection === null) return null;
     const process = this.#process;
     const startNs = this.#recorder.nowNs();
-    const outcome = await ask(connection, plan);
+    const outcome = await connection
+      .ask(commandOf(plan))
+      .then(outcomeOf)
+      .catch((error: Error) => ({ ok: null, result: error.message }));
     const operation = { process, ...plan, ...outcome, startNs, endNs: this.#recorder.nowNs() };
     this.#recorder.add(operation);
     // An operation with an unknown outcome may still be pending. The linearizability checker allows only one pending
@@ -44,23 +47,8 @@ export class Requester {
   async #connect(address: Address): Promise<ClientConnection | null> {
     const known = this.#connections.get(address.port);
     if (known?.isOpen) return known;
-    try {
-      const connection = await ClientConnection.open(address, this.#replyTimeoutMs);
-      this.#connections.set(address.port, connection);
-      return connection;
-    } catch {
-      return null;
-    }
-  }
-}
-
-async function ask(
-  connection: ClientConnection,
-  plan: PlannedOperation,
-): Promise<OperationOutcome> {
-  try {
-    return outcomeOf(await connection.ask(commandOf(plan)));
-  } catch (error) {
-    return { ok: null, result: (error as Error).message };
+    const connection = await ClientConnection.open(address, this.#replyTimeoutMs).catch(() => null);
+    if (connection) this.#connections.set(address.port, connection);
+    return connection;
   }
 }

@@ -12,7 +12,7 @@ export interface PlannedOperation extends Pick<Operation, 'key' | 'value' | 'exp
 }
 
 /** The outcome of an operation; `result` is an error text when it failed or is unknown. */
-export type OperationOutcome = Pick<Operation, 'ok' | 'result'>;
+type OperationOutcome = Pick<Operation, 'ok' | 'result'>;
 
 /** Returns the Redis command for an operation. The only compare-and-set supported is "set if absent" (SET NX). */
 export function commandOf({ op, key, value, ttlMs }: PlannedOperation): ByteString[] {

@@ -63,7 +63,13 @@ export async function runBench(
     const medians = await compareServers(servers, cell, options, signal);
     for (const [server, median] of medians.entries()) results[server]?.push(median);
   }
-  const failover = await measureFailovers(cluster, signal, observe);
+  const failoversMs: number[] = [];
+  while (failoversMs.length < kills) {
+    observe({ step: 'killing leaders', done: failoversMs.length, total: kills });
+    failoversMs.push(await measureFailover(cluster, signal));
+  }
+  const p50Ms = Math.round(percentile(failoversMs, 0.5) ?? 0);
+  const failover = { kills, p50Ms, maxMs: Math.round(Math.max(...failoversMs)) };
   return { throughput: results[0] ?? [], against: results[1] ?? null, failover };
 }
 
@@ -91,18 +97,4 @@ function medianOf(rounds: readonly CellResult[]): CellResult {
   const sorted = rounds.toSorted((a, b) => a.opsPerSecond - b.opsPerSecond);
   const median = assertPresent(sorted[Math.floor(rounds.length / 2)], 'a cell has no round');
   return { ...median, refused: rounds.reduce((sum, { refused }) => sum + refused, 0) };
-}
-
-async function measureFailovers(
-  cluster: ClusterUnderTest,
-  signal: AbortSignal,
-  observe: (progress: StressProgress) => void,
-): Promise<BenchRun['failover']> {
-  const failoversMs: number[] = [];
-  while (failoversMs.length < kills) {
-    observe({ step: 'killing leaders', done: failoversMs.length, total: kills });
-    failoversMs.push(await measureFailover(cluster, signal));
-  }
-  const p50Ms = Math.round(percentile(failoversMs, 0.5) ?? 0);
-  return { kills, p50Ms, maxMs: Math.round(Math.max(...failoversMs)) };
 }

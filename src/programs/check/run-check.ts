@@ -5,7 +5,7 @@
 
 import { setMaxListeners } from 'node:events';
 import { setTimeout as wait } from 'node:timers/promises';
-import { LetoError, Prng } from '../../core/base/index.js';
+import { Prng } from '../../core/base/index.js';
 import type { Address } from '../../core/control/index.js';
 import type { Operation } from '../../core/linearizability/index.js';
 import { Client } from './client.js';
@@ -14,6 +14,7 @@ import { type FaultChange, type SpeedChange, withExpiries } from './expiry-times
 import { FaultRunner } from './fault-runner.js';
 import { type FaultName, faultsFor } from './faults.js';
 import { HistoryRecorder, type Tally } from './history-recorder.js';
+import { noNodeError } from './inserter.js';
 import { Requester } from './requester.js';
 import { sleep } from './sleep.js';
 import { Workload } from './workload.js';
@@ -98,23 +99,13 @@ export async function runCheck(
     observe(progress);
   };
   await refresh();
-  if (nodes.all.length === 0) {
-    throw new LetoError(
-      'LETO_NODE_STATE',
-      'no node of the cluster serves clients; restart the nodes',
-    );
-  }
+  if (nodes.all.length === 0) throw noNodeError();
   const load = Array.from({ length: clients }, (_, at) => {
     const prng = new Prng(seed + 1 + at);
     const client = new Client({ nodes, workload, recorder, prng, probesWrites });
     return (stopSignal: AbortSignal) => client.run(stopSignal);
   });
-  await runLoadAndFaults(
-    [...load, (stopSignal) => refreshUntilAborted(refresh, stopSignal)],
-    (stopSignal) => runner.run(stopSignal),
-    options.seconds,
-    signal,
-  );
+  await runLoadAndFaults([...load, polling(refresh)], runner, options.seconds, signal);
   const loadEndNs = recorder.nowNs();
   await refresh();
   const unreadKeys = await readAll(workload.keys, nodes.all, recorder);
@@ -122,24 +113,22 @@ export async function runCheck(
   return { ...progress, history, gap: gaps.longest(history, loadEndNs), crashes, unreadKeys };
 }
 
-/** Refreshes the addresses of the nodes, and reports progress, twice a second. */
-async function refreshUntilAborted(
-  refresh: () => Promise<void>,
-  signal: AbortSignal,
-): Promise<void> {
-  while (!signal.aborted) {
-    await refresh();
-    await sleep(pollIntervalMs, signal);
-  }
-}
-
 /** Runs until the signal aborts, and resolves when it has cleaned up. */
 type Task = (stopSignal: AbortSignal) => Promise<void>;
+
+function polling(poll: () => Promise<void>): Task {
+  return async (stopSignal) => {
+    while (!stopSignal.aborted) {
+      await poll();
+      await sleep(pollIntervalMs, stopSignal);
+    }
+  };
+}
 
 /** Runs the clients for `seconds`, and injects faults until shortly before the end. If one task fails, all stop. */
 async function runLoadAndFaults(
   load: readonly Task[],
-  faults: Task,
+  faults: FaultRunner,
   seconds: number,
   signal: AbortSignal,
 ): Promise<void> {
@@ -159,7 +148,8 @@ async function runLoadAndFaults(
   if (signal.aborted) stopAll();
   // Every client listens to this signal, so raise the limit to avoid Node's leak warning.
   setMaxListeners(load.length, loadStopping.signal);
-  const tasks = [faults(faultsStopping.signal), ...load.map((task) => task(loadStopping.signal))];
+  const injecting = faults.run(faultsStopping.signal);
+  const tasks = [injecting, ...load.map((task) => task(loadStopping.signal))];
   const stopOnFailure = (error: unknown) => {
     stopAll();
     throw error;

@@ -38,80 +38,54 @@ export async function runStress(
   signal: AbortSignal,
   observe: (progress: StressProgress) => void,
 ): Promise<StressRun> {
-  const stress = new StressTest(cluster, options, signal, observe);
+  let insertion: Insertion | null = null;
+  const stages: StressPhase[] = [];
   const failures: string[] = [];
   cluster.onEvent(({ event, text }) => {
     if (event === 'crashed') failures.push(text);
   });
+  const begin = (step: string) => {
+    signal.throwIfAborted();
+    observe({ step, done: 0, total: 0 });
+  };
+  const areEqualAfter = async (after: string) => {
+    const nodes = addressesOf(await untilReady(cluster, signal));
+    const readers = nodes.map(({ id, address }) => new NodeReader(id, address, signal));
+    try {
+      const found = await verify(readers, options.entries, signal, observe);
+      stages.push({ after, ...found });
+      return found.differences.length === 0;
+    } finally {
+      for (const reader of readers) reader.close();
+    }
+  };
+
   try {
-    await stress.run();
+    begin('electing a leader');
+    const addresses = leaderFirst(await untilReady(cluster, signal));
+    insertion = await insertEntries(addresses, options, signal, observe);
+    if (!(await areEqualAfter('the inserts'))) return { insertion, stages, failures };
+
+    begin('restarting all nodes');
+    await cluster.dispatch({ type: 'kill', target: 'all' });
+    await cluster.dispatch({ type: 'restart', target: 'all' });
+    if (!(await areEqualAfter('a restart of all nodes'))) return { insertion, stages, failures };
+
+    begin('replacing a node that lost its disk');
+    const { lost, added } = await loseDisk(cluster);
+    await areEqualAfter(`${lost} lost its disk and ${added} took its place`);
   } catch (error) {
     signal.throwIfAborted();
     if (!(error instanceof LetoError)) throw error;
     failures.push(error.message);
   }
-  return { insertion: stress.insertion, stages: stress.stages, failures };
-}
-
-class StressTest {
-  insertion: Insertion | null = null;
-  readonly stages: StressPhase[] = [];
-  readonly #cluster: ClusterUnderTest;
-  readonly #options: StressOptions;
-  readonly #signal: AbortSignal;
-  readonly #observe: (progress: StressProgress) => void;
-
-  constructor(
-    cluster: ClusterUnderTest,
-    options: StressOptions,
-    signal: AbortSignal,
-    observe: (progress: StressProgress) => void,
-  ) {
-    this.#cluster = cluster;
-    this.#options = options;
-    this.#signal = signal;
-    this.#observe = observe;
-  }
-
-  async run(): Promise<void> {
-    this.#begin('electing a leader');
-    const addresses = leaderFirst(await untilReady(this.#cluster, this.#signal));
-    this.insertion = await insertEntries(addresses, this.#options, this.#signal, this.#observe);
-    if (!(await this.#verifyAfter('the inserts'))) return;
-    this.#begin('restarting all nodes');
-    await this.#cluster.dispatch({ type: 'kill', target: 'all' });
-    await this.#cluster.dispatch({ type: 'restart', target: 'all' });
-    if (!(await this.#verifyAfter('a restart of all nodes'))) return;
-    this.#begin('replacing a node that lost its disk');
-    const { lost, added } = await loseDisk(this.#cluster);
-    await this.#verifyAfter(`${lost} lost its disk and ${added} took its place`);
-  }
-
-  #begin(step: string): void {
-    this.#signal.throwIfAborted();
-    this.#observe({ step, done: 0, total: 0 });
-  }
-
-  /** Compares the nodes' logs and keys, and records the result as a phase. Resolves with true if they match. */
-  async #verifyAfter(after: string): Promise<boolean> {
-    const nodes = addressesOf(await untilReady(this.#cluster, this.#signal));
-    const readers = nodes.map(({ id, address }) => new NodeReader(id, address, this.#signal));
-    try {
-      const { entries } = this.#options;
-      const found = await verify(readers, entries, this.#signal, this.#observe);
-      this.stages.push({ after, ...found });
-      return found.differences.length === 0;
-    } finally {
-      for (const reader of readers) reader.close();
-    }
-  }
+  return { insertion, stages, failures };
 }
 
 function leaderFirst(status: Status): Address[] {
-  const [leaders, others] = [true, false].map((leads) =>
-    addressesOf(status).filter(({ id }) => (id === status.leader) === leads),
-  );
-  return [...(leaders ?? []), ...(others ?? [])].map(({ address }) => address);
+  return addressesOf(status)
+    .sort((a, b) => Number(b.id === status.leader) - Number(a.id === status.leader))
+    .map(({ address }) => address);
 }
 
 /**

@@ -46,19 +46,20 @@ export async function verify(
   const { found, commitIndex, term } = await untilConverged(readers, signal);
   differences.add(...found);
   const logs = new LogComparison();
-  await eachRange(1, commitIndex, entriesPerSlice, async (from, to) => {
+  for (let from = 1; from <= commitIndex; from += entriesPerSlice) {
     observe({ step: 'comparing logs', done: from - 1, total: commitIndex });
+    const to = Math.min(from + entriesPerSlice - 1, commitIndex);
     const slices = await Promise.all(readers.map((reader) => reader.logSlice(from, to)));
     differences.add(...logs.compareRange(slices, from, to));
-  });
-  await eachRange(0, entryCount - 1, keysPerRead, async (from, to) => {
+  }
+  for (let from = 0; from < entryCount; from += keysPerRead) {
     observe({ step: 'comparing states', done: from, total: entryCount });
-    differences.add(...(await compareKeys(readers, from, to)));
-  });
+    const entries = stressEntries(from, Math.min(from + keysPerRead, entryCount));
+    differences.add(...(await compareKeys(readers, entries)));
+  }
   differences.add(...(await compareTotals(readers, entryCount)));
-  const nodes = readers.map(({ node }) => node);
   return {
-    nodes,
+    nodes: readers.map(({ node }) => node),
     commitIndex,
     term,
     log: logs.range,
@@ -81,23 +82,10 @@ async function untilConverged(readers: readonly NodeReader[], signal: AbortSigna
   }
 }
 
-async function eachRange(
-  first: number,
-  last: number,
-  lengthMax: number,
-  act: (from: number, to: number) => Promise<void>,
-): Promise<void> {
-  for (let from = first; from <= last; from += lengthMax) {
-    await act(from, Math.min(from + lengthMax - 1, last));
-  }
-}
-
 async function compareKeys(
   readers: readonly NodeReader[],
-  from: number,
-  to: number,
+  entries: readonly StressEntry[],
 ): Promise<string[]> {
-  const entries = stressEntries(from, to + 1);
   const keys = entries.map(({ key }) => key);
   const values = await Promise.all(readers.map((reader) => reader.values(keys)));
   return readers.flatMap(({ node }, at) => compareValues(node, values[at] ?? [], entries));

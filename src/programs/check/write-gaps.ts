@@ -9,6 +9,12 @@ export interface LongestGap {
   readonly longestGapMsWithoutMajority: number;
 }
 
+/** Returns the sorted times at which writes were acknowledged. */
+export function writeTimesNs(history: readonly Operation[]): number[] {
+  const writes = history.filter(({ ok, op }) => ok === true && op !== 'get');
+  return writes.map(({ endNs }) => endNs).sort((a, b) => a - b);
+}
+
 export class WriteGaps {
   /** The periods without a majority, at most one per fault. One that has not ended lasts until Infinity. */
   readonly #outages: { readonly fromNs: number; toNs: number }[] = [];
@@ -28,9 +34,7 @@ export class WriteGaps {
 
   /** Returns the longest gap between 0 and `endNs`, in whole ms. */
   longest(history: readonly Operation[], endNs: number): LongestGap {
-    const writes = history.filter(({ ok, op }) => ok === true && op !== 'get');
-    const timesNs = writes.map((write) => write.endNs).filter((timeNs) => timeNs < endNs);
-    timesNs.sort((a, b) => a - b).push(endNs);
+    const timesNs = [...writeTimesNs(history).filter((timeNs) => timeNs < endNs), endNs];
     let gap = { fromNs: 0, toNs: 0 };
     for (const [at, toNs] of timesNs.entries()) {
       const fromNs = timesNs[at - 1] ?? 0;
