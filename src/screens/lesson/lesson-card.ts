@@ -92,23 +92,17 @@ type CardBody = Partial<LessonCard> & Pick<LessonCard, 'phase' | 'text' | 'actio
 type GoAction = (text: string) => CardAction;
 
 /** True for the lesson events that replace the content of the lesson panel, instead of adding to it. */
-function beginsCard(
-  event: LessonEvent,
-): event is LessonEventOf<'step' | 'evidence' | 'newCluster' | 'end'> {
-  return ['step', 'evidence', 'newCluster', 'end'].includes(event.type);
+function beginsCard(event: LessonEvent) {
+  const { type } = event;
+  return type === 'step' || type === 'evidence' || type === 'newCluster' || type === 'end';
 }
 
-const leaveAction: CardAction = {
-  key: keyOf('leave', 'lesson'),
-  text: 'leave',
-  request: null,
-};
-const askForHint: CardAction = { key: keyOf('hint', 'lesson'), text: 'hint', request: 'hint' };
-const navigationActions: readonly CardAction[] = [
-  { key: keyOf('back', 'lesson'), text: 'back', request: 'back' },
-  { key: keyOf('repeat', 'lesson'), text: 'repeat', request: 'repeat' },
-  leaveAction,
-];
+const leaveAction: CardAction = { key: keyOf('leave', 'lesson'), text: 'leave', request: null };
+const navigationActions = [requestAction('back'), requestAction('repeat'), leaveAction];
+
+function requestAction(request: LessonRequest): CardAction {
+  return { key: keyOf(request, 'lesson'), text: request, request };
+}
 
 /** Builds the lesson panel's content, or returns null before the first step. `goKey` names the key to continue. */
 export function lessonCard(
@@ -179,7 +173,7 @@ function stepBody(
     news: newsIn(since.filter(({ type }) => type !== 'reply' || !step.isDiscussion)),
     actions: [
       go(goText(step, choosing)),
-      ...(step.hasHint && !step.isDiscussion ? [askForHint] : []),
+      ...(step.hasHint && !step.isDiscussion ? [requestAction('hint')] : []),
       ...navigationActions,
     ],
   };

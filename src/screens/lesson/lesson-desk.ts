@@ -217,8 +217,7 @@ export class LessonDesk {
 
   #current(): DeskState {
     const lessons = this.#options.lessons.map(({ name, title, track }) => ({ name, title, track }));
-    const visit = this.#visit;
-    if (!visit)
+    if (!this.#visit)
       return {
         lessons,
         current: null,
@@ -229,28 +228,24 @@ export class LessonDesk {
         notes: [],
         report: null,
       };
-    const { lesson, display } = visit;
-    const { number = visit.firstStep } =
-      display.events.findLast((event) => event.type === 'step') ?? {};
-    const step = isOver(visit) ? undefined : lesson.steps[number - 1];
+    const { lesson, display, firstStep, isWorkshop } = this.#visit;
+    const isOver = display.events.at(-1)?.type === 'end';
+    const { number = firstStep } = display.events.findLast((event) => event.type === 'step') ?? {};
+    const step = isOver ? undefined : lesson.steps[number - 1];
     const notes = step ? presenterNotes(step) : [];
     return {
       lessons,
       current: lesson.name,
       step: number,
       predictions: display.transcript.predictions.counted,
-      isOver: isOver(visit),
+      isOver,
       isDirected: lesson.steps.some(({ cues }) => cues),
-      isWorkshop: visit.isWorkshop,
+      isWorkshop,
       card: display.card,
       notes,
-      report: isOver(visit) ? renderLessonReport(display.events) : null,
+      report: isOver ? renderLessonReport(display.events) : null,
     };
   }
-}
-
-function isOver({ display }: Visit): boolean {
-  return display.events.at(-1)?.type === 'end';
 }
 
 interface PresenterNote {

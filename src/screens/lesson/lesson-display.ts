@@ -164,13 +164,9 @@ export class LessonDisplay implements LessonUi {
   #cardFor(choosing: Choosing): LessonCard | null {
     const { view, goKey = keyOf('go', 'lesson') } = this.#options;
     const card = lessonCard(this.events, view(), goKey, choosing, this.#activity);
-    return (
-      card && {
-        ...withSequel(card, this.#sequel),
-        hiddenOrder: this.#hiddenOrder,
-        direction: this.#direction,
-      }
-    );
+    if (!card) return null;
+    const shown = withSequel(card, this.#sequel);
+    return { ...shown, hiddenOrder: this.#hiddenOrder, direction: this.#direction };
   }
 }
 

@@ -7,6 +7,7 @@ import { joinNames } from '../../core/base/index.js';
 import {
   type ClusterEvent,
   type ClusterView,
+  isCutFrom,
   type LogEntryView,
   leaderOf,
   type NodeId,
@@ -50,8 +51,7 @@ export function leaderIn(scene: Pick<LessonScene, 'view'>): ReportingNode | null
 
 /** True for a node whose links to and from all other nodes are cut. */
 export function isCutOff({ view }: Pick<LessonScene, 'view'>, id: NodeId): boolean {
-  const isCut = (from: NodeId, to: NodeId) =>
-    view.links.some((link) => link.from === from && link.to === to && link.cut);
+  const isCut = (from: NodeId, to: NodeId) => isCutFrom(view, from, to);
   const others = view.nodes.filter((other) => other.id !== id);
   return others.length > 0 && others.every((other) => isCut(id, other.id) && isCut(other.id, id));
 }

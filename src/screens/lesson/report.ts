@@ -66,13 +66,8 @@ function blocksOf(event: TimedLessonEvent, { step, predictions }: Place): readon
   }
 }
 
-function stepBlocks({
-  number,
-  title,
-  words,
-  question,
-  choices,
-}: LessonEventOf<'step'>): MarkdownBlock[] {
+function stepBlocks(step: LessonEventOf<'step'>): MarkdownBlock[] {
+  const { number, title, words, question, choices } = step;
   // Italicize the question unless it already has emphasis, because nested `*` would cancel out.
   const asked = question.includes('*') ? question : `*${question}*`;
   return [
@@ -106,14 +101,8 @@ function predictionBlocks(predictions: Place['predictions']): MarkdownBlock[] {
   const items = predictions.map(({ number, question, text, isRight, rebuttal }) => {
     const mark = isRight === null ? '' : ` (${isRight ? 'right' : 'wrong'})`;
     const why = rebuttal ? ['. ', { prose: rebuttal }] : [];
-    return item(
-      `Step ${number}: `,
-      { prose: question },
-      ' I chose: ',
-      { prose: text },
-      mark,
-      ...why,
-    );
+    const choice = [' I chose: ', { prose: text }, mark];
+    return item(`Step ${number}: `, { prose: question }, ...choice, ...why);
   });
   return [heading('My predictions'), ...items, ...(score === null ? [] : [paragraph(`${score}.`)])];
 }

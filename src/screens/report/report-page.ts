@@ -63,12 +63,10 @@ function spaceTimeHtml({ lanes, events, startedAt }: RunSummary): Markup {
 }
 
 function missedNote({ missed: { messages, changes } }: RunSummary): Markup {
-  if (changes === 0) {
-    return messages === 0
-      ? markup``
-      : markup`<p class="quiet">Some messages are missing because the disk was too slow.</p>`;
-  }
-  return markup`<p class="alert">${changes} changes are missing because the disk was too slow.</p>`;
+  if (changes !== 0)
+    return markup`<p class="alert">${changes} changes are missing because the disk was too slow.</p>`;
+  if (messages === 0) return markup``;
+  return markup`<p class="quiet">Some messages are missing because the disk was too slow.</p>`;
 }
 
 function statisticsList(statistics: RunStatistics): Markup {
@@ -101,18 +99,11 @@ function termsText(terms: readonly number[]): string {
 
 function eventsTable({ events }: RunSummary): Markup {
   const hidden = events.length - eventsListedMax;
-  const half = eventsListedMax / 2;
   const rows = events.map(({ t, event }) => eventRow(t, event.node ?? '', event.text));
-  const shown =
-    hidden <= 0
-      ? rows
-      : [
-          ...rows.slice(0, half),
-          markup`<tr><td></td><td></td><td class="quiet">${hidden} more events are not shown</td></tr>`,
-          ...rows.slice(-half),
-        ];
+  const gap = markup`<tr><td></td><td></td><td class="quiet">${hidden} more events are not shown</td></tr>`;
+  if (hidden > 0) rows.splice(eventsListedMax / 2, hidden, gap);
   return markup`<table><thead><tr><th>Time</th><th>Node</th><th>Event</th></tr></thead><tbody>
-${joined(shown)}
+${joined(rows)}
 </tbody></table>`;
 }
 

@@ -1,6 +1,5 @@
 /** Computes the statistics in the HTML report of a recording, such as elections and time without a leader. */
 
-import type { Interval } from '../picture/index.js';
 import type { RunSummary } from './summary.js';
 
 export type RunStatistics = Readonly<ReturnType<typeof runStatisticsOf>>;
@@ -8,7 +7,7 @@ export type RunStatistics = Readonly<ReturnType<typeof runStatisticsOf>>;
 export function runStatisticsOf(summary: RunSummary) {
   const { durationMs, terms, leaders, commits, events } = summary;
   const firstLeader = leaders.find(({ value }) => value !== null) ?? null;
-  const leaderless = leaderlessIntervals(summary, firstLeader?.fromMs ?? 0).map(durationOf);
+  const leaderless = leaderlessDurations(summary, firstLeader?.fromMs ?? 0);
   const countOf = (kind: string) => events.filter(({ event }) => event.event === kind).length;
   return {
     durationMs,
@@ -28,26 +27,21 @@ export function runStatisticsOf(summary: RunSummary) {
   };
 }
 
-/** Returns the periods without a leader from `sinceMs` on, ignoring the time after the last node died. */
-function leaderlessIntervals(summary: RunSummary, sinceMs: number): readonly Interval<null>[] {
+/** Returns the length of each period without a leader from `sinceMs` on, ignoring the time after the last node died. */
+function leaderlessDurations(summary: RunSummary, sinceMs: number): number[] {
   const lastLives = summary.lanes.map(
     ({ intervals }) => intervals.findLast(({ value }) => value.phase !== 'dead')?.toMs ?? 0,
   );
   const lastLifeMs = Math.max(0, ...lastLives);
   return summary.leaders
     .filter(({ value, fromMs }) => value === null && fromMs >= sinceMs && fromMs < lastLifeMs)
-    .map(({ fromMs, toMs }) => ({ fromMs, toMs: Math.min(toMs, lastLifeMs), value: null }));
+    .map(({ fromMs, toMs }) => Math.min(toMs, lastLifeMs) - fromMs);
 }
 
 function timesOfLeaders(leaders: RunSummary['leaders']): { node: string; ms: number }[] {
   const times = new Map<string, number>();
-  for (const interval of leaders) {
-    const { value } = interval;
-    if (value !== null) times.set(value, (times.get(value) ?? 0) + durationOf(interval));
+  for (const { value, fromMs, toMs } of leaders) {
+    if (value !== null) times.set(value, (times.get(value) ?? 0) + (toMs - fromMs));
   }
   return [...times].map(([node, ms]) => ({ node, ms })).sort((a, b) => b.ms - a.ms);
-}
-
-function durationOf({ fromMs, toMs }: Interval<unknown>): number {
-  return toMs - fromMs;
 }

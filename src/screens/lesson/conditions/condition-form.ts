@@ -94,6 +94,14 @@ export function conditionOf(
   };
 }
 
+export function found(text: string): Finding {
+  return { holds: true, text };
+}
+
+export function missing(text: string): Finding {
+  return { holds: false, text };
+}
+
 /** Tests a condition on every node that `name` refers to. If `name` is `any`, one passing node is enough. */
 export function readEachNode(
   scene: LessonScene,
@@ -101,12 +109,10 @@ export function readEachNode(
   read: (node: NodeView & { readonly report: NodeReport }) => Finding,
 ): Finding {
   const nodes = name === 'any' ? scene.view.nodes : nodesCalled(scene, name);
-  const findings = nodes.map(({ report, ...node }) => {
-    return report
-      ? read({ ...node, report })
-      : { holds: false, text: `${node.id} is ${node.state}` };
-  });
-  if (findings.length === 0) return { holds: false, text: `there is no ${name}` };
+  const findings = nodes.map(({ report, ...node }) =>
+    report ? read({ ...node, report }) : missing(`${node.id} is ${node.state}`),
+  );
+  if (findings.length === 0) return missing(`there is no ${name}`);
   const met = findings.filter(({ holds }) => holds).length;
   return {
     holds: met >= (name === 'any' ? 1 : findings.length),

@@ -16,7 +16,7 @@ import {
 } from '../lesson-scene.js';
 import { idsCalled, nodesCalled } from '../nouns.js';
 import { whyNoLeader, whyNotUnited } from '../obstacles.js';
-import { type ConditionForms, isCount, readEachNode } from './condition-form.js';
+import { type ConditionForms, found, isCount, missing, readEachNode } from './condition-form.js';
 
 const holds = ['holds', 'hold'] as const;
 
@@ -42,10 +42,10 @@ export const entryForms: ConditionForms = {
   '`<command>` is in the log of <count> nodes': (scene, command = '', count = '') => {
     const holders = nodesHolding(scene, command);
     const only = holders.length === 1 ? 'only ' : '';
-    const entry = latestIn(scene, command) ? textOfLatest(scene, command) : command;
+    const entry = latestIn(scene, command);
     return {
       holds: isCount(count, holders.length, runningIn(scene).length),
-      text: `${only}${subjectOf(holders, holds)} ${entry}`,
+      text: `${only}${subjectOf(holders, holds)} ${entry ? entryText(entry) : command}`,
     };
   },
   '`<command>` is in the log of <node>': (scene, command = '', name = '') =>
@@ -78,24 +78,11 @@ export const entryForms: ConditionForms = {
   },
 };
 
-function found(text: string): Finding {
-  return { holds: true, text };
-}
-
-function missing(text: string): Finding {
-  return { holds: false, text };
-}
-
 function latestIn(scene: LessonScene, command: string): LogEntryView | undefined {
   return runningIn(scene)
     .flatMap(({ id }) => entryOf(scene, id, command) ?? [])
     .sort((a, b) => a.index - b.index)
     .at(-1);
-}
-
-function textOfLatest(scene: LessonScene, command: string): string {
-  const entry = latestIn(scene, command);
-  return entry ? entryText(entry) : command;
 }
 
 /** Holds when all nodes are running, follow one leader, and have applied the leader's entry for `command`. */

@@ -6,27 +6,26 @@ import type { Finding } from '../lesson.js';
 import { type LessonScene, leaderIn, newEventsIn, runningIn, subjectOf } from '../lesson-scene.js';
 import { nodesCalled } from '../nouns.js';
 import { whyNoLeader, whyNotUnited } from '../obstacles.js';
-import { type ConditionForms, countNodes, readEachNode } from './condition-form.js';
+import { type ConditionForms, countNodes, found, missing, readEachNode } from './condition-form.js';
 
 const forms: ConditionForms = {
   'there is a leader': (scene) => {
     const leader = leaderIn(scene);
     return leader
-      ? { holds: true, text: `${leader.id} leads term ${leader.report.term}` }
-      : { holds: false, text: whyNoLeader(scene) };
+      ? found(`${leader.id} leads term ${leader.report.term}`)
+      : missing(whyNoLeader(scene));
   },
   'there is a new leader': readNewLeader,
   '<node> is the leader': (scene, name = '') => {
     const [node] = nodesCalled(scene, name);
-    if (!node?.report) return { holds: false, text: `there is no ${name}` };
+    if (!node?.report) return missing(`there is no ${name}`);
     const holds = leaderIn(scene)?.id === node.id;
     const role = node.report.role === 'leader' ? 'leader' : `a ${node.report.role}`;
     const isUp = node.state === 'running';
     const text = isUp ? `${role} in term ${node.report.term}` : node.state;
     return { holds, text: `${node.id} is ${text}` };
   },
-  '<node> is a <follower|candidate|learner>': (scene, name = '', role = '') =>
-    readRole(scene, name, role),
+  '<node> is a <follower|candidate|learner>': readRole,
   '<node> believes that it leads': (scene, name = '') => readRole(scene, name, 'leader'),
   '<node> is in term <number>': (scene, name = '', term = '') =>
     readEachNode(scene, name, ({ id, report }) => ({
@@ -36,11 +35,8 @@ const forms: ConditionForms = {
   'all nodes follow the leader': (scene) => {
     const why = whyNotUnited(scene);
     const leader = leaderIn(scene);
-    if (why !== null || !leader) return { holds: false, text: why ?? whyNoLeader(scene) };
-    return {
-      holds: true,
-      text: `all nodes are in term ${leader.report.term} and follow ${leader.id}`,
-    };
+    if (why !== null || !leader) return missing(why ?? whyNoLeader(scene));
+    return found(`all nodes are in term ${leader.report.term} and follow ${leader.id}`);
   },
   'the term has risen': ({ view, before }) => {
     const [now, then] = [termOf(view), termOf(before)];
@@ -69,24 +65,24 @@ export const leadershipForms: ConditionForms = Object.fromEntries(
 /** Holds when the current leader has a higher term than the leader at the start of the step. */
 function readNewLeader(scene: LessonScene): Finding {
   const leader = leaderIn(scene);
-  if (!leader) return { holds: false, text: whyNoLeader(scene) };
+  if (!leader) return missing(whyNoLeader(scene));
   const { term } = leader.report;
   const old = leaderIn({ view: scene.before });
   if (old && old.report.term >= term) {
-    return { holds: false, text: `${leader.id} still leads term ${term}` };
+    return missing(`${leader.id} still leads term ${term}`);
   }
   const votes = newEventsIn(scene)
     .filter((event) => event.event === 'votedFor' && event.term === term)
     .map(({ node, candidate }) => `${node} voted for ${candidate}`);
   const after = old ? `, after ${old.id} led term ${old.report.term}` : '';
   const how = votes.length > 0 ? `; ${joinNames(votes)}` : '';
-  return { holds: true, text: `${leader.id} leads term ${term}${after}${how}` };
+  return found(`${leader.id} leads term ${term}${after}${how}`);
 }
 
 /** Checks the role that the node itself reports, so a deposed leader may still count as a leader. */
-function readRole(scene: LessonScene, name: string, role: string): Finding {
+function readRole(scene: LessonScene, name = '', role = ''): Finding {
   return readEachNode(scene, name, ({ id, state, report }) => {
-    if (state !== 'running') return { holds: false, text: `${id} is ${state}` };
+    if (state !== 'running') return missing(`${id} is ${state}`);
     return {
       holds: report.role === role,
       text: `${id} is a ${report.role} in term ${report.term}`,
@@ -109,7 +105,7 @@ function readRoles(scene: LessonScene, count = '', plural = ''): Finding {
 /** Holds when all nodes follow one leader, whose latest configuration is committed and has `count` voters. */
 function readVoters(scene: LessonScene, count: string | undefined): Finding {
   const leader = leaderIn(scene);
-  if (!leader) return { holds: false, text: whyNoLeader(scene) };
+  if (!leader) return missing(whyNoLeader(scene));
   const { voters } = leader.report;
   const entries = scene.contents.get(leader.id)?.entries ?? [];
   const change = entries.findLast(({ command }) => command.startsWith('configuration'));

@@ -13,12 +13,7 @@ export const logForms: ConditionForms = {
   'all logs are equal': readEqualLogs,
   'the log of <node> has the terms `<terms>`': (scene, name = '', terms = '') =>
     readEachNode(scene, name, ({ id, report }) => ({
-      holds:
-        termsOf(report) ===
-        terms
-          .trim()
-          .split(/[\s,]+/)
-          .join(' '),
+      holds: termsOf(report) === terms.trim().replace(/[\s,]+/g, ' '),
       text: `${id}'s log has the terms ${termsOf(report)}`,
     })),
   'the commit index of <node> is <number>': (scene, name = '', index = '') =>

@@ -4,8 +4,8 @@ import type { ClusterEvent, NodeId } from '../../../core/control/index.js';
 import { speedText } from '../../../core/control/index.js';
 import type { Finding } from '../lesson.js';
 import { isCutOff, type LessonScene, newEventsIn } from '../lesson-scene.js';
-import { idsCalled } from '../nouns.js';
-import { type ConditionForms, countNodes, isCount } from './condition-form.js';
+import { idsCalled, nodesCalled } from '../nouns.js';
+import { type ConditionForms, countNodes, isCount, missing } from './condition-form.js';
 
 export const stateForms: ConditionForms = {
   'time is <stopped|slow|running>': ({ view: { speed } }, state) => {
@@ -14,10 +14,13 @@ export const stateForms: ConditionForms = {
     return { holds: now === state, text };
   },
   '<node> is <dead|paused|running|cut off>': (scene, name = '', state = '') => {
-    const ids = idsCalled(scene, name);
+    const nodes = nodesCalled(scene, name);
+    if (nodes.length === 0) return missing(`there is no ${name}`);
     const inState = idsInState(scene, state);
-    const text = ids.length === 0 ? `there is no ${name}` : ids.map(stateText(scene)).join('; ');
-    return { holds: ids.length > 0 && ids.every((id) => inState.includes(id)), text };
+    const texts = nodes.map(
+      (node) => `${node.id} is ${node.state}${isCutOff(scene, node.id) ? ' and cut off' : ''}`,
+    );
+    return { holds: nodes.every(({ id }) => inState.includes(id)), text: texts.join('; ') };
   },
   '<count> nodes are <dead|paused|running|cut off>': (scene, count = '', state = '') => {
     const ids = idsInState(scene, state);
@@ -37,12 +40,9 @@ export const stateForms: ConditionForms = {
   },
   '<event> happened on <node>': readEvent,
   '<event> happened on <count> nodes': (scene, type = '', count = '') => {
-    const found = latestEvents(
-      scene,
-      type,
-      scene.view.nodes.map(({ id }) => id),
-    );
-    const holds = isCount(count, found.length, scene.view.nodes.length);
+    const ids = scene.view.nodes.map(({ id }) => id);
+    const found = latestEvents(scene, type, ids);
+    const holds = isCount(count, found.length, ids.length);
     return { holds, text: textOfEvents(found, type) };
   },
 };
@@ -51,13 +51,6 @@ function idsInState(scene: LessonScene, state: string): readonly NodeId[] {
   return scene.view.nodes
     .filter((node) => (state === 'cut off' ? isCutOff(scene, node.id) : node.state === state))
     .map(({ id }) => id);
-}
-
-function stateText(scene: LessonScene): (id: NodeId) => string {
-  return (id) => {
-    const state = scene.view.nodes.find((node) => node.id === id)?.state;
-    return `${id} is ${state}${isCutOff(scene, id) ? ' and cut off' : ''}`;
-  };
 }
 
 export function diskFaultOf({ view }: LessonScene, id: NodeId): string {
