@@ -17,6 +17,7 @@ export { Fifo } from './fifo.js';
 export { checkFormatVersion } from './format-version.js';
 export { isWithin } from './is-within.js';
 export { joinNames } from './join-names.js';
+export { jsonFields } from './json-fields.js';
 export { decodeNumber, encodeNumber, numberBytesMax } from './leb128.js';
 export { commandBytesMax, valueBytesMax } from './limits.js';
 export { percentile } from './percentile.js';
@@ -51,6 +52,8 @@ export { splitWords } from './split-words.js';
 export {
   decodeAs,
   decodeText,
+  describeConversion,
+  lineEndAdvice,
   type TextEncoding,
   textFormOf,
   textHeadBytes,

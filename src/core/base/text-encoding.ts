@@ -45,6 +45,22 @@ function isBinary(text: string): boolean {
   return controlCount > Math.max(2, text.length / 100);
 }
 
+/**
+ * For a file whose bytes must not change: says how git or an editor changed it, and what to do. `lineEnd` is what its
+ * first line was written with. Null if the start of the file shows no such change.
+ */
+export function describeConversion(head: Uint8Array, lineEnd: '\n' | '\r\n'): string | null {
+  const [foundEnd = lineEnd] = /\r*\n|\r/.exec(decodeLines(head)) ?? [];
+  if (encodingOf(head) !== 'utf-8') return `it was saved as UTF-16; ${conversionAdvice}`;
+  if (foundEnd !== lineEnd) return `git or an editor changed its line ends; ${conversionAdvice}`;
+  return head[0] === 0xef ? `an editor added a byte order mark; ${conversionAdvice}` : null;
+}
+
+const conversionAdvice = 'use the original, and mark it as binary in .gitattributes';
+
+/** The advice for a file whose bytes must not change, if its damage may come from line ends after the first. */
+export const lineEndAdvice = `if git or an editor changed its line ends, ${conversionAdvice}`;
+
 /** Returns the text of a whole file, without a byte order mark and with `\n` at the end of lines. */
 export function decodeText(bytes: Uint8Array): string {
   const text = decodeAs(bytes, encodingOf(bytes.subarray(0, textHeadBytes)));

@@ -5,7 +5,7 @@
 
 import { mkdir, readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { LetoError } from '../../core/base/index.js';
+import { decodeText, LetoError } from '../../core/base/index.js';
 import { codeOrMessageOf, deleteFile, isMissing, writeWhole } from '../../node/platform/index.js';
 import type { LabFailure, LabStage, LabTrace } from '../harness/index.js';
 
@@ -30,7 +30,8 @@ export class SavedFailures {
     const file = this.fileOf(stage);
     try {
       const stats = await stat(file);
-      const html = stats.isFile() && stats.size <= fileBytesMax ? await readFile(file, 'utf8') : '';
+      const html =
+        stats.isFile() && stats.size <= fileBytesMax ? decodeText(await readFile(file)) : '';
       const { traceOfFailureDocument } = await import('../page/index.js');
       const trace = traceOfFailureDocument(html, file);
       if (!trace)

@@ -2,7 +2,7 @@
 
 import { gzipSync } from 'node:zlib';
 import * as v from 'valibot';
-import { checkFormatVersion, withVisibleControls } from '../../core/base/index.js';
+import { checkFormatVersion, jsonFields, withVisibleControls } from '../../core/base/index.js';
 import {
   baseUrlName,
   dataTagOf,
@@ -63,16 +63,8 @@ export function failureDocument(failure: LabFailure, title: string): string {
  */
 export function traceOfFailureDocument(html: string, what = 'this failure'): LabTrace | null {
   const json = html.split(dataTagOf(traceId), 2)[1]?.split('<', 1)[0];
-  const saved = parsedOrNull(json ?? '');
-  checkFormatVersion(what, saved?.version, traceVersion);
+  const saved = jsonFields(json ?? '');
+  checkFormatVersion(what, saved.version, traceVersion);
   const result = v.safeParse(savedTrace, saved);
   return result.success ? result.output.trace : null;
-}
-
-function parsedOrNull(json: string): { readonly version?: unknown } | null {
-  try {
-    return JSON.parse(json);
-  } catch {
-    return null;
-  }
 }

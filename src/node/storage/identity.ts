@@ -5,7 +5,7 @@
 
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { crc32c } from '../../core/base/index.js';
+import { crc32c, decodeText, jsonFields } from '../../core/base/index.js';
 import { isMissing } from '../platform/index.js';
 import { dataDamaged, dataForeign, dataOfNewerVersion, toDataError } from './data-errors.js';
 import { replaceFile } from './files/durable-file.js';
@@ -36,14 +36,12 @@ export interface Identity {
  */
 export async function readIdentity(folder: string): Promise<Identity | null> {
   const path = identityPath(folder);
-  let text: string;
   try {
-    text = await readFile(path, 'utf8');
+    return parseIdentity(path, decodeText(await readFile(path)));
   } catch (error) {
     if (isMissing(error)) return null;
     throw toDataError(path, error);
   }
-  return parseIdentity(path, text);
 }
 
 /** Replaces the identity in `folder`, durably. */
@@ -77,21 +75,14 @@ export function identityPath(folder: string): string {
 }
 
 function parseIdentity(path: string, text: string): Identity {
-  const { checksum, ...content } = parseObject(path, text);
+  const { checksum, ...content } = jsonFields(text);
+  if (checksum === undefined) throw dataDamaged(path, 'it is not valid JSON with a checksum');
   if (checksum !== checksumOf(content)) throw dataDamaged(path, 'its checksum is wrong');
   const { formatVersion: found } = content;
   // Format version 1 of node.json has no `batches` field: it counted LevelDB batches in `writes`.
   if (found === 1) return { ...content, batches: 0 } as unknown as Identity;
   if (found !== formatVersion) throw dataOfNewerVersion(path, found, formatVersion);
   return content as unknown as Identity;
-}
-
-function parseObject(path: string, text: string): Record<string, unknown> {
-  try {
-    return Object(JSON.parse(text));
-  } catch {
-    throw dataDamaged(path, 'it is not valid JSON');
-  }
 }
 
 /**

@@ -69,7 +69,7 @@ export class DataCopy {
     const total = await source.countKeys();
     if (target.dryRun) {
       for await (const commands of this.#pipelines('checking', total))
-        for (const command of commands) target.dryRun(command);
+        await target.dryRun(commands);
       this.#checkOmissions();
     }
     await target.begin(source);
@@ -120,7 +120,7 @@ export class DataCopy {
 
   #omissionTexts(): string[] {
     return [...this.#omissions.values()].map(({ what, name, count }) => {
-      if (name === null) return what;
+      if (name === undefined) return what;
       return `${what} (${quotedName(name)}${count > 1 ? ` and ${count - 1} more` : ''})`;
     });
   }

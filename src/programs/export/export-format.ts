@@ -25,15 +25,6 @@ export function exportTrailer({ keys, bytes, checksum }: ExportTotals): CommandW
   return ['ECHO', JSON.stringify({ keys, bytes, checksum })];
 }
 
-/** Parses the JSON of an export file's header. Returns an empty object for any other command. */
-export function headerFields([name, text = '']: CommandWords): Record<string, unknown> {
-  try {
-    return name === 'ECHO' ? Object(JSON.parse(text)) : {};
-  } catch {
-    return {};
-  }
-}
-
 const dataCommands = new Set(
   'DEL SET APPEND RPUSH HMSET SADD ZADD XADD XDEL XTRIM XGROUP XSETID'.split(' '),
 );

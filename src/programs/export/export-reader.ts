@@ -1,15 +1,22 @@
 /** Reads an export file. The whole file is validated on opening, so a bad file never changes the target. */
 
 import { type FileHandle, open, stat } from 'node:fs/promises';
-import { checkFormatVersion, crc32cOfString, LetoError } from '../../core/base/index.js';
-import { codeOrMessageOf } from '../../node/platform/index.js';
+import {
+  checkFormatVersion,
+  crc32cOfString,
+  decodeText,
+  describeConversion,
+  jsonFields,
+  LetoError,
+  lineEndAdvice,
+} from '../../core/base/index.js';
+import { orUnreadable, readPart } from '../../node/platform/index.js';
 import { encodeRequest, RequestDecoder, requestLimits } from '../../node/resp/index.js';
 import {
   type ExportTotals,
   exportFormatName,
   exportFormatVersion,
   exportTrailer,
-  headerFields,
   isExportCommand,
 } from './export-format.js';
 import { describeDataFile } from './file-kinds.js';
@@ -58,7 +65,7 @@ export class ExportReader implements CopySource {
     const read = { keys: 0, bytes: 0, checksum: 0, hasEnded: false };
     let position = 0;
     for (;;) {
-      const chunk = await this.#readAt(position, pieceBytesMax);
+      const chunk = await readPart(this.label, this.#file, position, pieceBytesMax);
       if (chunk.length === 0) break;
       position += chunk.length;
       const { requests, error } = decoder.decode(chunk);
@@ -88,35 +95,24 @@ export class ExportReader implements CopySource {
   }
 
   async #checkHeader(): Promise<void> {
-    const start = await this.#readAt(0, headerBytesMax);
-    const [first = []] = new RequestDecoder(requestLimits).decode(start).requests;
-    const { format, formatVersion } = headerFields(first);
-    if (format === exportFormatName)
+    const start = await readPart(this.label, this.#file, 0, headerBytesMax);
+    const [[name, json = ''] = []] = new RequestDecoder(requestLimits).decode(start).requests;
+    const { format, formatVersion } = jsonFields(json);
+    if (name === 'ECHO' && format === exportFormatName)
       return checkFormatVersion(this.label, formatVersion, exportFormatVersion);
-    const text = start.toString('latin1');
-    if (text.includes(`{"format":"${exportFormatName}"`))
-      throw this.#damaged('its start is broken');
+    if (decodeText(start).includes(`{"format":"${exportFormatName}"`)) {
+      const conversion = describeConversion(start, '\r\n');
+      if (conversion === null) throw this.#damaged('its start is broken');
+      throw new LetoError('LETO_DATA_DAMAGED', `can't import ${this.label}: ${conversion}`);
+    }
     const what =
       (await describeDataFile(this.label)) ??
       'not an export; give a file that leto-cluster export wrote';
     throw new LetoError('LETO_DATA_FOREIGN', `${this.label} is ${what}`);
   }
 
-  async #readAt(position: number, length: number): Promise<Buffer> {
-    const read = this.#file.read(Buffer.allocUnsafe(length), 0, length, position);
-    const { buffer, bytesRead } = await orUnreadable(this.label, read);
-    return buffer.subarray(0, bytesRead);
-  }
-
   #damaged(what: string): LetoError {
-    const message = `${this.label} is damaged: ${what}; use another copy, or export again`;
+    const message = `${this.label} is damaged: ${what}; use another copy, or export again; ${lineEndAdvice}`;
     return new LetoError('LETO_DATA_DAMAGED', message);
   }
-}
-
-function orUnreadable<T>(path: string, read: Promise<T>): Promise<T> {
-  return read.catch((error) => {
-    const message = `can't read ${path} (${codeOrMessageOf(error)}); check the name`;
-    throw new LetoError('LETO_FILE_UNREADABLE', message);
-  });
 }

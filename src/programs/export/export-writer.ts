@@ -27,7 +27,6 @@ interface ExportOptions {
 
 export class ExportWriter implements CopyTarget {
   readonly label: string;
-  readonly dryRun = null;
   readonly warnings = [];
   readonly #temporaryPath: string;
   readonly #file: FileHandle;
@@ -98,12 +97,9 @@ export class ExportWriter implements CopyTarget {
   /** Moves the temporary file into place. If overwriting is forbidden, tries a hard link, which never overwrites. */
   async #publish(): Promise<void> {
     const path = this.label;
-    if (!this.#options.replaces) {
-      const isLinked = await link(this.#temporaryPath, path).then(
-        () => true,
-        () => false,
-      );
-      if (isLinked) return;
+    try {
+      if (!this.#options.replaces) return await link(this.#temporaryPath, path);
+    } catch {
       if (existsSync(path)) throw existsAlready(path);
     }
     await explained(path, () => renamePath(this.#temporaryPath, path));
@@ -114,9 +110,8 @@ async function explained<T>(path: string, write: () => Promise<T>): Promise<T> {
   try {
     return await write();
   } catch (error) {
-    throw unwritable(
-      `can't write ${path} (${codeOrMessageOf(error)}); choose a file in a folder with free space that you may write to`,
-    );
+    const advice = 'choose a file in a folder with free space that you may write to';
+    throw unwritable(`can't write ${path} (${codeOrMessageOf(error)}); ${advice}`);
   }
 }
 

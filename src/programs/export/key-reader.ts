@@ -2,21 +2,25 @@
 
 import type { ByteString } from '../../core/base/index.js';
 import type { RespReply } from '../../node/client/index.js';
-import { askAboutKey, checkKeyReply, KeyChanged } from './key-replies.js';
 import { readStream } from './read-stream.js';
-import { dateOfTime, replyItems, replyNumber, replyText } from './replies.js';
-import { knowsCommand, type Responder } from './responder.js';
+import { dateOfTime, errorTextOf, replyItems, replyNumber, replyText } from './replies.js';
+import {
+  askAboutKey,
+  checkKeyReply,
+  KeyChanged,
+  knowsCommand,
+  probeKey,
+  type Responder,
+} from './responder.js';
 import {
   type CommandWords,
-  type CopyStep,
   copyError,
   pieceBytesMax,
   pieceElementsMax,
   quotedName,
+  type Steps,
 } from './steps.js';
 import { type FoundKey, type PieceForm, valueForms, writingCommands } from './value-forms.js';
-
-type Steps = AsyncGenerator<readonly CopyStep[]>;
 
 interface SizedKey extends FoundKey {
   /** The estimated bytes that the first read of this key returns. A large value takes several reads. */
@@ -39,19 +43,19 @@ const longAgo = '1';
 export class KeyReader {
   /** The number of keys whose type or length changed while they were being read. */
   changedCount = 0;
+  hasFieldTtls = false;
+  #hasExpiryDates = false;
   readonly #source: Responder;
-  readonly #hasExpiryDates: boolean;
-  readonly #hasFieldTtls: boolean;
 
-  private constructor(source: Responder, hasExpiryDates: boolean, hasFieldTtls: boolean) {
+  private constructor(source: Responder) {
     this.#source = source;
-    this.#hasExpiryDates = hasExpiryDates;
-    this.#hasFieldTtls = hasFieldTtls;
   }
 
   static async of(source: Responder): Promise<KeyReader> {
-    const hasExpiryDates = await knowsCommand(source, 'PEXPIRETIME');
-    return new KeyReader(source, hasExpiryDates, await knowsCommand(source, 'HPTTL'));
+    const reader = new KeyReader(source);
+    reader.#hasExpiryDates = await knowsCommand(source, 'PEXPIRETIME', probeKey);
+    reader.hasFieldTtls = await knowsCommand(source, 'HPTTL', probeKey, 'FIELDS', '1', 'field');
+    return reader;
   }
 
   async *read(keys: readonly ByteString[], attempt = 1): Steps {
@@ -84,18 +88,16 @@ export class KeyReader {
       .filter(({ type }) => type !== 'none');
     const questions = typed.map(({ key, type }) => {
       const name = type === 'stream' ? 'XLEN' : (valueForms.get(type)?.lengthCommand ?? 'EXISTS');
-      return type === 'string'
-        ? [[name, key]]
-        : [
-            [name, key],
-            ['MEMORY', 'USAGE', key],
-          ];
+      const usage = type === 'string' ? [] : [['MEMORY', 'USAGE', key]];
+      return [[name, key], ...usage];
     });
     const replies = await source.askAll(questions.flat());
     let at = 0;
     return typed.map(({ key, type }, index) => {
       const [length, usage] = (questions[index] ?? []).map(() => replies[at++]);
-      // Ignore an error reply here: reading the value will fail in the same way, and is handled there.
+      // A key that has changed its type fails in the same way when its value is read, and is handled there.
+      if (!errorTextOf(length)?.startsWith('WRONGTYPE'))
+        checkKeyReply(source, questions[index]?.[0] ?? [], length);
       const count = length?.type === 'integer' ? Number(length.value) : 0;
       const bytes = usage?.type === 'integer' ? Number(usage.value) : count * elementBytesDefault;
       const elementBytes = type === 'string' ? 1 : Math.max(1, bytes / Math.max(1, count));
@@ -138,7 +140,7 @@ export class KeyReader {
     yield [['DEL', key]];
     let isHeadAll = false;
     if (form) isHeadAll = yield* this.#readValue(found, form, head.reply);
-    else yield* readStream(this.#source, found);
+    else if ((yield* readStream(this.#source, found)) !== found.length) this.changedCount += 1;
     const [expiry] = isHeadAll
       ? [head.expiry]
       : this.#expiriesIn(await this.#source.askAll(this.#expiryRequests([key])));
@@ -150,7 +152,7 @@ export class KeyReader {
     found: FoundKey,
     form: PieceForm,
     first: RespReply | undefined,
-  ): AsyncGenerator<readonly CopyStep[], boolean> {
+  ): Steps<boolean> {
     const { key, type } = found;
     let reply = checkKeyReply(this.#source, form.request(found, '0'), first);
     let [cursor, count, isOmitted] = ['0', 0, false];
@@ -173,12 +175,11 @@ export class KeyReader {
   }
 
   async #haveTtls(key: ByteString, words: readonly ByteString[]): Promise<boolean> {
-    if (!this.#hasFieldTtls || words.length === 0) return false;
+    if (!this.hasFieldTtls || words.length === 0) return false;
     const fields = words.filter((_, at) => at % 2 === 0);
     const request = ['HPTTL', key, 'FIELDS', `${fields.length}`, ...fields];
-    return replyItems(await askAboutKey(this.#source, request)).some(
-      (ttl) => replyNumber(ttl) >= 0,
-    );
+    const ttls = replyItems(await askAboutKey(this.#source, request));
+    return ttls.some((ttl) => replyNumber(ttl) >= 0);
   }
 }
 

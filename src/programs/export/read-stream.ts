@@ -5,10 +5,9 @@
 
 import type { ByteString } from '../../core/base/index.js';
 import type { RespReply } from '../../node/client/index.js';
-import { askAboutKey, checkKeyReply } from './key-replies.js';
 import { dateOfTime, replyFields, replyItems, replyNumber, replyText } from './replies.js';
-import type { Responder } from './responder.js';
-import { type CommandWords, type CopyStep, pieceElementsMax } from './steps.js';
+import { askAboutKey, checkKeyReply, type Responder } from './responder.js';
+import { type CommandWords, pieceElementsMax, type Steps } from './steps.js';
 import type { FoundKey } from './value-forms.js';
 
 type Fields = ReadonlyMap<string, RespReply>;
@@ -33,6 +32,7 @@ function textOfId(id: bigint): ByteString {
 
 /** Pages through a Redis stream's entries, or a consumer group's pending entries, in ID order. */
 class Pages {
+  fetched = 0;
   readonly #count: number;
   readonly #lastId: bigint;
   readonly #read: (range: CommandWords) => Promise<Restoring[]>;
@@ -59,6 +59,7 @@ class Pages {
     const page = await this.#read([textOfId(this.#from), textOfId(this.#lastId), `${this.#count}`]);
     const last = page.length < this.#count ? undefined : page.at(-1);
     this.#from = (last?.id ?? this.#lastId) + 1n;
+    this.fetched += page.length;
     this.#page = page.reverse();
   }
 
@@ -67,8 +68,8 @@ class Pages {
   }
 }
 
-/** Yields the commands that recreate a stream. Ignores entries added meanwhile, which might never stop coming. */
-export async function* readStream(source: Responder, found: FoundKey): AsyncGenerator<CopyStep[]> {
+/** Yields a stream's commands, and returns its length. Ignores entries added meanwhile, which might never end. */
+export async function* readStream(source: Responder, found: FoundKey): Steps<number> {
   const { key } = found;
   const stream = replyFields(await askAboutKey(source, ['XINFO', 'STREAM', key]));
   const groups = replyItems(await askAboutKey(source, ['XINFO', 'GROUPS', key])).map(replyFields);
@@ -86,18 +87,20 @@ export async function* readStream(source: Responder, found: FoundKey): AsyncGene
   const pending = groups
     .filter((group) => replyNumber(group.get('pending')) > 0)
     .map((group) => pendingPages(source, key, replyText(group.get('name')), lastId, seen));
-  yield* mergeEntries(key, entryPages(source, found, lastId), pending);
+  const entries = entryPages(source, found, lastId);
+  yield* mergeEntries(key, entries, pending);
   if (seen.hasReleased) yield [{ what: 'the marks of entries that XNACK has released', name: key }];
   const setId = ['XSETID', key, lastIdText];
   const counter = (name: string) => replyText(stream.get(name));
   yield [setId];
-  if (!stream.has('entries-added')) return;
+  if (!stream.has('entries-added')) return entries.fetched;
   const deletedId = counter('max-deleted-entry-id');
   // XSETID rejects a MAXDELETEDID above the stream's last ID, so omit it if the source's last ID was lowered.
   const deleted = idOfText(deletedId) <= lastId ? ['MAXDELETEDID', deletedId] : [];
   yield [[...setId, 'ENTRIESADDED', counter('entries-added'), ...deleted]];
   // Restore each consumer group's ENTRIESREAD last, because Redis 8 caps it at the stream's ENTRIESADDED.
   yield groups.filter((group) => group.has('entries-read')).map((group) => readCount(key, group));
+  return entries.fetched;
 }
 
 function readCount(key: ByteString, group: Fields): CommandWords {

@@ -10,8 +10,8 @@ import {
   type Passwords,
   type RespReply,
 } from '../../node/client/index.js';
-import { dateOfTime, errorTextOf, infoFields, replyFields, replyText } from './replies.js';
-import { askOrFail, knowsCommand, type Responder } from './responder.js';
+import { dateOfTime, errorTextOf, helloFields, type InfoFields, infoFields } from './replies.js';
+import { askOrFail, errorOf, type Responder } from './responder.js';
 import { type CommandWords, copyError } from './steps.js';
 
 export interface ServerAccess extends Address, Passwords {
@@ -72,9 +72,9 @@ export class RedisServer implements Responder {
     } finally {
       clearTimeout(timer);
     }
-    this.isNode = await knowsCommand(this, 'RAFT');
     // Have followers proxy commands to the leader, so that any member works, even after a leader change.
-    if (this.isNode) await askOrFail(this, ['RAFT', 'FOLLOWER', 'proxy']);
+    this.isNode = (await errorOf(this, 'RAFT', 'FOLLOWER', 'proxy')) === null;
+    if (this.isNode) await askOrFail(this, ['RAFT', 'READS', 'linearizable']);
   }
 
   async askAll(commands: readonly CommandWords[]): Promise<readonly RespReply[]> {
@@ -86,26 +86,14 @@ export class RedisServer implements Responder {
     });
   }
 
-  /** Returns the fields of INFO, or an empty map if the ACL user is not allowed to run it. */
-  async info(): Promise<ReadonlyMap<string, string>> {
+  /** Returns the fields of INFO. If that is denied, HELLO still gives the mode, role, version and modules. */
+  async info(): Promise<InfoFields> {
     // INFO is incomplete until a leto node knows the leader and the log's start time. Send DBSIZE first, because the
     // node answers it only once it knows both.
-    const replies = await this.askAll([['DBSIZE'], ['INFO']]);
-    return infoFields(replies[1]);
-  }
-
-  /** Returns the server's mode (such as `cluster`) and role. Tries HELLO before INFO, which ACLs may forbid. */
-  async describe(): Promise<{ readonly mode: string; readonly isReplica: boolean }> {
-    const [hello] = await this.askAll([['HELLO', '2']]);
-    if (hello?.type !== 'array') {
-      const info = await this.info();
-      return { mode: info.get('redis_mode') ?? '', isReplica: info.get('role') === 'slave' };
-    }
-    const fields = replyFields(hello);
-    const [mode = '', role] = ['mode', 'role'].map((name) =>
-      fields.has(name) ? replyText(fields.get(name)) : '',
-    );
-    return { mode, isReplica: role === 'replica' };
+    const [, info, hello] = await this.askAll([['DBSIZE'], ['INFO'], ['HELLO', '2']]);
+    const fields = new Map([...helloFields(hello), ...infoFields(info)]);
+    // On this connection, every node of a cluster acts as its leader.
+    return this.isNode ? fields.set('role', 'master') : fields;
   }
 
   /** True for the same server, a master and its replica, or two nodes of one cluster. */
@@ -152,17 +140,14 @@ export class RedisServer implements Responder {
   }
 
   async #checkMode(): Promise<void> {
-    const { mode } = await this.describe();
-    if (mode === 'sentinel') {
-      throw badOption(
-        `${this.label} is a Sentinel, which holds no data; name the master, whose address SENTINEL GET-MASTER-ADDR-BY-NAME returns`,
-      );
-    }
-    if (mode === 'cluster') {
-      throw badOption(
-        `${this.label} is a node of a Redis Cluster, which holds only a part of the keys; name a server without cluster mode`,
-      );
-    }
+    const info = await this.info();
+    const mode = info.get('redis_mode') ?? info.get('server_mode');
+    const isShard = mode ? mode === 'cluster' : (await errorOf(this, 'CLUSTER', 'INFO')) === null;
+    if (!isShard && mode !== 'sentinel') return;
+    const what = isShard
+      ? 'a node of a Redis Cluster, which holds only a part of the keys; name a server without cluster mode'
+      : 'a Sentinel, which holds no data; name the master, whose address SENTINEL GET-MASTER-ADDR-BY-NAME returns';
+    throw badOption(`${this.label} is ${what}`);
   }
 
   /** Estimates the server's clock offset from several TIME calls, using the one with the shortest round trip. */

@@ -1,7 +1,7 @@
 /** Extracts text, numbers, lists and fields from RESP2 replies. */
 
 import type { ByteString } from '../../core/base/index.js';
-import type { RespReply } from '../../node/client/index.js';
+import { fieldsIn, type RespReply, stringIn } from '../../node/client/index.js';
 import { copyError } from './steps.js';
 
 type Given = RespReply | undefined;
@@ -30,21 +30,27 @@ export function replyItems(reply: Given): readonly RespReply[] {
 
 /** Parses a reply of alternating names and values into a map. Null values are left out. */
 export function replyFields(reply: Given): ReadonlyMap<string, RespReply> {
-  const fields = new Map<string, RespReply>();
-  const items = replyItems(reply);
-  for (let at = 0; at < items.length; at += 2) {
-    const value = items[at + 1];
-    if (value && value.type !== 'null') fields.set(replyText(items[at]), value);
-  }
-  return fields;
+  const fields = fieldsIn({ type: 'array', items: replyItems(reply) });
+  return new Map([...fields].filter(([, value]) => value.type !== 'null'));
 }
 
-/** Parses the reply to INFO. Returns an empty map for an error reply, such as NOPERM. */
-export function infoFields(reply: Given): ReadonlyMap<string, string> {
-  const text = reply?.type === 'bulk' ? reply.bytes : '';
-  return new Map(
-    [...text.matchAll(/^(\w+):(.*)$/gm)].map(([, name = '', value = '']) => [name, value]),
-  );
+export type InfoFields = ReadonlyMap<string, string>;
+
+/** Parses the reply to INFO. A heading, such as `# Keyspace`, is an empty field. An error reply has no fields. */
+export function infoFields(reply: Given): InfoFields {
+  const lines = stringIn(reply).matchAll(/^([^:\r\n]+):?(.*)$/gm);
+  return new Map([...lines].map(([, name = '', value = '']) => [name, value]));
+}
+
+/** Parses the reply to HELLO into the names and values that INFO uses. `modules` is JSON. */
+export function helloFields(reply: Given): InfoFields {
+  const fields = new Map<string, string>();
+  for (const [name, value] of fieldsIn(reply)) {
+    if (name === 'mode' || name === 'version') fields.set(`redis_${name}`, replyText(value));
+    if (name === 'role') fields.set(name, replyText(value).replace('replica', 'slave'));
+    if (name === 'modules') fields.set(name, JSON.stringify(value));
+  }
+  return fields;
 }
 
 /** Parses the reply to TIME as Unix milliseconds. Falls back to the local clock if TIME was refused. */

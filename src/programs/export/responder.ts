@@ -13,6 +13,8 @@ export interface Responder {
 
 const databasesPerPipeline = 32;
 const databasesMax = 2 ** 20;
+/** The key that is read to find out whether a server has a command. It need not exist. */
+export const probeKey = 'leto-cluster:probe';
 const shownReplyBytesMax = 300;
 
 /** Builds the error for a refused command. Strips the arguments that Redis echoes, which may be user data. */
@@ -28,17 +30,37 @@ export async function askOrFail(responder: Responder, command: CommandWords): Pr
   return reply as RespReply;
 }
 
-/**
- * True if the server has the command. Sends it without its required arguments instead of checking the server's version,
- * because version numbers differ between products and INFO may be denied.
- */
-export async function knowsCommand(responder: Responder, name: string): Promise<boolean> {
-  const [reply] = await responder.askAll([[name]]);
-  return !/unknown command/i.test(errorTextOf(reply) ?? '');
+/** Thrown when a key changes its type, disappears or loses a consumer group while it is being read. */
+export class KeyChanged extends Error {}
+
+/** @throws {KeyChanged} or LETO_TRANSFER_FAILED for an error reply */
+export function checkKeyReply(source: Responder, command: CommandWords, reply?: RespReply) {
+  if (reply?.type !== 'error') return reply as RespReply;
+  if (/^(WRONGTYPE|NOGROUP|ERR no such key)/.test(reply.text)) throw new KeyChanged();
+  throw refusalBy(source, command, reply.text);
 }
 
-/** Returns the key count of each database. Uses SELECT and DBSIZE, because INFO and CONFIG are often denied. */
+export async function askAboutKey(source: Responder, command: CommandWords): Promise<RespReply> {
+  return checkKeyReply(source, command, (await source.askAll([command]))[0]);
+}
+
+/** Sends a command, and returns the text of its error, or null if it succeeds. */
+export async function errorOf(responder: Responder, ...command: CommandWords) {
+  return errorTextOf((await responder.askAll([command]))[0]);
+}
+
+/**
+ * True if the server runs this harmless command, or only an ACL forbids it. Version numbers and the words for an
+ * unknown command would not do, because they differ between products.
+ */
+export async function knowsCommand(responder: Responder, ...command: CommandWords) {
+  return (await errorOf(responder, ...command))?.startsWith('NOPERM') ?? true;
+}
+
+/** Returns the key count of each database before the first that SELECT refuses. INFO and CONFIG are often denied. */
 export async function keysByDatabase(responder: Responder): Promise<number[]> {
+  if (await errorOf(responder, 'SELECT', '0'))
+    return [replyNumber(await askOrFail(responder, ['DBSIZE']))];
   const counts: number[] = [];
   for (let isOver = false; !isOver && counts.length < databasesMax; ) {
     const commands = Array.from({ length: databasesPerPipeline }, (_, at) => [
@@ -48,7 +70,7 @@ export async function keysByDatabase(responder: Responder): Promise<number[]> {
     const replies = await responder.askAll(commands);
     for (const [at, command] of commands.entries()) {
       const error = errorTextOf(replies[at]);
-      isOver = /DB index|not allowed in cluster mode/i.test(error ?? '');
+      isOver = error !== null && command[0] === 'SELECT';
       if (isOver) break;
       if (error !== null) throw refusalBy(responder, command, error);
       if (command[0] === 'DBSIZE') counts.push(replyNumber(replies[at]));

@@ -1,10 +1,19 @@
 /** Reads all data from a running server or a cluster's snapshot, using only ordinary client commands. */
 
 import { KeyReader } from './key-reader.js';
-import type { RedisServer } from './redis-server.js';
-import { errorTextOf, replyFields, replyItems, replyText } from './replies.js';
-import { askOrFail, keysByDatabase, knowsCommand, type Responder, refusalBy } from './responder.js';
-import { type CopySource, type CopyStep, copyError, pieceElementsMax } from './steps.js';
+import { RedisServer } from './redis-server.js';
+import { type InfoFields, replyFields, replyItems, replyNumber, replyText } from './replies.js';
+import { askOrFail, errorOf, keysByDatabase, type Responder } from './responder.js';
+import { changedBetween, readState } from './source-state.js';
+import {
+  type CopySource,
+  type CopyStep,
+  copyError,
+  pieceElementsMax,
+  type Steps,
+} from './steps.js';
+
+const databaseCountDefault = 16;
 
 export class ServerSource implements CopySource {
   readonly label: string;
@@ -12,55 +21,70 @@ export class ServerSource implements CopySource {
   readonly clockAheadMs: number;
   warnings: readonly string[] = [];
   readonly #responder: Responder;
-  readonly #server: RedisServer | null;
+  #firstState: InfoFields | undefined;
 
-  private constructor(responder: Responder, server: RedisServer | null, clockAheadMs: number) {
+  /** `responder` is a running server, or a snapshot, whose data and clock never change. */
+  constructor(responder: Responder, clockAheadMs: number) {
     this.label = responder.label;
-    this.isLive = server !== null;
+    this.isLive = responder instanceof RedisServer;
     this.clockAheadMs = clockAheadMs;
     this.#responder = responder;
-    this.#server = server;
-  }
-
-  static live(server: RedisServer): ServerSource {
-    return new ServerSource(server, server, server.clockAheadMs);
-  }
-
-  /** Creates a source for a snapshot, whose data and clock never change. */
-  static frozen(responder: Responder, clockAheadMs: number): ServerSource {
-    return new ServerSource(responder, null, clockAheadMs);
   }
 
   async countKeys(): Promise<number> {
     return (await keysByDatabase(this.#responder)).reduce((sum, count) => sum + count, 0);
   }
 
-  async *read(): AsyncGenerator<readonly CopyStep[]> {
+  async *read(): Steps {
     const source = this.#responder;
-    const writesBefore = await this.#countWrites();
     const reader = await KeyReader.of(source);
-    yield await this.#readLibraries();
-    yield await this.#findIndexes();
-    let isComplete = true;
-    for (const [database, announced] of (await keysByDatabase(source)).entries()) {
+    // Libraries come before the state to compare with, because a leto node logs FUNCTION LIST like a write.
+    yield await this.#readLibraries(await this.#readState());
+    const before = await this.#readState();
+    const counts = await keysByDatabase(source);
+    yield* this.#findUnreadable(before, counts.length, reader);
+    let [unlisted, expiring, hasGrown] = [0, 0, false];
+    for (const [database, announced] of counts.entries()) {
       if (announced === 0) continue;
       const select = ['SELECT', `${database}`];
-      await askOrFail(source, select);
+      if (counts.length > 1) await askOrFail(source, select);
       yield [select];
-      const count = yield* this.#readDatabase(reader);
-      // Redis's DBSIZE includes expired keys that are not yet deleted, so SCAN may find fewer.
-      isComplete &&= count === announced || (this.isLive && count < announced);
+      const listed = yield* this.#readDatabase(reader);
+      // Count again, because DBSIZE includes expired keys until SCAN deletes them. A replica or paused server keeps them.
+      const left = replyNumber(await askOrFail(source, ['DBSIZE']));
+      unlisted += Math.max(0, Math.min(announced, left) - listed);
+      expiring += Number(/expires=(\d+)/.exec(before.get(`db${database}`) ?? '')?.[1] ?? 0);
+      hasGrown ||= Math.max(listed, left) > announced;
     }
-    const hasChanged = reader.changedCount > 0 || (await this.#countWrites()) > writesBefore;
-    if (isComplete && !hasChanged) return;
-    if (!this.isLive) throw copyError(`${this.label} did not yield all that it has counted`);
-    this.warnings = [
-      `${this.label} changed while it was read, so the copy is not of one moment; for an exact copy, stop its writers and import again`,
-    ];
+    const after = await this.#readState();
+    const hasChanged = hasGrown || reader.changedCount > 0 || changedBetween(before, after);
+    if (this.isLive ? hasChanged === false && unlisted > expiring : hasChanged || unlisted > 0)
+      throw copyError(`${this.label} did not yield all the keys that it has counted`);
+    if (this.isLive) this.warnings = this.#doubts(after, hasChanged, unlisted);
+  }
+
+  async #readState(): Promise<InfoFields> {
+    if (!(this.#responder instanceof RedisServer)) return new Map();
+    const state = await readState(this.#responder, this.#firstState);
+    this.#firstState ??= state;
+    return state;
+  }
+
+  #doubts(state: InfoFields, hasChanged: boolean | null, unlisted: number): string[] {
+    const role = state.get('role');
+    return [
+      hasChanged &&
+        'changed while it was read, so the copy is not of one moment; for an exact copy, stop its writers and import again',
+      hasChanged === null &&
+        'does not show whether it changed while it was read, so the copy is not verified; allow INFO and COMMAND',
+      unlisted > 0 && `did not list ${unlisted} of its keys, which are expired, deleted or hidden`,
+      role === 'slave' && "is a replica, so the copy may lack its master's latest writes",
+      !role && 'does not show whether it is a replica, which may lack data; allow INFO or HELLO',
+    ].flatMap((doubt) => (doubt ? `${this.label} ${doubt}` : []));
   }
 
   /** Yields the commands for every key in the selected database, and returns the number of keys scanned. */
-  async *#readDatabase(reader: KeyReader): AsyncGenerator<readonly CopyStep[], number> {
+  async *#readDatabase(reader: KeyReader): Steps<number> {
     let [cursor, count] = ['0', 0];
     do {
       const scan = ['SCAN', cursor, 'COUNT', `${pieceElementsMax}`];
@@ -72,28 +96,34 @@ export class ServerSource implements CopySource {
     return count;
   }
 
-  /** Returns the server's change counter, to detect concurrent writes; 0 if it is not available. */
-  async #countWrites(): Promise<number> {
-    return Number((await this.#server?.info())?.get('rdb_changes_since_last_save') ?? 0);
-  }
-
-  async #readLibraries(): Promise<CopyStep[]> {
-    if (!(await knowsCommand(this.#responder, 'FUNCTION'))) return [];
-    const list = ['FUNCTION', 'LIST', 'WITHCODE'];
-    const [reply] = await this.#responder.askAll([list]);
-    const error = errorTextOf(reply);
-    if (error?.startsWith('NOPERM'))
-      return [{ what: 'functions, which this user may not list', name: null }];
-    if (error !== null) throw refusalBy(this.#responder, list, error);
+  async #readLibraries(state: InfoFields): Promise<CopyStep[]> {
+    const [reply] = await this.#responder.askAll([['FUNCTION', 'LIST', 'WITHCODE']]);
+    if (reply?.type === 'error') {
+      const isBeforeFunctions = Number.parseInt(state.get('redis_version') ?? '', 10) < 7;
+      const hasNone = isBeforeFunctions || state.get('number_of_libraries') === '0';
+      return hasNone ? [] : [{ what: 'functions, which this user may not list' }];
+    }
     return replyItems(reply)
       .map((library) => replyText(replyFields(library).get('library_code')))
       .map((code) => ['FUNCTION', 'LOAD', 'REPLACE', code]);
   }
 
-  /** Reports RediSearch indexes as not copyable: they are stored outside the keyspace. */
-  async #findIndexes(): Promise<CopyStep[]> {
-    const [reply] = await this.#responder.askAll([['FT._LIST']]);
-    const names = reply?.type === 'array' ? reply.items.map(replyText) : [];
-    return names.map((name) => ({ what: 'search indexes', name }));
+  /** Reports the data that a scan of the first `databaseCount` databases would miss. */
+  async *#findUnreadable(state: InfoFields, databaseCount: number, reader: KeyReader): Steps {
+    const [indexes] = await this.#responder.askAll([['FT._LIST']]);
+    if (indexes?.type === 'array')
+      yield indexes.items.map((name) => ({ what: 'search indexes', name: replyText(name) }));
+    else if (state.get('modules')?.includes('"search"'))
+      yield [{ what: 'search indexes, which this user may not list' }];
+    for (const [name, counts] of state) {
+      if (Number(/^db(\d+)$/.exec(name)?.[1]) >= databaseCount)
+        yield [{ what: 'databases that SELECT refuses', name }];
+      if (!reader.hasFieldTtls && /(subexpiry|volatile_items)=[1-9]/.test(counts))
+        yield [{ what: 'TTLs of hash fields', name }];
+    }
+    if (state.has('# Keyspace') || databaseCount === databaseCountDefault) return;
+    // Only Redis's own words show that there are no more databases. Any others may mean that they are forbidden.
+    if (!(await errorOf(this.#responder, 'SELECT', `${databaseCount}`))?.includes('out of range'))
+      yield [{ what: `any databases from ${databaseCount} on, which SELECT and INFO do not show` }];
   }
 }

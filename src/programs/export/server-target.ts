@@ -5,8 +5,8 @@ import type { RespReply } from '../../node/client/index.js';
 import { claimDateAt } from './export-format.js';
 import { KeyTally } from './key-tally.js';
 import type { RedisServer } from './redis-server.js';
-import { replyItems, replyNumber } from './replies.js';
-import { keysByDatabase, refusalBy } from './responder.js';
+import { type InfoFields, replyItems, replyNumber } from './replies.js';
+import { askOrFail, errorOf, keysByDatabase, refusalBy } from './responder.js';
 import {
   type CommandWords,
   type CopySource,
@@ -28,10 +28,11 @@ export class ServerTarget implements CopyTarget {
   readonly #mayHoldData: boolean;
   readonly #tallies = new Map<number, KeyTally>();
   #source: Pick<CopySource, 'isLive' | 'clockAheadMs'> = { isLive: false, clockAheadMs: null };
-  #infoBefore: ReadonlyMap<string, string> = new Map();
+  #infoBefore: InfoFields = new Map();
   #tally = new KeyTally(0);
   #confirmedKeys = 0;
   #hasWritten = false;
+  #needsConnection = true;
   #youngerClaims = 0;
 
   private constructor(server: RedisServer, fit: TargetFit, mayHoldData: boolean) {
@@ -43,10 +44,10 @@ export class ServerTarget implements CopyTarget {
 
   /** @throws {LetoError} LETO_BAD_OPTION if `server` is a replica; LETO_TRANSFER_FAILED if, say, it is not empty */
   static async open(server: RedisServer, mayHoldData: boolean): Promise<ServerTarget> {
-    if (!server.isNode && (await server.describe()).isReplica)
+    if ((await server.info()).get('role') === 'slave')
       throw badOption(`${server.label} is a replica; name its master`);
-    const fit = await TargetFit.of(server, (await keysByDatabase(server)).length);
-    const target = new ServerTarget(server, fit, mayHoldData);
+    await askOrFail(server, ['SELECT', '0']);
+    const target = new ServerTarget(server, await TargetFit.of(server), mayHoldData);
     await target.#checkEmpty();
     return target;
   }
@@ -64,7 +65,18 @@ export class ServerTarget implements CopyTarget {
     ].filter((warning) => warning !== false);
   }
 
-  readonly dryRun = (command: CommandWords): void => this.#fit.check(command);
+  /** Redis checks names, ACLs and memory when it queues a command, so a discarded transaction reveals refusals. */
+  async dryRun(commands: readonly CommandWords[]): Promise<void> {
+    for (const command of commands) this.#fit.check(command);
+    if (this.#server.isNode) return;
+    if (this.#needsConnection) await this.#server.reconnect();
+    this.#needsConnection = false;
+    if (await errorOf(this.#server, 'MULTI')) return;
+    const oneOfEach = new Map(commands.map((command) => [command[0], command])).values();
+    const samples = [...commands.filter(([name]) => name === 'DEL'), ...oneOfEach];
+    const replies = await this.#server.askAll([...samples, ['DISCARD']]);
+    for (const [at, command] of samples.entries()) this.#checkReply(command, replies[at]);
+  }
 
   adapt(command: CommandWords): CopyStep | null {
     const step = this.#fit.adapt(command);
@@ -96,7 +108,7 @@ export class ServerTarget implements CopyTarget {
   async finish(): Promise<number> {
     const counts = await keysByDatabase(this.#server);
     const nowMs = this.#nowMs();
-    const evictedIn = (info: ReadonlyMap<string, string>) => Number(info.get('evicted_keys') ?? 0);
+    const evictedIn = (info: InfoFields) => Number(info.get('evicted_keys') ?? 0);
     const evicted = evictedIn(await this.#server.info()) - evictedIn(this.#infoBefore);
     if (evicted > 0)
       throw copyError(`${this.label} evicted ${evicted} keys meanwhile; raise its maxmemory`);
@@ -130,9 +142,13 @@ export class ServerTarget implements CopyTarget {
     return Date.now() + this.#server.clockAheadMs;
   }
 
+  #checkReply(command: CommandWords, reply: RespReply | undefined): void {
+    if (reply?.type === 'error') throw refusalBy(this.#server, [commandText(command)], reply.text);
+  }
+
   #take(command: CommandWords, reply: RespReply | undefined): void {
     const [name, first = '', second] = command;
-    if (reply?.type === 'error') throw refusalBy(this.#server, [commandText(command)], reply.text);
+    this.#checkReply(command, reply);
     if (name === 'SELECT') {
       this.#tally = this.#tallies.get(Number(first)) ?? new KeyTally(this.#nowMs());
       this.#tallies.set(Number(first), this.#tally);

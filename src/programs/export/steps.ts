@@ -13,11 +13,12 @@ export type CommandWords = readonly ByteString[];
 export interface Omission {
   /** The kind of data that is left out, as a plural for messages, such as `TTLs of hash fields`. */
   readonly what: string;
-  /** The name of the affected key or function library. */
-  readonly name: ByteString | null;
+  /** The name of the affected key, database or function library. */
+  readonly name?: ByteString | undefined;
 }
 
 export type CopyStep = CommandWords | Omission;
+export type Steps<Result = void> = AsyncGenerator<readonly CopyStep[], Result>;
 
 export function isCommandStep(step: CopyStep): step is CommandWords {
   return Array.isArray(step);
@@ -39,9 +40,8 @@ export interface CopySource {
 }
 
 export interface CopyTarget {
-  readonly label: string;
   /** An optional check that is run on every command before anything is written. It throws to cancel the copy. */
-  readonly dryRun: ((command: CommandWords) => void) | null;
+  dryRun?(commands: readonly CommandWords[]): Promise<void>;
   /** Rewrites a command for this target. Returns an `Omission` if it is unsupported, or null to skip it. */
   adapt(command: CommandWords): CopyStep | null;
   begin(source: CopySource): Promise<void>;

@@ -3,18 +3,25 @@
 import { commandBytesMax, valueBytesMax } from '../../core/base/index.js';
 import { requestLimits } from '../../node/resp/index.js';
 import type { RedisServer } from './redis-server.js';
-import { knowsCommand } from './responder.js';
+import { keysByDatabase, knowsCommand, probeKey } from './responder.js';
 import { bytesOfWords, type CommandWords, type CopyStep, copyError, quotedName } from './steps.js';
 
-interface TargetFacts {
-  readonly databaseCount: number;
-  /** The target's maxmemory if it is a leto node. Null for Redis, whose compact encodings may fit more data. */
-  readonly memoryBytesMax: number | null;
-  readonly hasStreams: boolean;
-  readonly createsConsumers: boolean;
-  /** True if the target has FUNCTION. This implies Redis 7, and so the stream options ENTRIESADDED and ENTRIESREAD. */
-  readonly hasFunctions: boolean;
+/** The memory that a leto node counts for each key, besides its name and value. */
+const nodeKeyBytes = 120;
+
+async function readFacts(server: RedisServer) {
+  return {
+    databaseCount: (await keysByDatabase(server)).length,
+    memoryBytesMax: Number((await server.info()).get('maxmemory')) || Number.POSITIVE_INFINITY,
+    hasStreams: await knowsCommand(server, 'XLEN', probeKey),
+    // SMISMEMBER arrived in Redis 6.2 together with XGROUP CREATECONSUMER.
+    createsConsumers: await knowsCommand(server, 'SMISMEMBER', probeKey, 'member'),
+    // FUNCTION implies Redis 7, and so the stream options ENTRIESADDED and ENTRIESREAD.
+    hasFunctions: await knowsCommand(server, 'FUNCTION', 'LIST'),
+  } as const;
 }
+
+type TargetFacts = Awaited<ReturnType<typeof readFacts>>;
 
 export class TargetFit {
   /** True once a stream's ENTRIESADDED or ENTRIESREAD was left out because the target is older than Redis 7. */
@@ -29,15 +36,8 @@ export class TargetFit {
     this.#facts = facts;
   }
 
-  static async of(server: RedisServer, databaseCount: number): Promise<TargetFit> {
-    return new TargetFit(server, {
-      databaseCount,
-      memoryBytesMax: (server.isNode && Number((await server.info()).get('maxmemory'))) || null,
-      hasStreams: await knowsCommand(server, 'XADD'),
-      // Probe for XAUTOCLAIM, which arrived in Redis 6.2 together with XGROUP CREATECONSUMER.
-      createsConsumers: await knowsCommand(server, 'XAUTOCLAIM'),
-      hasFunctions: await knowsCommand(server, 'FUNCTION'),
-    });
+  static async of(server: RedisServer): Promise<TargetFit> {
+    return new TargetFit(server, await readFacts(server));
   }
 
   adapt(command: CommandWords): CopyStep | null {
@@ -45,7 +45,7 @@ export class TargetFit {
     if (name.startsWith('X'))
       return this.#facts.hasStreams ? this.#adaptToStreams(command) : withoutStreams(command);
     if (name !== 'FUNCTION' || this.#facts.hasFunctions) return command;
-    const [, library = null] = /name=(\S+)/.exec(command.at(-1) ?? '') ?? [];
+    const [, library] = /name=(\S+)/.exec(command.at(-1) ?? '') ?? [];
     return { what: 'function libraries, which need Redis 7', name: library };
   }
 
@@ -74,7 +74,6 @@ export class TargetFit {
         `database ${key} has keys, but those of ${label} end at ${databaseCount - 1}; move them to a lower one with SWAPDB or MOVE`,
       );
     }
-    if (!isNode) return;
     const bytes = bytesOfWords(words);
     this.#stringBytes = name === 'APPEND' || name === 'SET' ? this.#stringBytes + bytes : 0;
     const isTooLarge =
@@ -82,15 +81,17 @@ export class TargetFit {
       command.length > requestLimits.argumentCountMax ||
       command.some(({ length }) => length > valueBytesMax) ||
       bytes + key.length > commandBytesMax;
-    if (isTooLarge) {
+    if (isNode && isTooLarge) {
       throw copyError(
         `${quotedName(key)} holds a value that is too large for ${label}, which takes ${mebibytes(valueBytesMax)} and ${requestLimits.argumentCountMax} words; delete or split it`,
       );
     }
-    if (storingCommands.has(name)) this.#valueBytes += bytes;
-    if (memoryBytesMax === null || this.#valueBytes <= memoryBytesMax) return;
+    // Redis encodes collections compactly, so only its strings are sure to need their full size.
+    if (isNode ? storingCommands.has(name) : this.#stringBytes > 0) this.#valueBytes += bytes;
+    if (name === 'DEL') this.#valueBytes += key.length + (isNode ? nodeKeyBytes : 0);
+    if (this.#valueBytes <= memoryBytesMax) return;
     throw copyError(
-      `the data is larger than the ${mebibytes(memoryBytesMax)} that ${label} may hold; see --max-memory of leto-cluster up`,
+      `the data is larger than the ${mebibytes(memoryBytesMax)} that ${label} may hold; ${isNode ? 'see --max-memory of leto-cluster up' : 'raise its maxmemory'}`,
     );
   }
 }

@@ -2,8 +2,8 @@
 
 import type { ByteString } from '../../core/base/index.js';
 import type { RespReply } from '../../node/client/index.js';
-import { KeyChanged } from './key-replies.js';
 import { replyItems, replyText } from './replies.js';
+import { KeyChanged } from './responder.js';
 import { bytesOfWords, type CommandWords, pieceBytesMax } from './steps.js';
 
 /** A key with its type and length, measured just before its value is read. */

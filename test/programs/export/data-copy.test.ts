@@ -38,7 +38,8 @@ test('an argument is a URL or a file, and what may be a mistyped URL is neither'
 /** Reads the key `k` from a server that answers each command with the next of its replies, and then with the last. */
 async function stepsFrom(replies: Record<string, RespReply[]>): Promise<CopyStep[]> {
   const answer = ([name = '']: readonly string[]) => {
-    const left = replies[name] ?? [errorReply('ERR unknown command')];
+    const isLength = /LEN$|^EXISTS$/.test(name);
+    const left = replies[name] ?? [isLength ? integerReply(1) : errorReply('ERR unknown command')];
     return (left.length > 1 ? left.shift() : left[0]) as RespReply;
   };
   const reader = await KeyReader.of({ label: 'a server', askAll: async (all) => all.map(answer) });

@@ -2,7 +2,11 @@
 
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { connect, createServer } from 'node:net';
 import { Redis } from 'ioredis';
+import { encodeRequest, RequestDecoder, requestLimits } from '../../../src/node/resp/index.js';
+import { RedisServer } from '../../../src/programs/export/index.js';
 import { reservePorts } from '../../helpers/ports.js';
 import { Program } from '../../helpers/program.js';
 import { atEnd, type Ending, endWithTest, temporaryFolder } from '../../helpers/resources.js';
@@ -39,6 +43,35 @@ export async function startRedis(t: Ending, ...flags: string[]): Promise<TestSer
   const server = serverAt(t, port);
   await server.client.ping();
   return server;
+}
+
+export async function openServer(t: Ending, port: number, label = 'it'): Promise<RedisServer> {
+  const login = { user: null, password: null, passwordAlias: null, tls: null };
+  const advice = { password: '', tls: '' };
+  const server = await RedisServer.open({ host: '127.0.0.1', port, label, advice, ...login });
+  atEnd(t, () => server.close());
+  return server;
+}
+
+/** Returns the command to send in place of `line`, or null to send that. */
+export type Rewrite = (line: string) => Promise<string[] | null> | string[] | null;
+
+/** Starts a proxy that changes commands, as a hosted service may, and returns its port. */
+export async function startProxy(t: Ending, serverPort: number, rewrite: Rewrite): Promise<number> {
+  const proxy = createServer({ noDelay: true }, (client) => {
+    const server = connect({ port: serverPort, host: '127.0.0.1', noDelay: true });
+    server.on('error', () => {}).pipe(client);
+    const decoder = new RequestDecoder(requestLimits);
+    const relay = async (chunk: Buffer) => {
+      for (const words of decoder.decode(chunk).requests)
+        server.write(encodeRequest((await rewrite(words.join(' '))) ?? words), 'latin1');
+    };
+    const close = () => server.destroy();
+    client.forEach(relay).then(close, close);
+  });
+  const port = await reservePorts(1);
+  await once(endWithTest(t, proxy).listen(port, '127.0.0.1'), 'listening');
+  return port;
 }
 
 export async function startProgram(t: Ending, ...flags: string[]) {

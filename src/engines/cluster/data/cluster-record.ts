@@ -2,7 +2,7 @@
 
 import { link, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { checkFormatVersion, decodeText, LetoError } from '../../../core/base/index.js';
+import { checkFormatVersion, decodeText, jsonFields, LetoError } from '../../../core/base/index.js';
 import { isValidName } from '../../../core/control/index.js';
 import {
   deleteFile,
@@ -52,14 +52,9 @@ export interface ClusterRecord {
 export async function readFields(path: string): Promise<Partial<ClusterRecord> | null> {
   const file = join(path, recordName);
   if (!pathExists(file)) return null;
-  try {
-    // Accept smart quotes: users may write this file by hand (see `repairAdvice`), and TextEdit inserts them.
-    const text = decodeText(readUserFile(file, recordKind).bytes).replace(/[\u201c-\u201e]/g, '"');
-    return { ...JSON.parse(text) };
-  } catch (error) {
-    if (error instanceof SyntaxError) return {};
-    throw error;
-  }
+  // Accept smart quotes: users may write this file by hand (see `repairAdvice`), and TextEdit inserts them.
+  const text = decodeText(readUserFile(file, recordKind).bytes).replace(/[\u201c-\u201e]/g, '"');
+  return jsonFields(text);
 }
 
 /** @throws {LetoError} LETO_DATA_DAMAGED, or LETO_DATA_FOREIGN for a newer version */
@@ -94,7 +89,7 @@ export async function repairAdvice(path: string): Promise<string> {
   const nodes: string[] = [];
   const clusterIds = new Set<unknown>();
   for (const name of (await listContent(path)).sort()) {
-    const text = await readFile(join(path, name, 'node.json'), 'utf8').catch((error) =>
+    const text = await readFile(join(path, name, 'node.json')).then(decodeText, (error) =>
       isMissing(error) ? '' : null,
     );
     // Give no advice if a node.json is unreadable, because the suggested cluster.json would omit that node.

@@ -8,7 +8,13 @@ import { openSync } from 'node:fs';
 import { readdir, readFile, writeFile } from 'node:fs/promises';
 import type { Socket } from 'node:net';
 import { join } from 'node:path';
-import { badOption, checkFormatVersion, LetoError } from '../../../core/base/index.js';
+import {
+  badOption,
+  checkFormatVersion,
+  decodeText,
+  jsonFields,
+  LetoError,
+} from '../../../core/base/index.js';
 import {
   checkPathNames,
   codeOrMessageOf,
@@ -178,9 +184,9 @@ type Fields = Partial<HomeRecord & { formatVersion: number }>;
 async function readFields(name: string): Promise<Fields> {
   const file = join(clusterHome(name), recordName);
   try {
-    return { ...JSON.parse(await readFile(file, 'utf8')) };
+    return jsonFields(decodeText(await readFile(file)));
   } catch (error) {
-    if (isMissing(error) || error instanceof SyntaxError) return {};
+    if (isMissing(error)) return {};
     throw unusableError(file, 'read', error);
   }
 }

@@ -3,7 +3,14 @@
  * running checksum of the snapshot through that chunk, and a flag byte that is 1 for the last chunk.
  */
 
-import { crc32c, LetoError } from '../../../core/base/index.js';
+import {
+  crc32c,
+  decodeText,
+  describeConversion,
+  jsonFields,
+  LetoError,
+  lineEndAdvice,
+} from '../../../core/base/index.js';
 import type { LogIndex, Term } from '../../../core/raft/index.js';
 
 /** The version of the backup file format. The snapshot inside is versioned separately. */
@@ -40,9 +47,15 @@ export function encodeHeader(header: BackupHeader): string {
 }
 
 /** @throws {LetoError} LETO_DATA_FOREIGN for an unknown format or version, LETO_DATA_DAMAGED for a bad checksum */
-export function decodeHeader(path: string, line: string): BackupHeader {
-  const { checksum, ...content } = parseObject(line);
-  if (content.format !== formatName) throw notBackup(path);
+export function decodeHeader(path: string, start: Buffer): BackupHeader {
+  const { checksum, ...content } = jsonFields(start.toString('utf8', 0, start.indexOf('\n')));
+  if (content.format !== formatName) {
+    const isBackup = decodeText(start).startsWith(`{"format":"${formatName}"`);
+    const conversion = isBackup && describeConversion(start, '\n');
+    throw conversion
+      ? new LetoError('LETO_DATA_DAMAGED', `can't restore ${path}: ${conversion}`)
+      : notBackup(path);
+  }
   if (checksum !== checksumOf(content)) throw damagedBackup(path, 'its first line was changed');
   const { formatVersion: found } = content;
   if (found === formatVersion) return content as unknown as BackupHeader;
@@ -51,14 +64,6 @@ export function decodeHeader(path: string, line: string): BackupHeader {
     `${path} has format version ${found}, but this program reads only version ${formatVersion}; ` +
       `a newer version wrote it, so use leto ${content.writtenBy} or a later one`,
   );
-}
-
-function parseObject(line: string): Record<string, unknown> {
-  try {
-    return Object(JSON.parse(line));
-  } catch {
-    return {};
-  }
 }
 
 function checksumOf(content: object): number {
@@ -81,12 +86,12 @@ export function decodeChunkHead(head: Buffer): ChunkHead | null {
   return { length, checksum: head.readUInt32BE(4), isLast: flag === 1 };
 }
 
-export function notBackup(path: string): LetoError {
+function notBackup(path: string): LetoError {
   const message = `${path} is not a backup; give a file that leto -backup or leto-cluster backup wrote`;
   return new LetoError('LETO_DATA_FOREIGN', message);
 }
 
 export function damagedBackup(path: string, what: string): LetoError {
-  const message = `${path} is damaged: ${what}; nothing was restored; use another copy or an older backup`;
+  const message = `${path} is damaged: ${what}; nothing was restored; use another copy or an older backup; ${lineEndAdvice}`;
   return new LetoError('LETO_DATA_DAMAGED', message);
 }

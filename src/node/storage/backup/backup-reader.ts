@@ -1,8 +1,9 @@
 /** Reads a backup file chunk by chunk, verifying its checksums. */
 
 import { type FileHandle, open } from 'node:fs/promises';
-import { crc32c, LetoError } from '../../../core/base/index.js';
+import { crc32c } from '../../../core/base/index.js';
 import type { SnapshotChunk } from '../../../core/raft/index.js';
+import { orUnreadable, readPart } from '../../platform/index.js';
 import {
   type BackupHeader,
   chunkHeadBytes,
@@ -10,10 +11,7 @@ import {
   decodeChunkHead,
   decodeHeader,
   headerBytesMax,
-  notBackup,
 } from './backup-format.js';
-
-const lineEnd = 0x0a;
 
 export class BackupReader {
   readonly header: BackupHeader;
@@ -30,15 +28,10 @@ export class BackupReader {
 
   /** @throws {LetoError} LETO_FILE_UNREADABLE; LETO_DATA_FOREIGN or LETO_DATA_DAMAGED for a bad backup header */
   static async open(path: string): Promise<BackupReader> {
-    const file = await open(path, 'r').catch((error) => {
-      throw unreadable(path, error);
-    });
+    const file = await orUnreadable(path, open(path, 'r'));
     try {
-      const start = await readAt(path, file, 0, headerBytesMax);
-      const length = start.indexOf(lineEnd);
-      if (length < 0) throw notBackup(path);
-      const header = decodeHeader(path, start.toString('utf8', 0, length));
-      return new BackupReader(path, file, header, length + 1);
+      const start = await readPart(path, file, 0, headerBytesMax);
+      return new BackupReader(path, file, decodeHeader(path, start), start.indexOf('\n') + 1);
     } catch (error) {
       await file.close();
       throw error;
@@ -61,7 +54,7 @@ export class BackupReader {
         throw damagedBackup(this.#path, `the checksum of chunk ${number} is wrong`);
       position += chunkHeadBytes + length;
       previous = checksum;
-      if (isLast && (await readAt(this.#path, this.#file, position, 1)).length > 0)
+      if (isLast && (await readPart(this.#path, this.#file, position, 1)).length > 0)
         throw damagedBackup(this.#path, 'bytes follow its end');
       yield { number, data: bytes.toString('latin1'), checksum, isLast };
       if (isLast) return;
@@ -73,34 +66,8 @@ export class BackupReader {
   }
 
   async #readWhole(position: number, length: number): Promise<Buffer> {
-    const bytes = await readAt(this.#path, this.#file, position, length);
+    const bytes = await readPart(this.#path, this.#file, position, length);
     if (bytes.length < length) throw damagedBackup(this.#path, 'its end is missing');
     return bytes;
   }
-}
-
-/** Reads `length` bytes, or fewer if the file ends first. */
-async function readAt(
-  path: string,
-  file: FileHandle,
-  position: number,
-  length: number,
-): Promise<Buffer> {
-  const buffer = Buffer.alloc(length);
-  let at = 0;
-  try {
-    while (at < length) {
-      const { bytesRead } = await file.read(buffer, at, length - at, position + at);
-      if (bytesRead === 0) break;
-      at += bytesRead;
-    }
-  } catch (error) {
-    throw unreadable(path, error);
-  }
-  return buffer.subarray(0, at);
-}
-
-function unreadable(path: string, error: unknown): LetoError {
-  const { code } = error as NodeJS.ErrnoException;
-  return new LetoError('LETO_FILE_UNREADABLE', `can't read ${path} (${code}); check the name`);
 }

@@ -7,7 +7,7 @@
 import { readdirSync } from 'node:fs';
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { ByteString } from '../../../core/base/index.js';
+import { type ByteString, decodeText, describeConversion } from '../../../core/base/index.js';
 import { damaged, toBuffer, toByteString } from '../../codec/index.js';
 import { dataDamaged, toReadError } from '../data-errors.js';
 import { checkFileVersion } from '../files/file-version.js';
@@ -97,8 +97,9 @@ class LatestRecords {
 
 function readCurrent(file: Buffer): string {
   const [, name] = /^(MANIFEST-\d+)\n$/.exec(toByteString(file)) ?? [];
-  if (name === undefined) throw damaged('it names no MANIFEST');
-  return name;
+  if (name !== undefined) return name;
+  const isConverted = /^MANIFEST-\d+\n$/.test(decodeText(file));
+  throw damaged((isConverted && describeConversion(file, '\n')) || 'it names no MANIFEST');
 }
 
 function fileName(number: number, ending: string): string {

@@ -6,6 +6,7 @@
 import { type FileHandle, open, rm } from 'node:fs/promises';
 import {
   checkFormatVersion,
+  jsonFields,
   LetoError,
   type TextEncoding,
   textFormOf,
@@ -74,22 +75,14 @@ export class SavedFigures {
 function readLatest(file: string, text: string): BenchReport | null {
   const line = text.trimEnd().split('\n').at(-1);
   if (!line) return null;
-  const { formatVersion: version, ...report } = fieldsOf(line);
+  const { formatVersion: version, ...report } = jsonFields(line);
   checkFormatVersion(
     file,
     version,
     formatVersion,
     'upgrade leto-cluster, or choose another --save',
   );
-  if (Array.isArray(report.throughput)) return report as BenchReport;
+  if (Array.isArray(report.throughput)) return report as unknown as BenchReport;
   const message = `${file} holds something else than the figures of bench; choose another --save`;
   throw new LetoError('LETO_FILE_UNREADABLE', message);
-}
-
-function fieldsOf(line: string): Partial<BenchReport & { formatVersion: number }> {
-  try {
-    return { ...JSON.parse(line) };
-  } catch {
-    return {};
-  }
 }

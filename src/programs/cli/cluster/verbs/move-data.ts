@@ -103,7 +103,7 @@ class Move {
     const source =
       typeof other === 'string'
         ? this.#keep(await ExportReader.open(other))
-        : ServerSource.live(other);
+        : new ServerSource(other, other.clockAheadMs);
     await cluster.reconnect();
     return [source, await ServerTarget.open(cluster, this.#flags.force ?? false)] as const;
   }
@@ -115,13 +115,11 @@ class Move {
     const state = new FrozenState("the cluster's snapshot");
     const { takenAt } = await backupMember(this.#access, state, version).catch((error) => {
       if (!(error instanceof LetoError)) throw error;
-      throw new LetoError(
-        error.code,
-        error.message.replace('no backup was taken', 'nothing was exported'),
-      );
+      const message = error.message.replace('no backup was taken', 'nothing was exported');
+      throw new LetoError(error.code, message);
     });
     state.setDate(logStartMs, Date.parse(takenAt) + cluster.clockAheadMs);
-    return ServerSource.frozen(state, cluster.clockAheadMs);
+    return new ServerSource(state, cluster.clockAheadMs);
   }
 
   #keep<T extends { close(): unknown }>(opened: T): T {

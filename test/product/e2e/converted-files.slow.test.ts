@@ -1,0 +1,108 @@
+/** Every kind of file that the programs read, after git or an editor converted it: it is read, or the cause is named. */
+
+import assert from 'node:assert/strict';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { readFields, repairAdvice } from '../../../src/engines/cluster/data/cluster-record.js';
+import { SavedFailures } from '../../../src/lab/grader/saved-failures.js';
+import { BackupReader, verifyFolder } from '../../../src/node/storage/index.js';
+import { findLesson } from '../../../src/programs/cli/cluster/lesson/lesson-files.js';
+import { SavedFigures } from '../../../src/programs/cli/cluster/measure/saved-figures.js';
+import { withConfigFile } from '../../../src/programs/cli/leto/config-file.js';
+import { readPassword, readSecret } from '../../../src/programs/cli/shell/secret-files.js';
+import { readPem } from '../../../src/programs/cli/shell/tls-files.js';
+import { ExportReader } from '../../../src/programs/export/index.js';
+import { reservePorts } from '../../helpers/ports.js';
+import { Program } from '../../helpers/program.js';
+import { fixtureBytes } from '../releases/format-fixtures.js';
+
+/** Each conversion, of bytes as Latin-1, and the words that name it. */
+const conversions: [(bytes: string) => string, RegExp][] = [
+  [(bytes) => bytes.replaceAll('\r\n', '\n'), /line ends/],
+  [(bytes) => bytes.replace(/\r?\n/g, '\r\n'), /line ends/],
+  [(bytes) => bytes.replace(/\r?\n/g, '\r'), /line ends/],
+  [(bytes) => `\xef\xbb\xbf${bytes}`, /byte order mark/],
+  [
+    (bytes) => Buffer.from(`\ufeff${Buffer.from(bytes, 'latin1')}`, 'utf16le').toString('latin1'),
+    /UTF-16/,
+  ],
+];
+const binaryFile = /^(export|backup)$|CURRENT$/;
+
+const givenFiles = {
+  settings: fixtureBytes('eeee35a', 'leto.conf'),
+  figures: fixtureBytes('eeee35a', 'figures.jsonl'),
+  'lesson.md': fixtureBytes('e392ced', 'lesson-figure-8.md'),
+  'election.html': fixtureBytes('e392ced', 'failure.html.gz'),
+  password: 'sesame\n',
+  secret: 'a secret of this test\n',
+  pem: '-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n',
+};
+
+type Run = (...words: string[]) => Promise<string>;
+
+function readersIn(folder: string, run: Run): Record<string, (file: string) => unknown> {
+  const data = join(folder, 'data');
+  const typed = ({ value, alias }: ReturnType<typeof readSecret>) => alias ?? value;
+  return {
+    export: async (file) => {
+      const reader = await ExportReader.open(file);
+      return reader.countKeys().finally(() => reader.close());
+    },
+    backup: async (file) => {
+      const reader = await BackupReader.open(file);
+      return reader
+        .chunks()
+        .next()
+        .finally(() => reader.close());
+    },
+    figures: async (file) => {
+      const figures = await SavedFigures.open(file);
+      return figures.close().then(() => figures.latest);
+    },
+    recording: (file) => run('replay', file, '--json'),
+    settings: (file) => withConfigFile(new Map([['config', file]])),
+    'lesson.md': (file) => JSON.stringify(findLesson(file)),
+    'election.html': () => new SavedFailures(folder, assert.fail).read('election'),
+    password: (file) => typed(readPassword(file, 'flag')),
+    secret: (file) => typed(readSecret(file, 'flag')),
+    pem: (file) => readPem(file, 'flag'),
+    'home/default/home.json': () => run('ps', '--json'),
+    'data/cluster.json': () => readFields(data),
+    'data/n1/node.json': () => Promise.all([verifyFolder(join(data, 'n1')), repairAdvice(data)]),
+    'data/n1/raft-log/CURRENT': () => verifyFolder(join(data, 'n1')),
+  };
+}
+
+test('a converted text file is read, and a converted binary file is refused with the cause', async (t) => {
+  const program = Program.create(t);
+  const at = (name: string) => join(program.home, name);
+  const run: Run = async (...words) => {
+    const { code, stdout, stderr } = await program.run(...words);
+    assert.equal(code, 0, stderr);
+    return stdout;
+  };
+  const places = ['--data-dir', at('data'), '--record', at('recording')];
+  await run('up', '-d', '-n', '1', '-p', `${await reservePorts(1)}`, ...places);
+  await run('send', 'leader', 'set', 'lines', 'one\ntwo\r\n');
+  for (const verb of ['export', 'backup']) await run(verb, at(verb));
+  await run('down');
+  for (const [name, bytes] of Object.entries(givenFiles))
+    writeFileSync(at(name), bytes, { mode: 0o600 });
+
+  for (const [name, reader] of Object.entries(readersIn(program.home, run))) {
+    await t.test(name, async () => {
+      const read = async () => reader(at(name));
+      const [original, expected] = [readFileSync(at(name), 'latin1'), await read()];
+      assert.ok(expected);
+      for (const [convert, cause] of conversions) {
+        writeFileSync(at(name), convert(original), 'latin1');
+        if (binaryFile.test(name) && convert(original) !== original)
+          await assert.rejects(read, cause);
+        else assert.deepEqual(await read(), expected, `${convert}`);
+      }
+      writeFileSync(at(name), original, 'latin1');
+    });
+  }
+});

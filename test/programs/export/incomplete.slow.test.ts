@@ -1,0 +1,177 @@
+/** What a copy cannot read or verify is refused or named, whatever words the server has for it. */
+
+import assert from 'node:assert/strict';
+import { type TestContext, test } from 'node:test';
+import { DataCopy, ServerSource, ServerTarget } from '../../../src/programs/export/index.js';
+import { until } from '../../helpers/leto.js';
+import { reservePorts } from '../../helpers/ports.js';
+import { missing } from '../../helpers/tools.js';
+import { openServer, type Rewrite, startProgram, startProxy, startRedis } from './servers.js';
+
+const skip = missing('redis-server');
+const options = { skipsUnsupported: false, onProgress: () => {} };
+const exact = /^copied 2$/;
+const changed = /^copied 2; it changed while/;
+const unverified = /^copied 2; it does not show whether it changed/;
+const refused = (why: string) => new RegExp(`${why}.*; the target was not changed$`);
+const library = "#!lua\tname=shop\nredis.register_function('one',function()end)";
+
+/** Returns the number of keys and the warnings, or the error. */
+async function copy(t: TestContext, from: number, to: number): Promise<string> {
+  try {
+    const source = new ServerSource(await openServer(t, from), 0);
+    const target = await ServerTarget.open(await openServer(t, to, 'the target'), true);
+    const { keys, warnings } = await new DataCopy(source, target, options).run();
+    return [`copied ${keys}`, ...warnings].join('; ');
+  } catch (error) {
+    return String(error);
+  }
+}
+
+function denying(pattern: RegExp): Rewrite {
+  const denial = ['EVAL', "return {err='ERR not in your plan'}", '0'];
+  return (line) => (pattern.test(line) ? denial : null);
+}
+
+interface Case {
+  /** Commands for the source and the target before the copy, and for the source in the middle of it. */
+  readonly source?: string;
+  readonly target?: string;
+  readonly meanwhile?: string;
+  readonly proxy?: Rewrite;
+  readonly says: RegExp;
+}
+
+const otherDatabase = 'MOVE a 3';
+const cases: Record<string, Case> = {
+  'a save': { meanwhile: 'SAVE', says: exact },
+  'a write and a save': { meanwhile: 'SET a 2; SAVE', says: changed },
+  'a write, a save and a reset': { meanwhile: 'SET a 2; SAVE; CONFIG RESETSTAT', says: changed },
+  'a write without statistics': { meanwhile: 'SET a 2', proxy: denying(/^INFO c/), says: changed },
+  'a save without statistics': { meanwhile: 'SAVE', proxy: denying(/^COMMAND/), says: unverified },
+  'no INFO': { proxy: denying(/^INFO/), says: unverified },
+  'no INFO or HELLO': { proxy: denying(/^(INFO|HELLO)/), says: /whether it is a replica/ },
+  'no optional commands': {
+    proxy: denying(/^(RAFT|HELLO|CONFIG|SELECT|FUNCTION|FT|HPTTL|PEXPIRETIME|TIME|MEMORY|COMMAND)/),
+    says: exact,
+  },
+  'a forbidden database': {
+    source: otherDatabase,
+    proxy: denying(/^SELECT [^0]/),
+    says: refused('"db3"'),
+  },
+  'no SELECT or INFO': {
+    source: otherDatabase,
+    proxy: denying(/^(SELECT|INFO)/),
+    says: refused('databases from 1 on'),
+  },
+  'hidden functions': {
+    source: `FUNCTION LOAD ${library}`,
+    proxy: denying(/^FUNCTION/),
+    says: refused('functions'),
+  },
+  'hidden TTLs of fields': {
+    proxy: (line) =>
+      line === 'INFO' ? ['ECHO', 'db0:keys=2,expires=0,subexpiry=1'] : denying(/^HPTTL/)(line),
+    says: refused('TTLs of hash fields'),
+  },
+  'no SCAN': { proxy: denying(/^SCAN/), says: refused('refused SCAN') },
+  'no LLEN': { proxy: denying(/^LLEN/), says: refused('refused LLEN') },
+  'a filtered SCAN': {
+    proxy: (line) => (line.startsWith('SCAN') ? [...line.split(' '), 'MATCH', 'a'] : null),
+    says: refused('did not yield all'),
+  },
+  'a shortened stream': {
+    source: 'DEL b; XADD b * f 1; XADD b * f 2',
+    proxy: (line) => (line.startsWith('XRANGE') ? line.split(' ').with(-1, '1') : null),
+    says: changed,
+  },
+  'an expired key': {
+    source: 'DEBUG SET-ACTIVE-EXPIRE 0; SET c 1 PX 1; DEBUG SLEEP 0.01',
+    says: exact,
+  },
+  'another process behind the address': {
+    proxy: (line) => (line === 'INFO' ? ['ECHO', `run_id:${process.hrtime.bigint()}`] : null),
+    says: refused('restarted'),
+  },
+  'a forbidden key': { source: 'ACL SETUSER default resetkeys ~a', says: refused('NOPERM') },
+  'a key that the target forbids': {
+    target: 'ACL SETUSER default resetkeys ~a',
+    says: refused('DEL of "b"'),
+  },
+  'a command that the target forbids': {
+    target: 'ACL SETUSER default -rpush',
+    says: refused('RPUSH of "b"'),
+  },
+  'a small target': {
+    source: 'SETRANGE a 9000000 x',
+    target: 'CONFIG SET maxmemory 8mb',
+    says: refused('maxmemory'),
+  },
+};
+
+for (const [name, { source, target, meanwhile, proxy, says }] of Object.entries(cases)) {
+  test(`a copy with ${name}`, { skip }, async (t) => {
+    const [from, to] = [await startRedis(t, '--enable-debug-command', 'yes'), await startRedis(t)];
+    const run = async ({ client }: typeof from, lines = 'PING') => {
+      for (const [command = '', ...words] of lines.split('; ').map((line) => line.split(' ')))
+        await client.call(command, ...words);
+    };
+    await run(from, 'SET a 1; RPUSH b 1');
+    await Promise.all([run(from, source), run(to, target)]);
+    let scans = 0;
+    const port = await startProxy(t, from.port, async (line) => {
+      if (line.startsWith('SCAN') && ++scans === 2) await run(from, meanwhile);
+      return proxy?.(line) ?? null;
+    });
+    const outcome = await copy(t, port, to.port);
+    assert.match(outcome, says);
+    assert.equal(await to.client.dbsize(), outcome.startsWith('copied') ? '2' : '0');
+  });
+}
+
+test('a replica is named, and refused unless its link is known to be up', { skip }, async (t) => {
+  const master = await startRedis(t, '--repl-diskless-sync', 'no');
+  const [replica, to] = [await startRedis(t), await startRedis(t)];
+  const deadPort = await reservePorts(1);
+  await master.client.set('a', 1);
+  await replica.client.replicaof('127.0.0.1', deadPort);
+  assert.match(await copy(t, replica.port, to.port), refused('master is down'));
+  await replica.client.replicaof('127.0.0.1', master.port);
+  await until(async () => (await replica.client.info()).includes('master_link_status:up'));
+  assert.match(await copy(t, replica.port, to.port), /^copied 1; it is a replica/);
+  const silent = await startProxy(t, replica.port, denying(/^INFO/));
+  assert.match(await copy(t, silent, to.port), refused('not shown by INFO'));
+  const breaking = await startProxy(t, replica.port, async (line) => {
+    if (line.startsWith('SCAN')) await replica.client.replicaof('127.0.0.1', deadPort);
+    return null;
+  });
+  assert.match(await copy(t, breaking, to.port), refused('master is down'));
+});
+
+test('a shard is refused even without INFO and HELLO', { skip }, async (t) => {
+  const busPort = `${await reservePorts(1)}`;
+  const shard = await startRedis(t, '--cluster-enabled', 'yes', '--cluster-port', busPort);
+  const port = await startProxy(t, shard.port, denying(/^(INFO|HELLO)/));
+  await assert.rejects(openServer(t, port), /node of a Redis Cluster/);
+});
+
+test('a leto follower yields current data or none, even with local reads', { skip }, async (t) => {
+  const { succeeds, cluster, secondPort } = await startProgram(t, '--reads', 'local');
+  const to = await startRedis(t);
+  await succeeds('transfer', 'n1');
+  await cluster.client.mset('a', 1, 'b', 1);
+  assert.match(await copy(t, secondPort, to.port), exact);
+  await succeeds('isolate', 'n2');
+  await cluster.client.set('c', 1);
+  assert.match(await copy(t, secondPort, to.port), /^copied 3$|the target was not changed$/);
+});
+
+test('many small keys that cannot fit a cluster are refused first', { skip }, async (t) => {
+  const { cluster } = await startProgram(t, '-n', '1', '--max-memory', '1mb');
+  const from = await startRedis(t, '--enable-debug-command', 'yes');
+  await from.client.call('debug', 'populate', 7400);
+  assert.equal(await copy(t, from.port, cluster.port), 'copied 7400');
+  await from.client.call('debug', 'populate', 7700);
+  assert.match(await copy(t, from.port, cluster.port), refused('--max-memory'));
+});
