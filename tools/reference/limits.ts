@@ -48,6 +48,7 @@ const cluster: readonly Row[] = [
     time(requestTimeoutMs),
     'A write is answered `UNCERTAIN`, a read `not leader`.',
   ],
+  ['Wait for a leader on the primary port', time(limits.primaryWaitMsMax), closed],
   ['Uncommitted entries on the leader', bytes(uncommittedBytesMax), 'Writes are answered `BUSY`.'],
   [
     'Wait for a membership change or a transfer',

@@ -237,6 +237,7 @@ export {
   leaderOf,
   type NodeState,
   type NodeView,
+  servingLeaderOf,
   type Telemetry,
   termOf,
   whyNotReady,

@@ -9,6 +9,7 @@ export { createClusterData } from './data/new-cluster-data.js';
 export { checkDescriptors } from './descriptor-need.js';
 export type { ClusterEngine } from './engine.js';
 export { LocalCluster } from './local-cluster.js';
+export { connectToLeader, delay, findLeader } from './primary/leader-connection.js';
 export { ControlClient } from './socket/control-client.js';
 export { ControlServer } from './socket/control-server.js';
 export {

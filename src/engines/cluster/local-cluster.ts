@@ -28,11 +28,12 @@ import { packageFile } from '../../node/platform/index.js';
 import { allDone } from './all-done.js';
 import { ClusterVerbs, type MetNodes } from './cluster-verbs.js';
 import type { ClusterEngine } from './engine.js';
+import { PrimaryPort } from './primary/primary-port.js';
 import { startSentinelEngine } from './sentinel/sentinel-engine.js';
 import { startSupervisor } from './supervisor.js';
 import type { Threads } from './threads/threads.js';
 import { waitUntil, waitUntilCaughtUp } from './wait-until.js';
-import { sharedNowMs } from './watch/board.js';
+import { type Board, sharedNowMs } from './watch/board.js';
 
 /** The entry scripts of the workers. Even tests use these bundled builds, because they load much faster. */
 const defaultThreads: Threads = {
@@ -60,6 +61,7 @@ export class LocalCluster extends ClusterVerbs implements HostedCluster {
   readonly #engine: ClusterEngine;
   readonly #planner: Planner;
   readonly #intentListeners = new Set<(intent: Intent, given: Intent) => void>();
+  #primaryPort: PrimaryPort | null = null;
   #closing: Promise<void> | null = null;
   #isForced = false;
 
@@ -81,7 +83,26 @@ export class LocalCluster extends ClusterVerbs implements HostedCluster {
   ): Promise<LocalCluster> {
     const plan = planCluster(options);
     const start = engineStarts[plan.engine];
-    return new LocalCluster(await start(plan, { ...defaultThreads, ...threads }));
+    const cluster = new LocalCluster(await start(plan, { ...defaultThreads, ...threads }));
+    if (plan.primaryPort === null) return cluster;
+    cluster.#primaryPort = new PrimaryPort(cluster.board);
+    try {
+      await cluster.#primaryPort.open(plan.primaryPort);
+      return cluster;
+    } catch (error) {
+      await cluster.close({ force: true });
+      throw error;
+    }
+  }
+
+  /** @internal */
+  get board(): Board {
+    return this.#engine.board;
+  }
+
+  /** @internal */
+  get primaryPort(): PrimaryPort | null {
+    return this.#primaryPort;
   }
 
   get name(): string {
@@ -258,7 +279,7 @@ export class LocalCluster extends ClusterVerbs implements HostedCluster {
 
   async #close(): Promise<void> {
     this.#engine.board.close();
-    await this.#engine.close(this.#isForced);
+    await this.#engine.close(this.#isForced).finally(() => this.#primaryPort?.close());
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

@@ -6,7 +6,7 @@
 
 import { connect, createServer, type Server, type Socket } from 'node:net';
 import { type FaultyLink, isLinkCut, type NodeId } from '../../core/control/index.js';
-import { listen } from '../../node/platform/index.js';
+import { listen, relay } from '../../node/platform/index.js';
 import { type RedisMember, redisHost, sentinelIdOf } from './config-files.js';
 
 /** How much of a connection's start is searched for the handshake that identifies a replica or a Sentinel. */
@@ -67,22 +67,8 @@ export class RelayedNetwork {
       call.from = this.#callerOf(greeting);
       if (this.isCut(call.from, call.to)) cut(call);
     });
-    for (const [from, to] of [
-      [caller, program],
-      [program, caller],
-    ] as const) {
-      from.on('data', (chunk) => {
-        if (!call.isCut && !to.write(chunk)) from.pause();
-      });
-      to.on('drain', () => from.resume());
-      from.on('error', () => {});
-      from.on('end', () => to.end());
-      // Flush before closing: as with real TCP, bytes that a process wrote before it was killed still arrive.
-      from.on('close', () => {
-        to.resume().end(() => to.destroy());
-        this.#calls.delete(call);
-      });
-    }
+    caller.once('close', () => this.#calls.delete(call));
+    relay(caller, program, () => !call.isCut);
   }
 
   #callerOf(greeting: string): NodeId | null {

@@ -26,6 +26,7 @@ export { nativeBuildAdvice, nativePathLengthMax, nativeTarget } from './native-c
 export { packageFile } from './package-file.js';
 export { ownProcess, stateOfProcess } from './process-name.js';
 export { type ProgramTree, startProgramTree } from './program-tree.js';
+export { relay } from './relay.js';
 export { endingSignals, hasJobControl, reloadSignal } from './signals.js';
 export { checkPathNames, isDevice, writeToDevice } from './special-paths.js';
 export {

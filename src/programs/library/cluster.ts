@@ -3,7 +3,7 @@
  * wait helpers, and faults that last for the duration of a callback.
  */
 
-import type { Redis } from 'ioredis';
+import type { Redis, RedisOptions } from 'ioredis';
 import { badOption, type LetoError } from '../../core/base/index.js';
 import {
   type AnswerTo,
@@ -12,21 +12,22 @@ import {
   type ClusterEvent,
   type ClusterView,
   checkOptionNames,
+  type FollowerMode,
   type Intent,
   isLinkCut,
-  isSupported,
   leaderOf,
   matchName,
   type NodeView,
   type Question,
   resolveNode,
   type Status,
+  servingLeaderOf,
 } from '../../core/control/index.js';
 import type { LocalCluster, MetNodes } from '../../engines/cluster/index.js';
 import { ClusterNode, type NodeOwner } from './cluster-node.js';
 import { DeprecatedMethods, toViewChange, type ViewChange } from './deprecated.js';
 import { eventStream } from './event-stream.js';
-import { followingClient } from './following-client.js';
+import { FollowingClients } from './following-client.js';
 import { toLibraryError } from './library-words.js';
 import { closeCluster, keepAliveDuring, subscribe } from './open-clusters.js';
 
@@ -50,15 +51,17 @@ export interface LeaderWaitOptions extends WaitOptions {
 export class Cluster extends DeprecatedMethods {
   readonly #cluster: LocalCluster;
   readonly #access: ClientAccess;
+  readonly #clients: FollowingClients;
   readonly #owner: NodeOwner;
   /** Maps the result of a fault-injecting method to a function that undoes the fault, which `during` calls. */
   readonly #undos = new WeakMap<MetNodes, () => Promise<void>>();
 
   /** @internal */
-  constructor(cluster: LocalCluster, access: ClientAccess) {
+  constructor(cluster: LocalCluster, access: ClientAccess, follower: FollowerMode) {
     super(cluster);
     this.#cluster = cluster;
     this.#access = access;
+    this.#clients = new FollowingClients(cluster.board, follower);
     this.#owner = {
       verbs: this,
       view: () => this.view(),
@@ -126,7 +129,7 @@ export class Cluster extends DeprecatedMethods {
 
   /**
    * The URL for a new client: that of the leader or, while there is no leader, of the first running node. A client
-   * that uses it does not follow a failover by itself.
+   * that uses it does not follow a failover; `primaryUrl` does.
    */
   get url(): string {
     const view = this.view();
@@ -135,14 +138,34 @@ export class Cluster extends DeprecatedMethods {
   }
 
   /**
-   * Returns a client that follows the leader through every failover, in every `follower` mode. It uses the ioredis
-   * installed in your project, and is disconnected when the cluster closes. Like any ioredis client, it resends
-   * commands that a dead leader did not answer, so an INCR may be applied twice.
-   * @throws {LetoError} LETO_BAD_OPTION when ioredis is not installed
-   * @example await cluster.client().set('greeting', 'hello');
+   * One URL that follows the leader, as that of a managed Redis does. Its connections close when the leader changes.
+   * @throws {LetoError} LETO_BAD_OPTION without the option `primaryPort`
+   * @example process.env.REDIS_URL = cluster.primaryUrl;
    */
-  client(): Redis {
-    return followingClient(this.#cluster, this.#access);
+  get primaryUrl(): string {
+    return this.#urlOf(this.#primaryPort());
+  }
+
+  /**
+   * Lets the next command through `primaryUrl` take effect, and then closes its connection instead of answering.
+   * Commands that only set up or check a connection, such as HELLO and PING, do not count.
+   * @throws {LetoError} LETO_BAD_OPTION without the option `primaryPort`
+   * @example cluster.loseNextReply();
+   */
+  loseNextReply(): void {
+    this.#primaryPort();
+    this.#cluster.primaryPort?.replyLoss.arm();
+  }
+
+  /**
+   * Returns a client that follows the leader through every failover, in every `follower` mode, and keeps its commands
+   * in order. It uses the ioredis installed in your project, passes `options` on to it, and ends with the cluster.
+   * It resends commands that a dead leader did not answer, so an INCR may be applied twice.
+   * @throws {LetoError} LETO_BAD_OPTION when ioredis is not installed, or an option names an address
+   * @example await cluster.client({ keyPrefix: 'shop:' }).set('greeting', 'hello');
+   */
+  client(options: RedisOptions = {}): Redis {
+    return this.#clients.create({ ...this.#access, ...options });
   }
 
   /**
@@ -192,7 +215,7 @@ export class Cluster extends DeprecatedMethods {
     const other = typeof not === 'object' ? not.id : not && matchName(not, ids);
     let leader = '';
     const hasLeader = (view: ClusterView) => {
-      leader = servingLeaderIn(view)?.id ?? '';
+      leader = servingLeaderOf(view)?.id ?? '';
       return leader !== '' && leader !== other;
     };
     const what = other === undefined ? 'a leader' : `a leader other than ${other}`;
@@ -317,6 +340,12 @@ export class Cluster extends DeprecatedMethods {
     await this.close();
   }
 
+  #primaryPort(): number {
+    const { primaryPort } = this.view();
+    if (primaryPort) return primaryPort;
+    throw badOption('the primary port is off; use startCluster({ primaryPort: 0 })');
+  }
+
   #urlOfNode(node: NodeView | undefined): string {
     return this.#urlOf(node?.respPort ?? 0);
   }
@@ -332,19 +361,8 @@ function toWaitOptions<T extends WaitOptions>(options: T | number): Partial<T> {
   return typeof options === 'number' ? ({ timeoutMs: options } as T) : options;
 }
 
-/** Returns the leader if it has committed an entry of its own term and has not been replaced. Otherwise null. */
-function servingLeaderIn(view: ClusterView): NodeView | null {
-  const leader = leaderOf(view);
-  if (!leader?.report) return null;
-  const { termStartIndex, commitIndex, term, voters } = leader.report;
-  // A leader that was cut off may outlive its successor. On Redis, only a failover begins a later term.
-  const later = view.nodes.filter(({ report }) => report?.voter && report.term > term);
-  if (later.length > (isSupported(view, 'raft') ? voters.length / 2 : 0)) return null;
-  return termStartIndex !== null && commitIndex >= termStartIndex ? leader : null;
-}
-
 function hasQuorum(view: ClusterView): boolean {
-  const leader = servingLeaderIn(view);
+  const leader = servingLeaderOf(view);
   if (!leader?.report || view.speed === 0) return false;
   const { voters } = leader.report;
   const following = view.nodes

@@ -1,60 +1,155 @@
 /**
  * A client for tests that follows the leader through failovers. It uses the ioredis installed in the user's project,
- * because this package does not bundle ioredis.
+ * because this package does not bundle ioredis. It relies on neither the timers nor the events of ioredis, which a test's
+ * fake timers hold back.
  */
 
 import { createRequire } from 'node:module';
 import type { Redis, RedisOptions } from 'ioredis';
 import { badOption } from '../../core/base/index.js';
-import { type ClientAccess, isEndOfCluster } from '../../core/control/index.js';
-import type { LocalCluster } from '../../engines/cluster/index.js';
-import { leaderConnector, retryMs } from './leader-connector.js';
-import { UnansweredCommands } from './unanswered-commands.js';
+import { type FollowerMode, isSupported } from '../../core/control/index.js';
+import { type Board, delay } from '../../engines/cluster/index.js';
+import { closedMessage, leaderConnector } from './leader-connector.js';
+import {
+  type Command,
+  nameOf,
+  type QueuedCommand,
+  UnansweredCommands,
+} from './unanswered-commands.js';
 
-/** The errors with which a non-leader rejects a write, depending on the cluster's `follower` option. */
-const notLeading = /^(not leader|READONLY|MOVED|CLUSTERDOWN)/;
+/** The shortest time between two connections of a client. A leader refuses writes throughout a transfer. */
+const reconnectIntervalMs = 20;
+/** How long other clients wait for the subscribers to subscribe on a new leader. */
+const resubscribeMsMax = 1000;
 
-/**
- * Returns a client of the leader. Neither it nor its duplicates keep the process alive or outlive the
- * cluster.
- * @throws {LetoError} LETO_BAD_OPTION when ioredis is not installed
- */
-export function followingClient(cluster: LocalCluster, access: ClientAccess): Redis {
-  const { default: Client, AbstractConnector } = loadIoredis();
+const handshake = /^(hello|auth|select|client|readonly|info|himport)$/;
+const addressOptions = ['host', 'port', 'path', 'sentinels', 'Connector'];
 
-  class FollowingClient extends Client {
-    readonly #unanswered = new UnansweredCommands(this);
+/** The private fields of ioredis 5 and 6 that this client uses. */
+interface Internals {
+  readonly offlineQueue: { unshift(item: QueuedCommand): void };
+  readonly prevCondition?: Redis['condition'];
+  manuallyClosing: boolean;
+  readonly reconnectTimeout: NodeJS.Timeout | null;
+}
 
-    constructor(options: Omit<RedisOptions, 'replyMapping'>) {
-      super(options);
-      // Swallow connection errors: they are expected in a failover, and the client reconnects.
-      this.on('error', () => {});
-      // End the client when the cluster closes, by making one connect fail now. Its own retry may never come, because
-      // the user's test may have mocked the timers.
-      cluster.onEvent((event) => {
-        if (isEndOfCluster(event)) this.connect().catch(() => {});
-      });
-    }
+const internals = (client: Redis) => client as unknown as Internals;
+const atOnce = () => 0;
 
-    override sendCommand(...args: Parameters<Redis['sendCommand']>): unknown {
-      this.#unanswered.add(args[0]);
-      return super.sendCommand(...args);
-    }
+/** Makes the clients of one cluster. Neither they nor their duplicates keep the process alive or outlive the cluster. */
+export class FollowingClients {
+  readonly #board: Board;
+  readonly #follower: FollowerMode;
+  /** The clients that have subscribed at some time. */
+  readonly #subscribers = new Set<Redis>();
 
-    /** Makes duplicates follow the leader too. Libraries duplicate a client for pub/sub and blocking commands. */
-    override duplicate(override?: Partial<RedisOptions>): never {
-      return new FollowingClient({ ...this.options, ...override }) as never;
-    }
+  constructor(board: Board, follower: FollowerMode) {
+    this.#board = board;
+    this.#follower = follower;
   }
 
-  return new FollowingClient({
-    Connector: leaderConnector(AbstractConnector, cluster, access),
-    // The connector itself waits for a leader, so the first attempts need hardly any pause.
-    retryStrategy: (attempt) => (cluster.isClosed ? null : Math.min(2 ** attempt, retryMs)),
-    maxRetriesPerRequest: null,
-    reconnectOnError: ({ message }) => (notLeading.test(message) ? 2 : false),
-    ...access,
-  });
+  /** @throws {LetoError} LETO_BAD_OPTION when ioredis is not installed, or an option names an address */
+  create(options: RedisOptions): Redis {
+    const address = addressOptions.find((name) => name in options);
+    if (address)
+      throw badOption(`client() finds the leader by itself; leave out the option ${address}`);
+    return this.#create({ retryStrategy: atOnce, maxRetriesPerRequest: null, ...options });
+  }
+
+  #create(options: RedisOptions): Redis {
+    const { default: Client, AbstractConnector } = loadIoredis();
+    const unanswered = new UnansweredCommands(() => client.stream.destroy());
+    let interval = Promise.resolve();
+    const Connector = leaderConnector(AbstractConnector, this.#board, {
+      beforeConnect: async () => {
+        await Promise.all([interval, isSubscribed(client) || this.#untilResubscribed()]);
+        interval = delay(reconnectIntervalMs);
+      },
+      onClose: (stream) => {
+        // A client that was made from a copy of this one's options shares the connector.
+        if (stream !== client.stream) return;
+        internals(client).manuallyClosing ||= this.#board.isClosing;
+        requeue(client, unanswered);
+        queueMicrotask(() => reconnect(client));
+      },
+    });
+    const client: Redis = new Client({ ...options, Connector } as object);
+    this.#intercept(client, unanswered);
+    // Libraries duplicate a client for pub/sub and blocking commands.
+    client.duplicate = (override) => this.#create({ ...client.options, ...override }) as never;
+    // Once it has reconnected, ioredis would undo a SELECT that came meanwhile.
+    client.on('select', (select) =>
+      Object.assign(internals(client).prevCondition ?? {}, { select }),
+    );
+    // Connection errors are expected in a failover, and the client reconnects.
+    return client.on('error', () => {});
+  }
+
+  #intercept(client: Redis, unanswered: UnansweredCommands): void {
+    const send = client.sendCommand.bind(client);
+    const laterStream = {
+      isPipeline: true,
+      destination: { redis: client },
+      write: (bytes: string | Buffer) => client.stream.write(bytes),
+    };
+    let prepared: unknown = null;
+    client.sendCommand = (command, pipeline) => {
+      if (nameOf(command).endsWith('subscribe')) this.#subscribers.add(client);
+      unanswered.add(command);
+      if (client.status === 'ready' && client.stream.writable) {
+        if (prepared !== client.stream) this.#keepOrder(send);
+        prepared = client.stream;
+        unanswered.write({ command, select: client.condition?.select ?? 0 });
+      }
+      // In a handshake, ioredis 5 lets commands such as PUBLISH overtake its queue, unless they name a stream.
+      const mustWait = client.status === 'connect' && !handshake.test(command.name);
+      return send(command, pipeline ?? (mustWait ? (laterStream as never) : undefined));
+    };
+  }
+
+  /** Asks the node to refuse all writes that follow a refused one, even if it leads again by then. */
+  #keepOrder(send: Redis['sendCommand']): void {
+    if (!isSupported(this.#board.view, 'raft')) return;
+    const command = new (loadIoredis().Command)('raft', ['follower', this.#follower, 'forwarder']);
+    (send(command) as Promise<unknown>).catch(() => {});
+  }
+
+  /** Lets subscribers reach a new leader first, so that they hear what the other clients publish there. */
+  #untilResubscribed(): Promise<unknown> {
+    const pings = [...this.#subscribers].filter(isSubscribed).map((client) => client.ping());
+    return Promise.race([Promise.allSettled(pings), delay(resubscribeMsMax)]);
+  }
+}
+
+function isSubscribed(client: Redis): boolean {
+  return Boolean((internals(client).prevCondition ?? client.condition)?.subscriber);
+}
+
+/** Puts the commands of a closed connection ahead of those that wait for the next one. */
+function requeue(client: Redis, unanswered: UnansweredCommands): void {
+  if (client.status === 'connect') {
+    // ioredis never settles the commands of a broken handshake.
+    for (const { command } of client.commandQueue.toArray()) unanswered.forget(command as Command);
+  }
+  if (client.status !== 'ready') return;
+  client.commandQueue.clear();
+  for (const queued of unanswered.takeForResend().reverse()) {
+    if (client.options.autoResendUnfulfilledCommands)
+      internals(client).offlineQueue.unshift(queued);
+    else queued.command.reject(new Error(closedMessage));
+  }
+}
+
+/** Reconnects without the timer of ioredis, unless the user chose a `retryStrategy`. The connector waits for a leader. */
+function reconnect(client: Redis): void {
+  const { reconnectTimeout } = internals(client);
+  if (client.status !== 'reconnecting' || client.options.retryStrategy !== atOnce) return;
+  if (reconnectTimeout === null) return;
+  globalThis.clearTimeout(reconnectTimeout);
+  const select = client.condition?.select ?? 0;
+  client.connect().catch(() => {});
+  // ioredis forgets a SELECT until it is ready again, and would send what is queued meanwhile to the wrong database.
+  if (client.condition) client.condition.select = select;
 }
 
 function loadIoredis(): typeof import('ioredis') {

@@ -45,7 +45,7 @@ export async function keepAliveDuring<T>(work: () => Promise<T>): Promise<T> {
 }
 
 /** Keeps the process alive until the returned function is called. */
-function keepAlive(): () => void {
+export function keepAlive(): () => void {
   const timer = setInterval(() => {}, 60_000);
   return () => clearInterval(timer);
 }

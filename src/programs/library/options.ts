@@ -39,6 +39,7 @@ const checks = {
   port,
   raftPort: port,
   httpPort: v.nullable(port),
+  primaryPort: v.nullable(port),
   transport: oneOf(...transportKinds),
   dataDir: v.nullable(text),
   flush: flag,

@@ -1,6 +1,6 @@
 /** Starts a cluster for a user of the library. */
 
-import { isReadyBesideFailed, planCluster } from '../../core/control/index.js';
+import { clusterDefaults, isReadyBesideFailed, planCluster } from '../../core/control/index.js';
 import { LocalCluster } from '../../engines/cluster/index.js';
 import { Cluster } from './cluster.js';
 import { toLibraryError } from './library-words.js';
@@ -28,8 +28,8 @@ export async function startCluster(options: StartOptions = {}): Promise<Cluster>
       const cluster = await LocalCluster.start({ port: 0, ...given }, { letProcessEnd: true });
       addOpenCluster(cluster, place);
       await untilReady(cluster, given, signal);
-      const { password, tls } = given;
-      return new Cluster(cluster, { ...(password && { password }), ...(tls && { tls }) });
+      const { password, tls, follower = clusterDefaults.follower } = given;
+      return new Cluster(cluster, { ...(password && { password }), ...(tls && { tls }) }, follower);
     });
   } catch (error) {
     throw toLibraryError(error);

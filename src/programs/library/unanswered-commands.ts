@@ -1,63 +1,120 @@
 /**
- * Tracks the commands in flight of an ioredis client (following-client.ts), and keeps the process alive only while
- * there are any. Also handles the commands that ioredis never settles when a connection breaks during its handshake.
+ * Tracks the unanswered commands of an ioredis client, so that they can be resent in order on its next connection.
+ * ioredis alone lets later commands overtake a refused one, aborts a pipeline that was answered in part, and forgets a
+ * WATCH.
  */
 
 import type { Redis } from 'ioredis';
-import { closedMessage } from './leader-connector.js';
-import { keepAliveDuring } from './open-clusters.js';
+import { keepAlive } from './open-clusters.js';
 
-type Command = Pick<Parameters<Redis['sendCommand']>[0], 'resolve' | 'reject'>;
+export type Command = Parameters<Redis['sendCommand']>[0];
+
+/** An item of ioredis's queues: a command, and the database that it was sent to. */
+export interface QueuedCommand {
+  readonly command: Command;
+  readonly select: number;
+}
+
+/** The errors with which a node that does not lead refuses a command, in each `follower` mode and on Redis. */
+const refusal = /^(not leader|READONLY|MOVED|CLUSTERDOWN|EXECABORT .*READONLY)/;
+const endOfWatch = /^(exec|discard|unwatch|reset)$/;
 
 export class UnansweredCommands {
-  /** Maps each command in flight to the function that stops it from keeping the process alive. */
-  readonly #releases = new Map<Command, () => void>();
-  #isInHandshake = false;
+  readonly #onRefusal: () => void;
+  readonly #unsettled = new Set<Command>();
+  /** What was written to this connection and has no answer yet, oldest first. */
+  readonly #inFlight = new Map<Command, QueuedCommand>();
+  /** The answered commands that the next ones depend on: a RAFT SESSION, or a MULTI and what it has queued. */
+  #prefix: QueuedCommand[] = [];
+  #isInTransaction = false;
+  #isRefused = false;
+  #isWatching = false;
+  #isWatchLost = false;
+  #release = () => {};
 
-  constructor(client: Redis) {
-    client.on('connect', () => {
-      this.#isInHandshake = true;
-    });
-    client.on('ready', () => {
-      this.#isInHandshake = false;
-    });
-    client.on('close', () => {
-      // If the connection broke in its handshake, stop tracking the handshake commands: ioredis never settles them.
-      if (this.#isInHandshake)
-        for (const { command } of client.commandQueue.toArray()) this.#release(command);
-      this.#isInHandshake = false;
-    });
-    client.on('end', () => {
-      // ioredis emits `end` a tick late, so the client may already be reconnecting.
-      if (client.status !== 'end') return;
-      // The client has ended. Reject the commands that ioredis had set aside to resend, or they would hang.
-      for (const command of this.#releases.keys()) command.reject(new Error(closedMessage));
-    });
+  /** `onRefusal` must close the connection. */
+  constructor(onRefusal: () => void) {
+    this.#onRefusal = onRefusal;
   }
 
   /**
-   * Must be called whenever a command is sent. Wraps its resolve and reject rather than chaining on its promise,
-   * because a derived promise would cause an unhandled rejection.
+   * Keeps the process alive until the command is settled. Wraps its resolve and reject rather than chaining on its
+   * promise, because a derived promise would cause an unhandled rejection.
    */
   add(command: Command): void {
-    // Track each command once: ioredis calls `sendCommand` again for one that it queued while offline.
-    if (this.#releases.has(command)) return;
-    void keepAliveDuring(
-      () => new Promise<void>((release) => this.#releases.set(command, release)),
-    );
+    if (this.#unsettled.has(command)) return;
+    if (this.#unsettled.size === 0) this.#release = keepAlive();
+    this.#unsettled.add(command);
     const { resolve, reject } = command;
     command.resolve = (result) => {
-      this.#release(command);
-      resolve(result);
+      if (this.#settle(command)) resolve(result);
     };
     command.reject = (error) => {
-      this.#release(command);
-      reject(error);
+      if (this.#inFlight.has(command) && refusal.test(error.message)) {
+        this.#isRefused = true;
+        this.#onRefusal();
+      }
+      if (this.#settle(command)) reject(error);
     };
   }
 
-  #release(command: Command): void {
-    this.#releases.get(command)?.();
-    this.#releases.delete(command);
+  forget(command: Command): void {
+    if (this.#unsettled.delete(command) && this.#unsettled.size === 0) this.#release();
   }
+
+  /** Call this just before a command is written to the connection. */
+  write(queued: QueuedCommand): void {
+    const name = nameOf(queued.command);
+    this.#inFlight.set(queued.command, queued);
+    if (this.#isWatchLost && name === 'exec') abortTransaction(queued.command);
+    if (endOfWatch.test(name)) this.#isWatchLost = false;
+  }
+
+  /** Call this when the connection has closed. Returns what the next one must send first. */
+  takeForResend(): QueuedCommand[] {
+    const commands = [...this.#prefix, ...this.#inFlight.values()];
+    const mayHaveRun = !this.#isRefused;
+    this.#inFlight.clear();
+    this.#prefix = [];
+    this.#isInTransaction = false;
+    this.#isRefused = false;
+    this.#isWatchLost = this.#isWatching;
+    const end = commands.find(({ command }) => endOfWatch.test(nameOf(command)))?.command;
+    // This EXEC cannot run again without its WATCH, and null would claim that it has not run.
+    if (this.#isWatching && mayHaveRun && end && nameOf(end) === 'exec')
+      end.reject(
+        new Error('UNCERTAIN the connection closed: the transaction may or may not happen'),
+      );
+    return commands;
+  }
+
+  /** Returns false for a refusal and for every answer after it, because those commands will be resent. */
+  #settle(command: Command): boolean {
+    const queued = this.#inFlight.get(command);
+    if (queued && this.#isRefused) return false;
+    if (queued) this.#noteAnswer(queued);
+    this.#inFlight.delete(command);
+    this.forget(command);
+    return true;
+  }
+
+  #noteAnswer(queued: QueuedCommand): void {
+    const name = nameOf(queued.command);
+    if (/^(multi|exec|discard|reset)$/.test(name)) this.#isInTransaction = name === 'multi';
+    if (name === 'watch' || endOfWatch.test(name)) this.#isWatching = name === 'watch';
+    const isSession = name === 'raft' && /^session$/i.test(String(queued.command.args[0]));
+    if (this.#isInTransaction || isSession) this.#prefix.push(queued);
+    else this.#prefix = [];
+  }
+}
+
+export function nameOf(command: Command): string {
+  return command.name.toLowerCase();
+}
+
+/** Makes an EXEC discard its transaction and resolve with null, as if a watched key had changed. */
+function abortTransaction(exec: Command): void {
+  const { resolve } = exec;
+  exec.toWritable = () => '*1\r\n$7\r\nDISCARD\r\n';
+  exec.resolve = () => resolve(null);
 }

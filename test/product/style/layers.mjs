@@ -48,7 +48,7 @@ export const groups = {
   },
   engines: {
     recording: ['base', 'control'],
-    cluster: ['base', 'control', 'platform', 'recording'],
+    cluster: ['base', 'control', 'platform', 'resp', 'recording'],
     sentinel: ['base', 'control', 'platform', 'client'],
     remote: ['base', 'control', 'client', 'cluster'],
     world: ['base', 'raft', 'kv', 'control', 'replica', 'telemetry'],

@@ -5,6 +5,7 @@ import { once } from 'node:events';
 import { before, test } from 'node:test';
 import { type Cluster, startCluster } from '../../../src/programs/library/index.js';
 import { Authority } from '../../helpers/certificates.js';
+import { until } from '../../helpers/leto.js';
 import { endWithTest, fileEnding } from '../../helpers/resources.js';
 import { steadyTiming } from '../../helpers/timing.js';
 import { missing } from '../../helpers/tools.js';
@@ -14,6 +15,8 @@ let cluster: Cluster;
 before(async () => {
   cluster = await endWithTest(ending, startCluster(steadyTiming));
 });
+
+const transfer = async (of = cluster) => of.transfer((await of.leader()).id === 'n1' ? 'n2' : 'n1');
 
 test('an error that was caught is over, whether its command waited for a connection or not', async () => {
   const client = cluster.client();
@@ -65,6 +68,79 @@ test('the client of a cluster with TLS and a password has both', {
   skip: missing('openssl'),
 }, async (t) => {
   const tls = await (await Authority.create(t)).identity('test');
-  const other = await endWithTest(t, startCluster({ nodes: 1, password: 'secret', tls }));
-  assert.equal(await other.client().ping(), 'PONG');
+  const other = await endWithTest(t, startCluster({ password: 'secret', tls }));
+  const client = other.client();
+  await client.set('a', 'b');
+  await transfer(other);
+  assert.equal(await client.get('a'), 'b');
+  assert.equal(await other.during(other.pause('leader'), () => client.get('a')), 'b');
+});
+
+test('options reach ioredis and the duplicates, and an address is refused', async () => {
+  const client = cluster.client({ keyPrefix: 'shop:', db: 2, lazyConnect: true });
+  assert.equal(client.status, 'wait');
+  await client.duplicate().set('a', 'b');
+  assert.equal(await cluster.client({ db: 2 }).get('shop:a'), 'b');
+  assert.throws(() => cluster.client({ port: 1 }), /leave out the option port/);
+});
+
+test('a client that must not resend rejects what was unanswered', async () => {
+  const client = cluster.client({ autoResendUnfulfilledCommands: false });
+  await client.ping();
+  await Promise.all([assert.rejects(client.blpop('nothing', 0), /is closed/), transfer()]);
+  assert.equal(await client.ping(), 'PONG');
+});
+
+test('a subscriber and a blocked client hear the first words after a change of leader', async () => {
+  const [client, subscriber, worker] = [cluster.client(), cluster.client(), cluster.client()];
+  await Promise.all([client.ping(), subscriber.subscribe('news'), worker.ping()]);
+  const [heard, job] = [once(subscriber, 'message'), worker.blpop('jobs', 0)];
+  await transfer();
+  await Promise.all([client.publish('news', 'first'), client.rpush('jobs', 'one')]);
+  assert.deepEqual(await Promise.all([heard, job]), [
+    ['news', 'first'],
+    ['jobs', 'one'],
+  ]);
+});
+
+test('commands keep their database while there is no leader', async () => {
+  const client = cluster.client();
+  await client.select(3);
+  await cluster.kill('all');
+  await until(async () => client.status === 'connecting');
+  await Promise.all([client.set('db', 3), client.select(4), cluster.restart('all')]);
+  await client.set('db', 4);
+  const values = [0, 3, 4].map((db) => cluster.client({ db }).get('db'));
+  assert.deepEqual(await Promise.all(values), [null, '3', '4']);
+  await cluster.waitForReady();
+});
+
+test('a transaction whose WATCH was on the former leader does not run', async () => {
+  const client = cluster.client();
+  await client.watch('stock');
+  await transfer();
+  await cluster.client().set('stock', 0);
+  assert.equal(await client.multi().set('stock', 9).exec(), null);
+  await client.watch('stock');
+  assert.deepEqual(await client.multi().incr('stock').exec(), [[null, 1]]);
+});
+
+test('a watched transaction that was sent and not answered is uncertain', async () => {
+  const client = cluster.client();
+  await client.watch('seats');
+  const result = client.multi().incr('seats').exec();
+  client.stream.destroy();
+  await assert.rejects(result, /UNCERTAIN/);
+  assert.deepEqual(await client.multi().ping().exec(), [[null, 'PONG']]);
+});
+
+test('a write is resent together with its session', async () => {
+  const client = cluster.client();
+  await client.call('RAFT', 'SESSION', 'till', 1);
+  client.stream.pause();
+  const count = client.incr('paid');
+  const other = cluster.client();
+  await until(async () => (await other.get('paid')) === '1');
+  client.stream.destroy();
+  assert.deepEqual([await count, await other.get('paid')], [1, '1']);
 });

@@ -17,6 +17,11 @@ const program = `
   startCluster({ nodes: 1 }).then(async (cluster) => {
     await cluster.waitFor(() => false, { timeoutMs: 1 }).catch(({ code }) => console.log(code));
     await cluster.waitForReady();
+    const redis = cluster.client();
+    await redis.set('greeting', 'hello');
+    await cluster.kill('n1');
+    await cluster.restart('n1');
+    console.log(await redis.get('greeting'));
     const server = await ControlServer.take('mocked', () => {});
     await server.serve(cluster);
     const client = await ControlClient.connect('mocked');
@@ -26,8 +31,8 @@ const program = `
     await cluster.close();
   });`;
 
-test('a cluster starts, waits, answers on its control socket and ends while all timers are mocked', async (t) => {
+test('a cluster starts, waits, reconnects its client, answers on its control socket and ends while all timers are mocked', async (t) => {
   const options = { cwd: root, env: { ...process.env, LETO_CLUSTER_HOME: temporaryFolder(t) } };
   const { stdout } = await promisify(execFile)(process.execPath, ['-e', program], options);
-  assert.equal(stdout, 'LETO_TIMED_OUT\nn1\n');
+  assert.equal(stdout, 'LETO_TIMED_OUT\nhello\nn1\n');
 });

@@ -13,6 +13,7 @@ const sentinelOptions = [
   'name',
   'nodes',
   'port',
+  'primaryPort',
   'masterName',
   'electionTimeoutMs',
   'failover',

@@ -35,6 +35,8 @@ export interface ClusterOptions {
   readonly raftPort?: number;
   /** The HTTP port of n1; n2 gets the next one, and so on. 0 uses free ports. If omitted, HTTP is off. */
   readonly httpPort?: number;
+  /** One more port, which relays to whichever node leads. 0 uses a free port. If omitted, it is off. */
+  readonly primaryPort?: number;
   readonly transport?: TransportKind;
   /** The folder for the data. Without it, a temporary folder is used and deleted at the end. */
   readonly dataDir?: string;
@@ -91,6 +93,7 @@ export const clusterDefaults = {
   nodes: 3,
   port: defaultPort,
   httpPort: null,
+  primaryPort: null,
   transport: 'message-port',
   dataDir: null,
   flush: false,
@@ -138,6 +141,7 @@ export function planCluster(options: ClusterOptions) {
     raftPort: toRaftPort(all, nodes),
     /** Null when HTTP is off. */
     httpPort: all.httpPort === null ? null : checkPort('http port', all.httpPort, nodes),
+    primaryPort: all.primaryPort === null ? null : checkPort('primary port', all.primaryPort, 1),
     transport: checkOneOf('transport', all.transport, transportKinds),
     dataDir: all.dataDir,
     flush: all.flush || all.dataDir !== null,
@@ -256,7 +260,12 @@ function checkTimeouts(plan: ClusterPlan): void {
   );
 }
 
-function checkPorts({ port, raftPort, httpPort, ids }: ClusterPlan): void {
+function checkPorts({ port, raftPort, httpPort, primaryPort, ids }: ClusterPlan): void {
+  const owner = ids.find((_, at) =>
+    [port, raftPort, httpPort].some((first) => first && first + at === primaryPort),
+  );
+  if (owner)
+    throw badOption(`port ${primaryPort} belongs to ${owner}; choose another --primary-port`);
   checkNoOverlap(['RESP', port], ['raft', raftPort], ids.length);
   checkNoOverlap(['RESP', port], ['HTTP', httpPort ?? 0], ids.length);
   checkNoOverlap(['raft', raftPort], ['HTTP', httpPort ?? 0], ids.length);

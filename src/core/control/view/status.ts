@@ -27,6 +27,8 @@ export interface Status {
   readonly links: readonly FaultyLink[];
   /** Disk faults, a pending split vote, and whether the cluster is being recorded. */
   readonly faults: FaultsStatus;
+  /** The port that relays to the leader. Absent when it is off. */
+  readonly primaryPort?: number;
 }
 
 interface FaultsStatus extends Omit<ArmedFaults, 'recording'> {
@@ -80,6 +82,7 @@ export function toStatus(view: ClusterView, nowMs: number): Status {
     nodes: view.nodes.map((node) => toNodeStatus(node, nowMs, view)),
     links: view.links,
     faults: { disks, alignArmed, recording: recording && { file: recording.file, durationMs } },
+    ...(view.primaryPort && { primaryPort: view.primaryPort }),
   };
 }
 

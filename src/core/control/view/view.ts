@@ -31,6 +31,8 @@ export interface ClusterView {
   readonly supports?: readonly Capability[];
   /** @internal The engine's name in "does not support" errors. */
   readonly engineName?: string;
+  /** The port that relays to the leader. Absent when it is off. */
+  readonly primaryPort?: number;
   readonly speed: number;
   readonly nodes: readonly NodeView[];
   /** The links that have a fault. */
@@ -224,6 +226,17 @@ export function leaderOf(view: ClusterView): NodeView | null {
     if (!leader?.report || node.report.term > leader.report.term) leader = node;
   }
   return leader;
+}
+
+/** Returns the leader if it has committed an entry of its own term and has not been replaced. Otherwise null. */
+export function servingLeaderOf(view: ClusterView): NodeView | null {
+  const leader = leaderOf(view);
+  if (!leader?.report) return null;
+  const { termStartIndex, commitIndex, term, voters } = leader.report;
+  // A leader that was cut off may outlive its successor. On Redis, only a failover begins a later term.
+  const later = view.nodes.filter(({ report }) => report?.voter && report.term > term);
+  if (later.length > (isSupported(view, 'raft') ? voters.length / 2 : 0)) return null;
+  return termStartIndex !== null && commitIndex >= termStartIndex ? leader : null;
 }
 
 /** True for a node whose last report may no longer hold. */

@@ -84,6 +84,11 @@ export class Board implements EngineBoard {
     this.publish({ type: 'node', id, change });
   }
 
+  /** Call this before anybody copies the view, because no telemetry announces it. */
+  showPrimaryPort(primaryPort: number): void {
+    this.#view = { ...this.#view, primaryPort };
+  }
+
   /** Publishes a node's status report, updated with the newer Raft state that the node wrote to shared memory. */
   report(id: NodeId, report: NodeReport): void {
     this.refreshRows();

@@ -141,6 +141,14 @@ export class Connection implements CommandOrigin, TurnTaker, Subscriber {
     return this.socket.destroyed;
   }
 
+  /**
+   * A client that gave up on a paused node has sent its commands elsewhere, so they must not be forwarded now. A read
+   * reports the reset only after those commands, whereas a write fails at once.
+   */
+  closeIfReset(): void {
+    if (this.socket.writable) this.socket.write('');
+  }
+
   push(reply: Reply): void {
     const replyBytes = sizeOfReply(reply) + pushOverheadBytes;
     this.#answers.add({ reply, protocol: this.client.protocol, requestBytes: 0, replyBytes });

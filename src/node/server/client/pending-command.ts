@@ -36,6 +36,7 @@ export interface CommandOrigin extends RequestOrigin {
   writesPending: number;
   submittedCount: number;
   submittedWrites: number;
+  closeIfReset(): void;
   awaitReply(slot: AnswerSlot): void;
   /** Counts a queued command's reply toward the connection's memory use. Call once `slot.replyBytes` is set. */
   replyArrived(slot: AnswerSlot): void;

@@ -42,6 +42,7 @@ export class CommandRouter implements Router {
       return;
     }
     command.mayHaveHappened = outcome.type === 'uncertain';
+    if (!routes.isBusy) command.origin.closeIfReset();
     routes.addRefused(command);
   }
 

@@ -37,6 +37,7 @@ export interface UpFlags extends HostFlags, AccessFlags {
   readonly port?: number;
   readonly raftPort?: number;
   readonly httpPort?: number;
+  readonly primaryPort?: number;
   readonly transport?: 'message-port' | 'tcp';
   readonly dataDir?: string;
   readonly flush?: boolean;
@@ -169,6 +170,11 @@ function addRaftOptions(command: Command): void {
 function addAccessOptions(command: Command): void {
   command
     .optionsGroup('Clients:')
+    .option(
+      '--primary-port <port>',
+      'one more port, which follows the leader; 0 takes a free port (default: off)',
+      readNumber,
+    )
     .addOption(
       choice(
         '--follower <mode>',
@@ -195,6 +201,7 @@ export const flagsByOption = {
   port: 'port',
   raftPort: 'raftPort',
   httpPort: 'httpPort',
+  primaryPort: 'primaryPort',
   transport: 'transport',
   dataDir: 'dataDir',
   flush: 'flush',

@@ -64,6 +64,9 @@ export function statusTable(status: Status): string {
   return [
     `cluster ${status.cluster}: ${describeLeader(status, support)}; ${serviceOf(status, support).text}${disks}`,
     ...alignColumns(rows),
+    ...(status.primaryPort
+      ? [inEngineWords(support, `primary port ${status.primaryPort} follows the leader`)]
+      : []),
     ...status.nodes.flatMap(({ id, error }) => (error === undefined ? [] : [`${id}: ${error}`])),
     ...diffLinks([], status.links).map(describeLink),
     ...faultLines(status),

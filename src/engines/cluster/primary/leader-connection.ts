@@ -1,0 +1,60 @@
+/** Connections that last as long as their node leads. The primary port and the library's client use them. */
+
+import { connect, type Socket } from 'node:net';
+import { type ClusterView, type NodeView, servingLeaderOf } from '../../../core/control/index.js';
+import type { Board } from '../watch/board.js';
+
+/** How often a wait for a leader reads the nodes' shared memory, which is ahead of their reports. */
+const refreshIntervalMs = 10;
+/** How long a former leader has to answer the commands that it has received. Its own request timeout is 5 s. */
+const drainMsMax = 6000;
+
+/** Resolves with the leader, or with null once `isWanted` returns false or the cluster closes. */
+export async function findLeader(board: Board, isWanted: () => boolean): Promise<NodeView | null> {
+  while (isWanted() && !board.isClosing) {
+    board.refreshRows();
+    const leader = servingLeaderOf(board.view);
+    if (leader) return leader;
+    await delay(refreshIntervalMs);
+  }
+  return null;
+}
+
+/** True once a leader has been elected after the term in which `leader` was seen. */
+function isReplaced({ nodes }: ClusterView, leader: NodeView): boolean {
+  const term = leader.report?.term ?? 0;
+  return nodes.some(({ report }) => report?.role === 'leader' && report.term > term);
+}
+
+/**
+ * Connects to `leader`, and ends the connection when that node is replaced. `wrap` may add TLS.
+ *
+ * Only our half is closed at first, so that the node still answers what it has received, and the client need not guess
+ * whether that took effect. A node that cannot answer gets a reset. Otherwise it would run the commands in its socket
+ * when it resumes, and in `proxy` mode forward them, long after the client has sent later ones.
+ */
+export function connectToLeader(
+  board: Board,
+  leader: NodeView,
+  wrap = (socket: Socket) => socket,
+): Socket {
+  const tcp = connect({ host: leader.host, port: leader.respPort ?? 0, noDelay: true }).unref();
+  const socket = wrap(tcp);
+  const reset = () => (tcp.connecting || tcp.destroyed ? socket.destroy() : tcp.resetAndDestroy());
+  let timer: NodeJS.Timeout | undefined;
+  const stop = board.onChange(() => {
+    if (timer || !isReplaced(board.view, leader)) return;
+    const isPaused = board.node(leader.id)?.state === 'paused';
+    if (!isPaused) socket.end();
+    timer = setTimeout(reset, isPaused ? 0 : drainMsMax).unref();
+  });
+  return socket.once('close', () => {
+    stop();
+    clearTimeout(timer);
+  });
+}
+
+/** Waits without keeping the process alive. Unlike node:timers/promises, a test's fake timers do not affect it. */
+export function delay(ms: number): Promise<void> {
+  return new Promise((resolve) => setTimeout(resolve, ms).unref());
+}

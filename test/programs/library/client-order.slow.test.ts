@@ -1,0 +1,142 @@
+/** The commands of `cluster.client()` take effect in order, through seeded faults, on ioredis 5 and 6. */
+
+import assert from 'node:assert/strict';
+import { createRequire } from 'node:module';
+import { type TestContext, test } from 'node:test';
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { Redis } from 'ioredis';
+import ioredis5 from 'ioredis5';
+import { followerModes } from '../../../src/core/control/index.js';
+import { type Cluster, startCluster } from '../../../src/programs/library/index.js';
+import { fc } from '../../helpers/fast-check.js';
+import { until } from '../../helpers/leto.js';
+import { atEnd, endWithTest } from '../../helpers/resources.js';
+
+/** Makes ioredis 5 the one that is installed, until the test ends. */
+function useIoredis5(t: TestContext) {
+  const require = createRequire(import.meta.url);
+  const exports = require('ioredis');
+  const module = require.cache[require.resolve('ioredis')] as NodeJS.Module;
+  module.exports = ioredis5;
+  atEnd(t, () => Object.assign(module, { exports }));
+}
+
+const valuesOf = (replies: [Error | null, unknown][] | null) =>
+  (replies ?? []).map(([error, value]) => (error ? assert.fail(error) : value));
+const script = "redis.call('rpush', KEYS[1], ARGV[1]) return redis.call('lindex', KEYS[1], -1)";
+
+/** Each appends a number to the list `log`, and reads the end of that list. The read is last in its result. */
+const forms = {
+  commands: (client, n) => Promise.all([client.rpush('log', n), client.lindex('log', -1)]),
+  pipeline: (client, n) =>
+    client.pipeline().ping().rpush('log', n).lindex('log', -1).exec().then(valuesOf),
+  transaction: (client, n) =>
+    client.multi().rpush('log', n).lindex('log', -1).exec().then(valuesOf),
+  'transaction without a pipeline': (client, n) =>
+    Promise.all([
+      client.multi({ pipeline: false }),
+      client.rpush('log', n),
+      client.lindex('log', -1),
+      client.exec(),
+    ]).then((replies) => valuesOf(replies[3])),
+  script: (client, n) => Promise.all([client.eval(script, 1, 'log', n)]),
+  'large write': (client, n) =>
+    Promise.all([
+      client.rpush('log', n),
+      client.set('large', 'x'.repeat(20_000)),
+      client.lindex('log', -1),
+    ]),
+} satisfies Record<string, (client: Redis, n: number) => Promise<unknown[]>>;
+
+const untilReplaced =
+  (verb: 'kill' | 'stop' | 'pause' | 'isolate') => (cluster: Cluster, leader: string) =>
+    cluster.during(cluster[verb](leader), () =>
+      cluster.waitForLeader({ not: leader }).then(() => sleep(100)),
+    );
+
+const faults = {
+  kill: untilReplaced('kill'),
+  stop: untilReplaced('stop'),
+  pause: untilReplaced('pause'),
+  isolate: untilReplaced('isolate'),
+  transfer: (cluster, _, follower) => cluster.transfer(follower).catch(String),
+  'failed transfer': (cluster, _, follower) =>
+    cluster.during(cluster.isolate(follower), () => cluster.transfer(follower).catch(String)),
+  'lost majority': (cluster, leader) =>
+    cluster.during(cluster.partition(['n1'], ['n2'], ['n3']), () =>
+      cluster.waitFor(() => cluster.node(leader).status().role !== 'leader'),
+    ),
+} satisfies Record<
+  string,
+  (cluster: Cluster, leader: string, follower: string) => Promise<unknown>
+>;
+
+const plans = fc.sample(
+  fc.record({
+    order: fc.shuffledSubarray(Object.entries(faults), { minLength: Object.keys(faults).length }),
+    sends: fc.infiniteStream(fc.tuple(fc.constantFrom(...Object.entries(forms)), fc.nat(5))),
+  }),
+  2 * followerModes.length,
+);
+
+/** Sends without waiting for answers until `fault` is over. Returns the numbers that were acknowledged. */
+async function sendDuring(
+  client: Redis,
+  sends: (typeof plans)[0]['sends'],
+  fault: Promise<unknown>,
+) {
+  let isOver = false;
+  const ended = fault.finally(() => {
+    isOver = true;
+  });
+  const results = [];
+  for (let n = 0; !isOver; n += 1) {
+    const [[name, form], pauseMs] = sends.next().value;
+    const check = (values: unknown[]) =>
+      Number(values.at(-1)) === n ? n : `${name} ${n} read ${values.at(-1)}`;
+    results.push(form(client, n).then(check, ({ message }: Error) => message));
+    if (pauseMs > 0) await sleep(pauseMs);
+  }
+  await ended;
+  const known = (await Promise.all(results)).filter((result) => !/^UNCERTAIN/.test(result));
+  assert.deepEqual(
+    known.filter((result) => typeof result === 'string'),
+    [],
+  );
+  return known;
+}
+
+for (const [at, { order, sends }] of plans.entries()) {
+  const [follower = 'error', version] = [followerModes[at >> 1], 5 + (at % 2)];
+  test(`ioredis ${version} keeps its order with follower ${follower}`, async (t) => {
+    if (version === 5) useIoredis5(t);
+    const cluster = await endWithTest(t, startCluster({ follower }));
+    const client = cluster.client();
+    assert.equal(client instanceof ioredis5.default, version === 5);
+    const heard = new Set<string>();
+    await client
+      .duplicate()
+      .on('message', (_, text) => heard.add(text))
+      .subscribe('news');
+
+    for (const [name, fault] of order) {
+      const { id } = await cluster.leader();
+      const done = sleep(30)
+        .then((): Promise<unknown> => fault(cluster, id, id === 'n1' ? 'n2' : 'n1'))
+        .then(() => cluster.waitForReady());
+      const acknowledged = await sendDuring(client, sends, done);
+      const log = (await client.lrange('log', 0, -1)).map(Number);
+      // What a node that went silent had not answered is sent again, so a run of numbers may be repeated.
+      const firsts = /kill|pause|stop/.test(name) ? [...new Set(log)] : log;
+      const lasts = [...new Set(log.toReversed())].reverse();
+      const sorted = lasts.toSorted((a, b) => a - b);
+      const lost = acknowledged.filter((n) => !log.includes(n));
+      assert.deepEqual(
+        { name, firsts, lasts, lost },
+        { name, firsts: sorted, lasts: sorted, lost: [] },
+      );
+      await client.multi().del('log').publish('news', name).exec();
+      await until(async () => heard.has(name));
+    }
+  });
+}
