@@ -114,3 +114,17 @@ test('changes of one node that overlap are carried out in order', { skip }, asyn
   await Promise.all([cluster.kill('n3'), cluster.restart('n3'), cluster.pause('n3')]);
   assert.equal(cluster.status().nodes[2]?.state, 'paused');
 });
+
+test('only Redis forgets its scripts in a failover, as the guide says', { skip }, async (t) => {
+  for (const [engine, expected] of [
+    ['raft', /^1$/],
+    ['sentinel', /NOSCRIPT/],
+  ] as const) {
+    const cluster = await start(t, { engine });
+    const client = cluster.client();
+    const sha = String(await client.script('LOAD', 'return 1'));
+    await cluster.waitForReady();
+    await cluster.transfer('n2');
+    assert.match(await client.evalsha(sha, 0).then(String, String), expected);
+  }
+});
