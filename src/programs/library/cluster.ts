@@ -140,7 +140,7 @@ export class Cluster extends DeprecatedMethods {
   /**
    * One URL that follows the leader, as that of a managed Redis does. Its connections close when the leader changes.
    * @throws {LetoError} LETO_BAD_OPTION without the option `primaryPort`
-   * @example process.env.REDIS_URL = cluster.primaryUrl;
+   * @example const client = new Redis(cluster.primaryUrl);
    */
   get primaryUrl(): string {
     return this.#urlOf(this.#primaryPort());
