@@ -28,7 +28,7 @@ import { packageFile } from '../../node/platform/index.js';
 import { allDone } from './all-done.js';
 import { ClusterVerbs, type MetNodes } from './cluster-verbs.js';
 import type { ClusterEngine } from './engine.js';
-import { PrimaryPort } from './primary/primary-port.js';
+import type { PrimaryPort } from './primary/primary-port.js';
 import { startSentinelEngine } from './sentinel/sentinel-engine.js';
 import { startSupervisor } from './supervisor.js';
 import type { Threads } from './threads/threads.js';
@@ -85,6 +85,7 @@ export class LocalCluster extends ClusterVerbs implements HostedCluster {
     const start = engineStarts[plan.engine];
     const cluster = new LocalCluster(await start(plan, { ...defaultThreads, ...threads }));
     if (plan.primaryPort === null) return cluster;
+    const { PrimaryPort } = await import('./primary/primary-port.js');
     cluster.#primaryPort = new PrimaryPort(cluster.board);
     try {
       await cluster.#primaryPort.open(plan.primaryPort);

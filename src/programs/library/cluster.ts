@@ -213,6 +213,11 @@ export class Cluster extends DeprecatedMethods {
     const { not, ...wait } = given;
     const ids = this.view().nodes.map(({ id }) => id);
     const other = typeof not === 'object' ? not.id : not && matchName(not, ids);
+    // The node need not exist, because it may have been removed.
+    if (not !== undefined && !/^n\d$/i.test(String(other)))
+      throw badOption(
+        '`not` must be one node or its id, such as `nodes[0]` of what a fault resolves with',
+      );
     let leader = '';
     const hasLeader = (view: ClusterView) => {
       leader = servingLeaderOf(view)?.id ?? '';

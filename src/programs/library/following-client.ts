@@ -77,10 +77,7 @@ export class FollowingClients {
     this.#intercept(client, unanswered);
     // Libraries duplicate a client for pub/sub and blocking commands.
     client.duplicate = (override) => this.#create({ ...client.options, ...override }) as never;
-    // Once it has reconnected, ioredis would undo a SELECT that came meanwhile.
-    client.on('select', (select) =>
-      Object.assign(internals(client).prevCondition ?? {}, { select }),
-    );
+    keepDatabase(client);
     // Connection errors are expected in a failover, and the client reconnects.
     return client.on('error', () => {});
   }
@@ -146,10 +143,19 @@ function reconnect(client: Redis): void {
   if (client.status !== 'reconnecting' || client.options.retryStrategy !== atOnce) return;
   if (reconnectTimeout === null) return;
   globalThis.clearTimeout(reconnectTimeout);
-  const select = client.condition?.select ?? 0;
   client.connect().catch(() => {});
-  // ioredis forgets a SELECT until it is ready again, and would send what is queued meanwhile to the wrong database.
-  if (client.condition) client.condition.select = select;
+}
+
+/** While it reconnects, ioredis would queue commands for its first database, and afterwards undo a SELECT among them. */
+function keepDatabase(client: Redis): void {
+  const connect = client.connect.bind(client);
+  client.connect = (callback) => {
+    const before = client.condition;
+    const connected = connect(callback);
+    if (before && client.condition) client.condition.select = before.select;
+    return connected;
+  };
+  client.on('select', (select) => Object.assign(internals(client).prevCondition ?? {}, { select }));
 }
 
 function loadIoredis(): typeof import('ioredis') {

@@ -1,9 +1,11 @@
 /** An ioredis connector that connects to the current leader, which it looks up in the in-process cluster. */
 
-import type { Socket } from 'node:net';
+import { Socket } from 'node:net';
 import { connect as connectTls } from 'node:tls';
 import type { AbstractConnector, RedisOptions } from 'ioredis';
-import { type Board, connectToLeader, findLeader } from '../../engines/cluster/index.js';
+import { type NodeView, servingLeaderOf } from '../../core/control/index.js';
+import { type Board, connectToLeader, delay, findLeader } from '../../engines/cluster/index.js';
+import { keepAliveDuring } from './open-clusters.js';
 
 /** How long `disconnect()` waits for a node to close the connection. A paused node never does. */
 const disconnectMsMax = 50;
@@ -27,6 +29,7 @@ export function leaderConnector(
 ) => AbstractConnector {
   return class LeaderConnector extends Connector {
     readonly #options: RedisOptions;
+    #hasTimedOut = false;
 
     constructor(options: unknown) {
       super(disconnectMsMax);
@@ -35,14 +38,13 @@ export function leaderConnector(
 
     async connect(): Promise<Socket> {
       this.connecting = true;
-      if (await findLeader(board, () => this.connecting)) await hooks.beforeConnect();
-      const leader = await findLeader(board, () => this.connecting);
-      if (!leader) throw new Error(closedMessage);
-      const { tls } = this.#options;
-      // Accept any certificate signed by the cluster's CA, without checking its host name.
-      const stream = connectToLeader(board, leader, (socket) =>
-        tls ? connectTls({ checkServerIdentity: () => undefined, ...tls, socket }) : socket,
-      );
+      // A test may await `ready`. But a cluster that it left without a leader must not keep the process alive forever.
+      const leader = await (this.#hasTimedOut ? this.#find() : keepAliveDuring(() => this.#find()));
+      if (!this.connecting || board.isClosing) throw new Error(closedMessage);
+      this.#hasTimedOut = leader === null;
+      const stream = leader
+        ? connectToLeader(board, leader, (socket) => this.#secure(socket))
+        : failingSocket();
       this.stream = stream;
       // An error may occur before ioredis attaches its own listener. ioredis looks for it in `firstError`.
       stream.on('error', (error) => {
@@ -50,5 +52,29 @@ export function leaderConnector(
       });
       return stream.once('close', () => hooks.onClose(stream));
     }
+
+    async #find(): Promise<NodeView | null> {
+      const deadlineMs = performance.now() + (this.#options.connectTimeout || Infinity);
+      const isWanted = () => this.connecting && performance.now() < deadlineMs;
+      for (;;) {
+        const leader = await findLeader(board, isWanted);
+        if (!leader) return null;
+        await hooks.beforeConnect();
+        if (servingLeaderOf(board.view)?.id === leader.id) return leader;
+      }
+    }
+
+    /** Accepts any certificate signed by the cluster's CA, without checking its host name. */
+    #secure(socket: Socket): Socket {
+      const { tls } = this.#options;
+      return tls ? connectTls({ checkServerIdentity: () => undefined, ...tls, socket }) : socket;
+    }
   };
+}
+
+/** A connection that fails counts towards the retry limits of ioredis, whereas an exception would end the client. */
+function failingSocket(): Socket {
+  const socket = Object.assign(new Socket(), { connecting: true });
+  void delay(0).then(() => socket.destroy());
+  return socket;
 }

@@ -16,7 +16,8 @@ export interface QueuedCommand {
 }
 
 /** The errors with which a node that does not lead refuses a command, in each `follower` mode and on Redis. */
-const refusal = /^(not leader|READONLY|MOVED|CLUSTERDOWN|EXECABORT .*READONLY)/;
+const refusal =
+  /^(not leader|MOVED \d|CLUSTERDOWN no leader|(EXECABORT .*)?READONLY You can't write)/;
 const endOfWatch = /^(exec|discard|unwatch|reset)$/;
 
 export class UnansweredCommands {

@@ -128,3 +128,11 @@ test('only Redis forgets its scripts in a failover, as the guide says', { skip }
     assert.match(await client.evalsha(sha, 0).then(String, String), expected);
   }
 });
+
+test('a subscriber hears the first message after a failover', { skip }, async (t) => {
+  const cluster = await start(t);
+  const [publisher, subscriber] = [cluster.client(), cluster.client()];
+  await Promise.all([publisher.ping(), subscriber.subscribe('news')]);
+  await cluster.kill('leader');
+  assert.equal(await publisher.publish('news', 'first'), 1);
+});

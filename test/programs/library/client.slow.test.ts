@@ -144,3 +144,27 @@ test('a write is resent together with its session', async () => {
   client.stream.destroy();
   assert.deepEqual([await count, await other.get('paid')], [1, '1']);
 });
+
+test('without a leader, a client with a retry limit gives up, and one without goes on', async () => {
+  const [limited, patient] = [1, null].map((maxRetriesPerRequest) =>
+    cluster.client({ connectTimeout: 100, maxRetriesPerRequest }),
+  );
+  await cluster.kill('all');
+  const waiting = patient?.set('a', 'late');
+  await assert.rejects(async () => limited?.get('a'), /max retries/);
+  await cluster.restart('all');
+  assert.equal(await waiting, 'OK');
+  await cluster.waitForReady();
+});
+
+test("a script's own error is not taken for a refusal", async () => {
+  await assert.rejects(
+    cluster.client().eval("return redis.error_reply('READONLY x')", 0),
+    /READONLY x/,
+  );
+});
+
+test('waitForLeader refuses a `not` that names no single node', async () => {
+  for (const not of ['leader', ['n1'], { nodes: ['n1'] }, cluster.leader()])
+    await assert.rejects(cluster.waitForLeader({ not: not as string }), /must be one node/);
+});

@@ -16,6 +16,9 @@ if (end === 'fails') {
   const cluster = await startCluster({ nodes: 1 });
   if (end === 'closes') await cluster.close();
   if (end === 'reconnects') {
+    await cluster.kill('n1');
+    setTimeout(() => cluster.restart('n1'), 200).unref();
+    await cluster.client({ lazyConnect: true }).connect();
     const client = cluster.client();
     client.once('connect', () => client.stream.destroy());
     process.stdout.write(await client.set('a', 'b'));
