@@ -104,8 +104,8 @@ test('the port is shown when it is on, refused when it is taken, and freed at th
   assert.ok(
     statusTable(cluster.status()).includes(`primary port ${primaryPort} follows the leader`),
   );
-  await assert.rejects(startCluster({ nodes: 1, primaryPort }), /in use .* `primaryPort`/);
-  await assert.rejects(startCluster({ port: primaryPort - 1, primaryPort }), /belongs to n2/);
+  await assert.rejects(start(t, { nodes: 1, primaryPort }), /in use .* `primaryPort`/);
+  await assert.rejects(start(t, { port: primaryPort, primaryPort }), /belongs to n1/);
   await cluster.close();
   assert.equal((await start(t, { nodes: 1, primaryPort })).primaryUrl, cluster.primaryUrl);
 });
