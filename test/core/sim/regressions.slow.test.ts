@@ -140,6 +140,10 @@ const regressions: readonly Regression[] = [
   { seed: 41745328, reason: 'a write of a wiped disk was taken for a write of the new disk' },
   { seed: 80006477, reason: 'a checker ran the entry that starts a rule set by the old rules' },
   { seed: 90043890, reason: 'a checker gave no time to a backlog that grew under load' },
+  {
+    seed: 1229713054,
+    reason: 'the checker misdated entries that a leader appended as it stepped down',
+  },
 ];
 
 for (const { seed, reason } of regressions) {

@@ -3,6 +3,7 @@
  * log-times.ts checks.
  */
 
+import { assertPresent } from '../../../../src/core/base/index.js';
 import { decodeLogTime, decodePart, type Keyspace } from '../../../../src/core/kv/index.js';
 import type { Entry, RaftState } from '../../../../src/core/raft/index.js';
 import { violate } from '../violation.js';
@@ -62,12 +63,11 @@ export class Lifetimes {
 
   /** Notes when a leader appends its entries, and checks what was committed since the last call. */
   afterInput({ leadership, currentTerm, log, lastApplied }: Readonly<RaftState>): void {
-    if (leadership) {
-      const { noopIndex: firstIndex } = leadership;
-      this.#appends[currentTerm] ??= { firstIndex, atMs: [] };
-      const { atMs } = this.#appends[currentTerm];
-      while (firstIndex + atMs.length <= log.lastIndex) atMs.push(this.#clocks.nowMs());
-    }
+    if (leadership) this.#appends[currentTerm] ??= { firstIndex: leadership.noopIndex, atMs: [] };
+    // The node need not lead any more: one that removes itself may append and step down in one step.
+    const appends = this.#appends[log.lastTerm];
+    while (appends && appends.firstIndex + appends.atMs.length <= log.lastIndex)
+      appends.atMs.push(this.#clocks.nowMs());
     while (this.#checked < this.#committed.lastIndex) {
       this.#checked += 1;
       this.#check(this.#checked);
@@ -131,7 +131,7 @@ export class Lifetimes {
 
   #appendedAtMs({ term, index }: Entry): number {
     const appends = this.#appends[term];
-    return appends?.atMs[index - appends.firstIndex] ?? this.#clocks.nowMs();
+    return assertPresent(appends?.atMs[index - appends.firstIndex], 'an append was not seen');
   }
 
   /**
