@@ -215,8 +215,9 @@ export class Cluster extends DeprecatedMethods {
     const other = typeof not === 'object' ? not.id : not && matchName(not, ids);
     // The node need not exist, because it may have been removed.
     if (not !== undefined && !/^n\d$/i.test(String(other)))
-      throw badOption(
-        '`not` must be one node or its id, such as `nodes[0]` of what a fault resolves with',
+      process.emitWarning(
+        '`not` is ignored unless it is one node or its id, such as `nodes[0]` of what a fault resolves with',
+        'DeprecationWarning',
       );
     let leader = '';
     const hasLeader = (view: ClusterView) => {

@@ -1,7 +1,7 @@
 /**
  * A client for tests that follows the leader through failovers. It uses the ioredis installed in the user's project,
- * because this package does not bundle ioredis. It relies on neither the timers nor the events of ioredis, which a test's
- * fake timers hold back.
+ * because this package does not bundle ioredis. It uses neither the timers nor the connection events of ioredis, which
+ * a test's fake timers hold back.
  */
 
 import { createRequire } from 'node:module';
@@ -36,7 +36,7 @@ interface Internals {
 const internals = (client: Redis) => client as unknown as Internals;
 const atOnce = () => 0;
 
-/** Makes the clients of one cluster. Neither they nor their duplicates keep the process alive or outlive the cluster. */
+/** Makes the clients of one cluster. They end with it, and keep the process alive only to await a leader or a reply. */
 export class FollowingClients {
   readonly #board: Board;
   readonly #follower: FollowerMode;

@@ -164,7 +164,11 @@ test("a script's own error is not taken for a refusal", async () => {
   );
 });
 
-test('waitForLeader refuses a `not` that names no single node', async () => {
-  for (const not of ['leader', ['n1'], { nodes: ['n1'] }, cluster.leader()])
-    await assert.rejects(cluster.waitForLeader({ not: not as string }), /must be one node/);
+test('waitForLeader warns of a `not` that names no single node, and ignores it as 0.2.0 did', async (t) => {
+  const { mock } = t.mock.method(process, 'emitWarning', () => {});
+  const { id } = await cluster.leader();
+  for (const not of ['leader', ['n1'], { nodes: ['n1'] }, cluster.leader(), 'n9'])
+    assert.equal((await cluster.waitForLeader({ not: not as string })).id, id);
+  assert.equal(mock.callCount(), 4);
+  assert.match(String(mock.calls[0]?.arguments[0]), /ignored unless it is one node/);
 });
