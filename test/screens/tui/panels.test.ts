@@ -66,6 +66,7 @@ test('a long cluster name is cut or left out, and the rest of the title stays', 
 test('the title shows the primary port, and leaves out other details to make room for it', () => {
   const titleAt = (columns: number) =>
     textOf(titleLines(sceneOf({ ...healthy(), primaryPort: 6379 }), columns)).join('\n');
+  assert.match(titleAt(140), /3 of 3 nodes +primary :6379$/);
   assert.match(titleAt(78), /3 of 3 nodes +primary :6379$/);
   assert.match(titleAt(58), /accepts writes +primary :6379$/);
 });

@@ -36,16 +36,15 @@ function stateLines(scene: Scene, columns: number): Line[] {
     isGuided || ui.isZoomed || ui.focus === 'log'
       ? allFaults
       : faultsLine({ ...view, links: [], faults: { ...view.faults, disks: [] } }, scene);
-  const primary = view.primaryPort ? [quiet(`primary :${view.primaryPort}`)] : [];
+  const primary = [quiet(`primary :${view.primaryPort}`)];
   const mode = isReadOnly ? [strong(playback ?? 'watching')] : [];
   const name = view.cluster === 'default' ? 'leto-cluster' : cut(view.cluster, nameColumnsMax);
   const lineOf = (left: readonly Line[], right: Line) =>
     spread(joined(left), right.length > 0 ? [gap, ...right] : [], columns);
   const line = [
-    lineOf([state, allFaults], joined([primary, isReadOnly ? mode : [quiet(name)]])),
-    ...(view.primaryPort ? [state, brief] : []).map((left) =>
-      lineOf([left, allFaults], joined([primary, mode])),
-    ),
+    ...(view.primaryPort
+      ? [state, brief].map((left) => lineOf([left, allFaults], joined([primary, mode])))
+      : [lineOf([state, allFaults], isReadOnly ? mode : [quiet(name)])]),
     lineOf([state, allFaults], mode),
     lineOf([brief, allFaults], mode),
     lineOf([state, fewFaults], mode),
