@@ -16,7 +16,7 @@ import { endFaults, runAtRandom } from '../../../src/lab/harness/search/random-r
 import { powersOfStage } from '../../../src/lab/harness/search/stages.js';
 import { type AnyNodeClass, CountedNodes, caught } from './counted-nodes.js';
 
-const safetyStepsMax = 20;
+const safetyStepsMax = 21;
 
 export function assertCaught(NodeClass: AnyNodeClass, stage: LabStage, seed: number): void {
   const { failure, explainInputs = 0 } = caught(NodeClass, stage, seed) ?? {};

@@ -22,6 +22,7 @@ const finishInputsMax = 6000;
 /** A failure with more steps than this is hard to follow, so the search looks for a shorter one. */
 const clearStepsMax = 20;
 const longLogEntries = { min: 9, max: 150 };
+const longLogAttemptsMax = 60;
 const attemptsMax = 1000;
 const continuationEvery = 8;
 const needlessStepsMax = 3;
@@ -71,8 +72,9 @@ function* searchAgain(
   // Also try five nodes, where an entry on two nodes is still uncommitted, so a failure may need fewer elections.
   const isWider = isComeback && steps.length > clearStepsMax && attempt % 2 === 1;
   const entries = Math.max(0, ...(records.at(-2)?.after.nodes ?? []).map(({ log }) => log.length));
-  // A failure that needs a long log is shorter if one step writes most of it.
-  const isLong = entries >= longLogEntries.min && attempt % 3 !== 0;
+  // A failure that needs a long log is shorter if one step writes most of it. Try that first, because shrinking
+  // another run like the known one can use up the budget.
+  const isLong = entries >= longLogEntries.min && attempt < longLogAttemptsMax;
   const size = isLong ? 3 : nodes;
   const explorer = new Explorer({ nodes: isWider ? 5 : size, seed }, powers, isWanted);
   yield* explorer.start();
