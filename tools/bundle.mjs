@@ -115,7 +115,7 @@ const page = {
   ...common,
   entryPoints: ['src/screens/web/page/page.tsx', 'src/screens/web/page/page.css'],
   platform: 'browser',
-  // docs/reference/platforms.md lists these. esbuild rewrites syntax and adds prefixes, but supplies no missing API.
+  // docs/guides/install.md lists these. esbuild rewrites syntax and adds prefixes, but supplies no missing API.
   target: ['es2022', 'safari16.4', 'ios16.4', 'chrome111', 'firefox121'],
   format: 'esm',
   minify: true,

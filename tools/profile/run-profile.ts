@@ -1,6 +1,6 @@
 /**
  * Runs `npm run tool -- profile --load set-50x16`: profiles a cluster, or with --leto one `leto`, under one
- * load. docs/internals/profiling.md explains what it prints and the files that it writes.
+ * load. docs/performance.md explains what it prints and the files that it writes.
  */
 
 import { mkdirSync, writeFileSync } from 'node:fs';

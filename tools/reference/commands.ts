@@ -1,4 +1,4 @@
-/** The pages of the Redis commands and of our own, from the definitions that COMMAND and RAFT HELP use. */
+/** The page of the Redis commands and of our own, from the definitions that COMMAND and RAFT HELP use. */
 
 import { assertPresent } from '../../src/core/base/index.js';
 import { categoriesOf, type Usage } from '../../src/core/kv/index.js';
@@ -28,14 +28,14 @@ const headings: Readonly<Record<Command['group'], string>> = {
   server: 'Server',
   cluster: 'Redis Cluster',
   sentinel: 'Sentinel',
-  raft: 'Raft',
+  raft: 'Raft commands',
 };
 
 function rowOf(command: Command): string[] {
   const { name, since, summary } = command;
   const shown = name.toUpperCase();
   return [
-    since ? shown : `[${shown}](raft-commands.md#${name})`,
+    since ? shown : `[${shown}](#${name})`,
     since ?? '',
     [...categoriesOf(command)].map((category) => `@${category}`).join(' '),
     plain(summary),
@@ -52,11 +52,12 @@ export function commandsPage(): string {
   ]);
   return [
     '# Commands',
-    `A node answers these ${commands.length} commands on its RESP port, with the arguments, replies and errors of Redis 7.2.
-[Compatibility](compatibility.md) lists the differences, and [Raft commands](raft-commands.md) describes the commands
-that Redis lacks. \`COMMAND DOCS\` and \`COMMAND INFO\` return the same facts, including those of subcommands.`,
+    `A node answers these ${commands.length} commands on its RESP port. They follow Redis, apart from
+[these differences](compatibility.md) and the [Raft commands](#raft-commands).
+\`COMMAND DOCS\` and \`COMMAND INFO\` return the same facts, including those of subcommands.`,
     'Commands on keys use the replicated state, and writes go through the Raft log. The others concern one connection or one node.',
     ...sections,
+    raftUsage(),
   ].join('\n\n');
 }
 
@@ -72,21 +73,20 @@ function section(level: string, name: string, summary: string, usage: Usage, isA
   ];
 }
 
-export function raftCommandsPage(): string {
+function raftUsage(): string {
   const others = commands.filter(({ name, since }) => !since && name !== 'raft');
   return [
-    '# Raft commands',
     `These commands are specific to leto-cluster. Send them to the RESP port of a node with any Redis client, for example
-\`redis.call('RAFT', 'STATUS')\` in ioredis. [Commands](commands.md) lists the Redis commands.`,
-    '## RAFT',
+\`redis.call('RAFT', 'STATUS')\` in ioredis.`,
+    '### RAFT',
     'Shows and controls Raft on the node that receives it.',
     ...[...raftSubcommands].flatMap(([name, { summary, usage, isAdmin }]) =>
-      section('###', `raft ${name}`, summary, usage, isAdmin),
+      section('####', `raft ${name}`, summary, usage, isAdmin),
     ),
     ...others.flatMap((command) => {
       const { name, summary } = command;
       const usage = assertPresent(command.usage, `Redis lacks ${name}, so it needs a usage`);
-      return section('##', name, summary, usage, categoriesOf(command).has('admin'));
+      return section('###', name, summary, usage, categoriesOf(command).has('admin'));
     }),
   ].join('\n\n');
 }

@@ -38,7 +38,7 @@ export function errorsPage(): string {
 
 The library rejects with a \`LetoError\`. Its \`code\` is one of the values below, which are exported as \`ErrorCode\`,
 and its message adds the names and numbers of your case. Match on the code, because messages may be reworded.
-The two programs print the message to stderr and end with the [exit code](exit-codes.md) in the last column.
+The two programs print the message to stderr and end with the [exit code](verbs.md#exit-codes) in the last column.
 
 ${table(['code', 'what happened, and what to do', 'exit code'], rows)}
 

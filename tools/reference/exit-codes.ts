@@ -1,4 +1,4 @@
-/** The page of exit codes, with the error codes that lead to each. */
+/** The section on exit codes, with the error codes that lead to each. */
 
 import { exitCodes } from '../../src/programs/cli/shell/exit-codes.js';
 import { errorExplanations } from './errors.js';
@@ -16,7 +16,7 @@ const meanings: Readonly<Record<keyof typeof exitCodes, string>> = {
     'ready, `check` reached no verdict, or a step of a lesson timed out.',
 };
 
-export function exitCodesPage(): string {
+export function exitCodesSection(): string {
   const errors = errorExplanations();
   const errorsOf = (exitCode: number) =>
     errors.filter((error) => error.exitCode === exitCode).map(({ code }) => `\`${code}\``);
@@ -25,21 +25,21 @@ export function exitCodesPage(): string {
     meanings[name as keyof typeof exitCodes],
     exitCode === exitCodes.failed ? 'all others' : errorsOf(exitCode).join(', '),
   ]);
-  return `# Exit codes
+  return `## Exit codes
 
 \`leto-cluster\` and \`leto\` use the same exit codes.
 
 ${table(['exit code', 'meaning', '[error codes](errors.md)'], rows)}
 
-## Signals
+### Signals
 
 - The first SIGINT or SIGTERM stops a cluster or node gracefully. The second forces it to stop. The third exits
   immediately with ${exitCodes.failed}, without waiting for the disks.
-- SIGHUP stops \`leto-cluster up\` in the same way, but makes a running \`leto\` [reload its settings](../operating/settings.md#reload).
+- SIGHUP stops \`leto-cluster up\` in the same way, but makes a running \`leto\` [reload its settings](../operating/nodes.md#reload).
 - A backup, an export, an import or \`leto -verify\` that a signal interrupts deletes its partial files and exits with 128 plus the signal's
   number: 130 for Ctrl-C.
 
-## Lost output
+### Lost output
 
 When the reader of its output goes away, as in \`leto-cluster events -f | head\`, \`leto-cluster\` exits with ${exitCodes.done}. When the
 output cannot be written because the disk is full, it exits with ${exitCodes.failed}. A \`leto\` node keeps running in both cases.

@@ -377,7 +377,7 @@ ${limitsTable(cluster)}
 
 ## Files
 
-These limits also apply to pipes and devices. [Text files](files.md) lists the encodings.
+These limits also apply to pipes and devices. [Text files](../operating/nodes.md#text-files-and-paths) lists the encodings.
 
 ${limitsTable(files)}
 

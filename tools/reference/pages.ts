@@ -1,9 +1,8 @@
 /** The pages of docs/reference that are generated from the code. `npm run docs` writes them. */
 
-import { commandsPage, raftCommandsPage } from './commands.js';
+import { commandsPage } from './commands.js';
 import { environmentPage } from './environment.js';
 import { errorsPage } from './errors.js';
-import { exitCodesPage } from './exit-codes.js';
 import { keysPage } from './keys.js';
 import { letoFlagsPage } from './leto-flags.js';
 import { limitsPage } from './limits.js';
@@ -15,11 +14,9 @@ const generators: Readonly<Record<string, () => string | Promise<string>>> = {
   commands: commandsPage,
   environment: environmentPage,
   errors: errorsPage,
-  'exit-codes': exitCodesPage,
   keys: keysPage,
   'leto-flags': letoFlagsPage,
   limits: limitsPage,
-  'raft-commands': raftCommandsPage,
   'up-options': upOptionsPage,
   verbs: verbsPage,
 };

@@ -40,7 +40,7 @@ differences:
 
 - \`port\` is 0 by default, so that tests get free ports.
 - \`electionTimeoutMs\` is a pair such as \`[300, 600]\`, and \`maxMemoryBytes\` is a number. On the command line, sizes and
-  times can have [units](values.md).
+  times can have [units](verbs.md#sizes-and-times).
 - \`password\` is the password itself, and \`tls\` holds PEM texts instead of file names.
 - \`signal\` takes an \`AbortSignal\` that closes the cluster. It has no flag.
 

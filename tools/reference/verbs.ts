@@ -4,8 +4,10 @@ import type { Command } from 'commander';
 import { assertPresent } from '../../src/core/base/index.js';
 import { usageOfVerb, type Verb, verbGroups, verbs } from '../../src/core/control/index.js';
 import { buildProgram } from '../../src/programs/cli/cluster/program.js';
+import { exitCodesSection } from './exit-codes.js';
 import { codeBlock, plain, sentence, table } from './markdown.js';
 import { optionCells, ownOptionsOf, withoutDefault } from './option-rows.js';
+import { valuesSection } from './values.js';
 
 export function verbsPage(): string {
   const program = buildProgram([]);
@@ -42,17 +44,17 @@ browser page, and in the \`do:\` lines of [lessons](../teaching/writing-lessons.
 
 - Options can come before, between or after the arguments, as \`--drop 0.3\` or \`--drop=0.3\`. If an option is repeated,
   the last value counts. Every word after \`--\` is an argument.
-- Times, sizes and shares can have [units](values.md), as in \`--delay 2s --drop 30%\`.
+- Times, sizes and shares can have [units](#sizes-and-times), as in \`--delay 2s --drop 30%\`.
 - Put a word with spaces in single or double quotes. Outside a shell, a backslash is an ordinary character.
 - Verbs and options are case-sensitive, and node names are not.
 - On the \`:\` line and in the page, Tab completes verbs, nodes, options and fixed values. A line that does not begin with
   a verb goes to the selected node as a Redis command: \`snapshot n2\` is the verb, and \`SNAPSHOT\` is the command.
 
-In a shell, every verb takes these options, before or after its name. Wrong usage has the [exit code](exit-codes.md) 2.
+In a shell, every verb takes these options, before or after its name. Wrong usage has the [exit code](#exit-codes) 2.
 
 ${optionTable(program.createHelp().visibleOptions(program).map(optionCells))}
 
-${sections.join('\n\n')}
+${[...sections, valuesSection, exitCodesSection()].join('\n\n')}
 `;
 }
 

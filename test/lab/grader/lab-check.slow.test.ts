@@ -192,7 +192,7 @@ test('the scripts of the manual grade a class and replay a scenario', async (t) 
   mkdirSync(join(folder, 'submissions', 'c'));
   mkdirSync(join(folder, 'node_modules'));
   symlinkSync(root, join(folder, 'node_modules', 'leto-cluster'), 'junction');
-  const blocks = blocksOfDocument('docs/teaching/lab-grading.md');
+  const blocks = blocksOfDocument('docs/teaching/lab-course.md');
   const [grader = '', scenario = ''] = blocks.flatMap((b) => (b.language === 'ts' ? b.text : []));
   const run = (code: string) => runNode(t, folder, '--input-type=module', '-e', code);
   assert.match((await run(grader)).stdout, /^a: 25 points\n.*\nb: 0 points\n.*\nc: 0 points\n/s);

@@ -1,4 +1,4 @@
-/** Tests the metrics for Prometheus, and that docs/operating/metrics.md lists them all. */
+/** Tests the metrics for Prometheus, and that docs/operating/deploy.md lists them all. */
 
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
@@ -16,12 +16,12 @@ function rowsOf(text: string): string {
     .join('');
 }
 
-test('docs/operating/metrics.md lists the metrics that a node serves', async (t) => {
+test('docs/operating/deploy.md lists the metrics that a node serves', async (t) => {
   const http = await HttpNode.start(t, await startLeader(t));
   const { status, headers, text } = await http.ask('GET /metrics');
   assert.equal(status, 200);
   assert.match(String(headers['content-type']), /^text\/plain; version=0\.0\.4/);
-  const document = await readFile('docs/operating/metrics.md', 'utf8');
+  const document = await readFile('docs/operating/deploy.md', 'utf8');
   const [, table = ''] =
     /\| name \| type \| description \|\n\|[-|]+\|\n((?:\|.*\n)+)/.exec(document) ?? [];
   assert.equal(table, rowsOf(text));

@@ -1,4 +1,4 @@
-/** Follows docs/operating/recovery.md after a planted bug has let one node compute another value than the others. */
+/** Follows docs/operating/backups.md after a planted bug has let one node compute another value than the others. */
 
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';

@@ -1,4 +1,4 @@
-/** Follows docs/operating/recovery.md after a planted bug has let one entry stop every node. */
+/** Follows docs/operating/backups.md after a planted bug has let one entry stop every node. */
 
 import assert from 'node:assert/strict';
 import { existsSync, writeFileSync } from 'node:fs';

@@ -1,4 +1,4 @@
-/** The style sheets keep to what the browsers in docs/reference/platforms.md know. */
+/** The style sheets keep to what the browsers in docs/guides/install.md know. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

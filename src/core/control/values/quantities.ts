@@ -1,5 +1,5 @@
 /**
- * Parses numbers, sizes, durations, fractions and ranges as people write them (docs/reference/values.md). Limits are
+ * Parses numbers, sizes, durations, fractions and ranges as people write them (docs/reference/verbs.md). Limits are
  * checked later, where a value is used, because library callers pass plain numbers and bypass these parsers.
  */
 

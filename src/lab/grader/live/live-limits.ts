@@ -1,4 +1,4 @@
-/** The limits of `lab up`. docs/teaching/lab-up.md lists them. */
+/** The limits of `lab up`. docs/teaching/lab.md lists them. */
 
 export const liveLimits = {
   /**

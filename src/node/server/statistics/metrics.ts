@@ -1,5 +1,5 @@
 /**
- * The metrics of a node for Prometheus (`GET /metrics`). docs/operating/metrics.md lists them, and a test keeps the
+ * The metrics of a node for Prometheus (`GET /metrics`). docs/operating/deploy.md lists them, and a test keeps the
  * list up to date. INFO shows the same numbers, from the same places.
  */
 

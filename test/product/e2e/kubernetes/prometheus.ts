@@ -8,7 +8,7 @@ import { type Ending, endWithTest, temporaryFolder } from '../../../helpers/reso
 import { blocksOfDocument, readDocument } from '../../docs/documents.js';
 
 const run = promisify(execFile);
-const page = 'docs/operating/metrics.md';
+const page = 'docs/operating/deploy.md';
 
 /** The queries of the page and of the Grafana dashboard. */
 export function publishedQueries(): string[] {
