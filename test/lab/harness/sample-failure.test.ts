@@ -6,9 +6,9 @@ import { caught } from './counted-nodes.js';
 
 const unwrapped = (text: string) => text.replace(/\s+/g, ' ').trim();
 
-test('the trace in the README is what a check prints', () => {
+test('the sample failure in the lab guide is what a check prints', () => {
   const { failure } = caught(raftWithout['persistent-vote'], 'persistence', 1) ?? {};
   assert.ok(failure);
   const printed = failureLines(failure).join('\n');
-  assert.ok(unwrapped(readDocument('README.md')).includes(unwrapped(printed)), printed);
+  assert.ok(unwrapped(readDocument('docs/teaching/lab.md')).includes(unwrapped(printed)), printed);
 });
