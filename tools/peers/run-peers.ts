@@ -1,4 +1,4 @@
-/** Runs `npm run bench:peers`. Its standard output is the last section of docs/performance.md. */
+/** Runs `npm run bench:peers`. docs/performance.md has the method, and a selection of the rows. */
 
 import { spawnSync } from 'node:child_process';
 import { availableParallelism, cpus, loadavg, machine, tmpdir, totalmem, type } from 'node:os';

@@ -8,18 +8,18 @@ type Row = readonly [names: readonly string[], description: string];
 const files: readonly Row[] = [
   [
     ['LETO_CLUSTER_HOME'],
-    'The directory where named clusters keep their control socket, the log of `up -d` and a record of where their ' +
+    'The folder where named clusters keep their control socket, the log of `up -d` and a record of where their ' +
       'data is. The default is `~/.leto-cluster`. A verb finds only the clusters that were started with the same ' +
       'value. Keep it short, because the path of a socket is [limited](limits.md#cluster).',
   ],
   [
     ['HOME'],
     'Locates `~/.leto-cluster`. On a system with `/snap`, `--open` also writes its short-lived redirect file here, ' +
-      'because a browser that is a snap cannot read the temporary directory.',
+      'because a browser that is a snap cannot read the temporary folder.',
   ],
   [
     ['TMPDIR', 'TMP', 'TEMP'],
-    'The temporary directory: the first of these that is set, or `/tmp`. It holds the data of a cluster without ' +
+    'The temporary folder: the first of these that is set, or `/tmp`. It holds the data of a cluster without ' +
       '`--data-dir`, and scratch files for locking, checking data, `--open` and the stderr of a node of the lab.',
   ],
   [

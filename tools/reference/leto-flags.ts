@@ -17,7 +17,7 @@ Flags follow the syntax of Go's \`flag\` package: \`-name value\`, \`-name=value
 dashes work as well as one. An address without a host, such as \`:5379\`, means loopback. Every flag except \`-config\` can
 also be set in a [settings file](../operating/nodes.md#settings-file).
 
-An argument that is not a flag is the data directory, [as in raftd](../guides/coming-from.md#raftd). Without \`-p\`, write a
+An argument that is not a flag is the data folder, [as in raftd](../guides/coming-from.md#raftd). Without \`-p\`, write a
 plain word as \`./data\`, so that a mistyped command cannot start a new cluster.
 
 ${table(['flag', 'default', 'description'], rows)}

@@ -13,11 +13,12 @@ import type { SitePage } from './site-page.js';
 export const projectFolder = fileURLToPath(new URL('../../../', import.meta.url));
 
 /**
- * The pages of documents that lie outside docs, and of folders that have a page. The first part of a page's path
- * is its group in the sidebar.
+ * The pages that are not named after a file in docs, and the folders that have a page. The first part of a page's
+ * path is its group in the sidebar.
  */
 const places: Readonly<Record<string, string>> = {
   'README.md': 'overview',
+  'docs/README.md': 'manual',
   'CHANGELOG.md': 'changelog',
   'SECURITY.md': 'operating/security-policy',
   'CONTRIBUTING.md': 'internals/contributing',
@@ -51,8 +52,8 @@ export function readProjectFile(file: string): string {
 
 /** The documents that are pages, apart from the lessons. */
 export function documentFiles(): readonly string[] {
-  const outside = Object.keys(places).filter((file) => file.endsWith('.md'));
-  return [...outside, ...filesIn('docs').filter((file) => file.endsWith('.md'))];
+  const placed = Object.keys(places).filter((file) => file.endsWith('.md'));
+  return [...new Set([...placed, ...filesIn('docs').filter((file) => file.endsWith('.md'))])];
 }
 
 /** Every file below a folder of the project. */

@@ -25,12 +25,6 @@ const features: readonly Feature[] = [
     details: 'Three nodes in a test suite, in one process and without Docker, with real faults.',
     link: '/guides/test-suites',
   },
-  {
-    title: 'Run it as a service',
-    details:
-      'One node per process, with TLS, backups, metrics, and files for systemd and Kubernetes.',
-    link: '/operating/nodes',
-  },
 ];
 
 export function homePage(): SitePage {

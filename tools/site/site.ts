@@ -53,10 +53,10 @@ function withChallengesLink<Page extends SitePage>(page: Page): Page {
   return { ...page, text: page.text.replace(/^# .*\n/m, (title) => `${title}\n${link}\n`) };
 }
 
-/** The README comes first, then the pages in the order of the table that ends it, then all others. */
+/** The README comes first, then the manual's index and the pages in its order, then all others. */
 function inReadingOrder(pages: readonly SitePage[]): readonly SitePage[] {
-  const { path, links } = documentPage('README.md');
-  const order = [path, ...links.map(placeOf)];
+  const { path, links } = documentPage('docs/README.md');
+  const order = [placeOf('README.md'), path, ...links.map(placeOf)];
   const rankOf = (page: SitePage) =>
     order.includes(page.path) ? order.lastIndexOf(page.path) : order.length;
   return pages.toSorted((a, b) => rankOf(a) - rankOf(b));

@@ -42,16 +42,16 @@ export const ErrorCode = {
    */
   LETO_DATA_DAMAGED: 'LETO_DATA_DAMAGED',
   /**
-   * The data belongs to another node, another cluster or another version of the program. Pass the directory
+   * The data belongs to another node, another cluster or another version of the program. Pass the folder
    * or file that the message asks for, or use the version that wrote the data.
    */
   LETO_DATA_FOREIGN: 'LETO_DATA_FOREIGN',
   /**
-   * The data directory is in use by another node or command. Stop its owner, or choose another directory.
+   * The data folder is in use by another node or command. Stop its owner, or choose another folder.
    */
   LETO_DATA_LOCKED: 'LETO_DATA_LOCKED',
   /**
-   * A file or directory cannot be written: permission is denied, the disk is full, the process has too many
+   * A file or folder cannot be written: permission is denied, the disk is full, the process has too many
    * open files, or existing data would be overwritten. The message says which.
    */
   LETO_DATA_UNWRITABLE: 'LETO_DATA_UNWRITABLE',

@@ -7,7 +7,7 @@ import { NodePrograms } from './node-programs.js';
 export interface LabProgram {
   /** The program and its arguments, such as `['python3', 'raft.py']`, run without a shell. */
   readonly command: readonly string[];
-  /** The program's working directory. The default is the current one. */
+  /** The program's working folder. The default is the current one. */
   readonly cwd?: string | undefined;
   /** Aborting this signal kills the processes, and the call rejects with the signal's reason. */
   readonly signal?: AbortSignal | undefined;

@@ -52,16 +52,23 @@ test('every link to a heading of a document leads to that heading', () => {
   assert.deepEqual(broken, []);
 });
 
-test('every page under docs is in the table of the README, or linked from a page that is', () => {
-  const [, table = ''] = readDocument('README.md').split('\n## Documentation\n');
-  const pages = documents().filter((name) => name.startsWith('docs/'));
-  const listed = linksIn('README.md', table).map(({ file }) => file);
-  const linked = pages
-    .filter((page) => listed.includes(page))
-    .flatMap(linksOfDocument)
-    .map(({ file }) => file);
-  const unreachable = pages.filter((page) => !listed.includes(page) && !linked.includes(page));
-  assert.deepEqual(unreachable, []);
+test('the index of the manual lists every page', () => {
+  const index = 'docs/README.md';
+  const listed = [index, ...linksOfDocument(index).map(({ file }) => file)];
+  const unlisted = documents().filter((name) => name.startsWith('docs/') && !listed.includes(name));
+  assert.deepEqual(unlisted, []);
+});
+
+test('the documents say "folder", as the programs do', () => {
+  const others = documents().filter((name) =>
+    /director(y|ies)/i.test(withoutCode(readDocument(name))),
+  );
+  assert.deepEqual(others, []);
+});
+
+test('only the page on upgrades names a release by its commit', () => {
+  const naming = documents().filter((name) => /7d4de23|eeee35a|e392ced/.test(readDocument(name)));
+  assert.deepEqual(naming, ['docs/operating/upgrade.md']);
 });
 
 function linksOfDocument(name: string) {

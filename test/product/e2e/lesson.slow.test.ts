@@ -145,6 +145,18 @@ test('lesson list has all lessons in teaching order', async () => {
   );
 });
 
+test('lesson list says which lesson needs Redis', async () => {
+  const { stdout } = await program.run('lesson', 'list');
+  assert.deepEqual(stdout.match(/^\S+(?=.* \(needs Redis\)$)/gm), ['why-raft']);
+  const listed: { name: string; needsRedis: boolean }[] = JSON.parse(
+    (await program.run('lesson', 'list', '--json')).stdout,
+  );
+  assert.deepEqual(
+    listed.filter(({ needsRedis }) => needsRedis).map(({ name }) => name),
+    ['why-raft'],
+  );
+});
+
 test('an unknown lesson and the end of the input are wrong usage', async () => {
   const unknown = await program.run('lesson', 'paxos');
   assert.equal(unknown.code, 2);

@@ -1,5 +1,5 @@
 /**
- * Lets the build of a commit write fixtures of data directories and backups (data-fixture.ts):
+ * Lets the build of a commit write fixtures of data folders and backups (data-fixture.ts):
  *
  *     node tools/transpile.mjs && node dist/test/product/releases/run-write-fixtures.js <commit> [<name of one fixture>]
  *

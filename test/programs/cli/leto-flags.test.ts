@@ -56,15 +56,15 @@ for (const line of spellings) {
 const refusals: readonly [line: string, message: RegExp][] = [
   ['-id', /^flag needs an argument: -id; leto -h lists the flags$/],
   ['-nonsense', /^flag provided but not defined: -nonsense; leto -h lists the flags$/],
-  ['-id id1 more', /^"more" is not a flag; for a data directory, write \.\/more; leto -h/],
+  ['-id id1 more', /^"more" is not a flag; for a data folder, write \.\/more; leto -h/],
   ['---id id1', /^"---id" is not a flag; leto -h lists the flags$/],
   ['-id id1 -v=perhaps', /^invalid boolean value "perhaps" for -v; leto -h lists the flags$/],
   ['-v', /^-id is needed/],
   ['status', /^"status" is not a flag/],
   ['-p 4001 -v true', /^"true" is not a flag/],
   ['-p 4002 localhost:4001', /^"localhost:4001" is not a flag/],
-  ['-p 4001 ./a ./b', /^"\.\/a" and "\.\/b" are two data directories/],
-  ['-raftdir a ./b', /are two data directories/],
+  ['-p 4001 ./a ./b', /^"\.\/a" and "\.\/b" are two data folders/],
+  ['-raftdir a ./b', /are two data folders/],
   ['–p 4001 ./a', /^–p has an en dash, .*; type -p$/],
   ['-p 4001 —jion', /^"—jion" is not a flag/],
   ['-p :4001', /^-p is ":4001"; it must be a port from 1 to 65335/],
@@ -188,7 +188,7 @@ test('-h asks for the usage, which names every flag with its default', () => {
   }
 });
 
-test('adding -p to a command line with -id keeps its data directory', () => {
+test('adding -p to a command line with -id keeps its data folder', () => {
   assert.equal(plan('-id id1 -p 4001').folder, plan('-id id1').folder);
 });
 

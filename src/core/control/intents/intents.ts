@@ -92,7 +92,7 @@ export interface HeldIntent {
 export interface RecordIntent {
   readonly type: 'record';
   readonly isOn: boolean;
-  /** The file to create. By default, a file in the working directory of the cluster's process. */
+  /** The file to create. By default, a file in the working folder of the cluster's process. */
   readonly file?: string;
 }
 

@@ -34,7 +34,7 @@ export interface ClusterRecord {
   /** True once every node has created its data. From then on, an empty node folder means that data was lost. */
   readonly isComplete: boolean;
   /**
-   * The process that is creating the nodes' data. Only release 0.1.0 (commit eeee35a) reads this, and refuses the
+   * The process that is creating the nodes' data. Only the second release 0.1.0 reads this, and refuses the
    * folder while that process runs. Nothing else would stop it: it checks only the nodes' locks, which do not exist
    * yet, and ignores the lock on the cluster folder.
    */

@@ -34,8 +34,8 @@ export const segmentBytesMax: number = 4 * 1024 * 1024;
 const growthFactor = 4;
 
 /**
- * Returns the preallocated size of a segment file. A large record may extend the file. Data from release 0.1.0 (commit
- * eeee35a) may have smaller segments, if a crash interrupted their allocation.
+ * Returns the preallocated size of a segment file. A large record may extend the file. Data from release 0.1.0
+ * may have smaller segments, if a crash interrupted their allocation.
  */
 export function segmentBytesOf(number: number): number {
   return Math.min(segmentBytesMin * growthFactor ** (number - firstSegment), segmentBytesMax);

@@ -1,6 +1,6 @@
 /**
  * The flags of `leto`, parsed as Go's flag package does: `-name value`, `-name=value`, `-name` alone for a switch, and
- * two dashes in place of one. As in goraft's raftd, a positional argument is the data directory. plan.ts interprets the
+ * two dashes in place of one. As in goraft's raftd, a positional argument is the data folder. plan.ts interprets the
  * values.
  */
 
@@ -21,7 +21,7 @@ export interface Flag {
  */
 export const raftdPorts = { http: 4001, listenOffset: 100, raftOffset: 200 } as const;
 
-/** A pseudo-flag in the parsed flags, which records that the data directory was a positional argument. */
+/** A pseudo-flag in the parsed flags, which records that the data folder was a positional argument. */
 export const folderArgument = '<folder>';
 
 /** All flags of `leto`, in the order in which `leto -h` lists them. */
@@ -136,7 +136,7 @@ export const flags = [
     name: 'raftdir',
     argument: 'folder',
     defaultValue: './',
-    help: 'data directory, which can also be given without the flag; unless set, ./node-<id> with -cluster and ./node-<port> with -p and no -id',
+    help: 'data folder, which can also be given without the flag; unless set, ./node-<id> with -cluster and ./node-<port> with -p and no -id',
   },
   {
     name: 'restore',
@@ -220,7 +220,7 @@ function asksForHelp(name: string, next = '-'): boolean {
   return name === 'help' || (name === 'h' && next.startsWith('-'));
 }
 
-/** Takes the positional argument as the data directory, unless it looks like a mistake, such as `leto status`. */
+/** Takes the positional argument as the data folder, unless it looks like a mistake, such as `leto status`. */
 function withFolder(values: FlagValues, words: readonly string[]): FlagValues {
   const [folder, another] = words;
   if (folder === undefined) return values;
@@ -228,9 +228,9 @@ function withFolder(values: FlagValues, words: readonly string[]): FlagValues {
   const strayForm = isExpected ? /^(true|false|.*:\d+)$/i : /^([a-z]+|\d+|.*:\d+)$/i;
   const stray = words.find((word) => strayForm.test(word));
   if (stray !== undefined)
-    throw flagError(`"${stray}" is not a flag; for a data directory, write ./${stray}`);
+    throw flagError(`"${stray}" is not a flag; for a data folder, write ./${stray}`);
   const other = another ?? values.get('raftdir');
-  if (other !== undefined) throw flagError(`"${folder}" and "${other}" are two data directories`);
+  if (other !== undefined) throw flagError(`"${folder}" and "${other}" are two data folders`);
   return new Map([...values, ['raftdir', folder], [folderArgument, folder]]);
 }
 

@@ -9,6 +9,7 @@ import {
   type Lesson,
   type LessonEvent,
   type LessonOutcome,
+  needsRedis,
   proseBlocks,
   proseSpans,
   scoreText,
@@ -19,11 +20,11 @@ import { alignColumns } from '../verbs/status-table.js';
 
 /** Returns a table with one line for each lesson, in teaching order. */
 export function lessonTable(lessons: readonly Lesson[]): string {
-  const cells = lessons.map(({ name, track, section, title }) => [
-    name,
-    track ?? '',
-    section,
-    title,
+  const cells = lessons.map((lesson) => [
+    lesson.name,
+    lesson.track ?? '',
+    lesson.section,
+    needsRedis(lesson) ? `${lesson.title} (needs Redis)` : lesson.title,
   ]);
   return alignColumns([['LESSON', 'TRACK', 'SECTION', 'TITLE'], ...cells]).join('\n');
 }

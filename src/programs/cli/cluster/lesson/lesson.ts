@@ -11,6 +11,7 @@ import {
   type LessonOutcome,
   LessonPace,
   type LessonUi,
+  needsRedis,
   renderLessonReport,
   runLesson,
   type TimedLessonEvent,
@@ -63,6 +64,7 @@ export function listLessons(json: boolean): void {
     ...{ name, title, teaches, section, nodes: settings.nodes ?? clusterDefaults.nodes },
     steps: steps.length,
     track,
+    needsRedis: needsRedis({ settings, steps }),
   }));
   if (json) printJson(shown);
   else print(lessonTable(lessons));

@@ -49,7 +49,7 @@ export async function carryOut(typed: Intent, { name, json }: GlobalOptions): Pr
   else print(`${verbLineOf(intent)}: done${names}`);
 }
 
-/** Makes the path of a `record` intent absolute, because the cluster's process may have another working directory. */
+/** Makes the path of a `record` intent absolute, because the cluster's process may have another working folder. */
 function withAbsolutePath(intent: Intent): Intent {
   if (intent.type !== 'record' || intent.file === undefined) return intent;
   return { ...intent, file: resolve(readPath(intent.file)) };
