@@ -43,6 +43,6 @@ The two programs print the message to stderr and end with the [exit code](verbs.
 ${table(['code', 'what happened, and what to do', 'exit code'], rows)}
 
 Replies to Redis clients, such as \`not leader\` and \`UNCERTAIN\`, are explained under
-[Guarantees](guarantees.md#what-an-error-means). [Troubleshooting](../operating/troubleshooting.md) starts from the symptom.
+[Guarantees](guarantees.md#errors). [Troubleshooting](../operating/troubleshooting.md) starts from the symptom.
 `;
 }

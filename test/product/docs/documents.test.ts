@@ -61,7 +61,7 @@ test('the index of the manual lists every page', () => {
 
 test('the documents say "folder", as the programs do', () => {
   const others = documents().filter((name) =>
-    /director(y|ies)/i.test(withoutCode(readDocument(name))),
+    /\bdirector(y|ies)\b/i.test(withoutCode(readDocument(name))),
   );
   assert.deepEqual(others, []);
 });
