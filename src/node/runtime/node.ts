@@ -22,7 +22,6 @@ import {
 } from '../../core/control/index.js';
 import {
   beforeLog,
-  bestTransferTarget,
   type Entry,
   type NodeId,
   noTerm,
@@ -364,7 +363,7 @@ export class Node {
     if (this.#clock.isStopped) return;
     this.#server.stopListening();
     this.#http?.stopListening();
-    const target = bestTransferTarget(this.#replica.raftState);
+    const target = this.#clients.health.bestSuccessor();
     if (target !== null) await this.#transferTo(target);
     await Promise.all([this.#server.finishRequests(), this.#http?.untilClientsLeave()]);
   }

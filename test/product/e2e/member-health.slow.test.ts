@@ -5,6 +5,7 @@ import { test } from 'node:test';
 import { startCluster } from '../../../src/programs/library/index.js';
 import { until } from '../../helpers/leto.js';
 import { endWithTest } from '../../helpers/resources.js';
+import { steadyTiming } from '../../helpers/timing.js';
 import { missing, redisCli } from '../../helpers/tools.js';
 
 const skip = missing('redis-cli');
@@ -57,3 +58,31 @@ test('a leader in DEBUG SLEEP is replaced, and CLUSTER FAILOVER FORCE needs no l
   );
   assert.match(await redisCli(sleeper.port, 'role'), /^master/);
 });
+
+for (const cause of ['FAILOVER', 'a graceful stop']) {
+  test(`${cause} hands over to a live follower, although a dead one has the same log`, {
+    skip,
+  }, async (t) => {
+    const cluster = await endWithTest(
+      t,
+      startCluster({ ...steadyTiming, nodes: 5, follower: 'moved' }),
+    );
+    await cluster.transfer('n1');
+    await cluster.waitForReady();
+    const [leader, dead] = [cluster.node('n1'), cluster.node('n2')];
+    const { port } = dead;
+    await dead.kill();
+    await untilDown([leader.port], [port]);
+    if (cause === 'FAILOVER') assert.match(await redisCli(leader.port, 'failover'), /^OK/);
+    else await leader.stop();
+    await cluster.waitForLeader({ not: leader });
+    const targets = () =>
+      cluster
+        .view()
+        .events.flatMap((one) =>
+          one.event === 'transferStarted' && one.node === 'n1' ? [one.target] : [],
+        );
+    await cluster.waitFor(() => targets().length > 0);
+    assert.match(targets().join(), /^n[345]$/);
+  });
+}

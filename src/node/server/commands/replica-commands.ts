@@ -106,19 +106,14 @@ function forwardWait(
   });
 }
 
-/** Picks the failover target: the voter at `address` or, without one, the most up-to-date other voter. */
-function targetOf({ replica, addresses }: NodeContext, address: string | null): NodeId | null {
-  const { leadership, configuration, id } = replica.raftState;
-  const voters = new Set(configuration.voters);
-  const others = [...(leadership?.progress ?? [])]
-    .filter(([peer]) => peer !== id && voters.has(peer))
-    .sort(([, a], [, b]) => b.matchIndex - a.matchIndex);
-  if (address === null) return others[0]?.[0] ?? null;
-  const isThere = ([peer]: readonly [NodeId, unknown]) => {
-    const known = addresses.get(peer);
+/** Returns the other voter that serves clients at `address`, if there is one. */
+function voterAt({ replica, addresses }: NodeContext, address: string): NodeId | null {
+  const { configuration, id } = replica.raftState;
+  const isThere = (voter: NodeId) => {
+    const known = addresses.get(voter);
     return known !== undefined && `${known.host}:${known.port}` === address;
   };
-  return others.find(isThere)?.[0] ?? null;
+  return configuration.voters.find((voter) => voter !== id && isThere(voter)) ?? null;
 }
 
 /** FAILOVER [TO host port] [TIMEOUT ms]. TIMEOUT is ignored, because leadership transfer has its own timeout. */
@@ -136,7 +131,8 @@ function runFailover({ connection, node }: CommandContext, args: Args) {
   if (!isKnown || (to >= 0 && words.length < to + 3)) return syntaxErrorReply;
   if (!node.replica.raftState.leadership)
     return errorReply('ERR FAILOVER is not valid when server is a replica.');
-  const target = targetOf(node, to < 0 ? null : `${args[to + 1]}:${args[to + 2]}`);
+  const target =
+    to < 0 ? node.health.bestSuccessor() : voterAt(node, `${args[to + 1]}:${args[to + 2]}`);
   if (target === null)
     return errorReply(
       to < 0

@@ -75,6 +75,19 @@ export class MemberHealth {
     return this.silentMs(id) >= this.downAfterMs;
   }
 
+  /**
+   * Returns the voter to hand leadership to, or null unless this node leads others. matchIndex alone would not do:
+   * in an idle cluster, that of a dead follower is as high as any.
+   */
+  bestSuccessor(): NodeId | null {
+    const { configuration, leadership, id } = this.#raft;
+    const matchIndexOf = (voter: NodeId) => leadership?.progress.get(voter)?.matchIndex ?? 0;
+    const others = configuration.voters
+      .filter((voter) => leadership && voter !== id)
+      .sort((a, b) => matchIndexOf(b) - matchIndexOf(a));
+    return others.find((voter) => !this.isDown(voter)) ?? others[0] ?? null;
+  }
+
   silentMs(id: NodeId): number {
     return Math.max(0, this.#peers.get(id)?.silentMs ?? 0);
   }
