@@ -65,6 +65,10 @@ test('SIGHUP renews certificates, password and log level, and ends no connection
   await assert.rejects(open.auth('first'), /WRONGPASS/);
   assert.equal(await open.auth('second'), 'OK');
 
+  await config('follower proxy', 'master-name shop');
+  node.signal('SIGHUP');
+  await node.says(/id1 must be restarted to change its follower mode, the master's name/);
+
   await config('listn :1');
   node.signal('SIGHUP');
   await node.says(

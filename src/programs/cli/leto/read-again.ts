@@ -44,6 +44,8 @@ function fixedChanges(started: LetoPlan, plan: LetoPlan): string[] {
     ['its cluster', of.clusterId ?? null],
     ['its addresses', JSON.stringify([of.listen, of.http, of.raftBind, of.advertised])],
     ['its timing', JSON.stringify(of.timing)],
+    ['its follower mode', of.follower],
+    ["the master's name", of.masterName ?? null],
     ['its secret', of.protection.secret],
     ['whether it uses TLS', `${of.protection.tls !== null}`],
   ];
