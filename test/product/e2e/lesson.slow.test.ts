@@ -5,6 +5,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, test } from 'node:test';
 import type { Status } from '../../../src/core/control/index.js';
+import { isOnPath } from '../../../src/node/platform/index.js';
 import { readLessons } from '../../../src/programs/cli/cluster/lesson/lesson-files.js';
 import { needsRedis, type TimedLessonEvent } from '../../../src/screens/lesson/index.js';
 import { retryUntil } from '../../helpers/leto.js';
@@ -77,7 +78,11 @@ test('the lesson lost-entry shows UNCERTAIN to the client of the lost entry', as
     stdout,
     /\n {2}> leto-cluster --name lesson heal\n[\s\S]*no node\s+holds\s+SET\s+b\s+2/,
   );
-  assert.match(stdout, /\ndone\nnext: leto-cluster lesson log-repair\n$/);
+  const [, command = ''] = /\ndone\nnext: (.+) lesson log-repair\n$/.exec(stdout) ?? [];
+  assert.match(
+    command,
+    isOnPath('leto-cluster') ? /^leto-cluster$/ : /^node .*leto-cluster\.js'?$/,
+  );
 });
 
 test('with --web the lesson is given on a page, whose address is printed', async () => {

@@ -4,8 +4,9 @@ import { existsSync } from 'node:fs';
 import { isAbsolute, join, resolve } from 'node:path';
 import { type Command, Option } from 'commander';
 import { joinNames } from '../../../../core/base/index.js';
-import { isOnPath, npmProgramName, shellWord } from '../../../../node/platform/index.js';
+import { shellWord } from '../../../../node/platform/index.js';
 import { print, printJson } from '../../shell/output.js';
+import { ownCommand } from '../own-command.js';
 import { globalOptionsOf } from '../verbs/verb.js';
 import { writeNewFiles } from './init-files.js';
 import {
@@ -24,7 +25,7 @@ interface InitFlags {
 const autograderAdvice = `Copy the tarball of leto-cluster into autograder; "npm run pack" in its clone writes it.
 For Gradescope, zip the files in autograder. For GitHub Classroom, commit everything.`;
 
-export function defineLabInit(verb: Command, argv: readonly string[]): void {
+export function defineLabInit(verb: Command): void {
   verb
     .description(
       'writes a starter for your own Raft node\n\nThe plumbing is done, the handlers are empty, and a README leads through the stages. No file is ever overwritten.',
@@ -52,7 +53,7 @@ export function defineLabInit(verb: Command, argv: readonly string[]): void {
       const commands = [
         ...(path === process.cwd() ? [] : [`cd ${folderWord(dir)}`]),
         ...build,
-        `${ownCommand(argv)} lab check${stage} -- ${program}`,
+        `${ownCommand()} lab check${stage} -- ${program}`,
       ];
       print(`Wrote ${joinNames(names)} to ${path}.`);
       if (autograder) return print(autograderAdvice);
@@ -67,10 +68,4 @@ function hasStarter(dir: string, languages: readonly StarterLanguage[]): boolean
 /** Quotes a folder for `cd`, adding `./` if its leading dash would be read as an option. */
 function folderWord(dir: string): string {
   return shellWord(!isAbsolute(dir) && dir.startsWith('-') ? `./${dir}` : dir);
-}
-
-/** Returns a shell command that starts this program from any folder. */
-function ownCommand([, script = '']: readonly string[]): string {
-  const name = npmProgramName('leto-cluster');
-  return isOnPath(name) ? name : `node ${shellWord(script)}`;
 }

@@ -13,6 +13,7 @@ import { loadLiveLab } from '../../../../lab/grader/index.js';
 import { exitCodes } from '../../shell/exit-codes.js';
 import { print, printError } from '../../shell/output.js';
 import { readNumber } from '../option-values.js';
+import { ownCommand } from '../own-command.js';
 import { showPageLine } from '../show/web-page.js';
 import { addDisplayOptions, type HostFlags, hostCluster, showsTui } from '../up/host-cluster.js';
 import { portOption, speedOption } from '../up/up-options.js';
@@ -71,7 +72,7 @@ async function labUp(command: string[], flags: LabUpFlags, globals: GlobalOption
   for (const harm of lab.harms) printError(harm);
   if (lab.harms.length === 0) return;
   printError(
-    `for the steps that lead to such a failure, run: leto-cluster lab check -- ${command.join(' ')}`,
+    `for the steps that lead to such a failure, run: ${ownCommand()} lab check -- ${command.join(' ')}`,
   );
   process.exitCode = exitCodes.failed;
 }

@@ -23,6 +23,7 @@ import { exitCodes } from '../../shell/exit-codes.js';
 import { print, printError, printJson } from '../../shell/output.js';
 import { OutputFile } from '../../shell/output-file.js';
 import { ProcessShutdown } from '../../shell/process-shutdown.js';
+import { ownCommand } from '../own-command.js';
 import { hasTerminal, showTui } from '../show/screen-options.js';
 import { type WebFlags, wantsPage, withClient } from '../show/web-page.js';
 import { ConsoleLessonUi } from './console-lesson-ui.js';
@@ -108,7 +109,7 @@ export async function giveLesson(name: string, flags: LessonFlags): Promise<numb
 function printNext({ name }: Lesson): void {
   const names = readLessons().map((lesson) => lesson.name);
   const next = names.includes(name) ? names[names.indexOf(name) + 1] : undefined;
-  if (next !== undefined) print(`next: leto-cluster lesson ${next}`);
+  if (next !== undefined) print(`next: ${ownCommand()} lesson ${next}`);
 }
 
 /**
