@@ -1,11 +1,13 @@
+/** The tests of one independent set. Each set has its own test file, because together they would near a file's time limit. */
+
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { labStages } from '../../../src/lab/harness/index.js';
 import { CountedNodes, searchStage } from '../harness/counted-nodes.js';
 import { assertPassesCleanly } from '../harness/search-checks.js';
-import { independentNodes, independentSets } from './sets.js';
+import { independentNodes, type independentSets } from './sets.js';
 
-for (const set of independentSets) {
+export async function testSet(set: (typeof independentSets)[number]): Promise<void> {
   for (const [name, NodeClass] of Object.entries(await independentNodes(set, 'harmful'))) {
     test(`the default seed catches, in the ${set} set: ${name}`, () => {
       assert.ok(labStages.some((stage) => new CountedNodes(NodeClass).run(searchStage(stage, 1))));
