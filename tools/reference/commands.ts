@@ -54,7 +54,7 @@ export function commandsPage(): string {
     '# Commands',
     `A node answers these ${commands.length} commands on its RESP port. They follow Redis, apart from
 [these differences](compatibility.md) and the [Raft commands](#raft-commands).
-\`COMMAND DOCS\` and \`COMMAND INFO\` return the same facts, including those of subcommands.`,
+\`COMMAND DOCS\` and \`COMMAND INFO\` return the same facts, including those of most subcommands.`,
     'Commands on keys use the replicated state, and writes go through the Raft log. The others concern one connection or one node.',
     ...sections,
     raftUsage(),

@@ -45,7 +45,7 @@ const display: readonly Row[] = [
   ],
   [
     ['LC_ALL', 'LC_CTYPE', 'LANG'],
-    'If the first of these that is set does not name UTF-8, the terminal UI draws in ASCII.',
+    'If the first of these that is set does not name UTF-8, or `TERM` is a console such as `linux` or `vt100`, the terminal UI draws in ASCII.',
   ],
   [['TZ'], 'The time zone of the times shown with events.'],
   [
@@ -117,5 +117,7 @@ ${variablesTable(node)}
 ## Set by the programs
 
 ${variablesTable(internal)}
+
+The lab sets \`PYTHONHASHSEED=0\` and \`PYTHONIOENCODING=utf-8\` for your node.
 `;
 }

@@ -53,7 +53,7 @@ pastes, characters that arrive together never kill a node, except \`x\` or \`L\`
 ## Held messages
 
 While time is stopped, messages and timers are held. In the terminal, go to the messages panel with \`4\` and choose
-one with \`↑\` and \`↓\`. On the page, move the focus to a message with \`Tab\`. A timer can only be run.
+one with \`↑\` and \`↓\`. On the page, move the focus to a message with \`Tab\`, and open it with \`Enter\`. A timer can only be run.
 
 ${keysTable(keyBindings('held'))}
 

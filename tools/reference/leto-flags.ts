@@ -14,7 +14,7 @@ export function letoFlagsPage(): string {
 \`leto\` runs [one node as a process](../operating/nodes.md). \`leto -h\` prints this list.
 
 Flags follow the syntax of Go's \`flag\` package: \`-name value\`, \`-name=value\`, or \`-name\` alone for a switch. Two
-dashes work as well as one. An address without a host, such as \`:5379\`, means loopback. Every flag except \`-config\` can
+dashes work as well as one. An address without a host, such as \`:5379\`, means loopback. Every flag except \`-config\` and \`-init\` can
 also be set in a [settings file](../operating/nodes.md#settings-file).
 
 An argument that is not a flag is the data folder, [as in raftd](../guides/coming-from.md#raftd). Without \`-p\`, write a

@@ -305,9 +305,9 @@ const foreign: readonly Row[] = [
     lessonRefused,
   ],
   [
-    'One `<n bytes>` in a lesson',
+    'One `<n bytes>` in a lesson or in `send`',
     `${count(limits.sendLimits.fillerBytesMax)} bytes`,
-    lessonRefused,
+    'The lesson or the command is refused.',
   ],
   [
     'One action of a lesson, with its repetitions',
@@ -408,7 +408,7 @@ ${limitsTable(clients)}
 
 ${limitsTable(http)}
 
-## Watching, recording and simulating
+## Views, recordings and simulations
 
 ${limitsTable(watching)}
 

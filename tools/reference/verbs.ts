@@ -43,7 +43,7 @@ Unless it is marked *Shell only*, a verb also works on the \`:\` line of the ter
 browser page, and in the \`do:\` lines of [lessons](../teaching/writing-lessons.md). The syntax is the same everywhere:
 
 - Options can come before, between or after the arguments, as \`--drop 0.3\` or \`--drop=0.3\`. If an option is repeated,
-  the last value counts. Every word after \`--\` is an argument.
+  the last value counts, unless its description says otherwise. Every word after \`--\` is an argument.
 - Times, sizes and shares can have [units](#sizes-and-times), as in \`--delay 2s --drop 30%\`.
 - Put a word with spaces in single or double quotes. Outside a shell, a backslash is an ordinary character.
 - Verbs and options are case-sensitive, and node names are not.

@@ -240,7 +240,7 @@ const table = [
     group: 'break',
     summary: 'clears the faults of all links, or of one',
     fields: {
-      from: optional('a', 'a node', nodeName),
+      from: optional('a', 'a node; name both ends or neither', nodeName),
       to: optional('b', 'another node: heal only the link between the two', nodeName),
     },
     toIntent({ from, to }) {

@@ -237,7 +237,7 @@ export const connectionCommands: readonly ServerCommand[] = [
     since: '6.2.0',
     inTransaction: 'runs',
     arity: 1,
-    summary: 'Resets the connection.',
+    summary: 'Resets the connection, including RAFT READS, FOLLOWER and SESSION.',
     isAllowedWhileSubscribed: true,
     run: runReset,
   },

@@ -143,7 +143,7 @@ export const raftSubcommands: ReadonlyMap<string, RaftSubcommand> = new Map(
       run: leaveOnLeader,
     },
     help: {
-      summary: 'Shows this text.',
+      summary: 'Lists the subcommands.',
       usage: { args: '', reply: 'An array with a line for each subcommand.' },
       isAdmin: false,
       run: showHelp,

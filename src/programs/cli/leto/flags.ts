@@ -52,8 +52,8 @@ export const flags = [
     name: 'cluster-id',
     argument: 'id',
     help:
-      'run only in the cluster that -init gave this id, and never create one; a node that has lost its ' +
-      'data or was removed joins again through -join',
+      'run only in the cluster that -init gave this id, and never create one; a node that starts without ' +
+      'data or after its removal joins again through -join',
   },
   {
     name: 'config',
@@ -106,7 +106,7 @@ export const flags = [
     name: 'listen',
     argument: 'host:port',
     defaultValue: ':5379',
-    help: 'listen address for Redis clients; with -cluster, a free port unless set',
+    help: 'listen address for Redis clients; with -cluster and -http, a free port unless set',
   },
   {
     name: 'master-name',
