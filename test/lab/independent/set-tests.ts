@@ -5,9 +5,9 @@ import { test } from 'node:test';
 import { labStages } from '../../../src/lab/harness/index.js';
 import { CountedNodes, searchStage } from '../harness/counted-nodes.js';
 import { assertPassesCleanly } from '../harness/search-checks.js';
-import { independentNodes, type independentSets } from './sets.js';
+import { independentNodes } from './sets.js';
 
-export async function testSet(set: (typeof independentSets)[number]): Promise<void> {
+export async function testSet(set: string): Promise<void> {
   for (const [name, NodeClass] of Object.entries(await independentNodes(set, 'harmful'))) {
     test(`the default seed catches, in the ${set} set: ${name}`, () => {
       assert.ok(labStages.some((stage) => new CountedNodes(NodeClass).run(searchStage(stage, 1))));

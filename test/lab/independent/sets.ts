@@ -7,8 +7,6 @@ import { readFileSync } from 'node:fs';
 import { AnswerReader, type InitBody, type LabInput } from '../../../src/lab/harness/index.js';
 import type { AnyNodeClass } from '../harness/counted-nodes.js';
 
-export const independentSets = ['first', 'second'];
-
 /** Returns the nodes of a set by name. Their inputs and answers pass through JSON, as those of a process do. */
 export async function independentNodes(
   set: string,
