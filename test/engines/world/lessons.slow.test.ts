@@ -46,6 +46,7 @@ for (const [version, commit] of [
   [2, '8f183a8'],
   [2, 'e392ced'],
   [3, '0d8a797'],
+  [3, 'f3c0a47'],
 ] as const) {
   test(`a lesson of ${commit}, in version ${version}, runs to its end`, async ({ signal }) => {
     const lesson = parseLesson(fixtureText(commit, 'lesson-figure-8.md'), 'old.md', 'old');

@@ -67,7 +67,9 @@ test('the documents say "folder", as the programs do', () => {
 });
 
 test('only the page on upgrades names a release by its commit', () => {
-  const naming = documents().filter((name) => /7d4de23|eeee35a|e392ced/.test(readDocument(name)));
+  const naming = documents().filter((name) =>
+    /7d4de23|eeee35a|e392ced|f3c0a47/.test(readDocument(name)),
+  );
   assert.deepEqual(naming, ['docs/operating/upgrade.md']);
 });
 

@@ -119,6 +119,8 @@ for (const [cluster, client] of [
   [null, 'eeee35a'],
   ['e392ced', null],
   [null, 'e392ced'],
+  ['f3c0a47', null],
+  [null, 'f3c0a47'],
 ] as const) {
   test(`each verb of ${client ?? 'this build'} works at a cluster of ${cluster ?? 'this build'}`, async (t) => {
     const pair = await upWith(t, cluster, client);

@@ -27,7 +27,7 @@ function opener(t: TestContext): (text: string) => Promise<string[]> {
   };
 }
 
-for (const commit of ['34a1317', 'e392ced']) {
+for (const commit of ['34a1317', 'e392ced', 'f3c0a47']) {
   test(`an export of ${commit} yields all its commands`, async (t) => {
     const text = exportOf(commit);
     const lines = await opener(t)(text);

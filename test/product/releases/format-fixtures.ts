@@ -6,7 +6,7 @@ import { gunzipSync } from 'node:zlib';
 const fixtures = new URL('../../../../test/product/releases/fixtures/', import.meta.url);
 
 /** The quick tier opens the data of this commit, and the slow tier that of all others. */
-export const latestRelease = 'e392ced';
+export const latestRelease = 'f3c0a47';
 
 export function fixtureBytes(commit: string, name: string): Buffer {
   const bytes = readFileSync(new URL(`${commit}/${name}`, fixtures));

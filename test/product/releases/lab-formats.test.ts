@@ -27,6 +27,7 @@ const links = ['363f56d', 'e392ced'].flatMap((commit) =>
 const failures = [
   fixtureText('363f56d', 'failure-without-player.html'),
   fixtureText('e392ced', 'failure.html.gz'),
+  fixtureText('f3c0a47', 'failure.html.gz'),
 ];
 
 test('each link to a solved challenge wins at its step, and is shared again as it was', () => {
@@ -60,7 +61,7 @@ test('a saved failure still does its harm, and a newer one is called newer', () 
     assert.ok(trace);
     const { harms } = nodesOfClass(raftWithout['vote-restriction'])(replayTrace(trace));
     assert.ok(harms.some(({ losesWrite }) => losesWrite));
-    const newer = failure.replace('{"version":1,', '{"version":99,');
+    const newer = failure.replace(/\{"version":\d+,/, '{"version":99,');
     assert.throws(() => traceOfFailureDocument(newer), newerError);
   }
 });
@@ -69,7 +70,7 @@ test('the solution of 0.2.0 serves a read after the steps of a failure that 0.2.
   const saved = traceOfFailureDocument(fixtureText('e392ced', 'failure.html.gz'));
   assert.ok(saved);
   const trace = { ...saved, steps: [...saved.steps, { type: 'calm', goal: 'read' } as const] };
-  const { passed } = await replayLab({ ...releasedStarter(t, 'js', 'solution'), trace });
+  const { passed } = await replayLab({ ...releasedStarter(t, 'e392ced', 'js', 'solution'), trace });
   assert.ok(passed);
 });
 

@@ -7,18 +7,26 @@ import { checkLab } from '../../../src/programs/library/lab.js';
 import { missing } from '../../helpers/tools.js';
 import { releasedStarter } from './released-starters.js';
 
-for (const language of ['js', 'python'] as const) {
-  const skip = language === 'python' && missing(pythonName());
+const skips = { js: false, python: missing(pythonName()), go: missing('go') };
 
-  test(`the solution of 0.2.0 in ${language} passes every stage`, { skip }, async (t) => {
-    const grade = await checkLab(releasedStarter(t, language, 'solution'));
+for (const [commit, language] of [
+  ['e392ced', 'js'],
+  ['e392ced', 'python'],
+  ['f3c0a47', 'js'],
+  ['f3c0a47', 'python'],
+  ['f3c0a47', 'go'],
+] as const) {
+  const skip = skips[language];
+
+  test(`the solution of ${commit} in ${language} passes every stage`, { skip }, async (t) => {
+    const grade = await checkLab(releasedStarter(t, commit, language, 'solution'));
     assert.deepEqual([grade.failure, grade.passed], [null, true]);
   });
 
-  test(`the empty starter of 0.2.0 in ${language} speaks the protocol, and elects nobody`, {
+  test(`the empty starter of ${commit} in ${language} speaks the protocol, and elects nobody`, {
     skip,
   }, async (t) => {
-    const { failure } = await checkLab(releasedStarter(t, language, 'raft'));
+    const { failure } = await checkLab(releasedStarter(t, commit, language, 'raft'));
     assert.equal(failure?.guarantee, 'progress');
   });
 }

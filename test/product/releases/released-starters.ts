@@ -1,17 +1,30 @@
-/** The starters of the lab as release 0.2.0 wrote them. Students keep their copies, so these must go on working. */
+/** The starters of the lab as releases wrote them. Students keep their copies, so these must go on working. */
 
+import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pythonName } from '../../../src/node/platform/index.js';
 import { type Ending, temporaryFolder } from '../../helpers/resources.js';
 import { fixtureText } from './format-fixtures.js';
 
+const layouts = {
+  js: { ending: 'mjs', others: ['plumbing.mjs'], command: [process.execPath, 'raft.mjs'] },
+  python: { ending: 'py', others: ['plumbing.py'], command: [pythonName(), 'raft.py'] },
+  go: { ending: 'go', others: ['plumbing.go', 'messages.go', 'go.mod'], command: ['./raft'] },
+};
+
 /** Writes a starter into a new folder, with empty handlers or with the solution, and returns how to run it. */
-export function releasedStarter(t: Ending, language: 'js' | 'python', file: 'raft' | 'solution') {
-  const [runner, ending] = language === 'js' ? [process.execPath, 'mjs'] : [pythonName(), 'py'];
-  const read = (name: string) => fixtureText('e392ced', `starter-${language}/${name}.${ending}`);
+export function releasedStarter(
+  t: Ending,
+  commit: string,
+  language: keyof typeof layouts,
+  file: 'raft' | 'solution',
+) {
+  const { ending, others, command } = layouts[language];
+  const read = (name: string) => fixtureText(commit, `starter-${language}/${name}`);
   const cwd = temporaryFolder(t);
-  writeFileSync(join(cwd, `raft.${ending}`), read(file));
-  writeFileSync(join(cwd, `plumbing.${ending}`), read('plumbing'));
-  return { cwd, command: [runner, `raft.${ending}`] };
+  writeFileSync(join(cwd, `raft.${ending}`), read(`${file}.${ending}`));
+  for (const name of others) writeFileSync(join(cwd, name), read(name));
+  if (language === 'go') execFileSync('go', ['build'], { cwd });
+  return { cwd, command };
 }

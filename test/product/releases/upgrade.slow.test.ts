@@ -68,7 +68,7 @@ class MixedCluster {
   }
 }
 
-for (const commit of ['eeee35a', 'e392ced']) {
+for (const commit of ['eeee35a', 'e392ced', 'f3c0a47']) {
   test(`three nodes of ${commit} are upgraded one by one under writes, and one goes back in between`, async (t) => {
     const secret = join(temporaryFolder(t), 'secret');
     writeFileSync(secret, 'the secret of this test, which is long enough', { mode: 0o600 });
