@@ -119,7 +119,7 @@ test(
       .replace(/## Count[^#]*/, '');
     const { terminal, lesson } = open(directed);
     run(terminal, `${lesson} --port 0`);
-    assert.doesNotMatch(await terminal.shows(/:n1> set a 1; get a/), /leader|term|╭/i);
+    assert.doesNotMatch(await terminal.shows(/You can type :n1> set a 1; get a/), /leader|term|╭/i);
     terminal.keys(':n1> set a 1; get a', 'Enter');
     await terminal.shows(
       /n5.* a=1[\s\S]*↑ copied[\s\S]*Write a key\.\s+All nodes[\s\S]*^ Enter next/m,

@@ -128,7 +128,8 @@ function recapOf({ text, question, choices, answer }: LessonCard): GuideParagrap
 function progressOf({ phase, commands, news, direction }: LessonCard): GuideParagraph[] {
   if (phase === 'playing')
     return [{ spans: [{ text: '▶ Time runs: watch the cluster …', tone: 'strong' }] }];
-  const lines = direction && commands.length > 0 ? [commands.join('   ')] : commands;
+  const lines =
+    direction && commands.length > 0 ? [`You can type ${commands.join('   ')}`] : commands;
   return [
     ...lines.map((text): GuideParagraph => ({ prefix: '  ', spans: [{ text, tone: 'quiet' }] })),
     ...news.map(
