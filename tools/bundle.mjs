@@ -48,7 +48,7 @@ const modules = {
 
 const programs = [
   { ...shared, entryPoints: ['src/programs/cli/index.ts'] },
-  { ...shared, entryPoints: ['src/engines/sentinel/index.ts'], outbase: 'src/engines' },
+  { ...shared, entryPoints: ['src/engines/keeper/index.ts'], outbase: 'src/engines' },
 ];
 
 const ownUrl = `const ownUrl = require('node:url').pathToFileURL(__filename).href;`;

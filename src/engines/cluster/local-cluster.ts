@@ -40,7 +40,7 @@ import { type Board, sharedNowMs } from './watch/board.js';
 const defaultThreads: Threads = {
   node: packageFile('dist/app/node/worker.js'),
   disk: packageFile('dist/app/storage/disk-worker.js'),
-  keeper: packageFile('dist/app/sentinel/index.js'),
+  keeper: packageFile('dist/app/keeper/index.js'),
 };
 
 /** The function that starts each engine that `--engine` can name. */

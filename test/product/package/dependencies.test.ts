@@ -16,7 +16,7 @@ const entries = [
     'node/node.cjs',
     'storage/disk-worker.js',
     'storage/disk.cjs',
-    'sentinel/index.js',
+    'keeper/index.js',
   ],
   ...['library/index.cjs', 'library/lab.js', ...pureEntries],
 ];

@@ -49,7 +49,7 @@ export const groups = {
   engines: {
     recording: ['base', 'control'],
     cluster: ['base', 'control', 'platform', 'resp', 'recording'],
-    sentinel: ['base', 'control', 'platform', 'client'],
+    keeper: ['base', 'control', 'platform', 'client'],
     remote: ['base', 'control', 'client', 'cluster'],
     world: ['base', 'raft', 'kv', 'control', 'replica', 'telemetry'],
   },

@@ -1,5 +1,5 @@
 /**
- * The messages between the engine `sentinel` and its keeper (engines/sentinel/keeper.ts), the child process that runs
+ * The messages between the engine `sentinel` and its keeper (engines/keeper/keeper.ts), the child process that runs
  * the Redis servers and their Sentinels.
  */
 
