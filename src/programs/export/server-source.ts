@@ -79,6 +79,9 @@ export class ServerSource implements CopySource {
         'does not show whether it changed while it was read, so the copy is not verified; allow INFO and COMMAND',
       unlisted > 0 && `did not list ${unlisted} of its keys, which are expired, deleted or hidden`,
       role === 'slave' && "is a replica, so the copy may lack its master's latest writes",
+      role === 'slave' &&
+        !state.has('master_link_status') &&
+        'does not show whether its link to its master is up, so it may lack data; allow INFO',
       !role && 'does not show whether it is a replica, which may lack data; allow INFO or HELLO',
     ].flatMap((doubt) => (doubt ? `${this.label} ${doubt}` : []));
   }

@@ -6,14 +6,13 @@ import { copyError } from './steps.js';
 
 /**
  * Returns the server's INFO, with the added field `writes` if it has a count of writes that no save resets.
- * @throws {LetoError} LETO_TRANSFER_FAILED for a replica that may be stale, or if the server restarted since `first`
+ * @throws {LetoError} LETO_TRANSFER_FAILED for a replica that has lost its master, or if the server restarted since `first`
  */
 export async function readState(server: RedisServer, first?: InfoFields): Promise<InfoFields> {
   const info = await server.info();
-  const link = info.get('master_link_status');
-  if (info.get('role') === 'slave' && link !== 'up') {
+  if (info.get('role') === 'slave' && info.get('master_link_status') === 'down') {
     throw copyError(
-      `${server.label} is a replica whose link to its master is ${link ? 'down' : 'not shown by INFO'}, so it may lack data; name the master, or detach the replica with REPLICAOF NO ONE`,
+      `${server.label} is a replica whose link to its master is down, so it may lack data; name the master, or detach the replica with REPLICAOF NO ONE`,
     );
   }
   if (first && first.get('run_id') !== info.get('run_id'))

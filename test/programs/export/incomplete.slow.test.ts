@@ -130,7 +130,9 @@ for (const [name, { source, target, meanwhile, proxy, says }] of Object.entries(
   });
 }
 
-test('a replica is named, and refused unless its link is known to be up', { skip }, async (t) => {
+test('a replica is named, and refused only if its link is known to be down', {
+  skip,
+}, async (t) => {
   const master = await startRedis(t, '--repl-diskless-sync', 'no');
   const [replica, to] = [await startRedis(t), await startRedis(t)];
   const deadPort = await reservePorts(1);
@@ -140,8 +142,8 @@ test('a replica is named, and refused unless its link is known to be up', { skip
   await replica.client.replicaof('127.0.0.1', master.port);
   await until(async () => (await replica.client.info()).includes('master_link_status:up'));
   assert.match(await copy(t, replica.port, to.port), /^copied 1; it is a replica/);
-  const silent = await startProxy(t, replica.port, denying(/^INFO/));
-  assert.match(await copy(t, silent, to.port), refused('not shown by INFO'));
+  const silent = await startProxy(t, replica.port, denying(/^(INFO|ROLE)/));
+  assert.match(await copy(t, silent, to.port), /^copied 1;.* whether its link to its master is up/);
   const breaking = await startProxy(t, replica.port, async (line) => {
     if (line.startsWith('SCAN')) await replica.client.replicaof('127.0.0.1', deadPort);
     return null;
