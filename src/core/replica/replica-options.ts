@@ -17,6 +17,11 @@ export interface ReplicaOptions extends RaftOptions {
   readonly snapshotLogBytesMin: number;
   readonly snapshotLogEntriesMin: number;
   /**
+   * If set, a snapshot that is due by the number of entries waits for this many entries per stored key. At most
+   * `snapshotLogEntriesMin` keys count, because a restart after a crash has to replay all those entries.
+   */
+  readonly snapshotLogEntriesPerKey?: number;
+  /**
    * Before a command that is estimated to take more microseconds than this, the node warns its peers that it will be
    * silent. Shorter commands fit within the minimum election timeout, even on a machine that is a few times slower.
    */

@@ -15,12 +15,6 @@ const logEntriesPerKeyMin = 1 / 2;
 const logEntriesPerByteMin = 1 / 512;
 const smallStateBytesMax = 1024 * 1024;
 
-/**
- * Writing a key to a snapshot costs a good part of what a SET costs. So the log may also grow to this many entries per
- * key, but for at most `snapshotLogEntriesMin` keys, because a restart after a crash has to replay them all.
- */
-const logEntriesPerKeyWanted = 5;
-
 /** At shutdown, a snapshot is taken if the log has reached this fraction of the size that normally triggers one. */
 const stopShare = 1 / 64;
 
@@ -82,10 +76,10 @@ export class SnapshotSchedule {
     const isIdle = this.#isIdle(nowMs, bytesMin * idleGrowthShareMax);
     if (this.#appliedBytes >= (isIdle ? bytesMin * idleShare : bytesMin)) return true;
     const entries = lastApplied - snapshot.index;
-    const { snapshotLogEntriesMin } = this.#options;
+    const { snapshotLogEntriesMin, snapshotLogEntriesPerKey = 0 } = this.#options;
     return (
       entries >= snapshotLogEntriesMin &&
-      entries >= Math.min(keyspace.size, snapshotLogEntriesMin) * logEntriesPerKeyWanted &&
+      entries >= Math.min(keyspace.size, snapshotLogEntriesMin) * snapshotLogEntriesPerKey &&
       entries >= keyspace.size * logEntriesPerKeyMin &&
       entries >= (keyspace.usedBytes - smallStateBytesMax) * logEntriesPerByteMin
     );

@@ -469,6 +469,8 @@ function toReplicaOptions(settings: NodeSettings): ReplicaOptions {
     ...(settings.oneEntryPerMessage ? { appendBytesMax: 1 } : {}),
     ...(settings.logTail === false ? { trailingBytesMax: 0 } : {}),
     maxMemoryBytes,
+    // Writing a key to a snapshot costs a good part of what a SET costs, so frequent snapshots would cost throughput.
+    snapshotLogEntriesPerKey: 5,
     logBytesMax: memoryBudget(maxMemoryBytes).logBytes,
     // A node without an advertised address shares a process with its peers, so they all run the same version.
     peersRunSameVersion: !settings.advertised,

@@ -50,6 +50,24 @@ test('a snapshot is taken after a number of applied entries (5.1)', () => {
   assert.deepEqual([...indexes], [0, 10, 20, 30, 40, 50]);
 });
 
+for (const [snapshotLogEntriesPerKey, writes] of [
+  [undefined, 100],
+  [5, 500],
+] as const) {
+  test(`with new keys and ${snapshotLogEntriesPerKey ?? 'no minimum of'} entries per key, the first snapshot is at index ${writes}`, () => {
+    const node = oneReplica({
+      snapshotLogEntriesMin: 100,
+      ...(snapshotLogEntriesPerKey && { snapshotLogEntriesPerKey }),
+    });
+    const client = connection();
+    for (let write = 0; write < writes + 10; write += 1) {
+      node.send(client, `set key${write} x`);
+      node.run();
+    }
+    assert.equal(node.store.state.snapshot.index, writes);
+  });
+}
+
 test('a large store waits for more entries before it is written again (5.1)', () => {
   const node = oneReplica({ snapshotLogEntriesMin: 10 });
   const client = connection();

@@ -285,6 +285,7 @@ function drawReplica(
     adminTimeoutMs: electionTimeoutMsMax * prng.pick([1, 4, 12]),
     snapshotLogBytesMin: prng.pick([1, 200, 2000, 64 * 1024 * 1024]),
     snapshotLogEntriesMin: prng.pick([3, 8, 20, 50, 500_000]),
+    snapshotLogEntriesPerKey: 5,
     foreseenUsMax: Number.POSITIVE_INFINITY,
     slownessMax: 1,
     maxMemoryBytes: rarely(512 * 1024 * 1024, [150, 400]),
