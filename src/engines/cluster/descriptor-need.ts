@@ -7,26 +7,29 @@ import { isDescriptorShortage, readDescriptorsMax } from '../../node/platform/in
 const processDescriptors = 25;
 /** Estimated descriptors per node: its thread's event loop, its data files and its listening sockets. */
 const nodeDescriptors = 15;
-/** The descriptors of one more thread's event loop. Each node that flushes has its own disk thread. */
-const threadDescriptors = 4;
 /** The fraction of the open-file limit at which nodes start to refuse clients (see node/server/descriptors.ts). */
 const shareMax = 3 / 4;
 const descriptorsAdvised = 4096;
+/** From this limit on, the largest cluster fits with room to spare. */
+const ampleDescriptors = 1024;
+/** How much of the limit pays for one disk thread. These threads thus take at most 4 % of it. */
+const descriptorsPerFlushingThread = 100;
 
 /** @throws {LetoError} LETO_DATA_UNWRITABLE if the limit on open files is too low for this many nodes */
-export function checkDescriptors(
-  nodes: number,
-  transport: ClusterPlan['transport'],
-  flush = true,
-): void {
+export function checkDescriptors(nodes: number, transport: ClusterPlan['transport']): void {
   // Each node dials every other one, and both ends are in this process.
   const links = transport === 'tcp' ? 2 * nodes * (nodes - 1) : 0;
-  const disks = flush ? (nodes - 1) * threadDescriptors : 0;
-  if (
-    processDescriptors + nodes * nodeDescriptors + links + disks >=
-    shareMax * readDescriptorsMax()
-  )
+  if (processDescriptors + nodes * nodeDescriptors + links >= shareMax * readDescriptorsMax())
     throw tooFewDescriptors(nodes);
+}
+
+/**
+ * Returns how many disk threads may flush at the same time. Each costs four descriptors. Under a low limit the nodes
+ * need them all, so their disks share one thread.
+ */
+export function flushingThreadsMax(): number {
+  const limit = readDescriptorsMax();
+  return limit < ampleDescriptors ? 1 : Math.floor(limit / descriptorsPerFlushingThread);
 }
 
 export function explainShortage(error: unknown, nodes: number): unknown {

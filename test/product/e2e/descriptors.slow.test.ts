@@ -9,7 +9,7 @@ import type { Status } from '../../../src/core/control/index.js';
 import { encodeRequest } from '../../../src/node/resp/index.js';
 import { reservePorts } from '../../helpers/ports.js';
 import { Program, programFile } from '../../helpers/program.js';
-import { endWithTest } from '../../helpers/resources.js';
+import { endWithTest, temporaryFolder } from '../../helpers/resources.js';
 import { steadyFlags } from '../../helpers/timing.js';
 
 const openFilesMax = 256;
@@ -63,3 +63,19 @@ test('more clients than files cost no node its disk, its peers or its restart', 
     ['running', 'running', 'running'],
   );
 });
+
+for (const [nodes, transport] of [
+  [9, 'message-port'],
+  [6, 'tcp'],
+] as const) {
+  test(`${nodes} nodes with a data folder and the transport ${transport} serve with ${openFilesMax} files`, async (t) => {
+    const dataDir = temporaryFolder(t);
+    const program = Program.create(t);
+    const port = await reservePorts(nodes);
+    const cluster = ['--nodes', `${nodes}`, '--transport', transport, '--data-dir', dataDir];
+    await upWithFewFiles(program, t, '--port', `${port}`, ...cluster, ...steadyFlags);
+    for (let at = 0; at < nodes; at += 1)
+      assert.equal(await firstAnswer(port + at, t), '+PONG\r\n');
+    assert.equal((await program.run('send', 'leader', 'set', 'a', '1')).code, 0);
+  });
+}

@@ -2,6 +2,7 @@
 
 import { MessageChannel, type MessagePort, Worker } from 'node:worker_threads';
 import { fromErrorData, LetoError, toErrorData } from '../../../core/base/index.js';
+import { flushingThreadsMax } from '../descriptor-need.js';
 import { threadOptions } from './node-options.js';
 
 /** The disk thread's objects live for only one write, so a quarter of V8's default young generation is enough. */
@@ -34,8 +35,9 @@ interface OpenedDisk {
 }
 
 /**
- * A flush blocks its thread, so each disk that flushes has a thread to itself, and all others share one. A thread is
- * never force-terminated, because that would crash the process during a LevelDB operation.
+ * A flush blocks its thread, so each disk that flushes has a thread to itself, as far as the limit on open files allows.
+ * All others share one. A thread is never force-terminated, because that would crash the process during a LevelDB
+ * operation.
  */
 export class DiskThread {
   readonly #url: URL;
@@ -69,7 +71,10 @@ export class DiskThread {
     const fitting = [...threads].filter(
       (each) => each.#url.href === url.href && each.#flush === flush,
     );
-    return fitting.find((each) => !flush || each.#diskCount === 0) ?? new DiskThread(url, flush);
+    const [leastUsed] = fitting.sort((a, b) => a.#diskCount - b.#diskCount);
+    const mayAdd = flush && fitting.length < flushingThreadsMax();
+    if (!leastUsed || (leastUsed.#diskCount > 0 && mayAdd)) return new DiskThread(url, flush);
+    return leastUsed;
   }
 
   static open(url: URL, options: DiskOptions): OpenedDisk {
