@@ -3,13 +3,30 @@
  * committed later, or by a client's LEAVE.
  */
 
-import { type ClusterView, leaderOf, type NodeId } from '../../core/control/index.js';
+import {
+  type ClusterView,
+  leaderOf,
+  matchName,
+  type NodeId,
+  nodeId,
+} from '../../core/control/index.js';
 
 export class Departures {
   /** The highest term in which a leader was seen. A deposed leader may not know the latest members. */
   #term = 0;
   /** Nodes that the leader of that term was asked to add, and has not reported as members yet. */
   readonly expected = new Set<NodeId>();
+  /**
+   * The nodes that were stopped without a `remove`, until they are removed or added again. Each promise resolves once
+   * its node has stopped.
+   */
+  readonly retired = new Map<NodeId, Promise<void>>();
+
+  /** Returns the id of the retired node with this name, in any letter case. */
+  findRetired(name: string): NodeId | null {
+    const id = matchName(name, [...this.retired.keys()]);
+    return this.retired.has(id as NodeId) ? nodeId(id) : null;
+  }
 
   /** Must be called at every change of the view. */
   find(view: ClusterView): NodeId[] {

@@ -13,6 +13,7 @@ import type {
   Telemetry,
   WatchLevel,
 } from '../../core/control/index.js';
+import type { Departures } from './departures.js';
 import type { Board } from './watch/board.js';
 
 export interface ClusterEngine {
@@ -31,6 +32,8 @@ export interface ClusterEngine {
   close(isForced: boolean): Promise<void>;
 
   readonly stateOf?: StateLookup;
+  /** Only an engine that stops the nodes that have left the cluster has this. */
+  readonly departures?: Departures;
   /** Waits until `board` reflects all earlier `carryOut` calls. Engines that update it at once omit this method. */
   settle?(): Promise<void>;
   /** Waits until `board` shows a node's state as of this call or later. Only engines that poll need it. */

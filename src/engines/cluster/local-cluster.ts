@@ -28,6 +28,7 @@ import {
 import { packageFile } from '../../node/platform/index.js';
 import { allDone } from './all-done.js';
 import { ClusterVerbs, type MetNodes } from './cluster-verbs.js';
+import type { Departures } from './departures.js';
 import type { ClusterEngine } from './engine.js';
 import type { PrimaryPort } from './primary/primary-port.js';
 import { startSentinelEngine } from './sentinel/sentinel-engine.js';
@@ -110,6 +111,11 @@ export class LocalCluster extends ClusterVerbs implements HostedCluster {
     return this.#primaryPort;
   }
 
+  /** @internal */
+  get departures(): Departures | undefined {
+    return this.#engine.departures;
+  }
+
   get name(): string {
     return this.view().cluster;
   }
@@ -169,6 +175,13 @@ export class LocalCluster extends ClusterVerbs implements HostedCluster {
   /** Executes an action such as a kill. Returns the affected nodes and, for a fault, a function that reverts it. */
   async dispatchFault(given: Intent): Promise<DispatchedIntent> {
     this.#engine.board.checkOpen();
+    // A program may stop a node after its LEAVE, and cannot know whether the engine has done that already.
+    const isEnd = given.type === 'stop' || given.type === 'kill';
+    const retired = isEnd && this.departures?.findRetired(given.target);
+    if (retired) {
+      await this.departures?.retired.get(retired);
+      return { nodes: [retired], undo: null };
+    }
     const plan = this.#planner.plan(given);
     const { nodes, fault } = await this.#execute(plan);
     await this.#engine.settle?.();

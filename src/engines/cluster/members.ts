@@ -48,6 +48,11 @@ export interface Members {
  */
 export async function changeMembers(members: Members, intent: MemberIntent): Promise<NodeId[]> {
   if (intent.type === 'add') return [await addMember(members, intent.learner, intent.force)];
+  const retired = intent.type === 'remove' && members.departures.findRetired(intent.target);
+  if (retired) {
+    members.departures.retired.delete(retired);
+    return [retired];
+  }
   const targets = resolveTarget(members.board.view, intent);
   const isServing = (id: NodeId) => members.nodes.get(id)?.state === 'running';
   const ids = intent.target === 'all' ? targets.filter(isServing) : targets;
@@ -87,6 +92,7 @@ async function addMember(members: Members, staysLearner: boolean, force = false)
   const id = firstFreeId((one) => folder.isFreeId(one));
   const isFormer = folder.isFormer(id);
   await folder.addNode(id);
+  members.departures.retired.delete(id);
   const node = members.createNode(id);
   try {
     await node.diskOpened;

@@ -60,7 +60,7 @@ export async function startSupervisor(plan: ClusterPlan, threads: Threads): Prom
   });
   let supervisor: Supervisor | null = null;
   try {
-    checkDescriptors(folder.ids.length, plan.transport, plan.flush);
+    checkDescriptors(folder.ids.length, plan.transport);
     supervisor = new Supervisor(plan, folder, threads);
     await Promise.all([supervisor.start(), deleteAbandonedFolders()]);
     return supervisor;
@@ -79,6 +79,7 @@ class Supervisor implements ClusterEngine {
   readonly board: Board;
   readonly dataDir: string;
   readonly isTemporary: boolean;
+  readonly departures = new Departures();
   readonly #plan: ClusterPlan;
   readonly #folder: ClusterFolder;
   readonly #pool: NodePool;
@@ -92,7 +93,6 @@ class Supervisor implements ClusterEngine {
   readonly #lines = new NodeLines();
   readonly #recording: RunRecording;
   readonly #threads: Threads;
-  readonly #departures = new Departures();
   #isRetiring = false;
   #lastChange: Promise<unknown> = Promise.resolve();
   #closing: Promise<void> | null = null;
@@ -182,13 +182,17 @@ class Supervisor implements ClusterEngine {
 
   /** Retires the nodes that have left the committed configuration, once the queued changes have ended. */
   #followConfiguration(): void {
-    const departed = () => (this.board.isClosing ? [] : this.#departures.find(this.board.view));
+    const departed = () => (this.board.isClosing ? [] : this.departures.find(this.board.view));
     if (departed().length === 0 || this.#isRetiring) return;
     this.#isRetiring = true;
     this.#lastChange = this.#lastChange.then(async () => {
       this.#isRetiring = false;
-      // If cluster.json cannot be written now, the next start retires the node again.
-      for (const id of departed()) await retire(this.#members, id).catch(() => {});
+      for (const id of departed()) {
+        // If cluster.json cannot be written now, the next start retires the node again.
+        const retired = retire(this.#members, id).catch(() => {});
+        this.departures.retired.set(id, retired);
+        await retired;
+      }
     });
   }
 
@@ -196,7 +200,7 @@ class Supervisor implements ClusterEngine {
     return {
       board: this.board,
       folder: this.#folder,
-      departures: this.#departures,
+      departures: this.departures,
       nodes: this.#nodes,
       createNode: (id) => {
         this.board.publish({ type: 'nodeAdded', node: this.#initialView(id) });

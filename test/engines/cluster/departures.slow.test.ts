@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
+import type { NodeView } from '../../../src/core/control/index.js';
 import { LocalCluster } from '../../../src/engines/cluster/index.js';
 import { clusterPorts } from '../../helpers/ports.js';
 import { temporaryFolder } from '../../helpers/resources.js';
@@ -48,6 +49,36 @@ test('LEAVE retires a node, and so does the next start if cluster.json has misse
   writeFileSync(join(dataDir, 'cluster.json'), record);
   await using second = await LocalCluster.start(await optionsFor(dataDir));
   await assertN2Leaves(second, dataDir);
+});
+
+test('a node that has left can still be stopped, killed and removed, however soon', async () => {
+  await using cluster = await LocalCluster.start({ ...steadyTiming, ...(await clusterPorts()) });
+  await cluster.waitForReady();
+  await cluster.transfer('n1');
+  const until = (holds: (node: NodeView | undefined) => boolean) => () =>
+    cluster.waitUntil(({ nodes }) => holds(nodes[2]), patienceMs, 'n3 to go');
+  const moments = [async () => {}, until((n3) => n3?.state !== 'running'), until((n3) => !n3)];
+  for (const moment of moments) {
+    for (const verbs of [['stop', 'remove'], ['kill', 'remove'], ['remove']] as const) {
+      await withClient(cluster, 'n1', (client) => client.call('leave', 'n3'));
+      await moment();
+      for (const verb of verbs) assert.deepEqual((await cluster[verb]('N3')).nodes, ['n3']);
+      assert.deepEqual(othersThan(cluster), ['n1', 'n2']);
+      await assert.rejects(cluster.remove('n3'), { code: 'LETO_NO_SUCH_NODE' });
+      assert.deepEqual((await cluster.add()).nodes, ['n3']);
+    }
+  }
+});
+
+test('a node that has left and is added again is really killed', async () => {
+  await using cluster = await LocalCluster.start({ ...steadyTiming, ...(await clusterPorts()) });
+  await cluster.waitForReady();
+  await cluster.transfer('n1');
+  await withClient(cluster, 'n1', (client) => client.call('leave', 'n3'));
+  await cluster.waitUntil((view) => view.nodes.length === 2, patienceMs, 'two nodes');
+  await cluster.add();
+  await cluster.kill('n3');
+  assert.equal(cluster.view().nodes[2]?.state, 'dead');
 });
 
 test('a node whose `add` is refused does not keep running', async () => {
