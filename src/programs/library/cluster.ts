@@ -17,7 +17,6 @@ import {
   isLinkCut,
   leaderOf,
   matchName,
-  type NodeView,
   type Question,
   resolveNode,
   type Status,
@@ -61,7 +60,11 @@ export class Cluster extends DeprecatedMethods {
     super(cluster);
     this.#cluster = cluster;
     this.#access = access;
-    this.#clients = new FollowingClients(cluster.board, follower);
+    this.#clients = new FollowingClients(
+      cluster.board,
+      follower,
+      () => this.view().primaryPort || this.#leaderPort(),
+    );
     this.#owner = {
       verbs: this,
       view: () => this.view(),
@@ -108,12 +111,13 @@ export class Cluster extends DeprecatedMethods {
    * @example cluster.node('n2').status().role
    */
   node(id: string): ClusterNode {
-    return new ClusterNode(resolveNode(this.view(), id), this.#owner);
+    const found = this.#cluster.departures?.findRetired(id) ?? resolveNode(this.view(), id);
+    return new ClusterNode(found, this.#owner);
   }
 
   /** The Redis URL of each node, ordered by id, as in `redis://127.0.0.1:5379`. */
   get urls(): readonly string[] {
-    return this.view().nodes.map((node) => this.#urlOfNode(node));
+    return this.view().nodes.map(({ respPort }) => this.#urlOf(respPort ?? 0));
   }
 
   /**
@@ -132,9 +136,7 @@ export class Cluster extends DeprecatedMethods {
    * that uses it does not follow a failover; `primaryUrl` does.
    */
   get url(): string {
-    const view = this.view();
-    const running = view.nodes.find(({ state }) => state === 'running');
-    return this.#urlOfNode(leaderOf(view) ?? running ?? view.nodes[0]);
+    return this.#urlOf(this.#leaderPort());
   }
 
   /**
@@ -352,8 +354,11 @@ export class Cluster extends DeprecatedMethods {
     throw badOption('the primary port is off; use startCluster({ primaryPort: 0 })');
   }
 
-  #urlOfNode(node: NodeView | undefined): string {
-    return this.#urlOf(node?.respPort ?? 0);
+  /** While there is no leader, returns the port of the first running node. */
+  #leaderPort(): number {
+    const view = this.view();
+    const running = view.nodes.find(({ state }) => state === 'running');
+    return (leaderOf(view) ?? running ?? view.nodes[0])?.respPort ?? 0;
   }
 
   #urlOf(port: number): string {

@@ -12,8 +12,10 @@ import { type Board, delay } from '../../engines/cluster/index.js';
 import { closedMessage, leaderConnector } from './leader-connector.js';
 import {
   type Command,
+  isRefusal,
   nameOf,
   type QueuedCommand,
+  resendIfRefused,
   UnansweredCommands,
 } from './unanswered-commands.js';
 
@@ -36,16 +38,27 @@ interface Internals {
 const internals = (client: Redis) => client as unknown as Internals;
 const atOnce = () => 0;
 
+/** Some libraries make their own client from a copy of `client.options`. With these, it follows the leader too. */
+const defaultOptions: RedisOptions = {
+  host: '127.0.0.1',
+  retryStrategy: atOnce,
+  maxRetriesPerRequest: null,
+  reconnectOnError: resendIfRefused,
+};
+
 /** Makes the clients of one cluster. They end with it, and keep the process alive only to await a leader or a reply. */
 export class FollowingClients {
   readonly #board: Board;
   readonly #follower: FollowerMode;
+  readonly #port: () => number;
   /** The clients that have subscribed at some time. */
   readonly #subscribers = new Set<Redis>();
 
-  constructor(board: Board, follower: FollowerMode) {
+  /** `port` returns the best port for a client that connects by host and port. */
+  constructor(board: Board, follower: FollowerMode, port: () => number) {
     this.#board = board;
     this.#follower = follower;
+    this.#port = port;
   }
 
   /** @throws {LetoError} LETO_BAD_OPTION when ioredis is not installed, or an option names an address */
@@ -53,7 +66,7 @@ export class FollowingClients {
     const address = addressOptions.find((name) => name in options);
     if (address)
       throw badOption(`client() finds the leader by itself; leave out the option ${address}`);
-    return this.#create({ retryStrategy: atOnce, maxRetriesPerRequest: null, ...options });
+    return this.#create({ ...defaultOptions, ...options });
   }
 
   #create(options: RedisOptions): Redis {
@@ -74,7 +87,10 @@ export class FollowingClients {
       },
     });
     const client: Redis = new Client({ ...options, Connector } as object);
+    // Without this, the options would name the default port of Redis, where the user's own server may listen.
+    Object.defineProperty(client.options, 'port', { get: this.#port, set() {}, enumerable: true });
     this.#intercept(client, unanswered);
+    resendOnlyOnce(client);
     // Libraries duplicate a client for pub/sub and blocking commands.
     client.duplicate = (override) => this.#create({ ...client.options, ...override }) as never;
     keepDatabase(client);
@@ -116,6 +132,13 @@ export class FollowingClients {
     const pings = [...this.#subscribers].filter(isSubscribed).map((client) => client.ping());
     return Promise.race([Promise.allSettled(pings), delay(resubscribeMsMax)]);
   }
+}
+
+/** `UnansweredCommands` resends refused commands. If `reconnectOnError` did so too, they would take effect twice. */
+function resendOnlyOnce(client: Redis): void {
+  const handleError = client.handleReconnection.bind(client);
+  client.handleReconnection = (error, item) =>
+    isRefusal(error) ? item.command.reject(error) : handleError(error, item);
 }
 
 function isSubscribed(client: Redis): boolean {

@@ -16,8 +16,8 @@ export interface QueuedCommand {
 }
 
 /** The errors with which a node that does not lead refuses a command, in each `follower` mode and on Redis. */
-const refusal =
-  /^(not leader|MOVED \d|CLUSTERDOWN no leader|(EXECABORT .*)?READONLY You can't write)/;
+const refusal = /^(not leader|MOVED \d|CLUSTERDOWN no leader|READONLY You can't write)/;
+const refusedTransaction = /^EXECABORT .*READONLY You can't write/;
 const endOfWatch = /^(exec|discard|unwatch|reset)$/;
 
 export class UnansweredCommands {
@@ -51,7 +51,7 @@ export class UnansweredCommands {
       if (this.#settle(command)) resolve(result);
     };
     command.reject = (error) => {
-      if (this.#inFlight.has(command) && refusal.test(error.message)) {
+      if (this.#inFlight.has(command) && isRefusal(error)) {
         this.#isRefused = true;
         this.#onRefusal();
       }
@@ -107,6 +107,18 @@ export class UnansweredCommands {
     if (this.#isInTransaction || isSession) this.#prefix.push(queued);
     else this.#prefix = [];
   }
+}
+
+export function isRefusal({ message }: Error): boolean {
+  return refusal.test(message) || refusedTransaction.test(message);
+}
+
+/**
+ * The option `reconnectOnError` for a plain ioredis client: it sends a refused command again on a new connection. An
+ * EXEC cannot be sent again without its transaction.
+ */
+export function resendIfRefused({ message }: Error): 2 | false {
+  return refusal.test(message) && 2;
 }
 
 export function nameOf(command: Command): string {

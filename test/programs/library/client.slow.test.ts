@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { before, test } from 'node:test';
+import { Redis } from 'ioredis';
 import { type Cluster, startCluster } from '../../../src/programs/library/index.js';
 import { Authority } from '../../helpers/certificates.js';
 import { until } from '../../helpers/leto.js';
@@ -82,6 +83,59 @@ test('options reach ioredis and the duplicates, and an address is refused', asyn
   await client.duplicate().set('a', 'b');
   assert.equal(await cluster.client({ db: 2 }).get('shop:a'), 'b');
   assert.throws(() => cluster.client({ port: 1 }), /leave out the option port/);
+});
+
+for (const follower of ['error', 'readonly', 'moved'] as const) {
+  test(`a client made from a copy of the options follows the leader in the mode ${follower}`, async (t) => {
+    const other = await endWithTest(t, startCluster({ ...steadyTiming, follower }));
+    const copy = endWithTest(t, new Redis({ ...other.client().options } as object));
+    copy.on('error', () => {});
+    // A listener keeps the process alive, which the copy does not.
+    other.onEvent(() => {});
+    let isWriting = true;
+    const writer = async () => {
+      while (isWriting) await copy.set('a', 'b');
+    };
+    const transfers = async () => {
+      for (let round = 0; round < 4; round += 1) {
+        await copy.set('c', 'd');
+        await transfer(other);
+      }
+    };
+    await Promise.all([writer(), transfers().finally(() => (isWriting = false))]);
+  });
+}
+
+test("a client's options name the leader's port, or the primary port if there is one", async (t) => {
+  const { options } = cluster.client();
+  await transfer();
+  const { host, port } = { ...options };
+  assert.equal(`redis://${host}:${port}`, (await cluster.leader()).url);
+  const other = await endWithTest(t, startCluster({ nodes: 1, primaryPort: 0 }));
+  assert.equal(`redis://127.0.0.1:${other.client().options.port}`, other.primaryUrl);
+});
+
+test('a refused write takes effect once, although reconnectOnError asks to send it again', async (t) => {
+  const other = await endWithTest(t, startCluster({ ...steadyTiming, follower: 'readonly' }));
+  const client = other.client({ reconnectOnError: () => 2 });
+  let [count, isWriting] = [0, true];
+  const writer = async () => {
+    while (isWriting) assert.equal(await client.incr('count'), ++count);
+  };
+  const transfers = async () => {
+    for (let round = 0; round < 4; round += 1) await transfer(other);
+  };
+  await client.ping();
+  await Promise.all([writer(), transfers().finally(() => (isWriting = false))]);
+  assert.equal(await client.get('count'), `${count}`);
+});
+
+test('a node that has left can still be looked up and stopped', async (t) => {
+  const other = await endWithTest(t, startCluster(steadyTiming));
+  await other.transfer('n1');
+  await other.client().call('leave', 'n3');
+  await other.waitFor(({ nodes }) => nodes.length === 2);
+  assert.deepEqual(await other.node('n3').stop(), { nodes: ['n3'] });
 });
 
 test('a client that must not resend rejects what was unanswered', async () => {
