@@ -42,6 +42,8 @@ test('links of the README, and links between the pages of the manual, lead to sh
   assert.deepEqual([...new Set(missing.map((file) => relative(unpacked, file)))], []);
 });
 
+test('the package ships NOTICE', () => assert.ok(existsSync(join(unpacked, 'NOTICE'))));
+
 function linkedFiles(document: string): string[] {
   const text = readFileSync(document, 'utf8').replace(/^(`{3,})[\s\S]*?^\1$/gm, '');
   return [...text.matchAll(/(?:\]\(|\b(?:src|href)=")(?![a-z]+:)([^)"#\s]+)/g)].map(
