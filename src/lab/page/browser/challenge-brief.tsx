@@ -29,7 +29,7 @@ export function ChallengeBrief(props: ChallengeBriefProps): ReactNode {
     <section className="lab-card brief" aria-label="The challenge" ref={ref} {...scrolledByKeys}>
       <h2>The missing rule</h2>
       <blockquote>
-        “{rule}” <cite>Section {section}</cite>
+        “{rule}” <cite>Raft paper, section {section}</cite>
       </blockquote>
       <p>{instead}</p>
       <h2>Your goal</h2>
