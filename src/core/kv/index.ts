@@ -11,11 +11,12 @@ export {
   type KeyPositions,
   mayChangeKeys,
   mayGrowMemory,
+  type SubcommandSpec,
   type Usage,
 } from './command-spec/command.js';
 export type { WatchedKey } from './commands/fingerprint.js';
 export { timeReply } from './commands/scripts/plain-commands.js';
-export { type SubcommandShape, subcommandCheck } from './commands/subcommands.js';
+export { argCountsOf, containerFields, helpOf } from './commands/subcommands.js';
 export { allCommands, findCommand, joinCommands } from './commands/table.js';
 export { transactionWords, transactionWordsMax } from './commands/transaction.js';
 export { categoriesOf, isCategory } from './commands/users/categories.js';

@@ -32,6 +32,8 @@ export interface RuleSet {
    * fields XINFO has.
    */
   readonly redisVersion: RedisVersion;
+  /** Whether HELP is built from the subcommands' specs. If not, it replies with commands/released-help.ts. */
+  readonly hasOwnHelp: boolean;
 }
 
 /** The original command limits and costs. They apply when a log or snapshot names no later version. */
@@ -45,6 +47,7 @@ export const firstRuleSet: RuleSet = {
   undoesEndedScripts: false,
   unknownToScripts: ['getrange', 'substr'],
   redisVersion: '7.0.0',
+  hasOwnHelp: false,
 };
 
 const secondRuleSet: RuleSet = {
@@ -60,7 +63,14 @@ const secondRuleSet: RuleSet = {
 
 const thirdRuleSet: RuleSet = { ...secondRuleSet, number: 3, redisVersion: '7.2.0' };
 
-export const allRuleSets: readonly RuleSet[] = [firstRuleSet, secondRuleSet, thirdRuleSet];
+const fourthRuleSet: RuleSet = { ...thirdRuleSet, number: 4, hasOwnHelp: true };
+
+export const allRuleSets: readonly RuleSet[] = [
+  firstRuleSet,
+  secondRuleSet,
+  thirdRuleSet,
+  fourthRuleSet,
+];
 
 /**
  * Returns the rule set that an entry or a snapshot names.

@@ -47,7 +47,7 @@ test('a set holds each member once, and integers come in their order', () => {
   `);
 });
 
-test('SMOVE moves a member from one set to another', () => {
+test('SMOVE takes a member out of the source and puts it into the destination', () => {
   play(`
     > sadd a 1 2
     (integer) 2

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { findCommand } from '../../../src/core/kv/index.js';
 import { encodeRequest } from '../../../src/node/resp/index.js';
 import type { TestClient, Value } from './test-client.js';
 import { settings, startLeader, type TestNode } from './test-node.js';
@@ -280,7 +281,7 @@ test('COMMAND DOCS leaves out unknown names', async (t) => {
   const [, client] = await connected(t);
   const docs = (await client.ask('command docs nonsense get')) as Value[];
   assert.equal(docs[0], 'get');
-  const fields = ['summary', 'Returns the string value of a key.', 'since', '1.0.0'];
+  const fields = ['summary', findCommand('get')?.summary, 'since', '1.0.0'];
   assert.deepEqual(docs[1], [...fields, 'group', 'string']);
   assert.equal(docs.length, 2);
 });
@@ -345,8 +346,8 @@ test('INFO shows the state of the node', async (t) => {
     raft_synced_writes: '7',
     raft_messages_sent: '8',
     raft_messages_received: '9',
-    raft_rule_set: '3',
-    raft_rule_set_max: '3',
+    raft_rule_set: '4',
+    raft_rule_set_max: '4',
     db0: 'keys=1,expires=0,avg_ttl=0',
   };
   for (const [name, value] of Object.entries(expected)) assert.equal(fields.get(name), value, name);

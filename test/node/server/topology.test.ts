@@ -96,7 +96,7 @@ test('every node answers as a Sentinel that watches the leader', async (t) => {
     assert.equal(await client.ask('sentinel masters').then((all) => (all as unknown[]).length), 2);
   }
   const client = await leader.connect(t);
-  assert.match(String(await client.ask('sentinel help')), /MASTERS,\+ {4}Lists the leader/);
+  assert.match(String(await client.ask('sentinel help')), /MASTERS,\+ {4}Describes the leader/);
   assert.match(String(await client.ask('sentinel x')), /^-ERR unknown subcommand 'x'/);
   assert.match(String(await client.ask('sentinel master')), /^-ERR wrong number of arguments/);
 });

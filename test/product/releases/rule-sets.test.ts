@@ -9,10 +9,14 @@ import { logsByCommit, testReplay } from './replay-logs.js';
 
 testReplay(latestRelease);
 
-test('every rule set has applied logs', () => {
+// The newest may still change, and gets its logs when it is released.
+test('every rule set before the newest has applied logs', () => {
   const snapshots = [...logsByCommit.values()].map(([log]) => log?.snapshot ?? '');
   const applied = new Set(snapshots.map((snapshot) => restore([snapshot]).keyspace.rules));
-  assert.deepEqual(applied, new Set(allRuleSets));
+  assert.deepEqual(
+    allRuleSets.slice(0, -1).filter((rules) => !applied.has(rules)),
+    [],
+  );
   allRuleSets.forEach(({ number }, at) => {
     assert.equal(number, at + 1);
   });

@@ -15,6 +15,10 @@ const internalCommands = [...allCommands()]
 export async function respLines(client: Redis): Promise<string[]> {
   const commands = (await client.call('command')) as [name: string, ...unknown[]][];
   const subcommands = await Promise.all(commands.map(([name]) => subcommandsOf(client, name)));
+  // HELP omits the subcommands that are refused, but their errors are part of the surface.
+  const described = ((await client.call('command', 'list')) as string[])
+    .filter((name) => name.includes('|'))
+    .map((name) => `command ${name.replace('|', ' ').toUpperCase()}`);
   const answers = await Promise.all(
     internalCommands.map((name) => client.call(name).catch(String)),
   );
@@ -29,7 +33,7 @@ export async function respLines(client: Redis): Promise<string[]> {
   return [
     ...commands.map(([name]) => `command ${name.toUpperCase()}`),
     ...internal.map((name) => `command ${name.toUpperCase()}`),
-    ...subcommands.flat(),
+    ...new Set([...subcommands.flat(), ...described]),
     ...info.map((field) => `INFO field ${field}`),
     ...keysOf(status).map((field) => `RAFT STATUS field ${field}`),
     ...keysOf(peer).map((field) => `RAFT STATUS field peers[].${field}`),

@@ -55,6 +55,19 @@ export interface Usage {
   readonly details?: string;
 }
 
+/** What the check of a call, HELP and COMMAND need to know about a subcommand, such as the GET of CONFIG GET. */
+export interface SubcommandSpec {
+  /** How many arguments it accepts after its name. The default is none. */
+  readonly argCount?: number | { readonly min: number; readonly max: number };
+  /** The syntax of its arguments, and in one or more lines what it does. */
+  readonly help: readonly [args: string, text: string];
+  /** True when it exists only to reply with a fitting error. HELP then omits it. */
+  readonly isRefused?: boolean;
+}
+
+/** Subcommands by their names in lower case. */
+export type SubcommandSpecs = Readonly<Record<string, SubcommandSpec>>;
+
 /** What ACL and COMMAND need to know about any command, whether the state machine or the node runs it. */
 export interface AccessFacts {
   /**
@@ -68,6 +81,11 @@ export interface AccessFacts {
    * @internal
    */
   readonly isContainer?: boolean;
+  /**
+   * The subcommands that COMMAND reports.
+   * @internal
+   */
+  readonly subcommands?: SubcommandSpecs;
   /**
    * The subcommands that are in the category `admin`.
    * @internal

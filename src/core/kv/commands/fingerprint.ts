@@ -49,7 +49,7 @@ export const fingerprintCommand: CommandSpec = {
   name: 'fingerprint',
   arity: -2,
   keys: { first: 1, last: -1, step: 1 },
-  summary: 'Returns texts that change with the values and deadlines of keys, as WATCH needs them.',
+  summary: 'Returns a fingerprint of each key, by which EXEC detects a change.',
   internalTo: 'WATCH',
   cost: { elements: null, sizes: [hashedTexts] },
   run: (store, keys) => {

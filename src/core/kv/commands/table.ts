@@ -1,10 +1,8 @@
 /** The table of all commands of the state machine. */
 
 import { assertPresent, type Reply } from '../../base/index.js';
-import type { Args } from '../arguments/arguments.js';
 import type { Command, CommandSpec } from '../command-spec/command.js';
 import { replyOfRefusal } from '../replies/refusal.js';
-import type { Store } from '../store/store.js';
 import { bitCommands } from './bitmaps/bit-commands.js';
 import { bitfieldCommands } from './bitmaps/bitfield-command.js';
 import { fingerprintCommand } from './fingerprint.js';
@@ -120,11 +118,8 @@ function byName(specs: readonly CommandSpec[]): ReadonlyMap<string, CommandSpec>
 
 /** Wraps a command so that Redis errors it throws become error replies, and it emits keyspace notifications. */
 function withRefusals(spec: CommandSpec): CommandSpec {
-  const { check, checkSubcommand } = spec;
-  const run = guarded(
-    (store: Store, args: Args, nowMs: number) =>
-      checkSubcommand?.(args) ?? spec.run(store, args, nowMs),
-  );
+  const { check } = spec;
+  const run = guarded(spec.run);
   return {
     ...spec,
     ...(check && { check: guarded(check) }),

@@ -117,7 +117,7 @@ export function transactionSpecs(find: FindCommand): readonly CommandSpec[] {
       },
       // Always store the wall-clock time in the log entry. That is cheaper than checking if a queued command needs it.
       needsDate: () => true,
-      summary: 'Runs commands as one, as EXEC does for the commands since MULTI.',
+      summary: 'Runs the queued commands of a transaction as one log entry.',
       internalTo: 'EXEC',
       cost: { elements: null, multiplies: true },
       check: (args) => {
@@ -136,7 +136,7 @@ export function transactionSpecs(find: FindCommand): readonly CommandSpec[] {
       name: reads,
       kind: 'read',
       growsMemory: false,
-      summary: 'Runs commands that only read as one.',
+      summary: 'Runs the queued commands of a transaction that only reads.',
       internalTo: 'EXEC',
       cost: { elements: null },
       run: (store, args, nowMs) =>

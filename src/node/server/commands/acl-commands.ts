@@ -227,73 +227,92 @@ function describeDenial({ reason, object }: Denial): string {
     : `This user has no permissions to access the '${object}' ${reason}`;
 }
 
+/** The subcommands that look up other commands. */
 const subcommandsFor = (commands: CommandTable): Readonly<Record<string, Subcommand>> => ({
   cat: {
     argCount: { min: 0, max: 1 },
-    help: ['[<category>]', 'List all categories, or all commands of one.'],
+    help: [
+      '[<category>]',
+      'Lists the categories that rules can name, or the commands in one of them.',
+    ],
     run: (_context, args) => showCategory(commands, args),
-  },
-  deluser: {
-    isAdmin: true,
-    argCount: { min: 1, max: namesMax },
-    help: ['<username> [<username> ...]', 'Delete users and close their connections.'],
-    run: deleteUsers,
   },
   dryrun: {
     isAdmin: true,
     argCount: { min: 2, max: namesMax },
-    help: ['<username> <command> [<arg> ...]', 'Check whether a user may run a command.'],
+    help: [
+      '<username> <command> [<arg> ...]',
+      "Checks a command against a user's rules without running it.",
+    ],
     run: (context, args) => tryCommand(commands, context, args),
+  },
+  setuser: {
+    isAdmin: true,
+    argCount: { min: 1, max: namesMax },
+    help: [
+      '<username> [<rule> ...]',
+      'Applies rules to a user on the whole cluster, creating it if necessary.',
+    ],
+    run: (context, args) => setUser(commands, context, args),
+  },
+});
+
+const otherSubcommands: Readonly<Record<string, Subcommand>> = {
+  deluser: {
+    isAdmin: true,
+    argCount: { min: 1, max: namesMax },
+    help: [
+      '<username> [<username> ...]',
+      'Removes users from the whole cluster, and returns how many existed.',
+    ],
+    run: deleteUsers,
   },
   genpass: {
     argCount: { min: 0, max: 1 },
-    help: ['[<bits>]', 'Generate a random password, of 256 bits by default.'],
+    help: ['[<bits>]', 'Returns random hex digits for use as a password: 256 bits by default.'],
     run: makePassword,
   },
   getuser: {
     isAdmin: true,
     argCount: 1,
-    help: ['<username>', 'Show the rules of a user.'],
+    help: ['<username>', "Shows a user's flags, password hashes and permissions."],
     run: getUser,
   },
   list: {
     isAdmin: true,
-    help: ['', 'Show all users with their rules.'],
+    help: ['', 'Shows every user as a line of rules.'],
     run: ({ node: { access } }) => arrayReply(access.all().map(describeUser).map(bulkReply)),
   },
   load: {
     isAdmin: true,
-    help: ['', 'Refused: there is no file, because users are in the log.'],
+    isRefused: true,
+    help: ['', 'Always refused: users are kept in the log, not in a file.'],
     run: () => noFile,
   },
   log: {
     isAdmin: true,
     argCount: { min: 0, max: 1 },
-    help: ['[<count> | RESET]', 'Show what this node has refused recently, or clear that log.'],
+    help: [
+      '[<count> | RESET]',
+      'Shows the latest commands and logins that this node denied: 10 by default.\nRESET forgets them.',
+    ],
     run: showLog,
   },
-  // A no-op: every ACL change is on a majority's disks before it is acknowledged.
   save: {
     isAdmin: true,
-    help: ['', 'Do nothing: users are saved already.'],
+    help: ['', 'Does nothing, because every change to a user is already in the log.'],
     run: () => okReply,
-  },
-  setuser: {
-    isAdmin: true,
-    argCount: { min: 1, max: namesMax },
-    help: ['<username> [<rule> ...]', 'Create a user, or add rules to one.'],
-    run: (context, args) => setUser(commands, context, args),
   },
   users: {
     isAdmin: true,
-    help: ['', 'List the names of all users.'],
+    help: ['', 'Lists the names of all users.'],
     run: ({ node: { access } }) => arrayReply(access.all().map(({ name }) => bulkReply(name))),
   },
   whoami: {
-    help: ['', 'Return the user of this connection.'],
+    help: ['', 'Returns the user that this connection is logged in as.'],
     run: ({ connection }) => bulkReply(connection.client.shownUserName),
   },
-});
+};
 
 export function aclCommand(commands: CommandTable): ServerCommand {
   return {
@@ -301,7 +320,7 @@ export function aclCommand(commands: CommandTable): ServerCommand {
     arity: -2,
     group: 'server',
     since: '6.0.0',
-    summary: 'Manages users and their permissions.',
-    ...withSubcommands('acl', subcommandsFor(commands)),
+    summary: 'Manages users and their permissions, which are replicated to all nodes.',
+    ...withSubcommands('acl', { ...subcommandsFor(commands), ...otherSubcommands }),
   };
 }

@@ -240,32 +240,38 @@ const trackingInfo = fieldsReply({
 
 const clientSubcommands = withSubcommands('client', {
   id: {
-    help: ['', 'Return the ID of the current connection.'],
+    help: ['', 'Returns the number by which this node identifies this connection.'],
     run: ({ connection }) => integerReply(connection.client.id),
   },
   getname: {
-    help: ['', 'Return the name of the current connection.'],
+    help: ['', 'Returns what SETNAME called this connection, or null.'],
     run: ({ connection }) =>
       connection.client.name ? bulkReply(connection.client.name) : nullReply,
   },
   setname: {
     argCount: 1,
-    help: ['<name>', 'Assign the name <name> to the current connection.'],
+    help: ['<name>', 'Labels this connection in CLIENT LIST and the slow log.'],
     run: setName,
   },
   setinfo: {
     argCount: 2,
-    help: ['<option> <value>', 'Set client meta attr. Options are LIB-NAME and LIB-VER.'],
+    help: [
+      '(LIB-NAME|LIB-VER) <value>',
+      "Records the client library's name or version, for CLIENT LIST.",
+    ],
     run: setInfo,
   },
   info: {
-    help: ['', 'Return information about the current client connection.'],
+    help: ['', "Returns this connection's line of CLIENT LIST."],
     run: ({ connection }) => bulkReply(`${describeClient(connection)}\n`),
   },
   list: {
     isAdmin: true,
     argCount: anyWords,
-    help: ['[TYPE (NORMAL|PUBSUB) | ID <id> ...]', 'Return information about connections.'],
+    help: [
+      '[TYPE (NORMAL|PUBSUB) | ID <id> ...]',
+      "Describes this node's connections, one on each line.",
+    ],
     run: listClients,
   },
   kill: {
@@ -273,37 +279,41 @@ const clientSubcommands = withSubcommands('client', {
     argCount: { min: 1, max: wordsMax },
     help: [
       '<ip:port> | <option> <value> ...',
-      'Kill connections. Options are ID, ADDR, LADDR, TYPE, USER and SKIPME.',
+      'Closes the connections to this node that match all filters: ID, ADDR, LADDR,\nUSER and TYPE. Filters spare this connection, unless SKIPME is NO.',
     ],
     run: killClients,
   },
   unblock: {
     isAdmin: true,
     argCount: { min: 1, max: 2 },
-    help: ['<clientid> [TIMEOUT|ERROR]', 'Unblock the specified blocked client.'],
+    help: [
+      '<clientid> [TIMEOUT|ERROR]',
+      "Ends another connection's wait, as if it had timed out or with an error.",
+    ],
     run: unblockClient,
   },
   reply: {
     argCount: 1,
-    help: ['(ON|OFF|SKIP)', 'Control the replies sent to the current connection.'],
+    help: ['(ON|OFF|SKIP)', "Turns this connection's replies on or off, or drops the next one."],
     run: chooseReplies,
   },
   getredir: {
-    help: ['', 'Return -1, since there is no client side caching.'],
+    help: ['', 'Returns -1, because client-side caching is not supported.'],
     run: () => integerReply(-1),
   },
   tracking: {
-    argCount: anyWords,
-    help: ['(ON|OFF) ...', 'Client side caching, which is not supported.'],
+    argCount: { min: 1, max: wordsMax },
+    help: ['OFF', 'Does nothing, because client-side caching is always off.'],
     run: switchTracking,
   },
   caching: {
     argCount: 1,
-    help: ['(YES|NO)', 'Refused, since there is no client side caching.'],
+    isRefused: true,
+    help: ['(YES|NO)', 'Always refused: client-side caching is not supported.'],
     run: () => notTracking,
   },
   trackinginfo: {
-    help: ['', 'Tell that client side caching is off.'],
+    help: ['', 'Reports that client-side caching is off.'],
     run: () => trackingInfo,
   },
   pause: {
@@ -311,13 +321,13 @@ const clientSubcommands = withSubcommands('client', {
     argCount: { min: 1, max: 2 },
     help: [
       '<timeout> [WRITE|ALL]',
-      'Let the clients of this node wait with their writes, or with all\ncommands, for <timeout> milliseconds.',
+      "Holds back all commands of this node's clients, or only their writes, for\n<timeout> milliseconds. The node still takes part in Raft.",
     ],
     run: pauseClients,
   },
   unpause: {
     isAdmin: true,
-    help: ['', 'End a pause, so that commands which wait run now.'],
+    help: ['', 'Ends a CLIENT PAUSE early.'],
     run: ({ node }) => {
       node.clientPause.end();
       return okReply;
@@ -326,12 +336,15 @@ const clientSubcommands = withSubcommands('client', {
   'no-evict': {
     isAdmin: true,
     argCount: 1,
-    help: ['(ON|OFF)', 'Accepted without effect: keys are never evicted, slow clients may be.'],
+    help: ['(ON|OFF)', 'Only sets the flag `e` in CLIENT LIST, because there is no eviction.'],
     run: setSwitch('noEvict'),
   },
   'no-touch': {
     argCount: 1,
-    help: ['(ON|OFF)', 'Accepted without effect: no command changes when a key was last used.'],
+    help: [
+      '(ON|OFF)',
+      'Only sets the flag `T` in CLIENT LIST, because access times are not tracked.',
+    ],
     run: setSwitch('noTouch'),
   },
 });
@@ -345,6 +358,6 @@ export const clientCommand: ServerCommand = {
   // Two subcommands are refused in MULTI. Repeating CLIENT LIST would make EXEC's reply huge, and CLIENT REPLY cannot
   // suppress just a part of that reply.
   check: ([word = '']) => (/^(list|reply)$/i.test(word) ? notInTransaction : null),
-  summary: 'Lists, names, closes and pauses connections.',
+  summary: 'Inspects and controls the connections to this node.',
   ...clientSubcommands,
 };

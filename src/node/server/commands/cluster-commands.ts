@@ -129,43 +129,52 @@ function replicas({ node }: CommandContext, [hexId = '']: Args): Reply {
 const replicasCommand: Subcommand = {
   isAdmin: true,
   argCount: 1,
-  help: ['<node-id>', 'Lists the followers, if the node is the leader.'],
+  help: ['<node-id>', "Returns the CLUSTER NODES lines of the followers, given the leader's ID."],
   run: replicas,
 };
 
 const clusterSubcommands = withSubcommands('cluster', {
   slots: {
-    help: ['', 'Lists the nodes, the leader as the owner of all slots.'],
+    help: ['', 'Shows one range of all hash slots, with the leader and its live followers.'],
     run: slots,
   },
-  shards: { help: ['', 'Lists the nodes with their roles.'], run: shards },
+  shards: {
+    help: ['', "Shows the only shard, with each member's address, role and health."],
+    run: shards,
+  },
   nodes: {
-    help: ['', 'Lists the nodes, one a line.'],
+    help: ['', 'Describes each member on one line. The leader appears as the master.'],
     run: nodes,
   },
-  info: { help: ['', 'Shows whether there is a leader.'], run: info },
+  info: {
+    help: ['', 'Reports whether a leader is serving, with the Raft term as the epoch.'],
+    run: info,
+  },
   myid: {
-    help: ['', "Shows this node's id."],
+    help: ['', "Returns this node's ID as it appears in CLUSTER NODES."],
     run: ({ node }) => bulkReply(hexIdOf(node, node.settings.id)),
   },
   keyslot: {
     argCount: 1,
-    help: ['<key>', 'Shows the slot of a key.'],
+    help: ['<key>', 'Computes which hash slot a key belongs to.'],
     run: (_context, [key = '']) => integerReply(keySlot(key)),
   },
   countkeysinslot: {
     argCount: 1,
-    help: ['<slot>', 'Counts the keys of a slot.'],
+    help: ['<slot>', 'Counts the keys of database 0 that belong to a hash slot.'],
     run: countKeys,
   },
   links: {
-    help: ['', 'Returns nothing, since there is no cluster bus.'],
+    help: ['', 'Returns an empty list, because there is no cluster bus.'],
     run: () => arrayReply([]),
   },
   failover: {
     isAdmin: true,
     argCount: { min: 0, max: 1 },
-    help: ['[FORCE|TAKEOVER]', 'Makes this follower the leader. It needs a majority in any case.'],
+    help: [
+      '[FORCE|TAKEOVER]',
+      'Transfers leadership to this follower. If there is no leader, FORCE and\nTAKEOVER wait for an election. Both still need a majority.',
+    ],
     run: clusterFailover,
   },
   replicas: replicasCommand,
@@ -197,12 +206,19 @@ export const clusterCommands: readonly ServerCommand[] = [
     group: 'cluster',
     since: '3.0.0',
     arity: -2,
-    summary: 'Shows the nodes as those of a Redis Cluster.',
+    summary:
+      'Presents the cluster as a Redis Cluster with one shard. Needs the follower mode `moved`.',
     readsState: () => true,
     ...clusterSubcommands,
     run: whenEnabled(clusterSubcommands.run),
   },
-  acceptedCommand('readonly', 'Allows reads on followers; they are always allowed here.'),
-  acceptedCommand('readwrite', 'Ends READONLY.'),
-  acceptedCommand('asking', 'Accepted without effect, because nodes never reply with ASK.'),
+  acceptedCommand(
+    'readonly',
+    'Accepted from Redis Cluster clients, and has no effect. RAFT READS chooses where reads run.',
+  ),
+  acceptedCommand('readwrite', 'Accepted from Redis Cluster clients, and has no effect.'),
+  acceptedCommand(
+    'asking',
+    'Accepted from Redis Cluster clients, and has no effect, because slots never migrate.',
+  ),
 ];

@@ -13,15 +13,18 @@ import {
   syntaxErrorReply,
 } from '../../../core/base/index.js';
 import {
+  argCountsOf,
   type CommandSpec,
   categoriesOf,
   fieldsReply,
   hasMovableKeys,
   hasRightArity,
+  helpOf,
   helpReply,
   type KeyAccess,
   keysOf,
   matchesGlob,
+  type SubcommandSpec,
   simpleReply,
   wrongArity,
 } from '../../../core/kv/index.js';
@@ -32,26 +35,6 @@ const tooManyNames = errorReply(`ERR too many names: at most ${namesMax} are all
 
 /** The `since` version reported for commands that Redis does not have. */
 const ownSince = '0.1.0';
-
-const helpLines = [
-  'COMMAND <subcommand> [<arg> [value] [opt] ...]. Subcommands are:',
-  '(no subcommand)',
-  '    Return details about all Redis commands.',
-  'COUNT',
-  '    Return the total number of commands in this Redis server.',
-  'LIST [FILTERBY (MODULE|ACLCAT|PATTERN) <value>]',
-  '    Return a list of all commands in this Redis server.',
-  'INFO [<command-name> ...]',
-  '    Return details about multiple Redis commands.',
-  'DOCS [<command-name> ...]',
-  '    Return documentation details about multiple Redis commands.',
-  'GETKEYS <full-command>',
-  '    Return the keys from a full Redis command.',
-  'GETKEYSANDFLAGS <full-command>',
-  '    Return the keys and the access flags from a full Redis command.',
-  'HELP',
-  '    Print this help.',
-] as const;
 
 /** The facts about a command or a subcommand from which all COMMAND replies are built. */
 interface Description {
@@ -96,32 +79,30 @@ function describe(command: CommandSpec | NodeCommand): Description {
   return { ...parts, subcommands: describeSubcommands(command, flags, since) };
 }
 
-/** Parses the subcommands from the HELP text, where each has a usage line followed by an indented summary. */
 function describeSubcommands(
   command: CommandSpec | NodeCommand,
   flags: readonly string[],
   since: string,
 ): Description[] {
-  const [, ...lines] = command.help ?? [];
-  const starts = lines.flatMap((line, at) => (/^[A-Z]/.test(line) ? [at] : []));
-  return starts.map((start, at) => {
-    const [word = '', ...args] = (lines[start] as string).split(' ');
-    const name = `${command.name}|${word.toLowerCase()}`;
-    const optional = args.findIndex((arg) => /^(\[|\||\.\.\.)/.test(arg));
-    const needed = 2 + (optional < 0 ? args.length : optional);
-    const summary = lines.slice(start + 1, starts[at + 1]).map((line) => line.trim());
+  return Object.entries(command.subcommands ?? {}).map(([word, subcommand]) => {
+    const [args, text] = subcommand.help;
+    const { min, max } = argCountsOf(subcommand);
     return {
-      name,
-      arity: optional < 0 ? needed : -needed,
+      name: `${command.name}|${word}`,
+      arity: min === max ? 2 + min : -(2 + min),
       flags,
-      keys: args[0] === '<key>' ? keyOfSubcommand : null,
+      keys: args.startsWith('<key>') ? keyOfSubcommand : null,
       group: command.group,
-      categories: categoriesOf(command, word.toLowerCase()),
+      categories: categoriesOf(command, word),
       since,
-      summary: summary.join(' '),
+      summary: text.replaceAll('\n', ' '),
       subcommands: [],
     };
   });
+}
+
+interface Query extends Pick<SubcommandSpec, 'help'> {
+  readonly run: (args: Args) => Reply;
 }
 
 export class CommandDocs {
@@ -130,6 +111,48 @@ export class CommandDocs {
   readonly #byName: ReadonlyMap<string, Description>;
 
   readonly #table: CommandTable;
+
+  readonly #queries: Readonly<Record<string, Query>> = {
+    count: {
+      help: ['', 'Counts the commands that this node knows.'],
+      run: () => integerReply(this.#commands.length),
+    },
+    list: {
+      help: [
+        '[FILTERBY (MODULE|ACLCAT|PATTERN) <value>]',
+        'Lists the names of commands and subcommands: all, or those in an ACL\ncategory or matching a glob pattern. MODULE matches none.',
+      ],
+      run: (args) => this.#list(args),
+    },
+    info: {
+      help: [
+        '[<command-name> ...]',
+        'Shows the arity, flags, key positions and ACL categories of the named\ncommands, or of all. COMMAND alone also shows all.',
+      ],
+      run: (args) => arrayReply((args.length > 0 ? this.#named(args) : this.#commands).map(infoOf)),
+    },
+    docs: {
+      help: [
+        '[<command-name> ...]',
+        'Shows the summary, group and first version of the named commands, or of all.',
+      ],
+      run: (args) => this.#docs(args),
+    },
+    getkeys: {
+      help: [
+        '<full-command>',
+        'Picks out the arguments of a command that are keys, without running it.',
+      ],
+      run: (args) => this.#findKeys('getkeys', args, ({ key }) => bulkReply(key)),
+    },
+    getkeysandflags: {
+      help: ['<full-command>', 'Like GETKEYS, and says how the command would access each key.'],
+      run: (args) =>
+        this.#findKeys('getkeysandflags', args, ({ key, flags }) =>
+          arrayReply([bulkReply(key), arrayReply(flags.split(' ').map(simpleReply), 'set')]),
+        ),
+    },
+  };
 
   constructor(table: CommandTable) {
     this.#table = table;
@@ -140,28 +163,10 @@ export class CommandDocs {
 
   answer([name, ...args]: Args): Reply {
     if (args.length > namesMax) return tooManyNames;
-    switch (name?.toLowerCase()) {
-      case undefined:
-        return arrayReply(this.#commands.map(infoOf));
-      case 'count':
-        return integerReply(this.#commands.length);
-      case 'list':
-        return this.#list(args);
-      case 'getkeys':
-        return this.#findKeys('getkeys', args, ({ key }) => bulkReply(key));
-      case 'getkeysandflags':
-        return this.#findKeys('getkeysandflags', args, ({ key, flags }) =>
-          arrayReply([bulkReply(key), arrayReply(flags.split(' ').map(simpleReply), 'set')]),
-        );
-      case 'help':
-        return helpReply(helpLines);
-      case 'info':
-        return arrayReply((args.length > 0 ? this.#named(args) : this.#commands).map(infoOf));
-      case 'docs':
-        return this.#docs(args);
-      default:
-        return errorReply(`ERR unknown subcommand '${name}'. Try COMMAND HELP.`);
-    }
+    const word = name?.toLowerCase() ?? 'info';
+    if (word === 'help') return helpReply(helpOf('command', this.#queries));
+    const query = Object.hasOwn(this.#queries, word) ? this.#queries[word] : undefined;
+    return query?.run(args) ?? errorReply(`ERR unknown subcommand '${name}'. Try COMMAND HELP.`);
   }
 
   #list([word, ...filter]: Args): Reply {

@@ -154,28 +154,35 @@ export const configCommand: ServerCommand = {
   arity: -2,
   group: 'server',
   since: '2.0.0',
-  summary: 'Shows and changes the parameters of this node.',
+  summary: "Reads this node's settings under Redis's names, and changes a few of them.",
   ...withSubcommands('config', {
     get: {
       isAdmin: true,
       argCount: { min: 1, max: Number.POSITIVE_INFINITY },
-      help: ['<pattern>', 'Return parameters matching the glob-like <pattern> and their values.'],
+      help: [
+        '<pattern> [<pattern> ...]',
+        'Shows the parameters whose names match any of the glob patterns.',
+      ],
       run: runGet,
     },
     set: {
       isAdmin: true,
       argCount: { min: 2, max: 2 * namesMax },
-      help: ['<directive> <value>', 'Set the configuration <directive> to <value>.'],
+      help: [
+        '<directive> <value> [<directive> <value> ...]',
+        'Changes parameters on this node until it restarts: notify-keyspace-events,\nslowlog-log-slower-than, slowlog-max-len and latency-monitor-threshold.\nThe others accept only their current value.',
+      ],
       run: runSet,
     },
     resetstat: {
       isAdmin: true,
-      help: ['', 'Reset statistics reported by the INFO command.'],
+      help: ['', "Restarts this node's INFO counters from zero."],
       run: resetStatistics,
     },
     rewrite: {
       isAdmin: true,
-      help: ['', 'Rewrite the configuration file.'],
+      isRefused: true,
+      help: ['', 'Always refused: CONFIG SET changes are not saved.'],
       run: () => errorReply('ERR The server is running without a config file'),
     },
   }),

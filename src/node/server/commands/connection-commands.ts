@@ -205,7 +205,7 @@ export const connectionCommands: readonly ServerCommand[] = [
     since: '1.0.0',
     inTransaction: 'queued',
     arity: -1,
-    summary: 'Returns PONG, or the given message.',
+    summary: 'Replies PONG, or with the given message. It needs no leader.',
     isAllowedWhileSubscribed: true,
     run: runPing,
   },
@@ -215,7 +215,7 @@ export const connectionCommands: readonly ServerCommand[] = [
     since: '1.0.0',
     inTransaction: 'queued',
     arity: 2,
-    summary: 'Returns the given string.',
+    summary: 'Replies with its argument.',
     run: (_context, [message = '']) => bulkReply(message),
   },
   {
@@ -224,7 +224,7 @@ export const connectionCommands: readonly ServerCommand[] = [
     since: '1.0.0',
     inTransaction: 'runs',
     arity: -1,
-    summary: 'Closes the connection.',
+    summary: 'Ends this connection, once earlier replies have been sent.',
     isAllowedWhileSubscribed: true,
     run: ({ connection }) => {
       connection.closeSoon();
@@ -237,7 +237,8 @@ export const connectionCommands: readonly ServerCommand[] = [
     since: '6.2.0',
     inTransaction: 'runs',
     arity: 1,
-    summary: 'Resets the connection, including RAFT READS, FOLLOWER and SESSION.',
+    summary:
+      'Returns this connection to its initial state, ending its login, transaction and subscriptions.',
     isAllowedWhileSubscribed: true,
     run: runReset,
   },
@@ -247,7 +248,7 @@ export const connectionCommands: readonly ServerCommand[] = [
     since: '1.0.0',
     inTransaction: 'runs',
     arity: 2,
-    summary: 'Changes the selected database.',
+    summary: "Chooses the database for this connection's later commands.",
     run: runSelect,
   },
   {
@@ -255,7 +256,7 @@ export const connectionCommands: readonly ServerCommand[] = [
     name: 'auth',
     since: '1.0.0',
     arity: -2,
-    summary: 'Authenticates the connection.',
+    summary: 'Logs this connection in, as the default user unless another is named.',
     run: runAuth,
   },
   {
@@ -263,7 +264,8 @@ export const connectionCommands: readonly ServerCommand[] = [
     name: 'hello',
     since: '6.0.0',
     arity: -1,
-    summary: 'Handshakes with the server.',
+    summary:
+      'Chooses RESP2 or RESP3, and describes the node. It can also log in and name the connection.',
     run: runHello,
   },
   clientCommand,

@@ -117,7 +117,7 @@ export const latencyCommands: readonly ServerCommand[] = [
     arity: 1,
     group: 'server',
     since: '1.0.0',
-    summary: 'Shows each command that this node receives, without passwords.',
+    summary: 'Streams the commands that this node receives to this connection.',
     categories: ['admin'],
     run: ({ connection, node }) => {
       node.monitors.add(connection);
@@ -128,28 +128,25 @@ export const latencyCommands: readonly ServerCommand[] = [
     ...server,
     name: 'slowlog',
     since: '2.2.12',
-    summary: 'Shows slow commands, timed from their arrival to their reply.',
+    summary: 'Shows the commands that this node was slow to answer.',
     ...withSubcommands('slowlog', {
       get: {
         isAdmin: true,
         argCount: { min: 0, max: 1 },
         help: [
           '[<count>]',
-          'Return top <count> entries from the slowlog (default: 10, -1 mean all).\n' +
-            'Entries are made of:\n' +
-            'id, timestamp, time in microseconds, arguments array, client IP and port,\n' +
-            'client name',
+          "Lists slow commands, newest first: 10 by default, or all for -1. Each has an\nID, a Unix time, a duration in microseconds, its words, and the client's\naddress and name.",
         ],
         run: showSlowCommands,
       },
       len: {
         isAdmin: true,
-        help: ['', 'Return the length of the slowlog.'],
+        help: ['', 'Counts the slow commands that this node remembers.'],
         run: ({ node }) => integerReply(node.statistics.slowLog.commands.length),
       },
       reset: {
         isAdmin: true,
-        help: ['', 'Reset the slowlog.'],
+        help: ['', 'Forgets all slow commands.'],
         run: ({ node }) => {
           node.statistics.slowLog.clear();
           return okReply;
@@ -161,47 +158,42 @@ export const latencyCommands: readonly ServerCommand[] = [
     ...server,
     name: 'latency',
     since: '2.8.13',
-    summary: 'Shows latency spikes on this node, by event.',
+    summary: "Shows this node's latency spikes, and how long its commands take.",
     ...withSubcommands('latency', {
       doctor: {
         isAdmin: true,
-        help: ['', 'Return a human readable latency analysis report.'],
+        help: ['', 'Summarizes the spikes of each event in a sentence.'],
         run: diagnose,
       },
       graph: {
         isAdmin: true,
         argCount: 1,
-        help: ['<event>', 'Return an ASCII latency graph for the <event> class.'],
+        help: ['<event>', 'Draws a bar for each second in which the event had a spike.'],
         run: drawGraph,
       },
       history: {
         isAdmin: true,
         argCount: 1,
-        help: ['<event>', 'Return time-latency samples for the <event> class.'],
+        help: ['<event>', "Lists an event's spikes, each as a Unix time and milliseconds."],
         run: showHistory,
       },
       latest: {
         isAdmin: true,
-        help: ['', 'Return the latest latency samples for all events.'],
+        help: ['', "Shows each event's last spike, and its longest."],
         run: showLatest,
       },
       reset: {
         isAdmin: true,
         argCount: anyNames,
-        help: [
-          '[<event> ...]',
-          'Reset latency data of one or more <event> classes.\n' +
-            '(default: reset all data for all event classes)',
-        ],
+        help: ['[<event> ...]', 'Forgets the spikes of the given events, or of all.'],
         run: ({ node }, events) => integerReply(node.statistics.latency.reset(events)),
       },
       histogram: {
         isAdmin: true,
         argCount: anyNames,
         help: [
-          '[COMMAND ...]',
-          'Return a cumulative distribution of latencies in the format of a histogram for the specified command names.\n' +
-            'If no commands are specified then all histograms are replied.',
+          '[<command> ...]',
+          'Shows how many calls of each command finished within 2, 4, 8, ...\nmicroseconds. Without names, it covers every command that has been called.',
         ],
         run: showHistogram,
       },

@@ -83,7 +83,7 @@ export const memberCommands: readonly ServerCommand[] = [
     name: 'join',
     arity: -3,
     group: 'raft',
-    summary: 'Adds a node to the cluster as a voter, once it has caught up.',
+    summary: 'Adds a node to the cluster as a voter.',
     usage: {
       args: 'raftAddr id [FORCE]',
       reply: changeReply,
@@ -99,7 +99,7 @@ export const memberCommands: readonly ServerCommand[] = [
     name: 'leave',
     arity: -2,
     group: 'raft',
-    summary: 'Removes a node from the cluster.',
+    summary: 'Removes a member from the cluster.',
     usage: {
       args: 'id [FORCE]',
       reply: changeReply,

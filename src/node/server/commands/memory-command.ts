@@ -82,25 +82,28 @@ export const memoryCommand: ServerCommand = {
   arity: -2,
   group: 'server',
   since: '4.0.0',
-  summary: 'Shows the memory use of a key and of this node.',
+  summary: 'Estimates how much memory a key or this node uses.',
   findKeys: keyAfterSubcommand,
   access: 'RO',
   readsState: () => true,
   ...withSubcommands('memory', {
-    doctor: { help: ['', 'Return memory problems reports.'], run: diagnose },
+    doctor: {
+      help: ['', "Names the parts of this node's memory that are near their limit."],
+      run: diagnose,
+    },
     purge: {
-      help: ['', 'Do nothing, since memory is reclaimed by itself.'],
+      help: ['', 'Does nothing, because the garbage collector frees memory.'],
       run: () => okReply,
     },
     stats: {
-      help: ['', 'Return information about the memory usage of the server.'],
+      help: ['', 'Shows the bytes that keys, the log and clients take on this node.'],
       run: showStats,
     },
     usage: {
       argCount: { min: 1, max: 3 },
       help: [
         '<key> [SAMPLES <count>]',
-        'Return memory in bytes used by <key> and its value. Nothing is sampled.',
+        'Estimates the bytes that a key takes. SAMPLES makes no difference.',
       ],
       run: showUsage,
     },

@@ -24,9 +24,9 @@ const tooManySubscriptions = errorReply(
 
 /** How the summaries name what a client subscribes to. */
 const targets = {
-  channel: 'channels',
-  pattern: 'channels that match one or more patterns',
-  shard: 'shard channels',
+  channel: 'the given channels',
+  pattern: 'the given channel patterns',
+  shard: 'the given shard channels',
 };
 
 function subscribeCommand(name: string, kind: SubscriptionKind): ServerCommand {
@@ -35,7 +35,7 @@ function subscribeCommand(name: string, kind: SubscriptionKind): ServerCommand {
     arity: -2,
     group: 'pubsub',
     since: kind === 'shard' ? '7.0.0' : '2.0.0',
-    summary: `Listens for messages published to ${targets[kind]}.`,
+    summary: `Starts delivering to this connection what is published on ${targets[kind]}.`,
     channels: kind === 'pattern' ? 'patterns' : 'all',
     isAllowedWhileSubscribed: true,
     run: ({ connection, node }, names) => {
@@ -53,7 +53,7 @@ function unsubscribeCommand(name: string, kind: SubscriptionKind): ServerCommand
     arity: -1,
     group: 'pubsub',
     since: kind === 'shard' ? '7.0.0' : '2.0.0',
-    summary: `Stops listening to messages ${kind === 'pattern' ? 'published' : 'posted'} to ${targets[kind]}.`,
+    summary: `Ends this connection's subscriptions to ${targets[kind]}, or to all if none is given.`,
     isAllowedWhileSubscribed: true,
     run: ({ connection, node }, names) => {
       node.subscriptions.unsubscribe(connection, kind, names);
@@ -111,26 +111,29 @@ function countListeners(kind: SubscriptionKind) {
 const pubsubSubcommands = withSubcommands('pubsub', {
   channels: {
     argCount: { min: 0, max: 1 },
-    help: ['[<pattern>]', 'Return the channels that clients of this node listen to.'],
+    help: ['[<pattern>]', 'Lists the channels that have a subscriber on this node.'],
     run: listNames('channel'),
   },
   numpat: {
-    help: ['', 'Return the number of patterns that clients of this node listen to.'],
+    help: ['', "Counts the distinct patterns that this node's clients subscribe to."],
     run: ({ node }) => integerReply(node.subscriptions.names('pattern').length),
   },
   numsub: {
     argCount: { min: 0, max: subscriptionsMax },
-    help: ['[<channel> ...]', 'Return how many clients of this node listen to each channel.'],
+    help: [
+      '[<channel> ...]',
+      "Counts each channel's subscribers on this node, leaving out patterns.",
+    ],
     run: countListeners('channel'),
   },
   shardchannels: {
     argCount: { min: 0, max: 1 },
-    help: ['[<pattern>]', 'Return the shard channels that clients of this node listen to.'],
+    help: ['[<pattern>]', 'Like CHANNELS, for shard channels.'],
     run: listNames('shard'),
   },
   shardnumsub: {
     argCount: { min: 0, max: subscriptionsMax },
-    help: ['[<channel> ...]', 'Return how many clients listen to each shard channel.'],
+    help: ['[<channel> ...]', 'Like NUMSUB, for shard channels.'],
     run: countListeners('shard'),
   },
 });
@@ -142,14 +145,18 @@ export const pubsubCommands: readonly ServerCommand[] = [
   unsubscribeCommand('unsubscribe', 'channel'),
   unsubscribeCommand('punsubscribe', 'pattern'),
   unsubscribeCommand('sunsubscribe', 'shard'),
-  publishCommand('publish', false, 'Posts a message to a channel.'),
-  publishCommand('spublish', true, 'Posts a message to a shard channel.'),
+  publishCommand(
+    'publish',
+    false,
+    "Sends a message to a channel's subscribers on all reachable nodes, and counts those on this node.",
+  ),
+  publishCommand('spublish', true, 'Like PUBLISH, for a shard channel.'),
   {
     name: 'pubsub',
     since: '2.8.0',
     arity: -2,
     group: 'pubsub',
-    summary: 'Shows the subscriptions of the clients of this node.',
+    summary: "Describes the subscriptions of this node's clients.",
     ...pubsubSubcommands,
   },
 ];

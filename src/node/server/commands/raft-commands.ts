@@ -42,7 +42,7 @@ interface RaftSubcommand {
 export const raftSubcommands: ReadonlyMap<string, RaftSubcommand> = new Map(
   Object.entries<RaftSubcommand>({
     leader: {
-      summary: 'Shows the id and the client address of the leader, or null.',
+      summary: 'Names the leader that this node knows.',
       usage: {
         args: '',
         reply: 'An array of the id and `host:port`, or null when this node knows no leader.',
@@ -51,7 +51,7 @@ export const raftSubcommands: ReadonlyMap<string, RaftSubcommand> = new Map(
       run: showLeader,
     },
     status: {
-      summary: 'Shows role, term, vote and indexes of this node, and the members it knows.',
+      summary: "Shows this node's Raft state.",
       usage: {
         args: '',
         reply:
@@ -66,7 +66,7 @@ export const raftSubcommands: ReadonlyMap<string, RaftSubcommand> = new Map(
       run: showStatus,
     },
     log: {
-      summary: 'Lists entries: index, term, command, applied|committed|uncommitted.',
+      summary: "Lists entries of this node's log: index, term, command and state.",
       usage: {
         args: '[from to]',
         reply: 'An array of entries, each an array of these four values.',
@@ -77,7 +77,7 @@ export const raftSubcommands: ReadonlyMap<string, RaftSubcommand> = new Map(
       run: showLog,
     },
     reads: {
-      summary: 'Sets the consistency of reads on this connection.',
+      summary: "Chooses how this connection's reads are answered.",
       usage: {
         args: readModes.join('|'),
         reply: '`OK`.',
@@ -89,7 +89,7 @@ export const raftSubcommands: ReadonlyMap<string, RaftSubcommand> = new Map(
       run: setReads,
     },
     follower: {
-      summary: 'Sets how a follower answers what needs the leader.',
+      summary: 'Chooses what a follower does with a command that needs the leader.',
       usage: {
         args: followerModes.join('|'),
         reply: '`OK`.',
@@ -102,7 +102,7 @@ export const raftSubcommands: ReadonlyMap<string, RaftSubcommand> = new Map(
       run: setFollower,
     },
     session: {
-      summary: 'Runs the next command once, however often it is sent.',
+      summary: 'Tags the next write, so that a retry of it is applied only once.',
       usage: {
         args: 'id serial',
         reply: '`OK`. If it is refused, so is the next command.',
@@ -114,13 +114,13 @@ export const raftSubcommands: ReadonlyMap<string, RaftSubcommand> = new Map(
       run: setSession,
     },
     transfer: {
-      summary: 'Transfers leadership to that node. Send it to the leader.',
+      summary: 'Hands leadership to another voter. Only the leader accepts it.',
       usage: { args: 'id', reply: '`OK`, or an error if the target does not take over in time.' },
       isAdmin: true,
       run: transfer,
     },
     chunk: {
-      summary: 'Reads a part of the latest snapshot, for a backup.',
+      summary: "Reads one chunk of this node's snapshot, for a backup.",
       usage: {
         args: 'snapshotIndex number',
         reply:
@@ -131,19 +131,19 @@ export const raftSubcommands: ReadonlyMap<string, RaftSubcommand> = new Map(
       run: readChunk,
     },
     join: {
-      summary: 'Same as JOIN, but only the leader accepts it.',
+      summary: 'Like JOIN, but only the leader accepts it.',
       usage: { args: 'raftAddr id [FORCE]', reply: 'As for `JOIN`.' },
       isAdmin: true,
       run: joinOnLeader,
     },
     leave: {
-      summary: 'Same as LEAVE, but only the leader accepts it.',
+      summary: 'Like LEAVE, but only the leader accepts it.',
       usage: { args: 'id [FORCE]', reply: 'As for `LEAVE`.' },
       isAdmin: true,
       run: leaveOnLeader,
     },
     help: {
-      summary: 'Lists the subcommands.',
+      summary: 'Lists these subcommands.',
       usage: { args: '', reply: 'An array with a line for each subcommand.' },
       isAdmin: false,
       run: showHelp,
@@ -304,7 +304,7 @@ export const raftCommands: readonly ServerCommand[] = [
     name: 'snapshot',
     arity: 1,
     group: 'raft',
-    summary: 'Writes a snapshot of all keys on this node and compacts its log.',
+    summary: 'Writes a snapshot on this node, which lets it shorten its log.',
     usage: {
       args: '',
       reply: '`OK` when the snapshot is on disk, or the error `nothing new to snapshot`.',
@@ -317,7 +317,7 @@ export const raftCommands: readonly ServerCommand[] = [
     name: 'raft',
     arity: -2,
     group: 'raft',
-    summary: 'Shows and controls Raft on this node; see RAFT HELP.',
+    summary: 'Inspects and controls Raft, and sets how this connection uses it.',
     isContainer: true,
     adminSubcommands: adminNamesIn(raftSubcommands),
     readsState: ([word = '']) => raftSubcommands.get(word.toLowerCase())?.readsState ?? false,

@@ -148,7 +148,8 @@ export const replicaCommands: readonly ServerCommand[] = [
     arity: 3,
     group: 'generic',
     since: '3.0.0',
-    summary: 'Waits until a number of followers have stored the last write of this connection.',
+    summary:
+      "Waits until a number of followers have stored this connection's last write, or until a timeout.",
     categories: ['connection'],
     readsState: () => true,
     run: runWait,
@@ -158,8 +159,7 @@ export const replicaCommands: readonly ServerCommand[] = [
     arity: 4,
     group: 'generic',
     since: '7.2.0',
-    summary:
-      'Waits until the leader and a number of followers have synced the last write of this connection.',
+    summary: "Like WAIT, and can also wait for the leader's own disk.",
     categories: ['connection'],
     readsState: () => true,
     run: runWaitAof,
@@ -169,7 +169,8 @@ export const replicaCommands: readonly ServerCommand[] = [
     arity: -1,
     group: 'server',
     since: '6.2.0',
-    summary: 'Transfers leadership to a follower.',
+    summary:
+      'Transfers leadership to the given voter, or to the best successor, and replies when that is done.',
     categories: ['admin'],
     run: runFailover,
   },

@@ -107,42 +107,46 @@ function masterAddress({ node }: CommandContext): Reply {
 
 const replicas: Subcommand = {
   argCount: 1,
-  help: ['<name>', 'Lists the followers.'],
+  help: ['<name>', 'Describes each follower as a replica.'],
   run: followers,
 };
 
 const sentinelSubcommands = withSubcommands('sentinel', {
   'get-master-addr-by-name': {
     argCount: 1,
-    help: ['<name>', 'Returns host and port of the leader.'],
+    help: ['<name>', "Returns the leader's host and port, whatever the name."],
     run: masterAddress,
   },
   masters: {
-    help: ['', 'Lists the leader, once for each of its names.'],
+    help: ['', 'Describes the leader once for each master name that the cluster has.'],
     run: ({ node }) =>
       arrayReply(masterNamesOf(node.settings).flatMap((name) => describeMaster(node, name) ?? [])),
   },
   master: {
     argCount: 1,
-    help: ['<name>', 'Describes the leader.'],
+    help: ['<name>', 'Describes the leader as the master of that name.'],
     run: ({ node }, [name = '']) => describeMaster(node, name) ?? noSuchMasterReply,
   },
   replicas,
   slaves: replicas,
-  sentinels: { argCount: 1, help: ['<name>', 'Lists the other nodes.'], run: otherSentinels },
+  sentinels: {
+    argCount: 1,
+    help: ['<name>', 'Describes each other member as a Sentinel.'],
+    run: otherSentinels,
+  },
   ckquorum: {
     argCount: 1,
-    help: ['<name>', 'Tells whether a majority is up and has a leader.'],
+    help: ['<name>', 'Checks that there is a leader, and that a majority of the voters is up.'],
     run: checkQuorum,
   },
   failover: {
     isAdmin: true,
     argCount: 1,
-    help: ['<name>', 'Transfers the leadership to a follower.'],
+    help: ['<name>', 'Transfers leadership to a follower, and replies when that is done.'],
     run: sentinelFailover,
   },
   myid: {
-    help: ['', "Shows this node's id."],
+    help: ['', 'Returns the run ID under which the other members list this node.'],
     run: ({ node }) => bulkReply(hexIdOf(node, node.settings.id)),
   },
 });
@@ -153,7 +157,7 @@ export const sentinelCommands: readonly ServerCommand[] = [
     since: '2.8.4',
     arity: -2,
     group: 'sentinel',
-    summary: 'Returns the address of the leader, as Redis Sentinel does.',
+    summary: 'Answers as a Redis Sentinel would, so that its clients find the leader.',
     ...sentinelSubcommands,
   },
   {
@@ -161,7 +165,8 @@ export const sentinelCommands: readonly ServerCommand[] = [
     since: '2.8.12',
     arity: 1,
     group: 'server',
-    summary: 'Returns the replication role.',
+    summary:
+      'Reports the leader as `master` and any other node as `slave`, with its position in the log.',
     categories: ['fast', 'admin'],
     inTransaction: 'queued',
     run: ({ node }) => roleReply(node),

@@ -26,7 +26,7 @@ const ownCommands: readonly ServerCommand[] = [
     inTransaction: 'queued',
     arity: -1,
     group: 'server',
-    summary: 'Returns information and statistics about this node.',
+    summary: "Reports this node's state and counters as text, including a section on Raft.",
     categories: ['dangerous'],
     readsState: () => true,
     run: ({ node }, sections) => bulkReply(infoText(node, sections)),
@@ -37,7 +37,7 @@ const ownCommands: readonly ServerCommand[] = [
     since: '2.8.13',
     arity: -1,
     group: 'server',
-    summary: 'Returns detailed information about all commands.',
+    summary: 'Describes the commands that this node knows.',
     categories: ['connection'],
     isContainer: true,
     run: (_context, args) => {

@@ -144,7 +144,8 @@ export const bitfieldCommands: readonly CommandSpec[] = [
     name: 'bitfield',
     arity: -2,
     since: '3.2.0',
-    summary: 'Reads, sets and increments integers of any width in a string.',
+    summary:
+      'Reads, writes and increments integers of up to 64 bits that are packed into a string.',
     access: ([, ...words]) =>
       words.some((word) => /^(set|incrby)$/i.test(word)) ? 'RW access update' : 'RO access',
     event: 'setbit',
@@ -162,7 +163,7 @@ export const bitfieldCommands: readonly CommandSpec[] = [
     name: 'bitfield_ro',
     arity: -2,
     since: '6.0.0',
-    summary: 'Reads integers of any width in a string.',
+    summary: 'Reads integers that are packed into a string: BITFIELD with GET only.',
     categories: ['fast'],
     cost: { elements: null, inScripts: ['chunked', 'slow'] },
     run: (store, args) => runBitfield(store, args, true),

@@ -77,7 +77,8 @@ export const geoCommands: readonly CommandSpec[] = [
     name: 'geoadd',
     arity: -5,
     since: '3.2.0',
-    summary: 'Adds members with their coordinates to a sorted set.',
+    summary:
+      'Stores named places in a sorted set, with their longitude and latitude encoded as the score.',
     event: 'zadd',
     cost: {
       elements: null,
@@ -92,14 +93,20 @@ export const geoCommands: readonly CommandSpec[] = [
     name: 'geodist',
     arity: -4,
     since: '3.2.0',
-    summary: 'Returns the distance between two members.',
+    summary: 'Measures how far apart two stored places are, in metres unless a unit is given.',
     cost: { elements: null, inScripts: ['tree', 'slow'] },
     run: runGeoDist,
   },
-  eachMember('geopos', 'Returns the longitude and latitude of members.', nullArrayReply, (score) =>
-    placeReply(placeOf(score)),
+  eachMember(
+    'geopos',
+    'Decodes the longitude and latitude of each named place.',
+    nullArrayReply,
+    (score) => placeReply(placeOf(score)),
   ),
-  eachMember('geohash', 'Returns the positions of members as geohashes.', nullReply, (score) =>
-    bulkReply(geohashText(placeOf(score))),
+  eachMember(
+    'geohash',
+    'Encodes the position of each named place as geohash text.',
+    nullReply,
+    (score) => bulkReply(geohashText(placeOf(score))),
   ),
 ];

@@ -235,7 +235,7 @@ const forms: readonly Form[] = [
     stores: 'never',
     arity: -7,
     since: '6.2.0',
-    summary: 'Finds members in a circle or a box.',
+    summary: 'Finds the places in a circle or box around a point or a stored place.',
   },
   {
     name: 'geosearchstore',
@@ -243,7 +243,7 @@ const forms: readonly Form[] = [
     stores: 'always',
     arity: -8,
     since: '6.2.0',
-    summary: 'Finds members in a circle or a box, and stores them in a key.',
+    summary: 'Like GEOSEARCH, but writes the places to a destination key and returns their count.',
   },
   {
     name: 'georadius',
@@ -251,7 +251,8 @@ const forms: readonly Form[] = [
     stores: 'option',
     arity: -6,
     since: '3.2.0',
-    summary: 'Finds members around a position, and may store them.',
+    summary:
+      'Finds the places in a circle around a point. Counts as a write, because it can STORE them.',
   },
   {
     name: 'georadius_ro',
@@ -259,7 +260,7 @@ const forms: readonly Form[] = [
     stores: 'never',
     arity: -6,
     since: '3.2.10',
-    summary: 'Finds members around a position.',
+    summary: 'Like GEORADIUS without STORE and STOREDIST, so it counts as a read.',
   },
   {
     name: 'georadiusbymember',
@@ -267,7 +268,8 @@ const forms: readonly Form[] = [
     stores: 'option',
     arity: -5,
     since: '3.2.0',
-    summary: 'Finds members around another member, and may store them.',
+    summary:
+      'Finds the places in a circle around a stored place. Counts as a write, because it can STORE them.',
   },
   {
     name: 'georadiusbymember_ro',
@@ -275,7 +277,7 @@ const forms: readonly Form[] = [
     stores: 'never',
     arity: -5,
     since: '3.2.10',
-    summary: 'Finds members around another member.',
+    summary: 'Like GEORADIUSBYMEMBER without STORE and STOREDIST, so it counts as a read.',
   },
 ];
 

@@ -18,13 +18,12 @@ const { read, removal } = basesOf('generic');
 const missingKey = -2;
 const noDeadline = -1;
 
-/** A unit of time, with the words for a duration and for a date in that unit. */
-const seconds = { unitMs: 1000, duration: 'seconds', date: 'a Unix timestamp' };
-const milliseconds = { unitMs: 1, duration: 'milliseconds', date: 'a Unix milliseconds timestamp' };
+const seconds = { unitMs: 1000, unitName: 'seconds' };
+const milliseconds = { unitMs: 1, unitName: 'milliseconds' };
 type Unit = typeof seconds;
 
 function expireCommand(name: string, since: string, unit: Unit, form: 'ttl' | 'date'): CommandSpec {
-  const { unitMs, duration, date } = unit;
+  const { unitMs, unitName } = unit;
   const isDate = form === 'date';
   const timeOf = isDate ? epochMsOf : lifetimeOf;
   return {
@@ -32,7 +31,7 @@ function expireCommand(name: string, since: string, unit: Unit, form: 'ttl' | 'd
     name,
     since,
     arity: -3,
-    summary: `Sets the expiration time of a key ${isDate ? `to ${date}` : `in ${duration}`}.`,
+    summary: `Schedules the deletion of a key ${isDate ? 'at a Unix time' : 'after a delay'} in ${unitName}.`,
     categories: ['fast'],
     event: 'expire',
     cost: { elements: null, sizes: [forkedKey], inScripts: ['quick', 'tree'] },
@@ -104,13 +103,13 @@ function showDeadline(
   };
 }
 
-function ttlCommand(name: string, since: string, { unitMs, duration }: Unit): CommandSpec {
+function ttlCommand(name: string, since: string, { unitMs, unitName }: Unit): CommandSpec {
   return {
     ...read,
     name,
     since,
     arity: 2,
-    summary: `Returns the remaining lifetime of a key in ${duration}, or -1 if it does not expire.`,
+    summary: `Returns how many ${unitName} a key has left: -1 if it never expires, -2 if it is missing.`,
     categories: ['fast'],
     cost: { elements: null, inScripts: ['quick'] },
     // Only a log entry may expire a key, so that it disappears at the same index on all nodes. Until then, a key that
@@ -119,13 +118,13 @@ function ttlCommand(name: string, since: string, { unitMs, duration }: Unit): Co
   };
 }
 
-function expireTimeCommand(name: string, since: string, { unitMs, date }: Unit): CommandSpec {
+function expireTimeCommand(name: string, since: string, { unitMs, unitName }: Unit): CommandSpec {
   return {
     ...read,
     name,
     since,
     arity: 2,
-    summary: `Returns the expiration time of a key as ${date}.`,
+    summary: `Returns when a key expires, in Unix ${unitName}: -1 if it never does, -2 if it is missing.`,
     categories: ['fast'],
     cost: { elements: null, inScripts: ['quick', 'tree'] },
     run: showDeadline(unitMs, (deadlineMs, store) => deadlineMs + dateAheadOf(store)),
@@ -144,7 +143,7 @@ export const expiryCommands: readonly CommandSpec[] = [
     name: 'persist',
     since: '2.2.0',
     arity: 2,
-    summary: 'Removes the expiration time of a key.',
+    summary: 'Cancels the expiry of a key.',
     categories: ['fast'],
     cost: { elements: null, sizes: [forkedKey], inScripts: ['quick', 'tree'] },
     run: (store, [key = '']) => runPersist(store, key),

@@ -1,12 +1,17 @@
 /** OBJECT, which shows how a value is stored, and the internal command behind MEMORY USAGE. */
 
-import { bulkReply, integerReply, nullReply, type Reply } from '../../../base/index.js';
-import { basesOf, type CommandSpec } from '../../command-spec/command.js';
+import {
+  assertPresent,
+  bulkReply,
+  integerReply,
+  nullReply,
+  type Reply,
+} from '../../../base/index.js';
+import { basesOf, type CommandSpec, type SubcommandSpec } from '../../command-spec/command.js';
 import { parseInt64 } from '../../numbers/integers.js';
 import { refuseCommand } from '../../replies/refusal.js';
-import { helpReply } from '../../replies/reply-forms.js';
 import type { Value } from '../../store/store-snapshot.js';
-import { type SubcommandShape, subcommandCheck } from '../subcommands.js';
+import { withSubcommands } from '../subcommands.js';
 import { keyAfterSubcommand } from '../users/key-access.js';
 
 /** Redis uses the `embstr` encoding for strings up to this length. */
@@ -15,22 +20,6 @@ const embeddedBytesMax = 44;
 /** Redis shares one object per integer below this, and reports its refcount as INT32_MAX. */
 const sharedIntegers = 10_000n;
 const sharedRefcount = 2_147_483_647;
-
-const helpLines = [
-  'OBJECT <subcommand> [<arg> [value] [opt] ...]. Subcommands are:',
-  'ENCODING <key>',
-  '    Return the kind of internal representation used in order to store the value',
-  '    associated with a <key>.',
-  'FREQ <key>',
-  '    Refused, since how often a key is read is not tracked.',
-  'IDLETIME <key>',
-  '    Refused, since when a key was last read is not tracked.',
-  'REFCOUNT <key>',
-  '    Return the number of references of the value associated with the specified',
-  '    <key>, which is 1, or 2147483647 for an integer from 0 to 9999.',
-  'HELP',
-  '    Print this help.',
-] as const;
 
 function encodingOf(value: Value): string {
   if (typeof value !== 'string') return value.encoding;
@@ -45,11 +34,21 @@ function refcountOf(value: Value): number {
 
 type Show = (value: Value) => Reply;
 
-const subcommands: Readonly<Record<string, SubcommandShape & { readonly show: Show }>> = {
-  encoding: { argCount: 1, show: (value) => bulkReply(encodingOf(value)) },
-  refcount: { argCount: 1, show: (value) => integerReply(refcountOf(value)) },
+const subcommands: Readonly<Record<string, SubcommandSpec & { readonly show: Show }>> = {
+  encoding: {
+    argCount: 1,
+    help: ['<key>', 'Names the encoding that Redis would use for the value, such as `int`.'],
+    show: (value) => bulkReply(encodingOf(value)),
+  },
+  refcount: {
+    argCount: 1,
+    help: ['<key>', 'Returns 1, or 2147483647 for a small integer that Redis would share.'],
+    show: (value) => integerReply(refcountOf(value)),
+  },
   idletime: {
     argCount: 1,
+    isRefused: true,
+    help: ['<key>', 'Refused: access times are not tracked.'],
     show: () =>
       refuseCommand(
         'ERR idle times are not tracked, since a read changes nothing at the other nodes',
@@ -57,6 +56,8 @@ const subcommands: Readonly<Record<string, SubcommandShape & { readonly show: Sh
   },
   freq: {
     argCount: 1,
+    isRefused: true,
+    help: ['<key>', 'Refused: accesses are not counted.'],
     show: () =>
       refuseCommand(
         'ERR An LFU maxmemory policy is not selected, access frequency not tracked. Please note that ' +
@@ -71,26 +72,22 @@ export const objectCommand: CommandSpec = {
   arity: -2,
   keys: null,
   since: '2.2.3',
-  summary: 'Shows how the value of a key is stored.',
-  isContainer: true,
+  summary: 'Reports how Redis would represent a value.',
   findKeys: keyAfterSubcommand,
   access: 'RO',
   cost: { elements: null },
-  help: helpLines,
-  checkSubcommand: subcommandCheck('object', subcommands),
-  run: (store, [word = '', key = '']) => {
-    const subcommand = subcommands[word.toLowerCase()];
-    if (!subcommand) return helpReply(helpLines);
+  ...withSubcommands('object', subcommands, (store, [word = '', key = '']) => {
+    const { show } = assertPresent(subcommands[word.toLowerCase()], 'an unchecked subcommand');
     const value = store.value(key);
-    return value === undefined ? nullReply : subcommand.show(value);
-  },
+    return value === undefined ? nullReply : show(value);
+  }),
 };
 
 export const memoryUsageCommand: CommandSpec = {
   ...basesOf('server').read,
   name: 'memory_usage',
   arity: 2,
-  summary: 'Estimates the memory of a key and its value, as MEMORY USAGE shows it.',
+  summary: 'Estimates the bytes that a key takes.',
   internalTo: 'MEMORY USAGE',
   cost: { elements: null },
   run: (store, [key = '']) => {

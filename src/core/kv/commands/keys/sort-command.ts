@@ -201,7 +201,8 @@ export const sortCommands: readonly CommandSpec[] = [
     ...common,
     name: 'sort',
     since: '1.0.0',
-    summary: 'Sorts the elements in a list, a set, or a sorted set, and may store the result.',
+    summary:
+      'Orders a list, set or sorted set by its elements or by other keys. Counts as a write, because it can STORE the result.',
     findKeys: keyAndDestinations(1, 'store'),
     access: ['RO access', 'OW update'],
     event: 'sortstore',
@@ -214,7 +215,7 @@ export const sortCommands: readonly CommandSpec[] = [
     ...common,
     name: 'sort_ro',
     since: '7.0.0',
-    summary: 'Returns the sorted elements of a list, a set, or a sorted set.',
+    summary: 'Like SORT without STORE, so it counts as a read.',
     run: (store, args) => runSort(store, args, true),
   },
 ];

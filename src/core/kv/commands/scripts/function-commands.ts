@@ -2,24 +2,24 @@
 
 import {
   arrayReply,
+  assertPresent,
   type ByteString,
   bulkReply,
   okReply,
   type Reply,
 } from '../../../base/index.js';
 import type { Args } from '../../arguments/arguments.js';
-import type { CommandSpec } from '../../command-spec/command.js';
+import type { CommandSpec, SubcommandSpec } from '../../command-spec/command.js';
 import { parseInt64 } from '../../numbers/integers.js';
 import { refuseCommand } from '../../replies/refusal.js';
-import { fieldsReply, helpReply, simpleReply } from '../../replies/reply-forms.js';
+import { fieldsReply, simpleReply } from '../../replies/reply-forms.js';
 import type { FunctionLibrary } from '../../store/function-libraries.js';
 import { globMatcher, matchesGlob } from '../../store/glob.js';
 import type { Store } from '../../store/store.js';
 import { WorkMeter } from '../../store/work-meter.js';
-import { type SubcommandShape, subcommandCheck } from '../subcommands.js';
+import { withSubcommands } from '../subcommands.js';
 import { beginCall, readingCall, writingCall } from './calls.js';
 import { chargeCompiling } from './compiled-texts.js';
-import { functionHelp } from './function-help.js';
 import type { FunctionRunner } from './function-runner.js';
 import { readLibraryHeader } from './library-header.js';
 import type { RunScope } from './redis-engine.js';
@@ -34,7 +34,8 @@ export function functionCommands(runner: (store: Store) => FunctionRunner): read
       ...writingCall,
       name: 'fcall',
       since: '7.0.0',
-      summary: 'Invokes a function.',
+      summary:
+        'Runs a function of a loaded library. The call goes through the log, and every node runs it.',
       mayChangeKeys: ([name = ''], scripts) =>
         !scripts.libraries.find(name)?.flags.includes('no-writes'),
       run: (store, args, nowMs) =>
@@ -44,7 +45,7 @@ export function functionCommands(runner: (store: Store) => FunctionRunner): read
       ...readingCall,
       name: 'fcall_ro',
       since: '7.0.0',
-      summary: 'Invokes a read-only function.',
+      summary: 'Runs a function that has the `no-writes` flag as a read, without a log entry.',
       run: (store, args, nowMs) => runCall(runner(store), args, { store, nowMs, isReadOnly: true }),
     },
     {
@@ -55,15 +56,14 @@ export function functionCommands(runner: (store: Store) => FunctionRunner): read
       since: '7.0.0',
       arity: -2,
       keys: null,
-      summary: 'Loads, lists and deletes function libraries.',
-      isContainer: true,
+      summary: 'Manages the Lua libraries that FCALL uses. They are replicated to all nodes.',
       mayChangeKeys: ([word = '']) => !readingSubcommands.has(word.toLowerCase()),
       cannotBeUndone: true,
       cost: { elements: null },
-      help: functionHelp,
-      checkSubcommand: subcommandCheck('function', subcommands),
-      run: (store, [word = '', ...args]) =>
-        subcommands[word.toLowerCase()]?.run(store, args, runner(store)) ?? helpReply(functionHelp),
+      ...withSubcommands('function', subcommands, (store, [word = '', ...args]) => {
+        const { run } = assertPresent(subcommands[word.toLowerCase()], 'an unchecked subcommand');
+        return run(store, args, runner(store));
+      }),
     },
   ];
 }
@@ -88,18 +88,46 @@ type Run = (store: Store, args: Args, runner: FunctionRunner) => Reply;
 
 const any = { min: 0, max: Number.POSITIVE_INFINITY };
 
-const subcommands: Readonly<Record<string, SubcommandShape & { readonly run: Run }>> = {
-  load: { argCount: { ...any, min: 1 }, run: load },
-  delete: { argCount: 1, run: remove },
-  list: { argCount: any, run: list },
-  stats: { argCount: 0, run: showStats },
-  flush: { argCount: any, run: flush },
+const subcommands: Readonly<Record<string, SubcommandSpec & { readonly run: Run }>> = {
+  load: {
+    argCount: { ...any, min: 1 },
+    help: [
+      '[REPLACE] <code>',
+      'Installs a library on all nodes, and returns its name. The code begins with\n`#!lua name=<library>`. REPLACE allows a name that is already in use.',
+    ],
+    run: load,
+  },
+  delete: { argCount: 1, help: ['<library>', 'Uninstalls one library.'], run: remove },
+  list: {
+    argCount: any,
+    help: [
+      '[LIBRARYNAME <pattern>] [WITHCODE]',
+      'Describes the libraries and their functions. LIBRARYNAME filters them by a\nglob pattern, and WITHCODE adds their source.',
+    ],
+    run: list,
+  },
+  stats: { help: ['', 'Counts the libraries and the functions.'], run: showStats },
+  flush: {
+    argCount: any,
+    help: ['[ASYNC|SYNC]', 'Uninstalls all libraries. ASYNC and SYNC make no difference.'],
+    run: flush,
+  },
   kill: {
-    argCount: 0,
+    isRefused: true,
+    help: ['', 'Always refused: a function ends by itself or at its step limit.'],
     run: () => refuseCommand('NOTBUSY No scripts in execution right now.'),
   },
-  dump: { argCount: 0, run: refusePayload },
-  restore: { argCount: { min: 1, max: 2 }, run: refusePayload },
+  dump: {
+    isRefused: true,
+    help: ['', 'Always refused: use FUNCTION LIST WITHCODE.'],
+    run: refusePayload,
+  },
+  restore: {
+    argCount: { min: 1, max: 2 },
+    isRefused: true,
+    help: ['<payload> [FLUSH|APPEND|REPLACE]', 'Always refused: use FUNCTION LOAD.'],
+    run: refusePayload,
+  },
 };
 
 function load(store: Store, args: Args, runner: FunctionRunner): Reply {

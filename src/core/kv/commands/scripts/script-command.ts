@@ -9,31 +9,14 @@ import {
   type Reply,
 } from '../../../base/index.js';
 import type { Args } from '../../arguments/arguments.js';
-import { basesOf, type CommandSpec } from '../../command-spec/command.js';
-import { helpReply } from '../../replies/reply-forms.js';
+import { basesOf, type CommandSpec, type SubcommandSpecs } from '../../command-spec/command.js';
 import type { Store } from '../../store/store.js';
-import { type SubcommandShape, subcommandCheck } from '../subcommands.js';
+import { withSubcommands } from '../subcommands.js';
 import type { ScriptRunner } from './script-runner.js';
 
 const flushSyntax = errorReply('ERR SCRIPT FLUSH only support SYNC|ASYNC option');
 const notBusy = errorReply('NOTBUSY No scripts in execution right now.');
 const noDebugger = errorReply('ERR scripts run in the log of the cluster, so none can be debugged');
-
-const helpLines = [
-  'SCRIPT <subcommand> [<arg> [value] [opt] ...]. Subcommands are:',
-  'DEBUG (YES|SYNC|NO)',
-  '    Refused, since scripts run in the log of the cluster.',
-  'EXISTS <sha1> [<sha1> ...]',
-  '    Return information about the existence of the scripts in the script cache.',
-  'FLUSH [ASYNC|SYNC]',
-  '    Flush the Lua scripts cache of all nodes.',
-  'KILL',
-  '    Refused, since a script ends by the number of its steps.',
-  'LOAD <script>',
-  '    Load a script into the scripts cache without executing it.',
-  'HELP',
-  '    Prints this help.',
-] as const;
 
 export function scriptCommand(runner: (store: Store) => ScriptRunner): CommandSpec {
   return {
@@ -42,25 +25,40 @@ export function scriptCommand(runner: (store: Store) => ScriptRunner): CommandSp
     since: '2.6.0',
     arity: -2,
     keys: null,
-    summary: 'Loads, checks and flushes Lua scripts.',
-    isContainer: true,
+    summary: 'Manages the cache of scripts that EVALSHA uses. It is replicated to all nodes.',
     mayChangeKeys: () => false,
     cost: { elements: null },
-    help: helpLines,
-    checkSubcommand,
     check,
-    run: (store, args) => checkSubcommand(args) ?? run(runner(store), store, args),
+    ...withSubcommands('script', subcommands, (store, args) => run(runner(store), store, args)),
   };
 }
 
-const subcommands: Readonly<Record<string, SubcommandShape>> = {
-  load: { argCount: 1 },
-  exists: { argCount: { min: 1, max: Number.POSITIVE_INFINITY } },
-  flush: { argCount: { min: 0, max: Number.POSITIVE_INFINITY } },
-  kill: { argCount: 0 },
-  debug: { argCount: 1 },
+const subcommands: SubcommandSpecs = {
+  load: {
+    argCount: 1,
+    help: ['<script>', 'Compiles and caches a script, and returns the SHA-1 that EVALSHA takes.'],
+  },
+  exists: {
+    argCount: { min: 1, max: Number.POSITIVE_INFINITY },
+    help: [
+      '<sha1> [<sha1> ...]',
+      'Returns 1 for each SHA-1 whose script is cached, and 0 for the others.',
+    ],
+  },
+  flush: {
+    argCount: { min: 0, max: Number.POSITIVE_INFINITY },
+    help: ['[ASYNC|SYNC]', 'Forgets all cached scripts. ASYNC and SYNC make no difference.'],
+  },
+  kill: {
+    isRefused: true,
+    help: ['', 'Always refused: a script ends by itself or at its step limit.'],
+  },
+  debug: {
+    argCount: 1,
+    isRefused: true,
+    help: ['(YES|SYNC|NO)', 'Always refused: there is no script debugger.'],
+  },
 };
-const checkSubcommand = subcommandCheck('script', subcommands);
 const refusals: ReadonlyMap<string, Reply> = new Map([
   ['kill', notBusy],
   ['debug', noDebugger],
@@ -75,8 +73,6 @@ function check([name = '', mode = 'sync', ...more]: Args): Reply | null {
 function run(runner: ScriptRunner, store: Store, [name = '', ...args]: Args): Reply {
   const [first = ''] = args;
   switch (name.toLowerCase()) {
-    case 'help':
-      return helpReply(helpLines);
     case 'load': {
       const script = runner.load(store, first);
       if ('type' in script) return script;

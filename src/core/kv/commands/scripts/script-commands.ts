@@ -32,10 +32,10 @@ interface Source {
 }
 
 const sources: readonly Source[] = [
-  { name: 'eval', what: 'Lua script', check: checkKeyCount, bodyOf: (body) => body },
+  { name: 'eval', what: 'the given Lua code', check: checkKeyCount, bodyOf: (body) => body },
   {
     name: 'evalsha',
-    what: 'Lua script by SHA1 digest',
+    what: 'the cached script with the given SHA-1',
     check: (args) => (args[0]?.length === shaDigits ? checkKeyCount(args) : noScript),
     bodyOf: (hash, scripts) => scripts.get(hash.toLowerCase()),
   },
@@ -48,7 +48,7 @@ export function scriptCommands(runner: FindRunner): readonly CommandSpec[] {
       ...writingCall,
       name: source.name,
       since: '2.6.0',
-      summary: `Executes a server-side ${source.what}.`,
+      summary: `Runs ${source.what} atomically. The call goes through the log, and every node runs it.`,
       mayChangeKeys: ([first = ''], scripts) => mayWrite(source.bodyOf(first, scripts) ?? ''),
       check: source.check,
       run: (store, args, nowMs) => run(runner, source, args, { store, nowMs, isReadOnly: false }),
@@ -59,7 +59,7 @@ export function scriptCommands(runner: FindRunner): readonly CommandSpec[] {
       ...readingCall,
       name: `${source.name}_ro`,
       since: '7.0.0',
-      summary: `Executes a read-only server-side ${source.what}.`,
+      summary: `Runs ${source.what} as a read, without a log entry. The script may not write.`,
       run: (store, args, nowMs) =>
         source.check(args) ?? run(runner, source, args, { store, nowMs, isReadOnly: true }),
     }),

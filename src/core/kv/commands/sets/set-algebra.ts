@@ -52,7 +52,7 @@ function combine(store: Store, keys: Args, operation: (sets: Sets) => Members): 
 /** Builds the two commands for a set operation, such as SINTER and SINTERSTORE. */
 function commandsFor(
   name: string,
-  what: string,
+  which: string,
   operation: (sets: Sets) => Members,
 ): readonly CommandSpec[] {
   return [
@@ -62,7 +62,7 @@ function commandsFor(
       arity: -2,
       keys: allKeys,
       since: '1.0.0',
-      summary: `Returns ${what} of several sets.`,
+      summary: `Lists the members that are ${which}.`,
       cost: {
         elements: wholeKeys,
         sizes: [longElementsOfKeys, ...(operation === difference ? [subtractedFrom(0)] : [])],
@@ -77,7 +77,7 @@ function commandsFor(
       arity: -3,
       keys: allKeys,
       since: '1.0.0',
-      summary: `Stores ${what} of several sets in a key.`,
+      summary: `Like ${name.toUpperCase()}, but writes the members to a destination key and returns their count.`,
       access: [operation === intersection ? 'RW update' : 'OW update', 'RO access'],
       cost: {
         elements: wholeKeys,
@@ -110,16 +110,16 @@ function runInterCard(store: Store, args: Args): Reply {
 }
 
 export const setAlgebraCommands: readonly CommandSpec[] = [
-  ...commandsFor('sinter', 'the intersection', intersection),
-  ...commandsFor('sunion', 'the union', union),
-  ...commandsFor('sdiff', 'the difference', difference),
+  ...commandsFor('sinter', 'in all the given sets', intersection),
+  ...commandsFor('sunion', 'in any of the given sets', union),
+  ...commandsFor('sdiff', 'in the first set and in none of the others', difference),
   {
     ...read,
     name: 'sintercard',
     arity: -3,
     keys: keysAfterCount(1),
     since: '7.0.0',
-    summary: 'Returns the number of members in the intersection of several sets.',
+    summary: 'Counts the members that are in all the given sets, stopping at LIMIT.',
     cost: { elements: wholeKeys, sizes: [longElementsOfKeys], inScripts: ['thorough', 'slow'] },
     check: checkBy(readInterCard),
     run: runInterCard,

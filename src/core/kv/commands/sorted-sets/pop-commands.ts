@@ -27,7 +27,7 @@ function popCommand(name: string, end: ScoreEnd, which: string): CommandSpec {
     name,
     arity: -2,
     since: '5.0.0',
-    summary: `Returns the ${which} members of a sorted set after removing them.`,
+    summary: `Takes one member, or up to a given count, off the ${which} end of a sorted set.`,
     categories: ['fast'],
     access: 'RW access delete',
     cost: { elements: countAfterKey, inScripts: ['quick', 'tree'] },
@@ -57,27 +57,27 @@ function blockingCommand(name: string, end: ScoreEnd, which: string): CommandSpe
     ...blockingPop(sortedSets, end),
     name,
     since: '5.0.0',
-    summary: `Pops the ${which} member of a sorted set, or waits for one.`,
+    summary: `Takes one member off the ${which} end of the first non-empty sorted set, waiting up to a timeout for one.`,
     categories: ['fast', 'blocking'],
   };
 }
 
 export const popCommands: readonly CommandSpec[] = [
-  popCommand('zpopmin', 'min', 'lowest-scoring'),
-  popCommand('zpopmax', 'max', 'highest-scoring'),
+  popCommand('zpopmin', 'min', 'low'),
+  popCommand('zpopmax', 'max', 'high'),
   {
     ...removal,
     ...multiPop(sortedSets),
     name: 'zmpop',
-    summary: 'Removes members from the first sorted set that is not empty, and returns them.',
+    summary: 'Takes members off the low or high end of the first non-empty sorted set.',
     cost: { elements: poppedCount, inScripts: ['tree'] },
   },
-  blockingCommand('bzpopmin', 'min', 'lowest-scoring'),
-  blockingCommand('bzpopmax', 'max', 'highest-scoring'),
+  blockingCommand('bzpopmin', 'min', 'low'),
+  blockingCommand('bzpopmax', 'max', 'high'),
   {
     ...removal,
     ...blockingMultiPop(sortedSets),
     name: 'bzmpop',
-    summary: 'Pops members from the first sorted set that is not empty, or waits for one.',
+    summary: 'Like ZMPOP, but waits up to a timeout while all the sorted sets are empty.',
   },
 ];

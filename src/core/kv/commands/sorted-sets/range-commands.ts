@@ -137,13 +137,13 @@ function countCommand(name: string, kind: RangeKind, since: string, summary: str
   };
 }
 
-function removeCommand(name: string, kind: RangeKind, since: string, what: string): CommandSpec {
+function removeCommand(name: string, kind: RangeKind, since: string, bounds: string): CommandSpec {
   return {
     ...removal,
     name,
     arity: 4,
     since,
-    summary: `Removes the members of a sorted set in a ${what}.`,
+    summary: `Deletes all that lies between two ${bounds} from a sorted set, and returns the count.`,
     access: 'RW delete',
     cost: { elements: inRangeOf[kind], inScripts: ['tree'] },
     check: checkBy(([, min, max]) => rangeOf(kind, min, max)),
@@ -158,27 +158,51 @@ function removeCommand(name: string, kind: RangeKind, since: string, what: strin
 }
 
 export const rangeCommands: readonly CommandSpec[] = [
-  rangeCommand('zrange', '1.2.0', 'Returns members of a sorted set in a range.'),
-  rangeCommand('zrevrange', '1.2.0', 'Returns members by rank, the highest score first.', {
-    kind: 'rank',
-    isReverse: true,
-  }),
-  rangeCommand('zrangebyscore', '1.0.5', 'Returns members of a sorted set in a range of scores.', {
-    kind: 'score',
-    isReverse: false,
-  }),
-  rangeCommand('zrevrangebyscore', '2.2.0', 'Returns members in a range of scores in reverse.', {
-    kind: 'score',
-    isReverse: true,
-  }),
-  rangeCommand('zrangebylex', '2.8.9', 'Returns members in a lexicographical range.', {
-    kind: 'member',
-    isReverse: false,
-  }),
+  rangeCommand(
+    'zrange',
+    '1.2.0',
+    'Reads part of a sorted set, selected by rank, score or name, in either direction.',
+  ),
+  rangeCommand(
+    'zrevrange',
+    '1.2.0',
+    'Reads a sorted set between two ranks, where rank 0 has the highest score.',
+    {
+      kind: 'rank',
+      isReverse: true,
+    },
+  ),
+  rangeCommand(
+    'zrangebyscore',
+    '1.0.5',
+    'Reads a sorted set between two scores, from low to high.',
+    {
+      kind: 'score',
+      isReverse: false,
+    },
+  ),
+  rangeCommand(
+    'zrevrangebyscore',
+    '2.2.0',
+    'Reads a sorted set between two scores, from high to low.',
+    {
+      kind: 'score',
+      isReverse: true,
+    },
+  ),
+  rangeCommand(
+    'zrangebylex',
+    '2.8.9',
+    'Reads a sorted set between two names, in byte order. All scores should be equal.',
+    {
+      kind: 'member',
+      isReverse: false,
+    },
+  ),
   rangeCommand(
     'zrevrangebylex',
     '2.8.9',
-    'Returns members in a lexicographical range in reverse.',
+    'Reads a sorted set between two names, in descending byte order. All scores should be equal.',
     {
       kind: 'member',
       isReverse: true,
@@ -190,7 +214,7 @@ export const rangeCommands: readonly CommandSpec[] = [
     arity: -5,
     keys: twoKeys,
     since: '6.2.0',
-    summary: 'Stores a range of a sorted set in a key.',
+    summary: 'Like ZRANGE, but writes the members to a destination key and returns their count.',
     access: ['OW update', 'RO access'],
     cost: {
       elements: (store, [, ...args]) => inChosenRange(store, args),
@@ -201,9 +225,19 @@ export const rangeCommands: readonly CommandSpec[] = [
     check: checkBy(([, ...args]) => readSelection(args, { isStored: true })),
     run: runRangeStore,
   },
-  countCommand('zcount', 'score', '2.0.0', 'Counts the members in a range of scores.'),
-  countCommand('zlexcount', 'member', '2.8.9', 'Counts the members in a lexicographical range.'),
-  removeCommand('zremrangebyrank', 'rank', '2.0.0', 'range of ranks'),
-  removeCommand('zremrangebyscore', 'score', '1.2.0', 'range of scores'),
-  removeCommand('zremrangebylex', 'member', '2.8.9', 'lexicographical range'),
+  countCommand(
+    'zcount',
+    'score',
+    '2.0.0',
+    'Counts the members whose score lies between two bounds.',
+  ),
+  countCommand(
+    'zlexcount',
+    'member',
+    '2.8.9',
+    'Counts the members whose name lies between two bounds. All scores should be equal.',
+  ),
+  removeCommand('zremrangebyrank', 'rank', '2.0.0', 'ranks'),
+  removeCommand('zremrangebyscore', 'score', '1.2.0', 'scores'),
+  removeCommand('zremrangebylex', 'member', '2.8.9', 'names'),
 ];

@@ -157,7 +157,7 @@ function combine(store: Store, operation: Operation, combination: Combination): 
 
 const common = { group: 'sorted-set', arity: -3, keys: keysAfterCount(1) } as const;
 
-function combineCommand(operation: Operation, what: string): CommandSpec {
+function combineCommand(operation: Operation, which: string): CommandSpec {
   const form = { name: `z${operation}`, operation };
   return {
     ...common,
@@ -165,7 +165,7 @@ function combineCommand(operation: Operation, what: string): CommandSpec {
     kind: 'read',
     growsMemory: false,
     since: '6.2.0',
-    summary: `Returns ${what} of several sorted sets.`,
+    summary: `Lists, by score, the members that are ${which}.`,
     cost: {
       elements: wholeKeys,
       sizes: [longElementsOfKeys, ...(operation === 'diff' ? [subtractedFrom(1)] : [])],
@@ -179,7 +179,7 @@ function combineCommand(operation: Operation, what: string): CommandSpec {
   };
 }
 
-function storeCommand(operation: Operation, what: string, since: string): CommandSpec {
+function storeCommand(operation: Operation, since: string): CommandSpec {
   const form = { name: `z${operation}store`, operation, isStored: true };
   return {
     ...common,
@@ -189,7 +189,7 @@ function storeCommand(operation: Operation, what: string, since: string): Comman
     arity: -4,
     keys: { first: 1, last: 1, step: 1, countAt: 2 },
     since,
-    summary: `Stores ${what} of several sorted sets in a key.`,
+    summary: `Like Z${operation.toUpperCase()}, but writes the members to a destination key and returns their count.`,
     access: ['OW update', 'RO access'],
     cost: {
       elements: wholeKeys,
@@ -208,19 +208,19 @@ function storeCommand(operation: Operation, what: string, since: string): Comman
 const counted: Form = { name: 'zintercard', operation: 'inter', isCounted: true };
 
 export const sortedSetAlgebraCommands: readonly CommandSpec[] = [
-  combineCommand('union', 'the union'),
-  combineCommand('inter', 'the intersection'),
-  combineCommand('diff', 'the difference'),
-  storeCommand('union', 'the union', '2.0.0'),
-  storeCommand('inter', 'the intersection', '2.0.0'),
-  storeCommand('diff', 'the difference', '6.2.0'),
+  combineCommand('union', 'in any of the given sorted sets'),
+  combineCommand('inter', 'in all the given sorted sets'),
+  combineCommand('diff', 'in the first sorted set and in none of the others'),
+  storeCommand('union', '2.0.0'),
+  storeCommand('inter', '2.0.0'),
+  storeCommand('diff', '6.2.0'),
   {
     ...common,
     name: counted.name,
     kind: 'read',
     growsMemory: false,
     since: '7.0.0',
-    summary: 'Returns the number of members in the intersection of several sorted sets.',
+    summary: 'Counts the members that are in all the given sorted sets, stopping at LIMIT.',
     cost: {
       elements: wholeKeys,
       sizes: [longElementsOfKeys],

@@ -31,7 +31,7 @@ function rankCommand(name: string, first: 'lowest' | 'highest'): CommandSpec {
     arity: -3,
     arityBefore72: 3,
     since: '2.0.0',
-    summary: `Returns the rank of a member in a sorted set, the ${first} score first.`,
+    summary: `Returns a member's position in a sorted set, where 0 has the ${first} score.`,
     categories: ['fast'],
     cost: { elements: null, sizes: [comparedArguments], inScripts: ['quick', 'tree'] },
     run: (store, [key = '', member = '', option, ...rest]) => {
@@ -70,7 +70,7 @@ export const sortedSetCommands: readonly CommandSpec[] = [
     ...deleting(SortedSet),
     name: 'zrem',
     since: '1.2.0',
-    summary: 'Removes members from a sorted set, and the set with its last member.',
+    summary: 'Takes the given members out of a sorted set, and returns how many it had.',
     cost: { elements: null, sizes: [comparedArguments], inScripts: ['quick', 'tree', 'searching'] },
   },
   {
@@ -78,14 +78,14 @@ export const sortedSetCommands: readonly CommandSpec[] = [
     ...counting(SortedSet),
     name: 'zcard',
     since: '1.2.0',
-    summary: 'Returns the number of members in a sorted set.',
+    summary: 'Counts the members of a sorted set.',
   },
   {
     ...read,
     name: 'zscore',
     arity: 3,
     since: '1.2.0',
-    summary: 'Returns the score of a member in a sorted set.',
+    summary: "Reads one member's score, or null if it is missing.",
     categories: ['fast'],
     cost: { elements: null, sizes: [comparedArguments], inScripts: ['quick', 'lookUp'] },
     run: (store, [key = '', member = '']) =>
@@ -96,7 +96,7 @@ export const sortedSetCommands: readonly CommandSpec[] = [
     name: 'zmscore',
     arity: -3,
     since: '6.2.0',
-    summary: 'Returns the scores of members in a sorted set.',
+    summary: 'Reads the scores of several members, with null for each missing one.',
     categories: ['fast'],
     cost: { elements: null, sizes: [comparedArguments], inScripts: ['quick', 'tree', 'searching'] },
     run: (store, [key = '', ...members]) => {
@@ -111,7 +111,7 @@ export const sortedSetCommands: readonly CommandSpec[] = [
     name: 'zrandmember',
     arity: -2,
     since: '6.2.0',
-    summary: 'Returns random members of a sorted set.',
+    summary: 'Picks members of a sorted set at random. A negative count allows repeats.',
     cost: { elements: drawnCount, inScripts: ['tree', 'drawing'] },
     run: runZrandMember,
   },
@@ -120,7 +120,8 @@ export const sortedSetCommands: readonly CommandSpec[] = [
     name: 'zscan',
     arity: -3,
     since: '2.8.0',
-    summary: 'Iterates over members and scores of a sorted set.',
+    summary:
+      "Returns a batch of a sorted set's members and scores, and the cursor for the next batch.",
     cost: { ...elementScanCost, inScripts: ['tree', 'scanning'] },
     run: runZscan,
   },

@@ -159,7 +159,8 @@ export const streamClaimCommands: readonly CommandSpec[] = [
     name: 'xclaim',
     arity: -6,
     since: '5.0.0',
-    summary: 'Transfers pending entries of a group to a consumer.',
+    summary:
+      'Reassigns the given pending entries to a consumer, if they have been idle long enough.',
     categories: ['fast'],
     event: null,
     cost: {
@@ -178,7 +179,8 @@ export const streamClaimCommands: readonly CommandSpec[] = [
     name: 'xautoclaim',
     arity: -6,
     since: '6.2.0',
-    summary: 'Transfers idle pending entries of a group to a consumer.',
+    summary:
+      "Searches a group's pending entries from an ID on, and reassigns the idle ones to a consumer.",
     categories: ['fast'],
     access: 'RW delete',
     event: null,

@@ -2,6 +2,7 @@
 
 import {
   arrayReply,
+  assertPresent,
   type ByteString,
   bulkReply,
   integerReply,
@@ -11,40 +12,24 @@ import {
   type Reply,
 } from '../../../base/index.js';
 import { type Args, checkBy, integerOf, numberOf, readOptions } from '../../arguments/arguments.js';
-import { basesOf, type CommandSpec, type KeyFlags } from '../../command-spec/command.js';
+import {
+  basesOf,
+  type CommandSpec,
+  type KeyFlags,
+  type SubcommandSpec,
+} from '../../command-spec/command.js';
 import { membersOfKey, summedMembers } from '../../costs/size-estimates.js';
 import { refuseAtLimit, refuseCommand, refuseSyntax } from '../../replies/refusal.js';
-import { helpReply } from '../../replies/reply-forms.js';
 import type { Store } from '../../store/store.js';
 import { ConsumerGroup } from '../../values/consumer-group.js';
 import { Stream } from '../../values/stream.js';
 import { readId, readIdOrEnd, readRangeEnd, readRangeStart } from '../../values/stream-id.js';
-import { type SubcommandShape, subcommandCheck } from '../subcommands.js';
+import { withSubcommands } from '../subcommands.js';
 import { keyAfterSubcommand } from '../users/key-access.js';
 import { pendingEntries, releasedEntries } from './entry-estimates.js';
 import { idReply } from './entry-reply.js';
 
 const { read, write, removal } = basesOf('stream');
-
-const helpLines = [
-  'XGROUP <subcommand> [<arg> [value] [opt] ...]. Subcommands are:',
-  'CREATE <key> <groupname> <id|$> [option]',
-  '    Create a new consumer group. Options are:',
-  '    * MKSTREAM',
-  '      Create the empty stream if it does not exist.',
-  '    * ENTRIESREAD entries_read',
-  "      Set the group's entries_read counter (internal use).",
-  'CREATECONSUMER <key> <groupname> <consumer>',
-  '    Create a new consumer in the specified group.',
-  'DELCONSUMER <key> <groupname> <consumer>',
-  '    Remove the specified consumer.',
-  'DESTROY <key> <groupname>',
-  '    Remove the specified group.',
-  'SETID <key> <groupname> <id|$> [ENTRIESREAD entries_read]',
-  '    Set the current group ID and entries_read counter.',
-  'HELP',
-  '    Print this help.',
-] as const;
 
 interface GroupCall {
   readonly key: ByteString;
@@ -57,17 +42,37 @@ type RunOnGroup = (store: Store, call: GroupCall) => Reply;
 
 const threeOrMore = { min: 3, max: Number.POSITIVE_INFINITY };
 
-interface GroupSubcommand extends SubcommandShape {
+interface GroupSubcommand extends SubcommandSpec {
   readonly access: KeyFlags;
   readonly run: RunOnGroup;
 }
 
 const subcommands: Readonly<Record<string, GroupSubcommand>> = {
-  create: { argCount: threeOrMore, access: 'RW insert', run: createGroup },
-  setid: { argCount: threeOrMore, access: 'RW update', run: setGroupId },
+  create: {
+    argCount: threeOrMore,
+    access: 'RW insert',
+    help: [
+      '<key> <groupname> <id|$> [MKSTREAM] [ENTRIESREAD <count>]',
+      'Adds a group that reads the entries after <id>, or only future ones for $.\nMKSTREAM allows a missing key. ENTRIESREAD says how many entries count as\nread, from which XINFO computes the lag.',
+    ],
+    run: createGroup,
+  },
+  setid: {
+    argCount: threeOrMore,
+    access: 'RW update',
+    help: [
+      '<key> <groupname> <id|$> [ENTRIESREAD <count>]',
+      'Makes a group continue after <id>, or after the newest entry for $.',
+    ],
+    run: setGroupId,
+  },
   destroy: {
     access: 'RW delete',
     argCount: 2,
+    help: [
+      '<key> <groupname>',
+      'Deletes a group, with its consumers and its list of pending entries.',
+    ],
     run: (store, { key, name }) => {
       streamOf(store, key);
       const isRemoved = store.update(key, Stream, (stream) => stream.removeGroup(name));
@@ -77,6 +82,10 @@ const subcommands: Readonly<Record<string, GroupSubcommand>> = {
   createconsumer: {
     access: 'RW insert',
     argCount: 3,
+    help: [
+      '<key> <groupname> <consumer>',
+      'Adds a consumer to a group, and returns 1 if it is new.',
+    ],
     run: (store, { key, name, rest: [consumer = ''], nowMs }) => {
       if (groupOf(store, key, name).consumer(consumer)) return integerReply(0);
       checkNewName(store, consumer);
@@ -87,6 +96,10 @@ const subcommands: Readonly<Record<string, GroupSubcommand>> = {
   delconsumer: {
     access: 'RW delete',
     argCount: 3,
+    help: [
+      '<key> <groupname> <consumer>',
+      'Deletes a consumer, and returns how many pending entries it gave up.',
+    ],
     run: (store, { key, name, rest: [consumer = ''] }) => {
       if (!groupOf(store, key, name).consumer(consumer)) return integerReply(0);
       return integerReply(changeGroup(store, key, name, (group) => group.removeConsumer(consumer)));
@@ -177,8 +190,8 @@ function setGroupId(store: Store, { key, name, rest: [id, ...words] }: GroupCall
 
 function runXgroup(store: Store, [word = '', ...args]: Args, nowMs: number): Reply {
   const [key = '', name = '', ...rest] = args;
-  const subcommand = subcommands[word.toLowerCase()];
-  return subcommand ? subcommand.run(store, { key, name, rest, nowMs }) : helpReply(helpLines);
+  const { run } = assertPresent(subcommands[word.toLowerCase()], 'an unchecked subcommand');
+  return run(store, { key, name, rest, nowMs });
 }
 
 function runXack(store: Store, [key = '', name = '', ...words]: Args): Reply {
@@ -241,22 +254,20 @@ export const streamGroupCommands: readonly CommandSpec[] = [
     arity: -2,
     keys: null,
     since: '5.0.0',
-    summary: 'Creates, changes and removes consumer groups of a stream.',
-    isContainer: true,
+    summary:
+      'Creates, repositions and deletes consumer groups, and adds or removes their consumers.',
     findKeys: keyAfterSubcommand,
     access: ([word = '']) => subcommands[word.toLowerCase()]?.access ?? 'RW update',
     event: ([word]) => `xgroup-${word?.toLowerCase()}`,
     cost: { elements: releasedEntries, namesakes: membersOfKey(1), inScripts: ['estimated'] },
-    help: helpLines,
-    checkSubcommand: subcommandCheck('xgroup', subcommands),
-    run: runXgroup,
+    ...withSubcommands('xgroup', subcommands, runXgroup),
   },
   {
     ...removal,
     name: 'xack',
     arity: -4,
     since: '5.0.0',
-    summary: 'Acknowledges pending entries of a consumer group, and returns their number.',
+    summary: 'Marks entries as processed, so that they are no longer pending in a group.',
     categories: ['fast'],
     event: null,
     cost: { elements: null, namesakes: membersOfKey(0), inScripts: ['quick', 'searching'] },
@@ -267,7 +278,7 @@ export const streamGroupCommands: readonly CommandSpec[] = [
     name: 'xpending',
     arity: -3,
     since: '5.0.0',
-    summary: 'Returns the pending entries of a consumer group.',
+    summary: 'Summarizes or lists the entries that a group has delivered and that await XACK.',
     cost: {
       elements: pendingEntries,
       sizes: [summedMembers],

@@ -2,16 +2,16 @@
 
 import { arrayReply, bulkReply, integerReply, nullReply, type Reply } from '../../../base/index.js';
 import { type Args, numberOf } from '../../arguments/arguments.js';
-import { basesOf, type CommandSpec } from '../../command-spec/command.js';
+import { basesOf, type CommandSpec, type SubcommandSpecs } from '../../command-spec/command.js';
 import { describedMembers, membersOfKey } from '../../costs/size-estimates.js';
 import { refuseCommand } from '../../replies/refusal.js';
-import { fieldsReply, helpReply } from '../../replies/reply-forms.js';
+import { fieldsReply } from '../../replies/reply-forms.js';
 import type { Store } from '../../store/store.js';
 import type { ConsumerGroup, Pending } from '../../values/consumer-group.js';
 import { lagOf } from '../../values/group-lag.js';
 import { Stream } from '../../values/stream.js';
 import { idMax } from '../../values/stream-id.js';
-import { type SubcommandShape, subcommandCheck } from '../subcommands.js';
+import { withSubcommands } from '../subcommands.js';
 import { keyAfterSubcommand } from '../users/key-access.js';
 import { describedEntries } from './entry-estimates.js';
 import { entryReply, idReply } from './entry-reply.js';
@@ -21,18 +21,6 @@ import { groupOf } from './group-commands.js';
 /** Redis stores about this many entries per radix tree node. Used to emulate the `radix-tree-*` fields. */
 const entriesPerNode = 100;
 const shownDefault = 10;
-
-const helpLines = [
-  'XINFO <subcommand> [<arg> [value] [opt] ...]. Subcommands are:',
-  'CONSUMERS <key> <groupname>',
-  '    Show consumers of <groupname>.',
-  'GROUPS <key>',
-  '    Show the stream consumer groups.',
-  'STREAM <key> [FULL [COUNT <count>]',
-  '    Show information about the stream.',
-  'HELP',
-  '    Print this help.',
-] as const;
 
 function describeStream(stream: Stream) {
   const nodes = Math.ceil(stream.size / entriesPerNode);
@@ -143,15 +131,29 @@ function runStream(stream: Stream, options: Args, hasActivity: boolean, aheadMs:
   return inFull(stream, countMax < 0 ? shownDefault : countMax || Infinity, hasActivity, aheadMs);
 }
 
-const subcommands: Readonly<Record<string, SubcommandShape>> = {
-  stream: { argCount: { min: 1, max: Number.POSITIVE_INFINITY } },
-  groups: { argCount: 1 },
-  consumers: { argCount: 2 },
+const subcommands: SubcommandSpecs = {
+  stream: {
+    argCount: { min: 1, max: Number.POSITIVE_INFINITY },
+    help: [
+      '<key> [FULL [COUNT <count>]]',
+      "Reports a stream's length, IDs, and first and last entry. FULL lists its\nentries, groups and pending entries: 10 entries per list by default, or all\nfor COUNT 0.",
+    ],
+  },
+  groups: {
+    argCount: 1,
+    help: ['<key>', "Lists a stream's groups, each with its position, lag and pending count."],
+  },
+  consumers: {
+    argCount: 2,
+    help: [
+      '<key> <groupname>',
+      "Lists a group's consumers, each with its pending count and idle time.",
+    ],
+  },
 };
 
 function runXinfo(store: Store, [word = '', ...args]: Args, nowMs: number): Reply {
   const subcommand = word.toLowerCase();
-  if (subcommand === 'help') return helpReply(helpLines);
   const [key = '', name = ''] = args;
   const stream = store.read(key, Stream) ?? refuseCommand('ERR no such key');
   // Redis 7.2 reports a consumer's last successful read (active-time) besides its last attempt (seen-time). We report
@@ -170,8 +172,7 @@ export const streamInfoCommand: CommandSpec = {
   arity: -2,
   keys: null,
   since: '5.0.0',
-  summary: 'Describes a stream, its groups, or the consumers of a group.',
-  isContainer: true,
+  summary: 'Describes a stream, its groups or their consumers.',
   findKeys: keyAfterSubcommand,
   cost: {
     elements: describedEntries,
@@ -180,7 +181,5 @@ export const streamInfoCommand: CommandSpec = {
     namesakes: membersOfKey(1),
     inScripts: ['estimated'],
   },
-  help: helpLines,
-  checkSubcommand: subcommandCheck('xinfo', subcommands),
-  run: runXinfo,
+  ...withSubcommands('xinfo', subcommands, runXinfo),
 };

@@ -171,7 +171,7 @@ export const streamReadCommands: readonly CommandSpec[] = [
     name: 'xread',
     kind: 'read',
     arity: -4,
-    summary: 'Returns the entries of streams after given IDs.',
+    summary: 'Reads the entries after a given ID from each stream. With BLOCK it waits for some.',
     categories: ['blocking'],
     findKeys: keysAfterStreams(0),
     hasMovableKeys: true,
@@ -183,7 +183,8 @@ export const streamReadCommands: readonly CommandSpec[] = [
     name: 'xreadgroup',
     kind: 'write',
     arity: -7,
-    summary: 'Returns new entries of streams to a consumer of a group, or those pending for it.',
+    summary:
+      "Delivers a group's unread entries to one consumer, or repeats that consumer's pending ones.",
     categories: ['blocking'],
     findKeys: keysAfterStreams(3),
     hasMovableKeys: true,

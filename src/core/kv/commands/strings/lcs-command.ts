@@ -111,7 +111,8 @@ export const lcsCommand: CommandSpec = {
   since: '7.0.0',
   arity: -3,
   keys: twoKeys,
-  summary: 'Finds the longest common subsequence of two strings.',
+  summary:
+    'Compares two strings, and returns their longest common subsequence, its length or its positions.',
   cost: {
     elements: comparedCells,
     sizes: [readTexts],

@@ -67,7 +67,8 @@ export const setCommand: CommandSpec = {
   name: 'set',
   arity: -3,
   since: '1.0.0',
-  summary: 'Sets the string value of a key, ignoring its type. The key is created if it is new.',
+  summary:
+    'Stores a string under a key, replacing any value. Options add a condition or a TTL, or return the old value.',
   access: ([, , ...options]) =>
     // Only with GET does SET return what the key held.
     options.some((word) => word.toLowerCase() === 'get') ? 'RW access update' : 'OW update',

@@ -61,7 +61,7 @@ export const userCommands: readonly CommandSpec[] = [
     ...common,
     name: 'user_set',
     arity: -4,
-    summary: 'Adds rules to a user, as ACL SETUSER does.',
+    summary: 'Applies ACL rules to a user, creating it if necessary.',
     internalTo: 'ACL SETUSER',
     cannotBeUndone: true,
     cost: { elements: null, sizes: [userVisits] },
@@ -71,7 +71,7 @@ export const userCommands: readonly CommandSpec[] = [
     ...common,
     name: 'user_delete',
     arity: -2,
-    summary: 'Deletes users, as ACL DELUSER does.',
+    summary: 'Removes ACL users, and returns how many existed.',
     internalTo: 'ACL DELUSER',
     cannotBeUndone: true,
     cost: { elements: null },
@@ -113,7 +113,7 @@ export function behalfCommands(find: FindCommand): readonly CommandSpec[] {
           return command !== null && mayGrowMemory(command);
         }),
       needsDate: () => true,
-      summary: 'Runs a script on behalf of a user, whose rules hold for what it calls.',
+      summary: 'Runs a script command with the permissions of an ACL user.',
       internalTo: 'EVAL or FCALL',
       runsScript: ([, name = '', ...args]) => {
         const spec = find(name);

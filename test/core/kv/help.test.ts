@@ -1,0 +1,61 @@
+/** A log entry can ask for HELP, so each rule set keeps the text that it was released with. */
+
+import assert from 'node:assert/strict';
+import { createHash } from 'node:crypto';
+import { test } from 'node:test';
+import type { Reply } from '../../../src/core/base/index.js';
+import { allCommands, findCommand, StateMachine } from '../../../src/core/kv/index.js';
+import { dated, run } from './transcript.js';
+
+/** The SHA-1 of the lines that 0.3.0 replies with. */
+const released: Readonly<Record<string, string>> = {
+  object: '890276530f1d66930353434ce4c86c91c15b219d',
+  xgroup: '4b7de48ecdfe2f4530a155e6aa586ede29ae74df',
+  xinfo: '16b51899efc09f576f797b53508d79e7942f3c7e',
+  script: '66cb8ad7208ed471c9036182205a67d645e2c418',
+  function: '725bbb716dd731947b8815b7effb979a08456b6a',
+};
+
+function textOf(reply: Reply): string {
+  if (reply.type === 'array') return reply.items.map(textOf).join('\n');
+  return reply.type === 'simple' ? reply.text : assert.fail(`not a line of help: ${reply.type}`);
+}
+
+const sha1 = (text: string) => createHash('sha1').update(text).digest('hex');
+
+/** Applies a transaction that writes, and so goes through the log, and returns the text of its HELP. */
+function loggedHelp(name: string, ruleSet: number): string {
+  const words = `transaction 0 2 ${name} help 3 set k v`.split(' ');
+  return textOf(run(new StateMachine(), words, { ...dated, ruleSet })).replace(/\nOK$/, '');
+}
+
+test('entries under rule sets 1 to 3 get the HELP of their release', () => {
+  const names = [...allCommands()].filter(({ help }) => help).map(({ name }) => name);
+  for (const ruleSet of [1, 2, 3])
+    assert.deepEqual(
+      Object.fromEntries(names.map((name) => [name, sha1(loggedHelp(name, ruleSet))])),
+      released,
+    );
+});
+
+test('entries under rule set 4 get the HELP that is built from the subcommands', () => {
+  for (const name of Object.keys(released))
+    assert.equal(loggedHelp(name, 4), findCommand(name)?.help?.join('\n'));
+});
+
+// Once rule set 4 is released, keep its text in released-help.ts, and give the changed text a new rule set.
+test('the HELP of rule set 4 does not change unnoticed', () => {
+  const texts = Object.keys(released).map((name) => loggedHelp(name, 4));
+  assert.equal(sha1(texts.join('\n')), 'dc4c51d63cc896843a4be29ea1d3ede7e1b6e323');
+});
+
+test('a script stores the HELP of its rule set, while a read gets the latest', () => {
+  const machine = new StateMachine();
+  const script = `local lines = redis.call('object', 'help')
+    for at, line in ipairs(lines) do lines[at] = line.ok end
+    redis.call('set', 'k', table.concat(lines, '\\n'))`;
+  run(machine, ['eval', script, '0'], { ...dated, ruleSet: 3 });
+  assert.equal(sha1(machine.store.get('k') ?? ''), released.object);
+  const spec = findCommand('object') ?? assert.fail();
+  assert.equal(textOf(machine.read({ spec, args: ['help'] })), spec.help?.join('\n'));
+});
