@@ -32,7 +32,10 @@ export interface RuleSet {
    * fields XINFO has.
    */
   readonly redisVersion: RedisVersion;
-  /** Whether HELP is built from the subcommands' specs. If not, it replies with commands/released-help.ts. */
+  /**
+   * Whether HELP is built from the subcommands' specs. If not, it replies with commands/released-help.ts.
+   * @internal
+   */
   readonly hasOwnHelp: boolean;
 }
 
