@@ -6,7 +6,7 @@
 import { execFile } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { mkdir, mkdtemp, readdir, rename, rm, symlink } from 'node:fs/promises';
-import { join } from 'node:path';
+import { join, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { build } from 'esbuild';
@@ -25,6 +25,7 @@ export async function releaseBuild(commit: string): Promise<string> {
   const draft = await mkdtemp(`${folder}-`);
   try {
     await checkOut(commit, draft);
+    await rm(join(draft, 'test'), { recursive: true });
     await compile(draft);
     await rename(draft, folder).catch((error) => {
       if (!existsSync(folder)) throw error;
@@ -35,14 +36,14 @@ export async function releaseBuild(commit: string): Promise<string> {
   }
 }
 
-async function checkOut(commit: string, folder: string): Promise<void> {
+/** Writes the files of a commit into an empty folder. */
+export async function checkOut(commit: string, folder: string): Promise<void> {
   const options = { cwd: root, env: { ...process.env, GIT_INDEX_FILE: join(folder, 'index') } };
   await run('git', ['read-tree', commit], options).catch((cause) => {
     const advice = 'install git, and run "git fetch --unshallow" in a shallow clone';
     throw new Error(`commit ${commit} cannot be read from the history; ${advice}`, { cause });
   });
   await run('git', ['checkout-index', '--all', `--prefix=${folder}/`], options);
-  await rm(join(folder, 'test'), { recursive: true });
 }
 
 /** Later commits run from a bundle, earlier ones from the output of the compiler. */
@@ -53,12 +54,19 @@ async function compile(folder: string): Promise<void> {
     await run(process.execPath, ['tools/bundle.mjs'], { cwd: folder });
     return;
   }
-  const files = await readdir(join(folder, 'src'), { recursive: true });
+  await transpile(folder, ['src']);
+}
+
+/** Turns each TypeScript file in these subfolders of a checkout into JavaScript in its dist. */
+export async function transpile(folder: string, subfolders: readonly string[]): Promise<void> {
+  const files = await readdir(folder, { recursive: true });
+  const isWanted = (file: string) => subfolders.some((name) => file.startsWith(name + sep));
   await build({
     absWorkingDir: folder,
-    entryPoints: files.filter((file) => /(?<!\.d)\.tsx?$/.test(file)).map((file) => `src/${file}`),
-    outbase: 'src',
-    outdir: 'dist/src',
+    entryPoints: files.filter((file) => isWanted(file) && /(?<!\.d)\.tsx?$/.test(file)),
+    outbase: '.',
+    outdir: 'dist',
+    platform: 'node',
     format: 'esm',
     target: 'node20',
   });

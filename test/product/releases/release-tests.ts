@@ -1,0 +1,128 @@
+/**
+ * Runs an earlier release's own tests of the library and the command line against the current build. They stand for the
+ * programs that were written against that release. Its public entry points are replaced by today's, and its tests
+ * change only as accepted-differences.ts says.
+ */
+
+import assert from 'node:assert/strict';
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { pathToFileURL } from 'node:url';
+import { atEnd, type Ending, endWithTest, fileEnding } from '../../helpers/resources.js';
+import { missing } from '../../helpers/tools.js';
+import type { Message } from '../../runner/reporter.js';
+import { root } from '../style/source-files.js';
+import { acceptedDifferences, type Release } from './accepted-differences.js';
+import { checkOut, transpile } from './release-build.js';
+
+const reporter = new URL('../../runner/reporter.js', import.meta.url).href;
+/** A test file that takes longer counts as hanging. */
+const fileMsMax = 300_000;
+
+/** The tests of a release import the library from its sources, where it has moved twice. The first match counts. */
+const libraryEntries = ['src/programs/library/index', 'src/library/index', 'src/cluster/index'];
+
+const wantedFolder = /(^|\/)(library|cli|e2e|transfer|export|cluster|sentinel|remote|grader)\/[^/]+\.test\.ts$/;
+const usesPublicEntry = /\b(Program|LetoNodes|startCluster)\b|bin\/leto|dist\/app|'\.\/(engine|servers|program)\.js'/;
+/** This class is internal, so a test that uses it would run the code of its own release. */
+const usesInternalEngine = /\bLocalCluster\b/;
+
+const leftOut: Readonly<Record<string, RegExp>> = {
+  'how a screen looks is not promised': /\/(attach|cockpit-\w+|lesson-screen|terminal)\./,
+  "they test the release's own files, or build other releases": /\/(deploy|saved-files)\./,
+  'they take many minutes': /\/(lesson|stress)\./,
+};
+/** Stands in for the check for tmux, so that the tests of the terminal UI in other files are skipped. */
+const screenSkip = 'it reads the screen';
+
+/** Declares one test for each test file of the release. */
+export async function testRelease(release: Release): Promise<void> {
+  const folder = await prepare(fileEnding(), release);
+  const files = testFilesIn(folder);
+  assert.ok(files.length > 0);
+  for (const file of files) {
+    test(`${file} of ${release} passes`, { skip: missing('redis-server') }, async (t) => {
+      const failures = await failuresOf(t, folder, file);
+      assert.ok(failures.length === 0, `${failures.join('\n\n')}\n\n${advice}`);
+    });
+  }
+}
+
+const advice =
+  'A program written against this release would notice that, so fix the code. Only if the release gave a wrong ' +
+  'result, add the difference to test/product/releases/accepted-differences.ts.';
+
+/** Returns a checkout of the release in which the programs and the library are today's. */
+export async function prepare(ending: Ending, release: Release): Promise<string> {
+  // The checkout lies inside the project, so that it finds the project's packages.
+  mkdirSync(join(root, 'dist/releases'), { recursive: true });
+  const folder = mkdtempSync(join(root, `dist/releases/tests-${release}-`));
+  atEnd(ending, () => rmSync(folder, { recursive: true, force: true }));
+  await checkOut(release, folder);
+  applyDifferences(folder, release);
+  await transpile(folder, ['src', 'test']);
+  for (const name of ['bin', 'package.json'])
+    cpSync(join(root, name), join(folder, name), { recursive: true });
+  symlinkSync(join(root, 'dist/app'), join(folder, 'dist/app'), 'junction');
+  symlinkSync(join(root, 'test/node_modules'), join(folder, 'node_modules'), 'junction');
+  const entry = libraryEntries.find((name) => existsSync(join(folder, `${name}.ts`)));
+  const library = pathToFileURL(join(root, 'dist/app/library/index.cjs')).href;
+  writeFileSync(join(folder, `dist/${entry}.js`), `export * from ${JSON.stringify(library)};\n`);
+  return folder;
+}
+
+function applyDifferences(folder: string, release: Release): void {
+  const edit = (file: string, change: (code: string) => string) => {
+    const path = join(folder, 'test', file);
+    writeFileSync(path, change(readFileSync(path, 'utf8')));
+  };
+  for (const { files, before, after } of acceptedDifferences) {
+    const file = files[release];
+    if (file === undefined) continue;
+    edit(file, (code) => {
+      assert.ok(code.includes(before), `${file} of ${release} does not contain ${before}`);
+      return code.replaceAll(before, () => after);
+    });
+  }
+  for (const file of testFilesIn(folder))
+    edit(file, (code) => code.replaceAll("missing('tmux')", JSON.stringify(screenSkip)));
+}
+
+export function testFilesIn(folder: string): string[] {
+  const files = readdirSync(join(folder, 'test'), { recursive: true, encoding: 'utf8' });
+  return files.sort().filter((file) => {
+    if (!wantedFolder.test(file) || Object.values(leftOut).some((names) => names.test(file)))
+      return false;
+    const code = readFileSync(join(folder, 'test', file), 'utf8');
+    return usesPublicEntry.test(code) && !usesInternalEngine.test(code);
+  });
+}
+
+export async function failuresOf(t: Ending, folder: string, file: string): Promise<string[]> {
+  const compiled = join(folder, 'dist/test', file.replace(/ts$/, 'js'));
+  const child = spawn(process.execPath, [`--test-reporter=${reporter}`, compiled], {
+    cwd: folder,
+    stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
+    timeout: fileMsMax,
+    killSignal: 'SIGKILL',
+  });
+  endWithTest(t, child);
+  const failures: string[] = [];
+  let [lastTest, stderr, passed] = ['none', '', 0];
+  child.stderr?.on('data', (text) => {
+    stderr += text;
+  });
+  child.on('message', (message: Message) => {
+    if (message.type === 'began') lastTest = message.title;
+    if (message.type === 'passed') passed += 1;
+    if (message.type === 'failed' || (message.type === 'skipped' && message.reason !== screenSkip))
+      failures.push(`${message.type}: ${message.title}\n${message.reason}`);
+  });
+  const [code, signal] = await once(child, 'close');
+  if (signal || (failures.length === 0 && (code !== 0 || passed === 0)))
+    failures.push(`it ends with ${signal ?? code} after ${passed} tests; last begun: ${lastTest}\n${stderr}`);
+  return failures;
+}
