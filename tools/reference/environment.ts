@@ -45,7 +45,9 @@ const display: readonly Row[] = [
   ],
   [
     ['LC_ALL', 'LC_CTYPE', 'LANG'],
-    'If the first of these that is set does not name UTF-8, or `TERM` is a console such as `linux` or `vt100`, the terminal UI draws in ASCII.',
+    'The first of these that is not empty is the locale. The terminal UI draws in ASCII if the locale is `C` or ' +
+      '`POSIX`, or names a charset other than UTF-8, as `en_US.ISO-8859-1` and `de_DE@euro` do. It also does if `TERM` ' +
+      'is a console such as `linux` or `vt100`. A locale without a charset, such as `en_IN`, counts as UTF-8.',
   ],
   [['TZ'], 'The time zone of the times shown with events.'],
   [

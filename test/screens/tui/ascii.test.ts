@@ -49,3 +49,16 @@ test('a terminal has Unicode unless its locale or its type rules that out', () =
     assert.equal(hasUnicode(env), expected, JSON.stringify(env));
   }
 });
+
+test('a locale that names no charset counts as UTF-8', () => {
+  const utf8InGlibc = ['en_IN', 'hi_IN', 'vi_VN', 'sr_RS@latin', 'ca_ES@valencia', 'eo'];
+  const utf8OnMacOs = ['en_US', 'UTF-8'];
+  for (const locale of [...utf8InGlibc, ...utf8OnMacOs, ''])
+    for (const name of ['LC_ALL', 'LC_CTYPE', 'LANG'])
+      assert.equal(hasUnicode({ [name]: locale }), true, `${name}=${locale}`);
+});
+
+test('a locale that names or implies another charset gets ASCII', () => {
+  for (const LANG of ['C', 'POSIX', 'de_DE@euro', 'ja_JP.eucJP', 'be_BY.CP1251@latin'])
+    assert.equal(hasUnicode({ LC_ALL: '', LC_CTYPE: '', LANG }), false, LANG);
+});

@@ -48,6 +48,15 @@ const asciiTerminals = /^(linux|vt\d+|ansi|cons25|dumb)(-|$)/;
 /** Returns whether the terminal can show Unicode. Windows and containers often set no locale, but can. */
 export function hasUnicode(env: NodeJS.ProcessEnv): boolean {
   if (asciiTerminals.test(env.TERM ?? '')) return false;
-  const locale = env.LC_ALL || env.LC_CTYPE || env.LANG;
-  return !locale || /utf-?8/i.test(locale);
+  return !rulesOutUtf8(env.LC_ALL || env.LC_CTYPE || env.LANG || '');
+}
+
+/**
+ * A locale's name is `language_TERRITORY.charset@modifier`. Without the charset, the system chooses one: `en_IN` is
+ * UTF-8 in glibc, and `en_US` is on macOS and with musl. Only `C`, `POSIX` and the modifier `euro` imply another.
+ */
+function rulesOutUtf8(locale: string): boolean {
+  const charset = /\.([^@]+)/.exec(locale)?.[1];
+  if (charset !== undefined) return !/utf-?8/i.test(charset);
+  return locale === 'C' || locale === 'POSIX' || locale.endsWith('@euro');
 }
