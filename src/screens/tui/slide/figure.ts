@@ -1,134 +1,115 @@
-/** Lays out the picture of a lesson step. Each node has a block of lines: its name, role, log, arrows and notes. */
+/**
+ * Lays out the picture of a lesson step. Each node has a block of lines, which is filled from left to right:
+ *
+ *                     index  1   2                        the heading
+ *     │n1│ ★ leader  term 2 │1│ │2│ ─╮ AppendEntries      a block: name, role, term, log, arrow, notes
+ *     │n2│ follower  term 2 │1│     ◀╯ ✓ accepts
+ *                            ↑ a label                    the caption
+ */
 
-import { inEngineWords } from '../../../core/control/index.js';
-import { commandsIn, phaseOf, phaseText, type Slide, slideCommand } from '../../picture/index.js';
+import { commandsIn, type Slide, slideCommand } from '../../picture/index.js';
 import type { Size } from '../layout/layout.js';
-import { isDown, termSpan } from '../panels/node-summary.js';
 import type { Scene } from '../scene.js';
 import { type Line, paintPlain } from '../terminal/paint.js';
-import { bar } from '../text/bar.js';
-import { alert, cutLine, lengthOf, oneLine, quiet, spread, strong } from '../text/format.js';
-import { notesOf, toned } from './notes.js';
+import { oneLine, quiet } from '../text/format.js';
+import { annotate } from './annotations.js';
+import { arrowColumn } from './arrows.js';
+import { Blocks, blankLines } from './blocks.js';
+import { notesOf } from './notes.js';
+import { roleColumn, timerColumn } from './status.js';
 import { type CommandAt, logColumns, nameTile } from './tiles.js';
 
 const blockRowsMax = 4;
-/** The room for a role, a term and the longest timer, and that which the logs try to leave for notes. */
-const widths = { role: 11, term: 7, timer: 14, notes: 28 };
+const headingAndCaptionRows = 2;
+/** The width that the logs try to leave for notes. */
+const notesColumns = 28;
 /** Logs of up to this many entries leave room for the term beside the role. */
 const shortLogMax = 3;
+const tileGap = ' ';
 
-type Area = Record<'top' | 'left' | 'columns', number>;
+/** The vertical layout, which is the same for every node. */
+interface Heights {
+  readonly blockRows: number;
+  readonly tileRows: number;
+  /** The line of a block that has the node's name. Its role, arrow and notes start on the same line. */
+  readonly nameLine: number;
+}
 
-const blank = (rows: number) => Array<Line>(rows).fill([]);
+export function figureLines(scene: Scene, slide: Slide, size: Size): Line[] {
+  const heights = heightsFor(slide.rows.length, size.rows);
+  const { blockRows, tileRows, nameLine } = heights;
+  const commandAt = commandLookup(scene, slide);
 
-export function figureLines(scene: Scene, slide: Slide, { columns, rows }: Size): Line[] {
-  // One line is for the indexes, and one for the caption.
-  const blockRows = Math.max(1, Math.min(blockRowsMax, Math.floor((rows - 2) / slide.rows.length)));
-  const tileRows = Math.max(1, blockRows - 1);
-  const top = Math.floor((tileRows - 1) / 2);
-  // The logs at the step's start decide, so that a new entry moves nothing.
-  const last = Math.max(...Object.values(slide.start.reports).map((one) => one?.lastLogIndex ?? 0));
-  const isShort = last <= shortLogMax && !slide.shows('commands');
-  const blocks = slide.rows.map(() => blank(blockRows));
-  const append = (column: Line[][], from = 0) => appendColumn(blocks, column, from);
-  append(slide.rows.map((row) => nameTile(row, tileRows)));
-  append(standings(scene, slide, blockRows === 1 || (isShort && tileRows === 1)), top);
-  const logLeft = append(slide.shows('timers') ? timers(slide) : [], top);
-  const commandOf = commandsIn(scene.view, scene.ui.commands);
-  const commandAt: CommandAt = ({ index, term }) =>
-    slide.shows('commands') ? oneLine(slideCommand(commandOf(index, term ?? 0) ?? '')) : '';
-  const share = (columns - logLeft - widths.notes) / Math.max(last + 1, slide.indexes.length);
-  const cell = { rows: tileRows, columns: share >= 8 && tileRows > 2 ? 7 : share >= 6 ? 5 : 3 };
-  const grid = slide.shows('logs') ? logColumns(slide, commandAt, cell, columns - logLeft) : [];
-  for (const { tiles } of grid) append(tiles.map((one) => one.map((row) => [...row, quiet(' ')])));
-  const left = append(blocks.map((one, at) => one.map((_, y) => [arrowAt(slide, at, y - top)])));
-  const heads = [quiet('index '.padStart(logLeft)), ...grid.map(({ head }) => head)];
-  const indexes = grid.length > 0 ? heads : [];
+  const blocks = new Blocks(slide.rows.length, blockRows);
+  blocks.append(slide.rows.map((row) => nameTile(row, tileRows)));
+  blocks.append(roleColumn(scene, slide, isTermBesideRole(slide, heights)), nameLine);
+  if (slide.shows('timers')) blocks.append(timerColumn(slide), nameLine);
+  const heading = slide.shows('logs')
+    ? appendLogs(blocks, slide, commandAt, { columns: size.columns, rows: tileRows })
+    : [];
+  blocks.append(arrowColumn(slide, blockRows, nameLine));
+
   const notes = slide.rows.map((row) => notesOf(scene, slide, row, commandAt));
-  const lines = annotated(blocks, slide, notes, indexes, { top, left, columns });
-  return fitted([indexes, ...lines], rows);
+  const caption = annotate(blocks, slide, notes, { heading, nameLine, columns: size.columns });
+  return fitToHeight([heading, ...blocks.lines(), ...caption], size.rows);
 }
 
-/** Puts notes and labels beside their nodes. The others, and those that find no room, go into a caption below. */
-function annotated(blocks: Line[][], slide: Slide, notes: Line[][], indexes: Line, area: Area) {
-  const { top, left, columns } = area;
-  const caption = blank(slide.labels.length + notes.flat().length);
-  const label = (text: string): Line => [{ text: ` ${oneLine(text)} `, fill: 'solid' }];
-  const addLabel = ({ text, node, entries }: Slide['labels'][number]) => {
-    const at = entries && indexes.length > 0 ? slide.indexes.indexOf(entries.from) : -1;
-    const note = label(at < 0 ? text : `↑ ${text}`);
-    const start = at < 0 ? left : lengthOf(indexes.slice(0, at + 1));
-    // Below the logs, the label would point at the lowest cell, even if it is not about that one.
-    const lowest = slide.rows.findLastIndex(({ cells }) => cells[at]?.emphasis === 'pointed');
-    const beside = node ? slide.rows.findIndex((row) => row.node.id === node) : lowest;
-    if (node || (beside >= 0 && beside < blocks.length - 1)) notes[beside]?.push(label(text));
-    else if (!place(caption, note, start, columns)) place(caption, label(text), 0, columns);
-  };
-  slide.labels.forEach(addLabel);
-  for (const [at, row] of slide.rows.entries()) {
-    const rest = notes[at]?.filter((note) => !place(blocks[at] ?? [], note, left, columns, top));
-    for (const note of rest ?? [])
-      place(caption, cutLine([strong(` ${row.node.id} ← `), ...note], columns), 0, columns);
-  }
-  return [...blocks.flat(), ...caption];
+function heightsFor(nodeCount: number, rows: number): Heights {
+  const rowsPerNode = Math.floor((rows - headingAndCaptionRows) / nodeCount);
+  const blockRows = Math.max(1, Math.min(blockRowsMax, rowsPerNode));
+  // A block's last line keeps its tiles apart from those below, unless it is the only one.
+  const tileRows = Math.max(1, blockRows - 1);
+  return { blockRows, tileRows, nameLine: Math.floor((tileRows - 1) / 2) };
 }
 
-/** Adds lines to the right of each block, from its line `top` on. Returns the new width of the blocks. */
-function appendColumn(blocks: Line[][], column: Line[][], top: number): number {
-  const width = () => Math.max(0, ...blocks.flat().map(lengthOf));
-  const left = width();
-  for (const [at, block] of blocks.entries())
-    blocks[at] = block.map((line, y) => spread(line, [], left).concat(column[at]?.[y - top] ?? []));
-  return width();
+function commandLookup({ view, ui }: Scene, slide: Slide): CommandAt {
+  if (!slide.shows('commands')) return () => '';
+  const commandOf = commandsIn(view, ui.commands);
+  return ({ index, term }) => oneLine(slideCommand(commandOf(index, term ?? 0) ?? ''));
 }
 
-/** Adds a note to the first line from `top` on that has room between `left` and `right`. Returns false if none has. */
-function place(lines: Line[], note: Line, left: number, right: number, top = 0): boolean {
-  const startIn = (line: Line) => (lengthOf(line) > left ? lengthOf(line) + 2 : left);
-  const at = lines.findIndex((line, y) => y >= top && startIn(line) + lengthOf(note) <= right);
-  if (lines[at]) lines[at] = [...spread(lines[at], [], startIn(lines[at])), ...note];
-  return at >= 0;
+/** The term goes below the role to leave the logs more width. Beside flat tiles, it does so only if they need it. */
+function isTermBesideRole(slide: Slide, { blockRows, tileRows }: Heights): boolean {
+  if (blockRows === 1) return true;
+  const areLogsNarrow = longestLogAtStart(slide) <= shortLogMax && !slide.shows('commands');
+  return tileRows === 1 && areLogsNarrow;
 }
 
-/** Gives up blank lines, lowest first, and then says that the rest is missing. */
-function fitted(lines: Line[], rows: number): Line[] {
-  if (lines.length <= rows) return [...lines, ...blank(rows - lines.length)];
-  const spare = lines.findLastIndex((line) => /^ *│? *$/.test(paintPlain(line)));
-  if (spare >= 0) return fitted(lines.toSpliced(spare, 1), rows);
-  return [[...(lines[0] ?? []), quiet(' more in a larger terminal')], ...lines.slice(1, rows)];
+/** The layout depends on the logs at the step's start, so that a new entry moves nothing. */
+function longestLogAtStart({ start }: Slide): number {
+  return Math.max(...Object.values(start.reports).map((report) => report?.lastLogIndex ?? 0));
 }
 
-/** Draws each node's role and term. Only the leader and faults keep their symbols, which could pass for votes. */
-function standings({ view, ui }: Scene, { rows, shows }: Slide, isOneLine: boolean): Line[][] {
-  return rows.map(({ node, emphasis }) => {
-    const text = phaseText(phaseOf(node), view).replace(/^[●○▲△] /, '');
-    const style = /follower|learner/.test(phaseOf(node)) ? { text } : strong(text);
-    const role = isDown(node) ? [alert(text)] : toned(shows('roles') ? [style] : [], emphasis);
-    const term = shows('terms') ? [termSpan(node, inEngineWords(view, 'term '))] : [];
-    const mark = strong(node.id === ui.selected ? '◂' : ' ');
-    const first = spread([mark, ...role], [quiet(' ')], widths.role);
-    const second = spread(toned(term, emphasis), [quiet(' ')], widths.term);
-    return isOneLine ? [[...first, ...second]] : [first, [quiet(' '), ...second]];
-  });
+/** Appends a column of tiles for each index, and returns the heading. `size` has the figure's width and a tile's height. */
+function appendLogs(blocks: Blocks, slide: Slide, commandAt: CommandAt, size: Size): Line {
+  const left = blocks.width();
+  const room = size.columns - left;
+  const tileSize = { columns: tileWidth(slide, room, size.rows), rows: size.rows };
+  const columns = logColumns(slide, commandAt, tileSize, room);
+  const withGap = (tile: Line[]) => tile.map((line) => [...line, quiet(tileGap)]);
+  for (const { tiles } of columns) blocks.append(tiles.map(withGap));
+  return [quiet('index '.padStart(left)), ...columns.map(({ head }) => head)];
 }
 
-/** All timers have the same scale, so the shortest bar is the first to run out. */
-function timers({ rows }: Slide): Line[][] {
-  const isTimed = ({ node }: Slide['rows'][number]) => !isDown(node) && phaseOf(node) !== 'leader';
-  const all = rows.map((row) => (isTimed(row) ? row.node.report?.electionTimer : null));
-  const longest = Math.max(...all.map((one) => one?.timeoutMs ?? 0));
-  const lineOf = (ms: number) => [quiet('timer '), ...bar(ms, longest, widths.timer), quiet(' ')];
-  return all.map((one) => (one ? [lineOf(one.leftMs)] : []));
+/** Returns the widest tile that leaves room for the notes. Widths are odd, so that a single digit is centred. */
+function tileWidth(slide: Slide, room: number, tileRows: number): number {
+  // Counting one more entry keeps the width when the step appends one.
+  const indexCount = Math.max(longestLogAtStart(slide) + 1, slide.indexes.length);
+  const widthMax = (room - notesColumns) / indexCount - tileGap.length;
+  const widths = tileRows > 2 ? [7, 5] : [5];
+  return widths.find((width) => width <= widthMax) ?? 3;
 }
 
-/** Returns a piece of the line that joins senders and receivers, `below` lines under the name of the node in row `at`. */
-function arrowAt({ rows, comparisons, messages, shows }: Slide, at: number, below: number) {
-  const arrows = comparisons.length > 0 ? comparisons : messages;
-  const has = (end: 'from' | 'to', id: string) => arrows.some((one) => one[end] === id);
-  const ends = rows.map(({ node: { id } }) => (has('to', id) ? '◀' : has('from', id) ? '─' : ''));
-  const [first, last] = [ends.findIndex(Boolean), ends.findLastIndex(Boolean)];
-  const length = shows('logs') ? 1 : 3;
-  const y = at + Math.sign(below) / 2;
-  if (!ends[y]) return strong(`${' '.repeat(length)}${first < y && y < last ? '│' : ' '} `);
-  return strong(`${ends[y].padEnd(length, '─')}${y === first ? '╮' : y === last ? '╯' : '┤'} `);
+/** Returns exactly `rows` lines. It drops empty lines first, from the bottom, and says so if it must drop others. */
+function fitToHeight(lines: Line[], rows: number): Line[] {
+  if (lines.length <= rows) return [...lines, ...blankLines(rows - lines.length)];
+  const lastEmpty = lines.findLastIndex(isEmpty);
+  if (lastEmpty >= 0) return fitToHeight(lines.toSpliced(lastEmpty, 1), rows);
+  const [first = [], ...others] = lines;
+  return [[...first, quiet(' more in a larger terminal')], ...others.slice(0, rows - 1)];
+}
+
+/** A line that only continues an arrow counts as empty, because the arrow stays connected without it. */
+function isEmpty(line: Line): boolean {
+  return /^ *│? *$/.test(paintPlain(line));
 }

@@ -1,92 +1,107 @@
-/** The right side of a slide: what it says about each node, in notes that are never split across lines. */
+/**
+ * What a slide says about a node, to the right of its log. A note is a `Line` that is never split across lines. Each
+ * function returns a list of them, which is empty if there is nothing to say.
+ */
 
 import { termOf } from '../../../core/control/index.js';
-import { messageWords, type Slide, type SlideRow } from '../../picture/index.js';
+import type { Slide, SlideRow } from '../../picture/index.js';
 import { outcomeSpan, requestsIn } from '../bars/request-line.js';
 import { pairSpans } from '../panels/keys-panel.js';
 import type { Scene } from '../scene.js';
 import type { Line, Span } from '../terminal/paint.js';
 import { alert, oneLine, quiet, strong } from '../text/format.js';
 import type { CommandAt } from './tiles.js';
+import { answerSpan, withEmphasis } from './tones.js';
+import { trafficNotes } from './traffic-notes.js';
 
 const requestsMax = 3;
 
-const when = (applies: unknown, ...note: Span[]): Line[] => (applies ? [note] : []);
-
+/** Returns a node's notes in the order in which they get a place. */
 export function notesOf(scene: Scene, slide: Slide, row: SlideRow, commandAt: CommandAt): Line[] {
-  const { id, state, report, store } = row.node;
-  const dot = (isYes: boolean | null) => (isYes === null ? quiet(' ○') : answer(isYes, ' ●', ' ✗'));
-  const dots = row.votes.map(({ isYes }) => dot(isYes));
-  const traffic = [...comparisonNotes(slide, id), ...messageNotes(slide, id)];
-  const isInLatestTerm = state === 'running' && report?.term === termOf(scene.view);
-  const hasVoted = slide.shows('votes') && isInLatestTerm && report?.votedFor;
-  const struck = row.deleted.flatMap((entry): Line => {
-    const style = { term: entry.term, fill: 'solid', isStruck: true } as const;
-    const edge = { ...style, text: '─', standsForFill: true };
-    return [quiet(' '), edge, { ...style, text: `${entry.term} ${commandAt(entry)}`.trim() }, edge];
-  });
-  const firstCompacted = slide.rows.find(({ cells }) => cells[0]?.isCompacted);
+  const traffic = trafficNotes(slide, row.node.id);
+  // A tally or a message already shows the node's part in an election.
+  const isVoteImplied = row.votes.length > 0 || traffic.length > 0;
   const details = [
-    ...when(slide.shows('keys') && store?.count, ...pairSpans(row.node)),
+    ...keyNotes(slide, row),
     ...traffic,
-    ...when(slide.shows('logs') && row === firstCompacted, quiet('▒ snapshot')),
-    ...when(dots[0], quiet('votes'), ...dots),
-    ...when(hasVoted && !dots[0] && !traffic[0], { text: `voted for ${report?.votedFor}` }),
-    ...row.progress.map(({ name, before, now }) => [
-      quiet(`${name} `),
-      strong(before === null ? `${now}` : `${before} → ${now}`),
-    ]),
+    ...snapshotNotes(slide, row),
+    ...tallyNotes(row),
+    ...(isVoteImplied ? [] : votedForNotes(scene, slide, row)),
+    ...progressNotes(row),
   ];
+  // Only the details are dimmed with their node. Faults, losses and replies always stand out.
   return [
-    ...when(row.faults, alert(row.faults)),
-    ...details.map((note) => toned(note, row.emphasis)),
-    ...when(slide.shows('logs') && struck[0], alert('deleted'), ...struck),
-    ...(slide.shows('client') || slide.isClientPointed ? clientNotes(scene, slide, id) : []),
+    ...faultNotes(row),
+    ...details.map((note) => withEmphasis(note, row.emphasis)),
+    ...deletionNotes(slide, row, commandAt),
+    ...clientNotes(scene, slide, row),
   ];
 }
 
-export function toned(line: Line, emphasis: SlideRow['emphasis']): Line {
-  return emphasis === 'dimmed' ? line.map(({ text }) => quiet(text)) : line;
+function faultNotes({ faults }: SlideRow): Line[] {
+  return faults === '' ? [] : [[alert(faults)]];
 }
 
-function answer(isYes: boolean, yes: string, no = yes): Span {
-  return isYes ? { text: yes, tone: 'good' } : alert(no);
+function keyNotes(slide: Slide, { node }: SlideRow): Line[] {
+  const hasKeys = (node.store?.count ?? 0) > 0;
+  return slide.shows('keys') && hasKeys ? [pairSpans(node)] : [];
 }
 
-/** A request's fields appear once, beside its sender, unless each receiver got different ones. */
-function comparisonNotes({ comparisons, shows }: Slide, id: string): Line[] {
-  return comparisons.flatMap((one) => {
-    const { from, to, verdict, sent } = one;
-    const batch = comparisons.filter((other) => other.from === from);
-    const isShared = batch.every((other) => other.sent.index === sent.index);
-    const text = `${sent.name}Index ${sent.index} ${sent.name}Term `;
-    const fields = when(shows('logs'), { text }, { ...strong(`${sent.term}`), term: sent.term });
-    if (from === id && one === batch[0]) return [[strong(one.type)], ...(isShared ? fields : [])];
-    const whom = batch.length === comparisons.length ? '' : ` to ${from}`;
-    const own = to !== id || isShared ? [] : fields;
-    if (to !== id || !verdict) return own;
-    const reason = when(shows('logs') || !verdict.isYes, { text: verdict.reason });
-    return [...own, [answer(verdict.isYes, verdict.text + whom)], ...reason];
+/** The note explains a symbol, so only the first node that shows the symbol gets it. */
+function snapshotNotes(slide: Slide, row: SlideRow): Line[] {
+  const firstCompacted = slide.rows.find(({ cells }) => cells[0]?.isCompacted);
+  return slide.shows('logs') && row === firstCompacted ? [[quiet('▒ snapshot')]] : [];
+}
+
+/** The answers that a candidate has received, with a symbol for each voter. */
+function tallyNotes({ votes }: SlideRow): Line[] {
+  if (votes.length === 0) return [];
+  const symbols = votes.map(({ isYes }) => {
+    if (isYes === null) return quiet(' ○');
+    return answerSpan(isYes ? ' ●' : ' ✗', isYes);
   });
+  return [[quiet('votes'), ...symbols]];
 }
 
-function messageNotes({ messages }: Slide, id: string): Line[] {
-  const sent = messages.flatMap((one) => (one.from === id ? { ...one, ...messageWords(one) } : []));
-  return [...new Map(sent.map(({ label, kind }) => [label, kind]))].map(([label, kind]) => {
-    const receivers = new Set(sent.flatMap((one) => (one.label === label ? one.to : [])));
-    const reply = answer(kind === 'yes', `✓ ${label}`, `✗ ${label}`);
-    const name = kind === 'yes' || kind === 'no' ? reply : strong(label);
-    return [name, quiet(` to ${[...receivers].sort().join(' ')}`)];
-  });
+function votedForNotes({ view }: Scene, slide: Slide, { node }: SlideRow): Line[] {
+  const { state, report } = node;
+  if (!slide.shows('votes') || state !== 'running' || !report?.votedFor) return [];
+  // A vote of an earlier term would pass for one in the latest election.
+  if (report.term !== termOf(view)) return [];
+  return [[{ text: `voted for ${report.votedFor}` }]];
 }
 
-/** An earlier step's request remains only while it waits, or is pointed at. */
-function clientNotes(scene: Scene, { isCurrent, isClientPointed }: Slide, id: string): Line[] {
-  const requests = requestsIn(scene).slice(-requestsMax);
-  return requests.flatMap((note, at): Line[] => {
-    const isPointed = isClientPointed && at === requests.length - 1;
-    if (note.node !== id || !(isPointed || isCurrent(note))) return [];
-    const name: Span = isPointed ? { text: '[client]', fill: 'solid' } : quiet('client:');
-    return [[name, { text: ` ${oneLine(note.command)} → ` }, outcomeSpan(note)]];
+/** The leader's nextIndex and matchIndex for this node. */
+function progressNotes({ progress }: SlideRow): Line[] {
+  return progress.map(({ name, before, now }) => [
+    quiet(`${name} `),
+    strong(before === null ? `${now}` : `${before} → ${now}`),
+  ]);
+}
+
+function deletionNotes(slide: Slide, { deleted }: SlideRow, commandAt: CommandAt): Line[] {
+  if (!slide.shows('logs') || deleted.length === 0) return [];
+  const tiles = deleted.flatMap((entry): Line => {
+    const style = { term: entry.term, fill: 'solid', isStruck: true } as const;
+    // Without colours, the dashes take the place of the strike-through.
+    const edge = { ...style, text: '─', standsForFill: true };
+    const middle = { ...style, text: `${entry.term} ${commandAt(entry)}`.trim() };
+    return [quiet(' '), edge, middle, edge];
   });
+  return [[alert('deleted'), ...tiles]];
+}
+
+/** The requests that clients sent to this node. That of an earlier step remains only while it waits, or is pointed at. */
+function clientNotes(scene: Scene, slide: Slide, { node }: SlideRow): Line[] {
+  if (!slide.shows('client') && !slide.isClientPointed) return [];
+  const recent = requestsIn(scene).slice(-requestsMax);
+  const pointed = slide.isClientPointed ? recent.at(-1) : undefined;
+  return recent
+    .filter((request) => request.node === node.id)
+    .filter((request) => request === pointed || slide.isCurrent(request))
+    .map((request) => {
+      const name: Span =
+        request === pointed ? { text: '[client]', fill: 'solid' } : quiet('client:');
+      return [name, { text: ` ${oneLine(request.command)} → ` }, outcomeSpan(request)];
+    });
 }
