@@ -6,7 +6,7 @@ import { type Block, blocksOf } from './markdown.js';
 /** Every document of the project, as a path from the root. */
 export function documents(): string[] {
   const nested = ['docs', 'src', 'test'].flatMap((folder) => filesIn(folder));
-  return [...readdirSync(root), ...nested, 'examples/README.md']
+  return [...readdirSync(root), ...nested, 'examples/README.md', 'starters/README.md']
     .filter((name) => name.endsWith('.md'))
     .sort();
 }

@@ -35,7 +35,7 @@ export function starterOf(language: StarterLanguage, isSolved: boolean): Starter
   const program = layouts[language].program();
   const ownFile = `raft.${ending}`;
   const files = new Map([
-    ['README.md', inLanguage(read('README.md'), language).replaceAll('PROGRAM', program)],
+    ['README.md', inLanguage(read('README.md.template'), language).replaceAll('PROGRAM', program)],
     [ownFile, read(`${language}/${isSolved ? 'solution' : 'raft'}.${ending}`)],
   ]);
   for (const name of [`plumbing.${ending}`, ...extras])
