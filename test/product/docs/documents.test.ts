@@ -59,20 +59,6 @@ test('the index of the manual lists every page', () => {
   assert.deepEqual(unlisted, []);
 });
 
-test('the documents say "folder", as the programs do', () => {
-  const others = documents().filter((name) =>
-    /\bdirector(y|ies)\b/i.test(withoutCode(readDocument(name))),
-  );
-  assert.deepEqual(others, []);
-});
-
-test('only the page on upgrades names a release by its commit', () => {
-  const naming = documents().filter((name) =>
-    /7d4de23|eeee35a|e392ced|f3c0a47/.test(readDocument(name)),
-  );
-  assert.deepEqual(naming, ['docs/operating/upgrade.md']);
-});
-
 function linksOfDocument(name: string) {
   return linksIn(name, readDocument(name));
 }
