@@ -4,9 +4,9 @@
  */
 
 import assert from 'node:assert/strict';
-import { existsSync, mkdirSync, readFileSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { cp } from 'node:fs/promises';
-import { delimiter, join } from 'node:path';
+import { join } from 'node:path';
 import { before, describe, type TestContext, test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 import type { Status } from '../../../src/core/control/index.js';
@@ -16,7 +16,14 @@ import { reservePorts } from '../../helpers/ports.js';
 import { atEnd, fileEnding, temporaryFolder } from '../../helpers/resources.js';
 import { missing } from '../../helpers/tools.js';
 import { root } from '../style/source-files.js';
-import { execute, executeLine, offline, unpack } from './packed.js';
+import {
+  execute,
+  executeLine,
+  offline,
+  shareDownloads,
+  terminalEnvironment,
+  unpack,
+} from './packed.js';
 
 const folder = temporaryFolder(fileEnding(), 'install');
 const repository = join(folder, 'source');
@@ -27,15 +34,8 @@ const sources = { tarball: '', 'git URL': `"git+${pathToFileURL(repository)}"` }
 const flags = { tarball: '', 'git URL': '--allow-git=all' };
 const declarations = ['index.d.cts', 'raft.d.ts', 'replica.d.ts', 'world.d.ts', 'lab.d.ts'];
 
-/** As in a user's terminal: without the variables and the PATH entries that `npm test` has added. */
 const env: NodeJS.ProcessEnv = {
-  ...Object.fromEntries(
-    Object.entries(process.env).filter(([name]) => !/^(npm_|path$)/i.test(name)),
-  ),
-  PATH: [
-    ...[join(prefix, 'bin'), prefix, join(otherNpm, 'bin'), otherNpm],
-    ...(process.env.PATH ?? '').split(delimiter).filter((entry) => !entry.includes('node_modules')),
-  ].join(delimiter),
+  ...terminalEnvironment([join(prefix, 'bin'), prefix, join(otherNpm, 'bin'), otherNpm]),
   LETO_CLUSTER_HOME: join(folder, 'home'),
   npm_config_cache: cache,
   npm_config_prefix: prefix,
@@ -46,14 +46,6 @@ const env: NodeJS.ProcessEnv = {
 /** Runs a line in the system's shell, and returns its output. */
 function shell(line: string, cwd: string) {
   return executeLine(line, { cwd, env });
-}
-
-/** Shares npm's downloads, but not what npx installs or npm logs, which would stay behind. */
-async function shareDownloads(): Promise<void> {
-  const { stdout } = await executeLine('npm config get cache');
-  const downloads = join(stdout.trim(), '_cacache');
-  for (const each of [downloads, cache]) mkdirSync(each, { recursive: true });
-  symlinkSync(downloads, join(cache, '_cacache'), 'junction');
 }
 
 /** Commits the files of the working tree, including those that are changed or new, to a new repository. */
@@ -185,7 +177,7 @@ export function testInstalls(npmVersion: number | null): void {
 
   describe('installing', { skip }, () => {
     before(async () => {
-      await Promise.all([shareDownloads(), commitWorkingTree()]);
+      await Promise.all([shareDownloads(cache), commitWorkingTree()]);
       if (npmVersion === null) return;
       await shell(`npm install --global --prefix "${otherNpm}" npm@${npmVersion}`, folder);
       assert.equal(await versionOfNpm(), npmVersion);

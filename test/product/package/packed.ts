@@ -3,7 +3,7 @@
 import { exec, execFile, spawnSync } from 'node:child_process';
 import { mkdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { cp } from 'node:fs/promises';
-import { join } from 'node:path';
+import { delimiter, join } from 'node:path';
 import { promisify } from 'node:util';
 import { root } from '../style/source-files.js';
 
@@ -26,6 +26,26 @@ export function offline(): string | false {
   const line = 'npm view fastest-levenshtein version --prefer-online --fetch-retries=0';
   const { status } = spawnSync(line, { shell: true, stdio: 'ignore', timeout: 60_000 });
   return status === 0 ? false : 'the npm registry cannot be reached';
+}
+
+/** As in a user's terminal: without the variables and the PATH entries that `npm test` has added. */
+export function terminalEnvironment(firstOnPath: readonly string[]): NodeJS.ProcessEnv {
+  const variables = Object.entries(process.env).filter(([name]) => !/^(npm_|path$)/i.test(name));
+  const path = (process.env.PATH ?? '').split(delimiter);
+  return {
+    ...Object.fromEntries(variables),
+    PATH: [...firstOnPath, ...path.filter((entry) => !entry.includes('node_modules'))].join(
+      delimiter,
+    ),
+  };
+}
+
+/** Shares npm's downloads with `cache`, but not what npx installs or npm logs, which would stay behind. */
+export async function shareDownloads(cache: string): Promise<void> {
+  const { stdout } = await executeLine('npm config get cache');
+  const downloads = join(stdout.trim(), '_cacache');
+  for (const each of [downloads, cache]) mkdirSync(each, { recursive: true });
+  symlinkSync(downloads, join(cache, '_cacache'), 'junction');
 }
 
 /** Packs the package into `folder`, and returns the path of the tarball. */
