@@ -7,7 +7,7 @@ import { lengthOf, spread } from '../text/format.js';
 export type Column = readonly (readonly Line[])[];
 
 /** Where a note may go: from column `left` up to `right`, and from line `top` down. */
-export interface Area {
+interface Area {
   readonly left: number;
   readonly right: number;
   readonly top: number;
