@@ -1,20 +1,26 @@
 /** The rule sets stay as they were released. replay-logs.ts says what to do when a log replays differently. */
 
 import assert from 'node:assert/strict';
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import { test } from 'node:test';
 import { allRuleSets } from '../../../src/core/kv/index.js';
+import { version } from '../../../src/programs/cli/own-files.js';
 import { restore } from '../../core/kv/machine-state.js';
+import { root } from '../style/source-files.js';
 import { latestRelease } from './format-fixtures.js';
 import { logsByCommit, testReplay } from './replay-logs.js';
 
 testReplay(latestRelease);
 
-// The newest may still change, and gets its logs when it is released.
-test('every rule set before the newest has applied logs', () => {
+test('every released rule set has applied logs', () => {
+  // Until this version is released, its rule set may still change.
+  const isReleased = existsSync(join(root, 'test/product/releases/surface', version));
+  const released = isReleased ? allRuleSets : allRuleSets.slice(0, -1);
   const snapshots = [...logsByCommit.values()].map(([log]) => log?.snapshot ?? '');
   const applied = new Set(snapshots.map((snapshot) => restore([snapshot]).keyspace.rules));
   assert.deepEqual(
-    allRuleSets.slice(0, -1).filter((rules) => !applied.has(rules)),
+    released.filter((rules) => !applied.has(rules)),
     [],
   );
   allRuleSets.forEach(({ number }, at) => {
