@@ -2,16 +2,38 @@
  * Bundles our own code into the few files that the package ships, in dist/app. npm packages stay outside, and are
  * listed under "dependencies" in package.json. Only the pages for browsers include their packages, with their
  * licenses. Run by `npm run build`.
+ *
+ * By default the build is for a clone, and has source maps. `--for-users` leaves out all that only helps to debug, and
+ * `--into <folder>` writes dist/app below another folder.
  */
 
 import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, relative, resolve } from 'node:path';
+import { parseArgs } from 'node:util';
 import { build } from 'esbuild';
 import { exportedModules } from './exports.mjs';
 import { writeIfChanged } from './write-if-changed.mjs';
 
 // esbuild is a Go program that lives for a second. Without collecting garbage it needs a third less time.
 Object.assign(process.env, { GOGC: 'off', GOMEMLIMIT: '512MiB' });
+
+const { 'for-users': isForUsers, into = '.' } = parseArgs({
+  options: { 'for-users': { type: 'boolean' }, into: { type: 'string' } },
+}).values;
+
+/** package.json denies that any file has side effects, so esbuild would drop this one. */
+const keepMapStacks = {
+  name: 'keep map-stacks.ts',
+  setup: ({ onResolve }) =>
+    onResolve({ filter: /map-stacks\.ts$/ }, ({ path }) => ({
+      path: resolve(path),
+      sideEffects: true,
+    })),
+};
+/** For code that has a process or a thread to itself. A library must leave the stack traces of its host alone. */
+const mappedStacks = isForUsers
+  ? {}
+  : { inject: ['tools/map-stacks.ts'], plugins: [keepMapStacks] };
 
 const common = {
   bundle: true,
@@ -21,6 +43,8 @@ const common = {
   platform: 'node',
   target: 'node20',
   packages: 'external',
+  sourcemap: !isForUsers,
+  sourcesContent: false,
 };
 
 /** Files that share their common parts. */
@@ -47,8 +71,13 @@ const modules = {
 };
 
 const programs = [
-  { ...shared, entryPoints: ['src/programs/cli/index.ts'] },
-  { ...shared, entryPoints: ['src/engines/keeper/index.ts'], outbase: 'src/engines' },
+  { ...shared, ...mappedStacks, entryPoints: ['src/programs/cli/index.ts'] },
+  {
+    ...shared,
+    ...mappedStacks,
+    entryPoints: ['src/engines/keeper/index.ts'],
+    outbase: 'src/engines',
+  },
 ];
 
 const ownUrl = `const ownUrl = require('node:url').pathToFileURL(__filename).href;`;
@@ -60,6 +89,12 @@ const commonJs = {
   supported: { 'dynamic-import': false },
 };
 
+/** V8 measures no coverage in code from its cache, so a thread then loads its `bundle` like any other module. */
+function cachedWorkerBanner(bundle) {
+  const uncached = `if (process.env.NODE_V8_COVERAGE) return void (module.exports = require('./${bundle}'));`;
+  return { js: `'use strict';${ownUrl}${isForUsers ? '' : uncached}` };
+}
+
 /**
  * Each thread loads its code again, so each kind of thread has a separate build with only what it uses. They are
  * CommonJS, which spares every thread Node's loader for modules, and lets cached-worker.ts use V8's code cache.
@@ -70,12 +105,14 @@ const threads = [
   {
     entryPoints: ['src/node/storage/cached-worker.ts'],
     outfile: 'dist/app/storage/disk-worker.js',
-    banner: { js: `'use strict';${ownUrl}` },
+    banner: cachedWorkerBanner('disk.cjs'),
+    ...mappedStacks,
   },
   {
     entryPoints: ['src/node/runtime/cached-worker.ts'],
     outfile: 'dist/app/node/worker.js',
-    banner: { js: `'use strict';${ownUrl}` },
+    banner: cachedWorkerBanner('node.cjs'),
+    ...mappedStacks,
   },
 ].map((thread) => ({ ...commonJs, ...thread }));
 
@@ -119,6 +156,8 @@ const page = {
   target: ['es2022', 'safari16.4', 'ios16.4', 'chrome111', 'firefox121'],
   format: 'esm',
   minify: true,
+  // The script is served as part of the page, where no map would be found.
+  sourcemap: false,
   // `licensesIn` appends the licenses in full.
   legalComments: 'none',
   packages: 'bundle',
@@ -154,9 +193,11 @@ function licensesIn({ inputs }) {
 
 async function write(options) {
   const { outputFiles, metafile } = await build(options);
-  for (const { path, text } of outputFiles) {
+  for (const file of outputFiles) {
+    const { path, contents } = file;
     const isPageScript = options.platform === 'browser' && path.endsWith('.js');
-    writeIfChanged(path, isPageScript ? text + licensesIn(metafile) : text);
+    const target = join(into, relative('.', path));
+    writeIfChanged(target, isPageScript ? file.text + licensesIn(metafile) : contents);
   }
 }
 
@@ -165,4 +206,4 @@ await Promise.all(
 );
 // The threads are CommonJS, but keep the names ending in .js under which programs find them.
 for (const folder of ['node', 'storage'])
-  writeIfChanged(`dist/app/${folder}/package.json`, '{ "type": "commonjs" }\n');
+  writeIfChanged(join(into, 'dist/app', folder, 'package.json'), '{ "type": "commonjs" }\n');

@@ -16,13 +16,15 @@ const manifest = JSON.parse(readFileSync('package.json', 'utf8'));
 const isTemporaryClone = env._PACOTE_NO_PREPARE_ !== undefined;
 
 /** The build tools are missing after `--omit=dev`, under NODE_ENV=production, and in a global install from git. */
-function build({ withTypes }) {
+function build({ isForUsers }) {
   const quietly = '--ignore-scripts --no-save --no-audit --no-fund';
   const hasTools = existsSync('node_modules/esbuild');
   if (!hasTools) npm(`install --include=dev --include=optional ${quietly}`);
   // In processes of their own, because Windows cannot delete the tools while they run.
-  for (const script of ['tools/bundle.mjs', ...(withTypes ? ['tools/declarations.mjs'] : [])])
-    execFileSync(process.execPath, [script], { stdio: 'inherit' });
+  const steps = isForUsers
+    ? [['tools/bundle.mjs', '--for-users'], ['tools/declarations.mjs']]
+    : [['tools/bundle.mjs']];
+  for (const step of steps) execFileSync(process.execPath, step, { stdio: 'inherit' });
   if (!hasTools && !isTemporaryClone) npm(`prune --omit=dev ${quietly}`);
 }
 
@@ -59,13 +61,13 @@ function prepare() {
   // npm prepares a git URL twice, a clone again for each `npx` in it, and anything after `prepack`.
   const isRepeated = isDependency || env.npm_command === 'pack';
   const lastFile = isOnlyRun ? 'dist/app/library/index.cjs' : 'dist/app/library/index.d.cts';
-  if (!isRepeated || !existsSync(lastFile)) build({ withTypes: !isOnlyRun });
+  if (!isRepeated || !existsSync(lastFile)) build({ isForUsers: !isOnlyRun });
 }
 
 /** Earlier builds have left chunks that nothing loads. */
 async function prepack() {
   await rm('dist/app', { recursive: true, force: true });
-  build({ withTypes: true });
+  build({ isForUsers: true });
 }
 
 await { prepare, prepack }[process.argv[2]]();

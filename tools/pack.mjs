@@ -1,8 +1,9 @@
 /**
- * Writes the tarball for users, from what is built: `npm run pack -- [folder]`, for which npm first runs `prepack`. It
- * packs a copy, whose package.json lacks what only an install from git needs. docs/internals/design.md says why.
+ * Writes the tarball for users: `npm run pack -- [folder]`, for which npm first runs `prepack`. It packs a copy, whose
+ * package.json lacks what only an install from git needs. docs/internals/design.md says why.
  */
 
+import { execFileSync } from 'node:child_process';
 import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
@@ -21,7 +22,10 @@ function pack(flags, cwd) {
 mkdirSync(destination, { recursive: true });
 const staging = mkdtempSync(join('dist', 'package-'));
 try {
+  // The tests pack without `prepack`, while dist/app has the build for a clone. So only its declarations are copied.
+  execFileSync(process.execPath, ['tools/bundle.mjs', '--for-users', '--into', staging]);
   for (const { path } of pack('--dry-run').files) {
+    if (path.startsWith('dist/app/') && !/\.d\.c?ts$/.test(path)) continue;
     mkdirSync(dirname(join(staging, path)), { recursive: true });
     copyFileSync(path, join(staging, path));
   }

@@ -1,9 +1,8 @@
 /** Names the functions of V8's profiles by their place in the source. */
 
-import { existsSync, readFileSync } from 'node:fs';
-import { SourceMap } from 'node:module';
-import { isAbsolute, relative } from 'node:path';
+import { dirname, isAbsolute, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { sourceMapOf } from '../source-places.js';
 
 /** As in a profile of V8: lines and columns count from 0. */
 export interface CallFrame {
@@ -14,7 +13,6 @@ export interface CallFrame {
 }
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
-const sourceMaps = new Map<string, SourceMap | null>();
 
 /** Returns the file and line, such as `src/core/raft/log.ts:12`; an empty text for native code. */
 export function placeOf({ url, lineNumber, columnNumber }: CallFrame): string {
@@ -24,7 +22,7 @@ export function placeOf({ url, lineNumber, columnNumber }: CallFrame): string {
   const file = isFile ? fileURLToPath(url) : url;
   const place = sourceMapOf(file)?.findEntry(lineNumber, columnNumber);
   const source = place && 'originalSource' in place ? place.originalSource : null;
-  const path = relative(root, source ? fileURLToPath(new URL(source, url)) : file);
+  const path = relative(root, source ? join(dirname(file), source) : file);
   const line = source && place && 'originalLine' in place ? place.originalLine : lineNumber;
   return `${path}:${line + 1}`;
 }
@@ -37,13 +35,4 @@ export function partOf(frame: CallFrame): string {
   if (place.startsWith('node:')) return "Node's modules";
   if (place.startsWith('test/')) return 'the profile itself';
   return /(?:src\/\w+|node_modules)\/[\w-]+/.exec(place)?.[0] ?? place;
-}
-
-function sourceMapOf(file: string): SourceMap | null {
-  const known = sourceMaps.get(file);
-  if (known !== undefined) return known;
-  const path = `${file}.map`;
-  const map = existsSync(path) ? new SourceMap(JSON.parse(readFileSync(path, 'utf8'))) : null;
-  sourceMaps.set(file, map);
-  return map;
 }

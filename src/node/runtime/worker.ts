@@ -3,6 +3,7 @@
  * in the main thread instead (programs/cli/leto).
  */
 
+import { debuglog } from 'node:util';
 import { type MessagePort, threadId } from 'node:worker_threads';
 import { toErrorData } from '../../core/base/index.js';
 import {
@@ -55,6 +56,8 @@ export async function runNode(task: NodeTask): Promise<void> {
     logForwarder.forwardEvents(message);
   };
   const crash = (error: unknown) => {
+    // Only the code and the message reach the supervisor. `NODE_DEBUG=leto` prints the stack.
+    debuglog('leto')('%s crashed: %O', settings.id, error);
     logForwarder.flush();
     post({ type: 'ended', error: toErrorData(error) });
     process.exit(1);
