@@ -22,20 +22,25 @@ test('a node that lacks a committed entry is not elected (3.6.1)', () => {
 });
 
 test('an elected leader holds every committed entry (3.6.3)', () => {
-  for (const crashed of [n1, n2, n3, n4, n5]) {
+  const ids = [n1, n2, n3, n4, n5];
+  for (const crashed of ids) {
     const cluster = clusterOf(5);
     cluster.elect(crashed);
-    cluster.isolate(n5, n4);
-    cluster.advance(200);
-    const leader = cluster.inRole('leader').find(({ id }) => id !== n4 && id !== n5);
-    leader?.raft.propose('committed');
+    // Only a bare majority gets the entry, so two of the four survivors lack it.
+    cluster.isolate(...ids.filter((id) => id !== crashed).slice(-2));
+    const old = cluster.member(crashed);
+    old.raft.propose('committed');
     cluster.advance(100);
+    assert.deepEqual(
+      old.committed.map(({ index }) => index),
+      [1, 2],
+    );
     cluster.heal();
     cluster.isolate(crashed);
     cluster.advance(3000);
-    const { log } = cluster.leader.state;
-    const committed = leader?.committed ?? [];
-    for (const { index, term } of committed) assert.equal(log.termAt(index), term);
+    const { id, state } = cluster.leader;
+    assert.notEqual(id, crashed);
+    for (const { index, term } of old.committed) assert.equal(state.log.termAt(index), term);
   }
 });
 
