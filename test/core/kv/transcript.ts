@@ -10,6 +10,7 @@ import {
   hasRightArity,
   StateMachine,
 } from '../../../src/core/kv/index.js';
+import { assertGolden } from '../../helpers/golden.js';
 
 /** Log time 0 and no session. */
 export const plain: CommandMetadata = { logTimeMs: 0, session: null };
@@ -95,7 +96,9 @@ export function play(transcript: string): void {
     passTime(machine, Number(line.slice(2)));
     return [line];
   });
-  assert.deepEqual(actual, expected);
+  const advice =
+    'If the new reply is right, edit the transcript in the test. A change to what a write does also needs a new rule set.';
+  assertGolden(actual, expected, advice);
 }
 
 function wordsOf(line: string): string[] {

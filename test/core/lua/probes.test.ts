@@ -1,5 +1,5 @@
-import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { assertGolden } from '../../helpers/golden.js';
 import { MachinePeer } from '../../product/redis/peers.js';
 import { probeFiles, readProbes, showTree } from './probes.js';
 
@@ -8,7 +8,8 @@ for (const file of probeFiles) {
     const machine = new MachinePeer();
     for (const { words, reply } of readProbes(file)) {
       machine.reset('7.0.15');
-      assert.equal(showTree(machine.ask(words, 2)), reply, words[1]);
+      const advice = `The expected reply is that of Redis itself, so fix the code. The script:\n${words[1]}`;
+      assertGolden(showTree(machine.ask(words, 2)), reply, advice);
     }
   });
 }

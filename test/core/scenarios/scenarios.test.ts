@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { test } from 'node:test';
+import { acceptWith, assertGolden } from '../../helpers/golden.js';
 import { replay } from './transcript.js';
 
 const folder = new URL('../../../../test/core/scenarios/', import.meta.url);
@@ -19,7 +20,8 @@ for (const name of names) {
 
   test(`${name}: ${title.replace(/^# /, '')}`, () => {
     const played = replay(transcript);
+    if (played === transcript) return;
     if (process.env.UPDATE_SCENARIOS === '1') writeFileSync(file, played);
-    else assert.equal(played, transcript, 'README.md tells how to update a transcript');
+    else assertGolden(played, transcript, acceptWith('UPDATE_SCENARIOS=1 npm test -- scenarios'));
   });
 }

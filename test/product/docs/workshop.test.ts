@@ -9,6 +9,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { findLesson } from '../../../src/programs/cli/cluster/lesson/lesson-files.js';
 import type { Step } from '../../../src/screens/lesson/lesson.js';
+import { acceptWith, assertGolden } from '../../helpers/golden.js';
 import { root } from '../style/source-files.js';
 
 const columns = 116;
@@ -28,7 +29,7 @@ for (const [file, print] of Object.entries(printers)) {
       return `${begin}\n${print(findLesson(name).steps)}\n${end}`;
     });
     if (process.env.UPDATE_WORKSHOP === '1') writeFileSync(path, printed);
-    else assert.equal(text, printed, 'run this test with UPDATE_WORKSHOP=1');
+    else assertGolden(printed, text, acceptWith('UPDATE_WORKSHOP=1 npm test -- docs/workshop'));
   });
 }
 

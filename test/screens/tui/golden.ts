@@ -1,9 +1,8 @@
 /** Compares screens with the files in test/screens/tui/goldens. */
 
-import assert from 'node:assert/strict';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { acceptWith, assertGolden } from '../../helpers/golden.js';
 
-/** Set UPDATE_GOLDENS=1 to rewrite the goldens, and review the diff. */
 const isUpdating = process.env.UPDATE_GOLDENS === '1';
 
 const folder = new URL('../../../../test/screens/tui/goldens/', import.meta.url);
@@ -11,6 +10,9 @@ const folder = new URL('../../../../test/screens/tui/goldens/', import.meta.url)
 /** Asserts that `screen` equals the golden of that name. */
 export function checkGolden(name: string, screen: string): void {
   const file = new URL(`${name}.txt`, folder);
+  const golden = existsSync(file) ? readFileSync(file, 'utf8') : '';
+  if (golden === `${screen}\n`) return;
+  const advice = `The screen differs from goldens/${name}.txt. ${acceptWith('UPDATE_GOLDENS=1 npm test -- tui')}`;
   if (isUpdating) writeFileSync(file, `${screen}\n`);
-  assert.equal(`${screen}\n`, readFileSync(file, 'utf8'), `${name} differs from its golden`);
+  else assertGolden(`${screen}\n`, golden, advice);
 }

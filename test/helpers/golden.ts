@@ -1,0 +1,17 @@
+/** Compares output with a recorded copy, a golden. A failure shows the difference and says what to do about it. */
+
+import assert from 'node:assert/strict';
+
+/** Asserts that `actual` deeply equals `golden`. Passing `advice` to `assert` itself would hide the difference. */
+export function assertGolden<T>(actual: T, golden: T, advice: string): void {
+  try {
+    assert.deepEqual(actual, golden);
+  } catch (error) {
+    assert.fail(`${(error as Error).message.trimEnd()}\n\n${advice}`);
+  }
+}
+
+/** Returns the advice for a golden that `command` rewrites. */
+export function acceptWith(command: string): string {
+  return `If the change is intended, run this and review the diff: ${command}`;
+}
