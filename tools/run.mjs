@@ -2,10 +2,13 @@
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { constants } from 'node:os';
+import { nextChange } from './next-change.mjs';
 
 // A step is a script for Node with its arguments. The last step of a tool also gets the user's.
 const build = ['tools/transpile.mjs', 'tools/bundle.mjs'];
 const buildWithTestPackages = [...build, 'tools/install.mjs test'];
+const usageExitCode = 2;
 const vitepress = 'tools/site/node_modules/vitepress/bin/vitepress.js';
 
 /** These have an npm script of the same name. */
@@ -94,12 +97,12 @@ function usage() {
   return `Usage: npm run tool -- <name> [arguments]\n\n${lines.join('\n')}\n`;
 }
 
-async function runSteps(steps, args) {
+/** Resolves with the exit code. `signal` ends the step that runs, with the process signal that is its reason. */
+async function runSteps(steps, args, signal) {
   let child;
-  // The terminal sends Ctrl-C to the tool too, which needs time to clean up.
-  process.on('SIGINT', () => {});
-  for (const signal of ['SIGTERM', 'SIGHUP']) process.on(signal, () => child.kill(signal));
+  signal.addEventListener('abort', () => child.kill(signal.reason));
   for (const step of steps) {
+    if (signal.aborted) return 1;
     const words = [...step.split(' '), ...(step === steps.at(-1) ? args : [])];
     child = spawn(process.execPath, words, { stdio: 'inherit' });
     const [code] = await once(child, 'exit');
@@ -108,12 +111,47 @@ async function runSteps(steps, args) {
   return 0;
 }
 
+function runOnce(steps, args) {
+  const run = new AbortController();
+  // The terminal sends Ctrl-C to the tool too, which needs time to clean up.
+  process.on('SIGINT', () => {});
+  for (const signal of ['SIGTERM', 'SIGHUP']) process.on(signal, () => run.abort(signal));
+  return runSteps(steps, args, run.signal);
+}
+
+/** Starts over after each change, also in the middle of a run, until a signal comes or the arguments are refused. */
+async function runWatching(steps, args) {
+  let run;
+  let exitCode;
+  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'])
+    process.on(signal, () => {
+      exitCode = 128 + constants.signals[signal];
+      run.abort(signal);
+    });
+  while (exitCode === undefined) {
+    run = new AbortController();
+    const changed = nextChange(run.signal).then((file) => {
+      if (file) process.stdout.write(`\n${file} has changed.\n`);
+      run.abort('SIGTERM');
+    });
+    if ((await runSteps(steps, args, run.signal)) === usageExitCode) {
+      exitCode = usageExitCode;
+      run.abort();
+    }
+    if (!run.signal.aborted) process.stdout.write('Waiting for changes. Ctrl-C ends this.\n');
+    await changed;
+  }
+  return exitCode;
+}
+
 const [name, ...args] = process.argv.slice(2);
 if (name === undefined || name === '--help') {
   process.stdout.write(usage());
 } else if (Object.hasOwn(scripts, name) || Object.hasOwn(tools, name)) {
-  process.exitCode = await runSteps(scripts[name] ?? tools[name].steps, args);
+  const isWatching = name === 'test' && args.includes('--watch') && !args.includes('--help');
+  const run = isWatching ? runWatching : runOnce;
+  process.exitCode = await run(scripts[name] ?? tools[name].steps, args);
 } else {
   process.stderr.write(`There is no tool "${name}".\n${usage()}`);
-  process.exitCode = 2;
+  process.exitCode = usageExitCode;
 }

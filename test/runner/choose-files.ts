@@ -11,7 +11,7 @@ import { filesIn } from '../product/style/source-files.js';
 /** A file's name says its tier: `a.test.ts`, `a.slow.test.ts` or `a.nightly.test.ts`. */
 export const tiers = ['quick', 'slow', 'nightly'] as const;
 
-type Tier = (typeof tiers)[number];
+export type Tier = (typeof tiers)[number];
 
 /** These folders use no sockets, threads or files. */
 const pureFolders = [

@@ -2,7 +2,7 @@
 
 import { test } from 'node:test';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { type Message, nextFileTitle } from './reporter.js';
+import { loadTitle, type Message, nextFileTitle } from './reporter.js';
 
 const lifeline = new URL('../../../test/runner/lifeline.cjs', import.meta.url);
 await import(lifeline.href);
@@ -15,6 +15,10 @@ for (const [at, file] of process.argv.slice(2).entries()) {
   try {
     await import(pathToFileURL(file).href);
   } catch (error) {
-    await test('the file loads', () => Promise.reject(error));
+    // A filter may leave out the test, but not the exit code.
+    process.exitCode = 1;
+    await test(loadTitle, { only: process.execArgv.includes('--test-only') }, () =>
+      Promise.reject(error),
+    );
   }
 }

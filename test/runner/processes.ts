@@ -3,6 +3,7 @@
 import { type ChildProcess, type SpawnOptions, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { resolve } from 'node:path';
+import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { computes } from './choose-files.js';
 import { FileRun, type Report } from './report.js';
@@ -25,10 +26,15 @@ const lastOutputMsMax = 2000;
 const running = new Set<ChildProcess>();
 
 export interface FileRules {
-  /** A file that takes longer counts as hanging. */
-  readonly msMax: number;
+  /** A file that takes longer counts as hanging; null if it may take any time. */
+  readonly msMax: number | null;
   /** Why no test may be skipped; null if one may. */
   readonly skipIsFailure: string | null;
+  /** True if `nodeFlags` may leave out all tests of a file. */
+  readonly isFiltered?: boolean;
+  readonly nodeFlags?: readonly string[];
+  /** Variables to set besides those of this process. */
+  readonly env?: NodeJS.ProcessEnv;
 }
 
 /** Runs test files in one process. If it dies, the files that had not begun get a new one. */
@@ -40,41 +46,42 @@ export async function runFiles(files: string[], rules: FileRules, report: Report
     runs.push(next);
     return next;
   };
-  const compiled = files.map((file) => resolve('dist/test', file.replace(/ts$/, 'js')));
-  const flags = [`--test-reporter=${reporter}`, ...(files.every(computes) ? fastHeapFlags : [])];
-  const child = start(process.execPath, [...flags, entry, ...compiled], {
-    stdio: ['ignore', 'pipe', 'pipe', 'ipc'],
-    env: testEnvironment(),
-  });
+  const finish = () => {
+    if (run.results.length === 0 && !rules.isFiltered) run.fail('the file has tests', 'none ran');
+    run.finish();
+  };
+  const child = startTests(files, rules);
   let run = begin();
   let imported = 0;
   let lastTest = 'none';
   let isComplete = false;
-  const timer = setTimeout(() => {
-    run.fail('the file ends', `it hangs after ${rules.msMax / 1000} s; last begun: ${lastTest}`);
+  const printOutput = (line: string) => report.printOutput(`test/${files[imported]}`, line);
+  const endHanging = (ms: number) => {
+    run.fail('the file ends', `it hangs after ${ms / 1000} s; last begun: ${lastTest}`);
     kill(child);
-  }, rules.msMax);
+  };
+  const timer = rules.msMax === null ? undefined : setTimeout(endHanging, rules.msMax, rules.msMax);
   child.on('message', (message: Message) => {
     if (message.type === 'began') lastTest = message.title;
-    else if (message.type === 'note') run.addOutput(`${message.text}\n`);
+    else if (message.type === 'note') printOutput(message.text);
     else if (message.type === 'importing') imported = message.at;
     else if (message.type === 'retry') report.addRetry(`test/${files[imported]}`, message.reason);
     else if (message.type === 'complete') isComplete = true;
     else if (message.type !== 'next-file') run.add(message);
     else {
-      run.finish();
+      finish();
       run = begin();
-      timer.refresh();
+      timer?.refresh();
     }
   });
-  const failure = await ended(child, (text) => run.addOutput(text));
+  const failure = await ended(child, printOutput);
   clearTimeout(timer);
   if (!run.hasFailed && !isComplete)
     run.fail('the file runs to its end', failure ?? 'it exits early, or has no tests');
   // The exit code is 1 after any failed test of the process, also one of an earlier file.
   else if (failure !== null && !runs.some(({ hasFailed }) => hasFailed))
     run.fail('the file ends well', failure);
-  run.finish();
+  finish();
   if (waiting.length > 0) await runFiles(waiting, rules, report);
 }
 
@@ -82,7 +89,7 @@ export async function runFiles(files: string[], rules: FileRules, report: Report
 export async function runScript(line: string, report: Report): Promise<void> {
   const run = new FileRun(report, line, null);
   const child = start(process.execPath, line.split(' '), { stdio: ['ignore', 'pipe', 'pipe'] });
-  const failure = await ended(child, (text) => run.addOutput(text));
+  const failure = await ended(child, (text) => report.printOutput(line, text));
   if (failure === null) run.add({ type: 'passed', title: line });
   else run.fail(line, failure);
   run.finish();
@@ -92,14 +99,24 @@ export function killAll(): void {
   for (const child of running) kill(child);
 }
 
-function testEnvironment(): NodeJS.ProcessEnv {
-  return {
-    ...process.env,
-    // Reaches the processes that the tests start, too.
-    NODE_OPTIONS: '--disable-warning=ExperimentalWarning',
-    NODE_TEST_CONTEXT: undefined,
-    TEST_OWNER_PID: String(process.pid),
-  };
+function startTests(files: readonly string[], rules: FileRules): ChildProcess {
+  const compiled = files.map((file) => resolve('dist/test', file.replace(/ts$/, 'js')));
+  const flags = [
+    `--test-reporter=${reporter}`,
+    ...(files.every(computes) ? fastHeapFlags : []),
+    ...(rules.nodeFlags ?? []),
+  ];
+  const env = { ...process.env, ...rules.env };
+  return start(process.execPath, [...flags, entry, ...compiled], {
+    stdio: ['ignore', 'pipe', 'pipe', 'ipc'],
+    env: {
+      ...env,
+      // Reaches the processes that the tests start, too.
+      NODE_OPTIONS: `${env.NODE_OPTIONS ?? ''} --disable-warning=ExperimentalWarning`.trim(),
+      NODE_TEST_CONTEXT: undefined,
+      TEST_OWNER_PID: String(process.pid),
+    },
+  });
 }
 
 /** Starts a process in a group of its own, so that one signal reaches all that it starts. */
@@ -110,9 +127,10 @@ function start(command: string, args: readonly string[], options: SpawnOptions):
 }
 
 /** Resolves with what was wrong with the end of a process, or with null. */
-async function ended(child: ChildProcess, onOutput: (text: string) => void) {
+async function ended(child: ChildProcess, onLine: (line: string) => void) {
   const pipes = [child.stdout, child.stderr];
-  for (const pipe of pipes) pipe?.setEncoding('utf8').on('data', onOutput);
+  for (const input of pipes)
+    if (input) createInterface({ input, crlfDelay: Number.POSITIVE_INFINITY }).on('line', onLine);
   child.once('exit', () => {
     if (!isWindows) kill(child);
     running.delete(child);

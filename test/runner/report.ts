@@ -1,10 +1,15 @@
-/** What the runner prints: failures at once, a line for each finished file, and a summary. */
+/** What the runner prints: failures and the tests' output immediately, a line for each finished file, and a summary. */
 
+import { withSourcePlaces } from '../../tools/source-places.js';
 import type { Result } from './reporter.js';
 
-/** How many characters of a file's output are kept, to be shown if it fails. */
-const outputCharsMax = 20_000;
 const slowestCount = 10;
+
+/** These tests hold what a release has published or stored. The report of the surface gives its own advice. */
+const frozenTests =
+  /^test\/(product\/releases\/(?!surface)|node\/storage\/upgrade\.|product\/e2e\/(versions|converted-files)\.)/;
+const frozenAdvice =
+  'Users rely on what a release has published or stored. Fix the code, and never rewrite the fixtures of a release.';
 
 /** The run of one test file, or of one script. */
 export class FileRun {
@@ -13,7 +18,6 @@ export class FileRun {
   readonly #report: Report;
   readonly #skipIsFailure: string | null;
   readonly #beginMs = performance.now();
-  #output = '';
   seconds = 0;
 
   /** `skipIsFailure` says why no test of this file may be skipped; null if one may. */
@@ -27,18 +31,17 @@ export class FileRun {
     return this.results.some(({ type }) => type === 'failed');
   }
 
-  addOutput(text: string): void {
-    this.#output = (this.#output + text).slice(-outputCharsMax);
-  }
-
   add(result: Result): void {
     if (result.type === 'skipped' && this.#skipIsFailure !== null) {
       this.fail(result.title, `skipped (${result.reason}), but ${this.#skipIsFailure}`);
       return;
     }
     this.results.push(result);
-    if (result.type === 'failed')
-      this.#report.print(`\nFAILED ${result.title}\n  in ${this.name}\n${result.reason}\n`);
+    if (result.type !== 'failed') return;
+    const advice = frozenTests.test(this.name) ? `\n${frozenAdvice}\n` : '';
+    this.#report.print(
+      `\nFAILED ${result.title}\n  in ${this.name}\n${withSourcePlaces(result.reason)}\n${advice}`,
+    );
   }
 
   fail(title: string, reason: string): void {
@@ -47,32 +50,52 @@ export class FileRun {
 
   finish(): void {
     this.seconds = (performance.now() - this.#beginMs) / 1000;
-    if (this.results.length === 0) this.fail('the file has tests', 'none ran');
-    if (this.hasFailed && this.#output.trim() !== '')
-      this.#report.print(`printed by ${this.name}:\n${this.#output.trimEnd()}\n`);
     this.#report.add(this);
   }
 }
 
 export class Report {
-  readonly print: (line: string) => void;
+  readonly #print: (line: string) => void;
   readonly #total: number;
   readonly #runs: FileRun[] = [];
   /** The reason and the file for each time that a test tried something again. */
   readonly #retries: string[] = [];
   readonly #beginMs = performance.now();
+  /** The file or script whose output was printed last, if nothing has followed it. */
+  #lastWriter: string | null = null;
 
   constructor(total: number, print: (line: string) => void) {
     this.#total = total;
-    this.print = print;
+    this.#print = print;
   }
 
   get hasFailed(): boolean {
     return this.#runs.some((run) => run.hasFailed);
   }
 
+  /** True if no test has passed, failed or been skipped. */
+  get isEmpty(): boolean {
+    return this.#runs.every(
+      ({ name, results }) => !name.startsWith('test/') || results.length === 0,
+    );
+  }
+
+  print(line: string): void {
+    this.#lastWriter = null;
+    this.#print(line);
+  }
+
+  /** Prints a line that a file or a script has written, under its name: several of them run concurrently. */
+  printOutput(writer: string, line: string): void {
+    if (writer !== this.#lastWriter) this.#print(`printed by ${writer}:`);
+    this.#print(withSourcePlaces(line));
+    this.#lastWriter = writer;
+  }
+
   add(run: FileRun): void {
     this.#runs.push(run);
+    // A filter has left out all its tests.
+    if (run.results.length === 0) return;
     const place = `${this.#runs.length}`.padStart(`${this.#total}`.length);
     const counts = countsOf(run.results).filter((text) => !text.startsWith('0 '));
     const verdict = run.hasFailed ? 'FAIL' : 'ok  ';
@@ -84,7 +107,10 @@ export class Report {
   }
 
   printSummary(): void {
-    const slowest = this.#runs.toSorted((a, b) => b.seconds - a.seconds).slice(0, slowestCount);
+    const slowest = this.#runs
+      .filter(({ results }) => results.length > 0)
+      .sort((a, b) => b.seconds - a.seconds)
+      .slice(0, slowestCount);
     const seconds = (performance.now() - this.#beginMs) / 1000;
     this.print(`\n${seconds.toFixed(1)} s in all. The slowest:`);
     for (const run of slowest) this.print(timeAndName(run));

@@ -1,10 +1,6 @@
 /** The reporter in the process of a test file. It prints nothing: it sends the results to the runner. */
 
-import { existsSync, readFileSync } from 'node:fs';
-import { SourceMap, type SourceMapping } from 'node:module';
-import { dirname, join } from 'node:path';
 import type { TestEvent } from 'node:test/reporters';
-import { fileURLToPath } from 'node:url';
 import { inspect } from 'node:util';
 
 export type Result =
@@ -23,6 +19,11 @@ export type Message =
 
 /** An empty test with this title stands between the files that share a process. */
 export const nextFileTitle = '(next file)';
+/** A test with this title fails in place of a file that throws while it loads. */
+export const loadTitle = 'the file loads';
+
+/** Node 20 reports the tests that a filter leaves out as skipped, for these reasons. Later versions omit them. */
+const filterReasons: unknown[] = ['test name does not match pattern', "'only' option not set"];
 
 // biome-ignore lint/correctness/useYield: a reporter is a generator, even if it prints nothing
 export default async function* reporter(events: AsyncIterable<TestEvent>): AsyncGenerator<string> {
@@ -41,6 +42,7 @@ function messageOf(event: TestEvent): Message | null {
   if (event.type !== 'test:pass' && event.type !== 'test:fail') return null;
   const { name: title, skip, todo, details } = event.data;
   if (title === nextFileTitle) return { type: 'next-file' };
+  if (filterReasons.includes(skip)) return null;
   const excuse = skip ?? todo ?? false;
   if (excuse !== false) return { type: 'skipped', title, reason: reasonOf(excuse) };
   if (event.type === 'test:pass')
@@ -56,19 +58,6 @@ function reasonOf(excuse: string | true): string {
 
 function describe(cause: unknown): string {
   if (!(cause instanceof Error)) return typeof cause === 'string' ? cause : inspect(cause);
-  const text = (cause.stack ?? cause.message)
-    .replace(/\n +at .*\bnode:.*/g, '')
-    .replace(/(file:\/\/\S+\.js):(\d+):(\d+)/g, placeInSource);
+  const text = (cause.stack ?? cause.message).replace(/\n +at .*\bnode:.*/g, '');
   return cause.cause === undefined ? text : `${text}\ncaused by ${describe(cause.cause)}`;
-}
-
-/** Maps a place in a stack. `--enable-source-maps` would read every map in every run. */
-function placeInSource(place: string, url: string, line: string, column: string): string {
-  const file = `${fileURLToPath(url)}.map`;
-  if (!existsSync(file)) return place;
-  const map = new SourceMap(JSON.parse(readFileSync(file, 'utf8')));
-  const entry: Partial<SourceMapping> = map.findEntry(Number(line) - 1, Number(column) - 1);
-  const { originalSource, originalLine = 0, originalColumn = 0 } = entry;
-  if (!originalSource) return place;
-  return `${join(dirname(file), originalSource)}:${originalLine + 1}:${originalColumn + 1}`;
 }

@@ -1,22 +1,11 @@
-/**
- * The test runner, for the project in the current folder.
- *
- *     run-tests.js                    the quick tier: `npm test`
- *     run-tests.js --slow --nightly   these tiers instead: `npm run test:all`
- *     run-tests.js --pure             only the folders that use no sockets, threads or files
- *     run-tests.js raft e2e/http      only these groups, folders and files
- */
+/** The test runner, for the project in the current folder. `npm test -- --help` lists its options. */
 
+import { spawnSync } from 'node:child_process';
+import { rm } from 'node:fs/promises';
 import { availableParallelism, constants } from 'node:os';
-import {
-  allFiles,
-  chooseFiles,
-  groupsOf,
-  isPure,
-  tierOf,
-  tiers,
-  UnknownName,
-} from './choose-files.js';
+import { resolve } from 'node:path';
+import { allFiles, chooseFiles, groupsOf, isPure, tierOf, UnknownName } from './choose-files.js';
+import { type Options, parseOptions } from './options.js';
 import { type FileRules, killAll, runFiles, runScript } from './processes.js';
 import { Report } from './report.js';
 
@@ -36,6 +25,9 @@ const preparations: Readonly<Record<string, RegExp>> = {
 /** These run last, one at a time: they blame every election on the product, and other tests can hold up a leader. */
 const filesAlone = ['product/e2e/long-commands.slow.test.ts'];
 
+/** Where each process and thread leaves V8's counts. */
+const rawCoverage = 'coverage/raw';
+
 const quickRules: FileRules = {
   msMax: 600_000,
   skipIsFailure: '`npm test` skips nothing: move the test to a file that ends in .slow.test.ts',
@@ -50,37 +42,64 @@ for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const)
   process.on(signal, () => process.exit(128 + constants.signals[signal]));
 
 try {
-  process.exitCode = await runTests(process.argv.slice(2));
+  process.exitCode = await runTests(parseOptions(process.argv.slice(2)));
 } catch (error) {
   if (!(error instanceof UnknownName)) throw error;
   process.stderr.write(`${error.message}\n`);
   process.exitCode = 2;
 }
 
-async function runTests(args: readonly string[]): Promise<number> {
-  const flags = [...tiers, 'pure'].map((word) => `--${word}`);
-  const names = args.filter((arg) => !flags.includes(arg));
-  const wanted = tiers.filter((tier) => args.includes(`--${tier}`));
-  const chosen = chooseFiles(allFiles(), names, wanted.length > 0 ? wanted : ['quick']);
-  const files = args.includes('--pure') ? chosen.filter(isPure) : chosen;
+async function runTests(options: Options): Promise<number> {
+  const chosen = chooseFiles(allFiles(), options.names, options.tiers);
+  const files = options.isPure ? chosen.filter(isPure) : chosen;
   const scripts = preparationsOf(files);
+  if (options.hasCoverage) scripts.push('tools/install.mjs tools/coverage');
   const report = new Report(files.length + scripts.length, print);
 
   await Promise.all(scripts.map((line) => runScript(line, report)));
-  if (!report.hasFailed) await runGroups(files, report);
+  if (options.hasCoverage) await rm('coverage', { recursive: true, force: true });
+  const isPrepared = !report.hasFailed;
+  if (isPrepared) await runGroups(files, options, report);
+  if (isPrepared && report.isEmpty) {
+    process.stderr.write(
+      `no test matches, in ${files.length} chosen ${files.length === 1 ? 'file' : 'files'}\n`,
+    );
+    return 1;
+  }
   report.printSummary();
-  return report.hasFailed ? 1 : 0;
+  const isReported = !isPrepared || !options.hasCoverage || reportCoverage();
+  return report.hasFailed || !isReported ? 1 : 0;
 }
 
-async function runGroups(files: readonly string[], report: Report): Promise<void> {
-  const run = (group: string[]) =>
-    runFiles(group, tierOf(group[0] ?? '') === 'quick' ? quickRules : slowRules, report);
-  const waiting = groupsOf(files.filter((file) => !filesAlone.includes(file)));
+async function runGroups(
+  files: readonly string[],
+  options: Options,
+  report: Report,
+): Promise<void> {
+  const run = (group: string[]) => runFiles(group, rulesOf(group[0] ?? '', options), report);
+  const others = files.filter((file) => !filesAlone.includes(file));
+  const waiting = options.sharesProcesses ? groupsOf(others) : others.map((file) => [file]);
   const work = async () => {
     for (let group = waiting.shift(); group; group = waiting.shift()) await run(group);
   };
-  await Promise.all(Array.from({ length: jobsAtOnce }, work));
+  await Promise.all(Array.from({ length: options.debugging ? 1 : jobsAtOnce }, work));
   for (const file of files.filter((name) => filesAlone.includes(name))) await run([file]);
+}
+
+function rulesOf(file: string, { filterFlags, debugging, hasCoverage }: Options): FileRules {
+  return {
+    ...(tierOf(file) === 'quick' ? quickRules : slowRules),
+    ...(debugging && { msMax: null }),
+    isFiltered: filterFlags.length > 0,
+    nodeFlags: [...filterFlags, ...(debugging?.nodeFlags ?? [])],
+    env: { ...debugging?.env, ...(hasCoverage && { NODE_V8_COVERAGE: resolve(rawCoverage) }) },
+  };
+}
+
+/** Returns false if that fails. */
+function reportCoverage(): boolean {
+  const args = ['tools/coverage/report.mjs', rawCoverage];
+  return spawnSync(process.execPath, args, { stdio: 'inherit' }).status === 0;
 }
 
 function preparationsOf(files: readonly string[]): string[] {

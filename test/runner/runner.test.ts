@@ -1,44 +1,14 @@
 /** The test runner, on small projects of its own. */
 
 import assert from 'node:assert/strict';
-import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdirSync, writeFileSync } from 'node:fs';
 import { type AddressInfo, createServer, type Socket } from 'node:net';
-import { dirname, join } from 'node:path';
-import { type TestContext, test } from 'node:test';
-import { fileURLToPath } from 'node:url';
-import { endWithTest, temporaryFolder } from '../helpers/resources.js';
+import { test } from 'node:test';
+import { endWithTest } from '../helpers/resources.js';
 import { chooseFiles } from './choose-files.js';
 import { runFiles } from './processes.js';
 import { Report } from './report.js';
-
-const runner = fileURLToPath(new URL('run-tests.js', import.meta.url));
-const passes = "test('passes', () => {});";
-
-/** Writes a project with these test files, whose code may use `test` and `describe`, and this script for installing. */
-function project(t: TestContext, files: Record<string, string>, install = ''): string {
-  const folder = temporaryFolder(t);
-  const write = (path: string, text: string) => {
-    mkdirSync(dirname(join(folder, path)), { recursive: true });
-    writeFileSync(join(folder, path), text);
-  };
-  write('package.json', JSON.stringify({ type: 'module' }));
-  write('tools/install.mjs', install);
-  for (const [name, code] of Object.entries(files)) {
-    write(`test/${name}.test.ts`, '');
-    write(`dist/test/${name}.test.js`, `import { describe, test } from 'node:test';\n${code}`);
-  }
-  return folder;
-}
-
-function start(t: TestContext, cwd: string, args: string[] = [], CI = '') {
-  const env = { ...process.env, CI };
-  const child = endWithTest(t, spawn(process.execPath, [runner, ...args], { cwd, env }));
-  let output = '';
-  for (const pipe of [child.stdout, child.stderr]) pipe.on('data', (text) => (output += text));
-  return { child, ended: once(child, 'close').then(([code]) => ({ code, output })) };
-}
+import { passes, project, start } from './small-project.js';
 
 test('a name means a folder or a file, however it is written', () => {
   const all = [
@@ -128,7 +98,7 @@ test('a skip is a failure in the quick tier, and under CI in the slow one', asyn
   const folder = project(t, { 'e2e/a': skips, 'e2e/b.slow': skips });
   const ends = [
     start(t, folder),
-    start(t, folder, ['--slow'], 'true'),
+    start(t, folder, ['--slow'], { CI: 'true' }),
     start(t, folder, ['--slow']),
   ];
   const outcomes = await Promise.all(ends.map(({ ended }) => ended));
