@@ -139,7 +139,7 @@ test('an entry that is replaced and comes back counts from its own write on (ABA
   node.step(appendEntries(n2, n1, 3, { prev: [1, 1], entries: entriesOf([1], 2) }));
   assert.deepEqual(node.log, [1, 1]);
   node.sync();
-  for (const reply of ofType(node.take(), 'AppendEntriesReply')) assert.ok(reply.matchIndex <= 1);
+  assert.deepEqual(ofType(node.take(), 'AppendEntriesReply'), []);
   node.sync();
   assert.equal(ofType(node.take(), 'AppendEntriesReply').at(-1)?.matchIndex, 2);
 });

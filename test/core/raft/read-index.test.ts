@@ -228,8 +228,11 @@ test('a late reply to a round of an earlier leadership confirms nothing (6.4)', 
   node.run();
   node.step(late);
   node.run();
-  assert.ok(node.readResults.every(({ index }) => index === null));
+  assert.deepEqual(node.readResults, []);
   assert.equal(node.state.leadership?.progress.get(n2)?.ackedRound, 0);
+  node.step(appendEntriesReply(n2, n1, 2, { round: 2, match: 2 }));
+  node.run();
+  assert.deepEqual(node.readResults, [{ readId: 1, index: 2 }], 'the read was waiting');
 });
 
 test('reads that wait are bounded; more are refused', () => {

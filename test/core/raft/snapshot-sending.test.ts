@@ -251,13 +251,24 @@ test('a follower that was cut off too long catches up by the snapshot', () => {
 test('it catches up when the network loses and doubles every second message', () => {
   const cluster = withOneBehind();
   cluster.heal();
+  const counts = new Map<string, number>();
   for (let turn = 0; turn < 600; turn += 1) {
+    // `advance` would deliver every message.
+    cluster.nowMs += 10;
+    for (const member of cluster.members) {
+      member.setClock(cluster.nowMs);
+      member.tick();
+    }
     cluster.collect();
-    cluster.drop(() => turn % 2 === 0);
-    cluster.network.push(...cluster.network);
+    cluster.network = cluster.network.flatMap((message) => {
+      const kind = `${message.type} ${message.from}>${message.to}`;
+      const count = (counts.get(kind) ?? 0) + 1;
+      counts.set(kind, count);
+      return count % 2 === 1 ? [] : [message, message];
+    });
     cluster.deliver();
-    cluster.advance(10);
   }
+  assert.ok((counts.get('InstallSnapshot n1>n3') ?? 0) > data.length);
   assert.deepEqual(cluster.member(n3).restored, ['one,two,three']);
   assert.equal(cluster.member(n3).state.commitIndex, cluster.leader.state.commitIndex);
 });

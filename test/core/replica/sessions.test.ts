@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { decodeLogTime } from '../../../src/core/kv/index.js';
 import type { Outcome } from '../../../src/core/replica/index.js';
 import { ofType } from '../raft/messages.js';
 import { n1, n2 } from '../raft/node.js';
@@ -170,20 +171,23 @@ test('the next leader continues from the highest log time that it has applied', 
 
 test('log time never falls, even when a leader is elected that has applied little', () => {
   const cluster = threeReplicas();
-  cluster.isolate(n2);
   cluster.advance(3000);
   cluster.leader.send(connection(), 'set k v');
   cluster.settle();
   const before = cluster.leader.replica.machine.logTimeMs;
-  cluster.heal();
-  cluster.collect();
-  cluster.deliver(({ type }) => type === 'AppendEntries');
-  cluster.advance(60);
   cluster.isolate(n1);
-  cluster.advance(3000);
-  cluster.leader.send(connection(), 'incr n');
+  const next = cluster.member(n2);
+  next.restart();
+  cluster.campaign(n2);
+  while (next.state.role !== 'leader') assert.ok(cluster.deliver() > 0, 'n2 is not elected');
+  assert.ok(before >= 3000 && next.replica.machine.logTimeMs < before);
+  next.send(connection(), 'incr n');
+  cluster.collect();
+  const entry = next.state.log.entryAt(next.state.log.lastIndex);
+  assert.equal(entry?.kind, 'command');
+  assert.ok((decodeLogTime(entry.data) ?? 0) >= before);
   cluster.settle();
-  assert.ok(cluster.leader.replica.machine.logTimeMs >= before);
+  assert.ok(next.replica.machine.logTimeMs >= before);
 });
 
 test('a key expires by log time on every node even without writes (C8)', () => {
