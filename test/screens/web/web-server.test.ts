@@ -46,6 +46,8 @@ class FakePage {
 
   constructor(t: TestContext, { site }: Served, headers: Record<string, string> = {}) {
     this.socket = endWithTest(t, new WebSocket(site.href.replace('http', 'ws'), { headers }));
+    // Each pending request has a listener, and a test floods the server with requests.
+    this.socket.setMaxListeners(0);
     this.socket.on('error', () => {});
     this.socket.on('message', (data) => this.messages.push(JSON.parse(String(data))));
   }
