@@ -30,6 +30,19 @@ test('every kind of resolution finds the code and the types of the package', asy
   assert.deepEqual(problems, []);
 });
 
+test('the package has no source maps, and no code that looks for one', () => {
+  const built = join(unpacked, 'dist/app');
+  const names = readdirSync(built, { recursive: true, encoding: 'utf8' });
+  const code = names.filter((name) => /\.c?js$/.test(name));
+  assert.ok(code.includes(join('node', 'node.cjs')));
+  const mentionsMaps = (name: string) =>
+    /sourceMappingURL|map-stacks/.test(readFileSync(join(built, name), 'utf8'));
+  assert.deepEqual(
+    [...names.filter((name) => name.endsWith('.map')), ...code.filter(mentionsMaps)],
+    [],
+  );
+});
+
 test('links of the README, and links between the pages of the manual, lead to shipped files', () => {
   const manual = join(unpacked, 'docs');
   const pages = readdirSync(manual, { recursive: true, encoding: 'utf8' })
