@@ -17,8 +17,7 @@ for (const [at, file] of process.argv.slice(2).entries()) {
   } catch (error) {
     // A filter may leave out the test, but not the exit code.
     process.exitCode = 1;
-    await test(loadTitle, { only: process.execArgv.includes('--test-only') }, () =>
-      Promise.reject(error),
-    );
+    const options = process.execArgv.includes('--test-only') ? { only: true } : {};
+    await test(loadTitle, options, () => Promise.reject(error));
   }
 }
