@@ -36,6 +36,12 @@ const slowRules: FileRules = {
   msMax: 1_200_000,
   skipIsFailure: /^(|0|false)$/.test(process.env.CI ?? '') ? null : 'under CI every test must run',
 };
+const rulesByTier = {
+  quick: quickRules,
+  slow: slowRules,
+  // One file runs all tests of an earlier release.
+  nightly: { ...slowRules, msMax: 3_600_000 },
+};
 
 process.once('exit', killAll);
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const)
@@ -88,7 +94,7 @@ async function runGroups(
 
 function rulesOf(file: string, { filterFlags, debugging, hasCoverage }: Options): FileRules {
   return {
-    ...(tierOf(file) === 'quick' ? quickRules : slowRules),
+    ...rulesByTier[tierOf(file)],
     ...(debugging && { msMax: null }),
     isFiltered: filterFlags.length > 0,
     nodeFlags: [...filterFlags, ...(debugging?.nodeFlags ?? [])],

@@ -70,6 +70,10 @@ const node: readonly Row[] = [
       'packages, as in `--require ./resolver.cjs`.',
   ],
   [
+    ['NODE_DEBUG'],
+    'With `NODE_DEBUG=leto`, the thread of a node prints its stack when it crashes.',
+  ],
+  [
     ['npm_config_*'],
     'Under `npm start` in a clone, `leto-cluster` reads these to detect options that ' +
       '[npm did not pass on](../operating/troubleshooting.md#npm-did-not-pass-on-an-option).',

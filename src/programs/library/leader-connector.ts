@@ -1,7 +1,7 @@
 /** An ioredis connector that connects to the current leader, which it looks up in the in-process cluster. */
 
 import { Socket } from 'node:net';
-import { connect as connectTls } from 'node:tls';
+import { type ConnectionOptions, connect as connectTls } from 'node:tls';
 import type { AbstractConnector, RedisOptions } from 'ioredis';
 import { type NodeView, servingLeaderOf } from '../../core/control/index.js';
 import { type Board, connectToLeader, delay, findLeader } from '../../engines/cluster/index.js';
@@ -66,7 +66,8 @@ export function leaderConnector(
 
     /** Accepts any certificate signed by the cluster's CA, without checking its host name. */
     #secure(socket: Socket): Socket {
-      const { tls } = this.#options;
+      // ioredis has already replaced the name of a TLS profile with its options.
+      const tls = this.#options.tls as ConnectionOptions | undefined;
       return tls ? connectTls({ checkServerIdentity: () => undefined, ...tls, socket }) : socket;
     }
   };

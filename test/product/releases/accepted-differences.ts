@@ -1,2 +1,133 @@
+/**
+ * Where today's build may differ from what the tests of earlier releases expect. Each difference is an edit of those
+ * tests, so that the rest of a test still runs.
+ */
+
+/** The first 0.1.0, the second 0.1.0, 0.2.0 and 0.3.0. */
 export type Release = '7d4de23' | 'eeee35a' | 'e392ceda' | 'bcf2ca57';
-export const acceptedDifferences: readonly { files: Partial<Record<Release,string>>; before: string; after: string }[] = [];
+
+type Edit = readonly [before: string, after: string];
+
+interface Difference {
+  readonly release: Release;
+  /** The wrong result of that release, or another reason why its test cannot pass. */
+  readonly reason: string;
+  readonly edit: Edit;
+}
+
+/** A program can notice these, and each corrects a wrong result. */
+const corrections: readonly Difference[] = [
+  {
+    release: '7d4de23',
+    reason: 'It accepted a password file that every user of the machine could read.',
+    edit: [
+      "writeFile(passwordFile, 'sesame\\n')",
+      "writeFile(passwordFile, 'sesame\\n', { mode: 0o600 })",
+    ],
+  },
+  {
+    release: '7d4de23',
+    reason: 'Its error for an unknown command was not that of Redis 7, which it claimed to be.',
+    edit: ['unknown command `nonsense`, with', "unknown command \\'nonsense\\', with"],
+  },
+  {
+    release: 'bcf2ca57',
+    reason: 'It refused to import from a healthy replica if the user was not allowed INFO.',
+    edit: ["refused('not shown by INFO')", '/^copied 1;/'],
+  },
+];
+
+/**
+ * These correct nothing: the second 0.1.0 broke programs that were written against the first. Programs written since
+ * then rely on the new behaviour, so neither can be changed back. Nothing may be added here.
+ */
+const breaks: readonly Difference[] = [
+  {
+    release: '7d4de23',
+    reason: 'SIGHUP ended `leto`, and now reloads its settings.',
+    edit: [
+      "['SIGTERM', 'SIGINT', 'SIGHUP'] as const;\n  for (const [before",
+      "['SIGTERM', 'SIGINT'] as const;\n  for (const [before",
+    ],
+  },
+  {
+    release: '7d4de23',
+    reason:
+      '`check --history` now has keys that expire, which the checker of that release takes for lost writes.',
+    edit: [
+      "judge(history, bounds).type, 'linearizable'",
+      "judge(history.filter(({ key }) => !/^l\\d/.test(key)), bounds).type, 'linearizable'",
+    ],
+  },
+];
+
+/** The result is the same, but the test relied on how the release arrived at it. */
+const internals: readonly Difference[] = [
+  {
+    release: 'eeee35a',
+    reason: 'A backup created its temporary file before it connected, and now does so afterwards.',
+    edit: [
+      "await once(silentMember, 'connection');\n  assert.equal(readdirSync(folder).length, 1);",
+      'while (readdirSync(folder).length !== 1) await new Promise(setImmediate);',
+    ],
+  },
+];
+
+/** Help and messages for people say the same in other words. Their exit codes, statuses and JSON fields are unchanged. */
+const rewordings: readonly Edit[] = [
+  // Usage errors
+  ['twin is running already', 'twin is already running'],
+  ['/two numbers of milliseconds/', '/two times with the shorter one first/'],
+  ['must be the lower one', 'must be lower than the second'],
+  ['a link has two ends', 'a link connects two different nodes'],
+  ['n2 is in two groups', 'n2 is listed twice'],
+  ['a group of a partition is one node', 'each group of a partition needs one node'],
+  ['drop is 30; it must be from 0 to 1', "'30' is invalid.* from 0 to 1"],
+  ['no milliseconds; slow does', 'no milliseconds; only slow does'],
+  ['\\(time stands still\\)', '\\(time is stopped\\)'],
+  ['from 0\\.1 to 60\\.', 'from 0\\.1 to 60, in seconds\\.'],
+  ['--reads is for a cluster of its own', '--reads does not go with --attach'],
+  ['-wrong\\nUsage of leto:\\n', '-wrong; leto -h lists the flags\\n'],
+  ['as in -id id1\\nUsage of leto:\\n', 'as in -id id1, unless you give -p\\n'],
+  ['as in -id id1\\n$', 'as in -id id1, unless you give -p\\n$'],
+  // Files
+  ['run\\.html is there already', 'run\\.html exists already'],
+  ['taken\\.jsonl is there already', 'taken\\.jsonl already exists'],
+  ["/can't record to", '/cannot record to'],
+  ['this is no recording', 'not a recording'],
+  ['/there is no such file/', '/no such file/'],
+  ['is data of another cluster than that of', 'holds data of another cluster than'],
+  ['is data of id1', 'holds data of id1'],
+  ['version 99, and this program', 'version 99, but this program'],
+  ['on device.*make room', 'on device.*free some space'],
+  ['term 1, vote for id1', 'term 1, voted for id1'],
+  // Members
+  ['lets nobody join', 'refused the join'],
+  ['is a member of that cluster already', 'is already a member of that cluster'],
+  ['calls id4 in vain: its secret is another', 'cannot connect to id4: its secret differs'],
+  ['has no data in .*, with the same', 'has no data in .* with the same'],
+  ['id1 is, without HTTP', 'the leader id1 serves no HTTP'],
+  ['the other nodes go on: ', 'the other nodes continue: '],
+  // Events and reports
+  ['} starts$`', '} started$`'],
+  ['/ runs: /', '/ is running: /'],
+  ['/stops/', '/is stopping/'],
+  ['"id1 stops"', '"id1 is stopping"'],
+  ['term 1: it leads`)', 'term 1: `)'],
+  ['lines.some((line) => line.endsWith(', 'lines.some((line) => line.includes('],
+  [
+    'loses 30 % of the messages and takes 100 to 120 ms',
+    'drops 30% of messages and adds 100 to 120 ms of delay',
+  ],
+  ['no order of these explains', 'no order of these operations explains'],
+  ['told the client OK', 'answered OK'],
+  ["the leader's log counts", "the leader's log wins"],
+  ['led no more, and told the client UNCERTAIN', 'lost its leadership, and answered UNCERTAIN'],
+  ['Sets the string value', 'Stores a string'],
+];
+
+export function editsFor(release: Release): Edit[] {
+  const differences = [...corrections, ...breaks, ...internals];
+  const own = differences.filter((difference) => difference.release === release);
+  return [...own.map(({ edit }) => edit), ...rewordings];
+}

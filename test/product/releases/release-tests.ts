@@ -7,7 +7,17 @@
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
@@ -15,7 +25,7 @@ import { atEnd, type Ending, endWithTest, fileEnding } from '../../helpers/resou
 import { missing } from '../../helpers/tools.js';
 import type { Message } from '../../runner/reporter.js';
 import { root } from '../style/source-files.js';
-import { acceptedDifferences, type Release } from './accepted-differences.js';
+import { editsFor, type Release } from './accepted-differences.js';
 import { checkOut, transpile } from './release-build.js';
 
 const reporter = new URL('../../runner/reporter.js', import.meta.url).href;
@@ -25,8 +35,10 @@ const fileMsMax = 300_000;
 /** The tests of a release import the library from its sources, where it has moved twice. The first match counts. */
 const libraryEntries = ['src/programs/library/index', 'src/library/index', 'src/cluster/index'];
 
-const wantedFolder = /(^|\/)(library|cli|e2e|transfer|export|cluster|sentinel|remote|grader)\/[^/]+\.test\.ts$/;
-const usesPublicEntry = /\b(Program|LetoNodes|startCluster)\b|bin\/leto|dist\/app|'\.\/(engine|servers|program)\.js'/;
+const wantedFolder =
+  /(^|\/)(library|cli|e2e|transfer|export|cluster|sentinel|remote|grader)\/[^/]+\.test\.ts$/;
+const usesPublicEntry =
+  /\b(Program|LetoNodes|startCluster)\b|bin\/leto|dist\/app|'\.\/(engine|servers|program)\.js'/;
 /** This class is internal, so a test that uses it would run the code of its own release. */
 const usesInternalEngine = /\bLocalCluster\b/;
 
@@ -52,11 +64,11 @@ export async function testRelease(release: Release): Promise<void> {
 }
 
 const advice =
-  'A program written against this release would notice that, so fix the code. Only if the release gave a wrong ' +
-  'result, add the difference to test/product/releases/accepted-differences.ts.';
+  'If this corrects a wrong result of that release, or only rewords a message for people, list it in ' +
+  'test/product/releases/accepted-differences.ts.';
 
 /** Returns a checkout of the release in which the programs and the library are today's. */
-export async function prepare(ending: Ending, release: Release): Promise<string> {
+async function prepare(ending: Ending, release: Release): Promise<string> {
   // The checkout lies inside the project, so that it finds the project's packages.
   mkdirSync(join(root, 'dist/releases'), { recursive: true });
   const folder = mkdtempSync(join(root, `dist/releases/tests-${release}-`));
@@ -75,23 +87,16 @@ export async function prepare(ending: Ending, release: Release): Promise<string>
 }
 
 function applyDifferences(folder: string, release: Release): void {
-  const edit = (file: string, change: (code: string) => string) => {
-    const path = join(folder, 'test', file);
-    writeFileSync(path, change(readFileSync(path, 'utf8')));
-  };
-  for (const { files, before, after } of acceptedDifferences) {
-    const file = files[release];
-    if (file === undefined) continue;
-    edit(file, (code) => {
-      assert.ok(code.includes(before), `${file} of ${release} does not contain ${before}`);
-      return code.replaceAll(before, () => after);
-    });
+  const edits = [...editsFor(release), ["missing('tmux')", JSON.stringify(screenSkip)] as const];
+  // One test compares a program's output with an example in the README.
+  for (const file of ['README.md', ...testFilesIn(folder).map((name) => join('test', name))]) {
+    let text = readFileSync(join(folder, file), 'utf8');
+    for (const [before, after] of edits) text = text.replaceAll(before, () => after);
+    writeFileSync(join(folder, file), text);
   }
-  for (const file of testFilesIn(folder))
-    edit(file, (code) => code.replaceAll("missing('tmux')", JSON.stringify(screenSkip)));
 }
 
-export function testFilesIn(folder: string): string[] {
+function testFilesIn(folder: string): string[] {
   const files = readdirSync(join(folder, 'test'), { recursive: true, encoding: 'utf8' });
   return files.sort().filter((file) => {
     if (!wantedFolder.test(file) || Object.values(leftOut).some((names) => names.test(file)))
@@ -101,7 +106,7 @@ export function testFilesIn(folder: string): string[] {
   });
 }
 
-export async function failuresOf(t: Ending, folder: string, file: string): Promise<string[]> {
+async function failuresOf(t: Ending, folder: string, file: string): Promise<string[]> {
   const compiled = join(folder, 'dist/test', file.replace(/ts$/, 'js'));
   const child = spawn(process.execPath, [`--test-reporter=${reporter}`, compiled], {
     cwd: folder,
@@ -123,6 +128,8 @@ export async function failuresOf(t: Ending, folder: string, file: string): Promi
   });
   const [code, signal] = await once(child, 'close');
   if (signal || (failures.length === 0 && (code !== 0 || passed === 0)))
-    failures.push(`it ends with ${signal ?? code} after ${passed} tests; last begun: ${lastTest}\n${stderr}`);
+    failures.push(
+      `it ends with ${signal ?? code} after ${passed} tests; last begun: ${lastTest}\n${stderr}`,
+    );
   return failures;
 }
