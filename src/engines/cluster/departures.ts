@@ -8,24 +8,26 @@ import {
   leaderOf,
   matchName,
   type NodeId,
-  nodeId,
+  type NodeView,
 } from '../../core/control/index.js';
+
+interface RetiredNode {
+  readonly stopped: Promise<void>;
+  /** What the node last reported. */
+  readonly view: NodeView;
+}
 
 export class Departures {
   /** The highest term in which a leader was seen. A deposed leader may not know the latest members. */
   #term = 0;
   /** Nodes that the leader of that term was asked to add, and has not reported as members yet. */
   readonly expected = new Set<NodeId>();
-  /**
-   * The nodes that were stopped without a `remove`, until they are removed or added again. Each promise resolves once
-   * its node has stopped.
-   */
-  readonly retired = new Map<NodeId, Promise<void>>();
+  /** The nodes that were stopped without a `remove`, until they are removed or added again. */
+  readonly retired = new Map<NodeId, RetiredNode>();
 
-  /** Returns the id of the retired node with this name, in any letter case. */
-  findRetired(name: string): NodeId | null {
-    const id = matchName(name, [...this.retired.keys()]);
-    return this.retired.has(id as NodeId) ? nodeId(id) : null;
+  /** Returns the retired node with this name, in any letter case. */
+  findRetired(name: string): RetiredNode | undefined {
+    return this.retired.get(matchName(name, [...this.retired.keys()]) as NodeId);
   }
 
   /** Must be called at every change of the view. */

@@ -179,8 +179,8 @@ export class LocalCluster extends ClusterVerbs implements HostedCluster {
     const isEnd = given.type === 'stop' || given.type === 'kill';
     const retired = isEnd && this.departures?.findRetired(given.target);
     if (retired) {
-      await this.departures?.retired.get(retired);
-      return { nodes: [retired], undo: null };
+      await retired.stopped;
+      return { nodes: [retired.view.id], undo: null };
     }
     const plan = this.#planner.plan(given);
     const { nodes, fault } = await this.#execute(plan);

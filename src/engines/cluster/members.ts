@@ -50,8 +50,8 @@ export async function changeMembers(members: Members, intent: MemberIntent): Pro
   if (intent.type === 'add') return [await addMember(members, intent.learner, intent.force)];
   const retired = intent.type === 'remove' && members.departures.findRetired(intent.target);
   if (retired) {
-    members.departures.retired.delete(retired);
-    return [retired];
+    members.departures.retired.delete(retired.view.id);
+    return [retired.view.id];
   }
   const targets = resolveTarget(members.board.view, intent);
   const isServing = (id: NodeId) => members.nodes.get(id)?.state === 'running';

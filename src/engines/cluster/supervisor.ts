@@ -188,10 +188,11 @@ class Supervisor implements ClusterEngine {
     this.#lastChange = this.#lastChange.then(async () => {
       this.#isRetiring = false;
       for (const id of departed()) {
+        const view = this.board.node(id);
         // If cluster.json cannot be written now, the next start retires the node again.
-        const retired = retire(this.#members, id).catch(() => {});
-        this.departures.retired.set(id, retired);
-        await retired;
+        const stopped = retire(this.#members, id).catch(() => {});
+        if (view) this.departures.retired.set(id, { stopped, view: { ...view, state: 'dead' } });
+        await stopped;
       }
     });
   }

@@ -1,6 +1,5 @@
 /** One node of a cluster, for users of the library. It holds no state: it asks the cluster each time. */
 
-import type { ClusterView, Status } from '../../core/control/index.js';
 import {
   type AnswerTo,
   type Biography,
@@ -8,14 +7,12 @@ import {
   type LogEntryView,
   type NodeStatus,
   type Question,
-  resolveNode,
 } from '../../core/control/index.js';
 import type { ClusterVerbs, MetNodes } from '../../engines/cluster/index.js';
 
 export interface NodeOwner {
   readonly verbs: ClusterVerbs;
-  view(): ClusterView;
-  status(): Status;
+  statusOf(id: string): NodeStatus;
   ask<Q extends Question>(question: Q): Promise<AnswerTo<Q>>;
   /** Returns the Redis URL for a node's client port. */
   urlOf(port: number): string;
@@ -58,8 +55,7 @@ export class ClusterNode {
    * @example const { role, term } = node.status();
    */
   status(): NodeStatus {
-    const id = resolveNode(this.#owner.view(), this.id);
-    return this.#owner.status().nodes.find((node) => node.id === id) as NodeStatus;
+    return this.#owner.statusOf(this.id);
   }
 
   /**

@@ -17,10 +17,13 @@ import {
   isLinkCut,
   leaderOf,
   matchName,
+  type NodeStatus,
+  type NodeView,
   type Question,
   resolveNode,
   type Status,
   servingLeaderOf,
+  toNodeStatus,
 } from '../../core/control/index.js';
 import type { LocalCluster, MetNodes } from '../../engines/cluster/index.js';
 import { ClusterNode, type NodeOwner } from './cluster-node.js';
@@ -67,8 +70,7 @@ export class Cluster extends DeprecatedMethods {
     );
     this.#owner = {
       verbs: this,
-      view: () => this.view(),
-      status: () => this.status(),
+      statusOf: (id) => this.#statusOf(id),
       ask: (question) => this.ask(question),
       urlOf: (port) => this.#urlOf(port),
     };
@@ -111,8 +113,7 @@ export class Cluster extends DeprecatedMethods {
    * @example cluster.node('n2').status().role
    */
   node(id: string): ClusterNode {
-    const found = this.#cluster.departures?.findRetired(id) ?? resolveNode(this.view(), id);
-    return new ClusterNode(found, this.#owner);
+    return new ClusterNode(this.#findNode(id).id, this.#owner);
   }
 
   /** The Redis URL of each node, ordered by id, as in `redis://127.0.0.1:5379`. */
@@ -346,6 +347,18 @@ export class Cluster extends DeprecatedMethods {
    */
   async [Symbol.asyncDispose](): Promise<void> {
     await this.close();
+  }
+
+  /** Also finds a node that was stopped because it left the cluster. */
+  #findNode(name: string): NodeView {
+    const { board, departures } = this.#cluster;
+    const retired = departures?.findRetired(name);
+    return retired?.view ?? (board.node(resolveNode(board.view, name)) as NodeView);
+  }
+
+  #statusOf(id: string): NodeStatus {
+    this.#cluster.board.refreshRows();
+    return toNodeStatus(this.#findNode(id), this.#cluster.nowMs(), this.view());
   }
 
   #primaryPort(): number {

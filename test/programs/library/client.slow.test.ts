@@ -133,9 +133,11 @@ test('a refused write takes effect once, although reconnectOnError asks to send 
 test('a node that has left can still be looked up and stopped', async (t) => {
   const other = await endWithTest(t, startCluster(steadyTiming));
   await other.transfer('n1');
+  const { url } = other.node('n3');
   await other.client().call('leave', 'n3');
   await other.waitFor(({ nodes }) => nodes.length === 2);
   assert.deepEqual(await other.node('n3').stop(), { nodes: ['n3'] });
+  assert.deepEqual([other.node('n3').url, other.node('n3').status().state], [url, 'dead']);
 });
 
 test('a client that must not resend rejects what was unanswered', async () => {
