@@ -61,8 +61,13 @@ const breaks: readonly Difference[] = [
   },
 ];
 
-/** The result is the same, but the test relied on how the release arrived at it. */
-const internals: readonly Difference[] = [
+/** These change nothing that worked. The test relied on an internal step, or on the refusal of an option that is now accepted. */
+const harmless: readonly Difference[] = [
+  {
+    release: 'e392ceda',
+    reason: "The engine `sentinel` refused `failover: 'fast'`, and now ignores it.",
+    edit: ["    [{ failover: 'fast' }, '`failover`'],\n", ''],
+  },
   {
     release: 'eeee35a',
     reason: 'A backup created its temporary file before it connected, and now does so afterwards.',
@@ -74,60 +79,68 @@ const internals: readonly Difference[] = [
 ];
 
 /** Help and messages for people say the same in other words. Their exit codes, statuses and JSON fields are unchanged. */
-const rewordings: readonly Edit[] = [
-  // Usage errors
-  ['twin is running already', 'twin is already running'],
-  ['/two numbers of milliseconds/', '/two times with the shorter one first/'],
-  ['must be the lower one', 'must be lower than the second'],
-  ['a link has two ends', 'a link connects two different nodes'],
-  ['n2 is in two groups', 'n2 is listed twice'],
-  ['a group of a partition is one node', 'each group of a partition needs one node'],
-  ['drop is 30; it must be from 0 to 1', "'30' is invalid.* from 0 to 1"],
-  ['no milliseconds; slow does', 'no milliseconds; only slow does'],
-  ['\\(time stands still\\)', '\\(time is stopped\\)'],
-  ['from 0\\.1 to 60\\.', 'from 0\\.1 to 60, in seconds\\.'],
-  ['--reads is for a cluster of its own', '--reads does not go with --attach'],
-  ['-wrong\\nUsage of leto:\\n', '-wrong; leto -h lists the flags\\n'],
-  ['as in -id id1\\nUsage of leto:\\n', 'as in -id id1, unless you give -p\\n'],
-  ['as in -id id1\\n$', 'as in -id id1, unless you give -p\\n$'],
-  // Files
-  ['run\\.html is there already', 'run\\.html exists already'],
-  ['taken\\.jsonl is there already', 'taken\\.jsonl already exists'],
-  ["/can't record to", '/cannot record to'],
-  ['this is no recording', 'not a recording'],
-  ['/there is no such file/', '/no such file/'],
-  ['is data of another cluster than that of', 'holds data of another cluster than'],
-  ['is data of id1', 'holds data of id1'],
-  ['version 99, and this program', 'version 99, but this program'],
-  ['on device.*make room', 'on device.*free some space'],
-  ['term 1, vote for id1', 'term 1, voted for id1'],
-  // Members
-  ['lets nobody join', 'refused the join'],
-  ['is a member of that cluster already', 'is already a member of that cluster'],
-  ['calls id4 in vain: its secret is another', 'cannot connect to id4: its secret differs'],
-  ['has no data in .*, with the same', 'has no data in .* with the same'],
-  ['id1 is, without HTTP', 'the leader id1 serves no HTTP'],
-  ['the other nodes go on: ', 'the other nodes continue: '],
-  // Events and reports
-  ['} starts$`', '} started$`'],
-  ['/ runs: /', '/ is running: /'],
-  ['/stops/', '/is stopping/'],
-  ['"id1 stops"', '"id1 is stopping"'],
-  ['term 1: it leads`)', 'term 1: `)'],
-  ['lines.some((line) => line.endsWith(', 'lines.some((line) => line.includes('],
-  [
-    'loses 30 % of the messages and takes 100 to 120 ms',
-    'drops 30% of messages and adds 100 to 120 ms of delay',
+const rewordings: Readonly<Record<Release, readonly Edit[]>> = {
+  '7d4de23': [
+    // Usage errors
+    ['twin is running already', 'twin is already running'],
+    ['/two numbers of milliseconds/', '/two times with the shorter one first/'],
+    ['must be the lower one', 'must be lower than the second'],
+    ['a link has two ends', 'a link connects two different nodes'],
+    ['n2 is in two groups', 'n2 is listed twice'],
+    ['a group of a partition is one node', 'each group of a partition needs one node'],
+    ['drop is 30; it must be from 0 to 1', "'30' is invalid.* from 0 to 1"],
+    ['no milliseconds; slow does', 'no milliseconds; only slow does'],
+    ['\\(time stands still\\)', '\\(time is stopped\\)'],
+    ['from 0\\.1 to 60\\.', 'from 0\\.1 to 60, in seconds\\.'],
+    ['--reads is for a cluster of its own', '--reads does not go with --attach'],
+    ['-wrong\\nUsage of leto:\\n', '-wrong; leto -h lists the flags\\n'],
+    ['as in -id id1\\nUsage of leto:\\n', 'as in -id id1, unless you give -p\\n'],
+    // Files
+    ['run\\.html is there already', 'run\\.html exists already'],
+    ['taken\\.jsonl is there already', 'taken\\.jsonl already exists'],
+    ["/can't record to", '/cannot record to'],
+    ['this is no recording', 'not a recording'],
+    ['/there is no such file/', '/no such file/'],
+    ['is data of another cluster than that of', 'holds data of another cluster than'],
+    ['is data of id1', 'holds data of id1'],
+    ['version 99, and this program', 'version 99, but this program'],
+    ['on device.*make room', 'on device.*free some space'],
+    ['term 1, vote for id1', 'term 1, voted for id1'],
+    // Members
+    ['lets nobody join', 'refused the join'],
+    ['is a member of that cluster already', 'is already a member of that cluster'],
+    ['calls id4 in vain: its secret is another', 'cannot connect to id4: its secret differs'],
+    ['has no data in .*, with the same', 'has no data in .* with the same'],
+    ['id1 is, without HTTP', 'the leader id1 serves no HTTP'],
+    // Events and reports
+    ['} starts$`', '} started$`'],
+    ['/ runs: /', '/ is running: /'],
+    ['/stops/', '/is stopping/'],
+    ['"id1 stops"', '"id1 is stopping"'],
+    ['term 1: it leads`)', 'term 1: `)'],
+    ['lines.some((line) => line.endsWith(', 'lines.some((line) => line.includes('],
+    [
+      'loses 30 % of the messages and takes 100 to 120 ms',
+      'drops 30% of messages and adds 100 to 120 ms of delay',
+    ],
+    ['no order of these explains', 'no order of these operations explains'],
+    ['Sets the string value', 'Stores a string'],
   ],
-  ['no order of these explains', 'no order of these operations explains'],
-  ['told the client OK', 'answered OK'],
-  ["the leader's log counts", "the leader's log wins"],
-  ['led no more, and told the client UNCERTAIN', 'lost its leadership, and answered UNCERTAIN'],
-  ['Sets the string value', 'Stores a string'],
-];
+  eeee35a: [
+    ['/two numbers of milliseconds/', '/two times with the shorter one first/'],
+    ['drop is 30; it must be from 0 to 1', "'30' is invalid.* from 0 to 1"],
+    ['as in -id id1\\n$', 'as in -id id1, unless you give -p\\n$'],
+    ['the other nodes go on: ', 'the other nodes continue: '],
+    ['told the client OK', 'answered OK'],
+    ["the leader's log counts", "the leader's log wins"],
+    ['led no more, and told the client UNCERTAIN', 'lost its leadership, and answered UNCERTAIN'],
+  ],
+  e392ceda: [],
+  bcf2ca57: [],
+};
 
 export function editsFor(release: Release): Edit[] {
-  const differences = [...corrections, ...breaks, ...internals];
+  const differences = [...corrections, ...breaks, ...harmless];
   const own = differences.filter((difference) => difference.release === release);
-  return [...own.map(({ edit }) => edit), ...rewordings];
+  return [...own.map(({ edit }) => edit), ...rewordings[release]];
 }

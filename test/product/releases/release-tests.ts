@@ -87,13 +87,20 @@ async function prepare(ending: Ending, release: Release): Promise<string> {
 }
 
 function applyDifferences(folder: string, release: Release): void {
-  const edits = [...editsFor(release), ["missing('tmux')", JSON.stringify(screenSkip)] as const];
   // One test compares a program's output with an example in the README.
-  for (const file of ['README.md', ...testFilesIn(folder).map((name) => join('test', name))]) {
-    let text = readFileSync(join(folder, file), 'utf8');
-    for (const [before, after] of edits) text = text.replaceAll(before, () => after);
-    writeFileSync(join(folder, file), text);
+  const files = ['README.md', ...testFilesIn(folder).map((name) => join('test', name))];
+  const texts = new Map(files.map((file) => [file, readFileSync(join(folder, file), 'utf8')]));
+  const withoutScreens = ["missing('tmux')", JSON.stringify(screenSkip)] as const;
+  for (const [before, after] of [...editsFor(release), withoutScreens]) {
+    const found = [...texts].filter(([, text]) => text.includes(before));
+    assert.ok(found.length > 0, `no test of ${release} contains ${before}`);
+    for (const [file, text] of found)
+      texts.set(
+        file,
+        text.replaceAll(before, () => after),
+      );
   }
+  for (const [file, text] of texts) writeFileSync(join(folder, file), text);
 }
 
 function testFilesIn(folder: string): string[] {
