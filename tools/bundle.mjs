@@ -21,7 +21,7 @@ const { 'for-users': isForUsers, into = '.' } = parseArgs({
   options: { 'for-users': { type: 'boolean' }, into: { type: 'string' } },
 }).values;
 
-/** package.json denies that any file has side effects, so esbuild would drop this one. */
+/** package.json sets `sideEffects: false`, so esbuild would drop this file. */
 const keepMapStacks = {
   name: 'keep map-stacks.ts',
   setup: ({ onResolve }) =>

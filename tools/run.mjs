@@ -97,7 +97,7 @@ function usage() {
   return `Usage: npm run tool -- <name> [arguments]\n\n${lines.join('\n')}\n`;
 }
 
-/** Resolves with the exit code. `signal` ends the step that runs, with the process signal that is its reason. */
+/** Resolves with the exit code. Aborting `signal` kills the current step, and the abort reason names the signal to send. */
 async function runSteps(steps, args, signal) {
   let child;
   signal.addEventListener('abort', () => child.kill(signal.reason));

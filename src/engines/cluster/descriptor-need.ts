@@ -12,7 +12,7 @@ const shareMax = 3 / 4;
 const descriptorsAdvised = 4096;
 /** From this limit on, the largest cluster fits with room to spare. */
 const ampleDescriptors = 1024;
-/** How much of the limit pays for one disk thread. These threads thus take at most 4 % of it. */
+/** One flushing thread is allowed for this many descriptors of the limit, so these threads take at most 4 % of it. */
 const descriptorsPerFlushingThread = 100;
 
 /** @throws {LetoError} LETO_DATA_UNWRITABLE if the limit on open files is too low for this many nodes */

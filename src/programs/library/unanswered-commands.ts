@@ -114,8 +114,8 @@ export function isRefusal({ message }: Error): boolean {
 }
 
 /**
- * The option `reconnectOnError` for a plain ioredis client: it sends a refused command again on a new connection. An
- * EXEC cannot be sent again without its transaction.
+ * The option `reconnectOnError` for a plain ioredis client: it sends a refused command again on a new connection. It
+ * leaves an EXECABORT alone, because ioredis would resend the EXEC without its transaction.
  */
 export function resendIfRefused({ message }: Error): 2 | false {
   return refusal.test(message) && 2;

@@ -50,7 +50,7 @@ test('redis-cli: RESP3, RAFT, INFO, COMMAND and CLIENT work', cli, async () => {
   assert.match(await redisCli(leaderPort, 'raft', 'status'), /leader/);
   assert.match(await redisCli(leaderPort, 'raft', 'log'), /no-op/);
   assert.match(await redisCli(followerPort, 'info', 'replication'), /role:slave/);
-  assert.match(await redisCli(leaderPort, 'command', 'docs', 'set'), /Sets the string value/);
+  assert.match(await redisCli(leaderPort, 'command', 'docs', 'set'), /Stores a string under a key/);
   assert.match(await redisCli(leaderPort, 'client', 'list'), /^id=\d+ addr=127\.0\.0\.1:/);
 });
 

@@ -1,6 +1,6 @@
 /**
  * The `sentinel` engine: each node is a real Redis server and a Sentinel, run by a child process
- * (src/engines/sentinel).
+ * (src/engines/keeper).
  */
 
 import { type ExecFileException, execFile } from 'node:child_process';

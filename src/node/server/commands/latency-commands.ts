@@ -117,7 +117,7 @@ export const latencyCommands: readonly ServerCommand[] = [
     arity: 1,
     group: 'server',
     since: '1.0.0',
-    summary: 'Streams the commands that this node receives to this connection.',
+    summary: 'Shows each command that this node receives, without passwords.',
     categories: ['admin'],
     run: ({ connection, node }) => {
       node.monitors.add(connection);

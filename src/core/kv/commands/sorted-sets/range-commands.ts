@@ -143,7 +143,7 @@ function removeCommand(name: string, kind: RangeKind, since: string, bounds: str
     name,
     arity: 4,
     since,
-    summary: `Deletes all that lies between two ${bounds} from a sorted set, and returns the count.`,
+    summary: `Deletes the members of a sorted set that lie between two ${bounds}, and returns how many.`,
     access: 'RW delete',
     cost: { elements: inRangeOf[kind], inScripts: ['tree'] },
     check: checkBy(([, min, max]) => rangeOf(kind, min, max)),

@@ -31,7 +31,7 @@ function rankCommand(name: string, first: 'lowest' | 'highest'): CommandSpec {
     arity: -3,
     arityBefore72: 3,
     since: '2.0.0',
-    summary: `Returns a member's position in a sorted set, where 0 has the ${first} score.`,
+    summary: `Returns a member's position in a sorted set, counting from 0 at the ${first} score.`,
     categories: ['fast'],
     cost: { elements: null, sizes: [comparedArguments], inScripts: ['quick', 'tree'] },
     run: (store, [key = '', member = '', option, ...rest]) => {
