@@ -42,9 +42,11 @@ const usesPublicEntry =
 /** This class is internal, so a test that uses it would run the code of its own release. */
 const usesInternalEngine = /\bLocalCluster\b/;
 
+/** Test files that are not run, by reason. */
 const leftOut: Readonly<Record<string, RegExp>> = {
   'how a screen looks is not promised': /\/(attach|cockpit-\w+|lesson-screen|terminal)\./,
   "they test the release's own files, or build other releases": /\/(deploy|saved-files)\./,
+  'library-*.test.ts are copies of these tests of 7d4de23': /^cluster\/(?!stop-snapshot)/,
   'they take many minutes': /\/(lesson|stress)\./,
 };
 /** Stands in for the check for tmux, so that the tests of the terminal UI in other files are skipped. */
