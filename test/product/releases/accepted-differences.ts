@@ -30,11 +30,6 @@ const corrections: readonly Difference[] = [
     reason: 'Its error for an unknown command was not that of Redis 7, which it claimed to be.',
     edit: ['unknown command `nonsense`, with', "unknown command \\'nonsense\\', with"],
   },
-  {
-    release: 'bcf2ca57',
-    reason: 'It refused to import from a healthy replica if the user was not allowed INFO.',
-    edit: ["refused('not shown by INFO')", '/^copied 1;/'],
-  },
 ];
 
 /**
@@ -95,6 +90,8 @@ const rewordings: Readonly<Record<Release, readonly Edit[]>> = {
     ['--reads is for a cluster of its own', '--reads does not go with --attach'],
     ['-wrong\\nUsage of leto:\\n', '-wrong; leto -h lists the flags\\n'],
     ['as in -id id1\\nUsage of leto:\\n', 'as in -id id1, unless you give -p\\n'],
+    ['n9; there are n1', 'n9; the nodes are n1'],
+    ['entries 3 to 2 are none', 'no entries from 3 to 2'],
     // Files
     ['run\\.html is there already', 'run\\.html exists already'],
     ['taken\\.jsonl is there already', 'taken\\.jsonl already exists'],
@@ -104,9 +101,15 @@ const rewordings: Readonly<Record<Release, readonly Edit[]>> = {
     ['is data of another cluster than that of', 'holds data of another cluster than'],
     ['is data of id1', 'holds data of id1'],
     ['version 99, and this program', 'version 99, but this program'],
-    ['on device.*make room', 'on device.*free some space'],
+    ['No space left on device.*make room', '[Nn]o space left on device.*free some space'],
     ['term 1, vote for id1', 'term 1, voted for id1'],
     // Members
+    ['there are no data of 2 in \\S+node-2, and', '\\S+node-2 holds no data of 2, but'],
+    ['has been at work already', 'has run before'],
+    [
+      'this node with -join 127\\.0\\.0\\.1:\\1 besides',
+      'this node again with -join 127\\.0\\.0\\.1:\\1',
+    ],
     ['lets nobody join', 'refused the join'],
     ['is a member of that cluster already', 'is already a member of that cluster'],
     ['calls id4 in vain: its secret is another', 'cannot connect to id4: its secret differs'],

@@ -39,8 +39,8 @@ const wantedFolder =
   /(^|\/)(library|cli|e2e|transfer|export|cluster|sentinel|remote|grader)\/[^/]+\.test\.ts$/;
 const usesPublicEntry =
   /\b(Program|LetoNodes|startCluster)\b|bin\/leto|dist\/app|'\.\/(engine|servers|program)\.js'/;
-/** This class is internal, so a test that uses it would run the code of its own release. */
-const usesInternalEngine = /\bLocalCluster\b/;
+/** A test that starts a cluster or copies data through these would run the code of its own release. */
+const usesInternals = /\bLocalCluster\b|src\/(transfer|programs\/export)\//;
 
 /** Test files that are not run, by reason. */
 const leftOut: Readonly<Record<string, RegExp>> = {
@@ -111,7 +111,7 @@ function testFilesIn(folder: string): string[] {
     if (!wantedFolder.test(file) || Object.values(leftOut).some((names) => names.test(file)))
       return false;
     const code = readFileSync(join(folder, 'test', file), 'utf8');
-    return usesPublicEntry.test(code) && !usesInternalEngine.test(code);
+    return usesPublicEntry.test(code) && !usesInternals.test(code);
   });
 }
 
