@@ -71,5 +71,5 @@ test(`nine nodes with a data folder serve with ${openFilesMax} files`, async (t)
   const cluster = ['--nodes', '9', '--data-dir', dataDir, '--port', `${port}`];
   await upWithFewFiles(program, t, ...cluster, ...steadyFlags);
   assert.equal((await statusOf(program)).ready, true);
-  assert.equal((await program.runPatiently('send', 'leader', 'set', 'a', '1')).code, 0);
+  assert.equal((await program.run('send', 'leader', 'set', 'a', '1')).code, 0);
 });
