@@ -25,7 +25,7 @@ export {
 export { type CommandOf, logLabels, slideCommand } from './log-labels.js';
 export { fieldRows, type MessageKind, messageTitle, messageWords } from './message-words.js';
 export { type NodePhase, phaseGlyphs, phaseOf, phaseText } from './node-phase.js';
-export { palettes, termColour } from './palette.js';
+export { onTermFill, palettes, termColour, termFills } from './palette.js';
 export { partitionOf } from './partition.js';
 export { pluralize } from './pluralize.js';
 export {

@@ -1,5 +1,5 @@
 import { figureStyle } from './figure-style.js';
-import { type Palette, palettes } from './palette.js';
+import { onTermFill, type Palette, palettes, termFills } from './palette.js';
 
 /**
  * Returns the CSS shared by the web page and the HTML report: the colours of Raft terms and faults, and the figures.
@@ -8,12 +8,13 @@ import { type Palette, palettes } from './palette.js';
  * rewrite. The variable set to `initial` yields its fallback, and the empty one yields nothing.
  */
 function sharedStyle(): string {
-  const terms = palettes.dark.terms.map(
-    (_, at) => `${variable(`--term-${at}`, (palette) => palette.terms[at])}
-[data-term="${at}"] { --term: var(--term-${at}); }`,
+  const terms = termFills.map(
+    (fill, at) => `${variable(`--term-${at}`, (palette) => palette.terms[at])}
+${variable(`--edge-${at}`, (palette) => palette.edges[at])}
+[data-term="${at}"] { --term: var(--term-${at}); --edge: var(--edge-${at}); --fill: ${fill}; }`,
   );
   return `
-:root { --light: initial; --dark: ; }
+:root { --light: initial; --dark: ; --on-fill: ${onTermFill}; }
 @media (prefers-color-scheme: dark) {
   :root { --light: ; --dark: initial; }
 }
