@@ -140,6 +140,7 @@ export { ledgerEntriesMin, type MarkKind } from './shared/mark-ring.js';
 export { nodeBits } from './shared/node-bits.js';
 export {
   type ElectionTimer,
+  isTimerFull,
   type NodeReport,
   type PeerReport,
   withRow,

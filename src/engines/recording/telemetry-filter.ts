@@ -3,7 +3,13 @@
  * resulting election timer resets, thirty times a second.
  */
 
-import type { MessageNote, NodeId, NodeView, Telemetry } from '../../core/control/index.js';
+import {
+  isTimerFull,
+  type MessageNote,
+  type NodeId,
+  type NodeView,
+  type Telemetry,
+} from '../../core/control/index.js';
 
 type Traffic = Extract<Telemetry, { readonly type: 'traffic' }>;
 type NodeChange = Extract<Telemetry, { readonly type: 'node' }>;
@@ -12,8 +18,6 @@ type NodeChange = Extract<Telemetry, { readonly type: 'node' }>;
 const sameMessagesEveryMs = 1000;
 /** When a node reports a batch of Raft messages that it has sent, only this many of the newest are recorded. */
 export const notesRecordedMax = 8;
-/** An election timer with at least this fraction left counts as full, so that routine resets are not recorded. */
-const fullTimerShare = 3 / 4;
 
 export class TelemetryFilter {
   readonly #reports = new Map<NodeId, string>();
@@ -59,7 +63,7 @@ function comparableText(change: Partial<Omit<NodeView, 'id'>>): string | null {
   const { report, ...others } = change;
   if (!report || Object.keys(others).length > 0) return null;
   const timer = report.electionTimer;
-  const isFull = timer && timer.leftMs >= fullTimerShare * timer.timeoutMs;
+  const isFull = timer && isTimerFull(timer);
   return JSON.stringify({ ...report, electionTimer: isFull ? 'full' : timer });
 }
 

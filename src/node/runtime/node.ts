@@ -64,6 +64,7 @@ import { eventNowMs } from './real-time.js';
 import { type Recovered, recover } from './recover.js';
 import { ClientWatch } from './telemetry/client-watch.js';
 import { NodeTelemetry } from './telemetry/node-telemetry.js';
+import { timerReadingMs } from './telemetry/timer-reading.js';
 
 /** How long a shutdown waits for its snapshot, in real time. The next start discards an unfinished snapshot. */
 const stopSnapshotMsMax = 2000;
@@ -322,6 +323,7 @@ export class Node {
         break;
       case 'clockChanged':
         this.#driver.clockChanged();
+        this.#telemetry.clockChanged();
         this.#network?.transport.clockChanged();
         break;
       case 'forceEvent':
@@ -441,13 +443,15 @@ export class Node {
 
   #report() {
     const { store, sessions } = this.#replica.machine;
-    return toNodeReport(this.#replica.raftState, {
+    const { raftState } = this.#replica;
+    const counts = {
       keys: store.size,
       usedBytes: store.usedBytes,
       clients: this.#clients.connections.size,
       sessions: sessions.size,
       syncMsP99: this.#telemetry.syncMsP99,
-    });
+    };
+    return toNodeReport(raftState, counts, timerReadingMs(raftState, this.#clock));
   }
 }
 

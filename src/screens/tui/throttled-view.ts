@@ -2,6 +2,7 @@
 
 import type { ClusterHandle, ClusterView, NodeView } from '../../core/control/index.js';
 import type { ExternalStore } from './external-store.js';
+import { timerShare } from './panels/node-summary.js';
 
 /** The minimum interval between frames. A cluster may change a thousand times a second. */
 export const frameMs = 100;
@@ -78,16 +79,17 @@ function isAtRest(before: ClusterView, after: ClusterView): boolean {
   return (
     eventfulFields.every((field) => before[field] === after[field]) &&
     before.nodes.length === after.nodes.length &&
-    after.nodes.every((node, at) => isNodeAtRest(before.nodes[at], node))
+    after.nodes.every((node, at) => isNodeAtRest(after, before.nodes[at], node))
   );
 }
 
-/** True if a node is unchanged and, judging by its election timer, is not missing the leader's heartbeats. */
-function isNodeAtRest(before: NodeView | undefined, node: NodeView): boolean {
+/** True if a node is unchanged and the bar of its election timer has not moved. */
+function isNodeAtRest(view: ClusterView, before: NodeView | undefined, node: NodeView): boolean {
   const { id, state, report, requests, store } = node;
   if (before?.id !== id || before.state !== state) return false;
   if (before.requests !== requests || before.store !== store) return false;
-  const timer = report?.electionTimer;
-  const isWaiting = state === 'running' && timer && timer.leftMs < timer.timeoutMs / 2;
-  return !isWaiting && reportFields.every((field) => before.report?.[field] === report?.[field]);
+  const [was, is] = [before.report, report].map(
+    (one) => one?.electionTimer && timerShare(view, one.electionTimer),
+  );
+  return was === is && reportFields.every((field) => before.report?.[field] === report?.[field]);
 }

@@ -2,7 +2,11 @@
 
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
-import { ClusterCounters, type WatchLevel } from '../../../src/core/control/index.js';
+import {
+  ClusterCounters,
+  type ElectionTimer,
+  type WatchLevel,
+} from '../../../src/core/control/index.js';
 import { busyTicksMax } from '../../../src/node/runtime/adaptive-timer.js';
 import { ClientWatch } from '../../../src/node/runtime/telemetry/client-watch.js';
 import { NodeTelemetry } from '../../../src/node/runtime/telemetry/node-telemetry.js';
@@ -11,11 +15,11 @@ import { vote } from '../transport/messages.js';
 import { drive } from './driven-node.js';
 
 /** Returns the telemetry of a node to which nothing has happened for a while. */
-function watchIdle(t: TestContext, level: WatchLevel) {
+function watchIdle(t: TestContext, level: WatchLevel, timer = (): ElectionTimer | null => null) {
   const { replica, driver } = drive(t);
   driver.stop();
   t.mock.timers.enable({ apis: ['setTimeout'] });
-  const takeReport = t.mock.fn(() => report({}));
+  const takeReport = t.mock.fn(() => report({ electionTimer: timer() }));
   const clientWatch = new ClientWatch(() => {}, replica, false);
   const telemetry = new NodeTelemetry(
     () => {},
@@ -48,15 +52,31 @@ for (const [level, count] of [
   });
 }
 
-test('a turn, a client, a lost message or the supervisor brings back the full rate', (t) => {
+test('a turn, a client, a lost message, the clock or the supervisor brings back the full rate', (t) => {
   const { telemetry, replica, wakeUpsIn } = watchIdle(t, 'changes');
   for (const happen of [
     () => telemetry.turnTaken(replica.raftState, { events: [], uncertain: [] }),
     () => telemetry.observe({ type: 'clientDisconnected', client: 1 }),
     () => telemetry.messageSent(vote(1), true),
     () => telemetry.watch('changes'),
+    () => telemetry.clockChanged(),
   ]) {
     happen();
     assert.deepEqual([50, 1900, 3000].map(wakeUpsIn), [1, 19, 3]);
   }
+});
+
+test('a timer that runs down keeps up the full rate, and one that is refilled or stopped does not', (t) => {
+  let timer = { leftMs: 60_000, timeoutMs: 60_000 };
+  let move = () => ({ ...timer, leftMs: timer.leftMs - 100 });
+  const { wakeUpsIn } = watchIdle(t, 'changes', () => {
+    timer = move();
+    return timer;
+  });
+  assert.equal(wakeUpsIn(10_000), 100);
+  move = () => timer;
+  wakeUpsIn(100 * busyTicksMax);
+  assert.equal(wakeUpsIn(10_000), 10);
+  move = () => ({ leftMs: timer.timeoutMs + 1, timeoutMs: timer.timeoutMs + 1 });
+  assert.equal(wakeUpsIn(10_000), 10);
 });

@@ -116,3 +116,18 @@ test('an election timer that runs down is shown as it does', (context) => {
   cluster.become(change(healthy(), 'n2', { report }));
   assert.equal(timer.ms, frameMs);
 });
+
+test('a long timer is followed from its start, and one that heartbeats refill is not', (context) => {
+  const withTimer = (leftMs: number, timeoutMs: number) =>
+    change(cluster.view(), 'n2', { report: makeReport({ electionTimer: { leftMs, timeoutMs } }) });
+  let nowMs = 0;
+  mock.method(performance, 'now', () => nowMs);
+  const { timer, cluster } = follow(context);
+  cluster.become(withTimer(8000, 8000));
+  timer.elapse();
+  nowMs = 5000;
+  cluster.become(withTimer(6950, 7000));
+  assert.equal(timer.ms, restFrameMs);
+  cluster.become(withTimer(6700, 7000));
+  assert.equal(timer.ms, frameMs);
+});

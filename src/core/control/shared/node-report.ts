@@ -33,6 +33,14 @@ export interface ElectionTimer {
   readonly timeoutMs: number;
 }
 
+/** How much a timer may lose between two heartbeats and still count as full: three of the default intervals. */
+const refillGapMsMax = 150;
+
+/** True if a timer has lost no more than it does between heartbeats at full speed, which would only flicker. */
+export function isTimerFull({ leftMs, timeoutMs }: ElectionTimer): boolean {
+  return timeoutMs - leftMs <= Math.min(timeoutMs / 4, refillGapMsMax);
+}
+
 /** What the leader knows of one peer's log. */
 export interface PeerReport {
   readonly id: NodeId;

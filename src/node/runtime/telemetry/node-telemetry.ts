@@ -119,8 +119,15 @@ export class NodeTelemetry implements NodeObserver, RaftCounters {
     const report = this.#traffic?.takeReport(performance.now());
     if (report) this.#post({ type: 'traffic', report });
     this.clientWatch.report();
-    this.#reporter.report();
-    if (this.#watchLevel === 'heartbeats') this.#watchTimer.wake();
+    const timer = this.#reporter.report()?.electionTimer;
+    // A node that waits in vain for heartbeats takes no turns, so nothing else would keep up the rate.
+    const isCountingDown = timer && timer.leftMs < timer.timeoutMs;
+    if (this.#watchLevel === 'heartbeats' || isCountingDown) this.#watchTimer.wake();
+  }
+
+  /** Must be called after the clock has changed, because a step of time moves the election timer. */
+  clockChanged(): void {
+    if (this.#watchLevel !== 'none') this.#reportSoon();
   }
 
   /** Schedules a status report if the Raft state has changed. Must be called after each turn, except at rest. */

@@ -73,12 +73,13 @@ export class Reporter {
     this.report();
   }
 
-  /** Sends the node's state now, if that has changed. */
-  report(): void {
+  /** Sends the node's state now, if that has changed. Returns what it has sent. */
+  report(): NodeReport | null {
     const report = this.#takeReport();
     const text = JSON.stringify(this.#isWatched ? report : { ...report, electionTimer: null });
-    if (text === this.#lastReportText) return;
+    if (text === this.#lastReportText) return null;
     this.#lastReportText = text;
     this.#post({ type: 'report', report });
+    return report;
   }
 }

@@ -2,9 +2,11 @@
 
 import {
   type ClusterView,
+  type ElectionTimer,
   inEngineWords,
   isOutdated,
   isSupported,
+  isTimerFull,
   keyOf,
   keyRefusal,
   leaderOf,
@@ -78,11 +80,15 @@ export function activityLine(scene: Scene, node: NodeView, columns: number): Lin
     return firstThatFits(voteTexts(report.votes, report.role !== 'candidate'), columns);
   if (awaitsResult(view, report)) return [{ text: `voted for ${report.votedFor}` }];
   if (!report.electionTimer) return report.leader ? [quiet(`follows ${report.leader}`)] : [];
-  const { leftMs, timeoutMs } = report.electionTimer;
-  // At full speed, heartbeats refill the timer many times between two frames, and its top third would only flicker.
-  const shownMs = view.speed >= 1 && leftMs > (timeoutMs * 2) / 3 ? timeoutMs : leftMs;
+  const timer = report.electionTimer;
   const label = 'timer ';
-  return [quiet(label), ...bar(shownMs, timeoutMs, Math.max(0, columns - label.length))];
+  const width = Math.max(0, columns - label.length);
+  return [quiet(label), ...bar(timerShare(view, timer), 1, width)];
+}
+
+/** Returns how much of an election timer's bar is filled, from 0 to 1. */
+export function timerShare({ speed }: ClusterView, timer: ElectionTimer): number {
+  return speed >= 1 && isTimerFull(timer) ? 1 : timer.leftMs / Math.max(1, timer.timeoutMs);
 }
 
 /** True if a node's activity matters more than its faults, where there is room for only one of them. */
