@@ -46,8 +46,10 @@ interface Lane {
 const leftOut: ReadonlySet<string> = new Set(['recordingStarted', 'recordingStopped', 'warned']);
 
 interface SpaceTimeOptions {
-  /** The number of events that are drawn: the latest ones. */
+  /** The number of events that are drawn: the latest ones, unless `from` is given. */
   readonly columnsMax: number;
+  /** The event with which the diagram begins. */
+  readonly from?: ClusterEvent;
   /** Formats an event's ISO timestamp. */
   readonly timeText: (at: string) => string;
 }
@@ -55,15 +57,20 @@ interface SpaceTimeOptions {
 export function spaceTimeFigure(
   ids: readonly string[],
   events: readonly ClusterEvent[],
-  { columnsMax, timeText }: SpaceTimeOptions,
+  { columnsMax, from, timeText }: SpaceTimeOptions,
 ): Figure {
-  const runs = groupEvents(withoutChatter(events).filter(({ event }) => !leftOut.has(event)))
-    .sort((a, b) => placeOfRun(a).order - placeOfRun(b).order)
-    .slice(-columnsMax);
+  const earlier = new Set(from ? events.slice(0, events.indexOf(from)) : []);
+  const drawable = withoutChatter(events).filter(
+    (one) => !leftOut.has(one.event) && !earlier.has(one),
+  );
+  const all = groupEvents(drawable).sort((a, b) => placeOfRun(a).order - placeOfRun(b).order);
+  const runs = from ? all.slice(0, columnsMax) : all.slice(-columnsMax);
   const columns = new Map(runs.map((run) => [placeOfRun(run), run]));
   const diagram = new Diagram(nodesNamedIn(ids, [...columns.keys()]), timeText);
-  // Pass in the undrawn events too, because they still change the nodes' roles.
-  for (const event of events) diagram.take(event, columns.get(event));
+  // Pass in the undrawn events too, because they still change the nodes' roles, except those after its end.
+  const last = from && all.length > columnsMax ? runs.at(-1) : undefined;
+  const end = last ? events.indexOf(placeOfRun(last)) + 1 : events.length;
+  for (const event of events.slice(0, end)) diagram.take(event, columns.get(event));
   return diagram.finish();
 }
 

@@ -1,7 +1,7 @@
 /** Builds the HTML report of a recorded run: statistics, figures and events. src/screens/picture draws the figures. */
 
 import { type Biography, clockText, type EntryBiography } from '../../core/control/index.js';
-import { roleTimeline, spaceTimeFigure, termStyle } from '../picture/index.js';
+import { isFaultOrLoss, roleTimeline, spaceTimeFigure, termStyle } from '../picture/index.js';
 import { figureHtml, joined, Markup, markup } from './html.js';
 import { reportStyle } from './report-style.js';
 import { type RunStatistics, runStatisticsOf } from './run-statistics.js';
@@ -9,7 +9,7 @@ import type { RunSummary } from './summary.js';
 
 /** The report lists at most this many events: half from the start of the recording, and half from its end. */
 export const eventsListedMax = 2000;
-/** The report's space-time diagram (each node's events over time) shows at most this many of the latest events. */
+/** The report's space-time diagram (each node's events over time) shows at most this many events. */
 const columnsMax = 1000;
 /** The width of the timeline figure in pixels, which matches that of the report's text. */
 const timelineWidth = 1080;
@@ -51,6 +51,7 @@ function timelineHtml(summary: RunSummary): Markup {
   return figureHtml(roleTimeline(summary, axis));
 }
 
+/** The diagram begins with the first fault, because a page without scripts cannot scroll there. */
 function spaceTimeHtml({ lanes, events, startedAt }: RunSummary): Markup {
   const ids = lanes.map(({ node }) => node);
   const all = events.map(({ event }) => event);
@@ -59,7 +60,13 @@ function spaceTimeHtml({ lanes, events, startedAt }: RunSummary): Markup {
     const ms = Date.parse(at) - Date.parse(startedAt);
     return ms < 0 ? 'earlier' : preciseText(ms);
   };
-  return figureHtml(spaceTimeFigure(ids, all, { columnsMax, timeText }));
+  const options = { columnsMax, timeText };
+  const from = all.find((one) => isFaultOrLoss(one) && Date.parse(one.at) >= Date.parse(startedAt));
+  if (!from) return figureHtml(spaceTimeFigure(ids, all, options));
+  const main = figureHtml(spaceTimeFigure(ids, all, { ...options, from }));
+  const before = spaceTimeFigure(ids, all.slice(0, all.indexOf(from)), options);
+  if (!before.drawing.parts.some(({ kind }) => kind.startsWith('event'))) return main;
+  return markup`${main}\n<details><summary>Before the first fault</summary>${figureHtml(before)}</details>`;
 }
 
 function missedNote({ missed: { messages, changes } }: RunSummary): Markup {

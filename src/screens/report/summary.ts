@@ -13,6 +13,7 @@ import {
   type RoleHistory,
   type Standing,
 } from '../picture/index.js';
+import { MachinePaths } from './machine-paths.js';
 
 /** A recorded run, with all times in milliseconds since the recording began. */
 export interface RunSummary extends RoleHistory {
@@ -24,6 +25,8 @@ export interface RunSummary extends RoleHistory {
   /** For each log index at which a node discarded an entry: who proposed the entry, and why it was lost. */
   readonly dropped: readonly Biography[];
   readonly missed: Missed;
+  /** Already hidden in `events`. */
+  readonly paths: MachinePaths;
 }
 
 export function summarize(recording: Recording): RunSummary {
@@ -36,10 +39,15 @@ export function summarize(recording: Recording): RunSummary {
   const events: TimedEvent[] = [];
   const dropped = new Map<number, Biography>();
   const missed = { messages: 0, changes: 0 };
+  const paths = new MachinePaths();
   let last: ClusterView | null = null;
   for (const moment of recording.moments()) {
     const { t, view } = moment;
     for (const event of moment.events) events.push(event);
+    paths.collect(
+      view,
+      moment.events.map(({ event }) => event),
+    );
     missed.messages += moment.missed?.messages ?? 0;
     missed.changes += moment.missed?.changes ?? 0;
     if (view.nodes !== last?.nodes) {
@@ -64,9 +72,13 @@ export function summarize(recording: Recording): RunSummary {
     leaders: leaders.finishAt(durationMs),
     faultyLinks: faultyLinks.finishAt(durationMs),
     commits: commits.finishAt(durationMs),
-    events,
+    events: events.map(({ t, event }) => ({
+      t,
+      event: { ...event, text: paths.hideInText(event.text) },
+    })),
     dropped: [...dropped.values()],
     missed,
+    paths,
   };
 }
 

@@ -1,8 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { gunzipSync } from 'node:zlib';
 import { nodeId, type Telemetry } from '../../../src/core/control/index.js';
 import type { LogIndex, Term } from '../../../src/core/raft/index.js';
 import type { RecordingLine } from '../../../src/engines/recording/format.js';
+import { reportOf } from '../../../src/programs/cli/cluster/show/report-verb.js';
 import { reportPage, summarize } from '../../../src/screens/report/index.js';
 import { runStatisticsOf } from '../../../src/screens/report/run-statistics.js';
 import { droppedHistory } from '../../core/control/example-history.js';
@@ -11,9 +13,11 @@ import {
   commitOf,
   eventAt,
   eventLine,
+  fileWith,
   firstView,
   recordingOf,
   startedAt,
+  textOf,
 } from '../../engines/recording/fixtures.js';
 
 function change(t: number, node: string, of: Extract<Telemetry, { type: 'node' }>['change']) {
@@ -193,4 +197,38 @@ test('the report shows the history of each dropped entry, with times since the s
   assert.match(page, /<td>3\.000 s<\/td><td>n1 dropped it for /);
   assert.match(page, /dissertation 3\.5/);
   assert.doesNotMatch(reportPage(summarize(recordingOf(context, run))), /Dropped entries/);
+});
+
+for (const folder of ['/home/alice/', 'C:\\Users\\alice\\']) {
+  test(`neither the page nor the recording in it names the folder ${folder}`, async (context) => {
+    const view = firstView();
+    const nodes = view.nodes.map((node) => ({ ...node, dataDir: `${folder}alice/${node.id}` }));
+    const events = [
+      eventAt(200, null, 'recordingStarted', { file: `${folder}run.jsonl` }),
+      eventAt(300, 'n1', 'crashed', { reason: { message: `cannot write ${folder}alice/n1/log` } }),
+    ];
+    const lines = events.map((event) => ({ t: 300, telemetry: { type: 'event', event } }) as const);
+    const file = fileWith(context, textOf([{ t: 100, view: { ...view, nodes } }, ...lines]));
+    const { html } = await reportOf(file);
+    const packed = /id="recording">([^<]+)/.exec(html)?.[1] ?? '';
+    const embedded = gunzipSync(Buffer.from(packed, 'base64')).toString();
+    for (const text of [html.replace(packed, ''), embedded]) {
+      assert.ok(!text.includes('alice'));
+      assert.ok(text.includes('recording to run.jsonl') && text.includes('cannot write n1/log'));
+    }
+    await reportOf(fileWith(context, embedded));
+  });
+}
+
+test('the space-time diagram begins with the first fault, and folds what came before', (context) => {
+  const labelsOf = (lines: readonly RecordingLine[]) =>
+    reportPage(summarize(recordingOf(context, lines)))
+      .split('<summary>Before the first fault')
+      .map((part) => [...part.matchAll(/"event-name[^>]*>([^<]*)/g)].map(([, label]) => label));
+  const election = [...run.slice(0, 1), eventLine(200, 'n1', 'becameLeader')];
+  const failover = ['killed', 'candidate, term 3', '★ leader, term 3'];
+  const [startUp] = labelsOf(election);
+  assert.match(String(startUp), /^★ leader/);
+  assert.deepEqual(labelsOf([...election, ...run.slice(1)]), [failover, startUp]);
+  assert.deepEqual(labelsOf(run), [failover]);
 });

@@ -27,7 +27,9 @@ export async function reportOf(file: string): Promise<PageDocument> {
   try {
     // Loaded on demand: most subcommands do not need the web UI.
     const { liveReport, recordingBytesMax } = await import('../../../../screens/web/index.js');
-    return liveReport(reportPage(summarize(recording)), recording.text(recordingBytesMax));
+    const summary = summarize(recording);
+    const text = recording.text(recordingBytesMax);
+    return liveReport(reportPage(summary), text && summary.paths.hideInJson(text));
   } finally {
     recording.close();
   }
