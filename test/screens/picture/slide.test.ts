@@ -176,3 +176,17 @@ test('a cluster without a first leader begins with followers in term 0', async (
   const nodes = slide(-1).rows.map(({ node: { report } }) => `${report?.role} ${report?.term}`);
   assert.deepEqual(nodes, Array(3).fill('follower 0'));
 });
+
+test('a cell tells what its node knows to be committed, before commits are revealed', async ({
+  signal,
+}) => {
+  const { slide } = await run(signal, ...diverge, ['look: logs']);
+  const committed = slide(-1).rows.map(({ cells }) => cells.map(({ isCommitted }) => isCommitted));
+  assert.deepEqual(
+    [committed[0], committed[2]],
+    [
+      [true, false],
+      [true, true],
+    ],
+  );
+});

@@ -81,10 +81,11 @@ for (const scenario of scenarios) {
       checkGolden(title, screen);
 
       if (size.columns !== 60) return;
-      // Up to 16 colours change no text. With more, fills replace the brackets of committed entries.
+      // Colours change no text, except that fills replace the brackets of entries and the line of a leader.
       const coloured = await screenOf(scenario, size, paintFor(4, 'dark'));
       assert.notEqual(coloured, screen);
-      assert.equal(stripVTControlCharacters(coloured).replace(/ +$/gm, ''), screen);
+      const unfilled = (text: string) => text.replace(/[[\]━]/g, ' ').replace(/ +$/gm, '');
+      assert.equal(unfilled(stripVTControlCharacters(coloured)), unfilled(screen));
     });
   }
 }

@@ -55,9 +55,9 @@ test('committed entries are filled in colour and bracketed without', () => {
   const [, n1 = []] = logPanel.draw(sceneOf(partitioned()), 300, rowsForAll).lines;
   assert.equal(paintPlain(n1).match(/\[\d *\]/g)?.length, 11);
   assert.equal(paintPlain(n1).match(/\(\d *\)/g)?.length, 3);
-  assert.equal(n1.filter(({ fill, text }) => fill && /\d/.test(text)).length, 11);
+  assert.equal(n1.filter(({ fill, text }) => fill === 'solid' && /\d/.test(text)).length, 11);
   assert.doesNotMatch(paintFor(8, 'dark')(n1), /\]/);
-  assert.match(paintFor(4, 'dark')(n1), /\]/);
+  assert.doesNotMatch(paintFor(4, 'dark')(n1), /\]/);
 });
 
 test('nextIndex and matchIndex appear only with the focus, or when a lesson asks', () => {

@@ -44,34 +44,42 @@ test('a style is not written again after a space', () => {
 });
 
 const cell: Line = [
-  { text: '[', term: 1, fill: 'soft', standsForFill: true },
-  { text: '1', term: 1, fill: 'soft', tone: 'strong' },
-  { text: 'x', term: 1, fill: 'soft' },
-  { text: ']', term: 1, fill: 'soft', standsForFill: true },
+  { text: '[', term: 1, fill: 'solid', standsForFill: true },
+  { text: '1', term: 1, fill: 'solid', tone: 'strong' },
+  { text: 'x', term: 1, fill: 'solid' },
+  { text: ']', term: 1, fill: 'solid', standsForFill: true },
 ];
 
-test('the text that stands for a soft fill appears only where the fill cannot be drawn', () => {
-  assert.equal(paint(cell), '\x1b[48;5;24m \x1b[1;38;5;153m1\x1b[22;38;5;254mx \x1b[39;49m');
-  assert.equal(paintFor(4, 'dark')(cell), '\x1b[94m[\x1b[1m1\x1b[22mx]\x1b[39m');
-  assert.equal(paintFor(24, 'mono')(cell), '[\x1b[1m1\x1b[22mx]');
+test('a solid fill is a colour of its own, or else inverse video, or else the text that stands for it', () => {
+  assert.equal(paint(cell), '\x1b[48;5;75m \x1b[1;38;5;233m1\x1b[22mx \x1b[39;49m');
+  assert.equal(paintFor(4, 'dark')(cell), '\x1b[94;7m \x1b[1m1\x1b[22mx \x1b[39;27m');
+  assert.equal(paintFor(24, 'mono')(cell), '\x1b[7m \x1b[1m1\x1b[22mx \x1b[27m');
   assert.equal(paintPlain(cell), '[1x]');
 });
 
-test('a quiet soft fill is dimmer', () => {
+test('a quiet solid fill is dimmer', () => {
   assert.equal(
-    paint([{ text: 'a', term: 1, fill: 'soft', tone: 'quiet' }]),
-    '\x1b[38;5;110;48;5;235ma\x1b[39;49m',
+    paint([{ text: 'a', term: 1, fill: 'solid', tone: 'quiet' }]),
+    '\x1b[38;5;233;48;5;67ma\x1b[39;49m',
   );
 });
 
+test('a tint has a background only in the light theme, and a faint one has none', () => {
+  const span = { text: 'a', term: 1, fill: 'tint' } as const;
+  const light = paintFor(8, 'light');
+  assert.equal(paint([span]), '\x1b[38;5;75ma\x1b[39m');
+  assert.equal(light([span]), '\x1b[38;5;26;48;5;195ma\x1b[39;49m');
+  assert.equal(light([{ ...span, tone: 'faint' }]), '\x1b[38;5;75ma\x1b[39m');
+});
+
 const badge: Line = [
-  { text: '[', term: 1, fill: 'solid', standsForFill: true },
-  { text: 'a', term: 1, fill: 'solid' },
+  { text: '│', fill: 'soft', standsForFill: true },
+  { text: 'a', fill: 'soft' },
 ];
 
-test('a solid fill is bold and inverse, even without colours', () => {
-  assert.equal(paint(badge), '\x1b[1;38;5;75;7m a\x1b[22;39;27m');
-  assert.equal(paintFor(8, 'mono')(badge), '\x1b[1;7m a\x1b[22;27m');
+test('a soft fill needs 256 colours', () => {
+  assert.equal(paint(badge), '\x1b[48;5;238m \x1b[38;5;254ma\x1b[39;49m');
+  assert.equal(paintFor(4, 'dark')(badge), '│a');
 });
 
 /** Returns each character with the weight, colour, background and inversion that a terminal would give it. */

@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { parseLesson } from '../../../src/screens/lesson/index.js';
+import type { Direction } from '../../../src/screens/picture/index.js';
 import { noGuide } from '../../../src/screens/tui/panels/guide.js';
 import { inAscii } from '../../../src/screens/tui/terminal/ascii.js';
 import { paintFor, paintPlain } from '../../../src/screens/tui/terminal/paint.js';
@@ -103,6 +104,32 @@ test('a waiting write, a vote and a repair match their goldens', async () => {
     assert.match(linesOf(still, usual, inAscii(paintPlain)).join(''), /^[ -~]+$/);
 });
 
+/** Returns the still with other pointers and layers. */
+function directed(still: Still, change: Partial<Direction>): Still {
+  assert.ok(still.text.direction);
+  return { ...still, text: { ...still.text, direction: { ...still.text.direction, ...change } } };
+}
+
+test('only a committed entry is filled, and pointing at one that is not draws a ring', async () => {
+  const still = await stillOf('Write');
+  assert.match(linesOf(still).join('\n'), /\[1 no-op\]┃\(1 a=1\)┃.*\n.*┗━+┛/);
+  for (const one of [still, directed(still, { pointers: [] })]) {
+    const [, line = []] = slideScreen(one, usual);
+    const filled = line.filter(({ fill }) => fill === 'solid');
+    assert.equal(paintPlain(filled), '[1 no-op]');
+    assert.equal(line.find(({ text }) => text === '1 a=1')?.term, 1);
+  }
+});
+
+test('revealing commits adds the legend, and changes no cell', async () => {
+  const still = await stillOf('Write');
+  const [heading = '', ...rows] = linesOf(directed(still, { layers: ['commits'] }));
+  const [bareHeading = '', ...bareRows] = linesOf(directed(still, { layers: [] }));
+  assert.match(heading, /\[ \] committed {2}\( \) maybe not yet$/);
+  assert.doesNotMatch(bareHeading, /committed/);
+  assert.deepEqual(rows, bareRows);
+});
+
 test('a deleted entry is struck out', async () => {
   const screen = linesOf(await stillOf('Repair'), usual, paintFor(8, 'dark')).join('\n');
   assert.ok(screen.includes('\x1b[9m1\x1b[29m'));
@@ -113,7 +140,7 @@ test('a long answer fits below five nodes, and moves none of them', async () => 
   const placesOf = (still: Still) =>
     linesOf(still)
       .slice(0, 12)
-      .map((line) => line.search(/(?<=^.n\d.*)1 ✓/));
+      .map((line) => line.search(/(?<=^.n\d.*)\[ 1 \]/));
   assert.equal(placesOf(asked).filter((at) => at > 0).length, 5);
   assert.deepEqual(placesOf(answered), placesOf(asked));
   assert.ok(linesOf(answered).join(' ').endsWith(prose(230)));

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { palettes } from '../../../src/screens/picture/index.js';
+import { palettes, termFills } from '../../../src/screens/picture/index.js';
 import { coloursFor, type Theme, themeFor } from '../../../src/screens/tui/terminal/theme.js';
 import { assertDistinct, contrast, type Rgb, rgbOf } from '../picture/colour-vision.js';
 
@@ -35,16 +35,27 @@ for (const [theme, ground, xtermGround] of [
   ['light', rgbOf('#ffffff'), rgbOf('#ffffff')],
 ] as const) {
   for (const depth of [8, 24]) {
-    const { terms, alert, neutral, onSoft, tones } = coloursFor(theme, depth);
+    const { terms, alert, neutral, tones } = coloursFor(theme, depth);
 
     test(`text of the ${theme} theme is legible in ${depth} bits, also on fills`, () => {
       for (const { text } of [...terms, alert]) assertLegible(text, ground);
       for (const text of [tones.quiet, tones.good, tones.accent]) assertLegible(text, ground);
-      for (const { soft, dim } of [...terms, alert, neutral]) {
-        assert.ok(soft && dim);
-        assertLegible(onSoft, colourOf(soft[0]));
-        for (const [background, text] of [soft, dim]) assertLegible(text, colourOf(background));
+      const fills = [
+        ...terms.flatMap(({ solid, dim }) => [solid, dim]),
+        ...(theme === 'light' ? terms.map(({ tint }) => tint) : []),
+        ...[alert.soft, neutral.soft, neutral.dim],
+      ];
+      for (const fill of fills) {
+        assert.ok(fill);
+        assertLegible(fill[1], colourOf(fill[0]));
       }
+    });
+
+    test(`the fills of ${theme} terms are bright, and differ for colour-blind users in ${depth} bits`, () => {
+      const fills = terms.map(({ solid }) => colourOf(solid?.[0]));
+      // A dark amber is brown or olive.
+      for (const fill of fills) assert.ok(contrast(fill, [0, 0, 0]) >= 7, String(fill));
+      assertDistinct(fills, colourOf(alert.text), 15);
     });
 
     test(`neighbouring ${theme} terms and the red differ for colour-blind users in ${depth} bits`, () => {
@@ -62,6 +73,10 @@ for (const [theme, ground, xtermGround] of [
     assert.deepEqual(
       terms.map(({ text }) => colourOf(text)),
       palettes[theme].terms.map(rgbOf),
+    );
+    assert.deepEqual(
+      terms.map(({ solid }) => colourOf(solid?.[0])),
+      termFills.map(rgbOf),
     );
     assert.deepEqual(colourOf(alert.text), rgbOf(palettes[theme].alert));
   });

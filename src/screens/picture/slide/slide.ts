@@ -77,7 +77,7 @@ export interface SlideCell {
   readonly term: number | null;
   /** True if a snapshot has replaced the entry. */
   readonly isCompacted: boolean;
-  /** True if commits are revealed, and this node knows that the entry is committed. */
+  /** True if this node knows that the entry is committed. */
   readonly isCommitted: boolean;
   readonly emphasis: Emphasis;
 }
@@ -107,7 +107,7 @@ export function slideOf(view: ClusterView, direction: Direction): Slide {
       index,
       term: reportedTerm(report, index),
       isCompacted: index < (report?.firstLogIndex ?? 0),
-      isCommitted: shows('commits') && index <= (report?.commitIndex ?? 0),
+      isCommitted: index <= (report?.commitIndex ?? 0),
       emphasis: emphasisOf(
         cells.some((cell) => cell.id === id && cell.index === index),
         isDimmed || (cells.length > 0 && !isSingledOut),

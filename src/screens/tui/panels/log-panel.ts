@@ -15,6 +15,7 @@ import {
 } from '../../picture/index.js';
 import type { Scene, UiState } from '../scene.js';
 import type { Line, Span } from '../terminal/paint.js';
+import { entryLegend, entryLook } from '../text/entry-look.js';
 import { alert, firstThatFits, lengthOf, oneLine, quiet, spread, strong } from '../text/format.js';
 import type { Frame } from '../text/frame.js';
 import { rowStart, rowsTitle, visibleNodeRows } from './node-rows.js';
@@ -200,14 +201,11 @@ function cellSpans(cell: LogCell, termText: string, command: string): Line {
     return [{ text: (cell.type === 'compacted' ? '▒' : ' ').repeat(width), tone: 'faint' }];
   }
   const term = cell.term ?? 0;
-  if (!cell.isCommitted && !cell.isInSnapshot) {
-    const [open, close] = cell.isCommitted === null ? [' ', ' '] : ['(', ')'];
-    return [{ text: open + termText, term }, { text: command }, { text: close, term }];
-  }
-  const filled = { term, fill: 'soft' } as const;
-  const edge = (text: string): Span =>
-    cell.isInSnapshot ? { ...filled, ...quiet('▒') } : { ...filled, text, standsForFill: true };
-  return [edge('['), { ...filled, ...strong(termText) }, { ...filled, text: command }, edge(']')];
+  if (cell.isCommitted === null && !cell.isInSnapshot)
+    return [{ text: ` ${termText}`, term }, { text: `${command} ` }];
+  const { style, open, close } = entryLook(term, cell.isCommitted || cell.isInSnapshot);
+  const end = (span: Span) => (cell.isInSnapshot ? { ...style, text: '▒' } : span);
+  return [end(open), { ...style, ...strong(termText) }, { ...style, text: command }, end(close)];
 }
 
 /** Appends the leader's matchIndex and nextIndex for a node to that node's log row, right-aligned. */
@@ -231,7 +229,5 @@ function legendOf({ rows, drops }: LogGrid, columns: number): Line {
     quiet(hasSnapshot ? '▒ in snapshot  ' : ''),
     ...(drops.length > 0 ? [alert(glyphs.dropped), quiet(' entry dropped  ')] : []),
   ];
-  const filled: Span = { text: '[ ]', fill: 'soft', standsForFill: true };
-  const usual = [filled, quiet(' committed  '), { text: '( )' }, quiet(' maybe not yet')];
-  return firstThatFits([[...rare, ...usual], rare], columns);
+  return firstThatFits([[...rare, ...entryLegend], rare], columns);
 }

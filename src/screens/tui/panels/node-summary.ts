@@ -40,7 +40,7 @@ export function roleSpan(view: ClusterView, node: NodeView, columns: number): Sp
   const name = phase === 'dead' && node.error !== null ? 'crashed' : inEngineWords(view, phase);
   const loud = labelOf(name.toUpperCase());
   if (isLeading(view, node))
-    return { ...termSpan(node), text: loud.padEnd(columns), fill: 'solid' };
+    return { ...termSpan(node), text: loud.padEnd(columns), tone: 'strong', fill: 'solid' };
   if (isDown(node)) return alert(loud);
   const text = labelOf(phase === 'leader' ? `old ${name}` : name);
   return phase === 'candidate' ? strong(text) : { text };

@@ -47,8 +47,8 @@ function runSpans({ view }: Scene, { columns, leader }: LeaderTimeline['runs'][n
   const { id, term } = leader;
   const text = fitting([` ${id}, ${inEngineWords(view, 'term')} ${term} `, ` ${id} `, id]);
   return [
-    { text, term, tone: 'strong', fill: 'soft' },
-    { text: '━'.repeat(columns - text.length), term, fill: 'soft', standsForFill: true },
+    { text, term, tone: 'strong', fill: 'solid' },
+    { text: '━'.repeat(columns - text.length), term, fill: 'solid', standsForFill: true },
   ];
 }
 

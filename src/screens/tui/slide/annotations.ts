@@ -2,21 +2,21 @@
 
 import type { Slide } from '../../picture/index.js';
 import type { Line } from '../terminal/paint.js';
-import { cutLine, lengthOf, oneLine, strong } from '../text/format.js';
+import { cutLine, oneLine, strong } from '../text/format.js';
 import { type Blocks, blankLines, placeNote } from './blocks.js';
 
 type Label = Slide['labels'][number];
 
 interface Frame {
-  /** The line above the logs: a span up to the first index, and then one for each. Empty if logs are hidden. */
-  readonly heading: Line;
+  /** The screen column at which each index starts. Empty if logs are hidden. */
+  readonly entryLefts: readonly number[];
   readonly nameLine: number;
   readonly columns: number;
 }
 
 /** Adds the slide's labels and each node's `notes` to the blocks, and returns the caption that goes below them. */
 export function annotate(blocks: Blocks, slide: Slide, notes: Line[][], frame: Frame): Line[] {
-  const { heading, nameLine, columns } = frame;
+  const { entryLefts, nameLine, columns } = frame;
   const notesArea = { left: blocks.width(), right: columns, top: nameLine };
   // At worst, everything needs a line of the caption to itself.
   const caption = blankLines(slide.labels.length + notes.flat().length);
@@ -25,9 +25,9 @@ export function annotate(blocks: Blocks, slide: Slide, notes: Line[][], frame: F
 
   // These come first, because only the caption's top line touches the logs that they point at.
   for (const label of slide.labels.filter((one) => ownerOf(one, slide) === null)) {
-    const entryLeft = leftOfEntry(label, slide, heading);
+    const entryLeft = entryLefts[positionOfEntry(label, slide) ?? -1];
     const isPlaced =
-      entryLeft === null
+      entryLeft === undefined
         ? addToCaption(labelLine(label.text), notesArea.left)
         : addToCaption(labelLine(`↑ ${label.text}`), entryLeft);
     if (!isPlaced) addToCaption(labelLine(label.text), 0);
@@ -35,10 +35,12 @@ export function annotate(blocks: Blocks, slide: Slide, notes: Line[][], frame: F
 
   for (const [at, { node }] of slide.rows.entries()) {
     const labels = slide.labels.filter((label) => ownerOf(label, slide) === node.id);
-    for (const note of [...(notes[at] ?? []), ...labels.map(({ text }) => labelLine(text))]) {
-      const isPlaced = blocks.place(at, note, notesArea);
+    const place = (note: Line, pointer: Line) => {
+      const isPlaced = blocks.place(at, [...pointer, ...note], notesArea);
       if (!isPlaced) addToCaption(cutLine([strong(` ${node.id} ← `), ...note], columns), 0);
-    }
+    };
+    for (const note of notes[at] ?? []) place(note, []);
+    for (const { text } of labels) place(labelLine(text), [strong('◀ ')]);
   }
   return caption;
 }
@@ -53,12 +55,6 @@ function ownerOf(label: Label, slide: Slide): string | null {
   return lowest && lowest !== slide.rows.at(-1) ? lowest.node.id : null;
 }
 
-/** Returns the screen column at which a label's first entry starts, or null if no such entry is drawn. */
-function leftOfEntry(label: Label, slide: Slide, heading: Line): number | null {
-  const position = positionOfEntry(label, slide);
-  return position === null ? null : lengthOf(heading.slice(0, position + 1));
-}
-
 /** Returns the position of a label's first entry among the indexes that are drawn, or null if it is not among them. */
 function positionOfEntry({ entries }: Label, slide: Slide): number | null {
   if (!entries || !slide.shows('logs')) return null;
@@ -67,5 +63,5 @@ function positionOfEntry({ entries }: Label, slide: Slide): number | null {
 }
 
 function labelLine(text: string): Line {
-  return [{ text: ` ${oneLine(text)} `, fill: 'solid' }];
+  return [strong(oneLine(text))];
 }

@@ -2,8 +2,8 @@
  * Lays out the picture of a lesson step. Each node has a block of lines, which is filled from left to right:
  *
  *                     index  1   2                        the heading
- *     │n1│ ★ leader  term 2 │1│ │2│ ─╮ AppendEntries      a block: name, role, term, log, arrow, notes
- *     │n2│ follower  term 2 │1│     ◀╯ ✓ accepts
+ *     │n1│ ★ leader  term 2 [1] (2) ─╮ AppendEntries      a block: name, role, term, log, arrow, notes
+ *     │n2│ follower  term 2 [1]     ◀╯ ✓ accepts
  *                            ↑ a label                    the caption
  */
 
@@ -11,13 +11,15 @@ import { commandsIn, type Slide, slideCommand } from '../../picture/index.js';
 import type { Size } from '../layout/layout.js';
 import type { Scene } from '../scene.js';
 import { type Line, paintPlain } from '../terminal/paint.js';
-import { oneLine, quiet } from '../text/format.js';
+import { entryLegend, filledLegend } from '../text/entry-look.js';
+import { firstThatFits, oneLine, quiet, spread, strong } from '../text/format.js';
 import { annotate } from './annotations.js';
 import { arrowColumn } from './arrows.js';
 import { Blocks, blankLines } from './blocks.js';
 import { notesOf } from './notes.js';
+import { Rings } from './rings.js';
 import { roleColumn, timerColumn } from './status.js';
-import { type CommandAt, logColumns, nameTile } from './tiles.js';
+import { type CommandAt, gapColumns, logColumns, margins, nameTile } from './tiles.js';
 
 const blockRowsMax = 4;
 const headingAndCaptionRows = 2;
@@ -25,7 +27,8 @@ const headingAndCaptionRows = 2;
 const notesColumns = 28;
 /** Logs of up to this many entries leave room for the term beside the role. */
 const shortLogMax = 3;
-const tileGap = ' ';
+/** The lines that may go, in order: those without which arrows and rings stay connected, and then the edges of rings. */
+const gapsToDrop = [/^[ │┃]*$/, /^[ │┃━┏┓┗┛╋]*$/];
 
 /** The vertical layout, which is the same for every node. */
 interface Heights {
@@ -44,14 +47,23 @@ export function figureLines(scene: Scene, slide: Slide, size: Size): Line[] {
   blocks.append(slide.rows.map((row) => nameTile(row, tileRows)));
   blocks.append(roleColumn(scene, slide, isTermBesideRole(slide, heights)), nameLine);
   if (slide.shows('timers')) blocks.append(timerColumn(slide), nameLine);
-  const heading = slide.shows('logs')
+  const { heading, entryLefts } = slide.shows('logs')
     ? appendLogs(blocks, slide, commandAt, { columns: size.columns, rows: tileRows })
-    : [];
+    : { heading: [], entryLefts: [] };
   blocks.append(arrowColumn(slide, blockRows, nameLine));
 
   const notes = slide.rows.map((row) => notesOf(scene, slide, row, commandAt));
-  const caption = annotate(blocks, slide, notes, { heading, nameLine, columns: size.columns });
-  return fitToHeight([heading, ...blocks.lines(), ...caption], size.rows);
+  const caption = annotate(blocks, slide, notes, { entryLefts, nameLine, columns: size.columns });
+  const [first = [], ...others] = fitToHeight([heading, ...blocks.lines(), ...caption], size.rows);
+  const hasLegend = slide.shows('logs') && slide.shows('commits');
+  return [hasLegend ? withLegend(first, size.columns) : first, ...others];
+}
+
+function withLegend(heading: Line, columns: number): Line {
+  const lines = [entryLegend, filledLegend].map((legend) =>
+    spread([...heading, quiet(' ')], legend, columns),
+  );
+  return firstThatFits([...lines, heading], columns);
 }
 
 function heightsFor(nodeCount: number, rows: number): Heights {
@@ -80,36 +92,55 @@ function longestLogAtStart({ start }: Slide): number {
   return Math.max(...Object.values(start.reports).map((report) => report?.lastLogIndex ?? 0));
 }
 
-/** Appends a column of tiles for each index, and returns the heading. `size` has the figure's width and a tile's height. */
-function appendLogs(blocks: Blocks, slide: Slide, commandAt: CommandAt, size: Size): Line {
-  const left = blocks.width();
-  const room = size.columns - left;
+/**
+ * Appends a column of tiles for each index. `size` has the figure's width and a tile's height. Returns the heading,
+ * and the screen column at which each index starts.
+ */
+function appendLogs(blocks: Blocks, slide: Slide, commandAt: CommandAt, size: Size) {
+  const rings = new Rings(slide);
+  const heading = [quiet('index'.padStart(blocks.width()))];
+  const entryLefts: number[] = [];
+  const appendGap = (at: number) => {
+    const gapOf = (row: number): Line[] => [
+      ...Array<Line>(size.rows).fill([strong(rings.leftOf(row, at))]),
+      [strong(rings.cornerOf(row + 1, at))],
+    ];
+    blocks.append(slide.rows.map((_, row) => gapOf(row)));
+    heading.push(strong(rings.cornerOf(0, at)));
+  };
+  appendGap(0);
+  const room = size.columns - blocks.width();
   const tileSize = { columns: tileWidth(slide, room, size.rows), rows: size.rows };
-  const columns = logColumns(slide, commandAt, tileSize, room);
-  const withGap = (tile: Line[]) => tile.map((line) => [...line, quiet(tileGap)]);
-  for (const { tiles } of columns) blocks.append(tiles.map(withGap));
-  return [quiet('index '.padStart(left)), ...columns.map(({ head }) => head)];
+  for (const { at, isPointed, columns, tiles } of logColumns(slide, commandAt, tileSize, room)) {
+    entryLefts.push(blocks.width());
+    const below = (row: number) => [strong(rings.above(row + 1, at).repeat(columns))];
+    blocks.append(tiles.map((tile, row) => [...tile, below(row)]));
+    const index = String(slide.indexes[at]);
+    heading.push(
+      (isPointed ? strong : quiet)(margins(index, columns, rings.above(0, at)).join(index)),
+    );
+    appendGap(at + 1);
+  }
+  return { heading, entryLefts };
 }
 
 /** Returns the widest tile that leaves room for the notes. Widths are odd, so that a single digit is centred. */
 function tileWidth(slide: Slide, room: number, tileRows: number): number {
   // Counting one more entry keeps the width when the step appends one.
   const indexCount = Math.max(longestLogAtStart(slide) + 1, slide.indexes.length);
-  const widthMax = (room - notesColumns) / indexCount - tileGap.length;
+  const widthMax = (room - notesColumns) / indexCount - gapColumns;
   const widths = tileRows > 2 ? [7, 5] : [5];
   return widths.find((width) => width <= widthMax) ?? 3;
 }
 
-/** Returns exactly `rows` lines. It drops empty lines first, from the bottom, and says so if it must drop others. */
+/** Returns exactly `rows` lines. It drops the gaps between nodes first, from the bottom, and says so if it must drop others. */
 function fitToHeight(lines: Line[], rows: number): Line[] {
   if (lines.length <= rows) return [...lines, ...blankLines(rows - lines.length)];
-  const lastEmpty = lines.findLastIndex(isEmpty);
-  if (lastEmpty >= 0) return fitToHeight(lines.toSpliced(lastEmpty, 1), rows);
+  const texts = lines.map(paintPlain);
+  for (const gap of gapsToDrop) {
+    const at = texts.findLastIndex((text) => gap.test(text));
+    if (at >= 0) return fitToHeight(lines.toSpliced(at, 1), rows);
+  }
   const [first = [], ...others] = lines;
   return [[...first, quiet(' more in a larger terminal')], ...others.slice(0, rows - 1)];
-}
-
-/** A line that only continues an arrow counts as empty, because the arrow stays connected without it. */
-function isEmpty(line: Line): boolean {
-  return /^ *│? *$/.test(paintPlain(line));
 }

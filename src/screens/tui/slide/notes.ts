@@ -8,7 +8,7 @@ import type { Slide, SlideRow } from '../../picture/index.js';
 import { outcomeSpan, requestsIn } from '../bars/request-line.js';
 import { pairSpans } from '../panels/keys-panel.js';
 import type { Scene } from '../scene.js';
-import type { Line, Span } from '../terminal/paint.js';
+import type { Line } from '../terminal/paint.js';
 import { alert, oneLine, quiet, strong } from '../text/format.js';
 import type { CommandAt } from './tiles.js';
 import { answerSpan, withEmphasis } from './tones.js';
@@ -82,9 +82,9 @@ function progressNotes({ progress }: SlideRow): Line[] {
 function deletionNotes(slide: Slide, { deleted }: SlideRow, commandAt: CommandAt): Line[] {
   if (!slide.shows('logs') || deleted.length === 0) return [];
   const tiles = deleted.flatMap((entry): Line => {
-    const style = { term: entry.term, fill: 'solid', isStruck: true } as const;
+    const style = { term: entry.term, fill: 'tint', isStruck: true } as const;
     // Without colours, the dashes take the place of the strike-through.
-    const edge = { ...style, text: '─', standsForFill: true };
+    const edge = { ...style, text: '─' };
     const middle = { ...style, text: `${entry.term} ${commandAt(entry)}`.trim() };
     return [quiet(' '), edge, middle, edge];
   });
@@ -100,8 +100,7 @@ function clientNotes(scene: Scene, slide: Slide, { node }: SlideRow): Line[] {
     .filter((request) => request.node === node.id)
     .filter((request) => request === pointed || slide.isCurrent(request))
     .map((request) => {
-      const name: Span =
-        request === pointed ? { text: '[client]', fill: 'solid' } : quiet('client:');
+      const name = request === pointed ? strong('[client]') : quiet('client:');
       return [name, { text: ` ${oneLine(request.command)} → ` }, outcomeSpan(request)];
     });
 }

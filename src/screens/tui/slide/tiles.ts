@@ -4,45 +4,66 @@ import { type Slide, type SlideCell, type SlideRow, widthOf } from '../../pictur
 import type { Size } from '../layout/layout.js';
 import { isDown } from '../panels/node-summary.js';
 import type { Line, Span } from '../terminal/paint.js';
-import { lengthOf, quiet, strong } from '../text/format.js';
+import { entryLook } from '../text/entry-look.js';
+import { quiet, strong } from '../text/format.js';
 
 export type CommandAt = (entry: Pick<SlideCell, 'index' | 'term'>) => string;
 
-/** The edges tell the three kinds of tile apart in a terminal without colours. */
-const edges = { pointed: '[]', plain: '││', dimmed: '  ' };
 /** The room that commands leave on the right. Those of pointed entries may take that of the notes. */
 const [arrowColumns, noteColumns] = [3, 20];
+/** The gap beside a tile, in which a ring may run. */
+export const gapColumns = 1;
 
-function tile(texts: string[], { columns, rows }: Size, ends: string, style: Partial<Span>) {
+/** The left end, the padding and the right end of a tile's lines. `only` is for a tile of a single line. */
+type Outline = Readonly<Record<'only' | 'top' | 'middle' | 'bottom', string>>;
+
+const sides = (ends: string): Outline => ({ only: ends, top: ends, middle: ends, bottom: ends });
+/** A tall tile's parentheses grow into a dashed box. */
+const hollow: Outline = { only: '( )', top: '╭╌╮', middle: '╎ ╎', bottom: '╰╌╯' };
+const ring: Outline = { only: '[ ]', top: '┏━┓', middle: '┃ ┃', bottom: '┗━┛' };
+
+function tile(texts: Span[], { columns, rows }: Size, outline: Outline, edge: Partial<Span>) {
   return Array.from({ length: rows }, (_, row): Line => {
-    const at = row - Math.floor((rows - 1) / 2);
-    const edge = (text = '') => ({ ...style, text, standsForFill: text !== '✓' });
-    const middle = { ...style, text: centred(texts[at] ?? '', columns - 2) };
-    return [edge(ends[0]), middle, edge(at === 0 ? ends.at(-1) : ends[1])];
+    const place = row === 0 ? 'top' : row === rows - 1 ? 'bottom' : 'middle';
+    const [left = '', padding = ' ', right = ''] = outline[rows === 1 ? 'only' : place];
+    const label = texts[row - Math.floor((rows - 1) / 2)] ?? { text: '' };
+    const [before, after] = margins(label.text, columns - 2, padding);
+    return [{ ...edge, text: left + before }, label, { ...edge, text: after + right }];
   });
 }
 
-function centred(text: string, columns: number): string {
+/** Returns what goes before and after `text` to centre it. */
+export function margins(text: string, columns: number, padding: string): [string, string] {
   const spare = Math.max(0, columns - widthOf(text));
-  return ' '.repeat(Math.ceil(spare / 2)) + text + ' '.repeat(Math.floor(spare / 2));
+  return [padding.repeat(Math.ceil(spare / 2)), padding.repeat(Math.floor(spare / 2))];
 }
 
 export function nameTile({ node, emphasis }: SlideRow, rows: number): Line[] {
   const tone = isDown(node) ? 'alert' : emphasis === 'dimmed' ? 'quiet' : 'strong';
-  const fill = emphasis === 'pointed' ? 'solid' : 'soft';
-  return tile([node.id], { columns: 2 + 2 * rows, rows }, edges[emphasis], { tone, fill });
+  const size = { columns: 2 + 2 * rows, rows };
+  if (emphasis === 'pointed') return tile([{ text: node.id, tone }], size, ring, { tone });
+  const style = { tone, fill: 'soft' } as const;
+  const outline = sides(emphasis === 'plain' ? '│ │' : '   ');
+  return tile([{ ...style, text: node.id }], size, outline, { ...style, standsForFill: true });
 }
 
+/** Only commitment decides between filled and hollow. A pointed cell looks like a plain one, and rings.ts marks it. */
 function cellTile(cell: SlideCell, texts: string[], size: Size): Line[] {
-  const { term, emphasis } = cell;
-  const style = emphasis === 'pointed' ? strong : quiet;
-  if (cell.isCompacted) return Array(size.rows).fill([style('▒'.repeat(size.columns))]);
-  if (term === null) return tile([], size, emphasis === 'pointed' ? '[]' : '  ', style(''));
-  const ends = edges[emphasis] + (cell.isCommitted ? '✓' : '');
-  return tile(texts, size, ends, { term, fill: emphasis === 'dimmed' ? 'soft' : 'solid' });
+  const { term, isCommitted } = cell;
+  if (cell.isCompacted || term === null)
+    return Array(size.rows).fill([quiet((cell.isCompacted ? '▒' : ' ').repeat(size.columns))]);
+  const { style, open } = entryLook(term, isCommitted);
+  const outline = isCommitted ? sides('[ ]') : hollow;
+  if (cell.emphasis !== 'dimmed') {
+    const labels = texts.map((text, at) => ({ ...style, ...(at === 0 ? strong(text) : { text }) }));
+    return tile(labels, size, outline, open);
+  }
+  // A dimmed hollow cell still tells its term by its colour.
+  const labels = texts.map((text) => (isCommitted ? { ...style, ...quiet(text) } : { term, text }));
+  return tile(labels, size, outline, { ...open, tone: isCommitted ? 'quiet' : 'faint' });
 }
 
-/** Returns each index's heading and tiles, at least `size` large. Old entries give up their commands to fit `room`. */
+/** Returns each index's width and tiles, at least `size` large. Old entries give up their commands to fit `room`. */
 export function logColumns(slide: Slide, commandAt: CommandAt, size: Size, room: number) {
   const columnAt = (at: number, hasCommands: boolean) => {
     const cells = slide.rows.flatMap(({ cells }) => cells[at] ?? []);
@@ -52,12 +73,11 @@ export function logColumns(slide: Slide, commandAt: CommandAt, size: Size, room:
       return size.rows > 1 ? texts : [texts.join(' ').trim()];
     };
     const columns = Math.max(size.columns, 2 + Math.max(...cells.flatMap(textsOf).map(widthOf)));
-    const head = (isPointed ? strong : quiet)(`${centred(String(slide.indexes[at]), columns)} `);
     const tiles = cells.map((one) => cellTile(one, textsOf(one), { ...size, columns }));
-    return { at, isPointed, head, tiles };
+    return { at, isPointed, columns, tiles };
   };
   const grid = slide.indexes.map((_, at) => columnAt(at, true));
-  const spare = () => room - lengthOf(grid.map(({ head }) => head));
+  const spare = () => grid.reduce((left, { columns }) => left - columns - gapColumns, room);
   for (const { at, isPointed } of grid.toSorted((a, b) => +a.isPointed - +b.isPointed))
     if (spare() < (isPointed ? arrowColumns : noteColumns)) grid[at] = columnAt(at, false);
   return grid;

@@ -27,7 +27,7 @@ const symbolsByAscii: Readonly<Record<string, string>> = {
   '.': '·╌▂',
   '-': '─–—−▃▄',
   '=': '━▅▆',
-  '#': '┏┓┗┛┃■▇█',
+  '#': '┏┓┗┛┃╋■▇█',
 };
 
 const asciiBySymbol: ReadonlyMap<string, string> = new Map(

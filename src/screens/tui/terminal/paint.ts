@@ -15,8 +15,8 @@ export interface Span {
   readonly tone?: Tone;
   /** Gives the text the colour of this Raft term, unless it has a tone other than `strong`. */
   readonly term?: number;
-  /** A background in the colour of the alert or the term. A soft one needs 256 colours, and `quiet` dims it. */
-  readonly fill?: 'soft' | 'solid';
+  /** A background in the colour of the alert or the term: see `Hue`. Only a solid one is drawn with 16 colours and in `mono`. */
+  readonly fill?: 'solid' | 'soft' | 'tint';
   /** The text, such as a bracket, only substitutes for the fill, and becomes spaces where that can be drawn. */
   readonly standsForFill?: boolean;
   readonly isStruck?: boolean;
@@ -82,17 +82,20 @@ function textStyle(span: Span, colours: Colours): Style {
   return [isBold ? bold : normal, colour ?? ownColour, ownBackground, notInverse];
 }
 
-/** Returns null if the span has no fill, or one that the terminal cannot draw. */
+/**
+ * Returns null if the span has no fill, or one that the terminal cannot draw. `quiet` dims a solid fill, and drops others.
+ * `faint` turns a tint into a faded outline.
+ */
 function fillStyle(span: Span, colours: Colours): Style | null {
   const { tone, fill } = span;
   if (!fill) return null;
   const hue = hueOf(span, colours);
-  if (fill === 'solid') return [bold, hue.text ?? ownColour, ownBackground, inverse];
-  const shades = tone === 'quiet' ? hue.dim : hue.soft;
-  if (!shades) return null;
-  const [background, tinted] = shades;
-  const colour = tone === 'strong' || tone === 'quiet' ? tinted : colours.onSoft;
-  return [tone === 'strong' ? bold : normal, colour ?? ownColour, background, notInverse];
+  const weight = tone === 'strong' || tone === 'alert' ? bold : normal;
+  if (fill === 'tint' && tone === 'faint' && hue.faded)
+    return [weight, hue.faded, ownBackground, notInverse];
+  const shades = tone === 'quiet' ? fill === 'solid' && hue.dim : hue[fill];
+  if (shades) return [weight, shades[1], shades[0], notInverse];
+  return fill === 'solid' ? [weight, hue.text ?? ownColour, ownBackground, inverse] : null;
 }
 
 function hueOf({ tone, term }: Span, { terms, alert, neutral }: Colours): Hue {

@@ -1,17 +1,26 @@
 /** The colours of the screen, for a dark and for a light background, at each colour depth. paint.ts uses them. */
 
-import { palettes } from '../../picture/index.js';
+import { onTermFill, palettes, termFills } from '../../picture/index.js';
 
 /** `mono` has no colours, only bold and inverse text, as for a projector or a printout. */
 export type Theme = 'light' | 'dark' | 'mono';
 
+/** A background, and the text that is legible on it. */
+type Fill = readonly [background: string, text: string];
+
 /** The shades of one colour, as SGR parameters. Where one is missing, the terminal's own colour is used. */
 export interface Hue {
   readonly text?: string;
-  /** A muted background, and the text of this hue that is legible on it. */
-  readonly soft?: readonly [background: string, text: string];
-  /** Like `soft`, but closer to the terminal's background. */
-  readonly dim?: readonly [background: string, text: string];
+  /** For committed entries and leaders. Without it, they are drawn in inverse video. */
+  readonly solid?: Fill;
+  /** Like `solid`, but closer to the terminal's background. */
+  readonly dim?: Fill;
+  /** A muted background, for what is neither an entry nor a leader. Terms have none. */
+  readonly soft?: Fill;
+  /** The pale background of an entry that may not be committed. The dark theme has none: a dark amber is brown. */
+  readonly tint?: Fill;
+  /** The dimmed outline of such an entry. It is too weak for text. */
+  readonly faded?: string;
 }
 
 export interface Colours {
@@ -20,8 +29,6 @@ export interface Colours {
   readonly alert: Hue;
   /** The fills of text that has no term. */
   readonly neutral: Hue;
-  /** Ordinary text on a soft fill, where the terminal's own foreground may be too weak. */
-  readonly onSoft?: string;
   readonly tones: Readonly<Partial<Record<'quiet' | 'faint' | 'good' | 'accent', string>>>;
 }
 
@@ -48,68 +55,88 @@ const colours16: Readonly<Record<'dark' | 'light', Colours>> = {
   },
 };
 
+/** The text on a term's fill. Colour 0 would not do, because terminals redefine it, and brighten it in bold text. */
+const onFill = 233;
+
 /** The palette's hues among the 256 indexed colours. The nearest matches would be too alike for colour-blind users. */
 const colours256: Readonly<Record<'dark' | 'light', Colours>> = {
   dark: {
     terms: [
-      indexedHue(218, [53, 218], [235, 175]),
-      indexedHue(75, [24, 153], [235, 110]),
-      indexedHue(221, [58, 221], [235, 137]),
-      indexedHue(79, [23, 122], [235, 73]),
-      indexedHue(141, [60, 225], [235, 140]),
-      indexedHue(192, [22, 192], [235, 107]),
+      indexedTerm({ text: 218, solid: 218, dim: 139 }),
+      indexedTerm({ text: 75, solid: 75, dim: 67 }),
+      indexedTerm({ text: 221, solid: 221, dim: 179 }),
+      indexedTerm({ text: 79, solid: 79, dim: 72 }),
+      indexedTerm({ text: 141, solid: 141, dim: 103 }),
+      indexedTerm({ text: 192, solid: 192, dim: 107 }),
     ],
-    alert: indexedHue(203, [52, 210], [235, 174]),
-    neutral: { soft: ['48;5;238', '38;5;254'], dim: ['48;5;235', '38;5;246'] },
-    onSoft: '38;5;254',
+    alert: { text: '38;5;203', soft: indexedFill(52, 210) },
+    neutral: { soft: indexedFill(238, 254), dim: indexedFill(245, onFill) },
     tones: { quiet: '38;5;246', faint: '38;5;240', good: '38;5;71', accent: '38;5;251' },
   },
   light: {
     terms: [
-      indexedHue(90, [225, 90], [255, 96]),
-      indexedHue(26, [153, 19], [255, 25]),
-      indexedHue(94, [223, 58], [255, 94]),
-      indexedHue(23, [152, 23], [255, 23]),
-      indexedHue(56, [189, 56], [255, 60]),
-      indexedHue(28, [193, 22], [255, 58]),
+      indexedTerm({ text: 90, solid: 218, dim: 182, tint: 225 }),
+      indexedTerm({ text: 26, solid: 75, dim: 153, tint: 195 }),
+      indexedTerm({ text: 94, solid: 221, dim: 223, tint: 230 }),
+      indexedTerm({ text: 23, solid: 79, dim: 152, tint: 158 }),
+      indexedTerm({ text: 56, solid: 141, dim: 183, tint: 189 }),
+      indexedTerm({ text: 28, solid: 192, dim: 151, tint: 194, onTint: 22 }),
     ],
-    alert: indexedHue(88, [224, 124], [255, 95]),
-    neutral: { soft: ['48;5;253', '38;5;234'], dim: ['48;5;255', '38;5;241'] },
-    onSoft: '38;5;234',
+    alert: { text: '38;5;88', soft: indexedFill(224, 124) },
+    neutral: { soft: indexedFill(253, 234), dim: indexedFill(250, onFill) },
     tones: { quiet: '38;5;242', faint: '38;5;249', good: '38;5;28', accent: '38;5;239' },
   },
 };
 
-type IndexedFill = readonly [background: number, text: number];
-
-function indexedHue(text: number, soft: IndexedFill, dim: IndexedFill): Hue {
-  const fill = ([back, front]: IndexedFill) => [`48;5;${back}`, `38;5;${front}`] as const;
-  return { text: `38;5;${text}`, soft: fill(soft), dim: fill(dim) };
+interface IndexedTerm {
+  readonly text: number;
+  readonly solid: number;
+  readonly dim: number;
+  readonly tint?: number;
+  readonly onTint?: number;
 }
 
-/** Fills are a share of a colour on `ground`. The text on a dim fill is mixed with `grey`. */
-const tints = {
-  dark: { ground: '#080c12', grey: '#909090', softShare: 0.28, dimShare: 0.15 },
-  light: { ground: '#ffffff', grey: '#686868', softShare: 0.3, dimShare: 0.13 },
+function indexedTerm({ text, solid, dim, tint, onTint = text }: IndexedTerm): Hue {
+  return {
+    text: `38;5;${text}`,
+    solid: indexedFill(solid, onFill),
+    dim: indexedFill(dim, onFill),
+    ...(tint === undefined
+      ? { faded: `38;5;${dim}` }
+      : { faded: `38;5;${solid}`, tint: indexedFill(tint, onTint) }),
+  };
+}
+
+function indexedFill(background: number, text: number): Fill {
+  return [`48;5;${background}`, `38;5;${text}`];
+}
+
+/** A dim fill is a share of the solid one on `ground`. Grey takes the place of black, which would make amber brown. */
+const dimFills = {
+  dark: { ground: '#62666e', share: 0.6 },
+  light: { ground: '#ececec', share: 0.5 },
 } as const;
+
+/** A tint is this share of the solid fill on white. */
+const tintShare = 0.2;
 
 /** The greys remain indexed colours, whose escape sequences are shorter. */
 function trueColours(theme: 'dark' | 'light'): Colours {
-  const { ground, grey, softShare, dimShare } = tints[theme];
-  const hueOf = (colour: string, bright = colour): Hue => {
-    const text = `38;2;${channelsOf(colour).join(';')}`;
-    return {
-      text,
-      soft: [`48;2;${mix(bright, ground, softShare)}`, text],
-      dim: [`48;2;${mix(bright, ground, dimShare)}`, `38;2;${mix(colour, grey, dimShare)}`],
-    };
-  };
+  const { ground, share } = dimFills[theme];
   const { terms, alert } = palettes[theme];
-  // Both themes mix their fills from the bright colours, because tints of the deep ones look muddy.
+  const textOf = (colour: string) => `38;2;${channelsOf(colour).join(';')}`;
+  const termOf = (colour: string, fill = colour): Hue => ({
+    text: textOf(colour),
+    solid: [`48;2;${channelsOf(fill).join(';')}`, textOf(onTermFill)],
+    dim: [`48;2;${mix(fill, ground, share)}`, textOf(onTermFill)],
+    ...(theme === 'dark'
+      ? { faded: `38;2;${mix(fill, ground, share)}` }
+      : { faded: textOf(fill), tint: [`48;2;${mix(fill, '#ffffff', tintShare)}`, textOf(colour)] }),
+  });
   return {
     ...colours256[theme],
-    terms: terms.map((colour, at) => hueOf(colour, palettes.dark.terms[at])),
-    alert: hueOf(alert, palettes.dark.alert),
+    terms: terms.map((colour, at) => termOf(colour, termFills[at])),
+    alert: { ...colours256[theme].alert, text: textOf(alert) },
   };
 }
 
