@@ -15,7 +15,8 @@ const columnsMax = 1000;
 const timelineWidth = 1080;
 
 /** Returns the HTML page. It is self-contained: it loads nothing and runs no script. */
-export function reportPage(summary: RunSummary): string {
+export function reportPage(recorded: RunSummary): string {
+  const summary = withoutFolders(recorded);
   const name = summary.cluster;
   return markup`<!doctype html>
 <html lang="en">
@@ -44,6 +45,14 @@ ${eventsTable(summary)}
 </body>
 </html>
 `.source;
+}
+
+function withoutFolders(summary: RunSummary): RunSummary {
+  const events = summary.events.map(({ t, event }) => ({
+    t,
+    event: { ...event, text: summary.paths.hideInText(event.text) },
+  }));
+  return { ...summary, events };
 }
 
 function timelineHtml(summary: RunSummary): Markup {

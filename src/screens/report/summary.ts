@@ -25,7 +25,6 @@ export interface RunSummary extends RoleHistory {
   /** For each log index at which a node discarded an entry: who proposed the entry, and why it was lost. */
   readonly dropped: readonly Biography[];
   readonly missed: Missed;
-  /** Already hidden in `events`. */
   readonly paths: MachinePaths;
 }
 
@@ -72,10 +71,7 @@ export function summarize(recording: Recording): RunSummary {
     leaders: leaders.finishAt(durationMs),
     faultyLinks: faultyLinks.finishAt(durationMs),
     commits: commits.finishAt(durationMs),
-    events: events.map(({ t, event }) => ({
-      t,
-      event: { ...event, text: paths.hideInText(event.text) },
-    })),
+    events,
     dropped: [...dropped.values()],
     missed,
     paths,
