@@ -26,8 +26,10 @@ export function readLog(
 
 /** Describes the membership change at `index`, such as `+n4 learner`. Null when the members are unchanged. */
 function changeAt(log: RaftState['log'], index: LogIndex): { readonly change: string } | null {
-  const before = log.baseAt(predecessor(index)).configuration;
+  const known = log.baseAt(predecessor(index)).configuration;
   const { voters, learners } = log.baseAt(index).configuration;
+  // No entry names the first members, so a node that joined later does not know them. All of them were voters.
+  const before = known.voters.length > 0 ? known : { voters, learners: [] };
   const members = [...voters, ...learners];
   const changes = [
     ...voters.filter((id) => !before.voters.includes(id)).map((id) => `+${id} voter`),

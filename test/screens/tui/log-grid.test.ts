@@ -173,6 +173,18 @@ test('commands are whole, short or left out by the room, and changes of members 
   assert.equal(await row(12), '|+n4|+n4|-n4||');
 });
 
+test('a node that joined does not take the first members for newcomers', () => {
+  const { world, leader } = started(3);
+  world.act({ type: 'add', learner: false });
+  world.advance(2000);
+  const changesAt = (node: string) =>
+    world
+      .ask({ type: 'log', node, from: null, to: null })
+      .entries.flatMap(({ change }) => change ?? []);
+  assert.deepEqual(changesAt(leader), ['+n4 learner', '+n4 voter']);
+  assert.deepEqual(changesAt('n4'), ['+n4 learner', '+n4 voter']);
+});
+
 test('the command of an entry that only a dead node holds is learned too', async () => {
   const { world, leader } = started(3);
   world.act({ type: 'isolate', target: leader });
