@@ -5,7 +5,7 @@
 
 import { LetoError, toErrorData } from '../../core/base/index.js';
 import type { ClusterView, HeldEvent } from '../../core/control/index.js';
-import { isRoutine } from '../picture/index.js';
+import { isRoutine, type Layer } from '../picture/index.js';
 import type { Play } from './lesson.js';
 import type { LessonCluster } from './lesson-environment.js';
 
@@ -46,6 +46,8 @@ interface Watcher {
   readonly onWait: () => Promise<void>;
   /** True if the remaining pauses of slow playback are to be skipped. */
   readonly isHurried: () => boolean;
+  /** Whether the step's picture shows a detail. Playback does not pause for what cannot be seen. */
+  readonly shows: (layer: Layer) => boolean;
 }
 
 export class StepPlayback {
@@ -128,17 +130,19 @@ export class StepPlayback {
 
   #beginWave(view: ClusterView, next: HeldEvent): void {
     const messages = view.held.filter((event) => event.type === 'message');
-    const picture = pictureOf(view);
-    const isNews =
-      picture !== this.#picture || !messages.every(({ message }) => isRoutine(message));
+    const shows = this.#watcher?.shows ?? (() => true);
+    const picture = pictureOf(view, shows);
+    const seen = shows('messages') ? messages : [];
+    const isNews = picture !== this.#picture || !seen.every(({ message }) => isRoutine(message));
     this.#picture = picture;
     this.#wave = new Set(messages.map(({ number }) => number));
     this.#waves += 1;
     this.#routineWaves = isNews ? 0 : this.#routineWaves + 1;
     if (this.#play !== 'slow' || this.#routineWaves > routineWavesMax) return;
-    const isOpening = this.#waves <= openingWaves && messages.length > 0;
+    const isOpening = this.#waves <= openingWaves && seen.length > 0;
+    const isMoving = shows('timers') || (seen.length > 0 && !isFar(next));
     if (isNews || isOpening) this.#pausesLeft = pauses.news;
-    else this.#pausesLeft = isFar(next) ? pauses.timer : pauses.routine;
+    else if (isMoving) this.#pausesLeft = pauses[isFar(next) ? 'timer' : 'routine'];
   }
 
   async #release(next: HeldEvent): Promise<void> {
@@ -173,11 +177,15 @@ function isFar(event: HeldEvent): boolean {
 }
 
 /** Returns a fingerprint of the nodes' visible state. Slow playback pauses when it changes. */
-function pictureOf({ nodes }: ClusterView): string {
+function pictureOf({ nodes }: ClusterView, shows: Watcher['shows']): string {
   return JSON.stringify(
     nodes.map(({ state, report: own }) => [
-      ...[state, own?.role, own?.term, own?.votedFor, own?.leader],
-      ...[own?.lastLogIndex, own?.lastLogTerm, own?.commitIndex],
+      state,
+      shows('roles') && own?.role,
+      shows('terms') && own?.term,
+      shows('votes') && [own?.votedFor, own?.leader],
+      shows('logs') && [own?.lastLogIndex, own?.lastLogTerm, own?.commitIndex],
+      shows('keys') && own?.lastApplied,
     ]),
   );
 }

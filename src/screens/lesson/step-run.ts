@@ -5,7 +5,7 @@
 
 import { LetoError, toErrorData } from '../../core/base/index.js';
 import { heldName } from '../../core/control/index.js';
-import { momentOf, type StepStart, stepStartOf } from '../picture/index.js';
+import { type Layer, momentOf, type StepStart, showsLayer, stepStartOf } from '../picture/index.js';
 import type { ActionRunner } from './action-runner.js';
 import { shellCommandOf } from './actions.js';
 import type { Action, Finding, Step } from './lesson.js';
@@ -337,8 +337,10 @@ export class StepRun {
     const onWait = async () => {
       if (await this.#followStudent()) this.#suspend(this.#whySpoiled(await this.#read()));
     };
+    const cue = this.#step.cues?.before;
+    const shows = (layer: Layer) => !cue || showsLayer(cue, 'dashboard') || showsLayer(cue, layer);
     const { cluster } = this.#reader;
-    this.#playback = new StepPlayback(cluster, play, signal, { onBegin, isHurried, onWait });
+    this.#playback = new StepPlayback(cluster, play, signal, { onBegin, isHurried, onWait, shows });
     if (!isDue && !this.#student.isOnPath(this.#firstActions, cluster.view()))
       this.#playback.shorten();
   }
