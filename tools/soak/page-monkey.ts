@@ -12,11 +12,6 @@ import { turn } from '../../test/helpers/load.js';
 import { Endings, endWithTest } from '../../test/helpers/resources.js';
 import { type Locator, openBrowser, type Page } from '../../test/screens/web/browser.js';
 
-/** What the browser knows of an element, whose types the tests do not have. */
-interface Labelled {
-  readonly ariaLabel: string | null;
-}
-
 interface PageMonkeyOptions {
   readonly minutes: number;
   readonly seed: number;
@@ -174,12 +169,10 @@ async function compare(page: Page, cluster: LocalCluster): Promise<void> {
   if ((await back.count()) > 0) await back.click();
   const endMs = performance.now() + comparisonMsMax;
   for (;;) {
-    const shown = await page
-      .locator('[data-node]')
-      .evaluateAll((nodes) => nodes.map((node) => (node as unknown as Labelled).ariaLabel));
+    const shown = await page.locator('[data-node]').allTextContents();
     const { nodes } = cluster.status();
     const isRight = ({ id, term, role }: (typeof nodes)[number]) =>
-      shown.some((label) => label?.startsWith(`${id} term ${term} `) && label.endsWith(` ${role}`));
+      shown.some((label) => label.startsWith(`${id} term ${term} `) && label.endsWith(` ${role}`));
     if (shown.length === nodes.length && nodes.every(isRight)) return;
     if (performance.now() > endMs) {
       const real = nodes.map(({ id, term, role }) => `${id} term ${term} ${role}`);

@@ -159,7 +159,7 @@ export {
   wholeDuration,
   withUnitsJoined,
 } from './values/quantities.js';
-export { fasterThan, slowerThan, speedText } from './values/speeds.js';
+export { presetSpeeds, speedText } from './values/speeds.js';
 export { refusalOf, type ValueKind } from './values/value-kind.js';
 export { completeWith, verbCompletions } from './verbs/complete-verb.js';
 export { nearestWord } from './verbs/did-you-mean.js';

@@ -204,5 +204,7 @@ export class BackgroundWriter {
 
 /** Returns a random key, which keeps this writer apart from users, other writers and earlier runs. */
 function newKey(): string {
-  return `trickle:${crypto.randomUUID().slice(0, 8)}`;
+  // A page that came over plain HTTP has no `crypto.randomUUID`.
+  const [number = 0] = crypto.getRandomValues(new Uint32Array(1));
+  return `trickle:${number.toString(16).padStart(8, '0')}`;
 }

@@ -45,6 +45,12 @@ export function episodesOf(view: ClusterView, isOwn: boolean): readonly Episode[
   return known.episodes.with(at, { ...episode, lines });
 }
 
+/** Formats the `afterMs` of a line, as in `+1.3 s`. */
+export function delayText(ms: number | null): string {
+  if (ms === null) return '';
+  return ms < 1000 ? `+${Math.round(ms)} ms` : `+${(ms / 1000).toFixed(ms < 100_000 ? 1 : 0)} s`;
+}
+
 function episodeOf({ cause, lines }: Draft): Episode {
   const timed = [...lines.values()].map(({ events, words }) => ({
     ...words,

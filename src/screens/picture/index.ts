@@ -3,16 +3,16 @@
 export { BackgroundWriter } from './background-writer.js';
 export { diskChoices } from './disk-choices.js';
 export { commandsIn, EntryCommands } from './entry-commands.js';
-export { type Episode, type EpisodeLine, episodesOf } from './episodes.js';
+export { delayText, type Episode, type EpisodeLine, episodesOf } from './episodes.js';
 export { isFaultOrLoss } from './event-marks.js';
 export { type EventRun, eventRuns, placeOfRun, runWords } from './event-runs.js';
 export { cut, cutStart, widthOf, wrap, wrapIndented } from './fit-text.js';
 export { HistoryReader } from './history-reader.js';
 export { type Interval, IntervalBuilder } from './intervals.js';
-export { type LeaderTimeline, TimelineSampler } from './leader-timeline.js';
+export { type LeaderHistory, type LeaderTimeline, TimelineSampler } from './leader-timeline.js';
 export { checkLinkLength, damagedLinkError, fieldsOfLink, linkLimits } from './link-fields.js';
 export type { IndexRange } from './log-columns.js';
-export { dropsOf, termDigitsOf } from './log-facts.js';
+export { dropsOf, reportedTerm, termDigitsOf } from './log-facts.js';
 export {
   isFold,
   isInRange,
@@ -22,7 +22,7 @@ export {
   type LogRow,
   logGrid,
 } from './log-grid.js';
-export { type CommandOf, logLabels, slideCommand } from './log-labels.js';
+export { type CommandOf, isBackgroundWrite, logLabels, slideCommand } from './log-labels.js';
 export { fieldRows, type MessageKind, messageTitle, messageWords } from './message-words.js';
 export { type NodePhase, phaseGlyphs, phaseOf, phaseText } from './node-phase.js';
 export { onTermFill, palettes, termColour, termFills } from './palette.js';
@@ -37,7 +37,12 @@ export {
 } from './reply-lines.js';
 export { type RoleHistory, roleHistoryOf } from './role-history.js';
 export { roleTimeline } from './role-timeline.js';
-export { asReplayed, withRequestsAfter } from './shown-view.js';
+export {
+  asReplayed,
+  backgroundWriteName,
+  withBackgroundWritesNamed,
+  withRequestsAfter,
+} from './shown-view.js';
 export type { Comparison, Vote } from './slide/comparisons.js';
 export {
   type Direction,
@@ -45,15 +50,23 @@ export {
   layers,
   momentOf,
   type StepStart,
+  showsLayer,
   stepStartOf,
   type Target,
 } from './slide/direction.js';
 export { isRoutine, lessonKindOf, messageKinds, messagesInFlight } from './slide/message-kinds.js';
-export { type Slide, type SlideCell, type SlideRow, slideOf } from './slide/slide.js';
+export {
+  type Emphasis,
+  type Slide,
+  type SlideCell,
+  type SlideRow,
+  slideOf,
+} from './slide/slide.js';
 export { spaceTimeFigure } from './space-time.js';
 export { isSameStanding, type Standing } from './standing.js';
-export { writeSteadily } from './steady-writer.js';
+export { type Suggestion, suggestionFor } from './suggestion.js';
 export type { Drawing, Figure, SvgPart } from './svg-part.js';
 export { termStyle } from './term-style.js';
 export { exactTimeOfDay, timeOfDay } from './time-of-day.js';
 export { noWrites, tallyText, type WriteTally } from './write-tally.js';
+export { writeVerdictOf } from './write-verdict.js';

@@ -36,7 +36,14 @@ export interface LeaderTimeline {
   readonly perSecond: number;
 }
 
-/** Keep one for each screen, and call `leaderTimeline` on every frame, also while the timeline is hidden. */
+/** Who led when, and the rate of writes. Times are on the clock of the events. */
+export interface LeaderHistory {
+  readonly changes: readonly LeaderChange[];
+  readonly rates: Pick<WriteRates, 'during'>;
+  readonly nowMs: number;
+}
+
+/** Keep one for each screen, and call one of its methods on every frame, also while the timeline is hidden. */
 export class TimelineSampler {
   #events: ClusterView['events'] = [];
   #derived: readonly LeaderChange[] = [];
@@ -52,6 +59,10 @@ export class TimelineSampler {
     columns: number,
     tally: WriteTally,
   ): LeaderTimeline {
+    return layOut(this.history(view, nowMs, tally), columns);
+  }
+
+  history(view: ClusterView, nowMs: number, tally: WriteTally): LeaderHistory {
     this.#advance(view, nowMs);
     const leader = leaderOf(view);
     const seen = leader?.report ? { id: leader.id, term: leader.report.term } : null;
@@ -62,7 +73,7 @@ export class TimelineSampler {
     this.#rates.breaksMs = changes.map(({ t }) => t);
     if (hasRaft) this.#countCommits(view);
     else this.#rates.record(this.#nowMs, tally.acknowledged, []);
-    return layOut(changes, this.#rates, this.#nowMs, columns);
+    return { changes, rates: this.#rates, nowMs: this.#nowMs };
   }
 
   #advance(view: ClusterView, clockMs: number): void {
@@ -111,12 +122,7 @@ function spanOf(changes: readonly LeaderChange[], nowMs: number): number {
   return shorterSpansMs.find((ms) => ageMs <= ms * 0.9) ?? spanMsMax;
 }
 
-function layOut(
-  changes: readonly LeaderChange[],
-  writes: WriteRates,
-  nowMs: number,
-  columns: number,
-): LeaderTimeline {
+function layOut({ changes, rates: writes, nowMs }: LeaderHistory, columns: number): LeaderTimeline {
   const spanMs = spanOf(changes, nowMs);
   // Columns begin at fixed times, so that the picture scrolls as a whole and no run changes its width.
   const columnMs = spanMs / columns;

@@ -21,6 +21,10 @@ const shortCharsMax = 12;
 /** Matches a background write up to its serial number. The 41st is labelled `w#41`, however much room there is. */
 const backgroundWrite = /^(SADD|SET) trickle:[\da-f]{8}\S* /;
 
+export function isBackgroundWrite(command: string): boolean {
+  return backgroundWrite.test(command);
+}
+
 const isMemberChange = (command: string) => /^[+-]\w/.test(command);
 
 /** Returns a command's label, without the session prefix and "(forwarded)" suffix that `leto-cluster why` shows. */

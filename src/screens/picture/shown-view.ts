@@ -1,6 +1,7 @@
-/** Hides the parts of a view that would mislead: in a replay, and after a lesson has set its cluster up. */
+/** Hides the parts of a view that would mislead: in a replay, after a lesson's setup, and among background writes. */
 
-import type { ClusterView } from '../../core/control/index.js';
+import type { ClusterView, RequestNote } from '../../core/control/index.js';
+import { isBackgroundWrite } from './log-labels.js';
 
 /** Hides the "recording" indicator in a replayed view, where it would suggest that a recording is in progress. */
 export function asReplayed(view: ClusterView): ClusterView {
@@ -13,6 +14,29 @@ export function withRequestsAfter(view: ClusterView, order: number): ClusterView
   const nodes = view.nodes.map(({ requests, ...node }) => {
     const notes = requests?.notes.filter((note) => note.state === 'waiting' || note.order > order);
     return requests && notes ? { ...node, requests: { ...requests, notes } } : node;
+  });
+  return { ...view, nodes };
+}
+
+const backgroundKey = /\btrickle:[\da-f]{8}\b/;
+
+export const backgroundWriteName = 'write';
+
+/** Gives each background write a plain name and the reply OK. Hides its key, and the reads that check it. */
+export function withBackgroundWritesNamed(view: ClusterView): ClusterView {
+  const named = (note: RequestNote): RequestNote[] => {
+    if (!isBackgroundWrite(note.command)) return backgroundKey.test(note.command) ? [] : [note];
+    const command = backgroundWriteName;
+    return [{ ...note, command, reply: note.state === 'done' ? 'OK' : note.reply }];
+  };
+  const nodes = view.nodes.map((node) => {
+    const { requests, store } = node;
+    const pairs = store?.pairs.filter(({ key }) => !backgroundKey.test(key)) ?? [];
+    return {
+      ...node,
+      ...(requests && { requests: { ...requests, notes: requests.notes.flatMap(named) } }),
+      ...(store && { store: { pairs, count: store.count - store.pairs.length + pairs.length } }),
+    };
   });
   return { ...view, nodes };
 }

@@ -35,7 +35,9 @@ import {
   isFold,
   logGrid,
   roleHistoryOf,
+  slideOf,
   spaceTimeFigure,
+  stepStartOf,
 } from '../../../src/screens/picture/index.js';
 import { decide } from '../../../src/screens/tui/input/decide.js';
 import { decideCommand } from '../../../src/screens/tui/input/decide-command.js';
@@ -45,8 +47,12 @@ import { inspectorPanel } from '../../../src/screens/tui/panels/inspector-panel.
 import { logPanel } from '../../../src/screens/tui/panels/log-panel.js';
 import { messagesPanel } from '../../../src/screens/tui/panels/messages-panel.js';
 import { nodeTable } from '../../../src/screens/tui/panels/node-table.js';
-import { clusterButtons, nodeButtons } from '../../../src/screens/web/page/input/buttons.js';
-import { logTableLayout } from '../../../src/screens/web/page/panels/log-table-layout.js';
+import {
+  nodeButtons,
+  quickButtons,
+  rareButtons,
+} from '../../../src/screens/web/page/input/buttons.js';
+import { logLayout } from '../../../src/screens/web/page/logs/log-layout.js';
 import { checkFits, linesOf, sceneOf, textOf } from '../../screens/tui/panel-fixtures.js';
 import { askVote, electWith, runSteps, sendAppend, setAt, timeoutAt } from './short-steps.js';
 
@@ -146,7 +152,7 @@ test('both screens hide or refuse what a view does not support', () => {
   assert.equal(readClientLine('SET a 1; get a', 'n1', view).commands.length, 2);
   const challenge = { ...view, supports: labSupport.challenge };
   assert.deepEqual(
-    clusterButtons(challenge).map(({ label }) => label),
+    [...quickButtons(challenge), ...rareButtons(challenge)].map(({ label }) => label),
     ['Kill leader', 'Restart all'],
   );
   assert.deepEqual(
@@ -204,8 +210,9 @@ function checkScreens(view: ClusterView): void {
     checkFits(linesOf(panel, sceneOf(view), 80, 12), 80, 12);
   }
   checkFits(linesOf(eventsPanel, sceneOf(view, { focus: 'events' }), 80, 12), 80, 12);
-  const { columnWidths } = logTableLayout(view, 20, null, commandsIn(view, new Map()));
-  assert.ok(columnWidths.every((width) => width > 0));
+  const whole = { subject: 'stage', layers: ['dashboard'], pointers: [], moment: null } as const;
+  const slide = slideOf(view, { ...whole, start: stepStartOf(view) });
+  assert.ok(logLayout(view, slide, { width: 280, height: 120 }, null).columnWidth > 0);
   const figure = spaceTimeFigure(['n1', 'n2', 'n3'], view.events, {
     columnsMax: 50,
     timeText: String,

@@ -9,13 +9,14 @@ import { hostile } from '../../helpers/hostile-text.js';
 import { lostWriteFailure, stalledFailure } from './lab-failures.js';
 
 /** The size of the lab's page when it is compressed. */
-const labPageBytesMax = 170_000;
+const labPageBytesMax = 185_000;
 /** What calms of thousands of turns may add to the file. */
 const longCalmBytesMax = 150_000;
 
 test('the page of the lab loads fast, and carries its licenses', () => {
   const html = failureDocument(lostWriteFailure(), '');
-  assert.ok(gzipSync(html).length < labPageBytesMax);
+  const bytes = gzipSync(html).length;
+  assert.ok(bytes < labPageBytesMax, `${bytes} bytes`);
   for (const name of ['leto-cluster', 'react', 'react-dom', 'scheduler'])
     assert.match(html, new RegExp(`^${name} \\d\\S+\\n\\n.*(MIT|Copyright)`, 'm'), name);
 });

@@ -113,11 +113,11 @@ test('a failure plays from a file, and the text of its nodes stays text', option
   const page = await openAddress(pathToFileURL(file).href);
   await page.getByRole('heading', { name: 'Leader Completeness is broken' }).waitFor();
   await button(page, 'Next').click();
-  await page.getByLabel(/^n1 term 1 . candidate$/).waitFor();
+  await page.getByRole('button', { name: /^n1 term 1 . candidate$/ }).waitFor();
   await page.keyboard.press('ArrowRight');
-  await page.getByLabel(/^n1 term 1 . leader$/).waitFor();
+  await page.getByRole('button', { name: /^n1 term 1 . leader$/ }).waitFor();
   await button(page, 'Likely cause: step 7').click();
-  await page.getByLabel(/^n3 term 2 . leader$/).click();
+  await page.getByRole('button', { name: /^n3 term 2 . leader$/ }).click();
   await page.getByRole('region', { name: 'State of n3' }).waitFor();
   await page.locator('[aria-current=step]').getByText('n2 voted for n3').waitFor();
   const text = await page.locator('body').innerText();

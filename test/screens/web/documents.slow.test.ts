@@ -24,7 +24,7 @@ import { quizText } from './quiz-lesson.js';
 const options = { skip: missing('chromium'), timeout: 300_000 };
 
 /** The size of the page when it is compressed. */
-const pageBytesMax = 385_000;
+const pageBytesMax = 402_000;
 
 const end = fileEnding();
 let browser: Promise<Browser> | null = null;
@@ -44,8 +44,13 @@ async function openPage(
   const { address } = await endWithTest(end, started);
   page.on('console', (message) => assert.fail(`the browser complains: ${message.text()}`));
   await page.goto(address);
-  // These tests go past the welcome, which layout.slow.test.ts covers.
-  if (fragment === '#world') await page.getByRole('button', { name: 'Details' }).click();
+  return page;
+}
+
+/** Goes past the welcome, which layout.slow.test.ts covers, to the dashboard with all its details. */
+async function openDetails(...served: Parameters<typeof openPage>): Promise<Page> {
+  const page = await openPage(...served);
+  await page.getByRole('button', { name: 'More' }).click();
   return page;
 }
 
@@ -61,16 +66,15 @@ test('a report can be read, and plays its run', options, async () => {
   const page = await openPage(liveReport(report, text), '');
   await page.getByRole('heading', { name: 'Timeline' }).waitFor();
   await page.getByRole('button', { name: 'Play this run' }).click();
-  await page.getByLabel(/^n1 .* leader$/).waitFor();
+  await page.getByRole('button', { name: /^n1 .* leader$/ }).waitFor();
   await page.getByLabel('Go to a time').press('End');
-  const events = page.getByRole('region', { name: 'What happened' });
-  await events.getByText('n2 was killed').waitFor();
+  await page.getByRole('region', { name: 'Story' }).getByText('n2 was killed').waitFor();
   await page.getByRole('button', { name: 'Report' }).click();
   await page.getByRole('heading', { name: 'Timeline' }).waitFor();
 });
 
 test('a recording that is dropped onto a simulated world plays in its place', options, async () => {
-  const page = await openPage(pageDocument(), '#world');
+  const page = await openDetails(pageDocument(), '#world');
   // What answers a click takes files too.
   await page.getByRole('button', { name: 'Stop time' }).click();
   await page.getByRole('button', { name: 'Resume time' }).waitFor();
@@ -82,16 +86,16 @@ test('a recording that is dropped onto a simulated world plays in its place', op
     dispatchEvent(new DragEvent('drop', { dataTransfer }));
   }`);
   await page.getByLabel('Go to a time').press('End');
-  await page.getByText('n2 was killed').waitFor();
+  await page.getByRole('region', { name: 'Story' }).getByText('n2 was killed').waitFor();
   await page.getByRole('button', { name: 'Back to the simulation' }).click();
   await page.getByText('simulated', { exact: true }).waitFor();
 });
 
 test('a simulated moment can be changed, and a link takes it to another tab', options, async () => {
-  const page = await openPage(pageDocument(), '#world');
-  await page.getByLabel('Speed', { exact: true }).getByText('0.1x').waitFor();
+  const page = await openDetails(pageDocument(), '#world');
+  assert.equal(await page.getByLabel('Speed', { exact: true }).inputValue(), '0.1');
   await page.getByRole('button', { name: 'Kill', exact: true }).click();
-  await page.getByLabel(/ dead$/).waitFor();
+  await page.getByRole('button', { name: / dead$/ }).waitFor();
   await page.getByLabel('Go to a time').press('Home');
   const goOn = page.getByRole('button', { name: 'Continue from here' });
   await goOn.waitFor();
@@ -100,15 +104,15 @@ test('a simulated moment can be changed, and a link takes it to another tab', op
   assert.equal(await page.getByLabel('Branch').count(), 0);
   await goOn.click();
   await page.getByLabel('Branch').waitFor();
-  assert.equal(await page.getByLabel(/ dead$/).count(), 0);
+  assert.equal(await page.getByRole('button', { name: / dead$/ }).count(), 0);
   await page.getByLabel('Branch').selectOption('0');
-  await page.getByLabel(/ dead$/).waitFor();
-  const dead = await page.getByLabel(/ dead$/).getAttribute('data-node');
+  await page.getByRole('button', { name: / dead$/ }).waitFor();
+  const dead = await page.getByRole('button', { name: / dead$/ }).getAttribute('data-node');
   await page.getByRole('button', { name: 'Copy link' }).click();
   const link = await page.getByRole('dialog').getByLabel('Address').inputValue();
   const other = await page.context().newPage();
   await other.goto(link);
-  await other.getByText(`${dead} was killed`).waitFor();
+  await other.getByText(`You killed ${dead}`).waitFor();
 });
 
 test(
@@ -120,10 +124,10 @@ test(
     world.act({ type: 'kill', target: 'n3' });
     const link = toWorldLink(world.recipe);
     const page = await openPage(pageDocument(readWorldLessonTexts()), '#world');
-    await page.getByLabel(/^n3 .* (?:follower|leader)$/).waitFor();
+    await page.getByRole('button', { name: /^n3 .* (?:follower|leader)$/ }).waitFor();
     const follow = (hash: string) => page.goto(page.url().replace(/#.*/, hash));
     await follow(link);
-    await page.getByLabel(/^n3 .* dead$/).waitFor();
+    await page.getByRole('button', { name: /^n3 .* dead$/ }).waitFor();
     const { recipe } = world;
     const strange = toWorldLink({ ...recipe, options: { nodes: 99 } });
     for (const broken of [link.slice(0, -9), strange, '#lesson=none']) {
@@ -132,7 +136,7 @@ test(
       await problem.waitFor();
       await page.keyboard.press('Escape');
       await problem.waitFor({ state: 'detached' });
-      await page.getByLabel(/^n3 .* (?:follower|leader)$/).waitFor();
+      await page.getByRole('button', { name: /^n3 .* (?:follower|leader)$/ }).waitFor();
     }
   },
 );
@@ -150,13 +154,16 @@ test(
     world.advance(2000);
     world.act({ type: 'heal' });
     world.advance(1000);
-    const page = await openPage(pageDocument(), toWorldLink(world.recipe));
-    const heading = page.getByRole('button', { name: /dropped 2\s*SET lost yes/ });
+    const page = await openDetails(pageDocument(), toWorldLink(world.recipe));
+    const heading = page.getByRole('button', { name: /dropped entry 2\s*lost=yes/ });
     await heading.waitFor();
-    const dropping = page.getByRole('listitem').filter({ hasText: `${leader} dropped entry 2` });
+    const dropping = page
+      .getByRole('region', { name: 'What happened' })
+      .getByRole('listitem')
+      .filter({ hasText: `${leader} dropped entry 2` });
     await dropping.getByRole('button').click();
     await heading.waitFor({ state: 'detached' });
-    await page.getByRole('cell', { name: 'SET lost yes' }).waitFor();
+    await page.getByTitle(/^entry 2.*SET lost yes/).waitFor();
   },
 );
 
@@ -207,7 +214,7 @@ test(
 );
 
 test('each press of "What next?" goes on to the next turning point', options, async () => {
-  const page = await openPage(pageDocument(), '#world');
+  const page = await openDetails(pageDocument(), '#world');
   const forecast = page.locator('.prediction');
   const next = async () => {
     await page.getByRole('button', { name: 'What next?' }).click();
@@ -232,7 +239,7 @@ test(
   'what was predicted is not claimed of another moment, nor after something was done',
   options,
   async () => {
-    const page = await openPage(pageDocument(), '#world');
+    const page = await openDetails(pageDocument(), '#world');
     await page.getByRole('button', { name: 'Stop time' }).click();
     await page.keyboard.press('L');
     await page.getByRole('button', { name: 'What next?' }).click();
@@ -251,7 +258,7 @@ test(
 test('an earlier moment shows no reply, event or mark of a later one', options, async () => {
   const world = createWorld();
   world.advance(2000);
-  const page = await openPage(pageDocument(), toWorldLink(world.recipe));
+  const page = await openDetails(pageDocument(), toWorldLink(world.recipe));
   await page.getByLabel(/^Redis command/).fill('set later yes');
   await page.keyboard.press('Enter');
   await page.getByRole('button', { name: 'Kill', exact: true }).click();
@@ -268,7 +275,7 @@ test('a link of several days shows its progress, and can be abandoned', options,
   const page = await openPage(pageDocument(), link);
   await page.getByRole('progressbar', { name: 'Replayed' }).waitFor();
   await page.getByRole('button', { name: 'Start a new world instead' }).click();
-  await page.getByLabel('Speed', { exact: true }).getByText('0.1x').waitFor();
+  assert.equal(await page.getByLabel('Speed', { exact: true }).inputValue(), '0.1');
 });
 
 test('a long link opens, and an earlier moment of it can be shown', options, async () => {
@@ -276,9 +283,9 @@ test('a long link opens, and an earlier moment of it can be shown', options, asy
   world.advance(300_000);
   world.act({ type: 'kill', target: 'n3' });
   const page = await openPage(pageDocument(), toWorldLink(world.recipe));
-  await page.getByLabel(/^n3 .* dead$/).waitFor();
+  await page.getByRole('button', { name: /^n3 .* dead$/ }).waitFor();
   await page.getByLabel('Go to a time').fill('290000');
-  await page.getByLabel(/^n3 .* (?:follower|leader)$/).waitFor();
+  await page.getByRole('button', { name: /^n3 .* (?:follower|leader)$/ }).waitFor();
 });
 
 async function assertShownAsText(page: Page): Promise<void> {
@@ -297,6 +304,7 @@ test('the text of a lesson, a recording and a link stays text on the page', opti
   const text = hostileRecording();
   const report = reportPage(summarize(new Recording(linesOfText('run', text))));
   const page = await openPage(liveReport(report, text), '#play');
+  await page.getByRole('button', { name: 'More' }).click();
   await page.getByLabel('Go to a time').press('End');
   await assertShownAsText(page);
 });

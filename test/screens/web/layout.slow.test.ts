@@ -78,11 +78,8 @@ Restart the old leader.
 - answer: It follows.
 `;
 
-/** An answer about the logs scrolls the page to them. This one leaves the page where it is. */
-const lessonAboutNodes = lesson.replace('- do: kill leader', '- look: nodes\n$&');
-
-async function openWorld(t: TestContext, fragment: string, short = lesson): Promise<Page> {
-  const document = pageDocument({ short });
+async function openWorld(t: TestContext, fragment: string): Promise<Page> {
+  const document = pageDocument({ short: lesson });
   const { address } = await endWithTest(t, DocumentServer.start({ document, fragment, port: 0 }));
   browser ??= openBrowser(end);
   const page = await endWithTest(t, newPage(await browser));
@@ -94,7 +91,8 @@ async function openWorld(t: TestContext, fragment: string, short = lesson): Prom
 
 async function showOn(page: Page, { theme, ...size }: Screen): Promise<void> {
   await page.setViewportSize(size);
-  await page.getByLabel('Colours').selectOption(theme);
+  // The menu of themes is among the details, which would change the layout.
+  await page.evaluate(`document.documentElement.dataset.theme = '${theme}'`);
   await page.evaluate('document.activeElement.blur(); scrollTo(0, 0)');
   await untilFitted(page);
 }
@@ -103,10 +101,7 @@ async function checkScreens(page: Page): Promise<void> {
   for (const screen of screens) {
     await showOn(page, screen);
     const faults = await faultsOf(page, screen.width < 1024);
-    // On a phone the logs scroll out from behind the lesson.
-    const isPhone = phones.some((phone) => phone === screen);
-    const unmeant = faults.filter((fault) => !isPhone || fault !== 'Lesson overlaps Logs');
-    assert.deepEqual(unmeant, [], `${screen.theme} ${screen.width}`);
+    assert.deepEqual(faults, [], `${screen.theme} ${screen.width}`);
   }
 }
 
@@ -123,20 +118,21 @@ test('a new world welcomes its visitor, until the leader is killed', options, as
   await checkScreens(page);
   assert.deepEqual(await outOfSight(page, '.welcome button'), []);
   await button(page, 'Kill the leader').click();
-  await page.getByLabel(/ dead$/).waitFor();
+  await page.getByRole('button', { name: / dead$/ }).waitFor();
   assert.equal(await welcome.count(), 0);
 });
 
 test('what the mouse breaks it repairs, and a disabled button says why', options, async (t) => {
   const page = await openWorld(t, '#world');
-  await button(page, 'Details').click();
-  await button(page, 'Heal').click({ force: true });
-  await page.getByRole('status').getByText('all links work').waitFor();
+  await button(page, 'More').click();
+  await button(page, 'Restart all').click({ force: true });
+  await page.getByRole('status').getByText('no node is dead').waitFor();
   const untilDisabled = (name: string) =>
     page.getByRole('button', { name, exact: true, disabled: true }).waitFor();
   const pairs = [
     ['Split vote', 'Undo'],
     ['Isolate', 'Heal'],
+    ['Partition', 'Heal the network'],
     ['Kill leader', 'Restart all'],
   ] as const;
   for (const [fault, repair] of pairs) {
@@ -145,7 +141,7 @@ test('what the mouse breaks it repairs, and a disabled button says why', options
     await untilDisabled('Undo');
   }
   await button(page, 'Add node').click();
-  await page.getByText('serving, 4 of 4 nodes').waitFor();
+  await page.getByText('accepts writes, 4 of 4 nodes').waitFor();
 });
 
 test('nine nodes with faults fit on each screen, with all their logs', options, async (t) => {
@@ -160,9 +156,11 @@ test('nine nodes with faults fit on each screen, with all their logs', options, 
   await checkScreens(page);
   for (const screen of projectors) {
     await showOn(page, screen);
-    assert.equal(await page.locator('.history tbody th').count(), 9);
-    assert.deepEqual(await outOfSight(page, '.history tbody th'), []);
+    assert.equal(await page.locator('.logs tbody th').count(), 9);
+    assert.deepEqual(await outOfSight(page, '.logs tbody th'), []);
   }
+  await button(page, 'More').click();
+  await checkScreens(page);
   await button(page, 'Legend').click();
   await checkAccessible(page);
   await checkScreens(page);
@@ -189,10 +187,10 @@ test(
         await showOn(page, screen);
         assert.equal(await clippedHeight(page, '.lesson-card'), 0, `${fold} ${screen.width}`);
       }
-      await button(page, 'Details').click();
+      await button(page, 'More').click();
     }
     // The history of an entry covers the lesson, and the remote's first key brings it back.
-    await page.locator('.history td button').first().click();
+    await page.locator('.logs td button').first().click();
     await page.locator('.lesson').waitFor({ state: 'hidden' });
     await page.keyboard.press('ArrowRight');
     await step('Kill the leader');
@@ -206,16 +204,16 @@ test(
 
 test('a projector shows a reply and the history of an entry whole', options, async (t) => {
   const page = await openWorld(t, '#world');
-  await page.getByLabel(/^n\d .* leader$/).click();
+  await page.getByRole('button', { name: /^n\d .* leader$/ }).click();
   await page.keyboard.type(':isolate leader\n:set lost yes\n:speed 1\n');
   await page.getByRole('log').getByText('UNCERTAIN').waitFor();
   for (const screen of projectors) {
     await showOn(page, screen);
     assert.equal(await clippedHeight(page, '.exchanges'), 0, `${screen.width}`);
   }
-  await page.getByText(/^leader n\d in term [2-9]/).waitFor();
+  await page.getByRole('heading', { name: /^n\d leads term [2-9]/ }).waitFor();
   await button(page, 'Heal').click();
-  await page.getByRole('button', { name: /dropped 2/ }).click();
+  await page.getByRole('button', { name: /dropped entry 2/ }).click();
   await page.locator('.entry-history .dropped').waitFor();
   for (const screen of projectors) {
     await showOn(page, screen);
@@ -237,27 +235,34 @@ test('on a phone a lesson goes on while the stage is in view', options, async (t
   }
 });
 
-test('on a phone the button of a lesson brings the stage back into view', options, async (t) => {
-  const page = await openWorld(t, '#lesson=short', lessonAboutNodes);
-  // Playwright scrolls the page when it retries a click, so wait until the button takes one.
-  const go = page.locator('.lesson[data-phase="asking"] .go:not([aria-disabled="true"])');
-  await go.waitFor();
-  await showOn(page, phones[1]);
-  await button(page, 'Details').click();
-  await go.evaluate((element: unknown) => (element as { scrollIntoView(): void }).scrollIntoView());
-  assert.deepEqual(await outOfSight(page, '.stage .node-id'), ['n1', 'n2', 'n3']);
-  await go.click();
-  await page.locator('.lesson[data-phase="answered"]').waitFor();
-  assert.deepEqual(await outOfSight(page, '.stage .node-id'), []);
-});
-
-test('on a low phone the logs come out from behind a long answer', options, async (t) => {
+test('on a low phone a long answer covers neither the nodes nor the logs', options, async (t) => {
   const page = await openWorld(t, '#lesson=short');
   await page.locator('.choice').first().waitFor();
   await showOn(page, phones[1]);
   await page.locator('.choice').first().click();
   await page.locator('.lesson .go').click();
   await page.locator('.lesson[data-phase="answered"]').waitFor();
-  await page.waitForFunction('scrollY > 0');
-  assert.deepEqual(await outOfSight(page, '.logs tbody th'), []);
+  await showOn(page, phones[1]);
+  assert.deepEqual(await outOfSight(page, '.logs tbody th, .stage .node-id, .lesson .go'), []);
 });
+
+test(
+  'the dashboard begins with eight controls or fewer, besides the picture',
+  options,
+  async (t) => {
+    const page = await openWorld(t, '#world');
+    await button(page, 'Kill the leader').click();
+    await page.getByLabel('Speed').selectOption('1');
+    await page.getByRole('region', { name: 'Story' }).getByText('Writes succeed again').waitFor();
+    const controls = await boxesOf(
+      page,
+      ':is(header, .band, aside, .timeline) :is(button, select)',
+    );
+    assert.ok(controls.length <= 8, controls.map(({ name }) => name).join());
+    assert.doesNotMatch(await page.locator('main').innerText(), /pre-?vote|matchIndex|no keys/i);
+    await button(page, 'More').click();
+    await button(page, 'Write once').click();
+    for (const text of ['matchIndex', 'Space and time', 'What happened', 'Split vote'])
+      await page.getByText(text).filter({ visible: true }).first().waitFor();
+  },
+);

@@ -22,7 +22,7 @@ async function openSite(t: Ending, fragment: string, baseUrl: string | null): Pr
 
 test('a reload keeps the run and the shown moment of a new world', options, async (t) => {
   const page = await openSite(t, '', null);
-  await page.getByLabel(/^n\d .* leader$/).waitFor();
+  await page.getByRole('button', { name: /^n\d .* leader$/ }).waitFor();
   assert.equal(new URL(page.url()).hash, '');
   await page.keyboard.press('L');
   await page.waitForURL(/#world=2\./);
@@ -30,7 +30,8 @@ test('a reload keeps the run and the shown moment of a new world', options, asyn
   await page.waitForURL(/&at=0$/);
   await page.reload();
   await page.getByRole('button', { name: 'Back to the end' }).click();
-  await page.getByLabel(/ dead$/).waitFor();
+  await page.getByRole('button', { name: / dead$/ }).waitFor();
+  await page.getByRole('button', { name: 'More' }).click();
   await page.getByRole('button', { name: 'Copy link' }).click();
   await page.getByRole('dialog').getByText('It works only on this device.').waitFor();
 });
@@ -47,6 +48,7 @@ test('a reload and a copied link keep the step and the predictions', options, as
   await page.waitForURL(({ hash }) => hash === fragment);
   await page.reload();
   await lesson.getByRole('heading', { name: /Write c/ }).waitFor();
+  await page.getByRole('button', { name: 'More' }).click();
   await page.getByRole('button', { name: 'Copy link' }).click();
   await page.getByRole('button', { name: 'Copied' }).waitFor();
   assert.equal(await page.evaluate('navigator.clipboard.readText()'), base + fragment);

@@ -5,10 +5,9 @@ import axe from 'axe-core';
 import type { Page } from 'playwright-core';
 
 /** A part has less than this height only when something else has taken its room, in pixels. */
-const heightsMin = { '.stage': 220, '.narration': 110, '.history': 130 } as const;
+const heightsMin = { '.stage': 160, '.narration': 110, '.logs': 100 } as const;
 
-const parts =
-  'header, .welcome, .lesson, .toolbar, .stage, .node-panel, .narration, .entry-history, .legend, .history, .timeline';
+const parts = 'header, .welcome, .lesson, .story, .next-steps, .stage, .logs, aside, .timeline';
 
 /** What is read of an element in the browser. */
 interface Shown {
@@ -47,13 +46,14 @@ export function boxesOf(page: Page, selector: string): Promise<Box[]> {
       return (elements as readonly Shown[]).map((element) => {
         const { left, right, top, bottom } = element.getBoundingClientRect();
         const part = nameOf(element.closest(within));
-        const isScrolled = element.closest('.scroll, .panel-body, .lesson-card') !== null;
+        const isScrolled =
+          element.closest('.details, .panel-body, .lesson-card, .stage[inert]') !== null;
         return { name: nameOf(element), part, isScrolled, left, right, top, bottom };
       });
     }, parts);
 }
 
-export function overlaps(boxes: readonly Box[]): string[] {
+function overlaps(boxes: readonly Box[]): string[] {
   return boxes.flatMap((a, at) =>
     boxes.slice(at + 1).flatMap((b) => {
       const width = Math.min(a.right, b.right) - Math.max(a.left, b.left);
@@ -102,14 +102,15 @@ export async function faultsOf(page: Page, mayScroll: boolean): Promise<string[]
 
 /** The stage follows its new size a frame later. */
 async function untilDrawn(page: Page): Promise<void> {
-  const stage = page.locator('.stage');
+  const stage = page.locator('.panes');
   if ((await stage.count()) === 0) return;
   const isDrawn = () =>
     stage.evaluate((element: unknown) => {
       const { clientWidth, clientHeight } = element as Shown;
-      const drawing = (element as Shown).querySelector('.nodes')?.getBoundingClientRect();
-      const { width = 0, height = 0 } = drawing ?? {};
-      return Math.abs(clientWidth - width) < 1 && Math.abs(clientHeight - height) < 1;
+      const { width = 0, height = 0 } =
+        (element as Shown).querySelector('.stage')?.getBoundingClientRect() ?? {};
+      const isWithin = width <= clientWidth + 1 && height <= clientHeight + 1;
+      return isWithin && (width >= clientWidth - 1 || height >= clientHeight - 1);
     });
   while (!(await isDrawn()));
 }
@@ -145,8 +146,8 @@ export async function checkAccessible(page: Page): Promise<void> {
   await page.evaluate(axe.source);
   const broken = await page.evaluate(async () => {
     const page = globalThis as unknown as { axe: typeof axe };
-    // Texts of an SVG have no spaces between them, so no name can be the same.
-    const rules = { 'label-content-name-mismatch': { enabled: false } };
+    // This rule is experimental, and so off by default.
+    const rules = { 'label-content-name-mismatch': { enabled: true } };
     const { violations } = await page.axe.run('html', { rules });
     return violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`);
   });

@@ -45,6 +45,7 @@ async function open(): Promise<Shown> {
   page.on('console', (message) => complaints.push(message.text()));
   page.on('pageerror', (error) => complaints.push(error.message));
   await page.goto(server.address.presenter);
+  await press(page, 'More');
   return { cluster, page, complaints };
 }
 
@@ -82,11 +83,14 @@ test('a click kills the leader, and another one restarts it', options, async () 
   assert.ok(leader);
   await select(page, leader);
   await press(page, 'Kill');
-  await page.getByLabel(new RegExp(`^${leader} .* dead$`)).waitFor();
+  await page.getByRole('button', { name: new RegExp(`^${leader} .* dead$`) }).waitFor();
   await stateIs(cluster, leader, 'dead');
   await page.getByText(`${leader} was killed`).waitFor();
+  await page.getByRole('region', { name: 'Story' }).getByText(`You killed ${leader}`).waitFor();
   await press(page, 'Restart');
-  await page.getByLabel(new RegExp(`^${leader} .* (follower|leader)$`)).waitFor();
+  await page
+    .getByRole('button', { name: new RegExp(`^${leader} .* (follower|leader)$`) })
+    .waitFor();
   await stateIs(cluster, leader, 'running');
 });
 
@@ -116,12 +120,14 @@ test('a line that is drawn between the nodes parts them', options, async () => {
   const { cluster, page } = await show();
   const box = await page.locator('.partition').boundingBox();
   assert.ok(box);
-  const middle = box.y + box.height / 2;
-  await page.mouse.move(box.x + 10, middle);
+  // n1 is at the top, and the two others are lower.
+  const top = await page.locator('[data-node=n1]').boundingBox();
+  assert.ok(top);
+  const below = top.y + top.height + 2;
+  await page.mouse.move(box.x + 2, below);
   await page.mouse.down();
-  await page.mouse.move(box.x + box.width - 10, middle);
+  await page.mouse.move(box.x + box.width - 10, below);
   await page.mouse.up();
-  // n1 is at the top, and the two others are below.
   await statusSays(
     cluster,
     ({ links }) =>
@@ -188,10 +194,8 @@ test('while time stands still a message is delivered or lost', options, async ()
   await cluster.waitForReady(patienceMs);
   const leader = cluster.status().leader ?? '';
   await press(page, 'Stop time');
-  await page.getByText('Waiting', { exact: true }).click();
   // When its timer expires, the leader sends a heartbeat to each of the others.
   await page.getByText(`The timer of ${leader} expires`).locator('..').getByRole('button').click();
-  await page.getByText('Waiting', { exact: true }).click();
   const delivered = await waitingFrom(cluster, page, leader);
   await delivered.click();
   const fields = page.getByRole('region', { name: /^Fields of AppendEntries/ });
@@ -225,7 +229,7 @@ test('the help covers the page and its keys, and Escape closes it', options, asy
 
 test('one can go back while the cluster runs', options, async () => {
   const { cluster, page } = await show();
-  const paused = page.getByLabel(/^n3 .* paused$/);
+  const paused = page.getByRole('button', { name: /^n3 .* paused$/ });
   await cluster.pause('n3');
   await paused.waitFor();
   await page.getByLabel('Go to a time').press('Home');
@@ -251,15 +255,12 @@ test(
     await page.getByText('time is running; press space to stop it').waitFor();
     const { leader } = cluster.status();
     await page.keyboard.press('L');
-    await page.getByLabel(new RegExp(`^${leader} .* dead$`)).waitFor();
-    await page.getByLabel(/^n\d .* leader$/).waitFor();
+    await page.getByRole('button', { name: new RegExp(`^${leader} .* dead$`) }).waitFor();
+    await page.getByRole('button', { name: /^n\d .* leader$/ }).waitFor();
     await page.keyboard.press('r');
     await statusSays(cluster, ({ nodes }) => nodes.every(({ state }) => state === 'running'));
     await page.keyboard.press('w');
-    await page
-      .getByTitle(/SET trickle \d/)
-      .first()
-      .waitFor();
+    await page.getByText(/^\d+ writes acknowledged, all read back/).waitFor();
     await page.keyboard.press('w');
     const events = page.getByRole('region', { name: 'What happened' }).getByRole('listitem');
     await events.last().getByRole('button').click();
@@ -295,6 +296,21 @@ test('the keyboard and a screen reader find everything', options, async () => {
     await page.getByRole('tab', { name: tab }).click();
     await checkAccessible(page);
   }
+});
+
+test('a screen reader gets the logs as a table with indexes', options, async () => {
+  const { page } = await show();
+  const session = await page.context().newCDPSession(page);
+  const { nodes } = await session.send('Accessibility.getFullAXTree');
+  const namesOf = (wanted: string) =>
+    nodes.filter(({ role }) => role?.value === wanted).map(({ name }) => String(name?.value));
+  assert.equal(namesOf('table').length, 1);
+  assert.deepEqual(
+    namesOf('rowheader').map((name) => name.slice(0, 2)),
+    ['n1', 'n2', 'n3'],
+  );
+  assert.ok(namesOf('columnheader').some((name) => /^\d+$/.test(name)));
+  assert.ok(namesOf('cell').some((name) => /^term \d+ .*committed/.test(name)));
 });
 
 test('a button can be read while the pointer is on it', options, async () => {
@@ -337,8 +353,9 @@ test(
     const server = await endWithTest(t, started);
     const page = await newPage(await openBrowser(t));
     await page.goto(server.address.presenter);
-    await page.getByRole('button', { name: 'Kill', exact: true }).click();
-    await page.getByText('was killed').waitFor();
+    await press(page, 'More');
+    await press(page, 'Kill');
+    await page.getByRole('region', { name: 'What happened' }).getByText('was killed').waitFor();
     await cluster.close();
     await page.getByRole('alert').getByText('The cluster has ended.').waitFor();
     await page.getByText('ended', { exact: true }).waitFor();
@@ -346,14 +363,10 @@ test(
       await page.getByRole('button', { name: /^(?:Kill|Restart|Stop time)/ }).count(),
       0,
     );
-    assert.equal(
-      await page.evaluate(
-        'document.querySelector(".stage").getAnimations({ subtree: true }).filter((one) => one.constructor === Animation).length',
-      ),
-      0,
-    );
+    await page.evaluate('Promise.allSettled(document.getAnimations().map((one) => one.finished))');
+    assert.equal(await page.locator('.travelling, .traveller').count(), 0);
     await page.getByLabel('Go to a time').press('Home');
-    await page.getByText('was killed').waitFor({ state: 'detached' });
+    await page.getByText('was killed').first().waitFor({ state: 'detached' });
     assert.equal(await page.locator('.track .is-fault').count(), 0);
   },
 );

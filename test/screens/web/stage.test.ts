@@ -13,7 +13,7 @@ import {
   slideOf,
   stepStartOf,
 } from '../../../src/screens/picture/index.js';
-import { blocksOf } from '../../../src/screens/web/page/panels/log-table-layout.js';
+import { blocksOf } from '../../../src/screens/web/page/logs/log-layout.js';
 import {
   chooseLines,
   requestsOf,
@@ -50,6 +50,8 @@ import {
 import { entriesOf, n1, n2 } from '../../core/raft/node.js';
 import { recordingOf } from '../../engines/recording/fixtures.js';
 
+const plain = { hasClient: true, labelLines: 1 };
+const onSlide = { hasClient: true, labelLines: 5 };
 const desk = { width: 620, height: 400 };
 const phone = { width: 390, height: 300 };
 const slideSizes = [
@@ -85,7 +87,9 @@ test('each node has room for a key, and no link, node or other label crosses its
     const isSlide = slideSizes.includes(size);
     for (let count = 1; count <= 9; count += 1) {
       const ids = idsOf(count);
-      const layout = layoutStage(ids, size, isSlide);
+      // No lesson has more than five nodes, whose labels need the client's room on a phone.
+      const needs = isSlide ? { ...onSlide, hasClient: count <= 5 } : plain;
+      const layout = layoutStage(ids, size, needs);
       const where = `${count} nodes in ${size.width}x${size.height}`;
       const labels = [...layout.labels.values()];
       const lanes = ids.flatMap((from) => ids.flatMap((to) => laneBetween(layout, from, to) ?? []));
@@ -93,7 +97,7 @@ test('each node has room for a key, and no link, node or other label crosses its
       assert.ok(layout.labelLines >= 1, where);
       for (const label of labels) {
         assert.ok(
-          [...labels, ...(isSlide ? [] : [layout.client])].every(
+          [...labels, ...(needs.hasClient ? [layout.client] : [])].every(
             (box) => box === label || !boxesMeet(box, label),
           ),
           where,
@@ -113,9 +117,9 @@ test('each node has room for a key, and no link, node or other label crosses its
 
 test('nodes keep their places when one leaves, and the next one takes the free place', () => {
   const after = seatsAfter(idsOf(5), ['n1', 'n3', 'n4', 'n5']);
-  const { places } = layoutStage(idsOf(5), desk);
+  const { places } = layoutStage(idsOf(5), desk, plain);
   assert.deepEqual(
-    [...layoutStage(after, desk).places],
+    [...layoutStage(after, desk, plain).places],
     [...places].filter(([id]) => id !== 'n2'),
   );
   assert.deepEqual(seatsAfter(after, ['n1', 'n3', 'n4', 'n5', 'n6']), [
@@ -130,7 +134,7 @@ test('nodes keep their places when one leaves, and the next one takes the free p
 
 test('a wall stands across every way between the groups of any partition of five nodes', () => {
   const ids = idsOf(5);
-  const layout = layoutStage(ids, desk);
+  const layout = layoutStage(ids, desk, plain);
   const world = createWorld({ nodes: 5 });
   const halves = Array.from({ length: 15 }, (_, bits) => [
     ids.filter((_, at) => (bits + 1) & (1 << at)),
@@ -157,7 +161,7 @@ test('on a slide, the wall around one of three nodes leaves the link between the
   const world = createWorld({ nodes: 3 });
   world.act({ type: 'isolate', target: 'n1' });
   for (const size of [...slideSizes, { width: 370, height: 300 }]) {
-    const layout = layoutStage(idsOf(3), size, true);
+    const layout = layoutStage(idsOf(3), size, onSlide);
     const lane = laneBetween(layout, 'n2', 'n3') ?? assert.fail();
     const crossings = wallPieces(layout, separatedPairs(world.view)).map((piece) =>
       crossingShare(lane, piece),
@@ -289,7 +293,7 @@ test('the waiting messages of a write among three nodes have their whole labels'
     event.type === 'message' && event.message.fields?.entryCount ? [event] : [],
   );
   for (const size of [desk, phone]) {
-    const spots = [...spotsOf(layoutStage(idsOf(3), size), waiting, new Map()).values()];
+    const spots = [...spotsOf(layoutStage(idsOf(3), size, plain), waiting, new Map()).values()];
     assert.deepEqual(
       spots.map(({ label }) => label),
       ['AppendEntries #2', 'AppendEntries #2'],
@@ -298,7 +302,7 @@ test('the waiting messages of a write among three nodes have their whole labels'
 });
 
 test('a waiting message makes way for the arrow of the client', () => {
-  const layout = layoutStage(idsOf(3), desk);
+  const layout = layoutStage(idsOf(3), { width: 400, height: 500 }, plain);
   const message = toMessageNote(
     appendEntries(n2, nodeId('n3'), 2, { entries: entriesOf([2], 1) }),
     false,
@@ -359,7 +363,7 @@ test('in real time, heartbeats travel as one pulse at a time to all followers', 
 });
 
 test('five nodes above the logs of a phone spread over half of its width', () => {
-  const { places, labelLines } = layoutStage(idsOf(5), { width: 374, height: 228 });
+  const { places, labelLines } = layoutStage(idsOf(5), { width: 374, height: 228 }, plain);
   const xs = [...places.values()].map(({ x }) => x);
   assert.ok(Math.max(...xs) - Math.min(...xs) > 374 / 2);
   assert.equal(labelLines, 1);

@@ -52,7 +52,7 @@ export function AttemptView(props: AttemptProps & { readonly onRestore: () => vo
         onIntent={win ? undefined : takeIntent}
       >
         <p className="lab-caption" role="status">
-          {sentences.at(-1)} {steps.length === 0 && 'Your moves are below.'}
+          {sentences.at(-1)}
         </p>
       </LabPicture>
       <section className="lab-card moves" aria-label="Your move">

@@ -1,13 +1,16 @@
-/** Shows a lab run after a given step, using the main page's node drawing and log table. */
+/** Shows a lab run after a given step, in the same picture as the main page. */
 
-import { type ReactNode, useMemo, useState } from 'react';
+import { type ReactNode, useMemo, useRef, useState } from 'react';
 import { badOption } from '../../../core/base/index.js';
 import { type HeldEvent, type Intent, unsupportedText } from '../../../core/control/index.js';
 import {
   blankState,
-  History,
-  NodeStage,
+  ClusterPicture,
+  dashboardLayers,
+  drawnIn,
   type ShownCluster,
+  useDiagram,
+  usePacedView,
 } from '../../../screens/web/page/index.js';
 import {
   heldEventsOf,
@@ -39,28 +42,34 @@ export function LabPicture(props: LabPictureProps): ReactNode {
   const [selected, setSelected] = useState<string | null>(null);
   const node = records[at]?.after.nodes.find(({ id }) => id === selected);
   const act = (intent: Intent) => onIntent?.(intent);
+  const direction = dashboardLayers(view, true);
+  const course = useCourse(at);
+  const paced = usePacedView(view, course, drawnIn(direction));
+  const { tabs, diagram } = useDiagram(view, cluster, true);
   return (
     <div className="lab-picture">
       {verdict}
-      <div className="lab-stage">
-        <NodeStage
-          {...{ view, mayAct, act, selected }}
+      <div className="lab-card lab-stage">
+        <ClusterPicture
+          {...{ ...paced, cluster, direction, course, diagram, mayAct, act, selected }}
           onSelect={(id) => setSelected(id === selected ? null : id)}
           timersRun={false}
-        />
+        >
+          {tabs}
+        </ClusterPicture>
         {node && <NodeCard node={node} onClose={() => setSelected(null)} />}
       </div>
-      {/* `held` is emptied because the drawing above already shows the pending messages. */}
-      <History
-        view={{ ...view, held: [] }}
-        cluster={cluster}
-        onOpen={ignore}
-        mayAct={false}
-        act={act}
-      />
       {children}
     </div>
   );
+}
+
+/** Returns a name that changes whenever the step shown is not the next one. Only the next step is shown in motion. */
+function useCourse(at: number): string {
+  const last = useRef({ at, jumps: 0 });
+  const isJump = at !== last.current.at && at !== last.current.at + 1;
+  last.current = { at, jumps: last.current.jumps + Number(isJump) };
+  return String(last.current.jumps);
 }
 
 function clusterAfter(records: readonly StepRecord[], at: number, mayAct: boolean) {

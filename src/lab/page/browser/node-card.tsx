@@ -1,7 +1,6 @@
 /** What one node holds in its memory and on its disk. The difference is what a crash would lose. */
 
 import type { ReactNode } from 'react';
-import { termColour } from '../../../screens/picture/index.js';
 import { useKeys } from '../../../screens/web/page/index.js';
 import type { LabDisk, LabNodeState } from '../../harness/index.js';
 
@@ -23,9 +22,7 @@ export function NodeCard(props: { node: LabNodeState; onClose: () => void }): Re
       <table>
         <thead>
           <tr>
-            <th scope="col" data-term={termColour(node.currentTerm)}>
-              {node.id}
-            </th>
+            <th scope="col">{node.id}</th>
             <th scope="col">memory</th>
             <th scope="col">disk</th>
           </tr>

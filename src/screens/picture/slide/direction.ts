@@ -39,6 +39,13 @@ export interface Direction {
   readonly start: StepStart;
 }
 
+export function showsLayer(
+  { subject, layers }: Pick<Direction, 'subject' | 'layers'>,
+  layer: Layer,
+): boolean {
+  return layers.includes(layer) || layer === subject;
+}
+
 /** The cluster as a step found it, to show what the step has changed. */
 export interface StepStart {
   readonly reports: Readonly<Record<NodeId, NodeReport | null>>;

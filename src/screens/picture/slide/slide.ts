@@ -23,7 +23,14 @@ import {
   voteCheckOf,
   votesFor,
 } from './comparisons.js';
-import { type Direction, type Layer, momentOf, type Pointer, type StepStart } from './direction.js';
+import {
+  type Direction,
+  type Layer,
+  momentOf,
+  type Pointer,
+  type StepStart,
+  showsLayer,
+} from './direction.js';
 import { lessonKindOf, messagesInFlight } from './message-kinds.js';
 
 /** A slide shows the latest entries of longer logs. */
@@ -83,8 +90,8 @@ export interface SlideCell {
 }
 
 export function slideOf(view: ClusterView, direction: Direction): Slide {
-  const { subject, layers, start } = direction;
-  const shows = (layer: Layer) => layers.includes(layer) || layer === subject;
+  const { subject, start } = direction;
+  const shows = (layer: Layer) => showsLayer(direction, layer);
   // False while the step plays, and after the student has changed the cluster.
   const isStill = direction.moment === momentOf(view);
   // Comparisons follow the cluster as it changes. The other pointers are about one moment.

@@ -4,13 +4,17 @@ import {
   armedFaultTexts,
   type ClusterView,
   describeLeader,
-  isSupported,
-  leaderOf,
-  serviceOf,
   speedText,
   toStatus,
 } from '../../../core/control/index.js';
-import { asReplayed, cut, partitionOf, pluralize, wrap } from '../../picture/index.js';
+import {
+  asReplayed,
+  cut,
+  partitionOf,
+  pluralize,
+  wrap,
+  writeVerdictOf,
+} from '../../picture/index.js';
 import type { Scene } from '../scene.js';
 import type { Line } from '../terminal/paint.js';
 import { alert, lengthOf, oneLine, quiet, spread, strong, tintTerms } from '../text/format.js';
@@ -65,27 +69,12 @@ function leaderLine({ view, nowMs }: Scene): Line {
   return tintTerms(text).map((span) => ({ ...span, tone: 'strong' }));
 }
 
-/** Says whether writes succeed. What the background writer observes outranks what the links and roles suggest. */
+const verdictTones = { good: 'good', bad: 'alert', stopped: 'strong', unknown: 'quiet' } as const;
+
 function serviceLine({ view, ui, nowMs, isGuided }: Scene): Line {
-  const status = toStatus(view, nowMs);
-  const { isServing, text } = serviceOf({ ...status, speed: 1 }, view);
-  // A lesson stops and steps time by itself, several times a second.
-  if (view.speed === 0 && !isGuided) {
-    if (text.startsWith('no quorum')) return [alert('✗ no quorum, and time is stopped')];
-    return [strong(`‖ ${serviceOf(status, view).text}`)];
-  }
-  const hasLearners = view.nodes.some(({ report }) => report?.voter === false);
-  const reach = text.replace('serving, ', '').replace(/nodes$/, hasLearners ? 'voters' : 'nodes');
-  const good = (verdict: string): Line => [
-    { text: `✓ ${verdict}`, tone: 'good' },
-    quiet(`, ${reach}`),
-  ];
-  if (!isServing && isSupported(view, 'guarantees')) return [alert(`✗ ${text}`)];
-  if (ui.isWriting && !leaderOf(view)) return [alert('✗ writes fail')];
-  if (ui.isWriting)
-    return ui.writes.isFailing ? [alert('✗ writes wait or fail')] : good('writes succeed');
-  // Without Raft's guarantees, or a view of the links, only a write can show whether writes succeed.
-  return text.startsWith('serving') ? good('accepts writes') : [quiet(reach)];
+  const writes = ui.isWriting ? ui.writes : null;
+  const { kind, text, detail } = writeVerdictOf(view, nowMs, writes, isGuided);
+  return [{ text, tone: verdictTones[kind] }, ...(detail === '' ? [] : [quiet(detail)])];
 }
 
 function faultsLine(view: ClusterView, { ui, nowMs, isGuided }: Scene): Line {

@@ -1,6 +1,7 @@
 /** Renders the summary of events: for each recent action, what followed and how it ended. */
 
 import {
+  delayText,
   type Episode,
   type EpisodeLine,
   episodesOf,
@@ -49,11 +50,6 @@ function linesThatFit({ at, lines }: Episode, columns: number, rows: number): Li
     left -= wrapped.length;
   }
   return lines.flatMap((line) => kept.get(line) ?? []);
-}
-
-function delayText(ms: number | null): string {
-  if (ms === null) return '';
-  return ms < 1000 ? `+${Math.round(ms)} ms` : `+${(ms / 1000).toFixed(ms < 100_000 ? 1 : 0)} s`;
 }
 
 function wrapLine(line: EpisodeLine, time: string, columns: number, rows: number): Line[] {

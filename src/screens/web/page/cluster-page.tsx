@@ -1,78 +1,72 @@
-/** The main screen for one cluster: lays out the panels, and wires clicks and keys to the cluster. */
+/**
+ * The main screen for one cluster. It has the picture on top, and below it a lesson, the welcome, or the story with its
+ * controls. Details open in a column at the side.
+ */
 
-import type { ReactNode } from 'react';
+import { type ReactNode, useEffect, useRef } from 'react';
 import { type ClusterView, isSupported, keyTip } from '../../../core/control/index.js';
-import { asReplayed, slideOf, withRequestsAfter } from '../../picture/index.js';
+import type { DeskState } from '../../lesson/index.js';
+import { withBackgroundWritesNamed, withRequestsAfter } from '../../picture/index.js';
+import { ClusterPicture, dashboardLayers, drawnIn } from './cluster-picture.js';
+import type { ClusterProps } from './cluster-props.js';
+import { WriteTallyContext } from './input/use-background-writes.js';
 import { type PageControls, useControls } from './input/use-controls.js';
-import { useLogsInView, useStageInView } from './input/use-lesson-scroll.js';
 import { LessonAtPresent } from './lesson/lesson-at-present.js';
 import { LessonPanel } from './lesson/lesson-panel.js';
 import { LessonPicker } from './lesson/lesson-picker.js';
-import { EntryHistoryPanel } from './panels/entry-history-panel.js';
+import type { Transition } from './motion/transition.js';
+import { usePacedView } from './motion/use-paced-view.js';
+import { useDiagram } from './panels/diagram-tabs.js';
 import { Header } from './panels/header.js';
 import { Help } from './panels/help.js';
-import { History } from './panels/history.js';
-import { Legend } from './panels/legend.js';
-import { Narration } from './panels/narration.js';
-import { NodePanel } from './panels/node-panel.js';
-import { ThemeButton } from './panels/theme-button.js';
-import { Toolbar } from './panels/toolbar.js';
+import { SideColumn } from './panels/side-column.js';
+import { StoryBand } from './panels/story-band.js';
+import { applyStoredTheme, ThemeButton } from './panels/theme-button.js';
 import { Welcome } from './panels/welcome.js';
-import { SlideView } from './slide/slide-view.js';
-import type { ShownCluster, TeachingCluster } from './sources/shown-cluster.js';
-import { NodeStage } from './stage/node-stage.js';
-
-interface ClusterProps {
-  readonly cluster: ShownCluster;
-  readonly view: ClusterView;
-  readonly mayAct: boolean;
-  readonly timeline: ReactNode;
-  /** Rewinds to a point in time. Must be a stable reference, or the event list re-renders on every change. */
-  readonly onGoBack: (dateMs: number) => void;
-  /** The cluster that gives the lessons. */
-  readonly teacher?: TeachingCluster;
-  /** Returns to the present. Set only while the past is shown, which no lesson step is about. */
-  readonly onReturn?: (() => void) | undefined;
-  /** Set only until the user first acts on a simulated cluster. While it is set, the welcome panel is shown. */
-  readonly newCluster?: TeachingCluster | undefined;
-}
-
-type PartProps = ClusterProps & { readonly controls: PageControls };
+import type { TeachingCluster } from './sources/shown-cluster.js';
 
 export function ClusterPage(props: ClusterProps): ReactNode {
-  const { cluster, view, mayAct, teacher, onReturn } = props;
-  const controls = useControls(cluster, view, mayAct);
-  useStageInView();
+  const { cluster, view, mayAct, present, onReturn, isNew, timeline } = props;
+  const controls = useControls(cluster, present, view, mayAct);
   const { chosen, set, side, act } = controls;
   const { lessons, isRecording, timersRun } = cluster.state();
-  const card = lessons?.card;
-  const direction = card?.direction;
-  useLogsInView(card);
-  const hasPanels = side.content || direction?.layers.includes('dashboard');
-  const isSlide = teacher && !onReturn && lessons?.isDirected && !hasPanels;
-  const stage = {
-    ...{ mayAct, act, timersRun, onSelect: set.node },
-    view: withRequestsAfter(view, card?.hiddenOrder ?? 0),
-    selected: chosen.node?.id ?? null,
-  };
+  useEffect(applyStoredTheme, []);
+  const wantsPanels = side.isOpen || lessons?.card?.direction?.layers.includes('dashboard');
+  const isSlide = Boolean(present && !onReturn && lessons?.isDirected && !wantsPanels);
+  const { paced, direction, course } = usePicture(props, isSlide, side.isDetailed);
+  const { tabs, diagram } = useDiagram(view, cluster, side.isDetailed);
+  const hasLesson = present?.state().lessons?.current != null;
+  const isWelcoming = Boolean(isNew && !side.wasOpen && !chosen.hasWritten);
+  const page = { ...props, controls };
   return (
-    <main
-      className={isSlide ? 'slide-page' : 'cluster'}
-      data-side={side.content?.type ?? 'none'}
-      data-look={card ? (card.look ?? 'logs') : undefined}
-    >
-      {isSlide ? (
-        <SlideHeader {...{ teacher, controls }} />
+    <main className={isSlide ? 'cluster slide-page' : 'cluster'} data-side={side.shown}>
+      {isSlide && present ? (
+        <SlideHeader {...{ present, controls }} />
       ) : (
-        <DashboardHeader {...props} controls={controls} />
+        <Header {...page} shown={paced.view} />
       )}
-      {teacher && !onReturn && <LessonPanel cluster={teacher} />}
-      {teacher && onReturn && <LessonAtPresent cluster={teacher} onReturn={onReturn} />}
-      {isSlide && direction && (
-        <SlideView {...stage} cluster={cluster} slide={slideOf(view, direction)} />
+      {direction && (
+        <ClusterPicture
+          {...{ ...paced, cluster, direction, course, diagram, mayAct, act, timersRun }}
+          selected={side.hasNode ? (chosen.node?.id ?? null) : null}
+          onSelect={set.node}
+          onOpenEntry={side.openEntry}
+        >
+          {!isSlide && <Note {...page} hasHint={!hasLesson && !isWelcoming} />}
+        </ClusterPicture>
       )}
-      {!isSlide && <NodeStage {...stage} />}
-      {!isSlide && <Panels {...props} controls={controls} />}
+      <Band
+        {...page}
+        {...{ hasLesson, isWelcoming }}
+        shown={paced.view}
+        transition={paced.transition}
+      />
+      {!isSlide && (
+        <>
+          <SideColumn {...page} tabs={tabs} hasQuickButtons={hasLesson} />
+          <WriteTallyContext value={chosen.writes}>{timeline}</WriteTallyContext>
+        </>
+      )}
       {chosen.isHelpOpen && (
         <Help view={view} isReplay={isRecording} onClose={() => set.isHelpOpen(false)} />
       )}
@@ -80,12 +74,58 @@ export function ClusterPage(props: ClusterProps): ReactNode {
   );
 }
 
-function SlideHeader(props: { teacher: TeachingCluster; controls: PageControls }): ReactNode {
+interface BandProps extends ClusterProps {
+  readonly controls: PageControls;
+  readonly shown: ClusterView;
+  readonly transition: Transition | null;
+  readonly hasLesson: boolean;
+  readonly isWelcoming: boolean;
+}
+
+function Band(props: BandProps): ReactNode {
+  const { present, onReturn, controls, hasLesson, isWelcoming } = props;
+  if (!present || !(hasLesson || isWelcoming)) return <StoryBand {...props} />;
+  if (!hasLesson)
+    return <Welcome cluster={present} onKillLeader={() => controls.press('killLeader')} />;
+  return onReturn ? (
+    <LessonAtPresent cluster={present} onReturn={onReturn} />
+  ) : (
+    <LessonPanel cluster={present} />
+  );
+}
+
+/** Returns what the picture shows. While a lesson prepares its next step out of sight, the last picture stays. */
+function usePicture({ cluster, view }: ClusterProps, isSlide: boolean, isDetailed: boolean) {
+  const { lessons, course: ownCourse } = cluster.state();
+  const direction = isSlide ? lessons?.card?.direction : layersOf(view, lessons, isDetailed);
+  const course = `${ownCourse} ${Boolean(direction)}`;
+  const actual = withBackgroundWritesNamed(
+    withRequestsAfter(view, lessons?.card?.hiddenOrder ?? 0),
+  );
+  const paced = usePacedView(
+    actual,
+    course,
+    drawnIn(direction ?? { subject: 'stage', layers: [] }),
+  );
+  const last = useRef({ paced, direction, course });
+  if (direction) last.current = { paced, direction, course };
+  return last.current;
+}
+
+/** A lesson that does not direct the picture can still say that its step is about the nodes or the keys. */
+function layersOf(view: ClusterView, lessons: DeskState | null, isDetailed: boolean) {
+  const { subject, layers } = dashboardLayers(view, isDetailed);
+  const look = isDetailed ? null : lessons?.card?.look;
+  if (look === 'keys') return { subject, layers: [...layers, 'keys' as const] };
+  return { subject, layers: layers.filter((layer) => layer !== 'logs' || look !== 'nodes') };
+}
+
+function SlideHeader(props: { present: TeachingCluster; controls: PageControls }): ReactNode {
   const { chosen, side } = props.controls;
   return (
     <header>
-      <h1>{props.teacher.state().lessons?.card?.title}</h1>
-      <LessonPicker cluster={props.teacher} />
+      <h1>{props.present.state().lessons?.card?.title}</h1>
+      <LessonPicker cluster={props.present} />
       <p className="note failure" role="status">
         {chosen.note?.isFailure && chosen.note.text}
       </p>
@@ -94,7 +134,7 @@ function SlideHeader(props: { teacher: TeachingCluster; controls: PageControls }
         type="button"
         title={keyTip('dashboard', 'lesson')}
         aria-expanded={false}
-        onClick={side.unfold}
+        onClick={side.toggleDetails}
       >
         Dashboard
       </button>
@@ -102,109 +142,16 @@ function SlideHeader(props: { teacher: TeachingCluster; controls: PageControls }
   );
 }
 
-function DashboardHeader(props: PartProps): ReactNode {
-  const { cluster, view, mayAct, newCluster } = props;
-  const { side, press } = props.controls;
-  const { isRecording, lessons } = cluster.state();
-  return (
-    <>
-      <Header
-        view={isRecording ? asReplayed(view) : view}
-        nowMs={cluster.nowMs()}
-        press={press}
-        mayAct={mayAct}
-        isPlayed={lessons?.card?.phase === 'playing'}
-      >
-        <ViewButtons {...props} />
-      </Header>
-      {newCluster && !side.wasWanted && (
-        <Welcome cluster={newCluster} onKillLeader={() => press('killLeader')} />
-      )}
-    </>
-  );
-}
-
-function Panels(props: PartProps): ReactNode {
-  const { cluster, view, mayAct, timeline, controls } = props;
-  const { side, act } = controls;
+/** The result of the latest action: the verb that does the same, or why it failed. */
+function Note(props: ClusterProps & { controls: PageControls; hasHint: boolean }): ReactNode {
+  const { view, mayAct, controls, hasHint } = props;
   const { note } = controls.chosen;
-  const openEntry = (index: number) => side.open({ type: 'entry', index });
+  const mayDrag = mayAct && isSupported(view, 'partition');
+  const hint = mayDrag ? 'Click a node, or drag a line between nodes.' : 'Click a node.';
   return (
-    <>
-      {mayAct && <Toolbar view={view} controls={controls} />}
-      <History view={view} cluster={cluster} onOpen={openEntry} mayAct={mayAct} act={act}>
-        <p className={note?.isFailure ? 'note failure' : 'note'} role="status">
-          {note?.text ??
-            (mayAct && isSupported(view, 'partition')
-              ? 'Drag a line between nodes to partition them.'
-              : 'Click a node.')}
-        </p>
-      </History>
-      <SideColumn {...props} />
-      {timeline}
-    </>
-  );
-}
-
-function ViewButtons({ cluster, controls: { side, set } }: PartProps): ReactNode {
-  const toggling = (type: 'details' | 'legend') => ({
-    'aria-expanded': side.content?.type === type,
-    onClick: () => (side.content?.type === type ? side.close() : side.open({ type })),
-  });
-  return (
-    <>
-      <button
-        type="button"
-        className="unfold"
-        title="the selected node, what happened, and the buttons that break and repair"
-        {...toggling('details')}
-      >
-        {cluster.state().lessons?.isDirected ? 'Dashboard' : 'Details'}
-      </button>
-      <button type="button" title="what the colours and marks mean" {...toggling('legend')}>
-        Legend
-      </button>
-      <button
-        type="button"
-        className="keys"
-        title={keyTip('help', 'cluster')}
-        onClick={() => set.isHelpOpen(true)}
-      >
-        ?
-      </button>
-    </>
-  );
-}
-
-function SideColumn(props: PartProps): ReactNode {
-  const { cluster, view, mayAct, onGoBack, controls } = props;
-  const { chosen, side } = controls;
-  const { content } = side;
-  // `course` is an id that changes when the user rewinds or the cluster is replaced. Using it as a React key remounts
-  // the panels, which discards their stale content.
-  const { course } = cluster.state();
-  return (
-    <aside ref={side.ref}>
-      {content?.type === 'entry' && (
-        <EntryHistoryPanel
-          key={course}
-          cluster={cluster}
-          index={content.index}
-          onClose={side.close}
-        />
-      )}
-      {content?.type === 'legend' && <Legend view={view} onClose={side.close} />}
-      {/* Hidden rather than removed, so that the command line keeps its replies. */}
-      <div className="details" hidden={content !== null && content.type !== 'details'}>
-        {chosen.node && <NodePanel key={course} {...props} node={chosen.node} />}
-        <Narration
-          events={view.events}
-          timeText={cluster.timeText}
-          prediction={cluster.state().prediction}
-          onPredict={mayAct ? cluster.predict : undefined}
-          onGoBack={onGoBack}
-        />
-      </div>
-    </aside>
+    <p className={note?.isFailure ? 'note failure' : 'note'} role="status">
+      {note && !note.isFailure && isSupported(view, 'shell') && 'In a shell: '}
+      {note?.text ?? (hasHint && hint)}
+    </p>
   );
 }

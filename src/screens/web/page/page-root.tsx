@@ -5,14 +5,18 @@ import { ClusterPage } from './cluster-page.js';
 import { Problem } from './panels/problem.js';
 import type { LiveCluster } from './sources/live-cluster.js';
 import { useRecording } from './sources/use-recording.js';
-import { LiveTimeline, PlaybackTimeline } from './time/timelines.js';
+import { playbackTimeline } from './time/playback.js';
+import { Timeline, type TimelineProps, type WholeRun } from './time/timeline.js';
+
+/** The name of the recording that the page makes of the live cluster. */
+const tapeName = 'tape';
 
 export function PageRoot({ live }: { live: LiveCluster }): ReactNode {
   const { recorded, problem, open, leave, setProblem } = useRecording();
   const goBack = useCallback(
     (dateMs: number) => {
       const { tape, commands } = live;
-      const cluster = recorded ?? (tape && open('tape', tape.text(), 0, commands));
+      const cluster = recorded ?? (tape && open(tapeName, tape.text(), 0, commands));
       cluster?.pauseAtDate(dateMs);
     },
     [live, recorded, open],
@@ -20,15 +24,11 @@ export function PageRoot({ live }: { live: LiveCluster }): ReactNode {
   const cluster = recorded ?? live;
   const { view, trouble, mayAct } = useSyncExternalStore(cluster.subscribe, cluster.state);
   if (!view) return <p className="waiting">{trouble ?? 'Looking for the cluster …'}</p>;
-  const timeline = recorded ? (
-    <PlaybackTimeline cluster={recorded} leaveText="Back to now" onLeave={leave} />
-  ) : (
-    <LiveTimeline
-      cluster={live}
-      events={view.events}
-      onGoBack={(text, t) => open('tape', text, t, live.commands)}
-    />
-  );
+  const timeline = recorded
+    ? playbackTimeline({ cluster: recorded, leaveText: 'Back to now', onLeave: leave })
+    : liveTimeline(live, (text, t) => open(tapeName, text, t, live.commands));
+  // The live cluster knows more about its rate of writes than its recording does.
+  const whole = (!recorded || recorded.name === tapeName) && wholeRunOf(live);
   return (
     <>
       {trouble && (
@@ -41,11 +41,32 @@ export function PageRoot({ live }: { live: LiveCluster }): ReactNode {
         cluster={cluster}
         view={view}
         mayAct={mayAct}
-        timeline={timeline}
+        timeline={timeline && <Timeline {...timeline} whole={whole || timeline.whole} />}
         onGoBack={goBack}
-        teacher={live}
+        present={live}
         onReturn={recorded ? leave : undefined}
       />
     </>
   );
+}
+
+function wholeRunOf(live: LiveCluster): WholeRun | null {
+  const { view, run } = live.state();
+  return view && { run, view, dateMs: live.dateMs() };
+}
+
+/** `onGoBack` gets the recording so far, and the position in it to show. */
+function liveTimeline(
+  live: LiveCluster,
+  onGoBack: (recording: string, t: number) => void,
+): TimelineProps | null {
+  const [{ tape }, whole] = [live, wholeRunOf(live)];
+  if (!tape || !whole) return null;
+  const { durationMs } = tape;
+  return {
+    ...{ whole, durationMs, positionMs: durationMs },
+    startDateMs: whole.dateMs - durationMs,
+    kind: live.state().trouble ? 'ended' : 'live',
+    onSeek: (t) => onGoBack(tape.text(), t),
+  };
 }

@@ -4,7 +4,8 @@ import { type ReactNode, useEffect, useState, useSyncExternalStore } from 'react
 import { ClusterPage } from './cluster-page.js';
 import { RecordedCluster } from './sources/recorded-cluster.js';
 import { unpackedText } from './sources/unpacked-text.js';
-import { PlaybackTimeline, type PlaybackTimelineProps } from './time/timelines.js';
+import { type PlaybackProps, playbackTimeline } from './time/playback.js';
+import { Timeline } from './time/timeline.js';
 
 /** The id of the element in which a report embeds its recording, gzipped and in base64. */
 export const recordingId = 'recording';
@@ -42,7 +43,7 @@ function showReport(isShown: boolean): void {
   if (text) text.hidden = !isShown;
 }
 
-export function Playing(props: PlaybackTimelineProps): ReactNode {
+export function Playing(props: PlaybackProps): ReactNode {
   const { cluster } = props;
   const { view } = useSyncExternalStore(cluster.subscribe, cluster.state);
   if (!view) return null;
@@ -51,7 +52,7 @@ export function Playing(props: PlaybackTimelineProps): ReactNode {
       cluster={cluster}
       view={view}
       mayAct={false}
-      timeline={<PlaybackTimeline {...props} />}
+      timeline={<Timeline {...playbackTimeline(props)} />}
       onGoBack={cluster.pauseAtDate}
     />
   );

@@ -3,7 +3,9 @@
 import {
   type ClusterView,
   type DirectAction,
+  type Intent,
   isIsolated,
+  isSupported,
   keyRefusal,
   leaderOf,
   type NodeView,
@@ -12,28 +14,60 @@ import {
 
 export interface ClusterButton {
   readonly label: string;
-  /** The keyboard action that the button triggers. Only `restartAll` has no key. */
-  readonly action: DirectAction | 'restartAll';
+  /** The keyboard action that the button triggers. A cluster that lacks it gets no button. */
+  readonly action: DirectAction;
+  /** What the button does instead, if no key does quite the same. */
+  readonly own?: { readonly intent: Intent; readonly tip: string };
   /** Why the button is disabled. Null when it can be used. */
   readonly obstacle: string | null;
 }
 
-/** Returns the toolbar's buttons. Unusable ones are disabled, not removed, so that none moves under the pointer. */
-export function clusterButtons(view: ClusterView): ClusterButton[] {
-  const noLeader = leaderOf(view) ? null : 'there is no leader';
+/** Unusable buttons are disabled, not removed, so that none moves under the pointer. */
+export function quickButtons(view: ClusterView): ClusterButton[] {
+  const obstacle = leaderOf(view) ? null : 'there is no leader';
+  return supported(view, [
+    { label: 'Kill leader', action: 'killLeader', obstacle },
+    view.links.length > 0
+      ? { label: 'Heal', action: 'heal', obstacle: null }
+      : partitionButton(view),
+  ]);
+}
+
+export function rareButtons(view: ClusterView): ClusterButton[] {
   const noneDead = view.nodes.some(({ state }) => state === 'dead') ? null : 'no node is dead';
-  const noneCut = view.links.length > 0 ? null : 'all links work';
-  const buttons: ClusterButton[] = [
-    { label: 'Kill leader', action: 'killLeader', obstacle: noLeader },
+  const own = {
+    intent: { type: 'restart', target: 'all' },
+    tip: 'restart all dead nodes',
+  } as const;
+  return supported(view, [
     { label: 'Split vote', action: 'align', obstacle: splitObstacle(view) },
     { label: 'Add node', action: 'add', obstacle: addObstacle(view) },
-    { label: 'Restart all', action: 'restartAll', obstacle: noneDead },
-    { label: 'Heal', action: 'heal', obstacle: noneCut },
+    { label: 'Restart all', action: 'restart', own, obstacle: noneDead },
     { label: 'Undo', action: 'undo', obstacle: isBroken(view) ? null : 'nothing is broken' },
-  ];
-  return buttons.filter(
-    ({ action }) => keyRefusal(action === 'restartAll' ? 'restart' : action, view) === null,
+  ]);
+}
+
+function supported(view: ClusterView, buttons: readonly ClusterButton[]): ClusterButton[] {
+  return buttons.filter(({ action }) => keyRefusal(action, view) === null);
+}
+
+/** Cuts the leader off with the largest minority. Its members are neighbours in the ring, so the wall is straight. */
+function partitionButton(view: ClusterView): ClusterButton {
+  const ids = view.nodes.map(({ id }) => id);
+  const first = Math.max(
+    0,
+    view.nodes.findIndex(({ id }) => id === leaderOf(view)?.id),
   );
+  const minority = [...ids, ...ids].slice(
+    first,
+    first + Math.max(1, Math.ceil(ids.length / 2) - 1),
+  );
+  const intent: Intent = isSupported(view, 'partition')
+    ? { type: 'partition', groups: [minority] }
+    : { type: 'isolate', target: minority[0] ?? 'leader' };
+  const own = { intent, tip: 'cut the leader off from the majority' };
+  const obstacle = ids.length < 2 ? 'a partition needs two nodes' : null;
+  return { label: 'Partition', action: 'isolate', own, obstacle };
 }
 
 function splitObstacle(view: ClusterView): string | null {

@@ -8,6 +8,7 @@ import {
   keyOutcomeOf,
   keyRefusal,
 } from '../../../../core/control/index.js';
+import type { Suggestion } from '../../../picture/index.js';
 
 export type KeyDecision =
   | KeyOutcome
@@ -23,6 +24,18 @@ export function decideKey(key: string, context: KeyContext, mayAct: boolean): Ke
   if (why !== null) return { type: 'refuse', why };
   if (action === 'backgroundWrites') return { type: action };
   return isDirectAction(action) ? keyOutcomeOf(action, context) : null;
+}
+
+/** Returns what the button of a suggestion does. It needs no selection, because it names its node. */
+export function decideSuggestion(
+  { action, node: id }: Suggestion,
+  context: KeyContext,
+): KeyDecision | null {
+  if (action === 'backgroundWrites') return { type: action };
+  if (action === 'disk' && id)
+    return { type: 'act', intent: { type: 'disk', target: id, fault: { type: 'ok' } } };
+  const node = context.view.nodes.find((one) => one.id === id) ?? context.node;
+  return isDirectAction(action) ? keyOutcomeOf(action, { ...context, node }) : null;
 }
 
 function select({ view: { nodes }, node }: KeyContext, step: number): KeyDecision | null {

@@ -1,11 +1,12 @@
 /** The page's UI state, such as the selected node, and the handlers for its keys and buttons. */
 
-import { useEffect, useRef, useState } from 'react';
+import { useRef, useState } from 'react';
 import { toErrorData } from '../../../../core/base/index.js';
 import {
   type ClusterView,
   type DirectAction,
   type Intent,
+  inEngineWords,
   isSupported,
   keyOutcomeOf,
   leaderOf,
@@ -15,27 +16,34 @@ import {
   unsupportedText,
   verbLineOf,
 } from '../../../../core/control/index.js';
-import { writeSteadily } from '../../../picture/index.js';
+import { dropsOf, type Suggestion } from '../../../picture/index.js';
 import type { ShownCluster } from '../sources/shown-cluster.js';
-import { decideKey, type KeyDecision } from './decide-key.js';
+import { decideKey, decideSuggestion, type KeyDecision } from './decide-key.js';
+import { useBackgroundWrites } from './use-background-writes.js';
 import { useKeys } from './use-keys.js';
 import { useSide } from './use-side.js';
 
 export type PageControls = Readonly<ReturnType<typeof useControls>>;
 
-export function useControls(cluster: ShownCluster, view: ClusterView, mayAct: boolean) {
+export function useControls(
+  cluster: ShownCluster,
+  present: ShownCluster | undefined,
+  view: ClusterView,
+  mayAct: boolean,
+) {
   const [chosen, setChosen] = useState<string | null>(null);
   const side = useSide(cluster.state().lessons);
   const select = (id: string) => {
     setChosen(id);
-    side.unfold();
+    side.openNode();
   };
   const [isHelpOpen, setHelpOpen] = useState(false);
   const [isWriting, setWriting] = useState(false);
-  useWrites(cluster, isWriting && mayAct);
+  const [hasTyped, setTyped] = useState(false);
+  const writes = useBackgroundWrites(present, isWriting);
   const node = view.nodes.find(({ id }) => id === chosen) ?? latestLeader(view);
 
-  const { act, actOn, refuse, note } = useActions(cluster);
+  const { act, actOn, refuse, writeOnce, note } = useActions(cluster);
   // The selection follows the leader by default. Pin it here, so that the user keeps seeing the affected node.
   const actOnNode = (intent: Intent) => {
     setChosen(node?.id ?? null);
@@ -50,44 +58,43 @@ export function useControls(cluster: ShownCluster, view: ClusterView, mayAct: bo
       setChosen(decision.selects ?? chosen);
       act(decision.intent);
     } else if (decision?.type === 'refuse') refuse(decision.why);
-    else if (decision?.type === 'select') setChosen(decision.node);
+    else if (decision?.type === 'select') select(decision.node);
     else if (decision?.type === 'help') setHelpOpen(!isHelpOpen);
     else if (decision?.type === 'backgroundWrites') setWriting(!isWriting);
     else if (decision?.type === 'back') closeTopmost();
     return decision !== null;
   };
-  /** Runs an action as if its shortcut key had been pressed. */
-  const press = (action: DirectAction) => void perform(keyOutcomeOf(action, context));
   useKeys((key) => perform(decideKey(key, context, mayAct)));
-
-  return {
-    chosen: { node, isHelpOpen, isWriting, note },
-    set: { node: select, isHelpOpen: setHelpOpen, isWriting: setWriting },
-    side,
-    refuse,
-    act,
-    actOn,
-    actOnNode,
-    press,
+  const follow = (suggestion: Suggestion) => {
+    if (suggestion.action === 'explain') side.openEntry(dropsOf(view).at(-1)?.from ?? 1);
+    else if (suggestion.action === 'command') focusCommandLine(side.openNode);
+    else perform(decideSuggestion(suggestion, context));
   };
+
+  const hasWritten = isWriting || writes.acknowledged > 0;
+  return {
+    chosen: { node, isHelpOpen, isWriting, hasWritten, hasTyped, writes, note },
+    set: {
+      node: select,
+      isHelpOpen: setHelpOpen,
+      isWriting: setWriting,
+      hasTyped: () => setTyped(true),
+    },
+    ...{ side, refuse, act, actOn, actOnNode, writeOnce, follow },
+    /** Runs an action as if its shortcut key had been pressed. */
+    press: (action: DirectAction) => void perform(keyOutcomeOf(action, context)),
+  };
+}
+
+function focusCommandLine(openNode: () => void): void {
+  openNode();
+  document.querySelector<HTMLElement>('.command-line input')?.focus();
 }
 
 /** Returns the node to select by default: the leader, or the previous leader while there is none. */
 function latestLeader(view: ClusterView): NodeView | null {
   const led = view.events.findLast(({ event }) => event === 'becameLeader')?.node;
   return leaderOf(view) ?? view.nodes.find(({ id }) => id === led) ?? view.nodes[0] ?? null;
-}
-
-/** While `isOn`, runs a client that writes to the cluster steadily, so that there is traffic to watch. */
-function useWrites(cluster: ShownCluster, isOn: boolean): void {
-  useEffect(() => {
-    if (!isOn) return;
-    let count = 0;
-    return writeSteadily(
-      () => cluster.state().view,
-      ({ id }) => cluster.send(id, `SET trickle ${++count}`),
-    );
-  }, [cluster, isOn]);
 }
 
 interface ActionNote {
@@ -120,5 +127,12 @@ function useActions(cluster: ShownCluster) {
       fail(error);
     }
   };
-  return { act, actOn, refuse, note };
+  const writeCount = useRef(0);
+  const writeOnce = () => {
+    const { view } = cluster.state();
+    const leader = view && leaderOf(view);
+    if (leader) cluster.send(leader.id, `SET x ${++writeCount.current}`).catch(fail);
+    else refuse(inEngineWords(view ?? {}, 'there is no leader to write to'));
+  };
+  return { act, actOn, refuse, writeOnce, note };
 }

@@ -1,4 +1,4 @@
-/** The state of the sidebar. During a lesson or the welcome screen, it is collapsed until the user opens it. */
+/** The state of the column at the side. It is closed until the user opens something, which then stays open. */
 
 import { useEffect, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
@@ -6,47 +6,69 @@ import { actionOf } from '../../../../core/control/index.js';
 import type { DeskState } from '../../../lesson/index.js';
 import { useKeys } from './use-keys.js';
 
-type SideContent =
-  /** The panel of the selected node, and the event list. */
-  | { readonly type: 'details' }
-  | { readonly type: 'legend' }
-  /** The panel that tells what happened to the log entries at `index`. */
-  | { readonly type: 'entry'; readonly index: number };
+/** A panel that covers the rest of the column. `entry` tells what happened to the log entries at `index`. */
+type Cover = { readonly type: 'legend' } | { readonly type: 'entry'; readonly index: number };
+
+interface SideState {
+  /** Whether the panel of the selected node is open. */
+  readonly hasNode: boolean;
+  /** Whether the rarer controls and all events are open. The picture then has more details too. */
+  readonly isDetailed: boolean;
+  readonly cover: Cover | null;
+}
+
+const closed: SideState = { hasNode: false, isDetailed: false, cover: null };
+const detailed: SideState = { hasNode: true, isDetailed: true, cover: null };
 
 export function useSide(lessons: DeskState | null) {
   const lesson = lessons?.current ?? null;
   const step = lesson === null ? null : lessons?.step;
   const ref = useRef<HTMLElement>(null);
-  /** The panel that the user opened, or null. Outside lessons, the sidebar defaults to the selected node's details. */
-  const [content, setContent] = useState<SideContent | null>(null);
-  /** True once the user has opened any sidebar panel but the legend. That dismisses the welcome screen. */
-  const [wasWanted, setWanted] = useState(false);
-  if (!wasWanted && content !== null && content.type !== 'legend') setWanted(true);
+  const [state, setState] = useState(closed);
+  const change = (part: Partial<SideState>) => setState((now) => ({ ...now, ...part }));
+  const { hasNode, isDetailed, cover } = state;
+  const isOpen = hasNode || isDetailed || cover !== null;
+  const [history, setHistory] = useState({ wasOpen: false, hadEntry: false });
+  if (isOpen && !history.wasOpen) setHistory({ ...history, wasOpen: true });
   useEffect(() => {
-    if (lesson !== null) setContent(null);
+    if (lesson !== null) setState(closed);
   }, [lesson]);
   // Close the entry history when the lesson advances, because it covers the lesson.
   useEffect(() => {
-    if (step !== null) setContent((shown) => (shown?.type === 'entry' ? null : shown));
+    if (step !== null) setState((now) => (now.cover ? { ...now, cover: null } : now));
   }, [step]);
   useKeys((key) => {
     const action = lesson === null ? null : actionOf(key, 'lesson', 'page');
-    const toggles = action === 'dashboard' || (action !== null && content?.type === 'entry');
-    if (toggles) setContent(content ? null : { type: 'details' });
+    const toggles = action === 'dashboard' || (action !== null && cover?.type === 'entry');
+    if (toggles) setState(isOpen ? closed : detailed);
     return toggles;
   }, 'first');
-  /** Shows the selected node's panel and the event list in the sidebar, without scrolling the page. */
-  const unfold = () => setContent({ type: 'details' });
-  // Open the sidebar first when a shortcut focuses its command line, because a hidden input cannot take the focus.
-  useKeys((key) => {
-    const action = actionOf(key, 'cluster', 'page');
-    if (action === 'command' || action === 'nodeCommand') flushSync(unfold);
-    return false;
-  }, 'first');
-  /** Shows `content` in the sidebar, and scrolls the sidebar into view: on a phone it is further down the page. */
-  const open = (wanted: SideContent) => {
-    flushSync(() => setContent(wanted));
+  /** Also scrolls the column into view: on a phone it is further down the page. */
+  const open = (part: Partial<SideState>) => {
+    flushSync(() => change({ cover: null, ...part }));
     ref.current?.scrollIntoView({ block: 'nearest' });
   };
-  return { ref, content, wasWanted, open, unfold, close: () => setContent(null) };
+  const openNode = () => open({ hasNode: true });
+  // Open the panel first when a shortcut focuses its command line, because a hidden input cannot take the focus.
+  useKeys((key) => {
+    const action = actionOf(key, 'cluster', 'page');
+    if (action === 'command' || action === 'nodeCommand') openNode();
+    return false;
+  }, 'first');
+  return {
+    ...{ ...state, ...history, ref, isOpen, openNode },
+    shown: cover?.type ?? (isOpen ? 'details' : 'none'),
+    openLegend: () => open({ cover: { type: 'legend' } }),
+    openEntry: (index: number) => {
+      setHistory({ wasOpen: true, hadEntry: true });
+      open({ cover: { type: 'entry', index } });
+    },
+    toggleDetails: () => (isDetailed ? setState(closed) : open(detailed)),
+    closeNode: () => change({ hasNode: false }),
+    /** Closes what is on top. Outside lessons the details remain, because Escape also closes much else. */
+    close: () => {
+      if (cover) change({ cover: null });
+      else if (lesson !== null || !isDetailed) setState(closed);
+    },
+  };
 }

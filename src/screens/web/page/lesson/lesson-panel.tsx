@@ -126,12 +126,10 @@ interface TitleProps {
   readonly onTake: (action: CardAction) => void;
 }
 
-function Title({ lessons: { lessons, current, card }, way, onTake }: TitleProps): ReactNode {
-  const title = lessons.find(({ name }) => name === current)?.title;
+function Title({ lessons: { card }, way, onTake }: TitleProps): ReactNode {
   return (
     <>
       <p className="lesson-title">
-        <span title={title}>{title}</span>
         {way && (
           <button type="button" aria-label="Leave" title={way.key} onClick={() => onTake(way)}>
             ×

@@ -27,7 +27,7 @@ export function LessonPicker({ cluster }: { cluster: TeachingCluster }): ReactNo
         cluster.teach(name === '' ? { type: 'leave' } : { type: 'begin', name, isWorkshop });
       }}
     >
-      <option value="">{lessons.current === null ? 'Start a lesson' : 'Leave the lesson'}</option>
+      <option value="">{lessons.current === null ? 'Lessons' : 'Leave the lesson'}</option>
       {groups.map(({ track, label }) => {
         const isWorkshop = track === 'workshop';
         const all = lessons.lessons;

@@ -2,7 +2,7 @@
 
 import { type RefObject, useLayoutEffect, useRef } from 'react';
 
-/** The minimum font size. Text that still does not fit scrolls. */
+/** The minimum font size. Text that still does not fit makes its box higher where it can, and otherwise scrolls. */
 const pixelsMin = 13;
 const scaleStep = 0.04;
 
@@ -35,8 +35,11 @@ function fit(box: HTMLElement, scaleMax: number): void {
   const scaleMin =
     pixelsMin / Number.parseFloat(getComputedStyle(document.documentElement).fontSize);
   const enlarged = Number(getComputedStyle(box).getPropertyValue('--enlarged')) || 1;
+  box.style.removeProperty('--needed');
   for (let scale = scaleMax * enlarged; ; scale -= scaleStep) {
     box.style.fontSize = `${Math.max(scale, scaleMin)}rem`;
-    if (scale <= scaleMin || box.scrollHeight <= box.clientHeight) return;
+    if (box.scrollHeight <= box.clientHeight) return;
+    if (scale <= scaleMin) break;
   }
+  box.style.setProperty('--needed', `${box.scrollHeight}px`);
 }

@@ -28,9 +28,10 @@ interface CommandLineProps {
   readonly cluster: ShownCluster;
   /** Runs a cluster command such as `kill leader`. */
   readonly actOn: (line: string) => void;
+  readonly onSend: () => void;
 }
 
-export function CommandLine({ node, cluster, actOn }: CommandLineProps): ReactNode {
+export function CommandLine({ node, cluster, actOn, onSend }: CommandLineProps): ReactNode {
   const [line, setLine] = useState('');
   const [exchanges, setExchanges] = useState<readonly Exchange[]>([]);
   const settle = (number: number, change: Pick<Exchange, 'lines' | 'isFailure'>) => {
@@ -55,6 +56,7 @@ export function CommandLine({ node, cluster, actOn }: CommandLineProps): ReactNo
     event.preventDefault();
     const command = line.replace(/^\s*:/, '').trim();
     if (command === '') return;
+    onSend();
     if (isForOneLine.current) field.current?.blur();
     const verb = typedVerb(command);
     if (verb !== null) {

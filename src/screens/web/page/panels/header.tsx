@@ -1,4 +1,4 @@
-/** The page header: the leader, whether clients are served, active faults, and the speed controls. */
+/** The dashboard's header: who leads, whether writes succeed, the active faults, and the controls of time. */
 
 import type { ReactNode } from 'react';
 import {
@@ -7,52 +7,101 @@ import {
   defaultClusterName,
   describeLeader,
   isSupported,
-  serviceOf,
   toStatus,
 } from '../../../../core/control/index.js';
-import { termColour } from '../../../picture/index.js';
-import { TimeControls, type TimeControlsProps } from '../time/time-controls.js';
+import { asReplayed, partitionOf, writeVerdictOf } from '../../../picture/index.js';
+import type { ClusterProps } from '../cluster-props.js';
+import type { PageControls } from '../input/use-controls.js';
+import { LessonPicker } from '../lesson/lesson-picker.js';
+import { TimeControls } from '../time/time-controls.js';
+import { WithTerms } from './term-chip.js';
 
-interface HeaderProps extends Omit<TimeControlsProps, 'speed'> {
-  readonly view: ClusterView;
-  readonly nowMs: number;
-  readonly children: ReactNode;
+interface HeaderProps extends ClusterProps {
+  readonly controls: PageControls;
+  /** The cluster as the picture shows it. */
+  readonly shown: ClusterView;
 }
 
-export function Header({ view, nowMs, children, ...time }: HeaderProps): ReactNode {
-  const status = toStatus(view, nowMs);
-  // Pass speed 1, so that a clock stopped by the user is not shown as an outage. The speed controls already show it.
-  const { isServing, text } = serviceOf({ ...status, speed: 1 }, view);
-  const [leader = '', ...others] = describeLeader(status, view).split('; ');
+export function Header(props: HeaderProps): ReactNode {
+  const { cluster, view, shown, mayAct, present, controls } = props;
+  const { chosen, side } = controls;
+  const { isRecording, lessons } = cluster.state();
+  const nowMs = cluster.nowMs();
+  const [leader = '', ...others] = describeLeader(toStatus(shown, nowMs), shown).split('; ');
+  const writes = chosen.isWriting && mayAct ? chosen.writes : null;
+  const verdict = writeVerdictOf(
+    isHandedOver(view) ? view : shown,
+    nowMs,
+    writes,
+    lessons?.current != null,
+  );
+  const harm = view.faults.harm ?? view.faults.advice;
   return (
     <header>
-      <h1>
-        {isSupported(view, 'raft') ? 'Raft' : 'Redis'}{' '}
-        {view.cluster !== defaultClusterName && <small>{view.cluster}</small>}
-      </h1>
-      <div className="state">
-        <p className="leader" data-term={termColour(status.term)} role="status">
-          <strong>{leader}</strong>
-          <span className={isServing ? 'service' : 'service alert'}>{text}</span>
+      <div className="state" role="status">
+        <h1>
+          {view.cluster !== defaultClusterName && <small>{view.cluster} </small>}
+          <WithTerms text={headline(leader)} />
+        </h1>
+        <p className="service" data-kind={verdict.kind}>
+          <b>{verdict.text}</b>
+          {verdict.detail}
         </p>
-        {others.map((other) => (
-          <p key={other} className="claim">
-            {other}
-          </p>
-        ))}
-        {armedFaultTexts(view, nowMs).map((fault) => (
-          <p key={fault} className="fault">
-            {fault}
-          </p>
-        ))}
+        {others
+          .filter((other) => side.isDetailed || /leads|master/.test(other))
+          .map((other) => (
+            <p key={other} className="claim">
+              {other}
+            </p>
+          ))}
       </div>
-      {isSupported(view, 'speed') && <TimeControls speed={view.speed} {...time} />}
-      <div className="views">{children}</div>
-      {(view.faults.harm ?? view.faults.advice) && (
+      {faultTexts(isRecording ? asReplayed(view) : view, nowMs).map((fault) => (
+        <p key={fault} className="fault">
+          {fault}
+        </p>
+      ))}
+      <div className="views">
+        {present && <LessonPicker cluster={present} />}
+        {isSupported(view, 'speed') && (
+          <TimeControls
+            {...{ controls, mayAct }}
+            speed={view.speed}
+            isPlayed={lessons?.card?.phase === 'playing'}
+          />
+        )}
+        <button
+          type="button"
+          title="matchIndex, nextIndex, keys, diagrams, all events and more faults"
+          aria-expanded={side.isDetailed}
+          onClick={side.toggleDetails}
+        >
+          {lessons?.isDirected ? 'Dashboard' : 'More'}
+        </button>
+      </div>
+      {harm && (
         <p className="harm" role="alert">
-          {view.faults.harm ?? view.faults.advice}
+          {harm}
         </p>
       )}
     </header>
   );
+}
+
+/** A transfer of leadership takes the picture a second, but is no outage. */
+function isHandedOver({ events }: ClusterView): boolean {
+  const campaign = events.findLast(({ event }) => event === 'becameCandidate');
+  return campaign?.reason?.type === 'askedByLeader';
+}
+
+/** Turns `leader n3 in term 2` into `n3 leads term 2`, and `no leader in term 2` into `No leader`. */
+function headline(text: string): string {
+  return text
+    .replace(/^leader (\S+) in (term \d+)$/, '$1 leads $2')
+    .replace(/^no (leader|master) in \w+ \d+$/, 'No $1');
+}
+
+/** The picture has a wall for a partition, so its cut links are not counted here. */
+function faultTexts(view: ClusterView, nowMs: number): string[] {
+  const links = partitionOf(view) ? view.links.filter(({ cut }) => !cut) : view.links;
+  return armedFaultTexts({ ...view, links }, nowMs);
 }

@@ -55,8 +55,8 @@ export function Help({ view, isReplay, onClose }: HelpProps): ReactNode {
         ))}
       </div>
       <p>
-        {isSupported(view, 'messages') && messagesHelp}Click the time of an event to see the moment
-        before it.
+        {isSupported(view, 'messages') && messagesHelp}In the list of all events, click a time to
+        see the moment before it.
       </p>
       <form method="dialog">
         <button type="submit">Close</button>

@@ -2,19 +2,18 @@
 
 import type { ReactNode } from 'react';
 import { isSupported, type Supporting } from '../../../../core/control/index.js';
-import { termColour } from '../../../picture/index.js';
 import { scrolledByKeys } from '../input/scrolled-by-keys.js';
+import { LogCell } from '../logs/log-cell.js';
 import { StageLegend } from '../stage/stage-legend.js';
 
-/** The legend's sample log cells. `classes` must match the CSS classes that log-table-row.tsx gives real cells. */
 const logMarks = [
-  { classes: 'committed', meaning: 'committed' },
-  { classes: 'uncommitted', meaning: 'not known to be committed' },
-  { classes: 'committed matchIndex', meaning: 'matchIndex' },
-  { classes: 'missing nextIndex', meaning: 'nextIndex' },
-  { classes: 'committed in-snapshot snapshot-end', meaning: 'in a snapshot', needs: 'snapshot' },
-  { classes: 'uncommitted diverges', meaning: 'the logs differ' },
-  { classes: 'committed dropped', meaning: 'an entry was dropped here' },
+  { state: 'committed', meaning: 'committed' },
+  { state: 'uncommitted', meaning: 'not known to be committed' },
+  { state: 'committed', mark: 'matchIndex', meaning: 'matchIndex' },
+  { state: 'uncommitted', mark: 'nextIndex', meaning: 'nextIndex' },
+  { state: 'in-snapshot', meaning: 'in a snapshot', needs: 'snapshot' },
+  { state: 'uncommitted', diverges: true, meaning: 'the logs differ' },
+  { state: 'committed', mark: 'drop-mark', meaning: 'an entry was dropped here' },
 ] as const;
 
 interface LegendProps {
@@ -39,12 +38,15 @@ export function Legend({ view, onClose }: LegendProps): ReactNode {
           <>
             <h3>Log entries, with their terms</h3>
             <ul className="stage-legend" aria-label="The marks in the logs">
-              {marks.map(({ classes, meaning }) => (
-                <li key={classes}>
-                  <div className="sample">
-                    <SampleCell classes={classes} />
+              {marks.map((one) => (
+                <li key={one.meaning}>
+                  <div className="sample" aria-hidden="true">
+                    <div className="slot" data-diverges={'diverges' in one}>
+                      <LogCell term={1} state={one.state} />
+                      {'mark' in one && <i className={one.mark} />}
+                    </div>
                   </div>
-                  {meaning}
+                  {one.meaning}
                 </li>
               ))}
             </ul>
@@ -52,22 +54,5 @@ export function Legend({ view, onClose }: LegendProps): ReactNode {
         )}
       </div>
     </section>
-  );
-}
-
-function SampleCell({ classes }: { readonly classes: string }): ReactNode {
-  return (
-    <div className="logs" inert>
-      <table>
-        <tbody>
-          <tr>
-            <td className={classes} data-term={termColour(1)}>
-              <button type="button">{!classes.includes('missing') && <b>1</b>}</button>
-              {classes.includes('dropped') && <i className="drop-mark" />}
-            </td>
-          </tr>
-        </tbody>
-      </table>
-    </div>
   );
 }

@@ -8,9 +8,10 @@ import {
   isOutdated,
   isSupported,
   keyTip,
+  leaderOf,
   type NodeView,
 } from '../../../../core/control/index.js';
-import { diskChoices, phaseOf, phaseText, termColour } from '../../../picture/index.js';
+import { diskChoices, phaseOf, phaseText } from '../../../picture/index.js';
 import { nodeButtons } from '../input/buttons.js';
 import type { PageControls } from '../input/use-controls.js';
 import type { ShownCluster } from '../sources/shown-cluster.js';
@@ -23,31 +24,23 @@ interface NodePanelProps {
   readonly cluster: ShownCluster;
   readonly mayAct: boolean;
   readonly controls: PageControls;
+  readonly isHidden: boolean;
 }
 
-export function NodePanel({ view, node, cluster, mayAct, controls }: NodePanelProps): ReactNode {
-  const { actOnNode: act, press, actOn } = controls;
-  const { report } = node;
-  const hasRaft = isSupported(view, 'raft');
+export function NodePanel(props: NodePanelProps): ReactNode {
+  const { view, node, cluster, mayAct, controls, isHidden } = props;
+  const { actOnNode: act, press, actOn, set, side } = controls;
   return (
-    <section className="node-panel" aria-label={`Node ${node.id}`}>
-      <h2 data-term={termColour(report?.term ?? 0)}>
+    <section className="node-panel" aria-label={`Node ${node.id}`} hidden={isHidden}>
+      <h2>
         {node.id}
         <small data-state={node.state}>{phaseText(phaseOf(node), view)}</small>
+        <button type="button" aria-label={`Close ${node.id}`} onClick={side.closeNode}>
+          ×
+        </button>
       </h2>
       {node.error !== null && <p className="fault">{node.error}</p>}
-      {report && (
-        <dl>
-          {hasRaft && <Fact name="voted for" value={report.votedFor ?? 'nobody'} />}
-          <Fact name={hasRaft ? 'last entry' : 'offset'} value={report.lastLogIndex} />
-          {!isOutdated(node) && (
-            <>
-              {hasRaft && <Fact name="committed" value={report.commitIndex} />}
-              <Fact name="keys" value={report.keys} />
-            </>
-          )}
-        </dl>
-      )}
+      <Facts {...props} />
       {mayAct && (
         <div className="actions">
           {nodeButtons(view, node).map(([label, action]) => (
@@ -70,9 +63,35 @@ export function NodePanel({ view, node, cluster, mayAct, controls }: NodePanelPr
         </div>
       )}
       {mayAct && isSupported(view, 'getAndSet') && (
-        <CommandLine node={node.id} cluster={cluster} actOn={actOn} />
+        <CommandLine node={node.id} {...{ cluster, actOn }} onSend={set.hasTyped} />
       )}
     </section>
+  );
+}
+
+function Facts({ view, node, controls }: NodePanelProps): ReactNode {
+  const { isDetailed } = controls.side;
+  const { report } = node;
+  if (!report) return null;
+  const hasRaft = isSupported(view, 'raft');
+  const progress = hasRaft && leaderOf(view)?.report?.peers.find(({ id }) => id === node.id);
+  return (
+    <dl>
+      {hasRaft && <Fact name="voted for" value={report.votedFor ?? 'nobody'} />}
+      <Fact name={hasRaft ? 'last entry' : 'offset'} value={report.lastLogIndex} />
+      {!isOutdated(node) && (
+        <>
+          {hasRaft && <Fact name="committed" value={report.commitIndex} />}
+          <Fact name="keys" value={report.keys} />
+        </>
+      )}
+      {progress && isDetailed && (
+        <>
+          <Fact name="matchIndex" value={progress.matchIndex} />
+          <Fact name="nextIndex" value={progress.nextIndex} />
+        </>
+      )}
+    </dl>
   );
 }
 

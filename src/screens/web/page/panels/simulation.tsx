@@ -2,7 +2,6 @@
 
 import { type ReactNode, useEffect, useSyncExternalStore } from 'react';
 import { ClusterPage } from '../cluster-page.js';
-import { LessonPicker } from '../lesson/lesson-picker.js';
 import { Playing } from '../recorded-page.js';
 import { fragmentOf, keepAddress } from '../sources/address-keeper.js';
 import type { SimulatedCluster } from '../sources/simulated-cluster.js';
@@ -47,11 +46,11 @@ function Simulation({ cluster, onProblem }: SimulationProps): ReactNode {
       positionMs={sought?.untilMs ?? cluster.nowMs()}
       durationMs={branch.world.nowMs}
       startDateMs={0}
-      events={view.events}
+      whole={{ run: branch, view: branch.world.view, dateMs: branch.world.nowMs }}
+      kind="simulated"
       onSeek={(ms) => cluster.seek(ms)}
       format={secondsText}
     >
-      <b className="live">simulated</b>
       {sought && <progress aria-label="Replayed" value={sought.reachedMs} max={sought.untilMs} />}
       {branches.length > 1 && (
         <select
@@ -81,6 +80,16 @@ function Simulation({ cluster, onProblem }: SimulationProps): ReactNode {
           </button>
         </>
       )}
+    </Timeline>
+  );
+  return (
+    <ClusterPage
+      {...{ cluster, view, mayAct, timeline }}
+      onGoBack={cluster.seek}
+      present={cluster}
+      onReturn={isPast ? () => cluster.show(branch) : undefined}
+      isNew={cluster.isUntouched && !isPast}
+    >
       <CopyLink
         title={
           cluster.bookmark ? 'A link to this step, with your predictions' : 'A link to this moment'
@@ -88,20 +97,7 @@ function Simulation({ cluster, onProblem }: SimulationProps): ReactNode {
         fragment={() => fragmentOf(cluster)}
         onProblem={onProblem}
       />
-      <LessonPicker cluster={cluster} />
-    </Timeline>
-  );
-  return (
-    <ClusterPage
-      cluster={cluster}
-      view={view}
-      mayAct={mayAct}
-      timeline={timeline}
-      onGoBack={cluster.seek}
-      teacher={cluster}
-      onReturn={isPast ? () => cluster.show(branch) : undefined}
-      newCluster={cluster.isUntouched && !isPast ? cluster : undefined}
-    />
+    </ClusterPage>
   );
 }
 

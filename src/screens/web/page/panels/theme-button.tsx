@@ -34,6 +34,11 @@ export function ThemeButton(): ReactNode {
   );
 }
 
+/** Applies the theme on a page that shows its selector only on request. */
+export function applyStoredTheme(): void {
+  document.documentElement.dataset.theme = storedTheme();
+}
+
 function storedTheme(): Theme {
   const stored = document.documentElement.dataset.theme ?? storage()?.getItem(storageKey);
   return names.find((theme) => theme === stored) ?? 'system';

@@ -1,4 +1,4 @@
-/** The buttons that break and repair the whole cluster. Those of one node are in node-panel.tsx. */
+/** The buttons that write to, break and repair the whole cluster. Those of one node are in node-panel.tsx. */
 
 import type { ReactNode } from 'react';
 import {
@@ -7,49 +7,75 @@ import {
   isSupported,
   keyTip,
 } from '../../../../core/control/index.js';
-import { type ClusterButton, clusterButtons } from '../input/buttons.js';
+import { type ClusterButton, quickButtons, rareButtons } from '../input/buttons.js';
 import type { PageControls } from '../input/use-controls.js';
 
-interface ToolbarProps {
+interface ButtonsProps {
   readonly view: ClusterView;
   readonly controls: PageControls;
 }
 
-export function Toolbar({ view, controls }: ToolbarProps): ReactNode {
-  const { chosen, set, act, press, refuse } = controls;
-  const use = ({ action, obstacle }: ClusterButton) => {
-    if (obstacle !== null) refuse(inEngineWords(view, obstacle));
-    else if (action === 'restartAll') act({ type: 'restart', target: 'all' });
-    else press(action);
-  };
+/** The buttons that the dashboard shows from the start. */
+export function QuickButtons(props: ButtonsProps): ReactNode {
+  const { view, controls } = props;
+  const { chosen, set, writeOnce } = controls;
   return (
-    <section className="toolbar" aria-label="Break and repair">
+    <>
       {isSupported(view, 'backgroundWrites') && (
+        <button
+          type="button"
+          title={
+            chosen.isWriting ? keyTip('backgroundWrites', 'cluster') : 'send one SET to the leader'
+          }
+          onClick={chosen.isWriting ? () => set.isWriting(false) : writeOnce}
+        >
+          {chosen.isWriting ? 'Stop writes' : 'Write once'}
+        </button>
+      )}
+      <Buttons {...props} buttons={quickButtons(view)} />
+    </>
+  );
+}
+
+export function RareButtons(props: ButtonsProps): ReactNode {
+  const { chosen, set } = props.controls;
+  return (
+    <>
+      {isSupported(props.view, 'backgroundWrites') && (
         <button
           type="button"
           aria-pressed={chosen.isWriting}
           title={keyTip('backgroundWrites', 'cluster')}
           onClick={() => set.isWriting(!chosen.isWriting)}
         >
-          Write
+          Keep writing
         </button>
       )}
-      {clusterButtons(view).map((button) => (
-        <button
-          key={button.action}
-          type="button"
-          // Unlike `disabled`, this lets a tap show why the button is unavailable. Phones have no tooltips.
-          aria-disabled={button.obstacle !== null}
-          title={inEngineWords(view, button.obstacle ?? tipOf(button))}
-          onClick={() => use(button)}
-        >
-          {inEngineWords(view, button.label)}
-        </button>
-      ))}
-    </section>
+      <Buttons {...props} buttons={rareButtons(props.view)} />
+    </>
   );
 }
 
-function tipOf({ action }: ClusterButton): string {
-  return action === 'restartAll' ? 'restart all dead nodes' : keyTip(action, 'cluster');
+function Buttons(props: ButtonsProps & { readonly buttons: readonly ClusterButton[] }): ReactNode {
+  const { view, controls, buttons } = props;
+  const use = ({ action, own, obstacle }: ClusterButton) => {
+    if (obstacle !== null) controls.refuse(inEngineWords(view, obstacle));
+    else if (own) controls.act(own.intent);
+    else controls.press(action);
+  };
+  return buttons.map((button, at) => (
+    <button
+      key={String(at)}
+      type="button"
+      // Unlike `disabled`, this lets a tap show why the button is unavailable. Phones have no tooltips.
+      aria-disabled={button.obstacle !== null}
+      title={inEngineWords(
+        view,
+        button.obstacle ?? button.own?.tip ?? keyTip(button.action, 'cluster'),
+      )}
+      onClick={() => use(button)}
+    >
+      {inEngineWords(view, button.label)}
+    </button>
+  ));
 }

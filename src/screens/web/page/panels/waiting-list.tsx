@@ -1,7 +1,4 @@
-/**
- * Lists the pending messages and timers while time is stopped, earliest first. Collapsed, it is one line beside the
- * tabs and takes no room from the logs. Expanded, it lets the user run events out of order.
- */
+/** Lists the pending messages and timers while time is stopped, earliest first, and lets the user run them in any order. */
 
 import type { ReactNode } from 'react';
 import {
@@ -12,28 +9,19 @@ import {
   isSupported,
   type MessageNote,
 } from '../../../../core/control/index.js';
-import { messageWords, termColour } from '../../../picture/index.js';
 import { scrolledByKeys } from '../input/scrolled-by-keys.js';
 
 interface WaitingListProps {
-  readonly view: Pick<ClusterView, 'held' | 'speed' | 'supports'>;
+  readonly view: Pick<ClusterView, 'held' | 'supports'>;
   readonly mayAct: boolean;
   readonly act: (intent: HeldIntent) => void;
 }
 
 export function WaitingList({ view, mayAct, act }: WaitingListProps): ReactNode {
-  const { held, speed } = view;
-  // Render the list even while the cluster's clock runs, because unmounting <details> would lose its open state.
+  const { held } = view;
   return (
-    <details className="waiting-list" data-idle={speed > 0 || held.length === 0}>
-      <summary title="the messages and timers that wait, the next one first">
-        <b>Waiting</b>
-        <span>
-          {held.map((event) => (
-            <Chip key={heldName(event)} event={event} />
-          ))}
-        </span>
-      </summary>
+    <section className="waiting-list">
+      <h2 title="the messages and timers that wait, the next one first">Waiting</h2>
       <ol aria-label="Waiting" {...scrolledByKeys}>
         {held.map((event) => (
           <li key={heldName(event)}>
@@ -42,18 +30,10 @@ export function WaitingList({ view, mayAct, act }: WaitingListProps): ReactNode 
             {event.type === 'message' && <small>{detailsOf(event.message)}</small>}
           </li>
         ))}
-        {held.length === 0 && (
-          <li>{speed > 0 ? 'Nothing waits while time runs.' : 'Nothing is waiting.'}</li>
-        )}
+        {held.length === 0 && <li>Nothing is waiting.</li>}
       </ol>
-    </details>
+    </section>
   );
-}
-
-function Chip({ event }: { event: HeldEvent }): ReactNode {
-  if (event.type === 'timer') return <i>{`${event.node}'s timer`}</i>;
-  const { from, to, term } = event.message;
-  return <i data-term={termColour(term)}>{`${from}→${to} ${messageWords(event.message).label}`}</i>;
 }
 
 function textOf(event: HeldEvent): ReactNode {

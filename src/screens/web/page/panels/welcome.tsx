@@ -14,7 +14,7 @@ export function Welcome({ cluster, onKillLeader }: WelcomeProps): ReactNode {
   const challenges = document.querySelector<HTMLMetaElement>(`meta[name=${challengesUrlName}]`);
   return (
     <section className="welcome" aria-label="Welcome">
-      <h1>Raft</h1>
+      <h2>Raft</h2>
       <p>These servers elect a leader and agree on one log, even when some of them fail.</p>
       <div>
         {first && (
@@ -30,8 +30,8 @@ export function Welcome({ cluster, onKillLeader }: WelcomeProps): ReactNode {
         <button type="button" onClick={onKillLeader}>
           Kill the leader
         </button>
+        {challenges && <a href={challenges.content}>Know Raft already? Break a rule</a>}
       </div>
-      {challenges && <a href={challenges.content}>Know Raft already? Break a rule</a>}
     </section>
   );
 }

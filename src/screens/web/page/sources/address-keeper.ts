@@ -59,6 +59,7 @@ export function keepAddress(
     const { min, perCharacter, max } = pauseMs;
     const resume = () => {
       isPausing = false;
+      look();
     };
     setTimeout(resume, isBehind ? max : Math.min(max, min + hash.length * perCharacter));
   };

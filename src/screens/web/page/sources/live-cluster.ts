@@ -187,7 +187,14 @@ export class LiveCluster implements ShownCluster, TeachingCluster {
     }
     const course = `live ${this.#clusters}`;
     this.#aheadMs = nowMs - performance.now();
-    this.#change({ view, course, mayAct: this.#isPresenter, trouble: null, timersRun: true });
+    this.#change({
+      view,
+      course,
+      run: course,
+      mayAct: this.#isPresenter,
+      trouble: null,
+      timersRun: true,
+    });
   }
 
   /** Renders the view at the next animation frame. A slow device that rendered every update would fall behind. */

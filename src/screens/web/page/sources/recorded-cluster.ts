@@ -1,12 +1,15 @@
+import type { ClusterView } from '../../../../core/control/index.js';
 import { linesOfText, Player, Recording } from '../../../../engines/recording/index.js';
 import { timeOfDay } from '../../../picture/index.js';
 import { blankState, type ShownCluster, type ShownState } from './shown-cluster.js';
 
 export class RecordedCluster implements ShownCluster {
+  readonly name: string;
   readonly player: Player;
   readonly commands: Map<string, string>;
   readonly durationMs: number;
-  #rewinds = 0;
+  readonly endView: ClusterView;
+  #jumps = 0;
   #state: ShownState;
 
   /**
@@ -15,15 +18,18 @@ export class RecordedCluster implements ShownCluster {
    * @throws {LetoError} LETO_DATA_FOREIGN, LETO_DATA_DAMAGED
    */
   constructor(name: string, text: string, t = 0, commands = new Map<string, string>()) {
+    this.name = name;
     this.commands = commands;
     const recording = new Recording(linesOfText(name, text));
     this.durationMs = recording.durationMs;
+    this.endView = recording.viewAt(recording.durationMs);
     this.player = new Player(recording, Math.min(t, recording.durationMs));
     this.#state = this.#current();
     let shownMs = this.player.positionMs;
     this.player.subscribe(() => {
-      if (this.player.positionMs < shownMs) this.#rewinds += 1;
-      shownMs = this.player.positionMs;
+      const { positionMs, isPlaying } = this.player;
+      if (positionMs < shownMs || (positionMs > shownMs && !isPlaying)) this.#jumps += 1;
+      shownMs = positionMs;
       this.#state = this.#current();
     });
   }
@@ -52,7 +58,7 @@ export class RecordedCluster implements ShownCluster {
   };
 
   #current(): ShownState {
-    const course = `recorded ${this.#rewinds}`;
+    const course = `recorded ${this.#jumps}`;
     return { ...blankState, view: this.player.view(), course, isRecording: true };
   }
 }

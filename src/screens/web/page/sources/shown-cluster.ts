@@ -15,6 +15,8 @@ export interface ShownState {
   readonly timersRun: boolean;
   /** A React key that changes after a rewind or a switch of cluster, so that components drop their stale state. */
   readonly course: string;
+  /** Changes when another cluster or branch takes the place of this one, but not after a rewind. */
+  readonly run: unknown;
   readonly isRecording: boolean;
   /** The available lessons, and the state of the one that is open. Null if this cluster offers none. */
   readonly lessons: DeskState | null;
@@ -29,6 +31,7 @@ export const blankState: ShownState = {
   trouble: null,
   timersRun: false,
   course: '',
+  run: null,
   isRecording: false,
   lessons: null,
   prediction: null,

@@ -86,10 +86,12 @@ export class SimulatedCluster implements ShownCluster, TeachingCluster {
     let lastMs = performance.now();
     this.#timer ??= setInterval(() => {
       const nowMs = performance.now();
+      const isMoving = this.#sought !== null || (!this.#past && this.#shown.view.speed > 0);
       if (this.#sought) this.#keepSeeking();
       else if (!this.#past) this.#advance(Math.min(stepMsMax, nowMs - lastMs));
       lastMs = nowMs;
-      this.#changed();
+      // A lesson changes the world while time is stopped.
+      if (isMoving || this.#shown.view !== this.#state.view) this.#changed();
     }, frameMs);
     return () => {
       unsubscribe();
@@ -275,7 +277,8 @@ export class SimulatedCluster implements ShownCluster, TeachingCluster {
       view: this.#shown.view,
       // After a rewind in a lesson, actions are disabled: they would fork a timeline that the lesson is not running on.
       mayAct: !this.#past || !this.isTaught,
-      timersRun: !this.#past,
+      timersRun: !this.#past && !this.#sought,
+      run: this.#branch,
       course: `simulated ${this.#jumps}`,
       lessons: this.#desk?.state() ?? null,
       prediction: this.#predictor.forecastFor(this.#shown),

@@ -1,9 +1,10 @@
 /** Chooses which of the client requests reported by the nodes appear in the cluster drawing. */
 
 import { type ClusterView, isSupported, type RequestNote } from '../../../../core/control/index.js';
-import type { Slide } from '../../../picture/index.js';
+import { backgroundWriteName, type Slide } from '../../../picture/index.js';
+import { isDead } from './is-dead.js';
 
-const slideLinesMax = 2;
+const linesShownMax = 2;
 
 export interface ShownRequest extends RequestNote {
   readonly node: string;
@@ -50,16 +51,32 @@ export function chooseLines(
   return chosen.sort((a, b) => a.number - b.number);
 }
 
+/** Outside lessons, the client shows its latest request, and one more if that has a different outcome or subject. */
+export function latestLines(view: ClusterView, requests: readonly ShownRequest[]): ShownRequest[] {
+  const lines = chooseLines(requests, linesShownMax, !isSupported(view, 'guarantees'));
+  if (!isSupported(view, 'guarantees')) return lines;
+  const isSuperseded = ({ node, subject, state, number, command }: ShownRequest) => {
+    const isRoutine = state === 'done' || (state !== 'waiting' && command === backgroundWriteName);
+    return lines.some(
+      (one) =>
+        one.number > number && (isDead(view, node) || (isRoutine && one.subject === subject)),
+    );
+  };
+  // The last OK of a node that has died would seem to say that writes succeed.
+  return lines.filter(
+    (line) => !isSuperseded(line) && !(line.state === 'done' && isDead(view, line.node)),
+  );
+}
+
 /** Earlier steps' replies would be taken for this step's. Only a write's OK stays, to compare with a read. */
 export function slideLines(view: ClusterView, slide: Slide): ShownRequest[] {
   if (!slide.shows('client') && !slide.isClientPointed) return [];
-  const lines = chooseLines(requestsOf(view), slideLinesMax, !isSupported(view, 'guarantees'));
+  const lines = chooseLines(requestsOf(view), linesShownMax, !isSupported(view, 'guarantees'));
   const current = lines.filter(slide.isCurrent);
   if (current.some(({ isWrite }) => isWrite)) return current;
   if (current.length === 0 && slide.isClientPointed) return lines.slice(-1);
-  const dead: string[] = view.nodes.filter(({ state }) => state === 'dead').map(({ id }) => id);
   const written = lines.filter(
-    (one) => one.isWrite && one.state === 'done' && !dead.includes(one.node),
+    (one) => one.isWrite && one.state === 'done' && !isDead(view, one.node),
   );
   return lines.filter((line) => current.includes(line) || written.includes(line));
 }

@@ -1,7 +1,7 @@
 /**
- * Schedules the message animations ("flights") while time runs. Real messages are too fast to see, so each is animated
- * after it was sent. Others on the same link are skipped meanwhile, so that twenty heartbeats a second appear as one
- * pulse.
+ * Schedules the animations ("flights") of the messages that change nothing, such as heartbeats and lost messages, while
+ * time runs. The others are part of a transition. Real messages are too fast to see, so each is animated after it was
+ * sent. Others on the same link are skipped meanwhile, so that twenty heartbeats a second appear as one pulse.
  */
 
 import type { MessageNote } from '../../../../core/control/index.js';
@@ -12,8 +12,10 @@ export interface Flight {
   readonly note: MessageNote;
   readonly startMs: number;
   readonly endMs: number;
-  /** The message's position on screen and its id while the clock was stopped. Absent if it was never held up. */
-  readonly waited?: { readonly spot: Spot; readonly number: number };
+  /** Where the message waited while the clock was stopped. Absent if it was never held up. */
+  readonly spot?: Spot | undefined;
+  /** True if the user has dropped the message where it waited. */
+  readonly isDropped?: boolean | undefined;
 }
 
 /** The maximum number of concurrent message animations. */
@@ -25,6 +27,8 @@ const restMs = 550;
 const roundMs = 120;
 /** Above this simulation speed, replies to heartbeats are not animated. */
 const detailedSpeedMax = 0.25;
+/** Above this speed, an election has begun before its PreVotes could be seen to arrive. */
+const preVoteSpeedMax = 0.02;
 
 /** Returns the messages in `after` that follow the last message of `before`, or null if that message is gone. */
 export function newNotes(
@@ -38,6 +42,14 @@ export function newNotes(
 
 export function isDetailed(speed: number): boolean {
   return speed <= detailedSpeedMax;
+}
+
+/** True for a message that a transition shows instead, or that would be seen out of its order beside one. */
+export function isLeftToTransitions(note: MessageNote, speed: number): boolean {
+  if (note.type.startsWith('PreVote')) return speed > preVoteSpeedMax;
+  if (note.isLost) return false;
+  const kind = kindOf(note);
+  return kind === 'entries' || kind === 'no' || note.type.startsWith('RequestVote');
 }
 
 /** Returns the animations to start for new messages, given the `recent` animations. */

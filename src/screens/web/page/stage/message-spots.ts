@@ -2,6 +2,7 @@
 
 import type { HeldEvent } from '../../../../core/control/index.js';
 import { messageWords } from '../../../picture/index.js';
+import { carriedCells } from './carried-cells.js';
 import {
   type Box,
   boxesMeet,
@@ -23,11 +24,18 @@ export interface Spot extends Box {
 
 /** Candidate positions for a message icon: fractions of the way along its link, and sideways offsets in em. */
 const shares = [0.65, 0.5, 0.6, 0.4, 0.7, 0.3, 0.8, 0.2, 0.9, 0.1];
-const sideways = [0, 0.8, -0.8, -1.2];
+const sideways = [0, 0.8, -0.8, -1.2, 1.5, -2.2, 2.4];
 /** The space kept free for the arrowhead, which shows the message's direction. */
 const arrowEms = 0.5;
 /** The dimensions of a message icon, in em. Must match messages.css. */
-const markEms = { char: 0.5, labelled: 1.9, bare: 1.1, height: 1.45 } as const;
+const markEms = {
+  char: 0.47,
+  labelled: 1.2,
+  cell: 1.75,
+  termChars: 6,
+  bare: 1.6,
+  height: 2.2,
+} as const;
 
 /** Returns the positions by message number. Messages that have a position in `before` keep it. */
 export function spotsOf(
@@ -53,17 +61,23 @@ export function spotsOf(
       shares.map((share) => pointOn(shifted(lane, by * em), share)),
     );
     const tried = [label, short, ''].flatMap((text) => {
-      const width =
-        em * (text === '' ? markEms.bare : markEms.labelled + markEms.char * text.length);
+      const words = markEms.labelled + markEms.char * Math.max(text.length, markEms.termChars);
+      const mark = Math.max(markEms.bare, markEms.cell * carriedCells(message).length);
+      const width = em * (mark + (text === '' ? 0 : words));
       return points.map((point) => ({ ...point, width, height: em * markEms.height, label: text }));
     });
     const taken = [...spots.values(), ...labels.values()];
+    const isApart = (spot: Spot) => taken.every((box) => !boxesMeet(spot, box));
     const isFree = (spot: Spot) =>
       distanceToBox(lane.to, spot) > arrowEms * em &&
-      taken.every((box) => !boxesMeet(spot, box)) &&
+      isApart(spot) &&
       [...places.values()].every((place) => distanceToBox(place, spot) > radius);
     const clear = tried.filter(isClear);
-    const spot = clear.find(isFree) ?? clear.at(-1 - (number % shares.length)) ?? tried.at(-1);
+    // In a crowd, a message may cover an arrow or the edge of a node, but not words.
+    const spot =
+      clear.find(isFree) ??
+      tried.find((one) => one.label === '' && isApart(one)) ??
+      tried.at(-1 - (number % shares.length));
     if (spot) spots.set(number, spot);
   }
   return spots;

@@ -1,34 +1,42 @@
-/** The label beside a node: its role, its votes during an election, and its keys and values. */
+/** The label beside a node: its role, and whatever else the picture shows of it, such as its votes and its keys. */
 
 import type { ReactNode } from 'react';
 import {
   type ClusterView,
   inEngineWords,
+  isLinkCut,
   isSupported,
+  leaderOf,
   type NodeView,
 } from '../../../../core/control/index.js';
-import { phaseGlyphs, phaseOf, phaseText, termColour } from '../../../picture/index.js';
+import { type NodePhase, phaseGlyphs, type Slide, type SlideRow } from '../../../picture/index.js';
 import { type ShownKeys, shownKeys } from './shown-keys.js';
 import type { StageLayout } from './stage-layout.js';
+import { shownPhase } from './stage-node.js';
+import { VoteDots } from './vote-dots.js';
 
 interface NodeLabelProps {
   readonly view: ClusterView;
-  readonly node: NodeView;
+  readonly slide: Slide;
+  readonly row: SlideRow;
   readonly layout: StageLayout;
 }
 
-export function NodeLabel({ view, node, layout }: NodeLabelProps): ReactNode {
+/** A label with fewer lines than this leaves its sentences to the caption of the picture. */
+const sentenceLinesMin = 4;
+/** A label narrower than this many em has room only for the glyph of a role. */
+const wordEmsMin = 3;
+
+export function hasRoomForSentences({ labelLines }: StageLayout): boolean {
+  return labelLines >= sentenceLinesMin;
+}
+
+export function NodeLabel(props: NodeLabelProps): ReactNode {
+  const { view, slide, row, layout } = props;
+  const { node } = row;
   const [box, place] = [layout.labels.get(node.id), layout.places.get(node.id)];
   if (!box || !place) return null;
-  const { labelLines } = layout;
-  const phase = phaseOf(node);
-  const isCramped = layout.isCramped || (layout.isNarrow && phase === 'preCandidate');
-  // Nodes of a non-Raft cluster show their replication offset in place of their votes. The offset never goes away, so
-  // show it only if that leaves a line for the node's keys.
-  const hasRoom = labelLines > Number(!isSupported(view, 'raft'));
-  const votes = hasRoom ? votesText(view, node, isCramped) : null;
-  const lines = labelLines - (votes === null ? 0 : 1);
-  const keys = lines > 0 ? shownKeys(view, node, lines) : null;
+  const phase = shownPhase(node, slide);
   const { x, y, width, height } = box;
   // Align the text towards its node when it does not fill the box.
   const near = (gap: number, length: number) =>
@@ -38,38 +46,119 @@ export function NodeLabel({ view, node, layout }: NodeLabelProps): ReactNode {
     justifyContent: near(place.y - y, height),
     alignItems: near(place.x - x, width),
   };
-  const role = labelLines === 0 ? phaseGlyphs[phase] : isCramped ? phase : phaseText(phase);
+  const isGlyph = width < wordEmsMin * layout.em;
   return (
     <div
-      className={isCramped ? 'node-label cramped' : 'node-label'}
+      className="node-label"
       data-label={node.id}
       data-phase={phase}
-      data-term={termColour(node.report?.term ?? 0)}
+      data-emphasis={row.emphasis}
       style={style}
     >
-      <span className="node-role">{inEngineWords(view, role)}</span>
-      {votes !== null && <span className="node-votes">{votes}</span>}
-      {keys && <KeyValues {...keys} hasMoreLine={keys.keys.length < lines} />}
+      {phase && !(isGlyph && phase === 'follower') && (
+        <span className="node-role">
+          {isGlyph ? phaseGlyphs[phase] : roleText(view, node, phase, layout)}
+        </span>
+      )}
+      {slide.shows('dashboard') ? <DashboardFacts {...props} /> : <LessonFacts {...props} />}
     </div>
   );
 }
 
+/** The usual roles have no glyph, so that the others stand out. */
+function roleText(
+  view: ClusterView,
+  { id }: NodeView,
+  phase: NodePhase,
+  layout: StageLayout,
+): string {
+  if (phase === 'preCandidate' && (view.speed > 0 || layout.isCramped))
+    return isLinkCut(view, id, leaderOf(view)?.id ?? id) ? 'cut off' : 'no leader';
+  const hasGlyph = phase === 'leader' || phase === 'dead' || phase === 'paused';
+  return `${hasGlyph ? `${phaseGlyphs[phase]} ` : ''}${inEngineWords(view, phase)}`;
+}
+
+function DashboardFacts({ view, slide, row: { node }, layout }: NodeLabelProps): ReactNode {
+  const { labelLines, isCramped } = layout;
+  // Nodes of a non-Raft cluster show their replication offset in place of their votes. The offset never goes away, so
+  // show it only if that leaves a line for the node's keys.
+  const hasRoom = labelLines > Number(!isSupported(view, 'raft') && slide.shows('keys'));
+  const votes = hasRoom ? votesText(view, node, isCramped) : null;
+  const lines = labelLines - (votes === null ? 0 : 1);
+  const keys = lines > 0 && slide.shows('keys') ? shownKeys(view, node, lines) : null;
+  return (
+    <>
+      {votes !== null && <span className="node-votes">{votes}</span>}
+      {keys && <KeyValues {...keys} hasMoreLine={keys.keys.length < lines} />}
+    </>
+  );
+}
+
+function LessonFacts({ view, slide, row, layout }: NodeLabelProps): ReactNode {
+  const { node, votes } = row;
+  const timer = slide.shows('timers') && node.state === 'running' && node.report?.electionTimer;
+  const expiry = node.report?.votes ? 'retry in ' : 'timeout in ';
+  const keys = slide.shows('keys') && shownKeys(view, node, Math.min(layout.labelLines, 3));
+  const verdict = verdictOf(slide, node);
+  const voted = slide.shows('votes') && !verdict && votesText(view, node, layout.isCramped);
+  const isRoomy = hasRoomForSentences(layout);
+  return (
+    <>
+      {timer && (
+        <span className="node-timer">{`${isRoomy ? expiry : ''}${Math.ceil(timer.leftMs)} ms`}</span>
+      )}
+      {votes.length > 0 ? (
+        <VoteDots votes={votes} />
+      ) : (
+        voted && <b className="node-votes">{voted}</b>
+      )}
+      {verdict && <b data-yes={verdict.isYes}>{verdict.text}</b>}
+      {keys && <KeyValues {...keys} hasMoreLine={true} />}
+      {isRoomy &&
+        sentencesOf(slide, row).map(({ kind, text }) => (
+          <p key={text} className={kind}>
+            {text}
+          </p>
+        ))}
+    </>
+  );
+}
+
+function verdictOf({ comparisons }: Slide, { id }: NodeView) {
+  return comparisons.find((one) => one.to === id && one.verdict)?.verdict;
+}
+
+/** Returns what a lesson says about a node in words: its faults, why it refused, and the step's own labels. */
+export function sentencesOf(slide: Slide, { node, faults }: SlideRow) {
+  const verdict = verdictOf(slide, node);
+  const isBesideLog = slide.shows('logs');
+  const labels = slide.labels.filter(
+    (one) => one.node === node.id && !(one.entries && isBesideLog),
+  );
+  return [
+    { kind: 'node-fault', text: faults },
+    { kind: 'node-reason', text: verdict?.isYes === false ? verdict.reason : '' },
+    { kind: 'slide-label', text: labels.map(({ text }) => text).join('; ') },
+  ].filter(({ text }) => text !== '');
+}
+
 /** Returns the node's vote status, or its replication offset if the cluster is not Raft. Null if there is none. */
-export function votesText(view: ClusterView, node: NodeView, isShort: boolean): string | null {
+function votesText(view: ClusterView, node: NodeView, isShort: boolean): string | null {
   const { id, state, report } = node;
   if (state !== 'running' || !report) return null;
   if (!isSupported(view, 'raft')) return `offset ${report.lastLogIndex}`;
   const { votes, role, leader, votedFor } = report;
-  if (votes) {
-    const noun = role === 'candidate' ? ' votes' : ' pre-votes';
-    return `${votes.granted} of ${votes.needed}${isShort ? '' : noun}`;
-  }
-  const hasVoted = role === 'follower' && leader === null && votedFor !== null;
-  return hasVoted ? `${isShort ? '' : 'voted '}for ${votedFor === id ? 'itself' : votedFor}` : null;
+  const count = `${votes?.granted} of ${votes?.needed}`;
+  if (votes && role === 'candidate') return isShort ? count : `${count} votes`;
+  // A pre-candidate's count is left out while time runs, as are its messages.
+  if (votes) return view.speed === 0 && !isShort ? `${count} pre-votes` : null;
+  if (role !== 'follower' || leader !== null || votedFor === null) return null;
+  return `${isShort ? '' : 'voted '}for ${votedFor === id ? 'itself' : votedFor}`;
 }
 
 export function KeyValues(props: ShownKeys & { readonly hasMoreLine: boolean }): ReactNode {
   const { keys, moreCount, hasMoreLine } = props;
+  if (keys.length + moreCount === 0) return null;
   return (
     <ul className="key-values">
       {keys.map(({ key, value, isStale }) => (
@@ -85,7 +174,6 @@ export function KeyValues(props: ShownKeys & { readonly hasMoreLine: boolean }):
         </li>
       ))}
       {moreCount > 0 && hasMoreLine && <li className="rest">+ {moreCount} more</li>}
-      {moreCount === 0 && keys.length === 0 && <li className="rest">no keys</li>}
     </ul>
   );
 }

@@ -1,24 +1,25 @@
-/** The stage, which is the main drawing: a ring of nodes with their keys, links and messages, and the client. */
+/** The stage, which is the main drawing: a ring of nodes with their links and messages, and the client. */
 
 import { type ReactNode, useMemo, useRef } from 'react';
 import { type ClusterView, type Intent, isSupported } from '../../../../core/control/index.js';
 import type { Slide } from '../../../picture/index.js';
-import { useSize } from '../use-size.js';
-import { NodeAside } from './node-aside.js';
+import type { Transition } from '../motion/transition.js';
 import { NodeLabel } from './node-label.js';
 import { PartitionLine } from './partition-line.js';
 import { type Seats, seatsAfter } from './seats.js';
 import { StageClient } from './stage-client.js';
-import { layoutStage, type PixelSize } from './stage-layout.js';
+import { crowdMin, layoutStage, type PixelSize, type StageLayout } from './stage-layout.js';
 import { StageLinks } from './stage-links.js';
 import { StageMessages } from './stage-messages.js';
 import { StageNode } from './stage-node.js';
 import { healIntents, type NodePair, separatedPairs, wallPieces } from './walls.js';
 
-interface NodeStageProps {
+export interface StageProps {
   readonly view: ClusterView;
-  /** What a lesson step shows and points at. Without it, everything is shown. */
-  readonly slide?: Slide;
+  readonly slide: Slide;
+  readonly transition: Transition | null;
+  /** Changes whenever the view jumps, as after a rewind. */
+  readonly course: string;
   readonly selected: string | null;
   readonly onSelect: (id: string) => void;
   readonly timersRun: boolean;
@@ -26,73 +27,86 @@ interface NodeStageProps {
   readonly act: (intent: Intent) => void;
 }
 
-export function NodeStage(props: NodeStageProps): ReactNode {
-  const [ref, size] = useSize<HTMLElement>();
-  const run = useRun(props.view);
-  return (
-    <section className="stage" ref={ref} aria-label="Nodes and messages">
-      {size.width > 0 && <Scene key={run} {...props} size={size} />}
-    </section>
-  );
-}
+/** The lines that a node's label may need below its role. */
+const labelLines = { crowded: 0, plain: 1, withKeys: 3, lesson: 5 } as const;
 
-/** Returns a React key that changes after a rewind or a switch of cluster, to reset all of the drawing's state. */
-function useRun({ events }: ClusterView): number {
-  const seen = useRef({ order: 0, run: 0 });
-  const order = events.at(-1)?.order ?? 0;
-  seen.current = { order, run: seen.current.run + (order < seen.current.order ? 1 : 0) };
-  return seen.current.run;
-}
-
-function Scene(props: NodeStageProps & { readonly size: PixelSize }): ReactNode {
-  const { view, slide, size, selected, onSelect, timersRun, mayAct, act } = props;
+export function useStageLayout(view: ClusterView, slide: Slide, size: PixelSize): StageLayout {
   const seated = useRef<Seats>([]);
   const seats = seatsAfter(
     seated.current,
     view.nodes.map(({ id }) => id),
   );
   seated.current = seats;
-  const isSlide = slide !== undefined;
-  const layout = useMemo(() => layoutStage(seats, size, isSlide), [seats, size, isSlide]);
+  const withoutKeys = seats.length > crowdMin ? labelLines.crowded : labelLines.plain;
+  const ofDashboard = slide.shows('keys') ? labelLines.withKeys : withoutKeys;
+  const lines = slide.shows('dashboard') ? ofDashboard : labelLines.lesson;
+  const hasClient = showsClient(slide);
+  const { width, height } = size;
+  return useMemo(
+    () => layoutStage(seats, { width, height }, { hasClient, labelLines: lines }),
+    [seats, width, height, hasClient, lines],
+  );
+}
+
+export function showsClient(slide: Slide): boolean {
+  return slide.shows('client') || slide.isClientPointed;
+}
+
+export function NodeStage(props: StageProps & { readonly layout: StageLayout }): ReactNode {
+  const { view, slide, layout, selected } = props;
+  const { size, em, places, middle } = layout;
+  // While the logs are the subject, each node has gone to the head of its row.
+  const isAway = slide.subject === 'logs';
+  const rowHead = (at: number) => ({ x: 2 * em, y: (size.height * (at + 1)) / (places.size + 1) });
+  return (
+    <section
+      className={`stage ${slide.shows('terms') ? '' : 'termless'} ${view.speed > 0 ? 'running' : ''}`}
+      aria-label="Nodes and messages"
+      inert={isAway}
+      style={{ ...size, fontSize: em }}
+    >
+      {!isAway && <Network {...props} />}
+      {slide.rows.map((row, at) => (
+        <StageNode
+          key={row.node.id}
+          {...{ ...props, row }}
+          place={isAway ? rowHead(at) : (places.get(row.node.id) ?? middle)}
+          isSelected={row.node.id === selected}
+        />
+      ))}
+      {!isAway && slide.rows.map((row) => <NodeLabel key={row.node.id} {...{ ...props, row }} />)}
+      {!isAway && showsClient(slide) && <StageClient {...props} />}
+    </section>
+  );
+}
+
+function Network(props: StageProps & { readonly layout: StageLayout }): ReactNode {
+  const { view, layout, timersRun, mayAct, act } = props;
   const separated = separatedPairs(view);
   const wall = wallPieces(layout, separated);
   const heal = (pairs: readonly NodePair[]) => {
     for (const intent of healIntents(view, pairs)) act(intent);
   };
-  const timerSpeed = timersRun ? view.speed : 0;
-  const look = slide ? `scene on-slide ${slide.shows('terms') ? '' : 'termless'}` : 'scene';
+  // Lines cannot glide, so they fade in again once the nodes have moved.
+  const placesKey = JSON.stringify([...layout.places]);
   return (
-    <div className={view.speed > 0 ? `${look} running` : look} style={{ fontSize: layout.em }}>
+    <>
       {mayAct && isSupported(view, 'partition') && (
         <PartitionLine
           layout={layout}
           onPartition={(groups) => act({ type: 'partition', groups })}
         />
       )}
-      <svg className="nodes" width={size.width} height={size.height}>
-        <title>The nodes of the cluster</title>
+      <svg key={placesKey} className="links" {...layout.size}>
+        <title>The links between the nodes</title>
         <StageLinks {...{ view, layout, separated, wall }} onHeal={mayAct ? heal : null} />
-        {view.nodes.map((node) => (
-          <StageNode
-            key={node.id}
-            {...{ view, slide, node, layout, timerSpeed, onSelect }}
-            isSelected={!slide && node.id === selected}
-          />
-        ))}
       </svg>
-      {slide?.rows.map((row) => (
-        <NodeAside key={row.node.id} {...{ ...row, view, slide, layout }} />
-      ))}
-      {!slide && view.nodes.map((node) => <NodeLabel key={node.id} {...{ view, node, layout }} />)}
-      {!slide && (isSupported(view, 'messages') || view.nodes.some(({ requests }) => requests)) && (
-        <StageClient view={view} layout={layout} />
-      )}
       <StageMessages
-        key={String(timersRun)}
-        {...{ view, slide, layout, wall }}
+        key={props.course}
+        {...{ ...props, wall }}
         isPresent={timersRun}
         act={mayAct ? act : null}
       />
-    </div>
+    </>
   );
 }

@@ -1,59 +1,100 @@
-/** Draws the client below the circle of nodes: its latest requests and replies, and an arrow to each node it asked. */
+/** Draws the client: its latest requests and replies, an arrow to each node that it asked, and what travels there. */
 
-import { type PropsWithChildren, type ReactNode, useEffect, useState } from 'react';
+import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { type ClusterView, isSupported, type RequestNote } from '../../../../core/control/index.js';
-import { chooseLines, requestsOf, type ShownRequest } from './client-lines.js';
+import type { Slide } from '../../../picture/index.js';
+import type { Transition } from '../motion/transition.js';
+import { Traveller } from '../motion/traveller.js';
+import { latestLines, requestsOf, type ShownRequest, slideLines } from './client-lines.js';
 import { type Point, towards } from './geometry.js';
+import { isDead } from './is-dead.js';
 import { clientWayTo, type StageLayout } from './stage-layout.js';
 import { ArrowHead } from './stage-links.js';
 
 /** The delay before a repeated client request is drawn as pending, to avoid flicker. Ignored while time is stopped. */
 const patienceMs = 900;
 
-interface StageClientProps {
+interface ClientProps {
   readonly view: ClusterView;
-  readonly layout: StageLayout;
+  readonly slide: Slide;
+  readonly transition: Transition | null;
 }
 
-export function StageClient({ view, layout }: StageClientProps): ReactNode {
+export function StageClient(props: ClientProps & { readonly layout: StageLayout }): ReactNode {
+  const { view, slide, transition, layout } = props;
+  const shown = useLines(view, slide);
+  const current = shown.lines.filter((line) => shown.isCurrent(line) && !isDead(view, line.node));
+  const arrows = new Map(current.map((line) => [line.node, line]));
+  const { x, y, width, height } = layout.client;
+  const request = transition?.request;
+  return (
+    <>
+      {[...arrows.values()].map(({ name, node, state }) => (
+        <ClientArrow
+          key={node}
+          {...{ layout, way: clientWayTo(layout, node) }}
+          state={request?.name === name ? request.state : state}
+        />
+      ))}
+      <div
+        className={layout.isUpright ? 'client-place below' : 'client-place beside'}
+        style={{ left: x, top: y, width, height }}
+      >
+        <Client {...shown} view={view} isPointed={slide.isClientPointed} />
+      </div>
+      <TravellingRequest transition={transition} way={(node) => clientWayTo(layout, node)} />
+    </>
+  );
+}
+
+interface ShownLines {
+  readonly lines: readonly ShownRequest[];
+  readonly isCurrent: (line: ShownRequest) => boolean;
+}
+
+/** Returns the requests to show, and which of them are news. */
+export function useLines(view: ClusterView, slide: Slide): ShownLines {
   const all = requestsOf(view);
   const isRepeating = ({ state, isRepeat }: ShownRequest) => state === 'waiting' && isRepeat;
   const isStuck = useLasting(all.find(isRepeating)?.name ?? null);
+  const isOutdated = useAnsweredBeforeRestart(view, all);
+  if (!slide.shows('dashboard'))
+    return { lines: slideLines(view, slide), isCurrent: slide.isCurrent };
   const requests = view.speed === 0 || isStuck ? all : all.filter((line) => !isRepeating(line));
-  const lines = chooseLines(requests, layout.clientLines, !isSupported(view, 'guarantees'));
+  const lines = latestLines(view, requests).filter((line) => !isOutdated(line));
+  const latestOrder = Math.max(...lines.map(({ order }) => order));
+  const isCurrent = ({ state, order }: ShownRequest) =>
+    state === 'waiting' || order === latestOrder;
+  return { lines, isCurrent };
+}
+
+/** An OK that left the picture when its node died must not return with the node, or it would look like a new reply. */
+function useAnsweredBeforeRestart(view: ClusterView, requests: readonly ShownRequest[]) {
+  const startOf = (node: string) => view.nodes.find(({ id }) => id === node)?.startedAtMs ?? 0;
+  const starts = useRef(new Map<string, number>());
+  starts.current = new Map(
+    requests
+      .filter(({ state }) => state === 'done' && isSupported(view, 'guarantees'))
+      .map(({ name, node }) => [name, starts.current.get(name) ?? startOf(node)]),
+  );
+  return ({ name, node }: ShownRequest) => startOf(node) > (starts.current.get(name) ?? Infinity);
+}
+
+interface ClientLinesProps extends ShownLines {
+  readonly view: ClusterView;
+  readonly isPointed: boolean;
+}
+
+export function Client({ view, lines, isCurrent, isPointed }: ClientLinesProps): ReactNode {
   const waitingCount = view.nodes.reduce(
     (sum, node) => sum + (node.requests?.waitingCount ?? 0),
     0,
   );
   const shownCount = lines.filter(({ state }) => state === 'waiting').length;
-  const latestOrder = Math.max(...lines.map(({ order }) => order));
-  const isCurrent = ({ state, order }: ShownRequest) =>
-    state === 'waiting' || order === latestOrder;
-  const arrows = new Map(lines.filter(isCurrent).map((line) => [line.node, line]));
-  const { y, width, height } = layout.client;
+  const hasMore = shownCount > 0 && waitingCount > lines.length + 1;
   return (
-    <>
-      {[...arrows.values()].map(({ name, node, state }) => (
-        <ClientArrow key={name} layout={layout} way={clientWayTo(layout, node)} state={state} />
-      ))}
-      <div className="client-place" style={{ top: y - height / 2, maxWidth: width }}>
-        <ClientLines lines={lines} isCurrent={isCurrent}>
-          {shownCount > 0 && waitingCount > shownCount && <small>{waitingCount} waiting</small>}
-        </ClientLines>
-      </div>
-    </>
-  );
-}
-
-interface ClientLinesProps extends PropsWithChildren {
-  readonly lines: readonly ShownRequest[];
-  readonly isCurrent: (line: ShownRequest) => boolean;
-}
-
-export function ClientLines({ lines, isCurrent, children }: ClientLinesProps): ReactNode {
-  return (
-    <section className="client" aria-label="Client">
-      <b className="client-name">client{children}</b>
+    <section className="client" aria-label="Client" data-pointed={isPointed}>
+      <p className="client-name">client {hasMore && <small>{waitingCount} waiting</small>}</p>
       <ol>
         {lines.map((line) => (
           <li
@@ -61,13 +102,37 @@ export function ClientLines({ lines, isCurrent, children }: ClientLinesProps): R
             data-wrong={line.isWrong}
             className={isCurrent(line) ? undefined : 'earlier'}
           >
-            <code title={line.command}>{line.command}</code>
-            <span className="client-node">→ {line.node}</span>
-            <ClientReply {...line} />
+            <code title={line.command}>{line.command}</code>{' '}
+            <span className="client-node">{line.node}:</span> <ClientReply {...line} />
           </li>
         ))}
       </ol>
     </section>
+  );
+}
+
+interface TravellingRequestProps {
+  readonly transition: Transition | null;
+  /** Returns the way from the client to a node. */
+  readonly way: (node: string, picture: Element) => readonly Point[];
+}
+
+export function TravellingRequest({ transition, way }: TravellingRequestProps): ReactNode {
+  if (!transition?.request) return null;
+  const { name, node, state, command } = transition.request;
+  const isReply = state !== 'waiting';
+  return (
+    <Traveller
+      key={`${name} ${state}`}
+      durationMs={transition.durationMs}
+      way={(picture) => (isReply ? way(node, picture).toReversed() : way(node, picture))}
+    >
+      {isReply ? (
+        <ClientReply {...transition.request} />
+      ) : (
+        <code className="request">{command}</code>
+      )}
+    </Traveller>
   );
 }
 
@@ -96,7 +161,7 @@ interface ClientArrowProps extends Pick<ShownRequest, 'state'> {
 }
 
 /** Draws an arrow from the client to a node, reversed once the node replies. It clears a gap in a wall that it passes. */
-export function ClientArrow({ layout: { size, em }, way, state }: ClientArrowProps): ReactNode {
+function ClientArrow({ layout: { size, em }, way, state }: ClientArrowProps): ReactNode {
   const [to, from, ...rest] = state === 'waiting' ? [...way].reverse() : way;
   if (!to || !from) return null;
   // End the line inside the arrowhead, so that it does not blunt the tip.

@@ -1,11 +1,10 @@
 /**
  * Computes the layout of the cluster drawing (the stage). The nodes form a ring, and messages travel inside it. Each
- * node's label, with its role and keys, is outside the ring, where nothing crosses it. The client is below,
- * except on a lesson's slide, where it is part of a label.
+ * node's label is outside the ring, where nothing crosses it. The client is left of the ring, or below it on a narrow
+ * stage, and faces a gap in it.
  */
 
 import {
-  axesOf,
   type Box,
   boxesMeet,
   distance,
@@ -40,47 +39,63 @@ export interface StageLayout {
   readonly labelLines: number;
   /** Whether the labels are so narrow that their texts must be abbreviated. */
   readonly isCramped: boolean;
-  /** True for a phone-width drawing, in which the label of a pre-candidate node must be abbreviated. */
-  readonly isNarrow: boolean;
   /** Whether there are so many nodes that the labels of moving messages would cover their sender. */
   readonly isCrowded: boolean;
+  /** True if the client is below the ring. */
   readonly isUpright: boolean;
   readonly client: Box;
-  readonly clientLines: number;
 }
 
-const emRange = { min: 12, max: 19 } as const;
-/** The font is scaled so that the drawing measures at least this many em. */
-const stageEms = { width: 40, height: 25 } as const;
-const radiusEms = { min: 1.15, max: 2.5 } as const;
-/** A slide's largest font, its height in em before 2 for each node, its lines of keys, and the ring's share of it. */
-const slideSizes = { emMax: 34, heightEms: 12, lines: 3, ring: 0.52 } as const;
+/** What needs room on the stage besides the nodes. */
+interface StageNeeds {
+  readonly hasClient: boolean;
+  /** The most lines that a label needs below the node's role. */
+  readonly labelLines: number;
+}
+
+const emRange = { min: 13, max: 34 } as const;
+/** The font is scaled so that the drawing measures at least this many em. Each node adds to the height. */
+const stageEms = { width: 35, height: 13, heightPerNode: 1.6 } as const;
+const radiusEms = { min: 1.25, max: 2.6 } as const;
+const radiusSteps = 5;
+/** The client's box in em: beside the ring, and below it. Must match stage.css. */
+const clientEms = {
+  width: 7.6,
+  height: 11,
+  widthBelow: 30,
+  heightBelow: 3.4,
+  gap: 1.2,
+  distanceMax: 13,
+} as const;
 /** The preferred distance between neighbouring nodes, in node radii. */
-const spacing = 5;
+const spacing = { few: 4.4, crowd: 3.3 } as const;
 /** The maximum aspect ratio of the ring of nodes. It is lower for many nodes, so that no link crosses a node. */
-const stretchMax = { few: 3, crowd: 2.2 } as const;
-const uprightRatioMax = 1.25;
+const stretchMax = { beside: 1.8, few: 3, crowd: 2.2 } as const;
+/** The client is below the ring up to these ratios of width to height. A phone's stage has little room beside it. */
+const upright = { ratioMax: 0.95, phoneRatioMax: 1.75, phoneWidthMax: 420 } as const;
 const edge = 6;
 /** With more nodes than this, everything is drawn smaller. */
-const crowdMin = 5;
-const crowdScale = 0.85;
+export const crowdMin = 5;
 
 /**
  * The sizes to try for the label beside each node, largest first. A size is only used if neighbouring nodes stay at
  * least `apart` em from each other, which leaves room for the messages between them. `width` is in em too.
  */
 const labelSizes = [
-  { lines: 4, width: 8, apart: 12.5 },
-  { lines: 3, width: 8, apart: 10.5 },
-  { lines: 2, width: 8, apart: 7.5 },
-  { lines: 1, width: 8, apart: 5 },
-  { lines: 1, width: 5, apart: 3.8 },
+  { lines: 5, width: 12, apart: 11 },
+  { lines: 4, width: 11, apart: 9 },
+  { lines: 3, width: 10, apart: 9 },
+  { lines: 3, width: 7.5, apart: 9 },
+  { lines: 2, width: 7.5, apart: 7.5 },
+  { lines: 1, width: 7.5, apart: 6.5 },
+  { lines: 1, width: 5.6, apart: 4.4 },
+  { lines: 1, width: 4.2, apart: 3 },
+  { lines: 0, width: 5.6, apart: 4.4 },
   { lines: 0, width: 1.5, apart: 0 },
 ] as const;
-/** In a drawing up to `stageMax` em wide (a phone), node labels get at most `label` em, so that messages fit. */
-const narrow = { stageMax: 33, label: 7 } as const;
+const crampedEmsMax = 7;
 /** Line heights in em. Must match stage.css. */
-const lineEms = { role: 1.4, key: 1.2, client: 1.65 } as const;
+const lineEms = { role: 1.2, other: 1.2 } as const;
 /** The margins to try around the ring of nodes to make room for their labels, as fractions of a label's size. */
 const insets = [0, 0.25, 0.5, 0.75, 1] as const;
 const sideInsets = Array.from({ length: 9 }, (_, at) => at / 8);
@@ -96,90 +111,89 @@ interface Ring {
   readonly apart: number;
 }
 
-/** Lays out the cluster drawing. It does not depend on what a slide reveals, so the nodes stay in place. */
-export function layoutStage(seats: Seats, size: PixelSize, isSlide = false): StageLayout {
-  const heightEms = isSlide ? slideSizes.heightEms + 2 * seats.length : stageEms.height;
+export function layoutStage(seats: Seats, size: PixelSize, needs: StageNeeds): StageLayout {
+  const count = seats.length;
+  const heightEms = stageEms.height + stageEms.heightPerNode * count;
   const fitting = Math.min(size.width / stageEms.width, size.height / heightEms);
-  const isUpright = size.width < uprightRatioMax * size.height;
-  const isCrowded = seats.length > crowdMin;
-  const wanted = isCrowded ? fitting * crowdScale : fitting;
-  const em = Math.max(emRange.min, Math.min(isSlide ? slideSizes.emMax : emRange.max, wanted));
-  const clientLines = size.height / em > 29 ? 3 : 2;
-  const height = (clientLines * lineEms.client + 0.5) * em;
-  const width = Math.min(size.width - 2 * edge, 38 * em);
-  const client = { x: size.width / 2, y: size.height - edge - height / 2, width, height };
-  const roomHeight = size.height - 2 * edge - (isSlide ? 0 : height + 0.4 * em);
-  const room = {
-    x: client.x,
-    y: edge + roomHeight / 2,
-    width: size.width - 2 * edge,
-    height: roomHeight,
-  };
-  const { ring, boxes, label } =
-    (isSlide && arrangeSlide(seats.length, room, em, isUpright)) || arrange(seats.length, room, em);
+  const em = Math.max(emRange.min, Math.min(emRange.max, fitting));
+  const ratioMax = size.width < upright.phoneWidthMax ? upright.phoneRatioMax : upright.ratioMax;
+  const isUpright = size.width < ratioMax * size.height;
+  const whole = grown({ ...size, x: size.width / 2, y: size.height / 2 }, -edge);
+  const room = roomBesideClient(whole, em, isUpright, needs.hasClient);
+  const { ring, boxes, label } = arrange(count, room, em, isUpright, needs);
   const bySeat = <T>(all: readonly T[]) =>
     new Map(all.flatMap((one, at) => (seats[at] ? [[seats[at], one] as const] : [])));
   const { radius, reach, middle, points } = ring;
   return {
-    ...{ size, em, radius, reach, middle, client, clientLines, isCrowded, isUpright },
+    ...{ size, em, radius, reach, middle, isUpright },
+    client: isUpright ? clientBelow(whole, em) : clientBeside(whole, em, ring),
     places: bySeat(points),
     labels: bySeat(boxes),
     labelLines: label.lines,
-    isCramped: label.width < labelSizes[0].width,
-    isNarrow: isNarrow(room, em),
+    isCramped: label.width < crampedEmsMax,
+    isCrowded: count > crowdMin,
   };
 }
 
-function isNarrow(room: Box, em: number): boolean {
-  return room.width <= narrow.stageMax * em;
+function roomBesideClient(whole: Box, em: number, isUpright: boolean, hasClient: boolean): Box {
+  const width = (clientEms.width + clientEms.gap) * em;
+  if (!hasClient) return whole;
+  if (!isUpright) return { ...whole, x: whole.x + width / 2, width: whole.width - width };
+  const height = (clientEms.heightBelow + clientEms.gap / 2) * em;
+  return { ...whole, y: whole.y - height / 2, height: whole.height - height };
+}
+
+function clientBelow(whole: Box, em: number): Box {
+  const height = clientEms.heightBelow * em;
+  const width = Math.min(whole.width, clientEms.widthBelow * em);
+  return { x: whole.x, y: whole.y + (whole.height - height) / 2, width, height };
+}
+
+function clientBeside(whole: Box, em: number, ring: Ring): Box {
+  const width = clientEms.width * em;
+  const left = Math.min(...ring.points.map(({ x }) => x - ring.reach));
+  const x = Math.max(edge + width / 2, left - clientEms.distanceMax * em - width / 2);
+  return { x, y: ring.middle.y, width, height: Math.min(whole.height, clientEms.height * em) };
 }
 
 /** Lays out `count` nodes in `room`: picks the largest node labels that fit, then the largest ring of nodes. */
-function arrange(count: number, room: Box, em: number) {
-  const widthMax = isNarrow(room, em) ? narrow.label : labelSizes[0].width;
-  for (const label of labelSizes) {
+function arrange(count: number, room: Box, em: number, isUpright: boolean, needs: StageNeeds) {
+  for (const label of labelSizes.filter(({ lines }) => lines <= needs.labelLines)) {
     const size = {
-      width: Math.min(label.width, widthMax) * em,
-      height: (lineEms.role + label.lines * lineEms.key + 0.3) * em,
+      width: label.width * em,
+      height: (lineEms.role + label.lines * lineEms.other + 0.2) * em,
     };
     const rings = roomsWithin(room, size)
-      .map((inner) => ringIn(count, inner, em))
+      .map((inner) => ringIn(count, inner, em, isUpright))
       .filter(({ apart }) => apart >= label.apart * em)
       .sort((a, b) => b.apart - a.apart || 0);
     for (const ring of rings) {
-      const clientWay = { from: ring.middle, to: { x: ring.middle.x, y: room.y + room.height } };
+      const { middle } = ring;
+      const ways = needs.hasClient ? clientWays(ring, room, em, isUpright) : [];
       const boxes = labelsAround(ring, room, em, (point) => {
-        const outwards = Math.atan2(point.y - ring.middle.y, point.x - ring.middle.x);
+        const outwards = Math.atan2(point.y - middle.y, point.x - middle.x);
         return turns
-          .map((turn) => boxBeside(point, ring.reach + 3, outwards + (turn * Math.PI) / 180, size))
-          .filter((box) => !sharesIn(clientWay, grown(box, 0.6 * em)));
+          .map((turn) =>
+            boxBeside(point, ring.reach + 0.4 * em, outwards + (turn * Math.PI) / 180, size),
+          )
+          .filter((box) => ways.every((way) => !sharesIn(way, grown(box, 0.3 * em))));
       });
       if (boxes) return { ring, boxes, label };
     }
   }
-  return { ring: ringIn(count, room, em), boxes: [], label: { lines: 0, width: 0 } };
+  return { ring: ringIn(count, room, em, isUpright), boxes: [], label: { lines: 0, width: 0 } };
 }
 
-/** Puts the labels left and right of the ring, or above and below it. Returns null if they do not fit. */
-function arrangeSlide(count: number, room: Box, em: number, isUpright: boolean) {
-  const [axis, , length, breadth] = axesOf(isUpright);
-  const inner = {
-    ...room,
-    [length]: Math.min(room[length] * slideSizes.ring, room[breadth] * uprightRatioMax),
-  };
-  const ring = ringIn(count, inner, em, !isUpright);
-  const sideOf = (point: Point) => (point[axis] > room[axis] + 1 ? 1 : -1);
-  const boxes = labelsAround(ring, room, em, (point) => {
-    const side = sideOf(point);
-    const share = room[breadth] / ring.points.filter((one) => sideOf(one) === side).length - edge;
-    const far = room[axis] + side * (room[length] / 2 - 1);
-    return sideInsets.map((inset) => {
-      const near = point[axis] + side * (ring.reach * (1 + inset) + 3);
-      const size = { [length]: Math.abs(far - near), [breadth]: share * (1 - inset / 2) };
-      return { ...room, ...point, ...size, [axis]: (near + far) / 2 };
-    });
-  });
-  return boxes && { ring, boxes, label: { ...labelSizes[0], lines: slideSizes.lines } };
+/** Returns the lines that the client's arrows need: into the ring, and straight to the two nodes beside the gap. */
+function clientWays(
+  { middle, points }: Ring,
+  room: Box,
+  em: number,
+  isUpright: boolean,
+): Segment[] {
+  if (isUpright) return [{ from: middle, to: { ...middle, y: room.y + room.height } }];
+  const from = { ...middle, x: room.x - room.width / 2 - clientEms.gap * em };
+  return [middle, ...points.slice(0, 1), ...points.slice(-1)].map((to) => ({ from, to }));
 }
 
 /** Returns candidate bounding boxes for the ring of nodes, each leaving different margins for the nodes' labels. */
@@ -195,28 +209,35 @@ function roomsWithin(room: Box, label: PixelSize): Box[] {
   );
 }
 
-function ringIn(count: number, room: Box, em: number, isTurned = false): Ring {
+function ringIn(count: number, room: Box, em: number, isUpright: boolean): Ring {
   const radiusMax = radiusEms.max * em;
-  const reachOf = (radius: number) => radius + Math.max(6, radius / 4);
-  const pointsFor = (radius: number) => ringPoints(count, grown(room, -reachOf(radius)), isTurned);
-  const fit = (radius: number) =>
-    Math.min(radiusMax, nearestNeighbours(pointsFor(radius)) / spacing);
-  // The node radius and the ring size depend on each other. Two iterations come close enough.
-  const radius = Math.max(radiusEms.min * em, Math.min(fit(fit(radiusMax)), room.height / 3));
+  const reachOf = (radius: number) => radius + Math.max(5, radius / 6);
+  const pointsFor = (radius: number) => ringPoints(count, grown(room, -reachOf(radius)), isUpright);
+  // Larger nodes leave a smaller ring, so search for the largest radius that keeps them apart.
+  const fits = (radius: number) =>
+    nearestNeighbours(pointsFor(radius)) >= spacing[kindOf(count)] * radius;
+  let [radius, tooLarge] = [radiusEms.min * em, Math.min(radiusMax, room.height / 3)];
+  for (let step = 0; step < radiusSteps && radius < tooLarge; step++) {
+    const middle = (radius + tooLarge) / 2;
+    if (fits(middle)) radius = middle;
+    else tooLarge = middle;
+  }
   const points = pointsFor(radius);
   const mean = (values: number[]) => values.reduce((sum, value) => sum + value, 0) / values.length;
   const middle = { x: mean(points.map(({ x }) => x)), y: mean(points.map(({ y }) => y)) };
   return { points, middle, radius, reach: reachOf(radius), apart: nearestNeighbours(points) };
 }
 
-/** Places the nodes on an ellipse, with a gap at the bottom for the client's arrows, or turned to begin at the left. */
-function ringPoints(count: number, box: Box, isTurned: boolean): Point[] {
+function kindOf(count: number): 'few' | 'crowd' {
+  return count > crowdMin ? 'crowd' : 'few';
+}
+
+/** Places the nodes clockwise on an ellipse, with a gap towards the client. */
+function ringPoints(count: number, box: Box, isUpright: boolean): Point[] {
   const height = Math.max(1, Math.min(box.height, box.width * 1.1));
-  const width = Math.max(
-    1,
-    Math.min(box.width, height * stretchMax[count > crowdMin ? 'crowd' : 'few']),
-  );
-  const first = (count % 2 === 0 ? -0.5 : 0) - (isTurned ? count / 4 : 0);
+  const stretch = stretchMax[isUpright ? kindOf(count) : 'beside'];
+  const width = Math.max(1, Math.min(box.width, height * stretch));
+  const first = isUpright ? (count % 2 === 0 ? -0.5 : 0) : 0.5 - count / 4;
   // Equal angles would crowd the nodes at the sides of a wide ellipse. This correction spaces them more evenly.
   const evening = count > 4 ? (width ** 2 - height ** 2) / (width ** 2 + height ** 2) / 4 : 0;
   const angles = Array.from({ length: count }, (_, at) => (2 * Math.PI * (first + at)) / count).map(
@@ -252,7 +273,7 @@ function labelsAround(ring: Ring, room: Box, em: number, choices: (point: Point)
   for (const point of points) {
     const isFree = (box: Box) =>
       isInside(box, room) &&
-      distanceToBox(point, box) >= reach &&
+      distanceToBox(point, box) >= reach + 0.3 * em &&
       boxes.every((other) => !boxesMeet(grown(box, 2), other)) &&
       points.every((other) => other === point || distanceToBox(other, box) > reach + em / 2) &&
       ways.every((way) => !sharesIn(way, grown(box, 0.6 * em)));
@@ -296,10 +317,13 @@ export function laneBetween(layout: StageLayout, from: string, to: string): Segm
 /** Returns the points of the client's arrow to a node. It bends in the ring's middle if something is in the way. */
 export function clientWayTo(layout: StageLayout, node: string): Point[] {
   const { client, places, labels, middle, reach } = layout;
-  const [from, to] = [{ x: client.x, y: client.y - client.height / 2 - 2 }, places.get(node)];
+  const from = layout.isUpright
+    ? { x: client.x, y: client.y - client.height / 2 - 2 }
+    : { x: client.x + client.width / 2 + 2, y: client.y };
+  const to = places.get(node);
   if (!to) return [];
   const others = [...places.values()].filter((other) => other !== to);
-  const nodes = others.map((other) => grown({ ...other, width: 0, height: 0 }, reach));
+  const nodes = others.map((other) => grown({ ...other, width: 0, height: 0 }, 0.9 * reach));
   const isClear = [...nodes, ...labels.values()].every((box) => !sharesIn({ from, to }, box));
   return [from, ...(isClear ? [] : [middle]), towards(to, isClear ? from : middle, reach + 4)];
 }

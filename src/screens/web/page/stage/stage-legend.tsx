@@ -8,11 +8,12 @@ import {
   type Supporting,
 } from '../../../../core/control/index.js';
 import { type NodePhase, termColour } from '../../../picture/index.js';
-import { MessageMark } from './message-mark.js';
+import { LogCell } from '../logs/log-cell.js';
+import { MessageShape } from './message-mark.js';
 import { KeyValues } from './node-label.js';
 import { ClientReply } from './stage-client.js';
 import { BrokenLink, WallPiece } from './stage-links.js';
-import { NodeOutline } from './stage-node.js';
+import { NodeShape } from './stage-node.js';
 import { TimerArc } from './timer-arc.js';
 
 const line = { from: { x: -22, y: 0 }, to: { x: 22, y: 0 } };
@@ -26,11 +27,11 @@ function drawing(parts: ReactNode): ReactNode {
 }
 
 function node(phase: NodePhase): ReactNode {
-  return drawing(<NodeOutline phase={phase} radius={10} />);
+  return <NodeShape phase={phase} />;
 }
 
 const terms = [1, 2, 3].map((term) => (
-  <circle key={term} data-term={termColour(term)} cx={16 * (term - 2)} r={7} fill="var(--term)" />
+  <circle key={term} data-term={termColour(term)} cx={16 * (term - 2)} r={7} fill="var(--fill)" />
 ));
 const stale = { key: 'x', value: '1', isStale: true };
 
@@ -42,15 +43,15 @@ const meanings: readonly (readonly [meaning: string, mark: ReactNode, needs?: Ca
   ['dead', node('dead')],
   [
     'election timer',
-    drawing(<TimerArc timer={{ leftMs: 2, timeoutMs: 3 }} fullMs={3} radius={10} speed={0} />),
+    <TimerArc key="" timer={{ leftMs: 2, timeoutMs: 3 }} fullMs={3} />,
     'messages',
   ],
-  ['heartbeat', <MessageMark key="" kind="heartbeat" label="" />, 'messages'],
-  ['AppendEntries', <MessageMark key="" kind="entries" label="" />, 'messages'],
-  ['RequestVote', <MessageMark key="" kind="vote" label="" />, 'messages'],
-  ['ack, or a vote', <MessageMark key="" kind="yes" label="" />, 'messages'],
-  ['rejected, or no vote', <MessageMark key="" kind="no" label="" />, 'messages'],
-  ['lost message', <MessageMark key="" kind="lost" label="" />, 'messages'],
+  ['heartbeat', <MessageShape key="" kind="heartbeat" />, 'messages'],
+  ['AppendEntries', <LogCell key="" term={1} state="uncommitted" />, 'messages'],
+  ['RequestVote', <MessageShape key="" kind="vote" />, 'messages'],
+  ['ack, or a vote', <MessageShape key="" kind="yes" />, 'messages'],
+  ['rejected, or no vote', <MessageShape key="" kind="no" />, 'messages'],
+  ['lost message', <MessageShape key="" kind="lost" />, 'messages'],
   ['partition', drawing(<WallPiece line={line} />), 'isolate'],
   ['cut link', drawing(<BrokenLink line={line} kind="cut" isOneWay={false} words="" />), 'cut'],
   [

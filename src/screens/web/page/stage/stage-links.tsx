@@ -1,7 +1,8 @@
-/** Draws the links between nodes, their faults, and the brick wall that represents a partition. */
+/** Draws the links that carry messages, the faults of links, and the brick wall that represents a partition. */
 
 import type { ReactNode } from 'react';
 import type { ClusterView, LinkFault } from '../../../../core/control/index.js';
+import { phaseOf } from '../../../picture/index.js';
 import { bisector, endsOf, pointOn, type Segment, shifted, towards } from './geometry.js';
 import { pressable } from './pressable.js';
 import { laneBetween, linkBetween, type StageLayout } from './stage-layout.js';
@@ -37,7 +38,9 @@ export function StageLinks({ view, layout, separated, wall, onHeal }: StageLinks
         const [from, to] = link.ends;
         const key = `${from} ${to}`;
         if (link.kind === 'healthy')
-          return <line key={key} className="link" {...endsOf(link.line)} />;
+          return (
+            isInUse(view, link.ends) && <line key={key} className="link" {...endsOf(link.line)} />
+          );
         const name = link.isOneWay
           ? `link from ${from} to ${to}`
           : `link between ${from} and ${to}`;
@@ -58,6 +61,12 @@ export function StageLinks({ view, layout, separated, wall, onHeal }: StageLinks
       )}
     </>
   );
+}
+
+/** Followers do not talk to each other, so only the links of a leader or a candidate are in use. */
+function isInUse({ nodes }: ClusterView, ends: NodePair): boolean {
+  const phases = nodes.filter(({ id }) => ends.includes(id)).map(phaseOf);
+  return !phases.includes('dead') && phases.some((one) => one === 'leader' || one === 'candidate');
 }
 
 /** Draws one segment of a partition's wall as two rows of bricks. */

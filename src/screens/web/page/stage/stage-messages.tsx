@@ -7,10 +7,12 @@ import {
   type HeldIntent,
   isSupported,
   type MessageNote,
-  verbLineOf,
 } from '../../../../core/control/index.js';
 import { messageWords, type Slide, termColour } from '../../../picture/index.js';
 import { useKeys } from '../input/use-keys.js';
+import type { Transition } from '../motion/transition.js';
+import { translation } from '../motion/traveller.js';
+import { prefersReducedMotion } from '../motion/use-paced-view.js';
 import { type Flight, isDetailed } from './flights.js';
 import {
   crossingShare,
@@ -21,20 +23,22 @@ import {
   type Segment,
   towards,
 } from './geometry.js';
+import { isDead } from './is-dead.js';
 import { MessageCard } from './message-card.js';
 import { MessageMark } from './message-mark.js';
 import type { Spot } from './message-spots.js';
 import { laneBetween, type StageLayout } from './stage-layout.js';
 import { ArrowHead } from './stage-links.js';
-import { messageName, TravellingMessage, translation } from './travelling-message.js';
-import { hopMs, isDead, prefersReducedMotion, useFlights } from './use-flights.js';
+import { messageName, TravellingMessage } from './travelling-message.js';
+import { hopMs, useFlights } from './use-flights.js';
 
 /** How long a cross marks where a message was lost. */
 const crossMs = { running: 350, stopped: 2200 } as const;
 
 interface StageMessagesProps {
   readonly view: ClusterView;
-  readonly slide: Slide | undefined;
+  readonly slide: Slide;
+  readonly transition: Transition | null;
   readonly layout: StageLayout;
   readonly wall: readonly Segment[];
   readonly isPresent: boolean;
@@ -43,8 +47,9 @@ interface StageMessagesProps {
 }
 
 export function StageMessages(props: StageMessagesProps): ReactNode {
-  const { view, slide, layout, wall, isPresent, act } = props;
-  const { waiting, flights, land } = useFlights(view, layout, isPresent, slide);
+  const { view, slide, layout, wall, act } = props;
+  const { waiting, flights, land } = useFlights(props);
+  const hasTerm = view.speed === 0 && slide.shows('terms');
   const [open, setOpen] = useState<{ note: MessageNote; number: number | null } | null>(null);
   useKeys((key) => {
     if (key === 'Escape') setOpen(null);
@@ -55,7 +60,7 @@ export function StageMessages(props: StageMessagesProps): ReactNode {
     setOpen(null);
   };
   const openWaiting = waiting.find(({ number }) => number === open?.number);
-  const [next] = slide ? [] : view.held;
+  const [next] = slide.shows('dashboard') ? view.held : [];
   const courses = flights.map((flight) => ({ flight, ...courseOf(flight, view, layout, wall) }));
   const lost = courses.filter(({ crossMs }) => crossMs !== null && view.speed === 0);
   const arrows = [
@@ -68,7 +73,7 @@ export function StageMessages(props: StageMessagesProps): ReactNode {
       {waiting.map(({ number, message, spot }) => (
         <WaitingMark
           key={number}
-          {...{ number, message, spot }}
+          {...{ number, message, spot, hasTerm }}
           start={laneBetween(layout, message.from, message.to)?.from ?? spot}
           isNext={isSupported(view, 'step') && next?.type === 'message' && next.number === number}
           isOpen={number === open?.number}
@@ -81,6 +86,7 @@ export function StageMessages(props: StageMessagesProps): ReactNode {
         <TravellingMessage
           key={course.flight.key}
           {...course}
+          hasTerm={hasTerm}
           onOpen={() => setOpen({ note: course.flight.note, number: null })}
           onLanded={() => land(course.flight.key)}
         />
@@ -100,7 +106,7 @@ export function StageMessages(props: StageMessagesProps): ReactNode {
 
 /** Returns the path and look of a message's animation. A lost message stops at the partition, cut or dead node. */
 function courseOf(
-  { note, waited }: Flight,
+  { note, spot, isDropped }: Flight,
   view: ClusterView,
   layout: StageLayout,
   wall: readonly Segment[],
@@ -109,8 +115,6 @@ function courseOf(
     from: layout.middle,
     to: layout.middle,
   };
-  const isDropped =
-    waited && view.lastAct?.verb === verbLineOf({ type: 'lose', event: String(waited.number) });
   const crossings = wall.flatMap((piece) => crossingShare(lane, piece) ?? []);
   // Stop short of the partition's wall, because the cross for a lost message is the same red.
   const clearance = (1.2 * layout.em) / (distance(lane.from, lane.to) || 1);
@@ -118,20 +122,22 @@ function courseOf(
     lane,
     crossings.length > 0 ? Math.max(0, Math.min(...crossings) - clearance) : 0.5,
   );
-  const end = isDropped ? waited.spot : note.isLost ? cut : lane.to;
-  const isLost = isDropped || note.isLost || isDead(view, note.to);
+  const end = isDropped && spot ? spot : note.isLost ? cut : lane.to;
+  const isLost = note.isLost || isDead(view, note.to);
   return {
-    way: { from: waited?.spot ?? lane.from, to: end },
-    label: waited?.spot.label ?? (layout.isCrowded ? '' : flightLabel(note, view.speed)),
+    way: { from: spot ?? lane.from, to: end },
+    label: spot?.label ?? (layout.isCrowded ? '' : flightLabel(note, view.speed)),
     crossMs: isLost ? crossMs[view.speed === 0 ? 'stopped' : 'running'] : null,
   };
 }
 
-/** Labels a moving message only in slow motion, and never routine acknowledgements, which are too frequent. */
+/** Labels the moving messages of an election, and in slow motion the rare ones. Entries speak for themselves. */
 function flightLabel(note: MessageNote, speed: number): string {
   const { kind, short } = messageWords(note);
-  const isRoutine = kind === 'yes' && note.type === 'AppendEntriesReply';
-  return isDetailed(speed) && !isRoutine ? short : '';
+  if (note.type.startsWith('RequestVote')) return short;
+  const isPlain =
+    note.type.startsWith('PreVote') || (note.type.startsWith('Append') && kind !== 'no');
+  return isDetailed(speed) && !isPlain ? short : '';
 }
 
 function sideAwayFrom(layout: StageLayout, { from, to }: MessageNote): 'left' | 'right' {
@@ -172,6 +178,7 @@ interface WaitingMarkProps {
   readonly message: MessageNote;
   readonly start: Point;
   readonly spot: Spot;
+  readonly hasTerm: boolean;
   readonly isNext: boolean;
   readonly isOpen: boolean;
   readonly onOpen: () => void;
@@ -179,19 +186,13 @@ interface WaitingMarkProps {
 }
 
 function WaitingMark(props: WaitingMarkProps): ReactNode {
-  const { number, message, start, spot, isNext, isOpen, onOpen, onChange } = props;
+  const { number, message, start, spot, hasTerm, isNext, isOpen, onOpen, onChange } = props;
   const ref = useRef<HTMLButtonElement>(null);
   const first = useRef({ translate: translation(start), opacity: 0, offset: 0 });
-  // Slide in from the sender, delayed until the message that caused this one has nearly arrived.
+  // Slide in from the sender.
   useLayoutEffect(() => {
     if (prefersReducedMotion()) return;
-    const timing = {
-      delay: hopMs / 2,
-      duration: hopMs,
-      easing: 'ease-out',
-      fill: 'backwards',
-    } as const;
-    ref.current?.animate([first.current], timing);
+    ref.current?.animate([first.current], { duration: hopMs, easing: 'ease-out' });
   }, []);
   const handleKey = ({ key }: KeyboardEvent) => {
     const type = key === 'Enter' ? null : actionOf(key, 'held', 'page');
@@ -203,15 +204,14 @@ function WaitingMark(props: WaitingMarkProps): ReactNode {
       type="button"
       className={isNext ? 'message next' : 'message'}
       data-held={number}
-      data-term={termColour(message.term)}
       style={{ translate: translation(spot) }}
-      aria-label={`${messageName(message)}: ${message.details}`}
       aria-expanded={isOpen}
       title={`${messageName(message)}. Click to see its fields.`}
       onClick={({ shiftKey }) => (shiftKey ? onChange('lose') : onOpen())}
       onKeyDown={handleKey}
     >
-      <MessageMark kind={messageWords(message).kind} label={spot.label} />
+      <MessageMark note={message} label={spot.label} hasTerm={hasTerm} isDecoration />
+      <span className="spoken">{`${messageName(message)}: ${message.details}`}</span>
     </button>
   );
 }

@@ -1,38 +1,26 @@
 /** The election timer of a node as an arc around it, which runs out unless a heartbeat refills it. */
 
-import { type ReactNode, useEffect, useRef } from 'react';
+import type { ReactNode } from 'react';
 import type { NodeReport } from '../../../../core/control/index.js';
 
 interface TimerArcProps {
   readonly timer: NonNullable<NodeReport['electionTimer']>;
-  readonly fullMs: number | null | undefined;
-  readonly radius: number;
-  readonly speed: number;
+  readonly fullMs: number | null;
 }
 
-/** The arc shows the time left as a fraction of `fullMs`, or else of the timeout, and is animated between updates. */
-export function TimerArc({ timer, fullMs, radius, speed }: TimerArcProps): ReactNode {
-  const ref = useRef<SVGCircleElement>(null);
-  const share = Math.max(0, Math.min(1, timer.leftMs / (fullMs ?? timer.timeoutMs)));
-  useEffect(() => {
-    if (speed === 0) return;
-    const running = ref.current?.animate(
-      [{ strokeDashoffset: 1 - share }, { strokeDashoffset: 1 }],
-      { duration: timer.leftMs / speed, fill: 'forwards' },
-    );
-    return () => running?.cancel();
-  }, [timer, share, speed]);
+/** The arc shows the time left as a fraction of `fullMs`, or else of the timeout. It glides from report to report. */
+export function TimerArc({ timer: { leftMs, timeoutMs }, fullMs }: TimerArcProps): ReactNode {
+  const share = Math.max(0, Math.min(1, leftMs / (fullMs ?? timeoutMs)));
   return (
-    <g transform="rotate(-90)">
-      <circle className="timer-track" r={radius} />
+    <svg className="timer-arc" viewBox="-50 -50 100 100" aria-hidden="true">
+      <circle className="timer-track" r={47} />
       <circle
-        ref={ref}
         className="timer"
-        r={radius}
+        r={47}
         pathLength={1}
         strokeDasharray="1 1"
         strokeDashoffset={1 - share}
       />
-    </g>
+    </svg>
   );
 }

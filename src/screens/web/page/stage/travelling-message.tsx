@@ -2,15 +2,17 @@
 
 import { type ReactNode, useLayoutEffect, useRef } from 'react';
 import type { MessageNote } from '../../../../core/control/index.js';
-import { messageTitle, messageWords, termColour } from '../../../picture/index.js';
-import type { Point, Segment } from './geometry.js';
-import { MessageMark } from './message-mark.js';
+import { messageTitle } from '../../../picture/index.js';
+import { translation } from '../motion/traveller.js';
+import type { Segment } from './geometry.js';
+import { MessageMark, MessageShape } from './message-mark.js';
 import type { NumberedFlight } from './use-flights.js';
 
 interface TravellingMessageProps {
   readonly flight: NumberedFlight;
   readonly way: Segment;
   readonly label: string;
+  readonly hasTerm: boolean;
   /** How long a cross marks the point where the message was lost. Null if the message arrives. */
   readonly crossMs: number | null;
   readonly onOpen: () => void;
@@ -24,18 +26,21 @@ export function TravellingMessage(props: TravellingMessageProps): ReactNode {
   latest.current = props;
   const [from, to] = [translation(way.from), translation(way.to)];
   useLayoutEffect(() => {
-    const [button, mark, cross] = [ref.current, ...(ref.current?.children ?? [])];
+    const button = ref.current;
     if (!button) return;
+    const [mark, cross] = ['.message-mark', '[data-kind=lost]'].map((one) =>
+      button.querySelector(one),
+    );
     const delay = flight.startMs - performance.now();
     const duration = flight.endMs - flight.startMs;
-    const easing = flight.waited ? 'ease-in-out' : 'linear';
+    const easing = 'ease-in-out';
     const shown = { opacity: 1 };
     const frames = [
       { translate: from, ...shown },
       { translate: to, ...shown },
     ];
     const travel = button.animate(frames, { delay, duration, easing, fill: 'forwards' });
-    const fading = [{ opacity: 1, offset: 0.85 }, { opacity: 0 }];
+    const fading = [{ opacity: 1, offset: 0 }, { opacity: 1, offset: 0.92 }, { opacity: 0 }];
     const fade = mark?.animate(fading, { delay, duration, fill: 'forwards' });
     const lingering = [{ opacity: 1 }, { opacity: 1, offset: 0.7 }, { opacity: 0 }];
     const linger = cross?.animate(lingering, { delay: delay + duration, duration: crossMs ?? 0 });
@@ -50,8 +55,6 @@ export function TravellingMessage(props: TravellingMessageProps): ReactNode {
       ref={ref}
       type="button"
       className="message travelling"
-      data-term={termColour(flight.note.term)}
-      aria-label={messageName(flight.note)}
       onPointerDown={onOpen}
       onClick={onOpen}
       // Pause the animation while the message has the keyboard focus.
@@ -62,14 +65,11 @@ export function TravellingMessage(props: TravellingMessageProps): ReactNode {
         for (const animation of animations()) animation.play();
       }}
     >
-      <MessageMark kind={messageWords(flight.note).kind} label={label} />
-      {crossMs !== null && <MessageMark kind="lost" label="" />}
+      <MessageMark note={flight.note} label={label} hasTerm={props.hasTerm} isDecoration />
+      {crossMs !== null && <MessageShape kind="lost" />}
+      <span className="spoken">{messageName(flight.note)}</span>
     </button>
   );
-}
-
-export function translation({ x, y }: Point): string {
-  return `${x}px ${y}px`;
 }
 
 export function messageName({ type, from, to }: MessageNote): string {

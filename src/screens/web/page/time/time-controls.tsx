@@ -1,58 +1,50 @@
 /** Stops, slows and steps the virtual time of the cluster. */
 
 import type { ReactNode } from 'react';
-import {
-  type DirectAction,
-  fasterThan,
-  keyTip,
-  slowerThan,
-  speedText,
-} from '../../../../core/control/index.js';
+import { keyTip, presetSpeeds, speedText } from '../../../../core/control/index.js';
+import type { PageControls } from '../input/use-controls.js';
 
-export interface TimeControlsProps {
+interface TimeControlsProps {
   readonly speed: number;
-  /** Runs an action as if its shortcut key had been pressed. */
-  readonly press: (action: DirectAction) => void;
+  readonly controls: PageControls;
   readonly mayAct: boolean;
   /** True while a lesson is single-stepping the cluster's clock, so that time advances although the speed is 0. */
   readonly isPlayed: boolean;
 }
 
-export function TimeControls({ speed, press, mayAct, isPlayed }: TimeControlsProps): ReactNode {
+export function TimeControls({ speed, controls, mayAct, isPlayed }: TimeControlsProps): ReactNode {
   const isStopped = speed === 0;
   if (!mayAct) return <WatchedTime speed={speed} isPlayed={isPlayed} />;
-  const stopped = isPlayed ? 'playing' : 'stopped';
-  const doing = (action: DirectAction) => ({
+  const doing = (action: 'stopTime' | 'step') => ({
     title: keyTip(action, 'cluster'),
-    onClick: () => press(action),
+    onClick: () => controls.press(action),
   });
+  const speeds = [...new Set([...presetSpeeds, speed])].sort((a, b) => b - a);
   return (
-    <fieldset className="time" aria-label="Time" data-stopped={isStopped ? '' : undefined}>
-      <button
-        type="button"
-        aria-label="Slower"
-        disabled={isStopped || slowerThan(speed) === speed}
-        {...doing('slower')}
-      >
-        −
-      </button>
-      <output aria-label="Speed">
-        {isStopped ? stopped : speed === 1 ? 'real time' : speedText(speed)}
-      </output>
-      <button
-        type="button"
-        aria-label="Faster"
-        disabled={fasterThan(speed) === speed}
-        {...doing('faster')}
-      >
-        +
-      </button>
-      <button type="button" className={isStopped ? 'primary' : ''} {...doing('stopTime')}>
+    <fieldset className="time" aria-label="Time">
+      <button type="button" {...doing('stopTime')}>
         {isStopped ? 'Resume time' : 'Stop time'}
       </button>
-      <button type="button" disabled={!isStopped} {...doing('step')}>
-        Step
-      </button>
+      {isStopped ? (
+        <button type="button" {...doing('step')}>
+          Step
+        </button>
+      ) : (
+        <select
+          aria-label="Speed"
+          title="the speed of time ([ and ])"
+          value={speed}
+          onChange={({ currentTarget }) =>
+            controls.act({ type: 'speed', factor: Number(currentTarget.value) })
+          }
+        >
+          {speeds.map((one) => (
+            <option key={one} value={one}>
+              {speedText(one)}
+            </option>
+          ))}
+        </select>
+      )}
     </fieldset>
   );
 }
@@ -62,5 +54,5 @@ function WatchedTime({
   isPlayed,
 }: Pick<TimeControlsProps, 'speed' | 'isPlayed'>): ReactNode {
   if (speed > 0) return speed === 1 ? null : <output>{speedText(speed)}</output>;
-  return <output data-stopped>{isPlayed ? 'time runs' : 'time is stopped'}</output>;
+  return isPlayed ? <output>time runs</output> : null;
 }

@@ -1,35 +1,65 @@
-/** The timeline slider at the bottom of the page. It can rewind the view while the cluster keeps running. */
+/** The timeline at the bottom of the page: who led when, and the rate of writes. Dragging it rewinds the picture. */
 
-import type { ReactNode } from 'react';
-import type { ClusterEvent } from '../../../../core/control/index.js';
-import { clockText } from '../../../../core/control/index.js';
-import { isFaultOrLoss, termColour } from '../../../picture/index.js';
-import { ThemeButton } from '../panels/theme-button.js';
+import { memo, type ReactNode, useContext, useMemo } from 'react';
+import { type ClusterView, clockText, inEngineWords } from '../../../../core/control/index.js';
+import {
+  delayText,
+  isFaultOrLoss,
+  type LeaderHistory,
+  TimelineSampler,
+  termColour,
+} from '../../../picture/index.js';
+import { WriteTallyContext } from '../input/use-background-writes.js';
+import { useSize } from '../use-size.js';
 
-interface TimelineProps {
+/** A run up to its latest known moment, which may be later than the one in the picture. */
+export interface WholeRun {
+  /** Changes when another cluster, branch or recording is shown. */
+  readonly run: unknown;
+  readonly view: ClusterView;
+  readonly dateMs: number;
+}
+
+export interface TimelineProps {
+  readonly whole: WholeRun;
   /** The position and the duration are in milliseconds from the start of the run. */
   readonly positionMs: number;
   readonly durationMs: number;
-  /** The Unix time at which the timeline starts. */
+  /** The time at which the timeline starts, on the clock of the events. */
   readonly startDateMs: number;
-  readonly events: readonly ClusterEvent[];
   readonly onSeek: (t: number) => void;
   /** Formats a position. The default is minutes and seconds. */
   readonly format?: (ms: number) => string;
-  readonly children: ReactNode;
+  /** What kind of time this is, such as `live`. */
+  readonly kind?: string;
+  /** The controls to show below. */
+  readonly children?: ReactNode;
 }
 
 const keyStepMs = 1000;
+/** The chart is drawn again when the run has grown by this fraction, or by `msMax`. */
+const growth = { share: 0.01, msMax: 1000 };
+const barPixels = 9;
+/** The rate at the top of the chart is at least this, so that a single write does not fill it. */
+const rateMin = 4;
+/** The estimated width of a character in a bar's label, in pixels. */
+const charPixels = 9.5;
 
 export function Timeline(props: TimelineProps): ReactNode {
-  const { positionMs, durationMs, onSeek, format = clockText, children } = props;
+  const { whole, positionMs, durationMs, startDateMs, onSeek, format = clockText, kind } = props;
+  const [ref, { width }] = useSize<HTMLDivElement>();
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each run has a sampler of its own.
+  const sampler = useMemo(() => new TimelineSampler(), [whole.run]);
+  const history = sampler.history(whole.view, whole.dateMs, useContext(WriteTallyContext));
+  const stepMs = Math.min(growth.msMax, 2 ** Math.floor(Math.log2(1 + durationMs * growth.share)));
+  const version = `${Math.floor(durationMs / stepMs)} ${history.changes.length} ${width}`;
+  const isAtEnd = positionMs >= durationMs;
   return (
     <section className="timeline" aria-label="Time of the run">
-      {children}
-      <div className="track">
-        <svg viewBox="0 0 1000 10" preserveAspectRatio="none" aria-hidden="true">
-          <Marks {...props} />
-        </svg>
+      <div className="track" ref={ref}>
+        <Chart {...{ history, version, startDateMs, durationMs, width }} view={whole.view} />
+        <FaultMarks events={whole.view.events} {...{ startDateMs, positionMs, durationMs }} />
+        <span className="later" style={{ left: percent(positionMs / durationMs) }} />
         <input
           type="range"
           min={0}
@@ -41,41 +71,104 @@ export function Timeline(props: TimelineProps): ReactNode {
           onChange={({ currentTarget }) => onSeek(Number(currentTarget.value))}
         />
       </div>
-      <output>
-        {format(positionMs)} / {format(durationMs)}
-      </output>
-      <ThemeButton />
+      <div className="below">
+        <span className="rate-name">writes</span>
+        {props.children}
+        <output aria-live="off">
+          {kind && <b className={kind}>{kind}</b>}
+          {kind && ' · '}
+          {isAtEnd && kind ? 'drag to go back' : `${format(positionMs)} / ${format(durationMs)}`}
+        </output>
+      </div>
     </section>
   );
 }
 
-const markedEvents: ReadonlySet<string> = new Set([
-  'becameLeader',
-  'killed',
-  'crashed',
-  'restarted',
-  'truncated',
-  'followerLostEntries',
-  'linkChanged',
-]);
+interface ChartProps extends Pick<TimelineProps, 'startDateMs' | 'durationMs'> {
+  readonly history: LeaderHistory;
+  readonly view: ClusterView;
+  readonly width: number;
+  /** The chart is drawn again only when this or the events have changed. */
+  readonly version: string;
+}
 
-/** Draws the tick marks. `events` ends at the time being shown, so a rewind does not reveal later events. */
-function Marks({ events, startDateMs, durationMs }: TimelineProps): ReactNode {
-  return events
-    .filter(({ event }) => markedEvents.has(event))
-    .map((marked) => {
-      const { order, at, event, term } = marked;
-      const share = (Date.parse(at) - startDateMs) / Math.max(1, durationMs);
-      const isShown = share >= 0 && share <= 1;
-      return isShown ? (
-        <rect
-          key={order}
-          className={isFaultOrLoss(marked) ? 'is-fault' : event}
-          data-term={event === 'becameLeader' ? termColour(term ?? 0) : undefined}
-          x={share * 998}
-          width={2}
-          height={10}
-        />
-      ) : null;
-    });
+const Chart = memo(
+  function Chart(props: ChartProps): ReactNode {
+    return (
+      <div className="chart" aria-hidden="true">
+        <Leaders {...props} />
+        <Rates {...props} />
+      </div>
+    );
+  },
+  (a, b) => a.version === b.version && a.view.events === b.view.events,
+);
+
+type FaultMarksProps = Pick<TimelineProps, 'startDateMs' | 'positionMs' | 'durationMs'> &
+  Pick<ClusterView, 'events'>;
+
+/** Marks the faults up to the moment in the picture, so that a rewind does not give the next one away. */
+function FaultMarks({ events, startDateMs, positionMs, durationMs }: FaultMarksProps): ReactNode {
+  const dates = useMemo(
+    () => events.filter(isFaultOrLoss).map(({ at }) => Date.parse(at)),
+    [events],
+  );
+  const places = dates
+    .filter((ms) => ms >= startDateMs && ms <= startDateMs + positionMs)
+    .map((ms) => percent((ms - startDateMs) / durationMs));
+  return [...new Set(places)].map((left) => <i key={left} className="is-fault" style={{ left }} />);
+}
+
+function Leaders({
+  history: { changes },
+  view,
+  startDateMs,
+  durationMs,
+  width,
+}: ChartProps): ReactNode {
+  const shareOf = (t: number) => Math.max(0, Math.min(1, (t - startDateMs) / durationMs));
+  return changes.map(({ t, leader }, at) => {
+    const endMs = changes[at + 1]?.t ?? startDateMs + durationMs;
+    const [from, to] = [shareOf(t), shareOf(endMs)];
+    if (to === 0 || (from === 1 && at < changes.length - 1)) return null;
+    const length = delayText(endMs - t).slice(1);
+    const texts = leader
+      ? [`${leader.id}, ${inEngineWords(view, 'term')} ${leader.term}`, leader.id]
+      : [inEngineWords(view, `no leader, ${length}`), length];
+    return (
+      <span
+        key={String(at)}
+        className={leader ? 'led' : 'leaderless'}
+        data-term={termColour(leader?.term)}
+        style={{ left: percent(from), width: percent(to - from) }}
+      >
+        {texts.find((text) => (text.length + 1.5) * charPixels < (to - from) * width)}
+      </span>
+    );
+  });
+}
+
+function Rates({
+  history: { changes, rates },
+  startDateMs,
+  durationMs,
+  width,
+}: ChartProps): ReactNode {
+  const count = Math.floor(width / barPixels);
+  const bars = Array.from({ length: count }, (_, at) => {
+    const fromMs = startDateMs + (at * durationMs) / count;
+    const change = changes.findLast(({ t }) => t <= fromMs);
+    return change?.leader ? (rates.during(fromMs, fromMs + durationMs / count, change.t) ?? 0) : 0;
+  });
+  const scale = Math.max(rateMin, ...bars);
+  const path = bars.map((rate, at) => (rate > 0 ? `M${at} 1v${-rate / scale}h0.75V1z` : ''));
+  return (
+    <svg className="rates" viewBox={`0 0 ${count} 1`} preserveAspectRatio="none" aria-hidden="true">
+      <path d={path.join('')} />
+    </svg>
+  );
+}
+
+function percent(share: number): string {
+  return `${(100 * Math.min(1, share || 0)).toFixed(1)}%`;
 }

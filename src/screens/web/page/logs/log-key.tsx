@@ -2,9 +2,10 @@
 
 import type { ReactNode } from 'react';
 import { joinNames } from '../../../../core/base/index.js';
-import type { CommandOf, LogGrid } from '../../../picture/index.js';
+import { type CommandOf, type LogGrid, type Slide, slideCommand } from '../../../picture/index.js';
 
 interface LogKeyProps {
+  readonly slide: Slide;
   readonly grid: LogGrid;
   readonly commandOf: CommandOf;
   readonly onOpen: ((index: number) => void) | null;
@@ -12,9 +13,10 @@ interface LogKeyProps {
   readonly onFollow: (() => void) | null;
 }
 
-export function LogKey({ grid, commandOf, onOpen, onFollow }: LogKeyProps): ReactNode {
+export function LogKey({ slide, grid, commandOf, onOpen, onFollow }: LogKeyProps): ReactNode {
   const { rows, divergence } = grid;
-  const hasProgress = rows.some(({ progress }) => progress);
+  const isDashboard = slide.shows('dashboard');
+  const hasProgress = isDashboard && slide.shows('nextIndex') && rows.some((row) => row.progress);
   const hasWrong = rows.some(({ node }) => node.wrong?.indexes.length);
   return (
     <p className="log-key">
@@ -23,23 +25,28 @@ export function LogKey({ grid, commandOf, onOpen, onFollow }: LogKeyProps): Reac
           Back to the newest
         </button>
       )}
+      <small>number: term</small>
       <span className="committed">committed</span>
       <span className="uncommitted" title="This node does not know that the entry is committed">
-        maybe not
+        not yet
       </span>
       {hasProgress && <span className="matchIndex">matchIndex</span>}
       {hasProgress && <span className="nextIndex">nextIndex</span>}
-      {rows.some(({ node }) => node.report?.snapshotIndex) && (
-        <span className="in-snapshot">in snapshot</span>
-      )}
-      {divergence !== null && <span className="diverges">logs differ</span>}
+      {rows.some(({ cells }) =>
+        cells.some((cell) => cell.type === 'held' && cell.isInSnapshot),
+      ) && <span className="in-snapshot">in snapshot</span>}
+      {isDashboard && divergence !== null && <span className="diverges">logs differ</span>}
       {hasWrong && <span className="wrong">not what was committed</span>}
-      <LatestDrop grid={grid} commandOf={commandOf} onOpen={onOpen} />
+      {isDashboard && <LatestDrop {...{ grid, commandOf, onOpen }} />}
     </p>
   );
 }
 
-function LatestDrop({ grid, commandOf, onOpen }: Omit<LogKeyProps, 'onFollow'>): ReactNode {
+function LatestDrop({
+  grid,
+  commandOf,
+  onOpen,
+}: Omit<LogKeyProps, 'slide' | 'onFollow'>): ReactNode {
   const latest = grid.drops.at(-1);
   if (!latest) return null;
   const { from, to, terms } = latest;
@@ -55,10 +62,9 @@ function LatestDrop({ grid, commandOf, onOpen }: Omit<LogKeyProps, 'onFollow'>):
       title={onOpen ? 'Show why' : undefined}
       onClick={() => onOpen?.(from)}
     >
-      <i className="drop-mark" />
-      {joinNames(same.map(({ node }) => node).sort())} dropped{' '}
-      {from < to ? `${from} to ${to}` : from}
-      {command && from === to && <s>{command}</s>}
+      ✗ {joinNames(same.map(({ node }) => node).sort())} dropped{' '}
+      {from < to ? `entries ${from} to ${to}` : `entry ${from}`}
+      {command && from === to && <s>{slideCommand(command)}</s>}
     </button>
   );
 }

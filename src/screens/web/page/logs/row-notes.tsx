@@ -1,4 +1,4 @@
-/** What a slide shows beside a node's log: its messages, verdicts, votes, keys, faults and labels. */
+/** What large logs show beside a node's row: its messages, verdicts, votes, keys, faults and labels. */
 
 import type { ReactNode } from 'react';
 import type { ClusterView } from '../../../../core/control/index.js';
@@ -9,6 +9,7 @@ import {
   type SlideRow,
   termColour,
 } from '../../../picture/index.js';
+import { MessageMark } from '../stage/message-mark.js';
 import { KeyValues } from '../stage/node-label.js';
 import { shownKeys } from '../stage/shown-keys.js';
 import { VoteDots } from '../stage/vote-dots.js';
@@ -24,29 +25,25 @@ interface RowNotesProps {
 export function RowNotes({ view, slide, row }: RowNotesProps): ReactNode {
   const { node, votes, progress, faults } = row;
   const labels = slide.labels
-    .filter((label) => label.node === node.id && (slide.subject === 'logs' || label.entries))
+    .filter((label) => label.node === node.id)
     .map(({ text }) => (
       <b key={text} className="slide-label">
         {text}
       </b>
     ));
-  // The stage draws all the rest.
-  if (slide.subject === 'stage') return labels;
   const received = slide.comparisons.filter(({ to }) => to === node.id);
   // A request that is the same for all receivers is drawn once, beside its sender.
   const isShared =
     new Set(slide.comparisons.map(({ from, sent }) => `${from} ${sent.index}`)).size === 1;
   const request = isShared ? slide.comparisons.find(({ from }) => from === node.id) : received[0];
-  const sent = slide.messages.filter(({ from }) => from === node.id && !request).map(messageWords);
+  const sent = slide.messages.filter(({ from }) => from === node.id && !request);
   const verdict = received[0]?.verdict;
   const keys = slide.shows('keys') && node.store?.count ? shownKeys(view, node, keyLinesMax) : null;
   return (
     <>
       {request && <Request {...request} />}
-      {[...new Map(sent.map(({ label, kind }) => [label, kind]))].map(([label, kind]) => (
-        <b key={label} className="sent" data-kind={kind}>
-          {label}
-        </b>
+      {[...new Map(sent.map((note) => [messageWords(note).label, note]))].map(([label, note]) => (
+        <MessageMark key={label} {...{ note, label }} hasTerm={false} />
       ))}
       {votes.length > 0 && <VoteDots votes={votes} />}
       {verdict && (

@@ -1,0 +1,48 @@
+/** Says whether writes succeed. What the background writer observes outranks what the links and roles suggest. */
+
+import {
+  type ClusterView,
+  isSupported,
+  leaderOf,
+  serviceOf,
+  toStatus,
+} from '../../core/control/index.js';
+import type { WriteTally } from './write-tally.js';
+
+interface WriteVerdict {
+  readonly kind: 'good' | 'bad' | 'stopped' | 'unknown';
+  /** Such as `✓ writes succeed`. */
+  readonly text: string;
+  /** A continuation of `text` that may be left out, such as `, 4 of 5 nodes`. May be empty. */
+  readonly detail: string;
+}
+
+/** `writes` is null unless the background writer is on. With `isGuided`, stopped time is not mentioned. */
+export function writeVerdictOf(
+  view: ClusterView,
+  nowMs: number,
+  writes: WriteTally | null,
+  isGuided = false,
+): WriteVerdict {
+  const status = toStatus(view, nowMs);
+  const { isServing, text } = serviceOf({ ...status, speed: 1 }, view);
+  const bad = (why: string): WriteVerdict => ({ kind: 'bad', text: `✗ ${why}`, detail: '' });
+  // A lesson stops and steps time by itself, several times a second.
+  if (view.speed === 0 && !isGuided) {
+    if (text.startsWith('no quorum')) return bad('no quorum, and time is stopped');
+    return { kind: 'stopped', text: `‖ ${serviceOf(status, view).text}`, detail: '' };
+  }
+  const hasLearners = view.nodes.some(({ report }) => report?.voter === false);
+  const reach = text.replace('serving, ', '').replace(/nodes$/, hasLearners ? 'voters' : 'nodes');
+  const good = (verdict: string): WriteVerdict => ({
+    kind: 'good',
+    text: `✓ ${verdict}`,
+    detail: `, ${reach}`,
+  });
+  if (!isServing && isSupported(view, 'guarantees')) return bad(text);
+  if (writes && !leaderOf(view)) return bad('writes fail');
+  if (writes) return writes.isFailing ? bad('writes wait or fail') : good('writes succeed');
+  // Without Raft's guarantees, or a view of the links, only a write can show whether writes succeed.
+  if (text.startsWith('serving')) return good('accepts writes');
+  return { kind: 'unknown', text: reach, detail: '' };
+}

@@ -1,0 +1,153 @@
+/**
+ * The picture of a cluster, which the dashboard, the lessons and the lab share: the client, the nodes and the logs. A
+ * slide says which details it shows, and what it points at.
+ */
+
+import type { ReactNode } from 'react';
+import { type ClusterView, isSupported } from '../../../core/control/index.js';
+import {
+  type Direction,
+  type Layer,
+  type Slide,
+  showsLayer,
+  slideOf,
+  stepStartOf,
+} from '../../picture/index.js';
+import { LogFigure } from './logs/log-figure.js';
+import { smallLogsHeights } from './logs/log-layout.js';
+import { boxesOf } from './logs/log-motion.js';
+import type { Drawn } from './motion/transition.js';
+import type { ShownCluster } from './sources/shown-cluster.js';
+import { hasRoomForSentences, sentencesOf } from './stage/node-label.js';
+import { NodeStage, type StageProps, showsClient, useStageLayout } from './stage/node-stage.js';
+import { Client, TravellingRequest, useLines } from './stage/stage-client.js';
+import { crowdMin, type PixelSize } from './stage/stage-layout.js';
+import { useSize } from './use-size.js';
+import { variables } from './variables.js';
+
+/** A picture at least this much wider than high has its logs beside the stage, and otherwise below it. */
+const besideRatioMin = 1.5;
+const besideWidthMin = 640;
+/** The stage's share of the width beside the logs, and of the height above them. */
+const stageShares = { width: 0.55, widthOfMany: 0.6, height: 0.6 } as const;
+const gap = 12;
+
+type Layers = Pick<Direction, 'subject' | 'layers'>;
+
+/** Returns what the dashboard shows. It has all that a lesson can reveal if `isDetailed`. */
+export function dashboardLayers(view: ClusterView, isDetailed: boolean): Layers {
+  const hasClient = isSupported(view, 'messages') || view.nodes.some(({ requests }) => requests);
+  const layers: (Layer | false)[] = [
+    ...(['dashboard', 'roles', 'terms', 'timers', 'messages', 'commands', 'commits'] as const),
+    hasClient && 'client',
+    isSupported(view, 'log') && 'logs',
+    // Without logs, only the keys show what the nodes have.
+    (isDetailed || !isSupported(view, 'log')) && 'keys',
+    isDetailed && 'nextIndex',
+    isDetailed && 'matchIndex',
+  ];
+  return { subject: 'stage', layers: layers.filter((layer) => layer !== false) };
+}
+
+export function drawnIn(direction: Layers): Drawn {
+  const shows = (layer: Layer) => showsLayer(direction, layer);
+  return { client: shows('client'), messages: shows('messages'), logs: shows('logs') };
+}
+
+interface ClusterPictureProps extends Omit<StageProps, 'slide'> {
+  readonly cluster: ShownCluster;
+  readonly direction: Layers | Direction;
+  readonly onOpenEntry?: (index: number) => void;
+  /** A diagram that takes the place of the logs. */
+  readonly diagram?: ReactNode;
+  /** A line of text for the caption. */
+  readonly children?: ReactNode;
+}
+
+export function ClusterPicture(props: ClusterPictureProps): ReactNode {
+  const { view, direction, transition } = props;
+  const [ref, size] = useSize<HTMLDivElement>();
+  const whole = { pointers: [], moment: null, start: stepStartOf(view), ...direction };
+  // A step's labels are about its end, which the picture has not reached while something moves.
+  const slide = slideOf(view, transition ? { ...whole, moment: null } : whole);
+  const panes = panesOf(size, slide, Boolean(props.diagram));
+  const layout = useStageLayout(view, slide, panes.stage);
+  const isStage = slide.subject === 'stage';
+  const hasRoom = !isStage || hasRoomForSentences(layout) || slide.shows('dashboard');
+  return (
+    <figure
+      className="picture"
+      data-subject={slide.subject}
+      style={variables({ nodes: view.nodes.length })}
+    >
+      <div className="panes" ref={ref}>
+        {size.width > 0 && <NodeStage {...{ ...props, slide, layout }} />}
+        {size.width > 0 && slide.shows('logs') && (
+          <div className="logs-pane" style={panes.logs}>
+            {props.diagram ?? (
+              <LogFigure {...{ ...props, slide }} size={panes.logs} onOpen={props.onOpenEntry} />
+            )}
+          </div>
+        )}
+      </div>
+      <figcaption>
+        {!isStage && showsClient(slide) && <ClientBelowLogs {...{ view, slide, transition }} />}
+        <Captions slide={slide} hasNodeSentences={!hasRoom} />
+        {props.children}
+      </figcaption>
+    </figure>
+  );
+}
+
+function panesOf(size: PixelSize, slide: Slide, hasDiagram: boolean) {
+  const { width, height } = size;
+  const isBeside = width >= Math.max(besideWidthMin, besideRatioMin * height);
+  if (slide.subject === 'logs' || !slide.shows('logs')) return { stage: size, logs: size };
+  // A diagram needs the whole width for its time axis.
+  if (hasDiagram) {
+    const half = { width, height: Math.floor(height / 2) };
+    return { stage: half, logs: half };
+  }
+  if (isBeside) {
+    const share = slide.rows.length > crowdMin ? stageShares.widthOfMany : stageShares.width;
+    const stage = { width: Math.round(width * share), height };
+    return { stage, logs: { width: width - stage.width - gap, height } };
+  }
+  const [least, most] = smallLogsHeights(slide.rows.length, width);
+  const share = (1 - stageShares.height) * height;
+  const logs = { width, height: Math.round(Math.max(least, Math.min(most, share))) };
+  return { stage: { width, height: height - logs.height }, logs };
+}
+
+function ClientBelowLogs(props: Pick<StageProps, 'view' | 'slide' | 'transition'>): ReactNode {
+  const { view, slide, transition } = props;
+  const way = (node: string, picture: Element) =>
+    ['figcaption .client', `[data-row="${node}"]`]
+      .flatMap((selector) => boxesOf(picture, selector))
+      .map(({ x, y }) => ({ x, y }));
+  return (
+    <>
+      <Client {...useLines(view, slide)} view={view} isPointed={slide.isClientPointed} />
+      <TravellingRequest {...{ transition, way }} />
+    </>
+  );
+}
+
+/** Shows the labels that are about no single node, and those for which a node has no room beside it. */
+function Captions(props: { slide: Slide; hasNodeSentences: boolean }): ReactNode {
+  const { slide, hasNodeSentences } = props;
+  const general = slide.labels
+    .filter(({ node, entries }) => node === null && !(entries && slide.shows('logs')))
+    .map(({ text }) => ({ kind: 'slide-label', text }));
+  const ofNodes = (hasNodeSentences ? slide.rows : []).flatMap((row) =>
+    sentencesOf(slide, row).map(({ kind, text }) => ({
+      kind,
+      text: text.includes(row.node.id) ? text : `${row.node.id}: ${text}`,
+    })),
+  );
+  return [...general, ...ofNodes].map(({ kind, text }) => (
+    <p key={text} className={kind}>
+      {text}
+    </p>
+  ));
+}

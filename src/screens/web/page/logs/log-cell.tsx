@@ -1,0 +1,45 @@
+/** One log entry, as it looks in a log, in a message and in the legend. */
+
+import type { ReactNode } from 'react';
+import { type Emphasis, termColour } from '../../../picture/index.js';
+
+/** `mixed` is for a range of entries, of which only some are committed. `wrong` contradicts an earlier commit. */
+export type CellState = 'committed' | 'uncommitted' | 'mixed' | 'in-snapshot' | 'deleted' | 'wrong';
+
+interface LogCellProps {
+  readonly term: number | null;
+  readonly state: CellState;
+  readonly command?: string;
+  readonly emphasis?: Emphasis | undefined;
+  /** The name under which the cell glides when the layout changes. */
+  readonly flip?: string;
+  /** Replaces the term. */
+  readonly children?: ReactNode;
+}
+
+export function LogCell({
+  term,
+  state,
+  command,
+  emphasis,
+  flip,
+  children,
+}: LogCellProps): ReactNode {
+  return (
+    <span
+      className="log-cell"
+      data-state={state}
+      data-term={termColour(term ?? 0)}
+      data-emphasis={emphasis}
+      data-flip={flip}
+    >
+      {children ?? (
+        <b>
+          <small>term </small>
+          {term ?? '?'}
+        </b>
+      )}{' '}
+      {command && <code>{command}</code>}
+    </span>
+  );
+}

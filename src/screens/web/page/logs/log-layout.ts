@@ -1,0 +1,113 @@
+/** Computes the sizes of the logs in the picture. Columns keep their width while the logs grow, as long as they fit. */
+
+import { type ClusterView, lastIndexOf } from '../../../../core/control/index.js';
+import { type LogGrid, type LogRow, logGrid, type Slide } from '../../../picture/index.js';
+import type { PixelSize } from '../stage/stage-layout.js';
+
+export interface LogLayout {
+  readonly grid: LogGrid;
+  /** `large` logs are the subject of a lesson step. If they are `narrow` too, each has its notes below it. */
+  readonly kind: 'small' | 'large' | 'narrow';
+  /** The font size in pixels. The other lengths are in em, and include the gap to the next cell. */
+  readonly em: number;
+  readonly nameWidth: number;
+  readonly columnWidth: number;
+  readonly rowHeight: number;
+  /** The number of columns for which room is kept. */
+  readonly slots: number;
+}
+
+const emMin = 13;
+/** Logs up to this many pixels wide have no room for notes beside them. */
+const narrowWidthMax = 720;
+/** A lesson folds longer logs. */
+const lessonColumnsMax = 13;
+/** A lesson keeps room for one of these numbers of columns, so that they seldom change their width. */
+const lessonSlots = { wide: [6, 9], narrow: [4, 6, 9] } as const;
+const dashboardSlotsMin = 6;
+/** The narrowest column of the dashboard, which still holds a short command. */
+const columnPixelsMin = 42;
+/** The font of small logs is scaled so that they are this many em wide. */
+const smallWidthEms = 30;
+
+/** Lengths in em. `outside` is the height of the lines above and below the rows. They must match logs.css. */
+const ems = {
+  small: { name: 3, beside: 0, column: 2.7, columnMax: 4.4, rowMin: 1.45, row: 3.2, outside: 3.8 },
+  large: { name: 9, beside: 21, columnMax: 5.6, row: 4.6, outside: 3.6 },
+  narrow: { name: 6.3, beside: 1.4, columnMax: 5.5, row: 4, outside: 5.2, notes: 2.1 },
+  char: 0.62,
+} as const;
+
+export function logLayout(
+  view: ClusterView,
+  slide: Slide,
+  size: PixelSize,
+  focus: number | null,
+): LogLayout {
+  const rows = Math.max(1, view.nodes.length);
+  const kind = kindOf(slide, size);
+  const em = Math.max(emMin, fontSizeOf(kind, size, rows));
+  const own = ems[kind];
+  const idChars = Math.max(0, ...view.nodes.map(({ id }) => id.length - 2));
+  const nameWidth = own.name + idChars * ems.char;
+  const room = size.width / em - nameWidth - own.beside;
+  const notes = kind === 'narrow' ? ems.narrow.notes : 0;
+  const fitting = (size.height / em - own.outside) / rows - notes;
+  const rowHeight = Math.max(ems.small.rowMin, Math.min(own.row, fitting));
+  const sizes = { kind, em, nameWidth, rowHeight };
+  if (slide.shows('dashboard')) {
+    const indexWidth = String(lastIndexOf(view) + 1).length * ems.char;
+    const slots = Math.max(
+      dashboardSlotsMin,
+      Math.floor(room / Math.max(ems.small.column, columnPixelsMin / em, indexWidth)),
+    );
+    const grid = logGrid(view, { narrow: slots, wide: slots }, focus);
+    return { ...sizes, grid, slots, columnWidth: room / slots };
+  }
+  const grid = logGrid(view, { narrow: lessonColumnsMax, wide: lessonColumnsMax }, null);
+  const { length } = grid.columns;
+  const choices = lessonSlots[kind === 'large' ? 'wide' : 'narrow'];
+  const slots = choices.find((count) => count >= length) ?? length;
+  return { ...sizes, grid, slots, columnWidth: Math.min(own.columnMax, room / slots) };
+}
+
+function kindOf({ subject }: Slide, { width }: PixelSize): LogLayout['kind'] {
+  if (subject !== 'logs') return 'small';
+  return width > narrowWidthMax ? 'large' : 'narrow';
+}
+
+function fontSizeOf(kind: LogLayout['kind'], { width, height }: PixelSize, rows: number): number {
+  if (kind === 'large') return Math.min(width / 60, height / (3.8 * rows));
+  if (kind === 'narrow') return Math.min(width / 28, height / 23);
+  return Math.min(width / smallWidthEms, height / (ems.small.rowMin * rows + ems.small.outside));
+}
+
+/** Returns the least and the most height in pixels that logs below the stage can use. */
+export function smallLogsHeights(rows: number, width: number): readonly [number, number] {
+  const em = Math.max(emMin, width / smallWidthEms);
+  const { rowMin, row, outside } = ems.small;
+  return [emMin * (rows * rowMin + outside), em * (rows * row + outside)];
+}
+
+/** One cell of a log table row, which covers `span` columns starting at column `at`. */
+export interface LogBlock {
+  readonly at: number;
+  readonly span: number;
+  /** True for the row's widest cell of compacted entries, which gets the label "snapshot". */
+  readonly isNamed: boolean;
+}
+
+/** Returns the table cells of a node's log. Compacted entries share a cell, split at markers such as nextIndex. */
+export function blocksOf({ cells, marks }: Pick<LogRow, 'cells' | 'marks'>): LogBlock[] {
+  const isCompacted = (at: number) => cells[at]?.type === 'compacted';
+  const isJoined = (at: number) =>
+    at > 0 &&
+    isCompacted(at) &&
+    !marks[at]?.includes('nextIndex') &&
+    !marks[at - 1]?.includes('matchIndex') &&
+    marks[at]?.includes('dropped') === marks[at - 1]?.includes('dropped');
+  const starts = [...cells.keys()].filter((at) => !isJoined(at));
+  const blocks = starts.map((at, nth) => ({ at, span: (starts[nth + 1] ?? cells.length) - at }));
+  const [widest] = blocks.filter(({ at }) => isCompacted(at)).sort((a, b) => b.span - a.span);
+  return blocks.map((block) => ({ ...block, isNamed: block === widest }));
+}

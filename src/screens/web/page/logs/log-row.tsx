@@ -1,0 +1,222 @@
+/** One node's log, as a row of the table in log-figure.tsx. */
+
+import type { ReactNode } from 'react';
+import type { ClusterView } from '../../../../core/control/index.js';
+import {
+  type CommandOf,
+  type LogCell as GridCell,
+  type IndexRange,
+  isBackgroundWrite,
+  isFold,
+  isInRange,
+  type LogRow,
+  phaseGlyphs,
+  phaseOf,
+  phaseText,
+  type Slide,
+  type SlideRow,
+  slideCommand,
+} from '../../../picture/index.js';
+import { variables } from '../variables.js';
+import { commandLines } from './command-lines.js';
+import { type CellState, LogCell } from './log-cell.js';
+import { blocksOf, type LogBlock, type LogLayout } from './log-layout.js';
+import { RowNotes } from './row-notes.js';
+
+interface RowProps {
+  readonly view: ClusterView;
+  readonly slide: Slide;
+  readonly layout: LogLayout;
+  readonly row: LogRow;
+  readonly slideRow: SlideRow;
+  /** The row's position, from 0. */
+  readonly position: number;
+  readonly commandOf: CommandOf;
+  /** Opens an entry's history. Null if there is none to open. */
+  readonly onOpen: ((index: number) => void) | null;
+  readonly onUnfold: ((fold: IndexRange) => void) | null;
+}
+
+export function LogTableRow(props: RowProps): ReactNode {
+  const { view, slide, layout, row, slideRow, position } = props;
+  const { node } = row;
+  const deleted = slideRow.deleted.map(({ index, term }) => (
+    <span key={`${index} ${term}`} data-deleted={cellName(node.id, index, term)}>
+      <LogCell term={term} state="deleted" command={commandText(props, index, term)} />
+    </span>
+  ));
+  return (
+    <tr
+      data-state={node.state}
+      data-emphasis={slideRow.emphasis}
+      style={variables({ row: position })}
+    >
+      <RowName {...props} />
+      {blocksOf(row).map((block) => (
+        <Slot key={layout.grid.columns[block.at]?.from} {...props} {...block} />
+      ))}
+      {layout.kind !== 'small' && (
+        <td className="row-notes">
+          {deleted.length > 0 && <p className="deleted">deleted {deleted}</p>}
+          <RowNotes {...{ view, slide }} row={slideRow} />
+        </td>
+      )}
+    </tr>
+  );
+}
+
+function RowName({ view, slide, layout, row: { node } }: RowProps): ReactNode {
+  const { id, state, report } = node;
+  const phase = phaseOf(node);
+  const hasRole = state !== 'running' || slide.shows('roles');
+  const isSmall = layout.kind === 'small';
+  const hasTerm = !isSmall && state !== 'dead' && slide.shows('terms');
+  const isPlain = phase === 'follower' || (isSmall && phase === 'preCandidate');
+  const [short, long] = isPlain ? ['', phase] : [phaseGlyphs[phase], phaseText(phase, view)];
+  return (
+    <th scope="row" className="row-name" data-row={id} data-phase={phase} data-flip={id}>
+      <b>{id}</b> {hasRole && <span className="role">{isSmall ? short : long}</span>}{' '}
+      {hasTerm && report && <span>term {report.term}</span>}
+    </th>
+  );
+}
+
+/** The place of one index in a log, or of a range of them: its entry, if there is one, and the marks beside it. */
+function Slot(props: RowProps & LogBlock): ReactNode {
+  const { slide, layout, row, slideRow, at, span, commandOf, onOpen, onUnfold } = props;
+  const { grid } = layout;
+  const [cell, first, last] = [row.cells[at], grid.columns[at], grid.columns[at + span - 1]];
+  if (!cell || !first || !last) return null;
+  const column = { from: first.from, to: last.to };
+  const isFolded = cell.type === 'held' && isFold(column);
+  const term = cell.type === 'held' && !isFolded ? cell.term : null;
+  const command = term === null ? null : commandOf(column.from, term, row.node);
+  const emphasis = slideRow.cells.find(({ index }) => index === column.to)?.emphasis;
+  const marks = row.marks.slice(at, at + span).flat();
+  const isDashboard = slide.shows('dashboard');
+  const press = isFolded
+    ? onUnfold && (() => onUnfold(column))
+    : onOpen && (() => onOpen(column.to));
+  const entry = <Entry {...{ ...props, cell, column, emphasis }} />;
+  return (
+    <td
+      className="slot"
+      colSpan={span}
+      title={`${titleOf(cell, column)}${command ? `: ${command}` : ''}`}
+      data-slot={`${row.node.id} ${column.from}`}
+      data-emphasis={emphasis}
+      data-diverges={isDashboard && isInRange(grid.divergence, column)}
+      style={{ gridColumn: `${at + 2} / span ${span}` }}
+    >
+      {press && cell.type !== 'missing' ? (
+        // The heading of the column does the same, so the cells stay out of the tab order.
+        <button type="button" tabIndex={-1} onClick={press}>
+          {entry}
+        </button>
+      ) : (
+        entry
+      )}
+      {isDashboard && slide.shows('nextIndex') && marks.includes('dropped') && (
+        <i className="drop-mark" />
+      )}
+      {(['matchIndex', 'nextIndex'] as const)
+        .filter((name) => marks.includes(name) && slide.shows(name))
+        .map((name) => (
+          <i key={name} className={name} data-flip={`${row.node.id} ${name}`}>
+            <span className="spoken">{name}</span>
+          </i>
+        ))}
+    </td>
+  );
+}
+
+interface EntryProps extends RowProps, LogBlock {
+  readonly cell: GridCell;
+  readonly column: IndexRange;
+  readonly emphasis: SlideRow['emphasis'] | undefined;
+}
+
+function Entry(props: EntryProps): ReactNode {
+  const { layout, row, cell, column, emphasis, isNamed, span } = props;
+  const { id, report } = row.node;
+  if (cell.type === 'missing') {
+    return (
+      isWrong(row, column) && (
+        <LogCell term={null} state="wrong">
+          <span className="spoken">a committed entry is missing</span>
+        </LogCell>
+      )
+    );
+  }
+  if (cell.type !== 'held') {
+    const end = layout.kind !== 'small' && span > 1 ? ` up to ${report?.snapshotIndex}` : '';
+    return (
+      <LogCell term={null} state="in-snapshot" emphasis={emphasis}>
+        <span className={isNamed ? 'snapshot' : 'spoken'}>snapshot{end}</span>
+      </LogCell>
+    );
+  }
+  const { term } = cell;
+  const state = stateOf(row, cell, column);
+  const shared = { term, state, emphasis };
+  return (
+    <>
+      {isFold(column) ? (
+        <LogCell {...shared}>
+          <span className="fold">…</span>
+        </LogCell>
+      ) : (
+        <LogCell
+          key={term}
+          {...shared}
+          flip={cellName(id, column.from, term)}
+          command={commandText(props, column.from, term)}
+        />
+      )}
+      <span className="spoken">{stateWords[state]}</span>
+    </>
+  );
+}
+
+export function cellName(node: string, index: number, term: number | null): string {
+  return `${node} ${index} ${term}`;
+}
+
+function commandText(props: RowProps, index: number, term: number | null): string {
+  const { slide, layout, row, commandOf } = props;
+  const command = slide.shows('commands') && term && commandOf(index, term, row.node);
+  if (!command || isBackgroundWrite(command)) return '';
+  return commandLines(slideCommand(command), layout, slide.shows('dashboard'));
+}
+
+type HeldCell = Extract<GridCell, { type: 'held' }>;
+
+function isWrong({ node }: LogRow, column: IndexRange): boolean {
+  return node.wrong?.indexes.some((index) => isInRange(index, column)) ?? false;
+}
+
+function stateOf(row: LogRow, cell: HeldCell, column: IndexRange): CellState {
+  if (isWrong(row, column)) return 'wrong';
+  if (cell.isInSnapshot) return 'in-snapshot';
+  if (cell.isCommitted === null) return 'mixed';
+  return cell.isCommitted ? 'committed' : 'uncommitted';
+}
+
+const stateWords: Readonly<Record<CellState, string>> = {
+  committed: 'committed',
+  uncommitted: 'not known to be committed',
+  mixed: 'several entries',
+  'in-snapshot': 'committed, and in the snapshot',
+  deleted: 'deleted',
+  wrong: 'not what was committed',
+};
+
+function titleOf(cell: GridCell, { from, to }: IndexRange): string {
+  const last = cell.type === 'held' ? cell.lastIndex : to;
+  const what = from < last ? `entries ${from} to ${last}` : `entry ${from}`;
+  if (cell.type !== 'held')
+    return `${what}: ${cell.type === 'missing' ? 'none' : 'only in the snapshot'}`;
+  const term = cell.term === null ? '' : `, term ${cell.term}`;
+  const state = cell.isCommitted ? stateWords.committed : stateWords.uncommitted;
+  return `${what}${term}${cell.isCommitted === null ? '' : `, ${state}`}`;
+}

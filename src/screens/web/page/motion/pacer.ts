@@ -1,0 +1,238 @@
+/**
+ * Lets the picture follow the cluster at a pace that the eye can follow. A write takes a millisecond, so the picture
+ * lags behind, and plays what has happened as transitions, in its real order. When there is too much, it follows one
+ * write or election, and skips the rest. Faults are shown immediately.
+ */
+
+import { type ClusterView, isSupported, type NodeView } from '../../../../core/control/index.js';
+import { arrive } from './arrival.js';
+import { answerToShow, reply, requestToFollow, send } from './client.js';
+import { changesOf, leadersAmong, withLogOf } from './earlier-state.js';
+import { campaign, votes } from './election.js';
+import {
+  acknowledge,
+  announceCommit,
+  append,
+  beforeEntry,
+  deliver,
+  entryToFollow,
+} from './replication.js';
+import { type Drawn, type Progress, type Transition, wait } from './transition.js';
+
+export interface PacedView {
+  readonly view: ClusterView;
+  /** The movement in progress. Null while the picture shows the cluster as it is. */
+  readonly transition: Transition | null;
+  /** When to ask again, even if the cluster has not changed. */
+  readonly endMs: number;
+}
+
+/** After this many transitions without a new write, the picture gives up following, and shows the cluster as it is. */
+const transitionsInRowMax = 16;
+
+export class Pacer {
+  #progress: Progress;
+  #transition: Transition | null = null;
+  #endMs = 0;
+  #countInRow = 0;
+  /** The cluster's view at the previous call. */
+  #latest: ClusterView;
+
+  constructor(view: ClusterView) {
+    this.#progress = { view };
+    this.#latest = view;
+  }
+
+  /** Returns what to draw at `nowMs`, given the cluster's latest view. */
+  at(actual: ClusterView, nowMs: number, drawn: Drawn): PacedView {
+    const [before, current] = [this.#latest, this.#transition];
+    this.#latest = withLastLogs(actual, before);
+    const isFaultChanged = faultsOf(before) !== faultsOf(this.#latest);
+    // Whoever stops time wants to see exactly where the cluster is.
+    if (actual.speed === 0 && before.speed > 0) this.#begin(null, nowMs);
+    else if (isFaultChanged && actual.speed > 0 && !isRepair(before, actual))
+      this.#begin(null, nowMs);
+    else if (isFaultChanged) {
+      // What is left to show happened before this change, and would seem to have happened after it.
+      this.#progress = { view: withLivesOf(before, this.#latest) };
+      this.#proceed(nowMs, drawn);
+    } else if (current?.next && nowMs >= this.#endMs) this.#begin(current.next, nowMs);
+    else if (!current || nowMs >= this.#endMs) this.#proceed(nowMs, drawn);
+    const transition = this.#transition;
+    const view = transition ? withPresentOf(transition, actual) : this.#latest;
+    return { view, transition, endMs: this.#endMs };
+  }
+
+  #proceed(nowMs: number, drawn: Drawn): void {
+    const next = this.#latest.speed === 0 ? nextStep : nextWhileRunning;
+    const mayGoOn = this.#countInRow < transitionsInRowMax;
+    this.#begin(mayGoOn ? next(this.#progress, this.#latest, drawn) : null, nowMs);
+  }
+
+  #begin(transition: Transition | null, nowMs: number): void {
+    const { voteOrder = 0 } = this.#progress;
+    this.#transition = transition;
+    this.#progress = { voteOrder, ...(transition?.after ?? { view: this.#latest }) };
+    this.#endMs = nowMs + (transition?.durationMs ?? 0);
+    this.#countInRow = !transition || transition.entry ? 0 : this.#countInRow + 1;
+  }
+}
+
+/** Returns the next transition while time is stopped, when the cluster itself says which messages are on their way. */
+function nextStep(progress: Progress, actual: ClusterView, drawn: Drawn): Transition | null {
+  const { view } = progress;
+  const request = drawn.client ? requestToFollow(view, actual) : undefined;
+  if (request) return send({ ...progress, isOnlyEntry: true }, actual, request);
+  const grown = leadersAmong(changesOf(view, actual)).find(
+    ({ shown, actual }) =>
+      actual.lastLogIndex > shown.lastLogIndex && actual.lastLogTerm === actual.term,
+  );
+  const answer = drawn.client ? answerToShow(progress, actual) : undefined;
+  return (
+    (grown && drawn.logs ? append(progress, grown.id, grown.actual.lastLogIndex) : null) ??
+    (drawn.messages || drawn.logs ? arrive(progress, actual) : null) ??
+    (answer ? replyAfter(progress, actual, answer) : null)
+  );
+}
+
+/** Shows a reply, with everything else as it is now. */
+function replyAfter(
+  { view }: Progress,
+  actual: ClusterView,
+  answer: Parameters<typeof reply>[2],
+): Transition {
+  const nodes = actual.nodes.map((node, at) => ({
+    ...node,
+    requests: view.nodes[at]?.requests ?? null,
+  }));
+  const during = { ...actual, nodes };
+  return reply(during, { view: during }, answer);
+}
+
+/** What is furthest along comes first, so that one write is finished before the next begins. */
+function nextWhileRunning(
+  progress: Progress,
+  actual: ClusterView,
+  drawn: Drawn,
+): Transition | null {
+  if (progress.view.held.length > 0) return arrive(progress, actual);
+  // Only of a correct Raft do the states tell which messages were sent.
+  if (!isSupported(actual, 'guarantees') || !isSupported(actual, 'messages')) return null;
+  return (
+    campaign(progress, actual) ??
+    votes(progress, actual) ??
+    deliver(progress, actual) ??
+    acknowledge(progress, actual) ??
+    (progress.entry === undefined ? null : nextEntry(progress, actual, false)) ??
+    finishWrite(progress, actual, drawn) ??
+    (drawn.client ? nextRequest(progress, actual) : null) ??
+    nextEntry(progress, actual, drawn.client)
+  );
+}
+
+function finishWrite(progress: Progress, actual: ClusterView, drawn: Drawn): Transition | null {
+  const announced = announceCommit(progress, actual);
+  const answer = drawn.client ? answerToShow(progress, actual) : undefined;
+  if (!answer) return announced;
+  const during = { ...actual, nodes: progress.view.nodes };
+  const replied = reply(during, announced?.after ?? { ...progress, view: during }, answer);
+  return { ...replied, messages: announced?.messages ?? [] };
+}
+
+function nextRequest(progress: Progress, actual: ClusterView): Transition | null {
+  const { view } = progress;
+  const request = requestToFollow(view, actual);
+  if (!request) return null;
+  const leader = leadersAmong(changesOf(view, actual)).find(({ id }) => id === request.node);
+  const isLogged = request.isWrite && request.state !== 'refused' && request.state !== 'forwarded';
+  const index = leader && isLogged && entryToFollow(leader, request.state === 'done');
+  // A new leader's no-op is committed before any client's write.
+  if (index && index === leader.actual.termStartIndex) return null;
+  if (index) {
+    const isOnlyEntry = leader.actual.lastLogIndex === leader.shown.lastLogIndex + 1;
+    return send(
+      { view: beforeEntry(view, actual, leader, index), entry: index, isOnlyEntry },
+      actual,
+      request,
+    );
+  }
+  // The entry of a write that has ended is drawn already, so its request would come too late.
+  if (isLogged && request.state !== 'waiting') return null;
+  const before = { ...actual, nodes: view.nodes, notes: view.notes };
+  return send({ view: before, entry: isLogged || undefined }, actual, request);
+}
+
+function nextEntry(progress: Progress, actual: ClusterView, mayWait: boolean): Transition | null {
+  const { view, entry, request, hasWaited } = progress;
+  for (const leader of leadersAmong(changesOf(view, actual))) {
+    if (typeof entry === 'number' && leader.id === request?.node)
+      return append(progress, leader.id, entry);
+    const index = entryToFollow(leader, false);
+    if (index === null) continue;
+    // A real node reports its requests a little later than its log.
+    if (mayWait && !hasWaited && index !== leader.actual.termStartIndex) return wait(progress);
+    return append(
+      { ...progress, view: beforeEntry(view, actual, leader, index) },
+      leader.id,
+      index,
+    );
+  }
+  return null;
+}
+
+function lifeOf({ id, state, startedAtMs }: NodeView): string {
+  return `${id} ${state} ${startedAtMs}`;
+}
+
+/** Returns a text that changes when a node joins, dies, pauses or comes back, and when a link changes. */
+function faultsOf({ nodes, links }: ClusterView): string {
+  return JSON.stringify([nodes.map((node) => [lifeOf(node), node.report === null]), links]);
+}
+
+/** True if nothing new is broken. What follows from a repair may be in the same view, and is worth showing. */
+function isRepair(before: ClusterView, after: ClusterView): boolean {
+  const isDown = ({ state }: NodeView) => state !== 'running' && state !== 'starting';
+  const wasDown = ({ id }: NodeView) => before.nodes.some((one) => one.id === id && isDown(one));
+  const hasNoNewCut = after.links.every((link) =>
+    before.links.some((one) => JSON.stringify(one) === JSON.stringify(link)),
+  );
+  return hasNoNewCut && after.nodes.filter(isDown).every(wasDown);
+}
+
+/** Brings in the nodes that have joined, died or come back. One that is back keeps its old log, to catch up in view. */
+function withLivesOf(shown: ClusterView, actual: ClusterView): ClusterView {
+  const nodes = actual.nodes.map((node) => {
+    const before = shown.nodes.find(({ id }) => id === node.id);
+    if (!before?.report || !node.report) return node;
+    if (lifeOf(before) === lifeOf(node)) return before;
+    const isBack =
+      node.state === 'running' && node.report.lastLogIndex >= before.report.lastLogIndex;
+    if (!isBack || !isSupported(actual, 'guarantees')) return node;
+    const commitIndex = Math.min(node.report.commitIndex, before.report.commitIndex);
+    return { ...node, report: withLogOf(node.report, before.report, commitIndex) };
+  });
+  return { ...shown, nodes };
+}
+
+/** A node that restarts has no report for a moment. Its log stays in the picture meanwhile. */
+function withLastLogs(actual: ClusterView, shown: ClusterView): ClusterView {
+  if (actual.nodes.every(({ report }) => report)) return actual;
+  const nodes = actual.nodes.map((node) => {
+    const before = shown.nodes.find(({ id }) => id === node.id);
+    const isAwaited = node.state === 'starting' || node.state === 'running';
+    return isAwaited ? { ...node, report: node.report ?? before?.report ?? null } : node;
+  });
+  return { ...actual, nodes };
+}
+
+/** Faults never lag, and neither do running timers, which would otherwise seem to run out. */
+function withPresentOf({ during, holdsTimers }: Transition, actual: ClusterView): ClusterView {
+  const { links, faults, speed } = actual;
+  const nodes = during.nodes.map((node, at) => {
+    const electionTimer = actual.nodes[at]?.report?.electionTimer ?? null;
+    return node.report && speed > 0 && !holdsTimers
+      ? { ...node, report: { ...node.report, electionTimer } }
+      : node;
+  });
+  return { ...during, links, faults, speed, nodes };
+}

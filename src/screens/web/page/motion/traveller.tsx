@@ -1,0 +1,49 @@
+/** Something that travels once across the picture, such as an entry on its way to a follower's log. */
+
+import { type ReactNode, useLayoutEffect, useRef } from 'react';
+import { distance, type Point } from '../stage/geometry.js';
+
+interface TravellerProps {
+  /** Returns the points to pass. It is called once the picture is laid out, so it may measure it. */
+  readonly way: (picture: Element) => readonly (Point & { width?: number; height?: number })[];
+  readonly durationMs: number;
+  /** True for one of several copies. It stays small until it lands, so that it hides less of what it passes. */
+  readonly isCopy?: boolean;
+  readonly children: ReactNode;
+}
+
+export function Traveller({ way, durationMs, isCopy, children }: TravellerProps): ReactNode {
+  const ref = useRef<HTMLDivElement>(null);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each journey has a traveller of its own.
+  useLayoutEffect(() => {
+    const picture = ref.current?.closest('.picture');
+    const points = picture ? way(picture) : [];
+    const end = points.at(-1);
+    if (!ref.current || !end || points.length < 2) return;
+    // A cell takes the size of the place where it lands.
+    if (end.width)
+      Object.assign(ref.current.style, { width: `${end.width}px`, height: `${end.height}px` });
+    const legs = points.map((point, at) => distance(points[at - 1] ?? point, point));
+    const lengthTo = (at: number) => legs.slice(0, at + 1).reduce((sum, leg) => sum + leg, 0);
+    const frames = points.map((point, at) => ({
+      translate: translation(point),
+      offset: at === 0 ? 0 : lengthTo(at) / lengthTo(legs.length) || 1,
+      visibility: 'visible',
+    }));
+    if (isCopy)
+      ref.current.firstElementChild?.animate(
+        { scale: ['0.5', '0.5', '1'], offset: [0, 0.75, 1] },
+        durationMs,
+      );
+    ref.current.animate(frames, { duration: durationMs, easing: 'ease-in-out', fill: 'forwards' });
+  }, []);
+  return (
+    <div ref={ref} className="traveller" aria-hidden="true">
+      {children}
+    </div>
+  );
+}
+
+export function translation({ x, y }: Point): string {
+  return `${x}px ${y}px`;
+}

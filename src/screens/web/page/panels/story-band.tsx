@@ -1,0 +1,112 @@
+/** What the dashboard has below the picture: the story of the latest action, the proof of the writes, and what to do next. */
+
+import { memo, type ReactNode, useRef } from 'react';
+import type { ClusterView } from '../../../../core/control/index.js';
+import {
+  delayText,
+  type EpisodeLine,
+  episodesOf,
+  suggestionFor,
+  tallyText,
+  type WriteTally,
+} from '../../../picture/index.js';
+import type { ClusterProps } from '../cluster-props.js';
+import { scrolledByKeys } from '../input/scrolled-by-keys.js';
+import type { PageControls } from '../input/use-controls.js';
+import { useFittedText } from '../lesson/use-fitted-text.js';
+import type { Transition } from '../motion/transition.js';
+import { WithTerms } from './term-chip.js';
+import { QuickButtons } from './toolbar.js';
+
+/** The most lines of a story, with its cause. The least important ones are left out. */
+const linesMax = 5;
+const storyScale = 1.2;
+
+interface StoryBandProps extends ClusterProps {
+  readonly controls: PageControls;
+  /** The cluster as the picture shows it, so that the story does not run ahead. */
+  readonly shown: ClusterView;
+  readonly transition: Transition | null;
+}
+
+export function StoryBand(props: StoryBandProps): ReactNode {
+  const { view, shown, mayAct, controls, onReturn } = props;
+  const writes = useTallyOfPicture(controls.chosen.writes, props.transition);
+  const lines = episodesOf(shown, mayAct).at(-1)?.lines ?? [];
+  const important = lines.toSorted((a, b) => b.importance - a.importance).slice(0, linesMax);
+  return (
+    <div className="band">
+      <Story json={JSON.stringify(lines.filter((line) => important.includes(line)))} />
+      {!onReturn && <Proof {...writes} />}
+      {mayAct && (
+        <section className="next-steps" aria-label="Break and repair">
+          <SuggestionButton {...props} />
+          <div className="actions">
+            <QuickButtons {...{ view, controls }} />
+          </div>
+        </section>
+      )}
+    </div>
+  );
+}
+
+/** Holds the count while the picture follows one write, so that it does not run ahead. A loss is shown immediately. */
+function useTallyOfPicture(writes: WriteTally, transition: Transition | null): WriteTally {
+  const last = useRef({ writes, transition });
+  const isNewWrite =
+    transition !== last.current.transition && transition?.request?.state === 'waiting';
+  const isHeld = transition && !isNewWrite && writes.lost === 0;
+  last.current = { writes: isHeld ? last.current.writes : writes, transition };
+  return last.current.writes;
+}
+
+/** The lines come as JSON, so that the story is drawn and fitted again only when its words change. */
+const Story = memo(function Story({ json }: { readonly json: string }): ReactNode {
+  const box = useFittedText(storyScale, json);
+  return (
+    <section className="story" aria-label="Story" ref={box} {...scrolledByKeys}>
+      <ol aria-live="polite">
+        {(JSON.parse(json) as EpisodeLine[]).map(({ text, emphasis, isAlert, afterMs }) => (
+          <li key={text} className={isAlert ? 'alert' : undefined}>
+            <time>{delayText(afterMs)}</time>
+            <p>
+              <b>{emphasis}</b>
+              <WithTerms text={text.slice(emphasis.length)} />
+            </p>
+          </li>
+        ))}
+      </ol>
+    </section>
+  );
+});
+
+const Proof = memo(function Proof(writes: WriteTally): ReactNode {
+  const [, count, rest] = /^(\d+)(.*)/.exec(tallyText(writes)) ?? [];
+  return (
+    <p className={writes.lost > 0 ? 'proof alert' : 'proof'}>
+      {count && <b>{count}</b>}
+      {rest?.replace('; ', '\n')}
+    </p>
+  );
+});
+
+function SuggestionButton({ view, controls }: StoryBandProps): ReactNode {
+  const { chosen, side, follow } = controls;
+  const suggestion = suggestionFor(view, {
+    selected: chosen.node,
+    hasWritten: chosen.hasWritten,
+    hasOpenedEntry: side.hadEntry,
+    hasTypedCommand: chosen.hasTyped,
+  });
+  if (!suggestion) return <div className="suggestion" />;
+  const { purpose, watch, example } = suggestion;
+  const more = (example && `such as ${example}`) || (watch && `and watch ${watch}`);
+  return (
+    <div className="suggestion">
+      <p>{more ? `Next: ${purpose}, ${more}.` : 'Next:'}</p>
+      <button type="button" className="primary" onClick={() => follow(suggestion)}>
+        {purpose.charAt(0).toUpperCase() + purpose.slice(1)}
+      </button>
+    </div>
+  );
+}

@@ -1,0 +1,5 @@
+import type { ClusterView } from '../../../../core/control/index.js';
+
+export function isDead({ nodes }: ClusterView, node: string): boolean {
+  return nodes.some(({ id, state }) => id === node && state === 'dead');
+}

@@ -1,0 +1,130 @@
+/** Every step of every lesson, and every dialog, can be read on a projector, an older projector and a small phone. */
+
+import assert from 'node:assert/strict';
+import { type TestContext, test } from 'node:test';
+import { setTimeout as pause } from 'node:timers/promises';
+import type { Browser, Page } from 'playwright-core';
+import { challengesDocument } from '../../../src/lab/page/index.js';
+import { readWorldLessonTexts } from '../../../src/programs/cli/cluster/lesson/lesson-files.js';
+import { LessonDesk } from '../../../src/screens/lesson/index.js';
+import { DocumentServer, pageDocument, WebServer } from '../../../src/screens/web/index.js';
+import { endWithTest, fileEnding } from '../../helpers/resources.js';
+import { missing } from '../../helpers/tools.js';
+import { FakeCluster } from '../lesson/fake-cluster.js';
+import { quiz } from '../lesson/quiz.js';
+import { newPage, openBrowser } from './browser.js';
+import { FakeSource } from './fake-source.js';
+import { illegibleTexts } from './legible-text.js';
+import { outOfSight, untilFitted } from './measure-page.js';
+
+const options = { skip: missing('chromium'), timeout: 300_000 };
+const end = fileEnding();
+let browser: Promise<Browser> | null = null;
+
+const phone = { width: 390, height: 664 };
+const screens = [phone, { width: 1024, height: 768 }, { width: 1280, height: 720 }];
+const lessons = readWorldLessonTexts();
+
+async function open(t: TestContext, address: string): Promise<Page> {
+  browser ??= openBrowser(end);
+  const page = await endWithTest(t, newPage(await browser));
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto(address);
+  return page;
+}
+
+async function openDocument(t: TestContext, fragment: string, document = pageDocument(lessons)) {
+  const { address } = await endWithTest(t, DocumentServer.start({ document, fragment, port: 0 }));
+  return open(t, address);
+}
+
+async function faultsOnAllScreens(page: Page, place: string): Promise<string[]> {
+  const faults = [];
+  for (const screen of screens) {
+    await page.setViewportSize(screen);
+    await untilFitted(page);
+    faults.push(...(await illegibleTexts(page)).map((one) => `${place}, ${screen.width}: ${one}`));
+  }
+  return faults;
+}
+
+/** Finishes what plays, and resolves with the step and its phase once they differ from `before`. */
+async function nextRest(page: Page, before: string): Promise<string> {
+  for (;;) {
+    const place = await page.evaluate<string>(`{
+      const find = (selector) => document.querySelector(selector);
+      find('[data-phase=playing] .go')?.click();
+      find('.lesson h2')?.textContent + ' ' + find('.lesson')?.dataset.phase;
+    }`);
+    if (place !== before && /(asking|answered|ended)$/.test(place)) return place;
+    await page.evaluate('new Promise(requestAnimationFrame)');
+  }
+}
+
+function press(page: Page, name: string): Promise<void> {
+  return page.getByRole('button', { name, exact: true }).click();
+}
+
+test('the check finds text that is small, cut off or covered', options, async (t) => {
+  const page = await open(t, 'about:blank');
+  await page.setContent(`<p style="font-size: 11px">small</p>
+    <p style="width: 20px; overflow: hidden">unbreakable</p>
+    <p>below</p><p style="margin-top: -32px">above</p>`);
+  assert.deepEqual(await illegibleTexts(page), [
+    '"small" has 11.0 px',
+    '"unbreakable" is cut off',
+    '"below" overlaps "above"',
+  ]);
+});
+
+for (const name of Object.keys(lessons)) {
+  test(`each step of ${name} can be read`, options, async (t) => {
+    const page = await openDocument(t, `#lesson=${name}`);
+    const faults = [];
+    for (let place = await nextRest(page, ''); ; place = await nextRest(page, place)) {
+      faults.push(...(await faultsOnAllScreens(page, place)));
+      if (place.endsWith('ended')) break;
+      if (await page.locator('.choice:enabled').count()) await page.keyboard.press('1');
+      await page.locator('.lesson .go').click();
+    }
+    assert.deepEqual(faults, []);
+  });
+}
+
+test('the dashboard and its dialogs can be read', options, async (t) => {
+  const page = await openDocument(t, '#world');
+  await press(page, 'Stop time');
+  const faults = await faultsOnAllScreens(page, 'dashboard');
+  await press(page, 'Write once');
+  await press(page, 'More');
+  faults.push(...(await faultsOnAllScreens(page, 'details')));
+  const openers = ['Keys', 'Copy link', 'Legend', /^AppendEntries from/];
+  for (const name of openers) {
+    await page.getByRole('button', { name, exact: true }).first().click();
+    await page.locator('dialog[open], .legend, .message-card').waitFor();
+    faults.push(...(await faultsOnAllScreens(page, String(name))));
+    await page.keyboard.press('Escape');
+  }
+  assert.deepEqual(faults, []);
+});
+
+test('the invitation can be read, with its link and its remedy', options, async (t) => {
+  const cluster = Object.assign(new FakeCluster(), { untilChange: () => pause(20) });
+  const desk = endWithTest(t, new LessonDesk({ lessons: [quiz], cluster, pace: null }));
+  const backend = Object.assign(new FakeSource(), { lessons: desk });
+  const server = await endWithTest(t, WebServer.start({ backend, host: '127.0.0.1', port: 0 }));
+  desk.take({ type: 'begin', name: 'quiz' });
+  const page = await open(t, server.address.presenter);
+  await press(page, 'Invite');
+  await page.getByRole('dialog').getByText('--web-host').waitFor();
+  assert.deepEqual(await faultsOnAllScreens(page, 'invitation'), []);
+});
+
+test('a challenge can be read, and a phone shows the moves of all nodes', options, async (t) => {
+  const page = await openDocument(t, '#challenge=vote-restriction', challengesDocument());
+  await page.getByRole('button', { name: 'Write', disabled: false }).click();
+  assert.deepEqual(await faultsOnAllScreens(page, 'challenge'), []);
+  await page.setViewportSize(phone);
+  await untilFitted(page);
+  assert.deepEqual(await outOfSight(page, '.node-moves button, .stage .node-id'), []);
+});

@@ -1,0 +1,58 @@
+/** Finds the text on a page that cannot be read: too small, cut off, or under other text. */
+
+import type { Page } from 'playwright-core';
+
+/** No text of the page is smaller than this, in CSS pixels. */
+const fontPixelsMin = 12;
+
+/** Lists that are meant to be scrolled. Whatever else hides a part of its text has cut it off. */
+const scrolling =
+  '.panel-body, .details, .help, .taken, .message-moves, .lab-steps ol, .waiting-list ol';
+
+/** Runs in the browser, whose types the tests do not have. A dialog or a card hides what is behind it. */
+const findFaults = `(pixelsMin, scrolling) => {
+  const root = document.querySelector('dialog[open], .message-card') ?? document.body;
+  const faults = [];
+  const lines = [];
+  const isUnseen = (element) =>
+    !element.checkVisibility({ visibilityProperty: true, opacityProperty: true }) ||
+    element.closest('select, .traveller, .travelling');
+  const ancestorsOf = (element) => (element ? [element, ...ancestorsOf(element.parentElement)] : []);
+  const walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
+  while (walker.nextNode()) {
+    const node = walker.currentNode;
+    const text = node.data.trim();
+    if (text === '' || isUnseen(node.parentElement)) continue;
+    const around = ancestorsOf(node.parentElement).map((element) => [element, getComputedStyle(element)]);
+    if (around.some(([, style]) => style.clipPath === 'inset(50%)')) continue;
+    const pixels = parseFloat(around[0][1].fontSize);
+    if (pixels < pixelsMin - 0.05) faults.push(\`"\${text}" has \${pixels.toFixed(1)} px\`);
+    const range = document.createRange();
+    range.selectNodeContents(node);
+    for (const { left, right, top, bottom, height } of range.getClientRects()) {
+      // A line's box has room above and below its letters.
+      const line = { text, node, left, right, top: top + height / 5, bottom: bottom - height / 5 };
+      const leaves = (box) =>
+        line.left < box.left - 1 || line.right > box.right + 1 || line.top < box.top - 1 || line.bottom > box.bottom + 1;
+      const clipping = around.find(
+        ([element, style]) => style.overflow !== 'visible' && leaves(element.getBoundingClientRect()),
+      )?.[0];
+      const isSideways = clipping && clipping.scrollWidth > clipping.clientWidth + 1;
+      if (clipping?.matches(scrolling) && !isSideways) continue;
+      if (clipping || left < 0 || right > innerWidth) faults.push(\`"\${text}" is cut off\`);
+      else lines.push(line);
+    }
+  }
+  for (const [at, one] of lines.entries()) {
+    for (const other of lines.slice(at + 1)) {
+      const width = Math.min(one.right, other.right) - Math.max(one.left, other.left);
+      const height = Math.min(one.bottom, other.bottom) - Math.max(one.top, other.top);
+      if (one.node !== other.node && width > 1 && height > 1) faults.push(\`"\${one.text}" overlaps "\${other.text}"\`);
+    }
+  }
+  return [...new Set(faults)];
+}`;
+
+export function illegibleTexts(page: Page): Promise<string[]> {
+  return page.evaluate(`(${findFaults})(${fontPixelsMin}, ${JSON.stringify(scrolling)})`);
+}

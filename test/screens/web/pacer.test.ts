@@ -1,0 +1,242 @@
+/** The picture follows the cluster in the real order of events, and never shows what has not happened. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { Prng } from '../../../src/core/base/index.js';
+import {
+  type ClusterView,
+  type Intent,
+  leaderOf,
+  parseVerbLine,
+} from '../../../src/core/control/index.js';
+import { createWorld, type World } from '../../../src/engines/world/index.js';
+import { messageWords, reportedTerm } from '../../../src/screens/picture/index.js';
+import { Pacer } from '../../../src/screens/web/page/motion/pacer.js';
+import type { Transition } from '../../../src/screens/web/page/motion/transition.js';
+
+const frameMs = 40;
+const everything = { client: true, messages: true, logs: true };
+
+/** A simulated cluster that n1 leads, and the picture of it. */
+class Watched {
+  readonly world: World;
+  readonly #pacer: Pacer;
+  #nowMs = 0;
+  #transition: Transition | null = null;
+  shown: ClusterView;
+
+  constructor(nodes = 3, seed = 2) {
+    this.world = createWorld({ nodes, seed });
+    this.world.act({ type: 'timeout', target: 'n1' });
+    this.world.advance(1000);
+    this.shown = this.world.view;
+    this.#pacer = new Pacer(this.shown);
+  }
+
+  /** Lets real time pass, and returns what moved meanwhile, each with the logs that were drawn during it. */
+  watch(ms: number, onFrame = () => {}): string[] {
+    const movements = [];
+    for (const endMs = this.#nowMs + ms; this.#nowMs < endMs; this.#nowMs += frameMs) {
+      if (this.world.view.speed > 0) this.world.advance(frameMs);
+      const { view, transition } = this.#pacer.at(this.world.view, this.#nowMs, everything);
+      const moving = transition && transition !== this.#transition ? movingIn(transition) : '';
+      if (moving !== '') movements.push(`${moving}: ${logsOf(view)}`);
+      [this.shown, this.#transition] = [view, transition];
+      onFrame();
+    }
+    return movements;
+  }
+}
+
+function movingIn({ request, entry, messages = [] }: Transition): string {
+  return [
+    ...(request ? [request.reply || request.command] : []),
+    ...(entry ? [`${entry.node} appends ${entry.index}`] : []),
+    ...new Set(messages.map(({ note }) => messageWords(note).label)),
+  ].join(', ');
+}
+
+/** Writes each log as its terms, with those in brackets that the node does not know to be committed. */
+function logsOf({ nodes }: ClusterView): string {
+  const logs = nodes.map(({ report }) =>
+    Array.from({ length: report?.lastLogIndex ?? 0 }, (_, at) => {
+      const term = reportedTerm(report, at + 1);
+      return at < (report?.commitIndex ?? 0) ? term : `(${term})`;
+    }).join(''),
+  );
+  return logs.join(' ');
+}
+
+for (const factor of [1, 0.1]) {
+  test(`at speed ${factor}, a write goes to the leader, to the followers, and back once committed`, () => {
+    const watched = new Watched();
+    watched.world.act({ type: 'speed', factor });
+    watched.world.request('n1', 'SET x 8');
+    assert.deepEqual(watched.watch(5000), [
+      'SET x 8: 1 1 1',
+      'n1 appends 2: 1 1 1',
+      'AppendEntries #2: 1(1) 1 1',
+      'ack: 1(1) 1(1) 1(1)',
+      'OK, heartbeat: 11 1(1) 1(1)',
+    ]);
+    assert.equal(watched.shown, watched.world.view);
+  });
+}
+
+test('a kill is shown immediately, and the new leader only after its votes', () => {
+  const watched = new Watched();
+  watched.world.act({ type: 'kill', target: 'n1' });
+  watched.watch(frameMs);
+  assert.equal(watched.shown.nodes[0]?.state, 'dead');
+  const movements = watched.watch(6000);
+  const winner = leaderOf(watched.world.view)?.id;
+  assert.deepEqual(
+    movements.map((one) => one.split(':')[0]),
+    ['RequestVote', 'vote yes', `${winner} appends 2`, 'AppendEntries #2', 'ack', 'heartbeat'],
+  );
+  assert.equal(watched.shown, watched.world.view);
+});
+
+test('an entry that a follower loses leaves before the entries of the leader land', () => {
+  const watched = new Watched();
+  watched.world.act({ type: 'isolate', target: 'n1' });
+  watched.world.request('n1', 'SET lost yes');
+  watched.watch(8000);
+  assert.equal(logsOf(watched.shown), '1(1) 12 12');
+  watched.world.act({ type: 'heal' });
+  // The message arrives, the old entry leaves, and the new one lands.
+  assert.deepEqual(watched.watch(4000).slice(0, 2), [
+    'AppendEntries #2: 1(1) 12 12',
+    'AppendEntries #2: 1 12 12',
+  ]);
+  assert.equal(logsOf(watched.shown), '12 12 12');
+});
+
+test('of a stream of writes, one at a time is followed to its end', () => {
+  const watched = new Watched();
+  let count = 0;
+  const movements = watched.watch(14_000, () => watched.world.request('n1', `SET n ${++count}`));
+  const steps = movements.map((one) => one.replace(/:.*/, '').replace(/ #?\d+$/, ''));
+  const round = ['SET n', 'n1 appends', 'AppendEntries', 'ack', 'OK, heartbeat'];
+  assert.deepEqual(steps.slice(5, 15), [...round, ...round]);
+});
+
+test('stopping time shows the cluster as it is, and a delivered message lands before its entry does', () => {
+  const watched = new Watched();
+  watched.world.request('n1', 'SET x 8');
+  watched.watch(5 * frameMs);
+  watched.world.act({ type: 'speed', factor: 0 });
+  watched.watch(frameMs);
+  assert.equal(watched.shown, watched.world.view);
+  watched.world.request('n1', 'SET x 9');
+  watched.watch(2000);
+  const waiting = watched.world.view.held.find(
+    (event) =>
+      event.type === 'message' && event.message.to === 'n2' && event.message.fields?.entryCount,
+  );
+  assert.ok(waiting?.type === 'message');
+  watched.world.act({ type: 'run', event: String(waiting.number) });
+  assert.deepEqual(watched.watch(2000), ['AppendEntries #3: 11(1) 11 11']);
+  assert.equal(logsOf(watched.shown), '11(1) 11(1) 11');
+});
+
+test('of several commands, the last write is followed first, and a later read after it', () => {
+  const watched = new Watched();
+  for (const command of ['SET a 1', 'SET b 2', 'GET b']) watched.world.request('n1', command);
+  watched.world.advance(200);
+  assert.deepEqual(watched.watch(8000), [
+    'SET b 2: 11 11 11',
+    'n1 appends 3: 11 11 11',
+    'AppendEntries #3: 11(1) 11 11',
+    'ack: 11(1) 11(1) 11(1)',
+    'OK, heartbeat: 111 11(1) 11(1)',
+    'GET b: 111 111 111',
+    '"2": 111 111 111',
+  ]);
+});
+
+test('a fault ends the replay of an earlier write, which would seem to happen after it', () => {
+  const watched = new Watched();
+  watched.world.request('n1', 'SET x 8');
+  watched.watch(8 * frameMs);
+  watched.world.act({ type: 'isolate', target: 'n1' });
+  watched.watch(frameMs);
+  assert.equal(logsOf(watched.shown), '11 11 11');
+});
+
+test('a follower whose replies are lost is not seen to confirm an entry', () => {
+  const watched = new Watched();
+  watched.world.act(parseVerbLine('link n3 n1 --one-way --drop 100%'));
+  watched.watch(frameMs);
+  watched.world.request('n1', 'SET x 8');
+  watched.watch(5000, () => {
+    const peer = leaderOf(watched.shown)?.report?.peers.find(({ id }) => id === 'n3');
+    assert.equal(peer?.matchIndex, 1);
+  });
+});
+
+test('the picture catches up with a cluster that has gained a node', () => {
+  const watched = new Watched();
+  watched.world.act({ type: 'add', learner: false });
+  assert.ok(watched.watch(12_000).length < 12);
+  assert.equal(watched.shown, watched.world.view);
+});
+
+const faults: readonly Intent[] = [
+  { type: 'add', learner: false },
+  { type: 'remove', target: 'n4' },
+  { type: 'transfer', target: 'n2' },
+  { type: 'kill', target: 'leader' },
+  { type: 'isolate', target: 'leader' },
+  { type: 'pause', target: 'n2' },
+  { type: 'timeout', target: 'n3' },
+  { type: 'snapshot', target: 'leader' },
+  { type: 'resume', target: 'all' },
+  { type: 'restart', target: 'all' },
+  { type: 'heal' },
+];
+
+function attempt(work: () => unknown): void {
+  try {
+    work();
+  } catch {
+    // A fault that needs a leader is refused while there is none.
+  }
+}
+
+/** Records the term of each committed entry, or null if only a snapshot has it. */
+function noteCommits(committed: Map<number, number | null>, { nodes }: ClusterView): void {
+  for (const { report } of nodes)
+    for (let index = report?.commitIndex ?? 0; index > 0 && !committed.has(index); index--)
+      committed.set(index, reportedTerm(report, index));
+}
+
+function assertCommitted(committed: Map<number, number | null>, shown: ClusterView, seed: number) {
+  for (const { id, report } of shown.nodes) {
+    if (!report?.commitIndex) continue;
+    const [drawn, real] = [
+      reportedTerm(report, report.commitIndex),
+      committed.get(report.commitIndex),
+    ];
+    assert.ok(real !== undefined && (!drawn || !real || drawn === real), `seed ${seed}: ${id}`);
+  }
+}
+
+test('under random faults, nothing is drawn as committed before it is, and the picture catches up', () => {
+  for (let seed = 1; seed <= 3; seed++) {
+    const [watched, prng] = [new Watched(5, seed), new Prng(seed)];
+    const { world } = watched;
+    const committed = new Map<number, number | null>();
+    watched.watch(12_000, () => {
+      noteCommits(committed, world.view);
+      assertCommitted(committed, watched.shown, seed);
+      if (prng.below(5) === 0) attempt(() => world.request('leader', 'INCR n'));
+      if (prng.below(30) === 0)
+        attempt(() => world.act(faults[prng.below(faults.length)] as Intent));
+    });
+    for (const repair of faults.slice(-3)) attempt(() => world.act(repair));
+    watched.watch(3000);
+    for (let second = 0; second < 20 && watched.shown !== world.view; second++) watched.watch(1000);
+    assert.ok(watched.shown === world.view, `seed ${seed}`);
+  }
+});
