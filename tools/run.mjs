@@ -65,7 +65,7 @@ const tools = {
     steps: [...build, 'dist/test/product/windows/run-windows.js --native'],
   },
   pictures: {
-    purpose: 'retake the pictures of the terminal UI; needs tmux and Chromium',
+    purpose: 'retake the pictures of the terminal UI and the page; needs tmux and Chromium',
     steps: [
       ...buildWithTestPackages,
       'tools/install.mjs tools/pictures',

@@ -1,15 +1,18 @@
-/** Retakes the pictures of the terminal UI in docs/images: `npm run tool -- pictures [terminal.gif ...]`. */
+/** Retakes the pictures in docs/images: `npm run tool -- pictures [terminal.gif ...]`. */
 
 import { writeFileSync } from 'node:fs';
 import { type Ending, Endings } from '../../test/helpers/resources.js';
 import { missing } from '../../test/helpers/tools.js';
+import { takePagePicture } from './page-camera.js';
+import { type PageScene, pageScenes } from './page-scenes.js';
 import { Recorder, type Scene } from './recorder.js';
 import { render } from './render.js';
-import { scenes } from './scenes.js';
+import { scenes as terminalScenes } from './scenes.js';
 
 const pictureBytesMax = 1_000_000;
+const scenes = [...terminalScenes, ...pageScenes];
 
-function sceneOf(name: string): Scene {
+function sceneOf(name: string): Scene | PageScene {
   const scene = scenes.find(({ file }) => file === name);
   if (scene) return scene;
   const known = scenes.map(({ file }) => file).join(', ');
@@ -25,9 +28,14 @@ async function withCleanup<T>(work: (t: Ending) => Promise<T>): Promise<T> {
   }
 }
 
-async function retake(scene: Scene): Promise<void> {
+async function take(scene: Scene | PageScene): Promise<Buffer> {
+  if ('fragment' in scene) return withCleanup((t) => takePagePicture(t, scene));
   const frames = await withCleanup((t) => Recorder.record(t, scene));
-  const picture = await withCleanup((t) => render(t, scene, frames));
+  return withCleanup((t) => render(t, scene, frames));
+}
+
+async function retake(scene: Scene | PageScene): Promise<void> {
+  const picture = await take(scene);
   const file = `docs/images/${scene.file}`;
   if (picture.length > pictureBytesMax) {
     throw new Error(

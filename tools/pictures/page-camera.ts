@@ -1,0 +1,61 @@
+/** Takes a picture of the browser page in Chromium, or films it, and has sharp encode the result. */
+
+import { setTimeout as pause } from 'node:timers/promises';
+import sharp from 'sharp';
+import { challengesDocument } from '../../src/lab/page/index.js';
+import { readWorldLessonTexts } from '../../src/programs/cli/cluster/lesson/lesson-files.js';
+import { DocumentServer, pageDocument } from '../../src/screens/web/index.js';
+import { type Ending, endWithTest } from '../../test/helpers/resources.js';
+import { newPage, openBrowser, type Page } from '../../test/screens/web/browser.js';
+import type { PageScene } from './page-scenes.js';
+
+const sizes = {
+  picture: { width: 1280, height: 720 },
+  film: { width: 1100, height: 640 },
+} as const;
+const frameMs = 70;
+/** Long enough for all movements to end. */
+const settleMs = 2500;
+
+export async function takePagePicture(t: Ending, scene: PageScene): Promise<Buffer> {
+  const { file, fragment, prepare, play } = scene;
+  const isFilm = file.endsWith('.gif');
+  const isChallenge = fragment.startsWith('#challenge');
+  const document = isChallenge ? challengesDocument() : pageDocument(readWorldLessonTexts());
+  const { address } = await endWithTest(t, DocumentServer.start({ document, fragment, port: 0 }));
+  const page = await newPage(await openBrowser(t));
+  await page.setViewportSize(sizes[isFilm ? 'film' : 'picture']);
+  await page.goto(address);
+  await prepare?.(page);
+  await pause(settleMs);
+  if (isFilm) return film(page, async () => play?.(page));
+  await play?.(page);
+  await page.mouse.move(0, 0);
+  await pause(settleMs);
+  return sharp(await page.screenshot())
+    .png({ palette: true, dither: 0 })
+    .toBuffer();
+}
+
+/** A screenshot takes longer than a frame lasts, so Chromium sends what it paints instead. */
+async function film(page: Page, play: () => Promise<void>): Promise<Buffer> {
+  const session = await page.context().newCDPSession(page);
+  const painted: { readonly atMs: number; readonly data: string }[] = [];
+  session.on('Page.screencastFrame', ({ data, metadata, sessionId }) => {
+    painted.push({ atMs: 1000 * (metadata.timestamp ?? 0), data });
+    session.send('Page.screencastFrameAck', { sessionId }).catch(() => {});
+  });
+  await session.send('Page.startScreencast', { format: 'png' });
+  await play();
+  await session.send('Page.stopScreencast');
+  await page.close();
+  const startMs = painted[0]?.atMs ?? 0;
+  const length = Math.floor(((painted.at(-1)?.atMs ?? 0) - startMs) / frameMs);
+  const images = Array.from({ length }, (_, at) => {
+    const frame = painted.findLast(({ atMs }) => atMs <= startMs + at * frameMs);
+    return Buffer.from(frame?.data ?? '', 'base64');
+  });
+  return sharp(images, { join: { animated: true }, limitInputPixels: false })
+    .gif({ delay: images.map(() => frameMs), loop: 0, dither: 0, interFrameMaxError: 8 })
+    .toBuffer();
+}
