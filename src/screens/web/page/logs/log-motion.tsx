@@ -14,7 +14,7 @@ import { Traveller, translation } from '../motion/traveller.js';
 import { boxInPicture, useFlip } from '../motion/use-flip.js';
 import { prefersReducedMotion } from '../motion/use-paced-view.js';
 import { carriedCells } from '../stage/carried-cells.js';
-import { type Box, detour } from '../stage/geometry.js';
+import type { Box } from '../stage/geometry.js';
 import { MessageMark } from '../stage/message-mark.js';
 import type { PixelSize } from '../stage/stage-layout.js';
 import { commandLines } from './command-lines.js';
@@ -81,36 +81,21 @@ function keyOf({ messages, entry, only }: Transition): string {
 function Travellers(props: LogMotionProps & { readonly transition: Transition }): ReactNode {
   const { layout, transition } = props;
   const { messages = [], entry, durationMs, only } = transition;
-  const slot = (picture: Element, node: string, index: number) => {
-    const column = layout.grid.columns.find((one) => isInRange(index, one));
-    return boxesOf(picture, `[data-slot="${node} ${column?.from}"]`);
-  };
   const isSmall = layout.kind === 'small';
   return (
     <>
-      {entry && (
-        <Traveller
-          durationMs={durationMs}
-          way={(picture) =>
-            wayToLog(picture, entry.node, slot(picture, entry.node, entry.index), isSmall)
-          }
-        >
-          <LogCell
-            term={entry.term}
-            state="uncommitted"
-            command={commandLines(slideCommand(entry.command), layout, false)}
-          />
-        </Traveller>
-      )}
+      {entry && <NewEntry {...{ entry, layout, durationMs }} />}
       {messages.flatMap(({ note }, at) => {
         const cells =
           note.isLost || only === 'network' ? [] : carriedCells(note, travellingCellsMax);
         const travelling = cells.map(({ index, term, isCommitted }) => (
           <Traveller
             key={`${String(at)} ${index}`}
-            isCopy
+            growth="onLanding"
             durationMs={durationMs}
-            way={(picture) => [note.from, note.to].flatMap((node) => slot(picture, node, index))}
+            way={(picture) =>
+              [note.from, note.to].flatMap((node) => slotOf(picture, layout, node, index))
+            }
           >
             <LogCell term={term} state={isCommitted ? 'committed' : 'uncommitted'} />
           </Traveller>
@@ -135,12 +120,35 @@ export function boxesOf(picture: Element, selector: string): Box[] {
   return [...picture.querySelectorAll<HTMLElement>(selector)].map(boxInPicture);
 }
 
-/** A new entry goes around the other nodes, because it would otherwise seem to be sent to them. */
-function wayToLog(picture: Element, node: string, [to]: readonly Box[], isSmall: boolean) {
-  const [from] = boxesOf(picture, `[data-${isSmall ? 'node' : 'row'}="${node}"]`);
-  if (!from || !to) return [];
-  const others = isSmall ? boxesOf(picture, `[data-node]:not([data-node="${node}"])`) : [];
-  return [from, ...detour({ from, to }, others, to.height / 2), to];
+function slotOf(picture: Element, { grid }: LogLayout, node: string, index: number): Box[] {
+  const column = grid.columns.find((one) => isInRange(index, one));
+  return boxesOf(picture, `[data-slot="${node} ${column?.from}"]`);
+}
+
+interface NewEntryProps {
+  readonly entry: NonNullable<Transition['entry']>;
+  readonly layout: LogLayout;
+  readonly durationMs: number;
+}
+
+/** A new entry grows in the leader's row, and on the leader too. Flying from there, it would look like a message. */
+function NewEntry({ entry, layout, durationMs }: NewEntryProps): ReactNode {
+  const inRow = (picture: Element) => slotOf(picture, layout, entry.node, entry.index);
+  const onNode = (picture: Element) =>
+    boxesOf(picture, `[data-node="${entry.node}"]`).flatMap(({ x, y }) =>
+      inRow(picture).map((slot) => ({ ...slot, x, y })),
+    );
+  const command = commandLines(slideCommand(entry.command), layout, false);
+  return (layout.kind === 'small' ? [inRow, onNode] : [inRow]).map((place, at) => (
+    <Traveller
+      key={String(at)}
+      growth="fromNothing"
+      durationMs={durationMs}
+      way={(picture) => place(picture).flatMap((box) => [box, box])}
+    >
+      <LogCell term={entry.term} state="uncommitted" command={command} />
+    </Traveller>
+  ));
 }
 
 /** Messages without entries travel beside the logs, along the arrows between the rows. */

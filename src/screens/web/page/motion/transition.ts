@@ -9,7 +9,7 @@ import type { ShownRequest } from '../stage/client-lines.js';
 /** How long each kind of movement takes on the screen. */
 export const durationsMs = {
   request: 450,
-  append: 380,
+  append: 450,
   entries: 600,
   message: 500,
   reply: 500,

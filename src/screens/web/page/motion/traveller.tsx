@@ -3,16 +3,25 @@
 import { type ReactNode, useLayoutEffect, useRef } from 'react';
 import { distance, type Point } from '../stage/geometry.js';
 
+/** How a traveller's size changes. A copy is faint as it leaves its original, and small until it lands, to hide less. */
+const growths = {
+  onLanding: {
+    scale: ['0.5', '0.5', '0.5', '0.5', '1'],
+    opacity: [0, 0, 1, 1, 1],
+    offset: [0, 0.2, 0.35, 0.75, 1],
+  },
+  fromNothing: { scale: ['0', '1.3', '1'], offset: [0, 0.55, 1] },
+};
+
 interface TravellerProps {
   /** Returns the points to pass. It is called once the picture is laid out, so it may measure it. */
   readonly way: (picture: Element) => readonly (Point & { width?: number; height?: number })[];
   readonly durationMs: number;
-  /** True for one of several copies. It stays small until it lands, so that it hides less of what it passes. */
-  readonly isCopy?: boolean;
+  readonly growth?: keyof typeof growths;
   readonly children: ReactNode;
 }
 
-export function Traveller({ way, durationMs, isCopy, children }: TravellerProps): ReactNode {
+export function Traveller({ way, durationMs, growth, children }: TravellerProps): ReactNode {
   const ref = useRef<HTMLDivElement>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: each journey has a traveller of its own.
   useLayoutEffect(() => {
@@ -30,11 +39,7 @@ export function Traveller({ way, durationMs, isCopy, children }: TravellerProps)
       offset: at === 0 ? 0 : lengthTo(at) / lengthTo(legs.length) || 1,
       visibility: 'visible',
     }));
-    if (isCopy)
-      ref.current.firstElementChild?.animate(
-        { scale: ['0.5', '0.5', '1'], offset: [0, 0.75, 1] },
-        durationMs,
-      );
+    if (growth) ref.current.firstElementChild?.animate(growths[growth], durationMs);
     ref.current.animate(frames, { duration: durationMs, easing: 'ease-in-out', fill: 'forwards' });
   }, []);
   return (

@@ -117,15 +117,3 @@ export function movedInto(box: Box, room: Box): Box {
     y: bound(box.y, room.y, room.height - box.height),
   };
 }
-
-/** The bends to try, as offsets from the middle of a line in fractions of its length. */
-const bends = [0, 0.1, 0.2, 0.3, 0.4].flatMap((bend) => [bend, -bend]);
-
-/** Returns the point by which a way gets past all `obstacles` with some `clearance`, or none if it needs or has none. */
-export function detour(line: Segment, obstacles: readonly Box[], clearance: number): Point[] {
-  const isClear = (leg: Segment) => obstacles.every((box) => !sharesIn(leg, grown(box, clearance)));
-  return bends
-    .map((bend) => pointOn(shifted(line, bend * distance(line.from, line.to)), 0.5))
-    .filter((by) => by.y > 0 && isClear({ ...line, to: by }) && isClear({ ...line, from: by }))
-    .slice(0, 1);
-}
