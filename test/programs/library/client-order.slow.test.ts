@@ -79,7 +79,7 @@ const plans = fc.sample(
   2 * followerModes.length,
 );
 
-/** Sends without waiting for answers until `fault` is over. Returns the numbers that were acknowledged. */
+/** Sends without waiting for answers until `fault` is over. Returns each acknowledged number, with its read. */
 async function sendDuring(
   client: Redis,
   sends: (typeof plans)[0]['sends'],
@@ -92,18 +92,17 @@ async function sendDuring(
   const results = [];
   for (let n = 0; !isOver; n += 1) {
     const [[name, form], pauseMs] = sends.next().value;
-    const check = (values: unknown[]) =>
-      Number(values.at(-1)) === n ? n : `${name} ${n} read ${values.at(-1)}`;
-    results.push(form(client, n).then(check, ({ message }: Error) => message));
+    const describe = (values: unknown[]) => ({ form: name, n, read: Number(values.at(-1)) });
+    results.push(form(client, n).then(describe, ({ message }: Error) => message));
     if (pauseMs > 0) await sleep(pauseMs);
   }
   await ended;
-  const known = (await Promise.all(results)).filter((result) => !/^UNCERTAIN/.test(result));
+  const settled = await Promise.all(results);
   assert.deepEqual(
-    known.filter((result) => typeof result === 'string'),
+    settled.filter((result) => typeof result === 'string' && !/^UNCERTAIN/.test(result)),
     [],
   );
-  return known;
+  return settled.filter((result) => typeof result !== 'string');
 }
 
 for (const [at, { order, sends }] of plans.entries()) {
@@ -130,10 +129,15 @@ for (const [at, { order, sends }] of plans.entries()) {
       const firsts = /kill|pause|stop/.test(name) ? [...new Set(log)] : log;
       const lasts = [...new Set(log.toReversed())].reverse();
       const sorted = lasts.toSorted((a, b) => a - b);
-      const lost = acknowledged.filter((n) => !log.includes(n));
+      const lost = acknowledged.filter(({ n }) => !log.includes(n));
+      // A read whose reply was lost is sent again too, and then sees the first copy of a later write that is repeated.
+      const isRepeated = (n: number) => log.indexOf(n) !== log.lastIndexOf(n);
+      const misread = acknowledged.filter(
+        ({ n, read }) => read !== n && !(read > n && isRepeated(read)),
+      );
       assert.deepEqual(
-        { name, firsts, lasts, lost },
-        { name, firsts: sorted, lasts: sorted, lost: [] },
+        { name, firsts, lasts, lost, misread },
+        { name, firsts: sorted, lasts: sorted, lost: [], misread: [] },
       );
       await client.multi().del('log').publish('news', name).exec();
       await until(async () => heard.has(name));
