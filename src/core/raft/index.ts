@@ -15,6 +15,7 @@ export type { RaftEvent } from './events.js';
 export type { AdminCommand, AdminOutcome, AdminRefusal } from './extensions/admin-command.js';
 export type { MembershipChange, MembershipRefusal } from './extensions/membership.js';
 export { votersAfter } from './extensions/membership.js';
+export { hasLease, leaseShare } from './extensions/read-index.js';
 export { diskWaitIntervalMs, hasSlowDisk } from './extensions/slow-disk.js';
 export { bestTransferTarget } from './extensions/transfer.js';
 export { MemoryDisk, newMemoryDisk } from './memory/memory-disk.js';

@@ -1,9 +1,9 @@
 /** Samples a node's client requests and stored keys for display. */
 
-import type { ByteString } from '../base/index.js';
-import type { ClientSide, StoreSample } from '../control/index.js';
+import { type ByteString, printable } from '../base/index.js';
+import { type ClientSide, forwardedSessionPrefix, type StoreSample } from '../control/index.js';
 import type { Replica } from '../replica/index.js';
-import { ClientRequests } from './client-requests.js';
+import { ClientRequests, describeEnd } from './client-requests.js';
 import { shownPairOf } from './find-keys.js';
 import { entriesBetween, hiddenText, keysOfEntry } from './log-lines.js';
 
@@ -12,6 +12,7 @@ const sampledKeysMax = 8;
 const recentEntriesMax = 16;
 /** A store with more keys than this is not scanned; only keys from recent entries are shown. */
 const scannedKeysMax = 256;
+const sampledSessionsMax = 4;
 const charsMax = { key: 32, value: 32 } as const;
 
 export class ClientNews {
@@ -38,7 +39,8 @@ export class ClientNews {
   /** Returns a few keys and values, at a cost that does not grow with the store. Null if it is unchanged. */
   #sampleStore({ raftState: raft, machine: { store } }: Replica): StoreSample | null {
     const { size: count, digest } = store;
-    const state = `${count} ${digest}`;
+    const sessions = this.#sampleSessions();
+    const state = `${count} ${digest} ${JSON.stringify(sessions)}`;
     if (state === this.#lastState) return null;
     this.#lastState = state;
     const { lastApplied } = raft;
@@ -50,6 +52,19 @@ export class ClientNews {
     return {
       pairs: this.#hideValues ? pairs.map(({ key }) => ({ key, value: hiddenText })) : pairs,
       count,
+      ...(sessions.length > 0 && { sessions }),
     };
+  }
+
+  #sampleSessions(): NonNullable<StoreSample['sessions']> {
+    const { sessions } = this.#replica.machine;
+    if (this.#hideValues || sessions.size > sampledSessionsMax) return [];
+    return [...sessions.values()]
+      .filter(({ id }) => !id.startsWith(forwardedSessionPrefix))
+      .map(({ id, serial, reply }) => ({
+        id: printable(id, charsMax.key),
+        serial,
+        reply: describeEnd(reply, false)[1],
+      }));
   }
 }

@@ -5,7 +5,6 @@
 
 import { printable, unreachable } from '../base/index.js';
 import type { RequestNote, RequestSample } from '../control/index.js';
-import type { Command } from '../kv/index.js';
 import type { Outcome, Request } from '../replica/index.js';
 import { describeRequest, hiddenText, keysAmong } from './log-lines.js';
 
@@ -21,8 +20,7 @@ const replyCharsMax = 40;
 /** How a request ended on this node: with an outcome, or by being forwarded to the leader. */
 type RequestEnd = Outcome | { readonly type: 'forwarded' };
 
-interface Answered {
-  readonly command: Command;
+interface Answered extends Pick<Request, 'command' | 'session'> {
   readonly number: number;
   readonly order: number;
   readonly end: RequestEnd;
@@ -52,7 +50,8 @@ export class ClientRequests {
     const number = this.#waiting.get(request);
     if (number === undefined) return;
     this.#waiting.delete(request);
-    this.#answered.push({ command: request.command, number, order: this.#takeOrder(), end });
+    const { command, session } = request;
+    this.#answered.push({ command, session, number, order: this.#takeOrder(), end });
     if (this.#answered.length >= 2 * answersKeptMax)
       this.#answered = this.#answered.slice(-answersKeptMax);
     this.#hasChanged = true;
@@ -71,11 +70,14 @@ export class ClientRequests {
       .slice(-notesMax.answered);
     const waiting = [...this.#waiting]
       .slice(-notesMax.waiting)
-      .map(([{ command }, number]) => this.#waitingNote(command, number));
+      .map(([request, number]) => this.#waitingNote(request, number));
     return { notes: [...this.#answeredNotes, ...waiting], waitingCount: this.#waiting.size };
   }
 
-  #waitingNote(command: Command, number: number): RequestNote {
+  #waitingNote(
+    { command, session }: Pick<Request, 'command' | 'session'>,
+    number: number,
+  ): RequestNote {
     const { spec, args } = command;
     const [key = ''] = spec.internalTo ? [] : keysAmong(spec, args.slice(0, 2), args.length);
     return {
@@ -84,19 +86,22 @@ export class ClientRequests {
       command: printable(describeRequest(command, this.#hideValues), commandCharsMax),
       subject: `${spec.name} ${printable(key, commandCharsMax)}`,
       isWrite: spec.kind === 'write',
+      ...(session && { serial: session.serial }),
       state: 'waiting',
       reply: '',
     };
   }
 
-  #answeredNote({ command, number, order, end }: Answered): RequestNote {
+  #answeredNote(answered: Answered): RequestNote {
+    const { command, number, order, end } = answered;
     const isHidden = this.#hideValues || command.spec.internalTo !== undefined;
     const [state, reply] = describeEnd(end, isHidden);
-    return { ...this.#waitingNote(command, number), order, state, reply };
+    return { ...this.#waitingNote(answered, number), order, state, reply };
   }
 }
 
-function describeEnd(end: RequestEnd, isHidden: boolean): [RequestNote['state'], string] {
+/** Returns the state of a request that has ended in this way, and its reply in a few words. */
+export function describeEnd(end: RequestEnd, isHidden: boolean): [RequestNote['state'], string] {
   const shown = (text: string) => (isHidden ? hiddenText : text);
   switch (end.type) {
     case 'forwarded':

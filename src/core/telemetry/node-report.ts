@@ -1,17 +1,18 @@
 /** The state of a node as it is reported to the supervisor and to `/status`. */
 
 import type { ElectionTimer, NodeReport, NodeRow, TermRun } from '../control/index.js';
-import { hasSlowDisk, type RaftState, tallyOf } from '../raft/index.js';
+import { hasLease, hasSlowDisk, leaseShare, type RaftState, tallyOf } from '../raft/index.js';
 import { logTermsOf } from './log-terms.js';
 
 /**
  * Builds a node's status report; `role` is `learner` for a non-voter. `nowMs` is the node's current time, which may be
- * later than `raft.nowMs` because that is updated only once per batch of inputs.
+ * later than `raft.nowMs` because that is updated only once per batch of inputs. `isStopped` is about that time.
  */
 export function toNodeReport(
   raft: Readonly<RaftState>,
   counts: Pick<NodeReport, 'keys' | 'usedBytes' | 'clients' | 'sessions' | 'syncMsP99'>,
   nowMs = raft.nowMs,
+  isStopped = false,
 ): NodeReport {
   const row = toNodeRow(raft, logTermsOf(raft.log));
   const voter = row.role !== 'learner';
@@ -29,7 +30,16 @@ export function toNodeReport(
     electionTimer: voter ? electionTimerOf(raft, nowMs) : null,
     ...counts,
     ...(hasSlowDisk(raft) && { slowDisk: true }),
+    ...(isStopped && raft.options.checkQuorum && { clock: { nowMs, span: leaseSpanOf(raft) } }),
   };
+}
+
+function leaseSpanOf(raft: Readonly<RaftState>) {
+  const { leadership, leaderId, leaderHeardAtMs, options } = raft;
+  const startMs = leadership?.rounds.confirmedStartMs ?? leaderHeardAtMs;
+  const isValid = leadership ? hasLease(raft, startMs) : leaderId && Number.isFinite(startMs);
+  const lengthMs = options.electionTimeoutMsMin * (leadership ? leaseShare : 1);
+  return isValid ? { startMs, endMs: startMs + lengthMs } : null;
 }
 
 /** Summarizes the Raft state for display: role, term, vote, log indexes and the terms of the log entries. */

@@ -55,7 +55,7 @@ export class LifeTelemetry {
     this.#rowWriter.write(this.#replica.raftState);
   }
 
-  report(clients: number): NodeReport {
+  report(clients: number, isStopped = false): NodeReport {
     const { store, sessions } = this.#replica.machine;
     const counts = {
       keys: store.size,
@@ -64,12 +64,12 @@ export class LifeTelemetry {
       sessions: sessions.size,
       syncMsP99: this.syncTimes.p99Ms,
     };
-    return toNodeReport(this.#replica.raftState, counts, this.#nowMs());
+    return toNodeReport(this.#replica.raftState, counts, this.#nowMs(), isStopped);
   }
 
   /** Returns the node's status, or null if it has not changed since the last call. */
-  takeReport(clients: number): NodeReport | null {
-    const report = this.report(clients);
+  takeReport(clients: number, isStopped = false): NodeReport | null {
+    const report = this.report(clients, isStopped);
     const text = JSON.stringify(report);
     if (text === this.#lastReport) return null;
     this.#lastReport = text;

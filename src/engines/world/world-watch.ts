@@ -126,7 +126,7 @@ export class WorldWatch {
     const rows = this.#rows.takeChanges();
     if (rows.length > 0) this.#board.publish({ type: 'rows', rows });
     for (const { id, telemetry, openRequests } of alive) {
-      const report = telemetry?.takeReport(openRequests.size);
+      const report = telemetry?.takeReport(openRequests.size, this.#board.view.speed === 0);
       if (report) this.#board.change(id, { report });
       const clientSide = telemetry?.clientNews.take();
       if (clientSide) this.#board.change(id, clientSide);

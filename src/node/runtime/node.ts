@@ -349,7 +349,10 @@ export class Node {
     const { transport } = assertPresent(this.#network, 'the node has not started');
     const [driver, replica] = [this.#driver, this.#replica];
     const timed = { driver, replica, transport, counts: this.#telemetry.counts };
-    forceEvent(timed, event, (report) => this.#post({ type: 'stepReport', number, report }));
+    forceEvent(timed, event, (report) => {
+      this.#telemetry.stepped();
+      this.#post({ type: 'stepReport', number, report });
+    });
   }
 
   async #answer({ number, question }: Extract<ToNode<MessagePort>, { type: 'question' }>) {
@@ -451,7 +454,8 @@ export class Node {
       sessions: sessions.size,
       syncMsP99: this.#telemetry.syncMsP99,
     };
-    return toNodeReport(raftState, counts, timerReadingMs(raftState, this.#clock));
+    const nowMs = timerReadingMs(raftState, this.#clock);
+    return toNodeReport(raftState, counts, nowMs, this.#clock.isStopped);
   }
 }
 

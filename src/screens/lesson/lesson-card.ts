@@ -172,19 +172,17 @@ function stepBody(
     // Hide Redis replies in discussion steps, whose text already describes what the client gets.
     news: newsIn(since.filter(({ type }) => type !== 'reply' || !step.isDiscussion)),
     actions: [
-      go(goText(step, choosing)),
+      go(goText(step)),
       ...(step.hasHint && !step.isDiscussion ? [requestAction('hint')] : []),
       ...navigationActions,
     ],
   };
 }
 
-function goText(step: LessonEventOf<'step'>, { isOpen, chosen, votes }: Choosing): string {
-  if (isOpen && chosen === null && votes === null) return 'skip the question';
+function goText(step: LessonEventOf<'step'>): string {
+  if (step.choices.length > 0) return 'see what happens';
   if (step.isDiscussion) return step.question === '' ? 'next' : 'show the answer';
-  return step.choices.length > 0 || step.commands.length === 0
-    ? 'see what happens'
-    : 'do it for me';
+  return step.commands.length === 0 ? 'see what happens' : 'do it for me';
 }
 
 function choicesOf(

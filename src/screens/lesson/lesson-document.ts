@@ -3,6 +3,8 @@
  * list items of the form `- key: value`. parse-lesson.ts says what the keys mean.
  */
 
+import { keyResembledBy } from './near-items.js';
+
 /** A mistake in a lesson file. Lines count from 1. */
 export interface Mistake {
   readonly line: number;
@@ -26,6 +28,16 @@ interface LessonDocument {
   readonly head: Section;
   readonly steps: readonly Section[];
   readonly mistakes: readonly Mistake[];
+  /** The lines that look like items, but are not written as such. */
+  readonly warnings: readonly Mistake[];
+}
+
+export interface ItemKeys {
+  readonly all: readonly string[];
+  /** A bullet that begins with one of these, and is no item, is a mistake. */
+  readonly reserved: readonly string[];
+  /** These make an item even without a space after the colon. */
+  readonly mended: readonly string[];
 }
 
 interface OpenSection {
@@ -40,8 +52,8 @@ const heading = /^(#+)\s*(.*)$/s;
 const item = /^[-*]\s+(?:([A-Za-z][A-Za-z ]*):(?:\s+(.*))?|.*)$/s;
 const continuation = /^\s+(\S.*)$/s;
 
-/** Splits a file into sections. `keys` are the valid item keys. Never throws: errors are returned in `mistakes`. */
-export function readLessonDocument(text: string, keys: readonly string[]): LessonDocument {
+/** Splits a file into sections. Never throws: errors are returned in `mistakes`. */
+export function readLessonDocument(text: string, keys: ItemKeys): LessonDocument {
   const reader = new DocumentReader(keys);
   for (const [at, line] of withoutComments(text).split(/\r?\n/).entries()) {
     // Normalize whitespace: text copied from a web page has no-break spaces, and some editors keep tabs.
@@ -61,9 +73,10 @@ function withoutComments(text: string): string {
 class DocumentReader {
   readonly #sections: OpenSection[] = [];
   readonly #mistakes: Mistake[] = [];
-  readonly #keys: readonly string[];
+  readonly #warnings: Mistake[] = [];
+  readonly #keys: ItemKeys;
 
-  constructor(keys: readonly string[]) {
+  constructor(keys: ItemKeys) {
     this.#keys = keys;
   }
 
@@ -75,12 +88,17 @@ class DocumentReader {
     }
     const [, marks, title = ''] = heading.exec(text) ?? [];
     if (marks !== undefined) this.#open(marks.length, title.trim(), line);
-    else this.#add(text, line);
+    else this.#add(this.#mended(text, line), line);
   }
 
   end(): LessonDocument {
     const [head = { title: '', line: 1, text: [], items: [] }, ...steps] = this.#sections;
-    return { head: closed(head), steps: steps.map(closed), mistakes: this.#mistakes };
+    return {
+      head: closed(head),
+      steps: steps.map(closed),
+      mistakes: this.#mistakes,
+      warnings: this.#warnings,
+    };
   }
 
   #open(level: number, title: string, line: number): void {
@@ -108,16 +126,32 @@ class DocumentReader {
       const [, key, value = ''] = words;
       if (key === undefined) this.#addMistake(line, 'write an item as: - key: value');
       else section.items.push({ key: key.trim().toLowerCase(), lines: [value.trim()], line });
-    } else if (last && more !== undefined) last.lines.push(more);
+    } else if (last && more !== undefined) last.lines.push(this.#asText(more, line));
     else if (last) {
       this.#addMistake(line, 'text comes before the items; indent the second line of an item');
-    } else section.text.push(text.trim());
+    } else section.text.push(this.#asText(text.trim(), line));
+  }
+
+  #mended(text: string, line: number): string {
+    const [start = '', key = ''] = /^[-*] +([A-Za-z ]+):(?=\S)/.exec(text) ?? [];
+    if (!this.#keys.mended.includes(key.toLowerCase())) return text;
+    this.#warnings.push({ line, message: `put a space after "${key}:"` });
+    return `${start} ${text.slice(start.length)}`;
+  }
+
+  #asText(text: string, line: number): string {
+    const key = keyResembledBy(text, this.#keys.all);
+    const message = `this line is read as text; to make it an item, begin it with "- ${key}: "`;
+    if (key !== null) this.#warnings.push({ line, message });
+    return text;
   }
 
   /** True if a bullet starts with an item key, which makes it a malformed `- key: value` item rather than prose. */
   #beginsWithKey(text: string): boolean {
     const words = `${text.replace(/^[-*]\s+/, '')} `;
-    return this.#keys.some((key) => words.startsWith(`${key} `) || words.startsWith(`${key}:`));
+    return this.#keys.reserved.some(
+      (key) => words.startsWith(`${key} `) || words.startsWith(`${key}:`),
+    );
   }
 
   #addMistake(line: number, message: string): void {

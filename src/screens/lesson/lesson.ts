@@ -10,7 +10,7 @@ import type { LessonScene } from './lesson-scene.js';
 /** How the cluster of a lesson is started. */
 export type LessonSettings = Pick<
   ClusterOptions,
-  'engine' | 'nodes' | 'preVote' | 'checkQuorum' | LessonOption | 'speed'
+  'engine' | 'nodes' | 'preVote' | 'checkQuorum' | LessonOption | 'speed' | 'heartbeatMs'
 >;
 
 export const tracks = ['core', 'advanced'] as const;
@@ -21,7 +21,7 @@ export const looks = ['logs', 'messages', 'events', 'keys', 'nodes'] as const;
 export type Look = (typeof looks)[number];
 
 /** The ways in which a lesson step can run the cluster's clock, such as in slow motion. See playback.ts. */
-export const plays = ['slow', 'fast', 'real time', 'hidden'] as const;
+export const plays = ['slow', 'loop', 'fast', 'real time', 'hidden'] as const;
 export type Play = (typeof plays)[number];
 
 export interface Lesson {
@@ -37,6 +37,8 @@ export interface Lesson {
   readonly controlsTime: boolean;
   readonly settings: LessonSettings;
   readonly steps: readonly Step[];
+  /** What the file may not mean as it was read, each with its line, as in `my.md:11: ...`. */
+  readonly warnings: readonly string[];
 }
 
 /** True for a lesson that starts a real Redis, and so cannot run on the web page's simulated cluster. */
@@ -59,8 +61,8 @@ export interface Step {
   readonly rebuttals: readonly string[];
   /** What is shown before and after the step plays. Null in a lesson that always shows the whole dashboard. */
   readonly cues: { readonly before: Cue; readonly after: Cue } | null;
-  /** The step's number in links of version 1, if the lesson has been renumbered since. */
-  readonly formerNumber: number | null;
+  /** The step's numbers in links of earlier versions, if the lesson has been renumbered since. */
+  readonly formerNumbers: readonly FormerNumber[];
   /** The UI panel that this lesson step is about, which stays visible on a small screen. Null for none. */
   readonly look: Look | null;
   /** True for a lesson step that is only read or discussed: it has no actions and no conditions to wait for. */
@@ -71,6 +73,8 @@ export interface Step {
   readonly play: Play | null;
   /** The hidden steps that are performed before this one is shown. */
   readonly preparation: readonly Step[];
+  /** A hidden step with the faults that this one asks about. Unlike a preparation, it leaves the picture in view. */
+  readonly opening: Step | null;
   /** What the student reads once the step is done. */
   readonly answer: string;
   /** Help for a student who is stuck. Empty when the step's commands are help enough. */
@@ -93,8 +97,17 @@ export interface Step {
   readonly remember: Readonly<Record<string, string>>;
 }
 
+export interface FormerNumber {
+  /** The version of the link. */
+  readonly version: number;
+  readonly number: number;
+  /** The lesson that had the step. Null if it is the same. */
+  readonly lesson: string | null;
+}
+
 /** A direction as the lesson file gives it, before words such as `leader` are resolved to nodes. */
-export interface Cue extends Pick<Direction, 'subject' | 'layers'> {
+export interface Cue
+  extends Pick<Direction, 'subject' | 'layers' | 'title' | 'supposition' | 'loops'> {
   readonly pointers: readonly StepPointer[];
 }
 

@@ -6,13 +6,19 @@ import type { StepPointer } from './lesson.js';
 import { lessonLimits } from './lesson-limits.js';
 
 const examples =
-  'n1, n2 | entry 3 | entries 1 to 5 of n1 | last entry of n1 | heartbeat to n2 | check of n2 | vote for n3 | client';
+  'n1, n2 | entry 3 | entries 1 to 5 of n1 | last entry of n1 | heartbeat to n2 | check of n2 | vote for n3 | majority for n3 | majority with entry 2 | client';
 
 /** Each pattern's group `nodes` lists the nodes. Without it, a pointer is about all of them. */
 const forms: readonly (readonly [string, (words: readonly string[]) => Target])[] = [
   ['client', () => ({ type: 'client' })],
   ['check of (?<nodes>.+)', () => ({ type: 'check' })],
   ['vote for (?<nodes>.+)', () => ({ type: 'vote' })],
+  ['majority for (?<nodes>\\w+)', () => ({ type: 'majority', of: 'voters' })],
+  [
+    'majority with entry (\\d+)',
+    ([index]) => ({ type: 'majority', of: 'holders', index: Number(index) }),
+  ],
+  ['majority of (?<nodes>.+)', () => ({ type: 'majority', of: 'supposition' })],
   ['last entry(?: of (?<nodes>.+))?', () => ({ type: 'last entry' })],
   ['entr(?:y|ies) (\\d+)(?: to (\\d+))?(?: of (?<nodes>.+))?', entriesTarget],
   ...messageKinds.map((kind): (typeof forms)[number] => [
@@ -29,10 +35,15 @@ function entriesTarget([first, last = first]: readonly string[]): Target {
 }
 
 /**
- * Parses a target and an optional label, as in `entry 3 of n1: never committed`.
+ * Parses a target and an optional label, as in `entry 3 of n1: never committed`. Only a step that `supposes`
+ * something may name the nodes of a majority, so that the picture never passes one off as real.
  * @throws {LetoError} LETO_BAD_OPTION
  */
-export function parsePointer(value: string, checkNode: (name: string) => void): StepPointer {
+export function parsePointer(
+  value: string,
+  checkNode: (name: string) => void,
+  supposes = false,
+): StepPointer {
   const [what = '', ...rest] = value.split(':');
   const label = rest.join(':').trim();
   if (label.length > lessonLimits.labelLengthMax)
@@ -42,7 +53,12 @@ export function parsePointer(value: string, checkNode: (name: string) => void): 
     if (!match) continue;
     const names = listed(match.groups?.nodes ?? 'nodes');
     names.forEach(checkNode);
-    return { target: targetOf(match.slice(1)), names, label };
+    const target = targetOf(match.slice(1));
+    if (target.type === 'majority' && target.of === 'supposition' && !supposes)
+      throw badOption(
+        'a majority of named nodes needs an item suppose, which says what is supposed',
+      );
+    return { target, names, label };
   }
   throw badOption(`can't point at ${what}; write it like one of: ${examples}`);
 }

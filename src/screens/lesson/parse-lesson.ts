@@ -37,11 +37,12 @@ import {
   parseActionLine,
 } from './parse-actions.js';
 import { parseLayers, parsePointer } from './parse-direction.js';
+import { parseFormerNumbers } from './parse-former-numbers.js';
 import { parseClusterItem, parseNodesItem } from './parse-settings.js';
 import { expectedReply, replyCondition } from './replies.js';
 
 /** The latest version of the lesson file format. A file without a `version` item has version 1. */
-const lessonVersion = 3;
+const lessonVersion = 4;
 /** From this format version on, lessons keep the cluster's clock stopped and advance it themselves. */
 const controlledTimeVersion = 2;
 /** From this format version on, a lesson begins bare, and its steps say what is shown. */
@@ -49,6 +50,8 @@ const directedVersion = 3;
 
 const headKeys = ['section', 'nodes', 'cluster', 'version', 'track', 'time'] as const;
 const cueKeys = ['reveal', 'hide', 'point', 'then reveal', 'then point'] as const;
+/** The items that the latest version has added. */
+const latestKeys = ['first', 'suppose'] as const;
 const stepKeys = [
   'question',
   'choice',
@@ -56,6 +59,7 @@ const stepKeys = [
   'why not',
   'look',
   ...cueKeys,
+  ...latestKeys,
   'play',
   'nodes',
   'do',
@@ -73,9 +77,9 @@ const stepKeys = [
 ] as const;
 type Key = (typeof headKeys)[number] | (typeof stepKeys)[number];
 
-/** A bullet that begins with one of these is a mistyped item. Older lessons may begin one with a key of version 3. */
+/** A bullet that begins with one of these is a mistyped item. Older lessons may begin one with a later key. */
 const reservedWords = [...headKeys, ...stepKeys].filter(
-  (key) => ![...cueKeys, 'time', 'why not', 'formerly'].includes(key),
+  (key) => ![...cueKeys, ...latestKeys, 'time', 'why not', 'formerly'].includes(key),
 );
 
 /** The keys that a section may have more than once. */
@@ -84,6 +88,7 @@ const repeatableKeys: readonly string[] = [
   'why not',
   'point',
   'then point',
+  'first',
   'do',
   'repeat',
   'when',
@@ -102,15 +107,24 @@ const mistakeLengthMax = 500;
  * a newer build
  */
 export function parseLesson(text: string, file: string, name: string): Lesson {
-  const parser = new LessonParser(text);
-  parser.checkVersion(file);
-  parser.checkLimits(file);
-  const lesson = parser.parse(name);
-  if (parser.mistakes.length === 0) return lesson;
-  throw mistakesError(file, parser.mistakes);
+  const parseWith = (mended: readonly string[]) => {
+    const parser = new LessonParser(text, mended);
+    parser.checkVersion(file);
+    parser.checkLimits(file);
+    return { ...parser.parse(name), parser };
+  };
+  // A line such as `- point:to discuss` makes no valid item, and stays the text that it is in earlier releases.
+  const first = parseWith(cueKeys);
+  const { parser, ...lesson } = first.parser.mistakes.length === 0 ? first : parseWith([]);
+  if (parser.mistakes.length > 0) throw mistakesError(file, parser.mistakes);
+  return { ...lesson, warnings: listed(file, parser.warnings) };
 }
 
 function mistakesError(file: string, mistakes: readonly Mistake[]): LetoError {
+  return new MistakeList(listed(file, mistakes));
+}
+
+function listed(file: string, mistakes: readonly Mistake[]): string[] {
   const texts = mistakes
     .toSorted((a, b) => a.line - b.line)
     .slice(0, mistakesShownMax)
@@ -119,20 +133,24 @@ function mistakesError(file: string, mistakes: readonly Mistake[]): LetoError {
         `${file}:${line}: ${shortened(shortMessage(message), mistakeLengthMax)}`,
     );
   const more = mistakes.length - texts.length;
-  return new MistakeList([...texts, ...(more > 0 ? [`and ${more} more`] : [])]);
+  return [...texts, ...(more > 0 ? [`and ${more} more`] : [])];
 }
 
 class LessonParser {
   readonly mistakes: Mistake[];
+  readonly warnings: readonly Mistake[];
   readonly #head: Section;
   readonly #sections: readonly Section[];
+  #version = 1;
   #controlsTime = false;
   /** What the previous step has left on the screen. Null in a lesson of an earlier version. */
   #cue: Cue | null = null;
   readonly #names = new Set<string>(Object.keys(nouns));
 
-  constructor(text: string) {
-    const { head, steps, mistakes } = readLessonDocument(text, reservedWords);
+  constructor(text: string, mended: readonly string[]) {
+    const keys = { all: [...headKeys, ...stepKeys], reserved: reservedWords, mended };
+    const { head, steps, mistakes, warnings } = readLessonDocument(text, keys);
+    this.warnings = warnings;
     this.#head = head;
     this.#sections = steps;
     this.mistakes = [...mistakes];
@@ -141,6 +159,7 @@ class LessonParser {
   checkVersion(file: string): void {
     const [item] = itemsWith(this.#head.items, 'version');
     if (!item?.value) return;
+    this.#version = Number(item.value);
     const isRunning = this.#oneOf(this.#head.items, 'time', ['stopped', 'running']) === 'running';
     this.#controlsTime = Number(item.value) >= controlledTimeVersion && !isRunning;
     if (Number(item.value) >= directedVersion)
@@ -155,7 +174,7 @@ class LessonParser {
     if (excess) throw mistakesError(file, [excess]);
   }
 
-  parse(name: string): Lesson {
+  parse(name: string): Omit<Lesson, 'warnings'> {
     const { title, text, line } = this.#head;
     if (title === '') {
       this.mistakes.splice(0);
@@ -196,8 +215,7 @@ class LessonParser {
 
   #checkCommandsOnRedis(): void {
     const items = this.#sections.flatMap((section) => section.items);
-    for (const item of [...itemsWith(items, 'do'), ...itemsWith(items, 'repeat')])
-      this.#try(item, () => checkLineOnRedis(item.value));
+    for (const item of actionItems(items)) this.#try(item, () => checkLineOnRedis(item.value));
   }
 
   /** Moves each hidden step into the `preparation` of the next visible step. */
@@ -240,18 +258,23 @@ class LessonParser {
     const linesOf = (key: Key) => this.#actionLinesOf(items, key, reply);
     const [lines, repeated] = [linesOf('do'), linesOf('repeat')];
     const play = this.#playOf(items);
-    const look = this.#oneOf(items, 'look', looks);
+    const look = this.#oneOf(
+      items,
+      'look',
+      this.#version < lessonVersion ? looks : [...looks, 'title' as const],
+    );
     const step = {
       title: section.title,
       instructions: section.text,
       question: textOf(items, 'question'),
       ...choicesIn(items),
-      look,
-      formerNumber: this.#formerNumberIn(items),
+      look: look === 'title' ? null : look,
+      formerNumbers: this.#parseAll(items, 'formerly', parseFormerNumbers).flat(),
       isDiscussion,
       isFrame: play !== null && play !== 'hidden' && !isDiscussion && !has('question', 'answer'),
       play,
       preparation: [],
+      opening: null,
       answer: textOf(items, 'answer'),
       hint: textOf(items, 'hint'),
       when: conditions('when'),
@@ -261,44 +284,66 @@ class LessonParser {
       until: reply === '' ? until : [replyCondition(reply), ...until],
       show: conditions('show'),
       remember: this.#rememberedIn(items),
-      cues: this.#cuesOf(items, look),
+      cues: this.#cuesOf(items, look, play),
       ...(has('cluster', 'nodes')
         ? { newCluster: { ...settings, ...this.#settingsOf(items) } }
         : {}),
     };
     this.#checkQuestion(items);
     this.#checkChoices(items);
-    return step;
+    return this.#withOpening(step, items);
   }
 
-  #cuesOf(items: readonly Item[], look: Step['look']): Step['cues'] {
+  /** Adds the actions that are performed before the step is shown. The step's preconditions then apply to those. */
+  #withOpening(step: Step, items: readonly Item[]): Step {
+    const expectation = { expects: expectedReply(''), isDeferred: false };
+    const lines = this.#parseAll(items, 'first', (line) =>
+      parseActionLine(line, expectation, this.#checkNode),
+    );
+    if (lines.length === 0) return step;
+    const opening: Step = {
+      ...step,
+      ...{ isDiscussion: false, isFrame: false, play: step.play && 'hidden' },
+      ...{ until: [], show: [], remember: {}, cues: null },
+      actions: (scene) => actionsOf(lines, scene),
+      repeated: () => [],
+    };
+    return { ...step, when: [], opening };
+  }
+
+  #cuesOf(items: readonly Item[], look: Step['look'] | 'title', play: Play | null): Step['cues'] {
+    for (const { key, line } of latestKeys.flatMap((key) => itemsWith(items, key))) {
+      if (this.#version < lessonVersion)
+        this.#addMistake(line, `${key} needs this under the title: - version: ${lessonVersion}`);
+    }
     if (!this.#cue) {
       for (const { key, line } of cueKeys.flatMap((key) => itemsWith(items, key)))
         this.#addMistake(line, `${key} needs this under the title: - version: ${directedVersion}`);
       return null;
     }
     const layersOf = (key: Key) => this.#parseAll(items, key, parseLayers).flat();
+    const supposition = textOf(items, 'suppose');
     const pointersOf = (key: Key) =>
-      this.#parseAll(items, key, (value) => parsePointer(value, this.#checkNode));
+      this.#parseAll(items, key, (value) =>
+        parsePointer(value, this.#checkNode, supposition !== ''),
+      );
     const hidden = layersOf('hide');
     const layers = [...this.#cue.layers, ...layersOf('reveal')].filter(
       (one) => !hidden.includes(one),
     );
-    const subject = (look ?? this.#cue.subject) === 'logs' ? 'logs' : 'stage';
+    const subject = ((look !== 'title' && look) || this.#cue.subject) === 'logs' ? 'logs' : 'stage';
     const [pointers, later] = [pointersOf('point'), pointersOf('then point')];
     this.#cue = {
       subject,
       layers: [...new Set([...layers, ...layersOf('then reveal')])],
       pointers: later.length > 0 ? later : pointers,
     };
-    return { before: { subject, layers, pointers }, after: this.#cue };
-  }
-
-  #formerNumberIn(items: readonly Item[]): number | null {
-    const [item] = itemsWith(items, 'formerly');
-    if (item && !/^[1-9]\d*$/.test(item.value))
-      this.#addMistake(item.line, 'write the number of a step, as in: - formerly: 3');
-    return item ? Number(item.value) : null;
+    const own = {
+      ...(look === 'title' && { title: this.#head.title }),
+      ...(supposition !== '' && { supposition }),
+      ...(play === 'loop' && { loops: true }),
+    };
+    return { before: { subject, layers, pointers, ...own }, after: { ...this.#cue, ...own } };
   }
 
   #playOf(items: readonly Item[]): Play | null {
@@ -311,8 +356,7 @@ class LessonParser {
         );
       return null;
     }
-    const actions = [...itemsWith(items, 'do'), ...itemsWith(items, 'repeat')];
-    for (const { line } of actions.filter(({ value }) => /^speed\b/i.test(value))) {
+    for (const { line } of actionItems(items).filter(({ value }) => /^speed\b/i.test(value))) {
       this.#addMistake(
         line,
         `this lesson controls time; instead of speed, use play: ${plays.join(', ')}`,
@@ -446,6 +490,10 @@ class LessonParser {
 
 function itemsWith(items: readonly Item[], key: Key): readonly Item[] {
   return items.filter((item) => item.key === key);
+}
+
+function actionItems(items: readonly Item[]): readonly Item[] {
+  return (['first', 'do', 'repeat'] as const).flatMap((key) => itemsWith(items, key));
 }
 
 function choiceItems(items: readonly Item[]): readonly Item[] {

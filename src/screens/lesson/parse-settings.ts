@@ -1,7 +1,7 @@
 /** Parses the `nodes` and `cluster` items of a lesson file, which configure the lesson's cluster. */
 
 import { badOption } from '../../core/base/index.js';
-import { checkDashes, nodesMax } from '../../core/control/index.js';
+import { checkDashes, clusterDefaults, nodesMax } from '../../core/control/index.js';
 import type { LessonSettings } from './lesson.js';
 
 /** The flags allowed in the `cluster` line of a lesson file, and what each sets. `default` resets all of them. */
@@ -14,6 +14,7 @@ const clusterFlags: Readonly<Record<string, LessonSettings>> = {
     logTail: true,
     trustClocks: false,
     firstLeader: true,
+    heartbeatMs: clusterDefaults.heartbeatMs,
   },
   '--no-pre-vote': { preVote: false },
   '--no-check-quorum': { checkQuorum: false },
@@ -21,6 +22,7 @@ const clusterFlags: Readonly<Record<string, LessonSettings>> = {
   '--no-log-tail': { logTail: false },
   '--trust-clocks': { trustClocks: true },
   '--no-first-leader': { firstLeader: false },
+  '--slow-heartbeats': { heartbeatMs: 150 },
   '--engine=sentinel': { engine: 'sentinel' },
 };
 

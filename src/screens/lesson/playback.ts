@@ -9,8 +9,8 @@ import { isRoutine, type Layer } from '../picture/index.js';
 import type { Play } from './lesson.js';
 import type { LessonCluster } from './lesson-environment.js';
 
-/** A slow-motion lesson's pauses, in units of ~50 ms: for a state change, a timer countdown and routine messages. */
-const pauses = { news: 18, timer: 3, routine: 2 } as const;
+/** A slow-motion lesson's pauses, in units of ~50 ms: for a state change, and for timers and routine messages. */
+const pauses = { news: 18, routine: 2 } as const;
 /** A lesson step pauses longer for this many initial message batches, which show the effect of the step's command. */
 const openingWaves = 3;
 /** A slow-motion lesson stops pausing between message batches after this many in a row contain only heartbeats. */
@@ -19,6 +19,8 @@ const routineWavesMax = 60;
 /** While the next timer is over `nearMs` away, the clock advances by `sliceMs` at a time, to show the countdown. */
 const nearMs = 60;
 const sliceMs = 30;
+/** Where the timers are drawn, the countdown is what the class watches, so it takes longer and goes nearly to its end. */
+const watchedSliceMs = 15;
 const diskMs = 4;
 /** How far the cluster's clock may advance during one lesson step. Longer than any node timeout. */
 const playMsMax = 12_000;
@@ -138,17 +140,19 @@ export class StepPlayback {
     this.#wave = new Set(messages.map(({ number }) => number));
     this.#waves += 1;
     this.#routineWaves = isNews ? 0 : this.#routineWaves + 1;
-    if (this.#play !== 'slow' || this.#routineWaves > routineWavesMax) return;
+    const isSlow = this.#play === 'slow' || this.#play === 'loop';
+    if (!isSlow || this.#routineWaves > routineWavesMax) return;
     const isOpening = this.#waves <= openingWaves && seen.length > 0;
-    const isMoving = shows('timers') || (seen.length > 0 && !isFar(next));
-    if (isNews || isOpening) this.#pausesLeft = pauses.news;
-    else if (isMoving) this.#pausesLeft = pauses[isFar(next) ? 'timer' : 'routine'];
+    const isSeen = seen.length > 0;
+    this.#pausesLeft = isNews || isOpening ? pauses.news : routinePause(next, shows, isSeen);
   }
 
   async #release(next: HeldEvent): Promise<void> {
-    if (isFar(next)) {
-      this.#playedMs += sliceMs;
-      await this.#cluster.passTime(sliceMs);
+    const isWatched = this.#watcher?.shows('timers') && !this.#watcher.isHurried();
+    if (isFar(next, isWatched ? watchedSliceMs : nearMs)) {
+      const ms = isWatched ? watchedSliceMs : sliceMs;
+      this.#playedMs += ms;
+      await this.#cluster.passTime(ms);
     } else {
       this.#playedMs += next.type === 'timer' ? Math.max(1, next.inMs) : 1;
       await this.#step();
@@ -172,8 +176,14 @@ export class StepPlayback {
   }
 }
 
-function isFar(event: HeldEvent): boolean {
-  return event.type === 'timer' && event.inMs > nearMs;
+/** Returns the pause before an event that brings no news. There is none if nothing would be seen to move. */
+function routinePause(next: HeldEvent, shows: Watcher['shows'], hasMessages: boolean): number {
+  if (shows('timers') || shows('leases')) return pauses.routine;
+  return hasMessages && !isFar(next) ? pauses.routine : 0;
+}
+
+function isFar(event: HeldEvent, limitMs = nearMs): boolean {
+  return event.type === 'timer' && event.inMs > limitMs;
 }
 
 /** Returns a fingerprint of the nodes' visible state. Slow playback pauses when it changes. */

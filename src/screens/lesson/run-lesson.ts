@@ -81,9 +81,10 @@ class LessonRun {
     else await this.#goBackTo(Math.max(0, request === 'back' ? this.#at - 1 : this.#at));
   }
 
-  async #prepare({ preparation }: Step): Promise<void> {
+  async #prepare({ preparation, opening }: Step): Promise<void> {
     if (preparation.length > 0) this.#ui.setActivity?.('preparing');
     for (const hidden of preparation) await this.#runUnseen(hidden);
+    if (opening) await this.#runUnseen(opening);
   }
 
   async #runUnseen(step: Step): Promise<void> {

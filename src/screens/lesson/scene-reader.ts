@@ -2,6 +2,7 @@
 
 import { LetoError } from '../../core/base/index.js';
 import { type ClusterView, isSupported } from '../../core/control/index.js';
+import { noPast, pastAfter } from '../picture/index.js';
 import { GuaranteeChecker } from './guarantee-checker.js';
 import type { LessonCluster } from './lesson-environment.js';
 import { type LessonScene, type NodeContents, runningIn } from './lesson-scene.js';
@@ -15,6 +16,7 @@ export class SceneReader {
   memory: LessonScene['memory'] = {};
   /** The cluster's state at the start of the current lesson step. */
   before: ClusterView;
+  past = noPast;
   readonly #signal: AbortSignal;
 
   constructor(cluster: LessonCluster, signal: AbortSignal) {
@@ -34,6 +36,7 @@ export class SceneReader {
       if (own) contents.set(id, own);
     }
     if (!isSupported(scene.view, 'guarantees')) return scene;
+    this.past = pastAfter(this.past, scene.view, (id) => contents.get(id)?.values);
     const violation = this.checker.findViolation(scene);
     if (violation === null) return scene;
     throw new LetoError('LETO_LESSON_FAILED', `a guarantee of Raft is violated: ${violation}`);

@@ -151,7 +151,7 @@ export class StepRun {
     });
     const moment = when === 'before' && this.#step.isFrame ? null : momentOf(view);
     this.#start ??= stepStartOf(view);
-    this.#ui.direct?.({ ...cue, pointers, moment, start: this.#start });
+    this.#ui.direct?.({ ...cue, pointers, moment, start: this.#start, past: this.#reader.past });
   }
 
   async #untilPossible(): Promise<LessonScene> {
@@ -225,12 +225,12 @@ export class StepRun {
   }
 
   /**
-   * Whether a lesson step whose goal is met may end. In a lesson that controls time, the student or the program must
-   * act first. Otherwise a step whose goal holds from the start would end before its question is answered.
+   * Whether a lesson step whose goal is met may end. In a lesson that controls time, and after a step's opening
+   * faults, the student or the program must act first. Otherwise a step whose goal holds from the start would end before its question is answered.
    */
   #mayEnd(): boolean {
     if (this.#isPerformed || this.#options.isAuto) return this.#isPerformed;
-    return this.#step.play === null || this.#student.hasActed;
+    return (this.#step.play === null && !this.#step.opening) || this.#student.hasActed;
   }
 
   #isStudentDone(): boolean {
@@ -270,7 +270,9 @@ export class StepRun {
     const missing = conditions.map((condition) => condition(scene)).find((one) => !one.holds);
     const before = this.#obstacle;
     this.#obstacle = missing ?? null;
-    const isNews = hasActed || (before !== null && before.text !== missing?.text);
+    // What follows from the step's opening faults would give its answer away.
+    const isChanged = before !== null && before.text !== missing?.text && !this.#step.opening;
+    const isNews = hasActed || isChanged;
     // Do not tell the student what is still missing while they are partway through the suggested commands.
     const isHalfway =
       this.#step.play !== null && this.#student.isOnPath(this.#firstActions, scene.view);

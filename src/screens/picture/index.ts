@@ -24,7 +24,7 @@ export {
 } from './log-grid.js';
 export { type CommandOf, isBackgroundWrite, logLabels, slideCommand } from './log-labels.js';
 export { fieldRows, type MessageKind, messageTitle, messageWords } from './message-words.js';
-export { type NodePhase, phaseGlyphs, phaseOf, phaseText } from './node-phase.js';
+export { type NodePhase, phaseGlyphs, phaseName, phaseOf, phaseText } from './node-phase.js';
 export { onTermFill, palettes, termColour, termFills } from './palette.js';
 export { partitionOf } from './partition.js';
 export { pluralize } from './pluralize.js';
@@ -54,14 +54,20 @@ export {
   stepStartOf,
   type Target,
 } from './slide/direction.js';
+export type { LeaseLine, LeaseRow } from './slide/leases.js';
+export type { Majority } from './slide/majorities.js';
 export { isRoutine, lessonKindOf, messageKinds, messagesInFlight } from './slide/message-kinds.js';
+export type { ShownConfiguration } from './slide/node-details.js';
+export { type AppliedState, noPast, type Past, pastAfter } from './slide/past.js';
 export {
   type Emphasis,
+  numberedCommand,
   type Slide,
   type SlideCell,
   type SlideRow,
   slideOf,
 } from './slide/slide.js';
+export { type LoopFrame, StepLoop } from './slide/step-loop.js';
 export { spaceTimeFigure } from './space-time.js';
 export { isSameStanding, type Standing } from './standing.js';
 export { type Suggestion, suggestionFor } from './suggestion.js';

@@ -1,4 +1,4 @@
-/** Displays a node's role or state: a glyph, and the name that `status` and the JSON output use. */
+/** Displays a node's role or state: a glyph and a name. */
 
 import {
   inEngineWords,
@@ -31,5 +31,9 @@ export function phaseOf({ state, report }: Pick<NodeView, 'state' | 'report'>): 
 
 /** Returns the glyph and the name, as in `★ leader`. */
 export function phaseText(phase: NodePhase, view: Supporting = {}): string {
-  return `${phaseGlyphs[phase]} ${inEngineWords(view, phase)}`;
+  return `${phaseGlyphs[phase]} ${phaseName(phase, view)}`;
+}
+
+export function phaseName(phase: NodePhase, view: Supporting = {}): string {
+  return phase === 'preCandidate' ? 'pre-candidate' : inEngineWords(view, phase);
 }

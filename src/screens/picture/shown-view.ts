@@ -35,7 +35,9 @@ export function withBackgroundWritesNamed(view: ClusterView): ClusterView {
     return {
       ...node,
       ...(requests && { requests: { ...requests, notes: requests.notes.flatMap(named) } }),
-      ...(store && { store: { pairs, count: store.count - store.pairs.length + pairs.length } }),
+      ...(store && {
+        store: { ...store, pairs, count: store.count - store.pairs.length + pairs.length },
+      }),
     };
   });
   return { ...view, nodes };

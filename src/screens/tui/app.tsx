@@ -28,6 +28,7 @@ import type { TerminalReader } from './terminal/terminal-reader.js';
 import { frameColumns } from './text/frame.js';
 import { Lines, PaintContext } from './text/lines.js';
 import type { TuiOptions } from './tui-options.js';
+import { useStepLoop } from './use-step-loop.js';
 
 interface AppProps
   extends Pick<TuiOptions, 'version' | 'playback' | 'isWatcher' | 'guide' | 'currentStep'> {
@@ -44,8 +45,10 @@ export function App(props: AppProps): ReactNode {
   const guideText = useExternalStore(props.guide ?? noGuide);
   const size = useExternalStore(props.size);
   const given = useScene(props, guideText, size);
-  const screen = isTooSmall(size) ? null : compose(given, guideText, size);
-  const scene = screen?.scene ?? given;
+  const looped = useStepLoop(given, guideText);
+  const screen = isTooSmall(size) ? null : compose(...looped, size);
+  // Keys act on the cluster as it is, even while the picture repeats what it was.
+  const scene = { ...(screen?.scene ?? given), view: given.view };
   const { ui, shown } = scene;
   const isInspecting = shown.includes('inspector');
   useEffect(() => controls.inspect(isInspecting), [controls, isInspecting]);

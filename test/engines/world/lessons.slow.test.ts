@@ -59,7 +59,8 @@ function pointersAtNothing({ view, direction }: { view: ClusterView; direction: 
   // A slide leaves out the label of what it does not find.
   return direction.pointers.filter((pointer) => {
     const pointers = [{ ...pointer, label: 'found' }];
-    return slideOf(view, { ...direction, pointers }).labels.length === 0;
+    const { labels, majorities } = slideOf(view, { ...direction, pointers });
+    return labels.length + majorities.length === 0;
   });
 }
 

@@ -18,7 +18,14 @@ function checkFit(still: Still, columns: number, rows: number): void {
   assert.doesNotMatch(screen, /M more|larger terminal/);
   const verdicts = slide.comparisons.flatMap(({ verdict }) => verdict ?? []);
   const picture = lines.slice(0, rows - 12).join('\n');
+  const { title } = still.card.direction;
+  if (title) {
+    assert.ok(picture.includes(title), screen);
+    return;
+  }
   const texts = [
+    slide.supposition,
+    ...slide.majorities.map(({ label }) => label),
     ...[...slide.labels, ...verdicts].map(({ text }) => text),
     ...verdicts.flatMap(({ reason }) => (slide.shows('logs') ? reason : [])),
     ...slide.rows.flatMap(({ node, faults }) => [node.id, faults]),

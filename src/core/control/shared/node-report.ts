@@ -25,6 +25,15 @@ export interface NodeReport extends NodeRow {
   readonly syncMsP99: number | null;
   /** True while the node waits for a disk whose writes take longer than an election timeout. Otherwise absent. */
   readonly slowDisk?: true;
+  /** @internal Present only while time is stopped, because it would make every report differ from the last. */
+  readonly clock?: NodeClock;
+}
+
+/** @internal A node's time, and what it counts on because of it (dissertation 6.4.1), in virtual milliseconds. */
+export interface NodeClock {
+  readonly nowMs: number;
+  /** A leader's latest lease, or the time in which a follower refuses to vote. It may be over. */
+  readonly span: { readonly startMs: number; readonly endMs: number } | null;
 }
 
 /** A running election timer, in virtual milliseconds. `timeoutMs` was drawn when it started. */

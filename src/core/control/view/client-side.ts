@@ -29,6 +29,8 @@ export interface RequestNote {
   /** The command's name and first key. A sample keeps only the latest answered request for each subject. */
   readonly subject: string;
   readonly isWrite: boolean;
+  /** @internal The request's serial number in its client's session, if it has one. */
+  readonly serial?: number;
   /**
    * After `refused` the command did not take effect, and after `uncertain` it may have. `forwarded`: the node
    * has passed it on to the leader, which reports it as a request too.
@@ -44,6 +46,8 @@ export interface StoreSample {
   readonly pairs: readonly { readonly key: string; readonly value: string }[];
   /** The number of keys in the database, including those left out of the sample. */
   readonly count: number;
+  /** @internal The clients' sessions with their saved replies. Absent if there are none, or too many to show. */
+  readonly sessions?: readonly { id: string; serial: number; reply: string }[];
 }
 
 /** Fails the pending requests of a node that has died, because their connections are lost. */

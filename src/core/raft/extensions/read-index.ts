@@ -66,7 +66,7 @@ export function voidLease({ leadership }: RaftState): void {
 }
 
 /** A lease lasts this share of the smallest election timeout; the rest allows for clock drift. */
-const leaseShare = 0.8;
+export const leaseShare = 0.8;
 
 export function handleReadIndexReply(state: RaftState, message: ReadIndexReply): void {
   if (message.term !== state.currentTerm) return;

@@ -9,6 +9,8 @@ import type { ClusterPlan, NodeSettings, NodeView } from '../../../core/control/
 export const loopback = '127.0.0.1';
 
 const seedMax = 2 ** 48 - 1;
+/** In a lesson without a first leader, a class watches the first timers. From this seed on, none is over at once. */
+const leaderlessSeed = 151;
 
 /** Returns the settings of one node. n1 has the first port of each kind, n2 the next, and so on. */
 export function toNodeSettings(
@@ -32,7 +34,7 @@ export function toNodeSettings(
     advertised: null,
     campaignsFirst: at === 0 && plan.firstLeader,
     secret: null,
-    prngSeed: randomInt(seedMax),
+    prngSeed: plan.firstLeader ? randomInt(seedMax) : leaderlessSeed * (at + 1),
     dataDir,
   };
 }

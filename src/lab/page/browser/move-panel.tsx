@@ -47,7 +47,9 @@ export function MovePanel(props: Taking & { readonly records: readonly StepRecor
           />
         ))}
         {moment.messages.length === 0 && (
-          <li className="none">None waits. A timeout, a heartbeat or a write sends some.</li>
+          <li className="none">
+            No message is waiting. A timeout, a heartbeat or a write sends some.
+          </li>
         )}
       </ol>
     </>

@@ -130,6 +130,11 @@ export class NodeTelemetry implements NodeObserver, RaftCounters {
     if (this.#watchLevel !== 'none') this.#reportSoon();
   }
 
+  /** Reports immediately after a single step, because the next may follow before a scheduled report. */
+  stepped(): void {
+    if (this.#watchLevel !== 'none') this.#reporter.report();
+  }
+
   /** Schedules a status report if the Raft state has changed. Must be called after each turn, except at rest. */
   turnEnded(raft: Readonly<RaftState>): void {
     if (this.#watchLevel !== 'none' || this.#reporter.isReportDue) return;

@@ -2,6 +2,7 @@
 
 import { joinNames } from '../../../core/base/index.js';
 import { inEngineWords, termOf } from '../../../core/control/index.js';
+import { type NodePhase, phaseName } from '../../picture/index.js';
 import type { Finding } from '../lesson.js';
 import { type LessonScene, leaderIn, newEventsIn, runningIn, subjectOf } from '../lesson-scene.js';
 import { nodesCalled } from '../nouns.js';
@@ -20,7 +21,7 @@ const forms: ConditionForms = {
     const [node] = nodesCalled(scene, name);
     if (!node?.report) return missing(`there is no ${name}`);
     const holds = leaderIn(scene)?.id === node.id;
-    const role = node.report.role === 'leader' ? 'leader' : `a ${node.report.role}`;
+    const role = node.report.role === 'leader' ? 'leader' : `a ${phaseName(node.report.role)}`;
     const isUp = node.state === 'running';
     const text = isUp ? `${role} in term ${node.report.term}` : node.state;
     return { holds, text: `${node.id} is ${text}` };
@@ -85,7 +86,7 @@ function readRole(scene: LessonScene, name = '', role = ''): Finding {
     if (state !== 'running') return missing(`${id} is ${state}`);
     return {
       holds: report.role === role,
-      text: `${id} is a ${report.role} in term ${report.term}`,
+      text: `${id} is a ${phaseName(report.role)} in term ${report.term}`,
     };
   });
 }
@@ -94,7 +95,8 @@ function readRoles(scene: LessonScene, count = '', plural = ''): Finding {
   const role = plural.replace(/s$/, '');
   const running = runningIn(scene);
   const nodes = running.filter(({ report }) => report.role === role);
-  const words = [`is a ${role}`, `are ${role}s`] as const;
+  const name = phaseName(role as NodePhase);
+  const words = [`is a ${name}`, `are ${name}s`] as const;
   const terms = [...new Set(nodes.map(({ report }) => report.term))];
   const when = terms.length === 0 ? '' : ` in term ${joinNames(terms.map(String))}`;
   const ids = nodes.map(({ id }) => id);

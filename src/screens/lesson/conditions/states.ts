@@ -5,7 +5,13 @@ import { speedText } from '../../../core/control/index.js';
 import type { Finding } from '../lesson.js';
 import { isCutOff, type LessonScene, newEventsIn } from '../lesson-scene.js';
 import { idsCalled, nodesCalled } from '../nouns.js';
-import { type ConditionForms, countNodes, isCount, missing } from './condition-form.js';
+import {
+  type ConditionForms,
+  countNodes,
+  isCount,
+  missing,
+  readEachNode,
+} from './condition-form.js';
 
 export const stateForms: ConditionForms = {
   'time is <stopped|slow|running>': ({ view: { speed } }, state) => {
@@ -26,6 +32,11 @@ export const stateForms: ConditionForms = {
     const ids = idsInState(scene, state);
     return countNodes(count, ids, scene.view.nodes.length, [`is ${state}`, `are ${state}`]);
   },
+  'the timer of <node> is below <number> ms': (scene, name = '', ms = '') =>
+    readEachNode(scene, name, ({ id, report: { electionTimer: timer } }) => ({
+      holds: timer !== null && timer.leftMs < Number(ms),
+      text: timer ? `${id}'s timer has ${timer.leftMs} ms left` : `${id} has no election timer`,
+    })),
   'all links work': ({ view: { links } }) => {
     const [first] = links;
     if (!first) return { holds: true, text: 'all links work' };

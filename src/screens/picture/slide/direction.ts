@@ -1,6 +1,7 @@
 /** What a lesson step shows and points at. It is plain data, because a server sends it to its pages. */
 
 import type { ClusterView, NodeId, NodeReport } from '../../../core/control/index.js';
+import type { Past } from './past.js';
 
 /** The details that a lesson can reveal. Without any, only the nodes and their faults are drawn. */
 export const layers = [
@@ -16,6 +17,12 @@ export const layers = [
   'commits',
   'nextIndex',
   'matchIndex',
+  'commitIndex',
+  'lastApplied',
+  'configuration',
+  'sessions',
+  'leases',
+  'disks',
   'dashboard',
 ] as const;
 export type Layer = (typeof layers)[number];
@@ -24,7 +31,10 @@ export type Target =
   /** `check` is the consistency check of each given node, and `vote` its latest campaign. */
   | { readonly type: 'nodes' | 'last entry' | 'check' | 'vote' | 'client' }
   | { readonly type: 'entries'; readonly from: number; readonly to: number }
-  | { readonly type: 'messages'; readonly kind: string; readonly end: 'from' | 'to' };
+  | { readonly type: 'messages'; readonly kind: string; readonly end: 'from' | 'to' }
+  /** The voters that elected the given node, the nodes that hold an entry, or the given nodes as a supposition. */
+  | { readonly type: 'majority'; readonly of: 'voters' | 'supposition' }
+  | { readonly type: 'majority'; readonly of: 'holders'; readonly index: number };
 
 /** Something to highlight on the given nodes. The label may be empty. */
 export type Pointer = Target & { readonly nodes: readonly NodeId[]; readonly label: string };
@@ -37,13 +47,22 @@ export interface Direction {
   /** The `momentOf` the cluster that the pointers are about. Null while the step plays. */
   readonly moment: string | null;
   readonly start: StepStart;
+  /** Takes the place of the picture. */
+  readonly title?: string;
+  /** What the step supposes, although it has not happened. */
+  readonly supposition?: string;
+  /** True if the step's motion is shown again and again once it has played. */
+  readonly loops?: boolean;
+  readonly past?: Past;
 }
 
 export function showsLayer(
   { subject, layers }: Pick<Direction, 'subject' | 'layers'>,
   layer: Layer,
 ): boolean {
-  return layers.includes(layer) || layer === subject;
+  return (
+    layers.includes(layer) || layer === subject || (layer === 'logs' && layers.includes('disks'))
+  );
 }
 
 /** The cluster as a step found it, to show what the step has changed. */

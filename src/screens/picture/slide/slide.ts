@@ -6,6 +6,7 @@
 import {
   type ClusterView,
   diskFaultsOf,
+  isCutFrom,
   isIsolated,
   leaderOf,
   type MessageNote,
@@ -31,7 +32,18 @@ import {
   type StepStart,
   showsLayer,
 } from './direction.js';
+import { type LeaseLine, leaseLineOf } from './leases.js';
+import { isShared, type Majority, majorityOf } from './majorities.js';
 import { lessonKindOf, messagesInFlight } from './message-kinds.js';
+import {
+  configurationOf,
+  indexesOf,
+  type ShownConfiguration,
+  type ShownIndex,
+  snapshotOf,
+  storedOf,
+} from './node-details.js';
+import { type AppliedState, noPast, type Stored } from './past.js';
 
 /** A slide shows the latest entries of longer logs. */
 const columnsMax = 12;
@@ -39,6 +51,10 @@ const columnsMax = 12;
 export type Emphasis = 'pointed' | 'plain' | 'dimmed';
 
 export interface Slide extends Pick<Direction, 'subject' | 'start'> {
+  /** What the step supposes. Empty if all that it shows has happened. */
+  readonly supposition: string;
+  readonly majorities: readonly Majority[];
+  readonly leases: LeaseLine | null;
   readonly shows: (layer: Layer) => boolean;
   /** Whether a client's request still waits, or was answered during this step. */
   readonly isCurrent: (request: RequestNote) => boolean;
@@ -69,8 +85,15 @@ export interface SlideRow {
   /** The faults of the node's disk and links, in a few words. May be empty. */
   readonly faults: string;
   readonly votes: readonly Vote[];
-  /** The leader's nextIndex and matchIndex for this node, if revealed. `before` is null if the step did not change it. */
-  readonly progress: readonly { name: Layer; before: number | null; now: number }[];
+  /** The indexes that the lesson has revealed, such as the leader's nextIndex for this node. */
+  readonly progress: readonly ShownIndex[];
+  /** True if the time left on the node's timer is shown. Heartbeats would only make that number jump about. */
+  readonly countsDown: boolean;
+  /** True if the node is in each of the slide's majorities. */
+  readonly isShared: boolean;
+  readonly configuration: ShownConfiguration | null;
+  readonly stored: Stored | null;
+  readonly snapshot: AppliedState | null;
 }
 
 interface Entry {
@@ -82,66 +105,95 @@ export interface SlideCell {
   readonly index: number;
   /** Null if the log has no such entry. */
   readonly term: number | null;
-  /** True if a snapshot has replaced the entry. */
-  readonly isCompacted: boolean;
+  /** True for the last of the entries that a snapshot has replaced. */
+  readonly endsSnapshot: boolean;
   /** True if this node knows that the entry is committed. */
   readonly isCommitted: boolean;
   readonly emphasis: Emphasis;
 }
 
 export function slideOf(view: ClusterView, direction: Direction): Slide {
-  const { subject, start } = direction;
+  const { start, supposition = '', past = noPast } = direction;
   const shows = (layer: Layer) => showsLayer(direction, layer);
+  const subject = shows('disks') ? 'logs' : direction.subject;
   // False while the step plays, and after the student has changed the cluster.
   const isStill = direction.moment === momentOf(view);
-  // Comparisons follow the cluster as it changes. The other pointers are about one moment.
-  const pointers = direction.pointers.filter(({ type }) => isStill || /check|vote/.test(type));
+  // Comparisons and majorities follow the cluster as it changes. The other pointers are about one moment.
+  const pointers = direction.pointers.filter(
+    ({ type }) => isStill || /check|vote|majority/.test(type),
+  );
   const last = Math.max(1, ...view.nodes.map(({ report }) => report?.lastLogIndex ?? 0));
   const indexes = indexesUpTo(last);
   const found = pointers.map((pointer) => find(view, pointer));
-  const isPointedAs = (type: Pointer['type'], id: NodeId) =>
-    pointers.some((one) => one.type === type && one.nodes.includes(id));
-  const isAllPointed = view.nodes.every(({ id }) => isPointedAs('nodes', id));
-  const comparisons = found.flatMap((one) => one.comparisons);
-  const involved = found.flatMap(({ nodes }) => nodes);
-  const cells = found.flatMap(({ cells }) => cells);
-  const rows = view.nodes.map((node): SlideRow => {
-    const { id, state, report } = node;
-    const isSingledOut = isPointedAs('nodes', id) && !isAllPointed;
-    const isDimmed = involved.length > 0 && !involved.includes(id);
-    const isCampaigning = shows('votes') && state === 'running' && report?.role === 'candidate';
-    const cellAt = (index: number): SlideCell => ({
-      index,
-      term: reportedTerm(report, index),
-      isCompacted: index < (report?.firstLogIndex ?? 0),
-      isCommitted: index <= (report?.commitIndex ?? 0),
-      emphasis: emphasisOf(
-        cells.some((cell) => cell.id === id && cell.index === index),
-        isDimmed || (cells.length > 0 && !isSingledOut),
-      ),
-    });
-    return {
-      node,
-      emphasis: emphasisOf(isSingledOut, isDimmed),
-      cells: indexes.map(cellAt),
-      deleted: deletedFrom(view, node, start),
-      faults: faultsOf(view, node),
-      votes: isCampaigning || isPointedAs('vote', id) ? votesFor(view, node) : [],
-      progress:
-        isDimmed && comparisons.length > 0
-          ? []
-          : progressOf(view, id, start).filter(({ name }) => shows(name)),
-    };
-  });
+  const majorities = pointers.flatMap((pointer) => majorityOf(view, pointer) ?? []);
+  const pointed = { pointers, found, majorities, indexes };
   const moving = shows('messages') ? messagesInFlight(view) : [];
   return {
-    ...{ subject, start, shows, indexes, rows },
+    ...{ subject, start, shows, indexes, supposition, majorities },
+    rows: view.nodes.map((node) => rowOf(view, node, direction, pointed)),
+    leases: shows('leases') ? leaseLineOf(past.leases, view) : null,
     isCurrent: ({ state, order }) => state === 'waiting' || order > start.requestOrder,
-    comparisons,
+    comparisons: found.flatMap((one) => one.comparisons),
     messages: isStill ? found.flatMap(({ messages }) => messages) : moving,
     isClientPointed: pointers.some(({ type }) => type === 'client'),
     labels: isStill ? found.flatMap(({ label }) => label ?? []) : [],
   };
+}
+
+interface Pointed extends Pick<Slide, 'majorities' | 'indexes'> {
+  readonly pointers: readonly Pointer[];
+  readonly found: readonly ReturnType<typeof find>[];
+}
+
+function rowOf(
+  view: ClusterView,
+  node: NodeView,
+  direction: Direction,
+  pointed: Pointed,
+): SlideRow {
+  const { pointers, found, majorities, indexes } = pointed;
+  const { start, past = noPast } = direction;
+  const { id, state, report } = node;
+  const shows = (layer: Layer) => showsLayer(direction, layer);
+  const isPointedAs = (type: Pointer['type'], one: NodeId) =>
+    pointers.some((pointer) => pointer.type === type && pointer.nodes.includes(one));
+  const isAllPointed = view.nodes.every((one) => isPointedAs('nodes', one.id));
+  const isSingledOut = (isPointedAs('nodes', id) && !isAllPointed) || isShared(majorities, id);
+  const involved = [...found, ...majorities].flatMap(({ nodes }) => nodes);
+  const isDimmed = involved.length > 0 && !involved.includes(id);
+  const isCampaigning = shows('votes') && state === 'running' && report?.role === 'candidate';
+  const isCompared = found.some(({ comparisons }) => comparisons.length > 0);
+  const cells = found.flatMap(({ cells }) => cells);
+  const cellAt = (index: number): SlideCell => ({
+    index,
+    term: reportedTerm(report, index),
+    endsSnapshot: index + 1 === report?.firstLogIndex,
+    isCommitted: index <= (report?.commitIndex ?? 0),
+    emphasis: emphasisOf(
+      cells.some((cell) => cell.id === id && cell.index === index),
+      isDimmed || (cells.length > 0 && !isSingledOut),
+    ),
+  });
+  return {
+    node,
+    emphasis: emphasisOf(isSingledOut, isDimmed),
+    cells: indexes.map(cellAt),
+    deleted: deletedFrom(view, node, start),
+    faults: faultsOf(view, node),
+    votes: isCampaigning || isPointedAs('vote', id) ? votesFor(view, node) : [],
+    progress:
+      isDimmed && isCompared ? [] : indexesOf(view, node, start).filter(({ name }) => shows(name)),
+    countsDown: shows('timers') && state === 'running' && !hearsLeader(view, node),
+    isShared: isShared(majorities, id),
+    configuration: shows('configuration') ? configurationOf(view, node) : null,
+    stored: shows('disks') ? storedOf(view, node, past) : null,
+    snapshot: snapshotOf(node, past),
+  };
+}
+
+function hearsLeader(view: ClusterView, { id, report }: NodeView): boolean {
+  const leader = leaderOf(view)?.id;
+  return leader !== undefined && leader === report?.leader && !isCutFrom(view, leader, id);
 }
 
 function emphasisOf(isPointed: boolean, isDimmed: boolean): Emphasis {
@@ -235,15 +287,7 @@ function faultsOf(view: ClusterView, { id, state }: NodeView): string {
   ].join(', ');
 }
 
-function progressOf(view: ClusterView, id: NodeId, start: StepStart): SlideRow['progress'] {
-  const leader = leaderOf(view);
-  const [now, before] = [leader?.report, leader && start.reports[leader.id]].map((report) =>
-    report?.peers.find((peer) => peer.id === id),
-  );
-  if (!now) return [];
-  return (['nextIndex', 'matchIndex'] as const).map((name) => ({
-    name,
-    before: before && before[name] !== now[name] ? before[name] : null,
-    now: now[name],
-  }));
+/** Returns a request's command, after its serial number if the slide is about sessions. */
+export function numberedCommand({ command, serial }: RequestNote, { shows }: Slide): string {
+  return serial !== undefined && shows('sessions') ? `#${serial} ${command}` : command;
 }

@@ -11,6 +11,7 @@ import { type GuideText, guidePage, preparing, slideText } from '../panels/guide
 import { tallyLine } from '../panels/timeline-panel.js';
 import type { Scene } from '../scene.js';
 import { figureLines } from '../slide/figure.js';
+import { titleSlideLines } from '../slide/title.js';
 import type { Line } from '../terminal/paint.js';
 import { oneLine, quiet } from '../text/format.js';
 import { type Frame, frameColumns, frameRows } from '../text/frame.js';
@@ -72,7 +73,10 @@ function composeSlide(scene: Scene, text: GuideText, { columns, rows }: Size): C
   const textRows = Math.min(slideTextRows, Math.floor(rows / 2));
   const room = { columns, rows: rows - textRows - 1 };
   const slide = text.direction && slideOf(scene.view, text.direction);
-  const picture = slide ? figureLines(scene, slide, room) : Array<Line>(room.rows).fill([]);
+  const picture =
+    slide && !text.direction?.title
+      ? figureLines(scene, slide, room)
+      : titleSlideLines(text.direction?.title ?? '', room);
   const status = statusLines(scene, columns);
   const page = slideText(text, { columns, rows: textRows - status.length });
   const keys = scene.ui.prompt

@@ -18,6 +18,8 @@ export interface GuideText {
   readonly pinned: readonly GuideParagraph[];
   /** What the lesson observed in the cluster. Shown on separate pages after the main text. */
   readonly evidence: readonly GuideParagraph[];
+  /** Why the choices that the student has not made are wrong. Shown on separate pages before the evidence. */
+  readonly rebuttals?: readonly GuideParagraph[];
   /** How often the user has paged forward in the lesson text. The page shown is this modulo the page count. */
   readonly page: number;
   /** Key hints, each a key followed by what it does: `H hint`. */
@@ -102,9 +104,11 @@ function pageOf(text: GuideText, columns: number, rowsUsual: number, rowsMax = r
     rowsNeeded > rows || body.length === 0
       ? pagesOf([...body, ...pinned], rows)
       : pagesOf(body, rows - pinned.length).map((page) => [...page, ...pinned]);
-  const pages = [...textPages, ...pagesOf(linesOf(text.evidence), rows)];
+  const rebuttalPages = pagesOf(linesOf(text.rebuttals ?? []), rows);
+  const pages = [...textPages, ...rebuttalPages, ...pagesOf(linesOf(text.evidence), rows)];
   const at = text.page % Math.max(1, pages.length);
-  const turn = pages.length > 1 ? [turnHint(at + 1, textPages.length, pages.length)] : [];
+  const hint = turnHint(at + 1, textPages.length, rebuttalPages.length, pages.length);
+  const turn = pages.length > 1 ? [hint] : [];
   const keys = text.keys.toSpliced(1, 0, ...turn);
   return { lines: pages[at] ?? [], keys, firstRows: textPages[0]?.length ?? 0 };
 }
@@ -116,9 +120,13 @@ export function mentionsProgress({ paragraphs, pinned }: GuideText): boolean {
   );
 }
 
-function turnHint(next: number, textPages: number, pages: number): string {
-  const words = next === pages ? 'top' : next === textPages ? 'evidence' : 'more…';
-  return `${keyOf('more', 'lesson')} ${words}`;
+function turnHint(next: number, textPages: number, rebuttalPages: number, pages: number): string {
+  const words = new Map([
+    [textPages, 'why not'],
+    [textPages + rebuttalPages, 'evidence'],
+    [pages, 'top'],
+  ]);
+  return `${keyOf('more', 'lesson')} ${words.get(next) ?? 'more…'}`;
 }
 
 function pagesOf(lines: readonly Line[], rows: number): Line[][] {

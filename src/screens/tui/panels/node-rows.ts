@@ -9,7 +9,7 @@ import { isDown, isLeading, roleSpan, termSpan } from './node-summary.js';
 
 export const selectionMark: Span = { text: '▸', tone: 'accent' };
 
-const roleColumns = '△ preCandidate'.length;
+const roleColumns = '△ pre-candidate'.length;
 const termColumns = 3;
 
 function idColumns({ nodes }: ClusterView): number {

@@ -15,10 +15,18 @@ import { entryLegend, filledLegend } from '../text/entry-look.js';
 import { firstThatFits, oneLine, quiet, spread, strong } from '../text/format.js';
 import { annotate } from './annotations.js';
 import { arrowColumn } from './arrows.js';
-import { Blocks, blankLines } from './blocks.js';
+import { Blocks, blankLines, type Column } from './blocks.js';
 import { notesOf } from './notes.js';
 import { Rings } from './rings.js';
 import { roleColumn, timerColumn } from './status.js';
+import {
+  diskColumn,
+  diskHeading,
+  leaseColumn,
+  leaseHeading,
+  majorityColumn,
+  majorityLegend,
+} from './subject-columns.js';
 import { type CommandAt, gapColumns, logColumns, margins, nameTile } from './tiles.js';
 
 const blockRowsMax = 4;
@@ -28,7 +36,7 @@ const notesColumns = 28;
 /** Logs of up to this many entries leave room for the term beside the role. */
 const shortLogMax = 3;
 /** The lines that may go, in order: those without which arrows and rings stay connected, and then the edges of rings. */
-const gapsToDrop = [/^[ │┃]*$/, /^[ │┃━┏┓┗┛╋]*$/];
+const gapsToDrop = [/^[ │┃█░]*$/, /^[ │┃█░━┏┓┗┛╋]*$/];
 
 /** The vertical layout, which is the same for every node. */
 interface Heights {
@@ -39,24 +47,40 @@ interface Heights {
 }
 
 export function figureLines(scene: Scene, slide: Slide, size: Size): Line[] {
-  const heights = heightsFor(slide.rows.length, size.rows);
+  const supposed =
+    slide.supposition === '' ? [] : [[strong(oneLine(`Suppose ${slide.supposition}`))]];
+  const legend = majorityLegend(slide);
+  const heights = heightsFor(slide.rows.length, size.rows - Math.max(0, legend.length - 1));
   const { blockRows, tileRows, nameLine } = heights;
   const commandAt = commandLookup(scene, slide);
 
   const blocks = new Blocks(slide.rows.length, blockRows);
+  blocks.append(majorityColumn(slide, blockRows));
   blocks.append(slide.rows.map((row) => nameTile(row, tileRows)));
   blocks.append(roleColumn(scene, slide, isTermBesideRole(slide, heights)), nameLine);
   if (slide.shows('timers')) blocks.append(timerColumn(slide), nameLine);
-  const { heading, entryLefts } = slide.shows('logs')
-    ? appendLogs(blocks, slide, commandAt, { columns: size.columns, rows: tileRows })
-    : { heading: [], entryLefts: [] };
+  const room = { columns: size.columns, rows: tileRows };
+  const { heading, entryLefts } = appendSubject(blocks, slide, commandAt, room);
   blocks.append(arrowColumn(slide, blockRows, nameLine));
 
   const notes = slide.rows.map((row) => notesOf(scene, slide, row, commandAt));
   const caption = annotate(blocks, slide, notes, { entryLefts, nameLine, columns: size.columns });
-  const [first = [], ...others] = fitToHeight([heading, ...blocks.lines(), ...caption], size.rows);
-  const hasLegend = slide.shows('logs') && slide.shows('commits');
-  return [hasLegend ? withLegend(first, size.columns) : first, ...others];
+  const hasLegend = slide.shows('logs') && slide.shows('commits') && !slide.shows('disks');
+  const top = hasLegend ? withLegend(heading, size.columns) : heading;
+  return fitToHeight([...supposed, top, ...blocks.lines(), ...legend, ...caption], size.rows);
+}
+
+/** Appends the leases, the disks or the logs. Returns their heading, and where the indexes of the logs start. */
+function appendSubject(blocks: Blocks, slide: Slide, commandAt: CommandAt, size: Size) {
+  const indent = quiet(' '.repeat(blocks.width()));
+  const append = (column: Column, heading: Line) => {
+    blocks.append(column);
+    return { heading: [indent, ...heading], entryLefts: [] };
+  };
+  if (slide.leases) return append(leaseColumn(slide.leases), leaseHeading(slide.leases));
+  if (slide.shows('disks')) return append(diskColumn(slide), diskHeading);
+  if (slide.shows('logs')) return appendLogs(blocks, slide, commandAt, size);
+  return { heading: [], entryLefts: [] };
 }
 
 function withLegend(heading: Line, columns: number): Line {

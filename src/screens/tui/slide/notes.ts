@@ -4,7 +4,7 @@
  */
 
 import { termOf } from '../../../core/control/index.js';
-import type { Slide, SlideRow } from '../../picture/index.js';
+import { numberedCommand, type Slide, type SlideRow } from '../../picture/index.js';
 import { outcomeSpan, requestsIn } from '../bars/request-line.js';
 import { pairSpans } from '../panels/keys-panel.js';
 import type { Scene } from '../scene.js';
@@ -28,6 +28,9 @@ export function notesOf(scene: Scene, slide: Slide, row: SlideRow, commandAt: Co
     ...tallyNotes(row),
     ...(isVoteImplied ? [] : votedForNotes(scene, slide, row)),
     ...progressNotes(row),
+    ...configurationNotes(row),
+    ...sessionNotes(slide, row),
+    ...(row.isShared ? [[strong('in both majorities')]] : []),
   ];
   // Only the details are dimmed with their node. Faults, losses and replies always stand out.
   return [
@@ -47,9 +50,35 @@ function keyNotes(slide: Slide, { node }: SlideRow): Line[] {
   return slide.shows('keys') && hasKeys ? [pairSpans(node)] : [];
 }
 
-/** The note explains a symbol, so only the first node that shows the symbol gets it. */
+function configurationNotes({ configuration }: SlideRow): Line[] {
+  if (!configuration) return [];
+  const { voters, learners, majority } = configuration;
+  const names = voters.map(({ id, isReachable }) =>
+    isReachable ? strong(` ${id}`) : alert(` ✗${id}`),
+  );
+  const others = learners.length > 0 ? [[quiet(`learner ${learners.join(' ')}`)]] : [];
+  return [[{ text: `${majority}:` }, ...names], ...others];
+}
+
+function sessionNotes(slide: Slide, { node }: SlideRow): Line[] {
+  return ((slide.shows('sessions') && node.store?.sessions) || []).map(({ id, serial, reply }) => [
+    strong(`${oneLine(id)} #${serial}`),
+    quiet(' saved reply '),
+    strong(oneLine(reply)),
+  ]);
+}
+
+/** Says what a snapshot holds. If that is unknown, only the first node that shows the symbol explains it. */
 function snapshotNotes(slide: Slide, row: SlideRow): Line[] {
-  const firstCompacted = slide.rows.find(({ cells }) => cells[0]?.isCompacted);
+  const isCompacted = ({ cells }: SlideRow) => cells.some(({ endsSnapshot }) => endsSnapshot);
+  if (slide.shows('logs') && row.snapshot && isCompacted(row)) {
+    const { index, term, keys } = row.snapshot;
+    return [
+      [quiet('▒ snapshot: '), strong(oneLine(keys.join(', ')))],
+      [{ text: `last index ${index}, term ${term}` }],
+    ];
+  }
+  const firstCompacted = slide.rows.find(isCompacted);
   return slide.shows('logs') && row === firstCompacted ? [[quiet('▒ snapshot')]] : [];
 }
 
@@ -71,7 +100,6 @@ function votedForNotes({ view }: Scene, slide: Slide, { node }: SlideRow): Line[
   return [[{ text: `voted for ${report.votedFor}` }]];
 }
 
-/** The leader's nextIndex and matchIndex for this node. */
 function progressNotes({ progress }: SlideRow): Line[] {
   return progress.map(({ name, before, now }) => [
     quiet(`${name} `),
@@ -101,6 +129,10 @@ function clientNotes(scene: Scene, slide: Slide, { node }: SlideRow): Line[] {
     .filter((request) => request === pointed || slide.isCurrent(request))
     .map((request) => {
       const name = request === pointed ? strong('[client]') : quiet('client:');
-      return [name, { text: ` ${oneLine(request.command)} → ` }, outcomeSpan(request)];
+      return [
+        name,
+        { text: ` ${oneLine(numberedCommand(request, slide))} → ` },
+        outcomeSpan(request),
+      ];
     });
 }

@@ -13,7 +13,8 @@ import { withEmphasis } from './tones.js';
 /** Roles and terms are padded to these widths, so that an election moves nothing. */
 const roleColumns = 11;
 const termColumns = 7;
-const timerBarColumns = 14;
+const timerBarColumns = 10;
+const timerTextColumns = 8;
 
 export function roleColumn({ view, ui }: Scene, slide: Slide, isTermBesideRole: boolean): Column {
   const gap = quiet(' ');
@@ -41,15 +42,12 @@ function termOf(view: ClusterView, slide: Slide, { node, emphasis }: SlideRow): 
   return withEmphasis([termSpan(node, inEngineWords(view, 'term '))], emphasis);
 }
 
-/** All timers have the same scale, so the shortest bar is the first to run out. */
+/** Each bar shows the share of its timeout that is left, so a heartbeat refills it. */
 export function timerColumn({ rows }: Slide): Column {
-  const timers = rows.map(({ node }) => {
-    const isTicking = !isDown(node) && phaseOf(node) !== 'leader';
-    return isTicking ? node.report?.electionTimer : null;
-  });
-  const longestMs = Math.max(...timers.map((timer) => timer?.timeoutMs ?? 0));
-  return timers.map((timer) => {
+  return rows.map(({ node, countsDown }) => {
+    const timer = !isDown(node) && phaseOf(node) !== 'leader' && node.report?.electionTimer;
     if (!timer) return [];
-    return [[quiet('timer '), ...bar(timer.leftMs, longestMs, timerBarColumns), quiet(' ')]];
+    const left = quiet((countsDown ? `${timer.leftMs} ms ` : '').padStart(timerTextColumns));
+    return [[quiet('timer '), ...bar(timer.leftMs, timer.timeoutMs, timerBarColumns), left]];
   });
 }

@@ -10,7 +10,7 @@ import { quiet, strong } from '../text/format.js';
 export type CommandAt = (entry: Pick<SlideCell, 'index' | 'term'>) => string;
 
 /** The room that commands leave on the right. Those of pointed entries may take that of the notes. */
-const [arrowColumns, noteColumns] = [3, 20];
+const [arrowColumns, noteColumns, longNoteColumns] = [3, 20, 32];
 /** The gap beside a tile, in which a ring may run. */
 export const gapColumns = 1;
 
@@ -50,8 +50,8 @@ export function nameTile({ node, emphasis }: SlideRow, rows: number): Line[] {
 /** Only commitment decides between filled and hollow. A pointed cell looks like a plain one, and rings.ts marks it. */
 function cellTile(cell: SlideCell, texts: string[], size: Size): Line[] {
   const { term, isCommitted } = cell;
-  if (cell.isCompacted || term === null)
-    return Array(size.rows).fill([quiet((cell.isCompacted ? '▒' : ' ').repeat(size.columns))]);
+  if (term === null)
+    return Array(size.rows).fill([quiet((cell.endsSnapshot ? '▒' : ' ').repeat(size.columns))]);
   const { style, open } = entryLook(term, isCommitted);
   const outline = isCommitted ? sides('[ ]') : hollow;
   if (cell.emphasis !== 'dimmed') {
@@ -76,9 +76,11 @@ export function logColumns(slide: Slide, commandAt: CommandAt, size: Size, room:
     const tiles = cells.map((one) => cellTile(one, textsOf(one), { ...size, columns }));
     return { at, isPointed, columns, tiles };
   };
+  const hasLongNotes = slide.rows.some(({ snapshot, configuration }) => snapshot ?? configuration);
+  const kept = hasLongNotes ? longNoteColumns : noteColumns;
   const grid = slide.indexes.map((_, at) => columnAt(at, true));
   const spare = () => grid.reduce((left, { columns }) => left - columns - gapColumns, room);
   for (const { at, isPointed } of grid.toSorted((a, b) => +a.isPointed - +b.isPointed))
-    if (spare() < (isPointed ? arrowColumns : noteColumns)) grid[at] = columnAt(at, false);
+    if (spare() < (isPointed ? arrowColumns : kept)) grid[at] = columnAt(at, false);
   return grid;
 }

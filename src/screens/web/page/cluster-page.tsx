@@ -16,6 +16,7 @@ import { LessonPanel } from './lesson/lesson-panel.js';
 import { LessonPicker } from './lesson/lesson-picker.js';
 import type { Transition } from './motion/transition.js';
 import { usePacedView } from './motion/use-paced-view.js';
+import { useStepLoop } from './motion/use-step-loop.js';
 import { useDiagram } from './panels/diagram-tabs.js';
 import { Header } from './panels/header.js';
 import { Help } from './panels/help.js';
@@ -33,11 +34,12 @@ export function ClusterPage(props: ClusterProps): ReactNode {
   useEffect(applyStoredTheme, []);
   const wantsPanels = side.isOpen || lessons?.card?.direction?.layers.includes('dashboard');
   const isSlide = Boolean(present && !onReturn && lessons?.isDirected && !wantsPanels);
-  const { paced, direction, course } = usePicture(props, isSlide, side.isDetailed);
+  const { paced, direction, course, isReplay } = usePicture(props, isSlide, side.isDetailed);
   const { tabs, diagram } = useDiagram(view, cluster, side.isDetailed);
   const hasLesson = present?.state().lessons?.current != null;
   const isWelcoming = Boolean(isNew && !side.wasOpen && !chosen.hasWritten);
   const page = { ...props, controls };
+  const title = direction && 'title' in direction && direction.title;
   return (
     <main className={isSlide ? 'cluster slide-page' : 'cluster'} data-side={side.shown}>
       {isSlide && present ? (
@@ -45,9 +47,10 @@ export function ClusterPage(props: ClusterProps): ReactNode {
       ) : (
         <Header {...page} shown={paced.view} />
       )}
-      {direction && (
+      {title && <p className="title-slide">{title}</p>}
+      {direction && !title && (
         <ClusterPicture
-          {...{ ...paced, cluster, direction, course, diagram, mayAct, act, timersRun }}
+          {...{ ...paced, cluster, direction, course, diagram, mayAct, act, timersRun, isReplay }}
           selected={side.hasNode ? (chosen.node?.id ?? null) : null}
           onSelect={set.node}
           onOpenEntry={side.openEntry}
@@ -97,18 +100,21 @@ function Band(props: BandProps): ReactNode {
 /** Returns what the picture shows. While a lesson prepares its next step out of sight, the last picture stays. */
 function usePicture({ cluster, view }: ClusterProps, isSlide: boolean, isDetailed: boolean) {
   const { lessons, course: ownCourse } = cluster.state();
-  const direction = isSlide ? lessons?.card?.direction : layersOf(view, lessons, isDetailed);
-  const course = `${ownCourse} ${Boolean(direction)}`;
+  const directed = isSlide ? lessons?.card?.direction : null;
+  const frame = useStepLoop(view, directed);
+  const direction = isSlide ? (frame?.direction ?? directed) : layersOf(view, lessons, isDetailed);
+  const course = `${ownCourse} ${Boolean(direction)} ${frame?.jumps}`;
   const actual = withBackgroundWritesNamed(
-    withRequestsAfter(view, lessons?.card?.hiddenOrder ?? 0),
+    withRequestsAfter(frame?.view ?? view, lessons?.card?.hiddenOrder ?? 0),
   );
   const paced = usePacedView(
     actual,
     course,
     drawnIn(direction ?? { subject: 'stage', layers: [] }),
   );
-  const last = useRef({ paced, direction, course });
-  if (direction) last.current = { paced, direction, course };
+  const picture = { paced, direction, course, isReplay: frame?.isReplay ?? false };
+  const last = useRef(picture);
+  if (direction) last.current = picture;
   return last.current;
 }
 

@@ -22,6 +22,9 @@ import { hasRoomForSentences, sentencesOf } from './stage/node-label.js';
 import { NodeStage, type StageProps, showsClient, useStageLayout } from './stage/node-stage.js';
 import { Client, TravellingRequest, useLines } from './stage/stage-client.js';
 import { crowdMin, type PixelSize } from './stage/stage-layout.js';
+import { DiskFigure } from './subjects/disk-figure.js';
+import { LeaseFigure } from './subjects/lease-figure.js';
+import { hasRoomOnBands, MajorityKey } from './subjects/majority-bands.js';
 import { useSize } from './use-size.js';
 import { variables } from './variables.js';
 
@@ -29,7 +32,7 @@ import { variables } from './variables.js';
 const besideRatioMin = 1.5;
 const besideWidthMin = 640;
 /** The stage's share of the width beside the logs, and of the height above them. */
-const stageShares = { width: 0.55, widthOfMany: 0.6, height: 0.6 } as const;
+const stageShares = { width: 0.55, widthOfMany: 0.6, widthBesideLeases: 0.5, height: 0.6 } as const;
 const gap = 12;
 
 type Layers = Pick<Direction, 'subject' | 'layers'>;
@@ -60,6 +63,8 @@ interface ClusterPictureProps extends Omit<StageProps, 'slide'> {
   readonly onOpenEntry?: (index: number) => void;
   /** A diagram that takes the place of the logs. */
   readonly diagram?: ReactNode;
+  /** True while a lesson repeats the motion of its step. */
+  readonly isReplay?: boolean;
   /** A line of text for the caption. */
   readonly children?: ReactNode;
 }
@@ -80,36 +85,49 @@ export function ClusterPicture(props: ClusterPictureProps): ReactNode {
       data-subject={slide.subject}
       style={variables({ nodes: view.nodes.length })}
     >
+      {slide.supposition !== '' && <p className="supposition">Suppose {slide.supposition}</p>}
+      {props.isReplay && <p className="replay-mark">↻ again</p>}
       <div className="panes" ref={ref}>
         {size.width > 0 && <NodeStage {...{ ...props, slide, layout }} />}
-        {size.width > 0 && slide.shows('logs') && (
+        {size.width > 0 && hasSecondPane(slide) && (
           <div className="logs-pane" style={panes.logs}>
-            {props.diagram ?? (
-              <LogFigure {...{ ...props, slide }} size={panes.logs} onOpen={props.onOpenEntry} />
-            )}
+            {props.diagram ?? <SecondPane {...{ ...props, slide }} size={panes.logs} />}
           </div>
         )}
       </div>
       <figcaption>
         {!isStage && showsClient(slide) && <ClientBelowLogs {...{ view, slide, transition }} />}
-        <Captions slide={slide} hasNodeSentences={!hasRoom} />
+        {!(isStage && hasRoomOnBands(layout)) && <MajorityKey slide={slide} />}
+        <Captions slide={slide} hasNodeSentences={!hasRoom && slide.majorities.length === 0} />
         {props.children}
       </figcaption>
     </figure>
   );
 }
 
+function hasSecondPane(slide: Slide): boolean {
+  return slide.shows('logs') || slide.leases !== null;
+}
+
+function SecondPane(props: ClusterPictureProps & { slide: Slide; size: PixelSize }): ReactNode {
+  const { slide, size } = props;
+  if (slide.leases) return <LeaseFigure line={slide.leases} size={size} />;
+  if (slide.shows('disks')) return <DiskFigure {...props} />;
+  return <LogFigure {...props} onOpen={props.onOpenEntry} />;
+}
+
 function panesOf(size: PixelSize, slide: Slide, hasDiagram: boolean) {
   const { width, height } = size;
   const isBeside = width >= Math.max(besideWidthMin, besideRatioMin * height);
-  if (slide.subject === 'logs' || !slide.shows('logs')) return { stage: size, logs: size };
+  if (slide.subject === 'logs' || !hasSecondPane(slide)) return { stage: size, logs: size };
   // A diagram needs the whole width for its time axis.
   if (hasDiagram) {
     const half = { width, height: Math.floor(height / 2) };
     return { stage: half, logs: half };
   }
   if (isBeside) {
-    const share = slide.rows.length > crowdMin ? stageShares.widthOfMany : stageShares.width;
+    const ofLogs = slide.rows.length > crowdMin ? stageShares.widthOfMany : stageShares.width;
+    const share = slide.leases ? stageShares.widthBesideLeases : ofLogs;
     const stage = { width: Math.round(width * share), height };
     return { stage, logs: { width: width - stage.width - gap, height } };
   }
@@ -136,8 +154,9 @@ function ClientBelowLogs(props: Pick<StageProps, 'view' | 'slide' | 'transition'
 /** Shows the labels that are about no single node, and those for which a node has no room beside it. */
 function Captions(props: { slide: Slide; hasNodeSentences: boolean }): ReactNode {
   const { slide, hasNodeSentences } = props;
+  const hasColumns = slide.shows('logs') && !slide.shows('disks');
   const general = slide.labels
-    .filter(({ node, entries }) => node === null && !(entries && slide.shows('logs')))
+    .filter(({ node, entries }) => node === null && !(entries && hasColumns))
     .map(({ text }) => ({ kind: 'slide-label', text }));
   const ofNodes = (hasNodeSentences ? slide.rows : []).flatMap((row) =>
     sentencesOf(slide, row).map(({ kind, text }) => ({

@@ -7,6 +7,7 @@ import { LetoError } from '../../../../core/base/index.js';
 import { readTextFile, typedFileBytesMax } from '../../../../node/platform/index.js';
 import { type Lesson, needsRedis, parseLesson } from '../../../../screens/lesson/index.js';
 import { lessonsFolder } from '../../own-files.js';
+import { printError } from '../../shell/output.js';
 
 /** Returns the lessons of this package, in teaching order. */
 export function readLessons(): readonly Lesson[] {
@@ -27,11 +28,16 @@ export function readWorldLessonTexts(): Readonly<Record<string, string>> {
 }
 
 /**
- * Returns a built-in lesson by name, or reads a lesson file if the argument contains a dot or a slash.
+ * Returns a built-in lesson by name, or reads a lesson file if the argument contains a dot or a slash. Prints the
+ * file's warnings.
  * @throws {LetoError} LETO_BAD_OPTION when there is no such lesson, or its file has mistakes; LETO_FILE_UNREADABLE
  */
 export function findLesson(nameOrFile: string): Lesson {
-  if (/[./\\]/.test(nameOrFile)) return readLesson(nameOrFile);
+  if (/[./\\]/.test(nameOrFile)) {
+    const lesson = readLesson(nameOrFile);
+    for (const warning of lesson.warnings) printError(`warning: ${warning}`);
+    return lesson;
+  }
   const files = filesOfLessons();
   const file = files.find((known) => nameOf(known) === nameOrFile);
   if (file !== undefined) return readLesson(pathOf(file));

@@ -84,7 +84,7 @@ function toGuideText(card: LessonCard, page: number, isDirected: boolean): Guide
   const answer = [...(isDirected ? recapOf(card) : asked), ...toParagraphs(card.answer)];
   const parts =
     phase === 'answered'
-      ? { paragraphs: answer, pinned: [], evidence }
+      ? { paragraphs: answer, pinned: [], evidence, rebuttals: otherRebuttals(card) }
       : phase === 'ended'
         ? { paragraphs: [...judged, ...text], pinned: progressOf(card), evidence }
         : { paragraphs: text, pinned: [...asked, ...progressOf(card)], evidence };
@@ -116,13 +116,20 @@ function recapOf({ text, question, choices, answer }: LessonCard): GuideParagrap
   return [
     ...toParagraphs(text + gap + question, answer === '' ? undefined : 'quiet'),
     ...right.map(({ text }) => ({ spans: toSpans(`✓ ${text}`, 'good') })),
-    ...other.map(({ text, isRight, rebuttal }) => ({
-      spans:
-        isRight === null
-          ? toSpans(`▶ ${text}`)
-          : [...toSpans(`✗ ${text.replace(/\.?$/, '.')} `, 'alert'), ...toSpans(rebuttal)],
+    ...other.map((one) => ({
+      spans: one.isRight === null ? toSpans(`▶ ${one.text}`) : rebuttalSpans(one),
     })),
   ];
+}
+
+function otherRebuttals({ choices }: LessonCard): GuideParagraph[] {
+  return choices
+    .filter(({ isChosen, rebuttal }) => rebuttal !== '' && !isChosen)
+    .map((choice) => ({ spans: rebuttalSpans(choice) }));
+}
+
+function rebuttalSpans({ text, rebuttal }: CardChoice): GuideParagraph['spans'] {
+  return [...toSpans(`✗ ${text.replace(/\.?$/, '.')} `, 'alert'), ...toSpans(rebuttal)];
 }
 
 function progressOf({ phase, commands, news, direction }: LessonCard): GuideParagraph[] {

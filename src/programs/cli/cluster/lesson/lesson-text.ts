@@ -112,7 +112,7 @@ function instructionOf({
   hasHint,
 }: StepEvent): string {
   if (choices.length > 0)
-    return `Type your prediction, 1 to ${choices.length}, and press Enter. Enter alone skips the question.`;
+    return `Type your prediction, 1 to ${choices.length}, and press Enter. Enter alone shows what happens.`;
   if (isDiscussion || commands.length === 0) return 'Press Enter to go on.';
   return isDoneHere
     ? 'Press Enter: this command leaves no trace, so the lesson must run it itself.'

@@ -8,13 +8,13 @@ import { ProseLine } from './prose-view.js';
 interface ChoiceListProps {
   readonly card: LessonCard;
   readonly showsVotes: boolean;
+  /** True if the presenter has asked why the other choices are wrong. */
+  readonly showsAll: boolean;
   readonly onChoose: (choice: number) => void;
 }
 
-export function ChoiceList({ card, showsVotes, onChoose }: ChoiceListProps): ReactNode {
+export function ChoiceList({ card, showsVotes, showsAll, onChoose }: ChoiceListProps): ReactNode {
   const total = votesIn(card);
-  // A class that votes by hand may have picked any choice.
-  const isByHand = total === 0 && !card.choices.some(({ isChosen }) => isChosen);
   return (
     <fieldset className="choices" aria-label="Choices">
       {card.choices.map((choice, at) => {
@@ -22,7 +22,7 @@ export function ChoiceList({ card, showsVotes, onChoose }: ChoiceListProps): Rea
         const note = noteOf(choice);
         const mark = isRight ? '✓' : '✗';
         // Hide wrong choices that nobody picked, to make room for the explanation.
-        if (isRight === false && !isChosen && !votes && !(isByHand && rebuttal)) return null;
+        if (isRight === false && !isChosen && !votes && !showsAll) return null;
         return (
           <button
             key={String(at)}
@@ -57,6 +57,11 @@ export function ChoiceList({ card, showsVotes, onChoose }: ChoiceListProps): Rea
 
 export function votesIn({ choices }: LessonCard): number {
   return choices.reduce((sum, { votes }) => sum + (votes ?? 0), 0);
+}
+
+/** True if the card has a rebuttal of a choice that nobody has made. */
+export function hasOtherRebuttals({ choices }: LessonCard): boolean {
+  return choices.some(({ rebuttal, isChosen, votes }) => rebuttal !== '' && !isChosen && !votes);
 }
 
 function noteOf({ isChosen, isRight }: CardChoice): string {

@@ -30,6 +30,8 @@ interface LessonPlace {
 
 /** A fixed seed, so that everyone sees the same run and each lesson unfolds as its text describes. */
 const seed = 2;
+/** Without a first leader, a class watches the first timers. With this seed, none of them is over at once. */
+const leaderlessSeed = 13;
 /** Enough simulated time for the first election to complete. */
 const electionMs = 1000;
 
@@ -106,7 +108,7 @@ export class SimulatedLessonCluster implements LessonCluster {
     firstLeader = true,
     ...settings
   }: LessonSettings): Promise<void> {
-    const world = createWorld({ ...settings, seed });
+    const world = createWorld({ ...settings, seed: firstLeader ? seed : leaderlessSeed });
     this.#waiting.clear();
     // As in a real cluster, n1 is the first to campaign.
     if (firstLeader && world.view.nodes.length > 1) world.act({ type: 'timeout', target: 'n1' });

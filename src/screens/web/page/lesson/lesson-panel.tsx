@@ -7,7 +7,7 @@ import { scrolledByKeys } from '../input/scrolled-by-keys.js';
 import { useKeys } from '../input/use-keys.js';
 import type { TeachingCluster } from '../sources/shown-cluster.js';
 import { CardView } from './card-view.js';
-import { ChoiceList } from './choice-list.js';
+import { ChoiceList, hasOtherRebuttals } from './choice-list.js';
 import { ClassBar } from './class-bar.js';
 import { ProseView } from './prose-view.js';
 import { useFittedText } from './use-fitted-text.js';
@@ -26,6 +26,9 @@ function Panel({ lessons, cluster }: { lessons: DeskState; cluster: TeachingClus
   const [tallied, setTallied] = useState('');
   const place = `${current} ${card?.number}`;
   const showsVotes = card?.phase === 'answered' || tallied === place;
+  const [explained, setExplained] = useState('');
+  const showsAll = explained === place && card?.phase === 'answered';
+  const toggleAll = () => setExplained(showsAll ? '' : place);
   const vote = useVoter(cluster, lessons);
   const actions = mayAct ? (card?.actions ?? []) : [];
   const take = ({ request }: CardAction) =>
@@ -36,13 +39,14 @@ function Panel({ lessons, cluster }: { lessons: DeskState; cluster: TeachingClus
     const action = actions.find(({ request }) => (request ?? 'leave') === name);
     if (action) take(action);
     else if (name === 'notes') setNotes(!hasNotes);
+    else if (name === 'more') toggleAll();
     else if (name === 'predict' && card?.isOpen && card.choices[Number(key) - 1])
       choose(Number(key) - 1);
     // Mark a lesson shortcut as handled even if it did nothing, so that the key does not move the timeline slider.
     return name !== null && (mayAct || name === 'predict');
   });
   const notes = unshownNotes(lessons);
-  const box = useFittedText(scaleOf(card), JSON.stringify([card, hasNotes, showsVotes]));
+  const box = useFittedText(scaleOf(card), JSON.stringify([card, hasNotes, showsVotes, showsAll]));
   return (
     <section
       className="lesson"
@@ -57,21 +61,17 @@ function Panel({ lessons, cluster }: { lessons: DeskState; cluster: TeachingClus
       />
       <div className="lesson-card" ref={box} {...scrolledByKeys}>
         <CardView card={card}>
-          {card && <ChoiceList card={card} showsVotes={showsVotes} onChoose={choose} />}
+          {card && <ChoiceList {...{ card, showsVotes, showsAll }} onChoose={choose} />}
         </CardView>
         {hasNotes && notes.length > 0 && <Notes notes={notes} />}
       </div>
       <div className="lesson-actions">
         <Buttons card={card} actions={actions} onTake={take} />
         {notes.length > 0 && (
-          <button
-            type="button"
-            title={keyTip('notes', 'lesson')}
-            aria-pressed={hasNotes}
-            onClick={() => setNotes(!hasNotes)}
-          >
-            Notes
-          </button>
+          <Toggle name="notes" text="Notes" isOn={hasNotes} onPress={() => setNotes(!hasNotes)} />
+        )}
+        {card && hasOtherRebuttals(card) && (
+          <Toggle name="more" text="Why not the others?" isOn={showsAll} onPress={toggleAll} />
         )}
         {lessons.report !== null && <ReportButton name={`${current}.md`} text={lessons.report} />}
         {audience?.role === 'presenter' && card && (
@@ -87,7 +87,22 @@ function Panel({ lessons, cluster }: { lessons: DeskState; cluster: TeachingClus
   );
 }
 
-/** A step with no choices and at most this many characters is shown in a larger font. */
+interface ToggleProps {
+  readonly name: 'notes' | 'more';
+  readonly text: string;
+  readonly isOn: boolean;
+  readonly onPress: () => void;
+}
+
+function Toggle({ name, text, isOn, onPress }: ToggleProps): ReactNode {
+  return (
+    <button type="button" title={keyTip(name, 'lesson')} aria-pressed={isOn} onClick={onPress}>
+      {text}
+    </button>
+  );
+}
+
+/** A step with no choices and at most this many characters is shown in a larger font, and so is an explanation. */
 const statementLengthMax = 200;
 
 function scaleOf(card: LessonCard | null): number {
@@ -95,7 +110,7 @@ function scaleOf(card: LessonCard | null): number {
     card &&
     card.choices.length === 0 &&
     card.text.length + card.question.length <= statementLengthMax;
-  return isStatement ? 1.35 : 1.1;
+  return isStatement || card?.answer ? 1.35 : 1.1;
 }
 
 /** Returns the presenter's notes that the lesson panel does not already show, or none once the step is answered. */
@@ -148,11 +163,8 @@ interface ButtonsProps {
 }
 
 function Buttons({ card, actions, onTake }: ButtonsProps): ReactNode {
-  // Highlight the continue button only after a choice has been made.
-  const isUndecided =
-    card?.isOpen && card.choices.every(({ isChosen, votes }) => !isChosen && votes === null);
   const isPlaying = card?.phase === 'playing';
-  const goClass = isUndecided || isPlaying ? 'go' : 'go primary';
+  const goClass = isPlaying ? 'go' : 'go primary';
   const buttons = actions.filter(({ request }) => request !== null);
   return buttons.map((action) => (
     <button

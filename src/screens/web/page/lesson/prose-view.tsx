@@ -13,8 +13,12 @@ export function ProseLine({ text }: { text: string }): ReactNode {
   });
 }
 
-export function ProseView({ text }: { text: string }): ReactNode {
-  return <div className="prose">{groupsOf(proseBlocks(text)).map(groupView)}</div>;
+export function ProseView({ text, isAnswer }: { text: string; isAnswer?: boolean }): ReactNode {
+  return (
+    <div className={isAnswer ? 'prose answer' : 'prose'}>
+      {groupsOf(proseBlocks(text)).map(groupView)}
+    </div>
+  );
 }
 
 function tagOf({ marker }: ProseBlock): 'p' | 'ul' | 'ol' {

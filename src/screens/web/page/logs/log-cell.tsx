@@ -3,8 +3,18 @@
 import type { ReactNode } from 'react';
 import { type Emphasis, termColour } from '../../../picture/index.js';
 
-/** `mixed` is for a range of entries, of which only some are committed. `wrong` contradicts an earlier commit. */
-export type CellState = 'committed' | 'uncommitted' | 'mixed' | 'in-snapshot' | 'deleted' | 'wrong';
+/**
+ * `mixed` is for a range of entries, of which only some are committed. `wrong` contradicts an earlier commit. `stored`
+ * is for a disk, which does not record what is committed.
+ */
+export type CellState =
+  | 'committed'
+  | 'uncommitted'
+  | 'mixed'
+  | 'in-snapshot'
+  | 'deleted'
+  | 'wrong'
+  | 'stored';
 
 interface LogCellProps {
   readonly term: number | null;

@@ -17,6 +17,9 @@ import { LogMotion } from './log-motion.js';
 import { LogTableRow } from './log-row.js';
 import { useEntryCommands } from './use-entry-commands.js';
 
+/** A row this high has room for the word "term" in each cell. */
+const roomyRowEmsMin = 4;
+
 interface LogFigureProps {
   readonly view: ClusterView;
   readonly slide: Slide;
@@ -48,6 +51,8 @@ export function LogFigure(props: LogFigureProps): ReactNode {
       className="logs"
       aria-label="Logs"
       data-kind={kind}
+      data-roomy={kind === 'large' && rowHeight >= roomyRowEmsMin}
+      data-commits={slide.shows('commits') && !isDashboard}
       style={{ fontSize: em, ...variables({ ...sizes, em, rows: grid.rows.length }) }}
     >
       <table>

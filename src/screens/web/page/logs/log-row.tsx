@@ -11,17 +11,22 @@ import {
   isInRange,
   type LogRow,
   phaseGlyphs,
+  phaseName,
   phaseOf,
   phaseText,
   type Slide,
   type SlideRow,
   slideCommand,
 } from '../../../picture/index.js';
+import { SnapshotCard } from '../subjects/snapshot-card.js';
 import { variables } from '../variables.js';
 import { commandLines } from './command-lines.js';
 import { type CellState, LogCell } from './log-cell.js';
 import { blocksOf, type LogBlock, type LogLayout } from './log-layout.js';
 import { RowNotes } from './row-notes.js';
+
+/** A snapshot of fewer entries has no room for its card. */
+const cardSpanMin = 4;
 
 interface RowProps {
   readonly view: ClusterView;
@@ -40,6 +45,7 @@ interface RowProps {
 export function LogTableRow(props: RowProps): ReactNode {
   const { view, slide, layout, row, slideRow, position } = props;
   const { node } = row;
+  const hasMarks = (['dashboard', 'nextIndex', 'matchIndex'] as const).some(slide.shows);
   const deleted = slideRow.deleted.map(({ index, term }) => (
     <span key={`${index} ${term}`} data-deleted={cellName(node.id, index, term)}>
       <LogCell term={term} state="deleted" command={commandText(props, index, term)} />
@@ -52,7 +58,7 @@ export function LogTableRow(props: RowProps): ReactNode {
       style={variables({ row: position })}
     >
       <RowName {...props} />
-      {blocksOf(row).map((block) => (
+      {blocksOf(hasMarks ? row : { ...row, marks: [] }).map((block) => (
         <Slot key={layout.grid.columns[block.at]?.from} {...props} {...block} />
       ))}
       {layout.kind !== 'small' && (
@@ -72,7 +78,9 @@ function RowName({ view, slide, layout, row: { node } }: RowProps): ReactNode {
   const isSmall = layout.kind === 'small';
   const hasTerm = !isSmall && state !== 'dead' && slide.shows('terms');
   const isPlain = phase === 'follower' || (isSmall && phase === 'preCandidate');
-  const [short, long] = isPlain ? ['', phase] : [phaseGlyphs[phase], phaseText(phase, view)];
+  const [short, long] = isPlain
+    ? ['', phaseName(phase)]
+    : [phaseGlyphs[phase], phaseText(phase, view)];
   return (
     <th scope="row" className="row-name" data-row={id} data-phase={phase} data-flip={id}>
       <b>{id}</b> {hasRole && <span className="role">{isSmall ? short : long}</span>}{' '}
@@ -149,6 +157,8 @@ function Entry(props: EntryProps): ReactNode {
     );
   }
   if (cell.type !== 'held') {
+    const { snapshot } = props.slideRow;
+    if (snapshot && isNamed && span >= cardSpanMin) return <SnapshotCard {...snapshot} />;
     const end = layout.kind !== 'small' && span > 1 ? ` up to ${report?.snapshotIndex}` : '';
     return (
       <LogCell term={null} state="in-snapshot" emphasis={emphasis}>
@@ -208,6 +218,7 @@ const stateWords: Readonly<Record<CellState, string>> = {
   mixed: 'several entries',
   'in-snapshot': 'committed, and in the snapshot',
   deleted: 'deleted',
+  stored: 'on disk',
   wrong: 'not what was committed',
 };
 

@@ -13,6 +13,7 @@ import { MessageMark } from '../stage/message-mark.js';
 import { KeyValues } from '../stage/node-label.js';
 import { shownKeys } from '../stage/shown-keys.js';
 import { VoteDots } from '../stage/vote-dots.js';
+import { NodeFacts } from '../subjects/node-facts.js';
 
 const keyLinesMax = 2;
 
@@ -23,7 +24,7 @@ interface RowNotesProps {
 }
 
 export function RowNotes({ view, slide, row }: RowNotesProps): ReactNode {
-  const { node, votes, progress, faults } = row;
+  const { node, votes, faults } = row;
   const labels = slide.labels
     .filter((label) => label.node === node.id)
     .map(({ text }) => (
@@ -51,13 +52,8 @@ export function RowNotes({ view, slide, row }: RowNotesProps): ReactNode {
           <b>{verdict.text}</b> {verdict.reason}
         </p>
       )}
-      {progress.map(({ name, before, now }) => (
-        <p key={name} className="progress">
-          {name} {before !== null && `${before} → `}
-          <b>{now}</b>
-        </p>
-      ))}
       {keys && <KeyValues {...keys} hasMoreLine={false} />}
+      <NodeFacts {...{ slide, row }} />
       {labels}
       {faults !== '' && <p className="faults">{faults}</p>}
     </>

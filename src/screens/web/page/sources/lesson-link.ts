@@ -1,13 +1,13 @@
 /**
  * Encodes a position in a lesson as a URL fragment, which can also be written by hand:
- * `#lesson=election&step=3&predictions=1b-2a&v=2`. In version 1, the default, steps have their former numbers.
+ * `#lesson=election&step=3&predictions=1b-2a&v=3`. In earlier versions, of which 1 is the default, steps have their former numbers.
  */
 
 import { badOption, checkFormatVersion, shortened } from '../../../../core/base/index.js';
 import { type DeskState, type Lesson, workshop, workshopIn } from '../../../lesson/index.js';
 import { fieldsOfLink } from '../../../picture/index.js';
 
-const lessonLinkVersion = 2;
+const lessonLinkVersion = 3;
 const shownLengthMax = 60;
 /** A link encodes multiple-choice answers as letters, to set them apart from step numbers: `1b` is step 1, choice 2. */
 const firstLetter = 'a'.charCodeAt(0);
@@ -51,15 +51,20 @@ export function fromLessonLink(fragment: string, lessons: readonly Lesson[]): Li
   checkFormatVersion('it', version, lessonLinkVersion);
   const course = workshopIn(lessons);
   const opening = wanted.toLowerCase() === workshop.name ? course[0] : undefined;
-  const lesson = opening ?? lessonCalled(wanted, lessons);
+  const named = opening ?? lessonCalled(wanted, lessons);
   const stepText = fields.get('step') ?? '1';
-  const step = fields.has('step') ? stepNumberOf(stepText, lesson, version) : 1;
+  const numberIn = (lesson: Lesson, text: string) => stepNumberOf(text, lesson, named, version);
+  const { lesson, step } = fields.has('step')
+    ? findStep(named, lessons, (one) => numberIn(one, stepText))
+    : { lesson: named, step: 1 };
   const hasStep = lesson.steps[step - 1] !== undefined;
   const marks = (fields.get('predictions') ?? '').split('-', lesson.steps.length).filter(Boolean);
-  const pairs = marks.flatMap((mark) => predictionOf(mark, lesson, version));
+  const pairs = marks.flatMap((mark) =>
+    predictionOf(mark, lesson, (text) => numberIn(lesson, text)),
+  );
   const problems = [
-    ...(hasStep ? [] : [noStepText(stepText)]),
-    ...(pairs.length < marks.length ? [lostPredictionsText] : []),
+    !hasStep && noStepText(stepText),
+    pairs.length < marks.length && lostPredictionsText,
   ];
   const predictions = Object.fromEntries(pairs);
   const isWorkshop =
@@ -71,8 +76,14 @@ export function fromLessonLink(fragment: string, lessons: readonly Lesson[]): Li
       predictions,
       ...(isWorkshop && { isWorkshop }),
     },
-    problem: problems.join(' ') || null,
+    problem: problems.filter(Boolean).join(' ') || null,
   };
+}
+
+/** Looks in the other lessons too, because the step may have moved to one of them. */
+function findStep(named: Lesson, lessons: readonly Lesson[], numberIn: (lesson: Lesson) => number) {
+  const lesson = [named, ...lessons].find((one) => numberIn(one) > 0) ?? named;
+  return { lesson, step: numberIn(lesson) };
 }
 
 function lessonCalled(wanted: string, lessons: readonly Lesson[]): Lesson {
@@ -89,16 +100,24 @@ function noStepText(step: string): string {
   return `This link asks for step "${shortened(step, shownLengthMax)}", which the lesson does not have. Here is its beginning.`;
 }
 
-/** Returns the current number of a step that a link names, or 0 if that step is gone. */
-function stepNumberOf(text: string, { steps }: Lesson, version: number): number {
+/** Returns the number in `lesson` of a step that a link to the lesson `named` gives, or 0 if it is not there. */
+function stepNumberOf(text: string, lesson: Lesson, named: Lesson, version: number): number {
   const number = Number.parseInt(text, 10);
-  if (version > 1 || steps.every(({ formerNumber }) => formerNumber === null)) return number;
-  return steps.findIndex(({ formerNumber }) => formerNumber === number) + 1;
+  const from = lesson === named ? null : named.name;
+  const former = lesson.steps.map(({ formerNumbers }) =>
+    formerNumbers.find((one) => one.version === version && one.lesson === from),
+  );
+  if (lesson === named && !former.some(Boolean)) return number;
+  return former.findIndex((one) => one?.number === number) + 1;
 }
 
-function predictionOf(mark: string, lesson: Lesson, version: number): [number, number][] {
+function predictionOf(
+  mark: string,
+  lesson: Lesson,
+  numberOf: (text: string) => number,
+): [number, number][] {
   const [, number = '', letter = ''] = /^(\d+)([a-z])$/.exec(mark) ?? [];
   const choice = letter.charCodeAt(0) - firstLetter;
-  const step = stepNumberOf(number, lesson, version);
+  const step = numberOf(number);
   return lesson.steps[step - 1]?.choices[choice] === undefined ? [] : [[step, choice]];
 }

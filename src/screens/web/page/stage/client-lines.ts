@@ -1,7 +1,7 @@
 /** Chooses which of the client requests reported by the nodes appear in the cluster drawing. */
 
 import { type ClusterView, isSupported, type RequestNote } from '../../../../core/control/index.js';
-import { backgroundWriteName, type Slide } from '../../../picture/index.js';
+import { backgroundWriteName, numberedCommand, type Slide } from '../../../picture/index.js';
 import { isDead } from './is-dead.js';
 
 const linesShownMax = 2;
@@ -71,7 +71,11 @@ export function latestLines(view: ClusterView, requests: readonly ShownRequest[]
 /** Earlier steps' replies would be taken for this step's. Only a write's OK stays, to compare with a read. */
 export function slideLines(view: ClusterView, slide: Slide): ShownRequest[] {
   if (!slide.shows('client') && !slide.isClientPointed) return [];
-  const lines = chooseLines(requestsOf(view), linesShownMax, !isSupported(view, 'guarantees'));
+  const requests = requestsOf(view).map((one) => ({
+    ...one,
+    command: numberedCommand(one, slide),
+  }));
+  const lines = chooseLines(requests, linesShownMax, !isSupported(view, 'guarantees'));
   const current = lines.filter(slide.isCurrent);
   if (current.some(({ isWrite }) => isWrite)) return current;
   if (current.length === 0 && slide.isClientPointed) return lines.slice(-1);

@@ -3,13 +3,19 @@
 import type { ReactNode } from 'react';
 import {
   type ClusterView,
-  inEngineWords,
   isLinkCut,
   isSupported,
   leaderOf,
   type NodeView,
 } from '../../../../core/control/index.js';
-import { type NodePhase, phaseGlyphs, type Slide, type SlideRow } from '../../../picture/index.js';
+import {
+  type NodePhase,
+  phaseGlyphs,
+  phaseName,
+  type Slide,
+  type SlideRow,
+} from '../../../picture/index.js';
+import { NodeFacts } from '../subjects/node-facts.js';
 import { type ShownKeys, shownKeys } from './shown-keys.js';
 import type { StageLayout } from './stage-layout.js';
 import { shownPhase } from './stage-node.js';
@@ -75,7 +81,7 @@ function roleText(
   if (phase === 'preCandidate' && (view.speed > 0 || layout.isCramped))
     return isLinkCut(view, id, leaderOf(view)?.id ?? id) ? 'cut off' : 'no leader';
   const hasGlyph = phase === 'leader' || phase === 'dead' || phase === 'paused';
-  return `${hasGlyph ? `${phaseGlyphs[phase]} ` : ''}${inEngineWords(view, phase)}`;
+  return `${hasGlyph ? `${phaseGlyphs[phase]} ` : ''}${phaseName(phase, view)}`;
 }
 
 function DashboardFacts({ view, slide, row: { node }, layout }: NodeLabelProps): ReactNode {
@@ -96,7 +102,7 @@ function DashboardFacts({ view, slide, row: { node }, layout }: NodeLabelProps):
 
 function LessonFacts({ view, slide, row, layout }: NodeLabelProps): ReactNode {
   const { node, votes } = row;
-  const timer = slide.shows('timers') && node.state === 'running' && node.report?.electionTimer;
+  const timer = row.countsDown && node.report?.electionTimer;
   const expiry = node.report?.votes ? 'retry in ' : 'timeout in ';
   const keys = slide.shows('keys') && shownKeys(view, node, Math.min(layout.labelLines, 3));
   const verdict = verdictOf(slide, node);
@@ -114,6 +120,7 @@ function LessonFacts({ view, slide, row, layout }: NodeLabelProps): ReactNode {
       )}
       {verdict && <b data-yes={verdict.isYes}>{verdict.text}</b>}
       {keys && <KeyValues {...keys} hasMoreLine={true} />}
+      {isRoomy && <NodeFacts {...{ slide, row }} />}
       {isRoomy &&
         sentencesOf(slide, row).map(({ kind, text }) => (
           <p key={text} className={kind}>
@@ -129,7 +136,7 @@ function verdictOf({ comparisons }: Slide, { id }: NodeView) {
 }
 
 /** Returns what a lesson says about a node in words: its faults, why it refused, and the step's own labels. */
-export function sentencesOf(slide: Slide, { node, faults }: SlideRow) {
+export function sentencesOf(slide: Slide, { node, faults, isShared }: SlideRow) {
   const verdict = verdictOf(slide, node);
   const isBesideLog = slide.shows('logs');
   const labels = slide.labels.filter(
@@ -137,6 +144,7 @@ export function sentencesOf(slide: Slide, { node, faults }: SlideRow) {
   );
   return [
     { kind: 'node-fault', text: faults },
+    { kind: 'node-shared', text: isShared ? 'in both majorities' : '' },
     { kind: 'node-reason', text: verdict?.isYes === false ? verdict.reason : '' },
     { kind: 'slide-label', text: labels.map(({ text }) => text).join('; ') },
   ].filter(({ text }) => text !== '');

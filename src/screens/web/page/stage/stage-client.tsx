@@ -6,7 +6,7 @@ import type { Slide } from '../../../picture/index.js';
 import type { Transition } from '../motion/transition.js';
 import { Traveller } from '../motion/traveller.js';
 import { latestLines, requestsOf, type ShownRequest, slideLines } from './client-lines.js';
-import { type Point, towards } from './geometry.js';
+import { type Point, shifted, towards } from './geometry.js';
 import { isDead } from './is-dead.js';
 import { clientWayTo, type StageLayout } from './stage-layout.js';
 import { ArrowHead } from './stage-links.js';
@@ -29,13 +29,19 @@ export function StageClient(props: ClientProps & { readonly layout: StageLayout 
   const request = transition?.request;
   return (
     <>
-      {[...arrows.values()].map(({ name, node, state }) => (
-        <ClientArrow
-          key={node}
-          {...{ layout, way: clientWayTo(layout, node) }}
-          state={request?.name === name ? request.state : state}
-        />
-      ))}
+      {[...arrows.values()].flatMap(({ name, node, state: latest }) => {
+        const state = request?.name === name ? request.state : latest;
+        const way = clientWayTo(layout, node);
+        const [from, to, bend] = way;
+        // A lesson keeps the request's arrow beside that of the reply.
+        if (slide.shows('dashboard') || state === 'waiting' || !from || !to || bend)
+          return <ClientArrow key={node} {...{ layout, way, state }} />;
+        return (['waiting', state] as const).map((one, at) => {
+          const lane = shifted({ from, to }, (at - 0.5) * layout.em);
+          const own = { layout, way: [lane.from, lane.to], state: one };
+          return <ClientArrow key={`${node} ${one}`} {...own} />;
+        });
+      })}
       <div
         className={layout.isUpright ? 'client-place below' : 'client-place beside'}
         style={{ left: x, top: y, width, height }}

@@ -41,11 +41,7 @@ const meanings: readonly (readonly [meaning: string, mark: ReactNode, needs?: Ca
   ['follower', node('follower')],
   ['candidate', node('candidate')],
   ['dead', node('dead')],
-  [
-    'election timer',
-    <TimerArc key="" timer={{ leftMs: 2, timeoutMs: 3 }} fullMs={3} />,
-    'messages',
-  ],
+  ['election timer', <TimerArc key="" timer={{ leftMs: 2, timeoutMs: 3 }} />, 'messages'],
   ['heartbeat', <MessageShape key="" kind="heartbeat" />, 'messages'],
   ['AppendEntries', <LogCell key="" term={1} state="uncommitted" />, 'messages'],
   ['RequestVote', <MessageShape key="" kind="vote" />, 'messages'],

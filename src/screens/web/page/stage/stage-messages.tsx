@@ -133,8 +133,8 @@ function courseOf(
 
 /** Labels the moving messages of an election, and in slow motion the rare ones. Entries speak for themselves. */
 function flightLabel(note: MessageNote, speed: number): string {
-  const { kind, short } = messageWords(note);
-  if (note.type.startsWith('RequestVote')) return short;
+  const { kind, short, label } = messageWords(note);
+  if (note.type.startsWith('RequestVote')) return speed === 0 ? label : short;
   const isPlain =
     note.type.startsWith('PreVote') || (note.type.startsWith('Append') && kind !== 'no');
   return isDetailed(speed) && !isPlain ? short : '';

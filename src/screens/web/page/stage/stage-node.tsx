@@ -1,12 +1,7 @@
 /** Draws one node. Its shape shows its role, and its colour its term. The text beside it is in node-label.tsx. */
 
 import type { ReactNode } from 'react';
-import {
-  type ClusterView,
-  clusterDefaults,
-  inEngineWords,
-  type NodeView,
-} from '../../../../core/control/index.js';
+import { type ClusterView, inEngineWords, type NodeView } from '../../../../core/control/index.js';
 import {
   type NodePhase,
   phaseOf,
@@ -46,7 +41,6 @@ export function StageNode(props: StageNodeProps): ReactNode {
   // A node that is cut off tries again several times a second, which would only make its timer flicker.
   const hasTimer = slide.shows('timers') && !(phase === 'preCandidate' && !isDetailed(view.speed));
   const timer = hasTimer && node.state === 'running' && node.report?.electionTimer;
-  const fullMs = slide.shows('dashboard') ? null : timerScaleMs(view);
   const idSize = Math.max(idPixelsMin, Math.min(0.56, 2.4 / node.id.length) * radius);
   const size = { width: 2 * reach, height: 2 * reach, padding: reach - radius };
   return (
@@ -60,7 +54,7 @@ export function StageNode(props: StageNodeProps): ReactNode {
       style={{ left: place.x - reach, top: place.y - reach, ...size, fontSize: idSize }}
       onClick={() => onSelect(node.id)}
     >
-      {timer && <TimerArc {...{ timer, fullMs }} />}
+      {timer && <TimerArc timer={timer} />}
       <NodeShape phase={shape ?? 'follower'}>
         <b className="node-id">{node.id}</b>{' '}
         {hasTerm && (
@@ -89,10 +83,4 @@ export function NodeShape(props: { phase: NodePhase; children?: ReactNode }): Re
       {props.children}
     </span>
   );
-}
-
-/** Lessons draw all timers to one scale, so that the shortest arc expires first, and none jumps between steps. */
-function timerScaleMs({ nodes }: ClusterView): number {
-  const timeouts = nodes.map(({ report }) => report?.electionTimer?.timeoutMs ?? 0);
-  return Math.max(...timeouts, ...clusterDefaults.electionTimeoutMs);
 }

@@ -5,12 +5,11 @@ import type { NodeReport } from '../../../../core/control/index.js';
 
 interface TimerArcProps {
   readonly timer: NonNullable<NodeReport['electionTimer']>;
-  readonly fullMs: number | null;
 }
 
-/** The arc shows the time left as a fraction of `fullMs`, or else of the timeout. It glides from report to report. */
-export function TimerArc({ timer: { leftMs, timeoutMs }, fullMs }: TimerArcProps): ReactNode {
-  const share = Math.max(0, Math.min(1, leftMs / (fullMs ?? timeoutMs)));
+/** The arc shows the time left as a fraction of the timeout. It glides from report to report. */
+export function TimerArc({ timer: { leftMs, timeoutMs } }: TimerArcProps): ReactNode {
+  const share = Math.max(0, Math.min(1, leftMs / timeoutMs));
   return (
     <svg className="timer-arc" viewBox="-50 -50 100 100" aria-hidden="true">
       <circle className="timer-track" r={47} />

@@ -1,0 +1,129 @@
+/** Draws what each node has in memory, which a crash erases, beside what it has on its disk. */
+
+import type { ReactNode } from 'react';
+import type { ClusterView } from '../../../../core/control/index.js';
+import {
+  commandsIn,
+  logGrid,
+  phaseOf,
+  phaseText,
+  type Slide,
+  type SlideCell,
+  type SlideRow,
+  slideCommand,
+} from '../../../picture/index.js';
+import { type CellState, LogCell } from '../logs/log-cell.js';
+import { boxesOf } from '../logs/log-motion.js';
+import { RowNotes } from '../logs/row-notes.js';
+import { useEntryCommands } from '../logs/use-entry-commands.js';
+import type { Transition } from '../motion/transition.js';
+import { Traveller } from '../motion/traveller.js';
+import type { ShownCluster } from '../sources/shown-cluster.js';
+import { carriedCells } from '../stage/carried-cells.js';
+import type { PixelSize } from '../stage/stage-layout.js';
+
+/** Only the latest entries are drawn. */
+const slots = 4;
+const fontPixelsMin = 12;
+/** A narrower figure has no room for commands, and has its notes below the rows. */
+const wideWidthMin = 720;
+
+interface DiskFigureProps {
+  readonly view: ClusterView;
+  readonly slide: Slide;
+  readonly transition: Transition | null;
+  readonly cluster: ShownCluster;
+  readonly size: PixelSize;
+}
+
+export function DiskFigure({ view, slide, transition, cluster, size }: DiskFigureProps): ReactNode {
+  useEntryCommands(cluster, logGrid(view, { narrow: 2 * slots, wide: 2 * slots }, null));
+  const isWide = size.width >= wideWidthMin;
+  const commandOf = commandsIn(view, cluster.commands);
+  const textOf = ({ index, term }: SlideCell) =>
+    isWide && slide.shows('commands') ? slideCommand(commandOf(index, term ?? 0) ?? '') : '';
+  const fitting = Math.min(size.width / 66, size.height / (5.7 * slide.rows.length + 2.6));
+  const carried = (transition?.messages ?? []).flatMap(({ note }) =>
+    note.isLost ? [] : carriedCells(note).map((cell) => ({ ...cell, ends: [note.from, note.to] })),
+  );
+  return (
+    <section
+      className="disks"
+      aria-label="Memory and disks"
+      data-wide={isWide}
+      style={{ fontSize: Math.max(fontPixelsMin, fitting) }}
+    >
+      {['memory', 'disk'].map((name) => (
+        <p key={name} className={`${name}-name`}>
+          <b>{name}</b>
+          {slide.indexes.slice(-slots).map((index) => (
+            <span key={index}>{isWide ? `entry ${index}` : index}</span>
+          ))}
+        </p>
+      ))}
+      {slide.rows.map((row) => (
+        <Machine key={row.node.id} {...{ view, slide, row, textOf }} />
+      ))}
+      {carried.map(({ index, term, ends }) => (
+        <Traveller
+          key={`${ends} ${index}`}
+          growth="onLanding"
+          durationMs={transition?.durationMs ?? 0}
+          way={(picture) => ends.flatMap((id) => boxesOf(picture, `[data-slot="${id} ${index}"]`))}
+        >
+          <LogCell term={term} state="uncommitted" />
+        </Traveller>
+      ))}
+    </section>
+  );
+}
+
+interface MachineProps extends Pick<DiskFigureProps, 'view' | 'slide'> {
+  readonly row: SlideRow;
+  readonly textOf: (cell: SlideCell) => string;
+}
+
+function Machine({ view, slide, row, textOf }: MachineProps): ReactNode {
+  const { node, stored } = row;
+  const isDead = node.state === 'dead';
+  const cells = row.cells.slice(-slots);
+  const cellOf = (cell: SlideCell, state: CellState) =>
+    cell.term !== null && (
+      <LogCell key={cell.term} {...cell} state={state} command={textOf(cell)} />
+    );
+  const isCached = ({ index, term }: SlideCell) =>
+    term !== null && index > (stored?.lastLogIndex ?? 0);
+  const cachedState = isDead ? 'deleted' : 'uncommitted';
+  return (
+    <>
+      <b className="machine-name" data-row={node.id}>
+        {node.id}
+      </b>
+      <div className="memory" data-erased={isDead}>
+        <p>
+          {isDead ? '✗ erased' : phaseText(phaseOf(node), view)}
+          {!isDead && <span>commitIndex {node.report?.commitIndex}</span>}
+        </p>
+        {cells.map((cell) => (
+          <span key={cell.index} data-slot={`${node.id} ${cell.index}`}>
+            {!isDead && cellOf(cell, cell.isCommitted ? 'committed' : 'uncommitted')}
+          </span>
+        ))}
+      </div>
+      <div className="disk">
+        <p>
+          term {stored?.term} <span>vote: {stored?.votedFor ?? 'none'}</span>
+        </p>
+        {cells.map((cell) => (
+          <span key={cell.index} data-cached={isCached(cell)} data-lost={isDead}>
+            {cellOf(cell, isCached(cell) ? cachedState : 'stored')}
+            {isCached(cell) && <small>{isDead ? 'lost' : 'cache'}</small>}
+          </span>
+        ))}
+      </div>
+      <div className="row-notes">
+        <RowNotes {...{ view, slide, row }} />
+      </div>
+    </>
+  );
+}

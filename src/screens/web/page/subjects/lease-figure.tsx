@@ -1,0 +1,65 @@
+/** Draws the leases and the followers' promises as bars on a line of time, with each node's clock on its row. */
+
+import type { ReactNode } from 'react';
+import { type LeaseLine, type LeaseRow, termColour } from '../../../picture/index.js';
+import type { PixelSize } from '../stage/stage-layout.js';
+import { variables } from '../variables.js';
+
+const fontPixelsMin = 12;
+const ticks = 5;
+
+export function LeaseFigure({ line, size }: { line: LeaseLine; size: PixelSize }): ReactNode {
+  const { lengthMs, nowMs, rows } = line;
+  const fitting = Math.min(size.width / 32, size.height / (5.2 * rows.length + 3));
+  return (
+    <section
+      className="leases"
+      aria-label="Leases"
+      style={{
+        fontSize: Math.max(fontPixelsMin, fitting),
+        ...variables({ length: lengthMs, now: nowMs }),
+      }}
+    >
+      <p className="lease-axis">
+        {Array.from({ length: ticks }, (_, at) => (at * lengthMs) / ticks).map((ms) => (
+          <span key={ms}>{ms || '0 ms'}</span>
+        ))}
+      </p>
+      {rows.map((row) => (
+        <Row key={row.node} {...row} lengthMs={lengthMs} />
+      ))}
+      <p className="lease-now">
+        <b>now</b>
+      </p>
+    </section>
+  );
+}
+
+function Row({ node, clockMs, spans, lengthMs }: LeaseRow & { lengthMs: number }): ReactNode {
+  const isFast = spans.some(({ skippedMs }) => skippedMs > 0);
+  return (
+    <>
+      <p className="lease-node" data-fast={isFast}>
+        <b>{node}</b> <span>clock {clockMs}</span>
+      </p>
+      <div className="lease-track">
+        {spans.map(({ kind, term, startMs, endMs, skippedMs, isOver }, at) => (
+          <p
+            key={term}
+            className={kind}
+            data-term={termColour(term)}
+            data-over={isOver}
+            style={variables({ from: startMs, to: endMs, skipped: skippedMs, lane: at })}
+          >
+            {kind === 'lease' ? 'lease' : skippedMs > 0 ? 'skipped' : 'no vote'}
+          </p>
+        ))}
+        <i
+          className="lease-clock"
+          data-fast={isFast}
+          style={variables({ at: Math.min(clockMs, lengthMs) })}
+        />
+      </div>
+    </>
+  );
+}

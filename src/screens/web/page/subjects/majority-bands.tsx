@@ -1,0 +1,78 @@
+/** Draws each majority as a band around its nodes, so that the node in both of two bands stands out. */
+
+import type { ReactNode } from 'react';
+import { type Majority, type Slide, termColour } from '../../../picture/index.js';
+import { type Point, shifted, towards } from '../stage/geometry.js';
+import { hasRoomForSentences } from '../stage/node-label.js';
+import type { StageLayout } from '../stage/stage-layout.js';
+
+interface BandsProps {
+  readonly slide: Slide;
+  readonly layout: StageLayout;
+}
+
+export function MajorityBands({ slide, layout }: BandsProps): ReactNode {
+  return slide.majorities.map((majority, at) => {
+    // The places are in the order of the ring, so they are the corners of a convex shape.
+    const corners = [...layout.places].flatMap(([id, place]) =>
+      majority.nodes.some((one) => one === id) ? place : [],
+    );
+    if (corners.length === 0) return null;
+    const radius = layout.reach + (0.25 - 0.2 * (at % 2)) * layout.em;
+    const { x, y } = labelPlace(corners, layout);
+    return (
+      <div key={`${majority.nodes} ${majority.term}`} className="majority" {...lookOf(majority)}>
+        <svg {...layout.size} role="img" aria-label={`A majority: ${majority.nodes.join(', ')}`}>
+          <path d={outlineAround(corners, radius)} />
+        </svg>
+        {hasRoomOnBands(layout) && majority.label !== '' && (
+          <b className="majority-label" style={{ left: x, top: y }}>
+            {majority.label}
+          </b>
+        )}
+      </div>
+    );
+  });
+}
+
+export function hasRoomOnBands(layout: StageLayout): boolean {
+  return hasRoomForSentences(layout) && layout.places.size <= 3;
+}
+
+/** Names the majorities in the caption, where their bands have no room for that. */
+export function MajorityKey({ slide }: Pick<BandsProps, 'slide'>): ReactNode {
+  return slide.majorities.map((majority) => (
+    <p key={`${majority.nodes} ${majority.term}`} className="majority-label" {...lookOf(majority)}>
+      {majority.nodes.join(', ')}
+      {majority.label && `: ${majority.label}`}
+    </p>
+  ));
+}
+
+function lookOf({ term }: Majority) {
+  return term === null ? { 'data-supposed': true } : { 'data-term': termColour(term) };
+}
+
+/** A label is in the middle of its band, and a little outside the ring, which keeps two labels apart. */
+function labelPlace(corners: readonly Point[], { middle, em }: StageLayout): Point {
+  const mean = (axis: keyof Point) =>
+    corners.reduce((sum, corner) => sum + corner[axis], 0) / corners.length;
+  const centre = { x: mean('x'), y: mean('y') };
+  return corners.length > 2 ? centre : towards(centre, middle, -0.8 * em);
+}
+
+/** Returns a path that runs around clockwise corners, at a distance of `radius`. */
+function outlineAround(corners: readonly Point[], radius: number): string {
+  // A single node gets a side that is too short to see.
+  const all = corners.flatMap((one) =>
+    corners.length > 1 ? one : [one, { ...one, x: one.x + 1 }],
+  );
+  const sides = all.map((from, at) =>
+    shifted({ from, to: all[(at + 1) % all.length] ?? from }, -radius),
+  );
+  const end = sides.at(-1)?.to;
+  const pieces = sides.map(
+    ({ from, to }) => `A${radius} ${radius} 0 0 1 ${from.x} ${from.y}L${to.x} ${to.y}`,
+  );
+  return `M${end?.x} ${end?.y}${pieces.join('')}Z`;
+}
