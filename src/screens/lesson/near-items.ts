@@ -1,7 +1,7 @@
 /** Finds the lines of a lesson file that look like items, but are not written as `- key: value`. */
 
 /** A bullet of any kind or none, a key of one or two words, and what follows it. */
-const withColon = /^([-*+•–—]|\d+[.)])? *([A-Za-z]+(?: [A-Za-z]+)?) ?[:：]( *)(.*)$/s;
+const withColon = /^([-*+•–—]|\d+[.)])? *([A-Za-z]+(?: [A-Za-z]+)?) ?[:\uff1a]( *)(.*)$/s;
 /** These keys seldom begin a sentence, so a bullet with one of them is suspect even without a colon. */
 const withoutColon = /^[-*] +((?:then )?(?:reveal|hide|point)) \w+(?:[,:]|$| \d| of )/;
 

@@ -18,7 +18,10 @@ const forms: readonly (readonly [string, (words: readonly string[]) => Target])[
     'majority with entry (\\d+)',
     ([index]) => ({ type: 'majority', of: 'holders', index: Number(index) }),
   ],
-  ['majority of (?<nodes>.+)', () => ({ type: 'majority', of: 'supposition' })],
+  [
+    '(no )?majority of (?<nodes>.+)',
+    ([no]) => ({ type: 'majority', of: 'supposition', isImpossible: Boolean(no) }),
+  ],
   ['last entry(?: of (?<nodes>.+))?', () => ({ type: 'last entry' })],
   ['entr(?:y|ies) (\\d+)(?: to (\\d+))?(?: of (?<nodes>.+))?', entriesTarget],
   ...messageKinds.map((kind): (typeof forms)[number] => [

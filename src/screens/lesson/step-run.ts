@@ -151,7 +151,8 @@ export class StepRun {
     });
     const moment = when === 'before' && this.#step.isFrame ? null : momentOf(view);
     this.#start ??= stepStartOf(view);
-    this.#ui.direct?.({ ...cue, pointers, moment, start: this.#start, past: this.#reader.past });
+    const own = { pointers, moment, start: this.#start, past: this.#reader.past };
+    this.#ui.direct?.({ ...cue, ...own, isNewCluster: this.#step.newCluster !== undefined });
   }
 
   async #untilPossible(): Promise<LessonScene> {

@@ -56,7 +56,7 @@ test('a lesson may name its version, and a newer one gets no list of mistakes', 
   assert.throws(() => lessonOf('# New\n\n- colour: red\n- version: 99\n\n### More'), newerError);
   assert.throws(() => lessonOf(lessonWithVersion('0.1.0')), {
     code: 'LETO_BAD_OPTION',
-    message: 'my.md:10: version is 0.1.0; write: - version: 3',
+    message: 'my.md:10: version is 0.1.0; write: - version: 4',
   });
 });
 

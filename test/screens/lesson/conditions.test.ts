@@ -48,6 +48,10 @@ const newLeader: NodeView[] = [
   nodeView('n3', { report: report({ term: term(3), leader: 'n2' as NodeId }) }),
 ];
 const healthy = sceneOf();
+const timerAt = (leftMs: number) =>
+  sceneOf(
+    clusterView(nodeView('n2', { report: report({ electionTimer: { leftMs, timeoutMs: 400 } }) })),
+  );
 const leaderless = sceneOf(clusterView(dead('n1'), dead('n2')));
 const written = sceneOf(clusterView(), { entries: [entry(9, 2, 'SET a 1')], values: { a: '1' } });
 const rival = {
@@ -147,6 +151,13 @@ const cases: readonly (readonly [string, LessonScene, string, LessonScene, strin
     'n1 and n2 are dead',
     sceneOf(clusterView(dead('n2'))),
     'only n2 is dead',
+  ],
+  [
+    'the timer of n2 is below 50 ms',
+    timerAt(49),
+    "n2's timer has 49 ms left",
+    timerAt(50),
+    "n2's timer has 50 ms left",
   ],
   [
     'all links work',

@@ -17,7 +17,7 @@ const fails: Condition = () => ({ holds: false, text: 'it is not so' });
 function lessonOf(lesson: Lesson, step: Step, falseAt: number | null): Lesson {
   const until = step.until.map((_condition, at) => (at === falseAt ? fails : holds));
   const rest = { when: [], show: [], actions: () => [], repeated: () => [], remember: {} };
-  const alone = { ...step, ...rest, until, play: null, preparation: [] };
+  const alone = { ...step, ...rest, until, play: null, preparation: [], opening: null };
   return { ...lesson, controlsTime: false, steps: [alone] };
 }
 

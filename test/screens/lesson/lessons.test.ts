@@ -4,7 +4,12 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { findLesson, readLessons } from '../../../src/programs/cli/cluster/lesson/lesson-files.js';
+import {
+  findLesson,
+  readLessons,
+  readLessonTexts,
+} from '../../../src/programs/cli/cluster/lesson/lesson-files.js';
+import { fromLessonLink } from '../../../src/screens/web/page/sources/lesson-link.js';
 import { temporaryFolder } from '../../helpers/resources.js';
 
 test('a lesson teaches one sentence, names its section, and directs every step', () => {
@@ -131,22 +136,74 @@ const releasedSteps = {
   'why-raft': '3/3 3/3 1/3 1/3 2/3 2/2 3/3',
 };
 
-test('every step of release 0.2.0 has one successor, with the right choice at the same position', () => {
-  for (const [name, released] of Object.entries(releasedSteps)) {
-    const { steps } = findLesson(name);
-    const isRenumbered = steps.some(({ formerNumber }) => formerNumber !== null);
-    for (const [at, old] of released.split(' ').entries()) {
-      const where = `${name}, former step ${at + 1}`;
-      const [successor, ...others] = steps.filter(({ formerNumber }, now) =>
-        isRenumbered ? formerNumber === at + 1 : now === at,
-      );
-      assert.ok(successor && others.length === 0, where);
-      if (old === '-') continue;
-      const [position, count] = old.split('/');
-      assert.equal(successor.correct, Number(position) - 1, where);
-      assert.ok(successor.choices.length >= Number(count), where);
+/** The same for release 0.3.0, whose links have version 2. */
+const laterSteps = {
+  basics: '- - - - - - - - - - - - - - - 2/3 - - - - 1/3',
+  'first-write': '2/3 - 1/3 - 2/2 1/3 2/3',
+  election: '2/3 - 1/3 1/2 3/3 1/3 1/3',
+  'split-vote': '1/3 3/3 2/3 - 3/3 -',
+  minority: '2/3 3/3 3/3 1/2',
+  'lost-entry': '2/2 3/3 2/3 - 2/3',
+  'log-repair': '- 2/3 - 2/3 - 1/3 3/3 3/3 -',
+  'leader-completeness': '1/2 2/3 1/3 - 2/3 2/3',
+  'figure-8': '2/3 - 2/2 - - 2/3 1/2 - 2/3 2/2',
+  'stale-read': '3/3 1/3 2/3 3/4 1/2 3/3 - 3/3 -',
+  lease: '- - 3/3 - 2/2 2/2 1/2 2/2 2/3',
+  fsync: '3/4 - 2/3 2/2 1/3 - 2/3 3/3',
+  'exactly-once': '2/2 1/2 2/2 3/3 - 1/3 2/3',
+  snapshot: '2/3 2/3 1/3 2/2 3/3 2/2 1/3 -',
+  membership: '- 1/3 - 1/3 2/3 3/3 3/3 2/3 1/2 - - 1/3 -',
+  'pre-vote': '3/3 - 2/3 2/2 1/3 - 2/3 1/2',
+  'check-quorum': '3/3 3/3 1/2 2/3 2/3 2/2',
+  'why-raft': '3/3 3/3 1/3 1/3 2/3 2/2 3/3',
+};
+
+for (const [at, steps] of [releasedSteps, laterSteps].entries()) {
+  const version = at + 1;
+  test(`a link of version ${version} reaches a step of its own, with the right choice at the same position`, () => {
+    const lessons = readLessons();
+    const reached = new Set();
+    for (const [name, released] of Object.entries(steps)) {
+      for (const [before, old] of released.split(' ').entries()) {
+        const link = `#lesson=${name}&step=${before + 1}&v=${version}`;
+        const { bookmark, problem } = fromLessonLink(link, lessons) ?? assert.fail(link);
+        const step = lessons.find((one) => one.name === bookmark.name)?.steps[bookmark.step - 1];
+        assert.ok(step && problem === null && bookmark.step > 1 && !reached.has(step), link);
+        reached.add(step);
+        if (old === '-') continue;
+        const [position, count] = old.split('/');
+        assert.equal(step.correct, Number(position) - 1, link);
+        assert.ok(step.choices.length >= Number(count), link);
+      }
     }
+  });
+}
+
+test('a link to a thought experiment of membership opens the lesson that has it now', () => {
+  const link = '#lesson=membership&step=7&predictions=6c&v=2';
+  assert.deepEqual(fromLessonLink(link, readLessons()), {
+    bookmark: { name: 'one-at-a-time', step: 4, predictions: { 3: 2 } },
+    problem: null,
+  });
+});
+
+test('every lesson begins with its question as a title, and has no warnings', () => {
+  for (const { title, steps, warnings } of readLessons()) {
+    assert.match(title, /\?$/);
+    assert.deepEqual([steps[0]?.cues?.before.title, warnings], [title, []]);
   }
+});
+
+test('no question is asked before its fault is drawn', () => {
+  const isFault = /^- do: (kill|isolate|partition|cut|pause|disk) .*/m;
+  const late = Object.entries(readLessonTexts()).flatMap(([name, text]) =>
+    text
+      .split(/^## /m)
+      .filter((step) => /^- question:/m.test(step) && isFault.test(step))
+      .map((step) => `${name}: ${step.split('\n')[0]}`),
+  );
+  // This one asks about the lying disks, and a drawing of the power failure would be the answer.
+  assert.deepEqual(late, ['fsync: Cut the power again']);
 });
 
 test('an unknown lesson is a usage error that lists the lessons', () => {

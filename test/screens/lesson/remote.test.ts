@@ -71,7 +71,7 @@ test('Next finishes a frame, and a held key passes no frame, question or answer'
   const { desk, press, offers } = open(t, frame, question);
   assert.equal(desk.state().card?.phase, 'starting');
   assert.equal((await offers('finish the step')).phase, 'playing');
-  for (const text of ['next', 'skip the question', 'finish']) {
+  for (const text of ['next', 'see what happens', 'finish']) {
     press();
     const card = await offers(text);
     for (const afterMs of [500, ...Array(100).fill(30)]) {
@@ -84,7 +84,7 @@ test('Next finishes a frame, and a held key passes no frame, question or answer'
 
 test('a prediction lets Next through immediately, and the report rebuts a wrong one', async (t) => {
   const { desk, press, offers } = open(t, write);
-  const { actions } = await offers('skip the question');
+  const { actions } = await offers('see what happens');
   assert.ok(actions.every(({ request }) => request !== 'hint'));
   desk.take({ type: 'predict', choice: 0 });
   press(0);
@@ -103,14 +103,14 @@ for (const [fault, words, repair] of [
 ] as const) {
   test(`${fault} spoils a step until it is repaired, and then the vote goes on`, async (t) => {
     const { press, offers, act } = open(t, write);
-    await offers('skip the question');
+    await offers('see what happens');
     act(fault);
     assert.equal(
       (await offers('repeat the step')).news[0]?.text,
       `You ${words}, which this step needs.`,
     );
     act(repair);
-    assert.deepEqual((await offers('skip the question')).news, []);
+    assert.deepEqual((await offers('see what happens')).news, []);
     press();
     await offers('finish');
   });
@@ -119,7 +119,7 @@ for (const [fault, words, repair] of [
 test('a step that does not finish names the fault, although it does not name the node', async (t) => {
   const until = 'until: `SET a 1` is in the log of 3 nodes';
   const { press, offers, act } = open(t, ['do: n1> set a 1', until, ...question]);
-  await offers('skip the question');
+  await offers('see what happens');
   act('kill n3');
   await offers('see what happens');
   press();
@@ -129,7 +129,7 @@ test('a step that does not finish names the fault, although it does not name the
 
 test('Next repeats a step whose leader was lost during the answer before it', async (t) => {
   const { press, offers, act } = open(t, question, frame);
-  await offers('skip the question');
+  await offers('see what happens');
   press();
   await offers('next: S');
   act('kill n1');
@@ -147,7 +147,7 @@ for (const [verb, step] of [
 ] as const) {
   test(`${verb} does not spoil "${step[0]}"`, async (t) => {
     const { desk, press, offers, act } = open(t, step);
-    await offers('skip the question');
+    await offers('see what happens');
     act(verb);
     while (desk.state().card?.phase !== 'answered') {
       press();
@@ -189,5 +189,5 @@ test('a harmless action on the card before leaves the vote open', async (t) => {
   await offers('next');
   act('kill n3');
   press();
-  assert.ok((await offers('skip the question')).isOpen);
+  assert.ok((await offers('see what happens')).isOpen);
 });

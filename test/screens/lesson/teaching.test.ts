@@ -28,5 +28,5 @@ test('the page for teachers lists all conditions, events and words for nodes', (
 });
 
 test('the lesson on the page for teachers has no mistake', () => {
-  assert.equal(parseLesson(blockOf('md'), 'teaching.md', 'example').steps.length, 2);
+  assert.equal(parseLesson(blockOf('md'), 'teaching.md', 'example').steps.length, 3);
 });

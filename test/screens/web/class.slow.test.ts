@@ -50,7 +50,7 @@ test('a phone votes once, and the presenter sees the tally first', options, asyn
   await page.getByRole('button', { name: 'Show the answer' }).click();
   await page.getByRole('button', { name: '✗ One your choice 0' }).waitFor();
   await phone.getByRole('button', { name: '✓ Two your choice, and right 1' }).waitFor();
-  for (const name of ['Next: Say', 'Skip the question', 'Finish']) {
+  for (const name of ['Next: Say', 'See what happens', 'Finish']) {
     await page.getByRole('button', { name }).click();
   }
   await phone.getByText('1 of 1 prediction right').waitFor();

@@ -33,7 +33,8 @@ export type Target =
   | { readonly type: 'entries'; readonly from: number; readonly to: number }
   | { readonly type: 'messages'; readonly kind: string; readonly end: 'from' | 'to' }
   /** The voters that elected the given node, the nodes that hold an entry, or the given nodes as a supposition. */
-  | { readonly type: 'majority'; readonly of: 'voters' | 'supposition' }
+  | { readonly type: 'majority'; readonly of: 'voters' }
+  | { readonly type: 'majority'; readonly of: 'supposition'; readonly isImpossible: boolean }
   | { readonly type: 'majority'; readonly of: 'holders'; readonly index: number };
 
 /** Something to highlight on the given nodes. The label may be empty. */
@@ -53,6 +54,8 @@ export interface Direction {
   readonly supposition?: string;
   /** True if the step's motion is shown again and again once it has played. */
   readonly loops?: boolean;
+  /** True if the step begins on another cluster than the one before it. */
+  readonly isNewCluster?: boolean;
   readonly past?: Past;
 }
 

@@ -25,7 +25,7 @@ export const noLeases: Leases = { originMs: null, nowMs: 0, spans: [] };
 
 const spansKeptMax = 20;
 /** The line is as long as one of these, so that it seldom changes its scale. */
-const lengthsMs = [500, 750, 1000, 1250] as const;
+const lengthsMs = [1000, 1250] as const;
 
 export function leasesAfter(before: Leases, view: ClusterView): Leases {
   const running = view.nodes.filter(({ state }) => state === 'running');

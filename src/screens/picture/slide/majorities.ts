@@ -8,6 +8,8 @@ export interface Majority {
   readonly nodes: readonly NodeId[];
   /** The term of the election or of the entry. Null for a majority that a lesson only supposes. */
   readonly term: number | null;
+  /** True for a supposed majority that cannot come about. */
+  readonly isImpossible?: boolean;
   readonly label: string;
 }
 
@@ -15,7 +17,8 @@ export interface Majority {
 export function majorityOf(view: ClusterView, pointer: Pointer): Majority | null {
   if (pointer.type !== 'majority') return null;
   const { label } = pointer;
-  if (pointer.of === 'supposition') return { nodes: pointer.nodes, term: null, label };
+  if (pointer.of === 'supposition')
+    return { nodes: pointer.nodes, term: null, isImpossible: pointer.isImpossible, label };
   const group = pointer.of === 'holders' ? holdersOf(view, pointer.index) : votersOf(view, pointer);
   return group && { ...group, label };
 }

@@ -118,9 +118,9 @@ export function slideOf(view: ClusterView, direction: Direction): Slide {
   const subject = shows('disks') ? 'logs' : direction.subject;
   // False while the step plays, and after the student has changed the cluster.
   const isStill = direction.moment === momentOf(view);
-  // Comparisons and majorities follow the cluster as it changes. The other pointers are about one moment.
+  // Comparisons, majorities and the client follow the cluster as it changes. The other pointers are about one moment.
   const pointers = direction.pointers.filter(
-    ({ type }) => isStill || /check|vote|majority/.test(type),
+    ({ type }) => isStill || /check|vote|majority|client/.test(type),
   );
   const last = Math.max(1, ...view.nodes.map(({ report }) => report?.lastLogIndex ?? 0));
   const indexes = indexesUpTo(last);

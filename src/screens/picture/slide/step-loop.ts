@@ -75,7 +75,7 @@ export class StepLoop {
 
   #add(view: ClusterView, nowMs: number): void {
     const last = this.#seen.at(-1);
-    if (view === last?.view || this.#seen.length >= viewsMax) return;
+    if ((last && looksSame(last.view, view)) || this.#seen.length >= viewsMax) return;
     if (last) {
       const startMs = this.#seen.at(-2)?.untilMs ?? restMs.start;
       const shownMs = Math.min(gapMs.max, Math.max(gapMs.min, nowMs - this.#lastSeenMs));
@@ -93,6 +93,13 @@ export class StepLoop {
     const seen = atMs < 0 ? undefined : this.#seen.find(({ untilMs }) => atMs < untilMs);
     return { seen, endMs: nowMs + (seen?.untilMs ?? 0) - atMs };
   }
+}
+
+function looksSame(a: ClusterView, b: ClusterView): boolean {
+  return (
+    a === b ||
+    JSON.stringify([a.nodes, a.held, a.links]) === JSON.stringify([b.nodes, b.held, b.links])
+  );
 }
 
 /** True for a step such as a round of heartbeats, which can follow itself without a jump. */

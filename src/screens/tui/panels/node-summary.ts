@@ -14,7 +14,7 @@ import {
   type NodeView,
   nodeToRestart,
 } from '../../../core/control/index.js';
-import { cut, phaseGlyphs, phaseOf, pluralize } from '../../picture/index.js';
+import { cut, phaseGlyphs, phaseName, phaseOf, pluralize } from '../../picture/index.js';
 import { type Scene, selectedNode } from '../scene.js';
 import type { Line, Span } from '../terminal/paint.js';
 import { bar } from '../text/bar.js';
@@ -37,7 +37,7 @@ export function roleSpan(view: ClusterView, node: NodeView, columns: number): Sp
     const whole = `${phaseGlyphs[phase]} ${name}`;
     return whole.length <= columns ? whole : cut(name, columns);
   };
-  const name = phase === 'dead' && node.error !== null ? 'crashed' : inEngineWords(view, phase);
+  const name = phase === 'dead' && node.error !== null ? 'crashed' : phaseName(phase, view);
   const loud = labelOf(name.toUpperCase());
   if (isLeading(view, node))
     return { ...termSpan(node), text: loud.padEnd(columns), tone: 'strong', fill: 'solid' };

@@ -36,7 +36,7 @@ const notesColumns = 28;
 /** Logs of up to this many entries leave room for the term beside the role. */
 const shortLogMax = 3;
 /** The lines that may go, in order: those without which arrows and rings stay connected, and then the edges of rings. */
-const gapsToDrop = [/^[ │┃█░]*$/, /^[ │┃█░━┏┓┗┛╋]*$/];
+const gapsToDrop = [/^[ │┃█░✗]*$/, /^[ │┃█░✗━┏┓┗┛╋]*$/];
 
 /** The vertical layout, which is the same for every node. */
 interface Heights {
@@ -66,8 +66,9 @@ export function figureLines(scene: Scene, slide: Slide, size: Size): Line[] {
   const notes = slide.rows.map((row) => notesOf(scene, slide, row, commandAt));
   const caption = annotate(blocks, slide, notes, { entryLefts, nameLine, columns: size.columns });
   const hasLegend = slide.shows('logs') && slide.shows('commits') && !slide.shows('disks');
-  const top = hasLegend ? withLegend(heading, size.columns) : heading;
-  return fitToHeight([...supposed, top, ...blocks.lines(), ...legend, ...caption], size.rows);
+  const all = [...supposed, heading, ...blocks.lines(), ...legend, ...caption];
+  const [first = [], ...others] = fitToHeight(all, size.rows);
+  return [hasLegend ? withLegend(first, size.columns) : first, ...others];
 }
 
 /** Appends the leases, the disks or the logs. Returns their heading, and where the indexes of the logs start. */

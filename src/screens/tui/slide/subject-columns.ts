@@ -12,7 +12,8 @@ const clockColumns = 11;
 const diskEntriesMax = 4;
 const diskColumns = 4 * diskEntriesMax + 1;
 
-function bandOf({ term }: Majority, text: string): Span {
+function bandOf({ term, isImpossible }: Majority, text: string): Span {
+  if (isImpossible) return alert(text.replaceAll('█', '✗'));
   return term === null ? quiet(text.replaceAll('█', '░')) : { text, term };
 }
 
@@ -52,7 +53,7 @@ function spanLine(
   const columnOf = (ms: number) =>
     Math.min(leaseColumns - 1, Math.round((leaseColumns * ms) / lengthMs));
   const [from, to] = span ? [columnOf(span.startMs), columnOf(span.endMs)] : [0, 0];
-  const word = span?.kind === 'lease' ? 'lease' : span?.skippedMs ? 'skipped' : 'no vote';
+  const word = span?.kind === 'lease' ? 'lease' : span?.skippedMs ? 'jumped' : 'no vote';
   const bar = word.padStart(to - from, span?.isOver ? '·' : span?.kind === 'lease' ? '█' : '▒');
   return Array.from({ length: leaseColumns }, (_, at): Span => {
     const text = (span && bar[at - from]) ?? '';

@@ -34,7 +34,7 @@ export function ClusterPage(props: ClusterProps): ReactNode {
   useEffect(applyStoredTheme, []);
   const wantsPanels = side.isOpen || lessons?.card?.direction?.layers.includes('dashboard');
   const isSlide = Boolean(present && !onReturn && lessons?.isDirected && !wantsPanels);
-  const { paced, direction, course, isReplay } = usePicture(props, isSlide, side.isDetailed);
+  const { paced, direction, ...scene } = usePicture(props, isSlide, side.isDetailed);
   const { tabs, diagram } = useDiagram(view, cluster, side.isDetailed);
   const hasLesson = present?.state().lessons?.current != null;
   const isWelcoming = Boolean(isNew && !side.wasOpen && !chosen.hasWritten);
@@ -50,7 +50,7 @@ export function ClusterPage(props: ClusterProps): ReactNode {
       {title && <p className="title-slide">{title}</p>}
       {direction && !title && (
         <ClusterPicture
-          {...{ ...paced, cluster, direction, course, diagram, mayAct, act, timersRun, isReplay }}
+          {...{ ...paced, ...scene, cluster, direction, diagram, mayAct, act, timersRun }}
           selected={side.hasNode ? (chosen.node?.id ?? null) : null}
           onSelect={set.node}
           onOpenEntry={side.openEntry}
@@ -115,7 +115,7 @@ function usePicture({ cluster, view }: ClusterProps, isSlide: boolean, isDetaile
   const picture = { paced, direction, course, isReplay: frame?.isReplay ?? false };
   const last = useRef(picture);
   if (direction) last.current = picture;
-  return last.current;
+  return { ...last.current, isOutdated: !direction };
 }
 
 /** A lesson that does not direct the picture can still say that its step is about the nodes or the keys. */

@@ -17,6 +17,7 @@ import { LogFigure } from './logs/log-figure.js';
 import { smallLogsHeights } from './logs/log-layout.js';
 import { boxesOf } from './logs/log-motion.js';
 import type { Drawn } from './motion/transition.js';
+import { useCut } from './motion/use-cut.js';
 import type { ShownCluster } from './sources/shown-cluster.js';
 import { hasRoomForSentences, sentencesOf } from './stage/node-label.js';
 import { NodeStage, type StageProps, showsClient, useStageLayout } from './stage/node-stage.js';
@@ -65,6 +66,8 @@ interface ClusterPictureProps extends Omit<StageProps, 'slide'> {
   readonly diagram?: ReactNode;
   /** True while a lesson repeats the motion of its step. */
   readonly isReplay?: boolean;
+  /** True while a lesson prepares its next step out of sight, and the last picture stays. */
+  readonly isOutdated?: boolean;
   /** A line of text for the caption. */
   readonly children?: ReactNode;
 }
@@ -72,21 +75,28 @@ interface ClusterPictureProps extends Omit<StageProps, 'slide'> {
 export function ClusterPicture(props: ClusterPictureProps): ReactNode {
   const { view, direction, transition } = props;
   const [ref, size] = useSize<HTMLDivElement>();
-  const whole = { pointers: [], moment: null, start: stepStartOf(view), ...direction };
+  const whole: Direction = { pointers: [], moment: null, start: stepStartOf(view), ...direction };
   // A step's labels are about its end, which the picture has not reached while something moves.
-  const slide = slideOf(view, transition ? { ...whole, moment: null } : whole);
+  const moving = { ...whole, moment: null, ...(transition?.entry && { pointers: [] }) };
+  const slide = slideOf(view, transition ? moving : whole);
+  const isLesson = 'past' in direction;
+  const figure = useCut(
+    isLesson ? `${props.course} ${slide.subject} ${hasSecondPane(slide)}` : null,
+  );
+  const mark = props.isReplay ? '↻ again' : whole.isNewCluster && 'a new cluster';
   const panes = panesOf(size, slide, Boolean(props.diagram));
   const layout = useStageLayout(view, slide, panes.stage);
   const isStage = slide.subject === 'stage';
   const hasRoom = !isStage || hasRoomForSentences(layout) || slide.shows('dashboard');
   return (
     <figure
+      ref={figure}
       className="picture"
       data-subject={slide.subject}
       style={variables({ nodes: view.nodes.length })}
     >
       {slide.supposition !== '' && <p className="supposition">Suppose {slide.supposition}</p>}
-      {props.isReplay && <p className="replay-mark">↻ again</p>}
+      {mark && <p className="scene-mark">{mark}</p>}
       <div className="panes" ref={ref}>
         {size.width > 0 && <NodeStage {...{ ...props, slide, layout }} />}
         {size.width > 0 && hasSecondPane(slide) && (

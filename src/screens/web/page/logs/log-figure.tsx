@@ -28,6 +28,8 @@ interface LogFigureProps {
   readonly course: string;
   readonly cluster: ShownCluster;
   readonly size: PixelSize;
+  /** True if the view may be of an earlier cluster. The present one must not be asked about its entries. */
+  readonly isOutdated?: boolean;
   /** Opens an entry's history. */
   readonly onOpen: ((index: number) => void) | undefined;
 }
@@ -39,7 +41,7 @@ export function LogFigure(props: LogFigureProps): ReactNode {
   const layout = logLayout(view, slide, size, scroll.focus);
   const { grid, kind, em, nameWidth, columnWidth, rowHeight, slots } = layout;
   useEffect(() => scroll.shown(grid));
-  useEntryCommands(cluster, grid);
+  useEntryCommands(cluster, props.isOutdated ? null : grid);
   const isDashboard = slide.shows('dashboard');
   const commandOf = commandsIn(view, cluster.commands);
   const onOpen = (isDashboard && isSupported(view, 'why') && props.onOpen) || null;

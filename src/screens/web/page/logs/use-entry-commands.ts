@@ -3,7 +3,7 @@ import { EntryCommands, type LogGrid } from '../../../picture/index.js';
 import type { ShownCluster } from '../sources/shown-cluster.js';
 
 /** Fetches the commands of the visible entries. During a replay, only already cached commands are available. */
-export function useEntryCommands(cluster: ShownCluster, grid: LogGrid): void {
+export function useEntryCommands(cluster: ShownCluster, grid: LogGrid | null): void {
   const [, redraw] = useReducer((count: number) => count + 1, 0);
   // Read the command cache here so that `useMemo` notices when a switch to another cluster replaces it.
   const known = cluster.commands;

@@ -3,6 +3,7 @@
 import { type ClusterView, isSupported, type RequestNote } from '../../../../core/control/index.js';
 import { backgroundWriteName, numberedCommand, type Slide } from '../../../picture/index.js';
 import { isDead } from './is-dead.js';
+import { type ShownKey, shownKeys } from './shown-keys.js';
 
 const linesShownMax = 2;
 
@@ -74,6 +75,7 @@ export function slideLines(view: ClusterView, slide: Slide): ShownRequest[] {
   const requests = requestsOf(view).map((one) => ({
     ...one,
     command: numberedCommand(one, slide),
+    isWrong: one.isWrong || isStaleRead(view, one),
   }));
   const lines = chooseLines(requests, linesShownMax, !isSupported(view, 'guarantees'));
   const current = lines.filter(slide.isCurrent);
@@ -83,4 +85,13 @@ export function slideLines(view: ClusterView, slide: Slide): ShownRequest[] {
     (one) => one.isWrite && one.state === 'done' && !isDead(view, one.node),
   );
   return lines.filter((line) => current.includes(line) || written.includes(line));
+}
+
+/** True for a read that has returned its node's value, while a node that has applied more has another. */
+function isStaleRead(view: ClusterView, { node, subject, state, reply }: ShownRequest): boolean {
+  const asked = view.nodes.find(({ id }) => id === node);
+  const keys = (asked && shownKeys(view, asked, Infinity)?.keys) ?? [];
+  const isRead = ({ key, value }: ShownKey) =>
+    subject.toUpperCase() === `GET ${key}`.toUpperCase() && reply === `"${value}"`;
+  return state === 'done' && keys.some((one) => one.isStale && isRead(one));
 }

@@ -138,13 +138,15 @@ function verdictOf({ comparisons }: Slide, { id }: NodeView) {
 /** Returns what a lesson says about a node in words: its faults, why it refused, and the step's own labels. */
 export function sentencesOf(slide: Slide, { node, faults, isShared }: SlideRow) {
   const verdict = verdictOf(slide, node);
+  const vote =
+    slide.shows('votes') && node.report?.votedFor ? `, voted for ${node.report.votedFor}` : '';
   const isBesideLog = slide.shows('logs');
   const labels = slide.labels.filter(
     (one) => one.node === node.id && !(one.entries && isBesideLog),
   );
   return [
     { kind: 'node-fault', text: faults },
-    { kind: 'node-shared', text: isShared ? 'in both majorities' : '' },
+    { kind: 'node-shared', text: isShared ? `in both majorities${vote}` : '' },
     { kind: 'node-reason', text: verdict?.isYes === false ? verdict.reason : '' },
     { kind: 'slide-label', text: labels.map(({ text }) => text).join('; ') },
   ].filter(({ text }) => text !== '');

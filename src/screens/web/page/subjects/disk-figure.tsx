@@ -34,10 +34,13 @@ interface DiskFigureProps {
   readonly transition: Transition | null;
   readonly cluster: ShownCluster;
   readonly size: PixelSize;
+  readonly isOutdated?: boolean;
 }
 
-export function DiskFigure({ view, slide, transition, cluster, size }: DiskFigureProps): ReactNode {
-  useEntryCommands(cluster, logGrid(view, { narrow: 2 * slots, wide: 2 * slots }, null));
+export function DiskFigure(props: DiskFigureProps): ReactNode {
+  const { view, slide, transition, cluster, size } = props;
+  const grid = logGrid(view, { narrow: 2 * slots, wide: 2 * slots }, null);
+  useEntryCommands(cluster, props.isOutdated ? null : grid);
   const isWide = size.width >= wideWidthMin;
   const commandOf = commandsIn(view, cluster.commands);
   const textOf = ({ index, term }: SlideCell) =>
@@ -93,6 +96,8 @@ function Machine({ view, slide, row, textOf }: MachineProps): ReactNode {
     );
   const isCached = ({ index, term }: SlideCell) =>
     term !== null && index > (stored?.lastLogIndex ?? 0);
+  const known = slide.start.reports[node.id]?.lastLogIndex ?? 0;
+  const cachedTerm = !isDead && node.report?.term !== stored?.term && node.report?.term;
   const cachedState = isDead ? 'deleted' : 'uncommitted';
   return (
     <>
@@ -105,17 +110,26 @@ function Machine({ view, slide, row, textOf }: MachineProps): ReactNode {
           {!isDead && <span>commitIndex {node.report?.commitIndex}</span>}
         </p>
         {cells.map((cell) => (
-          <span key={cell.index} data-slot={`${node.id} ${cell.index}`}>
+          <span
+            key={cell.index}
+            data-slot={`${node.id} ${cell.index}`}
+            data-new={cell.index > known}
+          >
             {!isDead && cellOf(cell, cell.isCommitted ? 'committed' : 'uncommitted')}
           </span>
         ))}
       </div>
       <div className="disk">
         <p>
-          term {stored?.term} <span>vote: {stored?.votedFor ?? 'none'}</span>
+          term {stored?.term}{' '}
+          {cachedTerm ? (
+            <span className="cached">cache: term {cachedTerm}</span>
+          ) : (
+            <span>vote: {stored?.votedFor ?? 'none'}</span>
+          )}
         </p>
         {cells.map((cell) => (
-          <span key={cell.index} data-cached={isCached(cell)} data-lost={isDead}>
+          <span key={cell.index} data-cached={isCached(cell)}>
             {cellOf(cell, isCached(cell) ? cachedState : 'stored')}
             {isCached(cell) && <small>{isDead ? 'lost' : 'cache'}</small>}
           </span>

@@ -13,6 +13,7 @@ export function LeaseFigure({ line, size }: { line: LeaseLine; size: PixelSize }
   const fitting = Math.min(size.width / 32, size.height / (5.2 * rows.length + 3));
   return (
     <section
+      key={lengthMs}
       className="leases"
       aria-label="Leases"
       style={{
@@ -26,7 +27,7 @@ export function LeaseFigure({ line, size }: { line: LeaseLine; size: PixelSize }
         ))}
       </p>
       {rows.map((row) => (
-        <Row key={row.node} {...row} lengthMs={lengthMs} />
+        <Row key={row.node} {...row} />
       ))}
       <p className="lease-now">
         <b>now</b>
@@ -35,7 +36,7 @@ export function LeaseFigure({ line, size }: { line: LeaseLine; size: PixelSize }
   );
 }
 
-function Row({ node, clockMs, spans, lengthMs }: LeaseRow & { lengthMs: number }): ReactNode {
+function Row({ node, clockMs, spans }: LeaseRow): ReactNode {
   const isFast = spans.some(({ skippedMs }) => skippedMs > 0);
   return (
     <>
@@ -49,16 +50,13 @@ function Row({ node, clockMs, spans, lengthMs }: LeaseRow & { lengthMs: number }
             className={kind}
             data-term={termColour(term)}
             data-over={isOver}
-            style={variables({ from: startMs, to: endMs, skipped: skippedMs, lane: at })}
+            data-skipped={skippedMs > 0}
+            style={variables({ from: startMs, to: endMs, lane: at })}
           >
-            {kind === 'lease' ? 'lease' : skippedMs > 0 ? 'skipped' : 'no vote'}
+            {kind === 'lease' ? 'lease' : skippedMs > 0 ? 'clock jumped' : 'no vote'}
           </p>
         ))}
-        <i
-          className="lease-clock"
-          data-fast={isFast}
-          style={variables({ at: Math.min(clockMs, lengthMs) })}
-        />
+        <i className="lease-clock" data-fast={isFast} />
       </div>
     </>
   );

@@ -24,6 +24,7 @@ export function MajorityBands({ slide, layout }: BandsProps): ReactNode {
       <div key={`${majority.nodes} ${majority.term}`} className="majority" {...lookOf(majority)}>
         <svg {...layout.size} role="img" aria-label={`A majority: ${majority.nodes.join(', ')}`}>
           <path d={outlineAround(corners, radius)} />
+          {majority.isImpossible && <path className="cross" d={crossAt({ x, y }, 0.7 * radius)} />}
         </svg>
         {hasRoomOnBands(layout) && majority.label !== '' && (
           <b className="majority-label" style={{ left: x, top: y }}>
@@ -49,8 +50,10 @@ export function MajorityKey({ slide }: Pick<BandsProps, 'slide'>): ReactNode {
   ));
 }
 
-function lookOf({ term }: Majority) {
-  return term === null ? { 'data-supposed': true } : { 'data-term': termColour(term) };
+function lookOf({ term, isImpossible }: Majority) {
+  return term === null
+    ? { 'data-supposed': isImpossible ? 'impossible' : 'possible' }
+    : { 'data-term': termColour(term) };
 }
 
 /** A label is in the middle of its band, and a little outside the ring, which keeps two labels apart. */
@@ -59,6 +62,10 @@ function labelPlace(corners: readonly Point[], { middle, em }: StageLayout): Poi
     corners.reduce((sum, corner) => sum + corner[axis], 0) / corners.length;
   const centre = { x: mean('x'), y: mean('y') };
   return corners.length > 2 ? centre : towards(centre, middle, -0.8 * em);
+}
+
+function crossAt({ x, y }: Point, arm: number): string {
+  return `M${x - arm} ${y - arm}l${2 * arm} ${2 * arm}m0 ${-2 * arm}l${-2 * arm} ${2 * arm}`;
 }
 
 /** Returns a path that runs around clockwise corners, at a distance of `radius`. */

@@ -17,7 +17,8 @@ export function NodeFacts({ slide, row }: { slide: Slide; row: SlideRow }): Reac
       {configuration && <Configuration {...configuration} />}
       {sessions.map(({ id, serial, reply }) => (
         <p key={`${id} ${serial}`} className="session">
-          {id} <b className="serial">#{serial}</b> saved reply <b className="saved">{reply}</b>
+          session {id} <b className="serial">#{serial}</b> saved reply{' '}
+          <b className="saved">{reply}</b>
         </p>
       ))}
     </>

@@ -1,0 +1,116 @@
+/** The pictures of the built-in lessons show their subjects, with the values of the cluster. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { findLesson } from '../../../src/programs/cli/cluster/lesson/lesson-files.js';
+import { type Slide, slideOf } from '../../../src/screens/picture/index.js';
+import { takeLesson } from './lesson-class.js';
+
+/** Takes a lesson, and returns a function that gives the last slide of the step with a title. */
+async function slidesOf(name: string, signal: AbortSignal) {
+  const lesson = findLesson(name);
+  const { directed } = await takeLesson(lesson, signal);
+  const starts = [...new Set(directed.map(({ direction }) => direction.start))];
+  return (title: string, when: 'asked' | 'done' = 'done'): Slide => {
+    const start = starts[lesson.steps.findIndex((step) => step.title === title)];
+    const own = directed.filter(({ direction }) => direction.start === start);
+    const { view, direction } = own.at(when === 'asked' ? 0 : -1) ?? assert.fail(title);
+    return slideOf(view, direction);
+  };
+}
+
+const groupsOf = ({ majorities }: Slide) =>
+  majorities.map(({ nodes }) => nodes.toSorted().join(' '));
+const sharedIn = ({ rows }: Slide) =>
+  rows.flatMap(({ node, isShared }) => (isShared ? node.id : []));
+
+test('basics introduces timers that are nearly full, and refills them with a heartbeat', async ({
+  signal,
+}) => {
+  const slide = await slidesOf('basics', signal);
+  for (const title of ['Followers', 'Heartbeats']) {
+    const timers = slide(title).rows.flatMap(({ node }) => node.report?.electionTimer ?? []);
+    assert.ok(timers.length >= 2, title);
+    assert.ok(
+      timers.every(({ leftMs, timeoutMs }) => leftMs > 100 && leftMs > 0.9 * timeoutMs),
+      title,
+    );
+  }
+});
+
+test('election shows two real majorities, and marks the supposed one', async ({ signal }) => {
+  const slide = await slidesOf('election', signal);
+  const [real, supposed] = [slide('Two majorities'), slide('One vote per term')];
+  assert.deepEqual(
+    real.majorities.map(({ term }) => term),
+    [2, 3],
+  );
+  assert.deepEqual([sharedIn(real).length, real.supposition], [1, '']);
+  assert.deepEqual(
+    supposed.majorities.map(({ term }) => term),
+    [3, null],
+  );
+  assert.deepEqual([sharedIn(supposed).length, supposed.supposition === ''], [1, false]);
+});
+
+test('leader-completeness asks about a dead n1, and shows the node in both majorities', async ({
+  signal,
+}) => {
+  const slide = await slidesOf('leader-completeness', signal);
+  assert.equal(slide('The lagging node campaigns', 'asked').rows[0]?.node.state, 'dead');
+  assert.deepEqual(groupsOf(slide('Two majorities')), ['n1 n2', 'n2 n3']);
+  assert.deepEqual(sharedIn(slide('Two majorities')), ['n2']);
+});
+
+test('two leases overlap only after one clock has jumped', async ({ signal }) => {
+  const slide = await slidesOf('lease', signal);
+  const stateAt = (title: string) => {
+    const { rows, nowMs } = slide(title).leases ?? assert.fail(title);
+    const holders = rows.filter(({ spans }) =>
+      spans.some((one) => one.kind === 'lease' && !one.isOver),
+    );
+    const fast = rows.filter(({ clockMs }) => clockMs > nowMs + 1);
+    return [holders, fast].map((some) => some.map(({ node }) => node));
+  };
+  assert.deepEqual(stateAt('Read with a lease'), [['n1'], []]);
+  assert.deepEqual(
+    stateAt('Let time run').map(({ length }) => length),
+    [1, 0],
+  );
+  assert.deepEqual(stateAt('One clock runs fast'), [['n1', 'n2'], ['n2']]);
+});
+
+test('fsync shows on a lying disk exactly what a restart then finds', async ({ signal }) => {
+  const slide = await slidesOf('fsync', signal);
+  const endsAt = (title: string) =>
+    slide(title).rows.map(
+      ({ node, stored }) => `${node.report?.lastLogIndex} ${stored?.lastLogIndex}`,
+    );
+  assert.deepEqual(endsAt('Write with honest disks'), ['2 2', '2 2', '1 1']);
+  assert.deepEqual(endsAt('The disks lie'), ['4 3', '4 3', '4 3']);
+  assert.deepEqual(endsAt('Restart the nodes again'), ['3 3', '3 3', '3 3']);
+});
+
+test('a snapshot keeps its keys, last index and last term while the log goes on', async ({
+  signal,
+}) => {
+  const slide = await slidesOf('snapshot', signal);
+  const snapshot = { index: 6, term: 1, keys: ['hits = 3'] };
+  const snapshotsAt = (title: string) => slide(title).rows.map((row) => row.snapshot);
+  assert.deepEqual(snapshotsAt('Take a snapshot'), [null, snapshot, null]);
+  assert.deepEqual(snapshotsAt('The log continues'), [snapshot, snapshot, snapshot]);
+});
+
+test('membership shows the majority that each running node counts', async ({ signal }) => {
+  const slide = await slidesOf('membership', signal);
+  const countsAt = (title: string) =>
+    slide(title).rows.flatMap((row) => row.configuration?.majority ?? []);
+  assert.deepEqual(countsAt('Write with a learner'), Array(2).fill('needs 2 of 3'));
+  assert.deepEqual(countsAt('Add a fifth voter'), Array(5).fill('needs 3 of 5'));
+});
+
+test('exactly-once shows the number of the retry, and the saved reply', async ({ signal }) => {
+  const [, n2] = (await slidesOf('exactly-once', signal))('Send it again, with its number').rows;
+  assert.deepEqual(n2?.node.store?.sessions, [{ id: 'shop', serial: 1, reply: '1' }]);
+  assert.equal(n2?.node.requests?.notes.at(-1)?.serial, 1);
+});

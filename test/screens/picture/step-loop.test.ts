@@ -1,0 +1,67 @@
+/** How a lesson step repeats its motion. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import type { ClusterView } from '../../../src/core/control/index.js';
+import { createWorld } from '../../../src/engines/world/index.js';
+import {
+  type Direction,
+  messagesInFlight,
+  momentOf,
+  StepLoop,
+  stepStartOf,
+} from '../../../src/screens/picture/index.js';
+
+type World = ReturnType<typeof createWorld>;
+
+/** Plays a step of `acts`, one in each second, on a stopped cluster with a leader. */
+function play(acts: readonly ((world: World) => unknown)[], loops = true) {
+  const world = createWorld({ seed: 1 });
+  world.advance(1000);
+  world.act({ type: 'speed', factor: 0 });
+  while (messagesInFlight(world.view).length > 0) step(world);
+  const loop = new StepLoop();
+  const start = stepStartOf(world.view);
+  const playing: Direction = { subject: 'stage', layers: [], pointers: [], moment: null, start };
+  const views: ClusterView[] = [world.view];
+  loop.at(views[0] ?? world.view, playing, 0);
+  for (const act of acts) {
+    act(world);
+    const { view } = world;
+    views.push(view);
+    loop.at(view, { ...playing, loops }, 1000 * views.length);
+  }
+  const last = views.at(-1) ?? world.view;
+  const played = { ...playing, loops, moment: momentOf(world.view) };
+  const frames = Array.from({ length: 300 }, (_, at) => loop.at(last, played, 1e4 + 50 * at));
+  const order = frames.map(({ view }) => views.indexOf(view));
+  return { world, loop, played, frames, shown: order.filter((one, at) => one !== order[at - 1]) };
+}
+
+const step = (world: World) => world.act({ type: 'step', count: 1 });
+const kill = (world: World) => world.act({ type: 'kill', target: 'leader' });
+
+test('a step is replayed from the view before its first action, and says that it is a replay', () => {
+  const { shown, frames } = play([kill, step]);
+  assert.deepEqual(shown.slice(0, 7), [2, 0, 1, 2, 0, 1, 2]);
+  assert.ok(frames.every(({ isReplay, direction }) => isReplay === (direction.moment === null)));
+  assert.ok(Number(frames.at(-1)?.jumps) >= 2);
+});
+
+test('a round of heartbeats follows itself without a jump', () => {
+  const { shown, frames } = play([step, step, step]);
+  assert.deepEqual(shown.slice(0, 6), [3, 0, 1, 2, 3, 0]);
+  assert.ok(frames.every(({ jumps, isReplay }) => jumps === 0 && !isReplay));
+});
+
+test('a step that does not loop shows the cluster, and sets no timer', () => {
+  const { shown, frames } = play([kill, step], false);
+  assert.deepEqual([shown, frames.at(-1)?.endMs], [[2], Infinity]);
+});
+
+test('the replay ends as soon as a student acts on the cluster', () => {
+  const { world, loop, played } = play([kill, step]);
+  world.act({ type: 'restart', target: 'all' });
+  const { view } = world;
+  for (let ms = 3e4; ms < 4e4; ms += 500) assert.equal(loop.at(view, played, ms).view, view);
+});
