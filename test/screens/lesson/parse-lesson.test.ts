@@ -60,6 +60,7 @@ test('a file becomes a lesson with its settings, steps and texts', () => {
     logTail: true,
     trustClocks: false,
     firstLeader: true,
+    heartbeatMs: 50,
   });
   assert.deepEqual([kill.leavesNoTrace, restart.leavesNoTrace], [false, true]);
   assert.deepEqual(kill.until[0]?.(sceneOf()), {
@@ -105,7 +106,7 @@ const mistakes: readonly (readonly [line: number, text: string, message: RegExp]
   [17, '- choice: Yes', /a step offers 2 to 5 choices/],
   [17, '- choice: Yes', /choices need an item question/],
   [17, '- look: up', /look can't be up; use logs, messages, events, keys, nodes/],
-  [17, '- play: slow', /play needs stopped time, and this under the title: - version: 3/],
+  [17, '- play: slow', /play needs stopped time, and this under the title: - version: 4/],
   [17, '- point: n1', /point needs this under the title: - version: 3/],
   [18, '- why not: It is not.', /put why not directly after the wrong choice/],
   [18, '- formerly: two', /write the number of a step/],

@@ -9,7 +9,7 @@ import {
   leaderOf,
   parseVerbLine,
 } from '../../../src/core/control/index.js';
-import { createWorld, type World } from '../../../src/engines/world/index.js';
+import { createWorld, passStoppedTime, type World } from '../../../src/engines/world/index.js';
 import { messageWords, reportedTerm } from '../../../src/screens/picture/index.js';
 import { Pacer } from '../../../src/screens/web/page/motion/pacer.js';
 import type { Transition } from '../../../src/screens/web/page/motion/transition.js';
@@ -239,4 +239,22 @@ test('under random faults, nothing is drawn as committed before it is, and the p
     for (let second = 0; second < 20 && watched.shown !== world.view; second++) watched.watch(1000);
     assert.ok(watched.shown === world.view, `seed ${seed}`);
   }
+});
+
+test('while time is stopped, a leader is seen to commit its own removal before it leaves', () => {
+  const watched = new Watched();
+  const { world } = watched;
+  world.act({ type: 'speed', factor: 0 });
+  world.act({ type: 'remove', target: 'n1' });
+  let last: string | undefined;
+  const onFrame = () => {
+    const report = watched.shown.nodes.find(({ id }) => id === 'n1')?.report;
+    if (report) last = `${report.role} ${report.commitIndex} of ${report.lastLogIndex}`;
+  };
+  for (let steps = 0; steps < 20 && watched.shown.nodes.length === 3; steps += 1) {
+    passStoppedTime(world, 4);
+    watched.watch(2000, onFrame);
+    world.act({ type: 'step', count: 1 });
+  }
+  assert.deepEqual([last, watched.shown.nodes.length], ['leader 2 of 2', 2]);
 });

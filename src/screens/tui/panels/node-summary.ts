@@ -3,7 +3,6 @@
 import {
   type ClusterView,
   type ElectionTimer,
-  inEngineWords,
   isOutdated,
   isSupported,
   isTimerFull,

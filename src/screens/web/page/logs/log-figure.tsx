@@ -17,8 +17,8 @@ import { LogMotion } from './log-motion.js';
 import { LogTableRow } from './log-row.js';
 import { useEntryCommands } from './use-entry-commands.js';
 
-/** A row this high has room for the word "term" in each cell. */
-const roomyRowEmsMin = 4;
+/** A cell this high and wide has room for the word "term". */
+const roomyEmsMin = 4;
 
 interface LogFigureProps {
   readonly view: ClusterView;
@@ -53,7 +53,7 @@ export function LogFigure(props: LogFigureProps): ReactNode {
       className="logs"
       aria-label="Logs"
       data-kind={kind}
-      data-roomy={kind === 'large' && rowHeight >= roomyRowEmsMin}
+      data-roomy={kind === 'large' && Math.min(rowHeight, columnWidth) >= roomyEmsMin}
       data-commits={slide.shows('commits') && !isDashboard}
       style={{ fontSize: em, ...variables({ ...sizes, em, rows: grid.rows.length }) }}
     >

@@ -7,6 +7,7 @@
 import { type ClusterView, isSupported, type NodeView } from '../../../../core/control/index.js';
 import { arrive } from './arrival.js';
 import { answerToShow, reply, requestToFollow, send } from './client.js';
+import { departure } from './departure.js';
 import { changesOf, leadersAmong, withLogOf } from './earlier-state.js';
 import { campaign, votes } from './election.js';
 import {
@@ -48,10 +49,12 @@ export class Pacer {
     const [before, current] = [this.#latest, this.#transition];
     this.#latest = withLastLogs(actual, before);
     const isFaultChanged = faultsOf(before) !== faultsOf(this.#latest);
+    const left = actual.speed === 0 ? departure(before, actual) : null;
     // Whoever stops time wants to see exactly where the cluster is.
     if (actual.speed === 0 && before.speed > 0) this.#begin(null, nowMs);
     else if (isFaultChanged && actual.speed > 0 && !isRepair(before, actual))
       this.#begin(null, nowMs);
+    else if (isFaultChanged && left) this.#begin(left, nowMs);
     else if (isFaultChanged) {
       // What is left to show happened before this change, and would seem to have happened after it.
       this.#progress = { view: withLivesOf(before, this.#latest) };

@@ -15,6 +15,7 @@ export const durationsMs = {
   reply: 500,
   deletion: 700,
   timeout: 450,
+  departure: 1500,
   /** How long a reply stays with the client before its next request leaves. */
   answered: 800,
   /** A rest, which lets the eye find what has just landed. */

@@ -19,12 +19,15 @@ export function MajorityBands({ slide, layout }: BandsProps): ReactNode {
     );
     if (corners.length === 0) return null;
     const radius = layout.reach + (0.25 - 0.2 * (at % 2)) * layout.em;
-    const { x, y } = labelPlace(corners, layout);
+    // A label makes way for the cross.
+    const { x, y } = placeIn(corners, layout, majority.isImpossible ? 3 : 0.8);
     return (
       <div key={`${majority.nodes} ${majority.term}`} className="majority" {...lookOf(majority)}>
         <svg {...layout.size} role="img" aria-label={`A majority: ${majority.nodes.join(', ')}`}>
           <path d={outlineAround(corners, radius)} />
-          {majority.isImpossible && <path className="cross" d={crossAt({ x, y }, 0.7 * radius)} />}
+          {majority.isImpossible && (
+            <path className="cross" d={crossAt(placeIn(corners, layout, 0), 0.5 * radius)} />
+          )}
         </svg>
         {hasRoomOnBands(layout) && majority.label !== '' && (
           <b className="majority-label" style={{ left: x, top: y }}>
@@ -56,12 +59,12 @@ function lookOf({ term, isImpossible }: Majority) {
     : { 'data-term': termColour(term) };
 }
 
-/** A label is in the middle of its band, and a little outside the ring, which keeps two labels apart. */
-function labelPlace(corners: readonly Point[], { middle, em }: StageLayout): Point {
+/** Returns the middle of a band, moved `ems` away from the middle of the ring, which keeps two labels apart. */
+function placeIn(corners: readonly Point[], { middle, em }: StageLayout, ems: number): Point {
   const mean = (axis: keyof Point) =>
     corners.reduce((sum, corner) => sum + corner[axis], 0) / corners.length;
   const centre = { x: mean('x'), y: mean('y') };
-  return corners.length > 2 ? centre : towards(centre, middle, -0.8 * em);
+  return corners.length > 2 ? centre : towards(centre, middle, -ems * em);
 }
 
 function crossAt({ x, y }: Point, arm: number): string {
