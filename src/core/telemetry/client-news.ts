@@ -64,7 +64,8 @@ export class ClientNews {
       .map(({ id, serial, reply }) => ({
         id: printable(id, charsMax.key),
         serial,
-        reply: describeEnd(reply, false)[1],
+        // A session does not say which command it answered, and the replies of some are never shown.
+        reply: describeEnd(reply, reply.type !== 'integer')[1],
       }));
   }
 }

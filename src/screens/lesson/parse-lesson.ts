@@ -47,11 +47,12 @@ const lessonVersion = 4;
 const controlledTimeVersion = 2;
 /** From this format version on, a lesson begins bare, and its steps say what is shown. */
 const directedVersion = 3;
+/** From this format version on, a step can be a title, begin with a fault, or suppose something. */
+const stagedVersion = 4;
 
 const headKeys = ['section', 'nodes', 'cluster', 'version', 'track', 'time'] as const;
 const cueKeys = ['reveal', 'hide', 'point', 'then reveal', 'then point'] as const;
-/** The items that the latest version has added. */
-const latestKeys = ['first', 'suppose'] as const;
+const stagingKeys = ['first', 'suppose'] as const;
 const stepKeys = [
   'question',
   'choice',
@@ -59,7 +60,7 @@ const stepKeys = [
   'why not',
   'look',
   ...cueKeys,
-  ...latestKeys,
+  ...stagingKeys,
   'play',
   'nodes',
   'do',
@@ -79,7 +80,7 @@ type Key = (typeof headKeys)[number] | (typeof stepKeys)[number];
 
 /** A bullet that begins with one of these is a mistyped item. Older lessons may begin one with a later key. */
 const reservedWords = [...headKeys, ...stepKeys].filter(
-  (key) => ![...cueKeys, ...latestKeys, 'time', 'why not', 'formerly'].includes(key),
+  (key) => ![...cueKeys, ...stagingKeys, 'time', 'why not', 'formerly'].includes(key),
 );
 
 /** The keys that a section may have more than once. */
@@ -261,7 +262,7 @@ class LessonParser {
     const look = this.#oneOf(
       items,
       'look',
-      this.#version < lessonVersion ? looks : [...looks, 'title' as const],
+      this.#version < stagedVersion ? looks : [...looks, 'title' as const],
     );
     const step = {
       title: section.title,
@@ -305,16 +306,16 @@ class LessonParser {
       ...step,
       ...{ isDiscussion: false, isFrame: false, play: step.play && 'hidden' },
       ...{ until: [], show: [], remember: {}, cues: null },
-      actions: (scene) => actionsOf(lines, scene),
+      actions: (scene) => actionsOf(lines, scene)?.filter((one) => !isDone(one, scene)) ?? null,
       repeated: () => [],
     };
     return { ...step, when: [], opening };
   }
 
   #cuesOf(items: readonly Item[], look: Step['look'] | 'title', play: Play | null): Step['cues'] {
-    for (const { key, line } of latestKeys.flatMap((key) => itemsWith(items, key))) {
-      if (this.#version < lessonVersion)
-        this.#addMistake(line, `${key} needs this under the title: - version: ${lessonVersion}`);
+    for (const { key, line } of stagingKeys.flatMap((key) => itemsWith(items, key))) {
+      if (this.#version < stagedVersion)
+        this.#addMistake(line, `${key} needs this under the title: - version: ${stagedVersion}`);
     }
     if (!this.#cue) {
       for (const { key, line } of cueKeys.flatMap((key) => itemsWith(items, key)))
@@ -521,4 +522,11 @@ function actionsOf(lines: readonly ActionLine[], scene: LessonScene): readonly A
     actions.push(...own);
   }
   return actions;
+}
+
+/** True for the kill of a node that a student has killed already. The other faults can be made twice. */
+function isDone(action: Action, { view }: LessonScene): boolean {
+  if (action.type !== 'intent' || action.intent.type !== 'kill') return false;
+  const { target } = action.intent;
+  return view.nodes.some(({ id, state }) => id === target && state === 'dead');
 }

@@ -80,6 +80,19 @@ test('two leases overlap only after one clock has jumped', async ({ signal }) =>
   assert.deepEqual(stateAt('One clock runs fast'), [['n1', 'n2'], ['n2']]);
 });
 
+test('a replay of an election does not show the next lease early', async ({ signal }) => {
+  const { directed } = await takeLesson(findLesson('lease'), signal);
+  const at = directed.findIndex(({ direction }) =>
+    direction.past?.leases.spans.some(({ term }) => term === 2),
+  );
+  const [before, after] = [directed[at - 1], directed[at]];
+  assert.ok(before && after);
+  const terms = slideOf(before.view, after.direction).leases?.rows.map(({ spans }) =>
+    spans.map(({ term }) => term),
+  );
+  assert.deepEqual(terms, [[1], [1], [1]]);
+});
+
 test('fsync shows on a lying disk exactly what a restart then finds', async ({ signal }) => {
   const slide = await slidesOf('fsync', signal);
   const endsAt = (title: string) =>

@@ -115,3 +115,21 @@ test('the text of a step keeps its paragraphs and lists', () => {
   assert.equal(step?.instructions, 'Up to term 2. Then:\n\n- one, wrapped\n- **two**\n\nEnd.');
   assert.equal(step?.answer, 'So:\n\n1. a\n2. b');
 });
+
+test('a fault is made before its question is shown, unless the class has made it already', async ({
+  signal,
+}) => {
+  const asked =
+    '## B\n\nLook.\n\n- first: kill n1\n- question: Who?\n- until: there is a new leader\n- answer: So.\n';
+  const lesson = parseLesson(`# T\n\nT.\n\n- version: 4\n\n## A\n\nLook.\n\n${asked}`, 't.md', 't');
+  const early = (event: LessonEvent) =>
+    event.type === 'step' && event.number === 1 ? 'kill n1' : null;
+  for (const habits of [{}, { strays: early }]) {
+    const { directed, events, outcome } = await takeLesson(lesson, signal, habits);
+    const roles = directed
+      .at(-2)
+      ?.view.nodes.map(({ state, report }) => state === 'dead' || report?.role);
+    assert.deepEqual([roles, outcome.type], [[true, 'follower', 'follower'], 'done']);
+    assert.ok(events.every(({ type }) => type !== 'newCluster'));
+  }
+});

@@ -65,3 +65,18 @@ test('the replay ends as soon as a student acts on the cluster', () => {
   const { view } = world;
   for (let ms = 3e4; ms < 4e4; ms += 500) assert.equal(loop.at(view, played, ms).view, view);
 });
+
+test('a step with a question stands still until it has played', () => {
+  const { view } = createWorld({ seed: 1, speed: 0 });
+  const [loop, start] = [new StepLoop(), stepStartOf(view)];
+  const asking: Direction = {
+    subject: 'stage',
+    layers: [],
+    pointers: [],
+    moment: momentOf(view),
+    start,
+  };
+  loop.at(view, asking, 0);
+  for (let ms = 0; ms < 1e4; ms += 100)
+    assert.equal(loop.at(view, { ...asking, loops: true }, ms).endMs, Infinity);
+});

@@ -33,10 +33,16 @@ export const stateForms: ConditionForms = {
     return countNodes(count, ids, scene.view.nodes.length, [`is ${state}`, `are ${state}`]);
   },
   'the timer of <node> is below <number> ms': (scene, name = '', ms = '') =>
-    readEachNode(scene, name, ({ id, report: { electionTimer: timer } }) => ({
-      holds: timer !== null && timer.leftMs < Number(ms),
-      text: timer ? `${id}'s timer has ${timer.leftMs} ms left` : `${id} has no election timer`,
-    })),
+    readEachNode(scene, name, ({ id, report: { electionTimer } }) => {
+      // A node reports its timer only to a screen, but stopped time always says when it is due.
+      const held = scene.view.held.find((one) => one.type === 'timer' && one.node === id);
+      const leftMs = electionTimer && (held?.type === 'timer' ? held.inMs : electionTimer.leftMs);
+      if (leftMs === null) return missing(`${id} has no election timer`);
+      return {
+        holds: leftMs < Number(ms),
+        text: `${id}'s timer has ${Math.round(leftMs)} ms left`,
+      };
+    }),
   'all links work': ({ view: { links } }) => {
     const [first] = links;
     if (!first) return { holds: true, text: 'all links work' };

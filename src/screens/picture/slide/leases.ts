@@ -35,9 +35,16 @@ export function leasesAfter(before: Leases, view: ClusterView): Leases {
     const kind = report.role === 'leader' ? 'lease' : 'promise';
     return [{ node: id, kind, term: report.term, ...report.clock.span, skippedMs: 0 }];
   });
+  // A lease that its node no longer reports has ended by now, as when the node has stepped down.
   const earlier = before.spans
     .filter(({ node, term }) => !current.some((one) => one.node === node && one.term === term))
-    .map((span) => withSkip(span, view, before.nowMs));
+    // A replay of a step shows views from before the latest spans began.
+    .filter(({ startMs }) => nowMs === 0 || startMs <= nowMs)
+    .map((span) =>
+      span.kind === 'lease'
+        ? { ...span, endMs: Math.min(span.endMs, nowMs || before.nowMs) }
+        : withSkip(span, view, before.nowMs),
+    );
   const spans = [...earlier, ...current].sort((a, b) => a.term - b.term).slice(-spansKeptMax);
   const firstMs = spans.length > 0 ? Math.min(...spans.map(({ startMs }) => startMs)) : null;
   const originMs = Math.min(before.originMs ?? Infinity, firstMs ?? Infinity);
@@ -46,11 +53,10 @@ export function leasesAfter(before: Leases, view: ClusterView): Leases {
 
 /** A timer that was made to expire has the same effect as a clock that jumps to the end of the promise. */
 function withSkip(span: LeaseSpan, { events }: ClusterView, lastSeenMs: number): LeaseSpan {
-  const campaign = events.findLast(
-    ({ node, event }) => node === span.node && event === 'becamePreCandidate',
+  const timeout = events.findLast(
+    ({ node, reason }) => node === span.node && reason?.type.startsWith('timer'),
   );
-  const isForced = span.kind === 'promise' && campaign?.reason?.type === 'timerForced';
-  if (!isForced || span.skippedMs > 0) return span;
+  if (timeout?.reason?.type !== 'timerForced' || span.skippedMs > 0) return span;
   return { ...span, skippedMs: Math.max(0, span.endMs - lastSeenMs) };
 }
 

@@ -32,8 +32,11 @@ function votersOf({ events }: ClusterView, { nodes }: Pointer) {
 function holdersOf({ nodes }: ClusterView, index: number) {
   for (const { report } of nodes) {
     const term = reportedTerm(report, index);
-    const holders = nodes.filter((node) => reportedTerm(node.report, index) === term);
-    if (term !== null && 2 * holders.length > (report?.voters.length ?? 0))
+    const voters = report?.voters ?? [];
+    const holders = nodes.filter(
+      (node) => voters.includes(node.id) && reportedTerm(node.report, index) === term,
+    );
+    if (term !== null && 2 * holders.length > voters.length)
       return { nodes: holders.map(({ id }) => id), term };
   }
   return null;

@@ -35,6 +35,7 @@ export class StepLoop {
   #seen: Seen[] = [];
   #lastSeenMs = 0;
   #playedMs: number | null = null;
+  #hasPlayed = false;
   #jumps = 0;
   #isReplaying = false;
   #latest: ClusterView | null = null;
@@ -44,8 +45,8 @@ export class StepLoop {
     const key = direction.loops ? JSON.stringify(direction.start) : '';
     if (key !== this.#key) this.#begin(key, direction, nowMs);
     this.#latest = view;
-    if (direction.loops && direction.moment === null) this.#add(view, nowMs);
-    const isOver = direction.loops && direction.moment === momentOf(view) && view.speed === 0;
+    if (direction.loops && direction.moment === null) this.#follow(view, nowMs);
+    const isOver = this.#hasPlayed && direction.moment === momentOf(view) && view.speed === 0;
     if (isOver) this.#playedMs ??= nowMs;
     const [first] = this.#seen;
     const isCycle = first !== undefined && endsAsItBegan(first.view, view);
@@ -67,10 +68,17 @@ export class StepLoop {
 
   /** A step may act before it is first drawn, so its replay begins with the view that it found. */
   #begin(key: string, { loops, start }: Direction, nowMs: number): void {
-    [this.#key, this.#seen, this.#playedMs] = [key, [], null];
+    [this.#key, this.#seen, this.#playedMs, this.#hasPlayed] = [key, [], null, false];
     const before = this.#latest;
     if (loops && before && JSON.stringify(stepStartOf(before)) === JSON.stringify(start))
       this.#add(before, nowMs);
+  }
+
+  #follow(view: ClusterView, nowMs: number): void {
+    // The step is being repeated on a new cluster, which began in the same state.
+    if (this.#playedMs !== null) [this.#seen, this.#playedMs] = [this.#seen.slice(0, 1), null];
+    this.#hasPlayed = true;
+    this.#add(view, nowMs);
   }
 
   #add(view: ClusterView, nowMs: number): void {

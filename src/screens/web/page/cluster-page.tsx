@@ -112,7 +112,11 @@ function usePicture({ cluster, view }: ClusterProps, isSlide: boolean, isDetaile
     course,
     drawnIn(direction ?? { subject: 'stage', layers: [] }),
   );
-  const picture = { paced, direction, course, isReplay: frame?.isReplay ?? false };
+  // The picture lags behind, so it is still replaying while it catches up with the end of a replay.
+  const replayed = useRef<string | null>(null);
+  if (frame?.isReplay) replayed.current = course;
+  else if (!paced.transition) replayed.current = null;
+  const picture = { paced, direction, course, isReplay: replayed.current === course };
   const last = useRef(picture);
   if (direction) last.current = picture;
   return { ...last.current, isOutdated: !direction };

@@ -3,7 +3,7 @@
 import { type ClusterView, isSupported, type RequestNote } from '../../../../core/control/index.js';
 import { backgroundWriteName, numberedCommand, type Slide } from '../../../picture/index.js';
 import { isDead } from './is-dead.js';
-import { type ShownKey, shownKeys } from './shown-keys.js';
+import { shownKeys } from './shown-keys.js';
 
 const linesShownMax = 2;
 
@@ -87,11 +87,13 @@ export function slideLines(view: ClusterView, slide: Slide): ShownRequest[] {
   return lines.filter((line) => current.includes(line) || written.includes(line));
 }
 
-/** True for a read that has returned its node's value, while a node that has applied more has another. */
-function isStaleRead(view: ClusterView, { node, subject, state, reply }: ShownRequest): boolean {
+/** True for the latest request if it has read its node's value, while a node that has applied more has another. */
+function isStaleRead(view: ClusterView, request: ShownRequest): boolean {
+  const { node, command, state, reply, order } = request;
+  if (state !== 'done' || requestsOf(view).some((other) => other.order > order)) return false;
   const asked = view.nodes.find(({ id }) => id === node);
   const keys = (asked && shownKeys(view, asked, Infinity)?.keys) ?? [];
-  const isRead = ({ key, value }: ShownKey) =>
-    subject.toUpperCase() === `GET ${key}`.toUpperCase() && reply === `"${value}"`;
-  return state === 'done' && keys.some((one) => one.isStale && isRead(one));
+  return keys.some(
+    ({ key, value, isStale }) => isStale && command === `GET ${key}` && reply === `"${value}"`,
+  );
 }

@@ -1,6 +1,6 @@
 /** Draws what each node has in memory, which a crash erases, beside what it has on its disk. */
 
-import type { ReactNode } from 'react';
+import { type ReactNode, useState } from 'react';
 import type { ClusterView } from '../../../../core/control/index.js';
 import {
   commandsIn,
@@ -110,13 +110,13 @@ function Machine({ view, slide, row, textOf }: MachineProps): ReactNode {
           {!isDead && <span>commitIndex {node.report?.commitIndex}</span>}
         </p>
         {cells.map((cell) => (
-          <span
-            key={cell.index}
-            data-slot={`${node.id} ${cell.index}`}
-            data-new={cell.index > known}
+          <MemorySlot
+            key={`${cell.index} ${isDead} ${cell.term}`}
+            name={`${node.id} ${cell.index}`}
+            isNew={cell.index > known}
           >
             {!isDead && cellOf(cell, cell.isCommitted ? 'committed' : 'uncommitted')}
-          </span>
+          </MemorySlot>
         ))}
       </div>
       <div className="disk">
@@ -139,5 +139,15 @@ function Machine({ view, slide, row, textOf }: MachineProps): ReactNode {
         <RowNotes {...{ view, slide, row }} />
       </div>
     </>
+  );
+}
+
+/** An entry keeps the way in which it came, or the next step would show it come again. */
+function MemorySlot(props: { name: string; isNew: boolean; children: ReactNode }): ReactNode {
+  const [isNew] = useState(props.isNew);
+  return (
+    <span data-slot={props.name} data-new={isNew}>
+      {props.children}
+    </span>
   );
 }
