@@ -70,10 +70,13 @@ async function partition(recorder: Recorder): Promise<void> {
 }
 
 async function differentLogs(recorder: Recorder): Promise<void> {
+  await recorder.untilShown('The question');
+  await recorder.untilShown('Enter next');
+  recorder.press('Enter');
   await recorder.untilShown('Different logs');
   await recorder.untilShown('Enter next');
   await recorder.hold(1000);
   recorder.press('Enter');
-  await recorder.untilShown('Enter skip');
+  await recorder.untilShown('Enter see what');
   await recorder.hold(400);
 }

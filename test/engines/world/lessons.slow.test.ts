@@ -41,15 +41,17 @@ for (const [at, lesson] of readLessons()
   });
 }
 
-for (const [version, commit] of [
+for (const [version, commit, name = 'figure-8'] of [
   [1, 'eeee35a'],
   [2, '8f183a8'],
   [2, 'e392ced'],
   [3, '0d8a797'],
   [3, 'f3c0a47'],
+  [3, '37d78a9', 'election'],
+  [4, '34d4d37', 'one-at-a-time'],
 ] as const) {
   test(`a lesson of ${commit}, in version ${version}, runs to its end`, async ({ signal }) => {
-    const lesson = parseLesson(fixtureText(commit, 'lesson-figure-8.md'), 'old.md', 'old');
+    const lesson = parseLesson(fixtureText(commit, `lesson-${name}.md`), 'old.md', 'old');
     assert.equal(lesson.controlsTime, version >= 2);
     assert.equal((await takeLesson(lesson, signal)).outcome.type, 'done');
   });

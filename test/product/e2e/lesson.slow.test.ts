@@ -1,7 +1,7 @@
 /** All lessons with --auto on real clusters, and a lesson with a student. */
 
 import assert from 'node:assert/strict';
-import { readFile } from 'node:fs/promises';
+import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, test } from 'node:test';
 import type { Status } from '../../../src/core/control/index.js';
@@ -13,6 +13,7 @@ import { turn } from '../../helpers/load.js';
 import { Program } from '../../helpers/program.js';
 import { fileEnding } from '../../helpers/resources.js';
 import { missing } from '../../helpers/tools.js';
+import { fixtureText } from '../releases/format-fixtures.js';
 
 const program = Program.create(fileEnding());
 const lessons = readLessons();
@@ -96,7 +97,10 @@ test('with --web the lesson is given on a page, whose address is printed', async
 
 test('a student presses Enter, runs a verb elsewhere, and leaves with Ctrl-C', async () => {
   const file = join(program.home, 'student.md');
-  const { child, closed, says, output } = startLesson('election', '--json', '--report', file);
+  // In this version of the lesson, the student kills the leader.
+  const lesson = join(program.home, 'election.md');
+  await writeFile(lesson, fixtureText('37d78a9', 'lesson-election.md'));
+  const { child, closed, says, output } = startLesson(lesson, '--json', '--report', file);
   await says(/"type":"step","number":1/);
   // A lesson has its own timing.
   await retryUntil('there was no leader', async () => {
@@ -126,13 +130,15 @@ test('a student presses Enter, runs a verb elsewhere, and leaves with Ctrl-C', a
 
 test('a write that a student sends from another terminal is answered in a later step', async () => {
   const { child, closed, says } = startLesson('first-write', '--json', '--name', 'other');
+  await says(/"type":"step","number":1/);
+  child.stdin?.write('\n');
   await says(/"commands":\["leto-cluster --name other send n1 \\"set course raft\\""\]/);
   const sent = program.run('--name', 'other', 'send', 'n1', 'set course raft');
-  await says(/"type":"step","number":2/);
-  child.stdin?.write('\n');
   await says(/"type":"step","number":3/);
   child.stdin?.write('\n');
   await says(/"type":"step","number":4/);
+  child.stdin?.write('\n');
+  await says(/"type":"step","number":5/);
   assert.equal((await sent).stdout, 'OK\n');
   child.kill('SIGINT');
   await closed;

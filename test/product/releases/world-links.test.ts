@@ -54,7 +54,7 @@ test('an old link reaches its moment when it is shared again', async () => {
   assert.deepEqual(momentOf(await open(await linkToShare(recipe))), first.moment);
 });
 
-for (const commit of ['ba1587c', '23b6450'])
+for (const commit of ['ba1587c', '23b6450', '34d4d37'])
   test(`a lesson link of ${commit} reaches its step, with its predictions`, () => {
     const lesson = parseLesson(fixtureText(commit, 'lesson-quiz.md'), 'quiz', 'quiz');
     const bookmarks = Object.entries(JSON.parse(fixtureText(commit, 'lesson-links.json')));

@@ -47,7 +47,7 @@ test('a phone votes once, and the presenter sees the tally first', options, asyn
   assert.equal(await phone.locator('.choice-votes').count(), 0);
 
   await page.keyboard.press('1');
-  await page.getByRole('button', { name: 'Show the answer' }).click();
+  await page.getByRole('button', { name: 'See what happens' }).click();
   await page.getByRole('button', { name: '✗ One your choice 0' }).waitFor();
   await phone.getByRole('button', { name: '✓ Two your choice, and right 1' }).waitFor();
   for (const name of ['Next: Say', 'See what happens', 'Finish']) {

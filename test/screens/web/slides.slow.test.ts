@@ -57,3 +57,39 @@ test('a slide shows only its subject, until the dashboard is asked for', options
     await page.getByText(text).waitFor();
   await checkAccessible(page);
 });
+
+test(
+  'after a show of hands the explanation is the largest text, and rebuttals wait to be asked for',
+  options,
+  async (t) => {
+    const page = await openLesson(t, 'short', { short });
+    await page.getByRole('button', { name: 'See what happens' }).click();
+    await page.getByText('It is a no-op.').waitFor();
+    const pixelsOf = async (selector: string) =>
+      Number(
+        await page.evaluate(
+          `parseFloat(getComputedStyle(document.querySelector('${selector}')).fontSize)`,
+        ),
+      );
+    const others = await Promise.all(['.question', '.choice', '.prose'].map(pixelsOf));
+    assert.ok((await pixelsOf('.answer')) > Math.max(20, ...others));
+    assert.equal(await page.locator('.rebuttal').count(), 0);
+    await page.getByRole('button', { name: 'Why not the others?' }).click();
+    await page.getByText('No client has written yet.').waitFor();
+  },
+);
+
+test('a step repeats its motion until Next is pressed', options, async (t) => {
+  const steps =
+    '## Kill\n\nIt dies.\n\n- play: loop\n- do: kill n1\n- until: n1 is dead\n\n## End\n\nIt is over.';
+  const loop = `# Loop\n\nIt loops.\n\n- version: 4\n\n## Start\n\nAll run.\n\n- look: title\n\n${steps}`;
+  const page = await openLesson(t, 'loop', { loop });
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await page.locator('.title-slide').getByText('Loop').waitFor();
+  await page.locator('.lesson .go').click();
+  const dead = page.locator('.node-shape[data-phase="dead"]');
+  for (const state of ['attached', 'detached', 'attached'] as const) await dead.waitFor({ state });
+  await page.locator('.lesson .go').click();
+  await page.getByText('It is over.').waitFor();
+  assert.deepEqual([await dead.count(), await page.locator('.scene-mark').count()], [1, 0]);
+});

@@ -54,7 +54,8 @@ export function leasesAfter(before: Leases, view: ClusterView): Leases {
 /** A timer that was made to expire has the same effect as a clock that jumps to the end of the promise. */
 function withSkip(span: LeaseSpan, { events }: ClusterView, lastSeenMs: number): LeaseSpan {
   const timeout = events.findLast(
-    ({ node, reason }) => node === span.node && reason?.type.startsWith('timer'),
+    ({ node, reason }) =>
+      node === span.node && /^(timerForced|electionTimeout)$/.test(reason?.type ?? ''),
   );
   if (timeout?.reason?.type !== 'timerForced' || span.skippedMs > 0) return span;
   return { ...span, skippedMs: Math.max(0, span.endMs - lastSeenMs) };
