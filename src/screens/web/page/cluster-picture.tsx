@@ -24,7 +24,7 @@ import { NodeStage, type StageProps, showsClient, useStageLayout } from './stage
 import { Client, TravellingRequest, useLines } from './stage/stage-client.js';
 import { crowdMin, type PixelSize } from './stage/stage-layout.js';
 import { DiskFigure } from './subjects/disk-figure.js';
-import { LeaseFigure } from './subjects/lease-figure.js';
+import { LeaseFigure, leaseHeights } from './subjects/lease-figure.js';
 import { hasRoomOnBands, MajorityKey } from './subjects/majority-bands.js';
 import { useSize } from './use-size.js';
 import { variables } from './variables.js';
@@ -83,7 +83,6 @@ export function ClusterPicture(props: ClusterPictureProps): ReactNode {
   const figure = useCut(
     isLesson ? `${props.course} ${slide.subject} ${hasSecondPane(slide)}` : null,
   );
-  const mark = props.isReplay ? '↻ again' : whole.isNewCluster && 'a new cluster';
   const panes = panesOf(size, slide, Boolean(props.diagram));
   const layout = useStageLayout(view, slide, panes.stage);
   const isStage = slide.subject === 'stage';
@@ -96,7 +95,7 @@ export function ClusterPicture(props: ClusterPictureProps): ReactNode {
       style={variables({ nodes: view.nodes.length })}
     >
       {slide.supposition !== '' && <p className="supposition">Suppose {slide.supposition}</p>}
-      {mark && <p className="scene-mark">{mark}</p>}
+      {props.isReplay && <p className="scene-mark replay">↻ again</p>}
       <div className="panes" ref={ref}>
         {size.width > 0 && <NodeStage {...{ ...props, slide, layout }} />}
         {size.width > 0 && hasSecondPane(slide) && (
@@ -106,6 +105,7 @@ export function ClusterPicture(props: ClusterPictureProps): ReactNode {
         )}
       </div>
       <figcaption>
+        {whole.isNewCluster && <p className="scene-mark">a new cluster</p>}
         {!isStage && showsClient(slide) && <ClientBelowLogs {...{ view, slide, transition }} />}
         {!(isStage && hasRoomOnBands(layout)) && <MajorityKey slide={slide} />}
         <Captions slide={slide} hasNodeSentences={!hasRoom && slide.majorities.length === 0} />
@@ -141,7 +141,7 @@ function panesOf(size: PixelSize, slide: Slide, hasDiagram: boolean) {
     const stage = { width: Math.round(width * share), height };
     return { stage, logs: { width: width - stage.width - gap, height } };
   }
-  const [least, most] = smallLogsHeights(slide.rows.length, width);
+  const [least, most] = (slide.leases ? leaseHeights : smallLogsHeights)(slide.rows.length, width);
   const share = (1 - stageShares.height) * height;
   const logs = { width, height: Math.round(Math.max(least, Math.min(most, share))) };
   return { stage: { width, height: height - logs.height }, logs };

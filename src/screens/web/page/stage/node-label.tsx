@@ -104,7 +104,9 @@ function LessonFacts({ view, slide, row, layout }: NodeLabelProps): ReactNode {
   const { node, votes } = row;
   const timer = row.countsDown && node.report?.electionTimer;
   const expiry = node.report?.votes ? 'retry in ' : 'timeout in ';
-  const keys = slide.shows('keys') && shownKeys(view, node, Math.min(layout.labelLines, 3));
+  // A phone has no room for both the keys and the leases.
+  const hasKeys = slide.shows('keys') && !(slide.leases && layout.isCramped);
+  const keys = hasKeys && shownKeys(view, node, Math.min(layout.labelLines, 3));
   const verdict = verdictOf(slide, node);
   const voted = slide.shows('votes') && !verdict && votesText(view, node, layout.isCramped);
   const isRoomy = hasRoomForSentences(layout);

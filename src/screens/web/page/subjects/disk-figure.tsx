@@ -5,8 +5,8 @@ import type { ClusterView } from '../../../../core/control/index.js';
 import {
   commandsIn,
   logGrid,
+  phaseName,
   phaseOf,
-  phaseText,
   type Slide,
   type SlideCell,
   type SlideRow,
@@ -106,7 +106,7 @@ function Machine({ view, slide, row, textOf }: MachineProps): ReactNode {
       </b>
       <div className="memory" data-erased={isDead}>
         <p>
-          {isDead ? '✗ erased' : phaseText(phaseOf(node), view)}
+          {isDead ? '✗ erased' : phaseName(phaseOf(node), view)}
           {!isDead && <span>commitIndex {node.report?.commitIndex}</span>}
         </p>
         {cells.map((cell) => (

@@ -7,15 +7,30 @@ import { variables } from '../variables.js';
 
 const fontPixelsMin = 12;
 const ticks = 5;
+/** The heights in em of a row, and of the lines above and below the rows. They must match subjects.css. */
+const ems = { full: { row: 5.2, outside: 3 }, flat: { row: 3.4, outside: 1.4 } } as const;
+
+function heightOf(rows: number, { row, outside }: { row: number; outside: number }): number {
+  return fontPixelsMin * (rows * row + outside);
+}
+
+/** Returns the least and the most height in pixels that the figure can use below the stage. */
+export function leaseHeights(rows: number, width: number): readonly [number, number] {
+  return [heightOf(rows, ems.flat), width];
+}
 
 export function LeaseFigure({ line, size }: { line: LeaseLine; size: PixelSize }): ReactNode {
   const { lengthMs, nowMs, rows } = line;
-  const fitting = Math.min(size.width / 32, size.height / (5.2 * rows.length + 3));
+  const fitting = Math.min(
+    size.width / 32,
+    size.height / (ems.full.row * rows.length + ems.full.outside),
+  );
   return (
     <section
       key={lengthMs}
       className="leases"
       aria-label="Leases"
+      data-flat={size.height < heightOf(rows.length, ems.full)}
       style={{
         fontSize: Math.max(fontPixelsMin, fitting),
         ...variables({ length: lengthMs, now: nowMs }),
