@@ -6,7 +6,8 @@ import { logTermsOf } from './log-terms.js';
 
 /**
  * Builds a node's status report; `role` is `learner` for a non-voter. `nowMs` is the node's current time, which may be
- * later than `raft.nowMs` because that is updated only once per batch of inputs. `isStopped` is about that time.
+ * later than `raft.nowMs` because that is updated only once per batch of inputs. `isStopped` is true while
+ * the cluster's time is stopped.
  */
 export function toNodeReport(
   raft: Readonly<RaftState>,

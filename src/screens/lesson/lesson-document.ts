@@ -32,7 +32,7 @@ interface LessonDocument {
   readonly warnings: readonly Mistake[];
 }
 
-export interface ItemKeys {
+interface ItemKeys {
   readonly all: readonly string[];
   /** A bullet that begins with one of these, and is no item, is a mistake. */
   readonly reserved: readonly string[];

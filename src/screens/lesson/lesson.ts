@@ -37,7 +37,7 @@ export interface Lesson {
   readonly controlsTime: boolean;
   readonly settings: LessonSettings;
   readonly steps: readonly Step[];
-  /** What the file may not mean as it was read, each with its line, as in `my.md:11: ...`. */
+  /** The lines that look like items but are not written as such, as in `my.md:11: ...`. */
   readonly warnings: readonly string[];
 }
 

@@ -306,7 +306,8 @@ class LessonParser {
       ...step,
       ...{ isDiscussion: false, isFrame: false, play: step.play && 'hidden' },
       ...{ until: [], show: [], remember: {}, cues: null },
-      actions: (scene) => actionsOf(lines, scene)?.filter((one) => !isDone(one, scene)) ?? null,
+      actions: (scene) =>
+        actionsOf(lines, scene)?.filter((one) => !isRepeatedKill(one, scene)) ?? null,
       repeated: () => [],
     };
     return { ...step, when: [], opening };
@@ -525,7 +526,7 @@ function actionsOf(lines: readonly ActionLine[], scene: LessonScene): readonly A
 }
 
 /** True for the kill of a node that a student has killed already. The other faults can be made twice. */
-function isDone(action: Action, { view }: LessonScene): boolean {
+function isRepeatedKill(action: Action, { view }: LessonScene): boolean {
   if (action.type !== 'intent' || action.intent.type !== 'kill') return false;
   const { target } = action.intent;
   return view.nodes.some(({ id, state }) => id === target && state === 'dead');

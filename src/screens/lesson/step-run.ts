@@ -227,7 +227,8 @@ export class StepRun {
 
   /**
    * Whether a lesson step whose goal is met may end. In a lesson that controls time, and after a step's opening
-   * faults, the student or the program must act first. Otherwise a step whose goal holds from the start would end before its question is answered.
+   * faults, the student or the program must act first. Otherwise a step whose goal holds from the start would end
+   * before its question is answered.
    */
   #mayEnd(): boolean {
     if (this.#isPerformed || this.#options.isAuto) return this.#isPerformed;

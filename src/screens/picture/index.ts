@@ -58,7 +58,7 @@ export type { LeaseLine, LeaseRow } from './slide/leases.js';
 export type { Majority } from './slide/majorities.js';
 export { isRoutine, lessonKindOf, messageKinds, messagesInFlight } from './slide/message-kinds.js';
 export type { ShownConfiguration } from './slide/node-details.js';
-export { type AppliedState, noPast, type Past, pastAfter } from './slide/past.js';
+export { type AppliedState, noPast, pastAfter } from './slide/past.js';
 export {
   type Emphasis,
   numberedCommand,

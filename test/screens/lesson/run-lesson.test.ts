@@ -37,7 +37,8 @@ function setStep(key: string, value: string, more: Partial<Step> = {}): Step {
     correct: null,
     rebuttals: [],
     cues: null,
-    formerNumber: null,
+    formerNumbers: [],
+    opening: null,
     look: null,
     isDiscussion: false,
     question: '',
@@ -62,7 +63,7 @@ function setStep(key: string, value: string, more: Partial<Step> = {}): Step {
 
 function lessonOf(...steps: Step[]): Lesson {
   const about = { name: 'fake', title: 'A fake', teaches: 'Nothing.', section: '3.5' };
-  return { ...about, track: null, controlsTime: false, settings: {}, steps };
+  return { ...about, track: null, controlsTime: false, settings: {}, steps, warnings: [] };
 }
 
 /** A cluster that executes SET commands. */

@@ -29,7 +29,7 @@ export interface NodeReport extends NodeRow {
   readonly clock?: NodeClock;
 }
 
-/** @internal A node's time, and what it counts on because of it (dissertation 6.4.1), in virtual milliseconds. */
+/** @internal A node's current time and its part in a leader's lease (dissertation 6.4.1), in virtual milliseconds. */
 export interface NodeClock {
   readonly nowMs: number;
   /** A leader's latest lease, or the time in which a follower refuses to vote. It may be over. */

@@ -35,11 +35,11 @@ export function leasesAfter(before: Leases, view: ClusterView): Leases {
     const kind = report.role === 'leader' ? 'lease' : 'promise';
     return [{ node: id, kind, term: report.term, ...report.clock.span, skippedMs: 0 }];
   });
-  // A lease that its node no longer reports has ended by now, as when the node has stepped down.
   const earlier = before.spans
     .filter(({ node, term }) => !current.some((one) => one.node === node && one.term === term))
     // A replay of a step shows views from before the latest spans began.
     .filter(({ startMs }) => nowMs === 0 || startMs <= nowMs)
+    // A lease that its node no longer reports has ended by now, as when the node has stepped down.
     .map((span) =>
       span.kind === 'lease'
         ? { ...span, endMs: Math.min(span.endMs, nowMs || before.nowMs) }
