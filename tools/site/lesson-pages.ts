@@ -15,7 +15,7 @@ export function lessonPages(): readonly SitePage[] {
   return readLessons().map((lesson) => {
     const { name, title } = lesson;
     // The keys only help to find mistakes, and `readLessons` has found none.
-    const { steps } = readLessonDocument(texts[name] ?? '', []);
+    const { steps } = readLessonDocument(texts[name] ?? '', { all: [], reserved: [], mended: [] });
     return { path: `teaching/lessons/${name}`, title, text: lessonText(lesson, steps) };
   });
 }
