@@ -6,7 +6,7 @@ import { entryLook } from '../text/entry-look.js';
 import { alert, oneLine, quiet, spread, strong } from '../text/format.js';
 import type { Column } from './blocks.js';
 
-const leaseColumns = 24;
+const leaseColumns = 28;
 const clockColumns = 11;
 /** Only the latest entries of a disk are drawn. */
 const diskEntriesMax = 4;
@@ -60,8 +60,14 @@ function spanLine(
     // The line of the present passes behind a word.
     if (at === columnOf(nowMs) && !/[a-z ]/.test(text)) return strong('┃');
     if (!span || text === '') return { text: ' ' };
-    return span.isOver ? quiet(text) : { text, term: span.term };
+    return at < to ? { ...barLook(span), text, standsForFill: !/[a-z]/.test(text) } : quiet(text);
   });
+}
+
+/** A lease has the colour of its term, and is dimmed when it is over. A promise is grey, and fades likewise. */
+function barLook({ kind, term, isOver }: LeaseRow['spans'][number]): Omit<Span, 'text'> {
+  if (kind === 'promise') return isOver ? { fill: 'soft' } : { fill: 'solid', tone: 'quiet' };
+  return { fill: 'solid', term, ...(isOver && { tone: 'quiet' }) };
 }
 
 export const diskHeading: Line = [
