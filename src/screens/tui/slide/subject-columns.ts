@@ -25,10 +25,11 @@ export function majorityColumn({ majorities, rows }: Slide, blockRows: number): 
   });
 }
 
+/** The colour follows the words, because directly below a bar it would seem to continue that bar. */
 export function majorityLegend({ majorities }: Slide): Line[] {
   return majorities.map((one) => [
-    bandOf(one, '██ '),
     strong(oneLine([one.nodes.join(', '), one.label].filter(Boolean).join(': '))),
+    bandOf(one, ' ██'),
   ]);
 }
 
