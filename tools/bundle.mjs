@@ -103,6 +103,12 @@ const threads = [
   { entryPoints: ['src/node/runtime/worker.ts'], outfile: 'dist/app/node/node.cjs' },
   { entryPoints: ['src/node/storage/disk-worker.ts'], outfile: 'dist/app/storage/disk.cjs' },
   {
+    entryPoints: ['src/engines/cluster/primary/relay-worker.ts'],
+    outfile: 'dist/app/relay/relay.cjs',
+    banner: { js: ownUrl },
+    ...mappedStacks,
+  },
+  {
     entryPoints: ['src/node/storage/cached-worker.ts'],
     outfile: 'dist/app/storage/disk-worker.js',
     banner: cachedWorkerBanner('disk.cjs'),

@@ -41,7 +41,7 @@ export { userBytesMax, usersMax } from '../../src/core/kv/store/users.js';
 export { nativeDepthMax, turnoverMax } from '../../src/core/lua/meter.js';
 export { membersMax } from '../../src/core/raft/index.js';
 export { defaultReplicaOptions } from '../../src/core/replica/index.js';
-export { primaryWaitMsMax } from '../../src/engines/cluster/primary/primary-port.js';
+export { primaryWaitMsMax } from '../../src/engines/cluster/primary/relay-server.js';
 export { recordingLimits } from '../../src/engines/recording/format.js';
 export { recordingInMemoryBytesMax } from '../../src/engines/recording/index.js';
 export {

@@ -62,7 +62,7 @@ export {
   publishRemoval,
   publishSpeed,
 } from './planner/engine-board.js';
-export type { Fault } from './planner/fault-history.js';
+export { type Fault, faultsKeptMax } from './planner/fault-history.js';
 export { faultyLinksWith, type LinkSetting } from './planner/link-changes.js';
 export type { NodeOrder, Order } from './planner/order.js';
 export { type IntentPlan, Planner } from './planner/planner.js';

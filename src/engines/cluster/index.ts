@@ -9,7 +9,17 @@ export { createClusterData } from './data/new-cluster-data.js';
 export { checkDescriptors } from './descriptor-need.js';
 export type { ClusterEngine } from './engine.js';
 export { LocalCluster } from './local-cluster.js';
+export { connectToFaults } from './primary/fault-socket.js';
 export { connectToLeader, delay, findLeader } from './primary/leader-connection.js';
+export {
+  type Aim,
+  type Outcome,
+  type ReplyFaults,
+  ReplyLoss,
+  type ReportHit,
+  type Verdict,
+} from './primary/reply-loss.js';
+export { ConnectedCluster } from './socket/connected-cluster.js';
 export { ControlClient } from './socket/control-client.js';
 export { ControlServer } from './socket/control-server.js';
 export {
@@ -24,6 +34,7 @@ export {
   readHomeRecord,
   stoppedDataDirOf,
 } from './socket/home.js';
+export type { ClientSettings, TestCluster } from './test-cluster.js';
 export { DiskHandle } from './threads/disk-handle.js';
 export { processOptions } from './threads/node-options.js';
 export { Board, sharedNowMs } from './watch/board.js';

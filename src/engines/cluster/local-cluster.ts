@@ -8,9 +8,11 @@ import {
   type AnswerTo,
   type ClusterEvent,
   type ClusterOptions,
+  type ClusterPlan,
   type ClusterView,
   checkQuestion,
   checkSupported,
+  clusterDefaults,
   type EngineName,
   type Fault,
   type HostedCluster,
@@ -29,10 +31,12 @@ import { packageFile } from '../../node/platform/index.js';
 import { allDone } from './all-done.js';
 import { ClusterVerbs, type MetNodes } from './cluster-verbs.js';
 import type { Departures } from './departures.js';
+import { intentsToEndFaults } from './end-faults.js';
 import type { ClusterEngine } from './engine.js';
-import type { PrimaryPort } from './primary/primary-port.js';
+import { PrimaryPort } from './primary/primary-port.js';
 import { startSentinelEngine } from './sentinel/sentinel-engine.js';
 import { startSupervisor } from './supervisor.js';
+import type { ClientSettings, DispatchedIntent, TestCluster } from './test-cluster.js';
 import type { Threads } from './threads/threads.js';
 import { waitUntil, waitUntilCaughtUp } from './wait-until.js';
 import { type Board, sharedNowMs } from './watch/board.js';
@@ -42,6 +46,7 @@ const defaultThreads: Threads = {
   node: packageFile('dist/app/node/worker.js'),
   disk: packageFile('dist/app/storage/disk-worker.js'),
   keeper: packageFile('dist/app/keeper/index.js'),
+  relay: packageFile('dist/app/relay/relay.cjs'),
 };
 
 /** The function that starts each engine that `--engine` can name. */
@@ -52,20 +57,15 @@ const engineStarts: Record<EngineName, typeof startSupervisor> = {
 
 const readyMsMaxDefault = 30_000;
 
-interface DispatchedIntent {
-  readonly nodes: readonly string[];
-  /** Reverts the fault that this action injected, even if other actions have followed. Null if it injected none. */
-  readonly undo: (() => Promise<void>) | null;
-}
-
 /**
  * A real Raft cluster in this process. Each node has a thread, a disk and a port for Redis clients.
  * Close it at the end, or declare it with `await using`.
  */
-export class LocalCluster extends ClusterVerbs implements HostedCluster {
+export class LocalCluster extends ClusterVerbs implements HostedCluster, TestCluster {
   readonly #engine: ClusterEngine;
   readonly #planner: Planner;
   readonly #intentListeners = new Listeners<[intent: Intent, given: Intent]>();
+  #plan: Pick<ClusterPlan, 'password' | 'tls' | 'follower' | 'speed'> = clusterDefaults;
   #primaryPort: PrimaryPort | null = null;
   #closing: Promise<void> | null = null;
   #isForced = false;
@@ -87,16 +87,17 @@ export class LocalCluster extends ClusterVerbs implements HostedCluster {
     threads: Partial<Threads> = {},
   ): Promise<LocalCluster> {
     const plan = planCluster(options);
-    const start = engineStarts[plan.engine];
-    const cluster = new LocalCluster(await start(plan, { ...defaultThreads, ...threads }));
-    if (plan.primaryPort === null) return cluster;
-    const { PrimaryPort } = await import('./primary/primary-port.js');
-    cluster.#primaryPort = new PrimaryPort(cluster.board);
+    const all = { ...defaultThreads, ...threads };
+    const primaryPort = plan.primaryPort === null ? null : new PrimaryPort(all);
+    let cluster: LocalCluster | undefined;
     try {
-      await cluster.#primaryPort.open(plan.primaryPort);
+      cluster = new LocalCluster(await engineStarts[plan.engine](plan, all));
+      cluster.#plan = plan;
+      cluster.#primaryPort = primaryPort;
+      await primaryPort?.open(cluster.board, plan);
       return cluster;
     } catch (error) {
-      await cluster.close({ force: true });
+      await (cluster?.close({ force: true }) ?? primaryPort?.close());
       throw error;
     }
   }
@@ -107,8 +108,10 @@ export class LocalCluster extends ClusterVerbs implements HostedCluster {
   }
 
   /** @internal */
-  get primaryPort(): PrimaryPort | null {
-    return this.#primaryPort;
+  get clientSettings(): ClientSettings {
+    const { password, tls, follower } = this.#plan;
+    const access = { ...(password && { password }), ...(tls && { tls }) };
+    return { access, follower, faultAddress: this.#primaryPort?.faultAddress ?? null };
   }
 
   /** @internal */
@@ -155,11 +158,8 @@ export class LocalCluster extends ClusterVerbs implements HostedCluster {
     await this.#engine.passTime?.(ms);
   }
 
-  /** Returns the RESP address of each node that has ever served clients. */
-  addresses(): { readonly id: string; readonly host: string; readonly port: number }[] {
-    return this.view().nodes.flatMap(({ id, host, respPort }) =>
-      respPort === null ? [] : [{ id, host, port: respPort }],
-    );
+  addresses(): ReturnType<Board['addresses']> {
+    return this.#engine.board.addresses();
   }
 
   /**
@@ -184,7 +184,7 @@ export class LocalCluster extends ClusterVerbs implements HostedCluster {
     }
     const plan = this.#planner.plan(given);
     const { nodes, fault } = await this.#execute(plan);
-    await this.#engine.settle?.();
+    await this.#settle();
     this.#intentListeners.emit(plan.intent, given);
     return { nodes, undo: fault && (() => this.#undo(fault)) };
   }
@@ -192,7 +192,20 @@ export class LocalCluster extends ClusterVerbs implements HostedCluster {
   async #undo(fault: Fault): Promise<void> {
     const plan = this.#planner.planUndo(fault);
     if (plan) await this.#execute(plan);
+    await this.#settle();
+  }
+
+  async #settle(): Promise<void> {
     await this.#engine.settle?.();
+    if (!this.isClosed) await this.#primaryPort?.settle();
+  }
+
+  /** @internal Ends all faults, whoever injected them, and restarts the dead nodes. */
+  async endFaults(): Promise<void> {
+    this.board.checkOpen();
+    if (this.view().faults.alignArmed) await this.#engine.carryOut({ type: 'disarm' });
+    const speed = this.#plan.speed || clusterDefaults.speed;
+    for (const intent of intentsToEndFaults(this.view(), speed)) await this.dispatch(intent);
   }
 
   async #execute(plan: IntentPlan): Promise<ReturnType<Planner['complete']>> {

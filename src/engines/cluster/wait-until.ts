@@ -8,7 +8,7 @@ import type { Board } from './watch/board.js';
 /** How often to read the nodes' state from shared memory. The status reports that they post lag by up to 100 ms. */
 const refreshIntervalMs = 5;
 /** Node fires a longer timer, such as one of `Infinity`, at once. */
-const timeoutMsMax = 2 ** 31 - 1;
+export const timeoutMsMax = 2 ** 31 - 1;
 
 /**
  * Resolves once every member follows the leader and has all that was acknowledged before this call. The goal is the

@@ -3,20 +3,16 @@
 import type { Socket } from 'node:net';
 
 /**
- * Copies each socket's bytes to the other, with backpressure, until one closes. A chunk for which `passes`
- * returns false is discarded.
+ * Copies each socket's bytes to the other, with backpressure, until one closes. Bytes are discarded while
+ * `passes` returns false.
  */
-export function relay(
-  one: Socket,
-  other: Socket,
-  passes: (chunk: Buffer, from: Socket) => boolean,
-): void {
+export function relay(one: Socket, other: Socket, passes: () => boolean): void {
   for (const [from, to] of [
     [one, other],
     [other, one],
   ] as const) {
     from.on('data', (chunk: Buffer) => {
-      if (to.writable && passes(chunk, from) && !to.write(chunk)) from.pause();
+      if (to.writable && passes() && !to.write(chunk)) from.pause();
     });
     to.on('drain', () => from.resume());
     from.on('error', () => {});

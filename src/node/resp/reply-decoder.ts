@@ -9,6 +9,15 @@ import { ReplyScanner } from './reply-scanner.js';
 /** How many bytes of an invalid reply are quoted in the error message. */
 const shownBytesMax = 32;
 
+interface SplitReplies {
+  /** Starts with the first of the replies. */
+  readonly bytes: Buffer;
+  /** The offset in `bytes` at which each reply ends. */
+  readonly ends: readonly number[];
+  /** False if what follows them is not a reply, or is too large. */
+  readonly isValid: boolean;
+}
+
 /** Decodes replies from chunks that may be cut anywhere. */
 export class ReplyDecoder {
   readonly #pending = new PendingBytes();
@@ -24,20 +33,26 @@ export class ReplyDecoder {
    * @throws {LetoError} LETO_DATA_DAMAGED when the bytes are not a reply, or the reply is too large
    */
   decode(chunk: Buffer): Reply[] {
+    const { bytes, ends, isValid } = this.split(chunk);
+    if (!isValid) throw notResp(bytes.subarray(ends.at(-1) ?? 0));
+    const reader = new ReplyReader(bytes);
+    return ends.map(() => reader.read());
+  }
+
+  /** Finds the replies that `chunk` completes, without reading them. */
+  split(chunk: Buffer): SplitReplies {
     const bytes = this.#pending.join(chunk);
+    const ends: number[] = [];
     let end = 0;
-    let count = 0;
     while (end < bytes.length) {
       const next = this.#scanner.scan(bytes, end);
-      if (next === invalid) throw notResp(bytes.subarray(end));
+      if (next === invalid) return { bytes, ends, isValid: false };
       if (next === incomplete) break;
       end = next;
-      count += 1;
+      ends.push(end);
     }
-    const reader = new ReplyReader(bytes);
-    const replies = Array.from({ length: count }, () => reader.read());
     this.#pending.keep(bytes, end);
-    return replies;
+    return { bytes, ends, isValid: true };
   }
 }
 

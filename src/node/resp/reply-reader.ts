@@ -18,6 +18,11 @@ import {
 } from '../../core/base/index.js';
 import { carriageReturn } from './lines.js';
 
+/** Parses the reply at `start`, which `ReplyDecoder.split` has found. */
+export function readReply(bytes: Buffer, start: number): Reply {
+  return new ReplyReader(bytes.subarray(start)).read();
+}
+
 /** Parses consecutive RESP replies from a buffer that has already been validated. */
 export class ReplyReader {
   readonly #bytes: Buffer;
@@ -36,6 +41,12 @@ export class ReplyReader {
         return { type: 'simple', text: line };
       case '-':
         return errorReply(line);
+      case '#':
+        return integerReply(line === 't' ? 1 : 0);
+      case '(':
+        return bulkReply(line);
+      case '=':
+        return bulkReply(this.#readBytes(Number(line)).slice('txt:'.length));
       case ':':
         return toInteger(line);
       case '$':
@@ -48,6 +59,8 @@ export class ReplyReader {
         return isNull ? nullArrayReply : arrayReply(this.#readItems(Number(line)));
       case '~':
         return arrayReply(this.#readItems(Number(line)), 'set');
+      case '>':
+        return arrayReply(this.#readItems(Number(line)), 'push');
       default:
         assert(type === '%', 'the scanner let an unknown type pass', type);
         return mapReply(this.#readPairs(Number(line)));

@@ -1,6 +1,6 @@
 /**
  * Checks that bytes are a valid reply within the limits, before reply-reader.ts reads it. Of RESP3 it
- * knows the types that our own nodes send.
+ * knows all types but attributes and bulk errors, which Redis does not send.
  */
 
 import { valueBytesMax } from '../../core/base/index.js';
@@ -20,15 +20,18 @@ const tilde = 126;
 const percent = 37;
 const comma = 44;
 const underscore = 95;
+const greater = 62;
+const equals = 61;
+const lineTypes = [plus, minus, comma, underscore, '#'.charCodeAt(0), '('.charCodeAt(0)];
 
-/** Returns how many RESP values make up one element of this type: 2 for a map, 1 for an array or set, or else 0. */
+/** Returns how many RESP values make up one element of this type: 2 for a map, 1 for an array, set or push, or else 0. */
 function itemsOf(type: number | undefined): number {
   if (type === percent) return 2;
-  return type === star || type === tilde ? 1 : 0;
+  return type === star || type === tilde || type === greater ? 1 : 0;
 }
 
 function isLine(type: number | undefined): boolean {
-  return type === plus || type === minus || type === comma || type === underscore;
+  return lineTypes.includes(type as number);
 }
 
 /**
@@ -83,7 +86,7 @@ export class ReplyScanner {
       const lineBreak = findLineBreak(bytes, at);
       return lineBreak < 0 ? lineBreak : lineBreak + 2;
     }
-    if (type !== colon && type !== dollar) return invalid;
+    if (type !== colon && type !== dollar && type !== equals) return invalid;
     const number = this.#header.read(bytes, at);
     if (number < 0 && number !== negative) return number;
     if (type === colon || number === negative) return this.#header.end;

@@ -12,7 +12,6 @@ import {
   type ClusterEvent,
   type ClusterView,
   checkOptionNames,
-  type FollowerMode,
   type Intent,
   isLinkCut,
   leaderOf,
@@ -24,14 +23,23 @@ import {
   type Status,
   servingLeaderOf,
   toNodeStatus,
+  toStatus,
 } from '../../core/control/index.js';
-import type { LocalCluster, MetNodes } from '../../engines/cluster/index.js';
+import {
+  type ClientSettings,
+  type MetNodes,
+  type ReplyFaults,
+  ReplyLoss,
+  type TestCluster,
+} from '../../engines/cluster/index.js';
 import { ClusterNode, type NodeOwner } from './cluster-node.js';
 import { DeprecatedMethods, toViewChange, type ViewChange } from './deprecated.js';
 import { eventStream } from './event-stream.js';
 import { FollowingClients } from './following-client.js';
 import { toLibraryError } from './library-words.js';
+import { type LoseReplyOptions, loseReply, toAim } from './lost-replies.js';
 import { closeCluster, keepAliveDuring, subscribe } from './open-clusters.js';
+import { resetCluster } from './reset.js';
 
 const waitMsDefault = 30_000;
 
@@ -47,11 +55,12 @@ export interface LeaderWaitOptions extends WaitOptions {
 }
 
 /**
- * A real Raft cluster in this process. Each node has a thread, a disk and a port for Redis clients.
+ * A real Raft cluster, from `startCluster` or `connectCluster`. Each node has a thread, a disk and a port for Redis clients.
  * Declare it with `await using`, or close it at the end.
  */
 export class Cluster extends DeprecatedMethods {
-  readonly #cluster: LocalCluster;
+  readonly #cluster: TestCluster;
+  readonly #replyFaults: ReplyFaults;
   readonly #access: ClientAccess;
   readonly #clients: FollowingClients;
   readonly #owner: NodeOwner;
@@ -59,14 +68,20 @@ export class Cluster extends DeprecatedMethods {
   readonly #undos = new WeakMap<MetNodes, () => Promise<void>>();
 
   /** @internal */
-  constructor(cluster: LocalCluster, access: ClientAccess, follower: FollowerMode) {
+  constructor(
+    cluster: TestCluster,
+    { access, follower }: ClientSettings,
+    replyFaults: ReplyFaults,
+  ) {
     super(cluster);
     this.#cluster = cluster;
     this.#access = access;
+    this.#replyFaults = replyFaults;
     this.#clients = new FollowingClients(
       cluster.board,
       follower,
       () => this.view().primaryPort || this.#leaderPort(),
+      replyFaults instanceof ReplyLoss ? replyFaults : null,
     );
     this.#owner = {
       verbs: this,
@@ -85,7 +100,7 @@ export class Cluster extends DeprecatedMethods {
 
   /** The cluster's name: the `name` option, or `default` if none was given. */
   get name(): string {
-    return this.#cluster.name;
+    return this.view().cluster;
   }
 
   /** The folder that holds the data of all nodes. */
@@ -150,14 +165,30 @@ export class Cluster extends DeprecatedMethods {
   }
 
   /**
-   * Lets the next command through `primaryUrl` take effect, and then closes its connection instead of answering.
-   * Commands that only set up or check a connection, such as HELLO and PING, do not count.
-   * @throws {LetoError} LETO_BAD_OPTION without the option `primaryPort`
-   * @example cluster.loseNextReply();
+   * Lets the next command of `client()` or through `primaryUrl` take effect, and then closes its connection instead of
+   * answering. A command that gets an error does not count. Nor does one that only sets up or checks a connection, such
+   * as HELLO or PING, unless `command` names it.
+   *
+   * Resolves with the name and the arguments of the command that was hit, so await it only after sending that command.
+   * It rejects if the cluster is reset or closed first, and may be ignored.
+   * @throws {LetoError} LETO_BAD_OPTION when there is neither a `client()` nor a primary port, or when the fault is
+   * aimed and the primary port has TLS
+   * @example const lost = cluster.loseNextReply({ command: 'incr', key: 'visits' });
+   * await cluster.client().incr('visits');
+   * console.log(await lost); // [ 'incr', 'visits' ]
    */
-  loseNextReply(): void {
-    this.#primaryPort();
-    this.#cluster.primaryPort?.replyLoss.arm();
+  loseNextReply(options: LoseReplyOptions = {}): Promise<string[]> {
+    const aim = toAim(options);
+    const { primaryPort } = this.view();
+    if (!primaryPort && !this.#clients.hasCreated)
+      throw badOption(
+        'no client could lose a reply; call client() first, or use startCluster({ primaryPort: 0 })',
+      );
+    if (primaryPort && this.#access.tls && (aim.commands || aim.key !== null))
+      throw badOption(
+        'the primary port cannot read commands under TLS; leave out command and key, or tls',
+      );
+    return loseReply(this.#replyFaults, this.#cluster.board, aim);
   }
 
   /**
@@ -168,7 +199,9 @@ export class Cluster extends DeprecatedMethods {
    * @example await cluster.client({ keyPrefix: 'shop:' }).set('greeting', 'hello');
    */
   client(options: RedisOptions = {}): Redis {
-    return this.#clients.create({ ...this.#access, ...options });
+    // As in ioredis, an option such as `password: undefined` leaves the default alone.
+    const given = Object.entries(options).filter(([, value]) => value !== undefined);
+    return this.#clients.create({ ...this.#access, ...Object.fromEntries(given) });
   }
 
   /**
@@ -176,7 +209,8 @@ export class Cluster extends DeprecatedMethods {
    * @example const term = Math.max(...cluster.status().nodes.map((node) => node.term ?? 0));
    */
   status(): Status {
-    return this.#cluster.status();
+    this.#cluster.board.refreshRows();
+    return toStatus(this.view(), this.#cluster.nowMs());
   }
 
   /**
@@ -184,7 +218,7 @@ export class Cluster extends DeprecatedMethods {
    * @example const dropped = cluster.view().dropped.map(({ entries }) => entries.at(-1)?.title);
    */
   view(): ClusterView {
-    return this.#cluster.view();
+    return this.#cluster.board.view;
   }
 
   /**
@@ -252,6 +286,22 @@ export class Cluster extends DeprecatedMethods {
     const given = toWaitOptions(options);
     checkOptionNames(given, ['timeoutMs', 'what']);
     return perform(() => this.#cluster.waitForReady(given.timeoutMs));
+  }
+
+  /**
+   * Prepares the cluster for the next test: ends all faults, restarts the dead nodes, deletes all keys, and waits until
+   * the cluster is ready. It also ends a CLIENT PAUSE, and gives the default user all permissions back. The members,
+   * scripts, functions, sessions and other users stay.
+   * @throws {LetoError} LETO_TIMED_OUT, LETO_CLUSTER_GONE, LETO_NODE_STATE when the default user may not run ACL
+   * @example beforeEach(() => cluster.reset());
+   */
+  async reset(options: WaitOptions | number = {}): Promise<void> {
+    const given = toWaitOptions(options);
+    checkOptionNames(given, ['timeoutMs']);
+    this.#replyFaults.disarmAll();
+    return perform(() =>
+      resetCluster(this.#cluster, this.#access, given.timeoutMs ?? waitMsDefault),
+    );
   }
 
   /**
@@ -333,8 +383,8 @@ export class Cluster extends DeprecatedMethods {
   }
 
   /**
-   * Stops all nodes and deletes temporary data. With `force` it does not wait for clients. It is safe to call more
-   * than once.
+   * Stops all nodes and deletes temporary data. With `force` it does not wait for clients. After `connectCluster` it
+   * only disconnects. It is safe to call more than once.
    * @example t.after(() => cluster.close());
    */
   close(options: { readonly force?: boolean } = {}): Promise<void> {

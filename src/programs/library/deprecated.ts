@@ -3,6 +3,7 @@
  * documents its replacement, and new code must not use them.
  */
 
+import { badOption } from '../../core/base/index.js';
 import type {
   AnswerTo,
   ClusterEvent,
@@ -21,12 +22,14 @@ import {
   deleteClusterData as deleteData,
   forgetCluster as forget,
   knownClusterNames,
-  type LocalCluster,
+  LocalCluster,
   logPath as logPathOf,
   readHomeRecord as readRecord,
   ControlServer as Server,
+  type TestCluster,
 } from '../../engines/cluster/index.js';
 import { subscribe } from './open-clusters.js';
+import { unshareName } from './shared-clusters.js';
 
 /** A change of the view, as `cluster.watch` reports it. */
 export type ViewChange =
@@ -42,17 +45,18 @@ export function toViewChange(telemetry: Telemetry): ViewChange {
 
 /** The base class of `Cluster`, which holds its deprecated methods. */
 export abstract class DeprecatedMethods extends ClusterVerbs {
-  readonly #cluster: LocalCluster;
+  readonly #cluster: TestCluster;
 
   /** @internal */
-  constructor(cluster: LocalCluster) {
+  constructor(cluster: TestCluster) {
     super();
     this.#cluster = cluster;
   }
 
   /** @internal */
   static localClusterOf(cluster: DeprecatedMethods): LocalCluster {
-    return cluster.#cluster;
+    if (cluster.#cluster instanceof LocalCluster) return cluster.#cluster;
+    throw badOption('only a cluster of startCluster can be served');
   }
 
   abstract waitFor(
@@ -76,12 +80,12 @@ export abstract class DeprecatedMethods extends ClusterVerbs {
 
   /** @deprecated Use `watch` to see every change, or `waitFor` to wait for one. */
   onChange(listener: () => void): () => void {
-    return subscribe(this.#cluster, (guarded) => this.#cluster.onChange(guarded), listener);
+    return subscribe(this.#cluster, (guarded) => this.#cluster.board.onChange(guarded), listener);
   }
 
   /** @deprecated Use `urls`, or `node(id).port`. */
   addresses(): { readonly id: string; readonly host: string; readonly port: number }[] {
-    return this.#cluster.addresses();
+    return this.#cluster.board.addresses();
   }
 
   /** @deprecated Use the method that has the name of `intent.type`, such as `kill`. */
@@ -97,7 +101,7 @@ interface WatchedView {
   take(changes: readonly ViewChange[]): void;
 }
 
-/** @deprecated Use the verbs of `leto-cluster` with `--json` to control a cluster in another process. */
+/** @deprecated Use `connectCluster` to control a cluster in another process. */
 class PublicControlClient {
   readonly #client: Client;
 
@@ -155,7 +159,7 @@ class PublicControlClient {
   }
 }
 
-/** @deprecated Use `leto-cluster up` for a cluster that other processes control. */
+/** @deprecated Use `startCluster({ name })` for a cluster that other processes control. */
 class PublicControlServer {
   readonly #server: Server;
 
@@ -164,6 +168,8 @@ class PublicControlServer {
   }
 
   static async take(name: string, onDown: () => void): Promise<PublicControlServer> {
+    // The caller's own cluster may have taken the name.
+    await unshareName(name);
     return new PublicControlServer(await Server.claim(name, onDown));
   }
 

@@ -3,14 +3,14 @@
  */
 
 import { type ClusterEvent, isEndOfCluster } from '../../core/control/index.js';
-import type { LocalCluster } from '../../engines/cluster/index.js';
+import type { TestCluster } from '../../engines/cluster/index.js';
 
 /** The buffer size. A consumer that falls further behind loses the oldest events. */
 export const unreadEventsMax = 10_000;
 
 /** Returns an iterator over all events from now on. It ends when the cluster closes. */
 export function eventStream(
-  cluster: Pick<LocalCluster, 'onEvent' | 'isClosed'>,
+  cluster: Pick<TestCluster, 'onEvent' | 'isClosed'>,
 ): AsyncIterableIterator<ClusterEvent> {
   const unread: ClusterEvent[] = [];
   let isOver = cluster.isClosed;

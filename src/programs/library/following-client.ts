@@ -8,7 +8,7 @@ import { createRequire } from 'node:module';
 import type { Redis, RedisOptions } from 'ioredis';
 import { badOption } from '../../core/base/index.js';
 import { type FollowerMode, isSupported } from '../../core/control/index.js';
-import { type Board, delay } from '../../engines/cluster/index.js';
+import { type Board, delay, type ReplyLoss } from '../../engines/cluster/index.js';
 import { closedMessage, leaderConnector } from './leader-connector.js';
 import {
   type Command,
@@ -51,14 +51,25 @@ export class FollowingClients {
   readonly #board: Board;
   readonly #follower: FollowerMode;
   readonly #port: () => number;
+  readonly #replyLoss: ReplyLoss | null;
+  hasCreated = false;
   /** The clients that have subscribed at some time. */
   readonly #subscribers = new Set<Redis>();
 
-  /** `port` returns the best port for a client that connects by host and port. */
-  constructor(board: Board, follower: FollowerMode, port: () => number) {
+  /**
+   * `port` returns the best port for a client that connects by host and port. `replyLoss` is null if the clients
+   * connect through the primary port, which then loses the replies.
+   */
+  constructor(
+    board: Board,
+    follower: FollowerMode,
+    port: () => number,
+    replyLoss: ReplyLoss | null,
+  ) {
     this.#board = board;
     this.#follower = follower;
     this.#port = port;
+    this.#replyLoss = replyLoss;
   }
 
   /** @throws {LetoError} LETO_BAD_OPTION when ioredis is not installed, or an option names an address */
@@ -66,12 +77,13 @@ export class FollowingClients {
     const address = addressOptions.find((name) => name in options);
     if (address)
       throw badOption(`client() finds the leader by itself; leave out the option ${address}`);
+    this.hasCreated = true;
     return this.#create({ ...defaultOptions, ...options });
   }
 
   #create(options: RedisOptions): Redis {
     const { default: Client, AbstractConnector } = loadIoredis();
-    const unanswered = new UnansweredCommands(() => client.stream.destroy());
+    const unanswered = new UnansweredCommands(() => client.stream, this.#replyLoss);
     let interval = Promise.resolve();
     const Connector = leaderConnector(AbstractConnector, this.#board, {
       beforeConnect: async () => {
@@ -90,7 +102,7 @@ export class FollowingClients {
     // Without this, the options would name the default port of Redis, where the user's own server may listen.
     Object.defineProperty(client.options, 'port', { get: this.#port, set() {}, enumerable: true });
     this.#intercept(client, unanswered);
-    resendOnlyOnce(client);
+    resendOnlyOnce(client, unanswered);
     // Libraries duplicate a client for pub/sub and blocking commands.
     client.duplicate = (override) => this.#create({ ...client.options, ...override }) as never;
     keepDatabase(client);
@@ -109,14 +121,18 @@ export class FollowingClients {
     client.sendCommand = (command, pipeline) => {
       if (nameOf(command).endsWith('subscribe')) this.#subscribers.add(client);
       unanswered.add(command);
-      if (client.status === 'ready' && client.stream.writable) {
+      const isWritten = client.status === 'ready' && client.stream.writable;
+      if (isWritten) {
         if (prepared !== client.stream) this.#keepOrder(send);
         prepared = client.stream;
         unanswered.write({ command, select: client.condition?.select ?? 0 });
       }
       // In a handshake, ioredis 5 lets commands such as PUBLISH overtake its queue, unless they name a stream.
       const mustWait = client.status === 'connect' && !handshake.test(command.name);
-      return send(command, pipeline ?? (mustWait ? (laterStream as never) : undefined));
+      const result = send(command, pipeline ?? (mustWait ? (laterStream as never) : undefined));
+      // Only now has a script chosen between EVAL and EVALSHA.
+      if (isWritten) unanswered.watchForLoss(command);
+      return result;
     };
   }
 
@@ -134,11 +150,17 @@ export class FollowingClients {
   }
 }
 
-/** `UnansweredCommands` resends refused commands. If `reconnectOnError` did so too, they would take effect twice. */
-function resendOnlyOnce(client: Redis): void {
+/**
+ * If both `UnansweredCommands` and `reconnectOnError` resent a command, it would take effect twice. So the former resends
+ * what a follower refused, and the latter what got any other error.
+ */
+function resendOnlyOnce(client: Redis, unanswered: UnansweredCommands): void {
   const handleError = client.handleReconnection.bind(client);
-  client.handleReconnection = (error, item) =>
-    isRefusal(error) ? item.command.reject(error) : handleError(error, item);
+  client.handleReconnection = (error, item) => {
+    if (isRefusal(error) || unanswered.isResending) return item.command.reject(error);
+    handleError(error, item);
+    unanswered.leaveToIoredis(item.command as Command);
+  };
 }
 
 function isSubscribed(client: Redis): boolean {

@@ -38,6 +38,7 @@ export type {
 export type { MetNodes } from '../../engines/cluster/index.js';
 export type { Cluster, LeaderWaitOptions, WaitOptions } from './cluster.js';
 export type { ClusterNode } from './cluster-node.js';
+export { type ConnectOptions, connectCluster } from './connect-cluster.js';
 export type { ViewChange } from './deprecated.js';
 export {
   ControlClient,
@@ -50,5 +51,6 @@ export {
   logPath,
   readHomeRecord,
 } from './deprecated.js';
+export type { LoseReplyOptions } from './lost-replies.js';
 export type { StartOptions } from './options.js';
 export { startCluster } from './start-cluster.js';

@@ -1,9 +1,9 @@
-/** An ioredis connector that connects to the current leader, which it looks up in the in-process cluster. */
+/** An ioredis connector that connects to the current leader, which it looks up in the cluster's view. */
 
-import { Socket } from 'node:net';
+import { connect, Socket } from 'node:net';
 import { type ConnectionOptions, connect as connectTls } from 'node:tls';
 import type { AbstractConnector, RedisOptions } from 'ioredis';
-import { type NodeView, servingLeaderOf } from '../../core/control/index.js';
+import { isEndOfCluster, type NodeView, servingLeaderOf } from '../../core/control/index.js';
 import { type Board, connectToLeader, delay, findLeader } from '../../engines/cluster/index.js';
 import { keepAliveDuring } from './open-clusters.js';
 
@@ -42,15 +42,25 @@ export function leaderConnector(
       const leader = await (this.#hasTimedOut ? this.#find() : keepAliveDuring(() => this.#find()));
       if (!this.connecting || board.isClosing) throw new Error(closedMessage);
       this.#hasTimedOut = leader === null;
-      const stream = leader
-        ? connectToLeader(board, leader, (socket) => this.#secure(socket))
-        : failingSocket();
+      const stream = leader ? this.#open(leader) : failingSocket();
       this.stream = stream;
       // An error may occur before ioredis attaches its own listener. ioredis looks for it in `firstError`.
       stream.on('error', (error) => {
         this.firstError = error;
       });
-      return stream.once('close', () => hooks.onClose(stream));
+      // After `connectCluster`, the nodes live on, and do not close the connection themselves.
+      const stop = board.onEvent((event) => isEndOfCluster(event) && stream.destroy());
+      return stream.once('close', () => {
+        stop();
+        hooks.onClose(stream);
+      });
+    }
+
+    /** Goes through the primary port if there is one, so that a lost reply can hit this client like any other. */
+    #open(leader: NodeView): Socket {
+      const port = board.view.primaryPort;
+      if (!port) return connectToLeader(board, leader, (socket) => this.#secure(socket));
+      return this.#secure(connect({ host: leader.host, port, noDelay: true }).unref());
     }
 
     async #find(): Promise<NodeView | null> {

@@ -4,24 +4,25 @@
  */
 
 import { isEndOfCluster } from '../../core/control/index.js';
-import type { LocalCluster } from '../../engines/cluster/index.js';
+import type { TestCluster } from '../../engines/cluster/index.js';
+import { unshareCluster } from './shared-clusters.js';
 
 /** The clusters, each with the place in the user's code where it was started. */
-const open = new Map<LocalCluster, string>();
+const open = new Map<TestCluster, string>();
 
 /** Registers an open cluster. `place` is the source location that started it, from `placeOfCaller`. */
-export function addOpenCluster(cluster: LocalCluster, place: string): void {
+export function addOpenCluster(cluster: TestCluster, place: string): void {
   if (open.size === 0) process.on('beforeExit', closeForgotten);
   open.set(cluster, place);
 }
 
 export async function closeCluster(
-  cluster: LocalCluster,
+  cluster: TestCluster,
   options: { readonly force?: boolean },
 ): Promise<void> {
   open.delete(cluster);
   if (open.size === 0) process.off('beforeExit', closeForgotten);
-  await keepAliveDuring(() => cluster.close(options));
+  await keepAliveDuring(() => cluster.close(options).finally(() => unshareCluster(cluster)));
 }
 
 function closeForgotten(): void {
@@ -56,7 +57,7 @@ export function keepAlive(): () => void {
  * that it cannot interrupt the cluster in the middle of an update.
  */
 export function subscribe<A extends unknown[]>(
-  cluster: LocalCluster,
+  cluster: TestCluster,
   add: (listener: (...args: A) => void) => () => void,
   listener: (...args: A) => void,
 ): () => void {

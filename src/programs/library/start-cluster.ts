@@ -1,11 +1,13 @@
 /** Starts a cluster for a user of the library. */
 
-import { clusterDefaults, isReadyBesideFailed, planCluster } from '../../core/control/index.js';
+import { isReadyBesideFailed, planCluster } from '../../core/control/index.js';
 import { LocalCluster } from '../../engines/cluster/index.js';
 import { Cluster } from './cluster.js';
 import { toLibraryError } from './library-words.js';
+import { replyFaultsOf } from './lost-replies.js';
 import { addOpenCluster, closeCluster, keepAliveDuring, placeOfCaller } from './open-clusters.js';
 import { checkOptions, type StartOptions } from './options.js';
+import { shareCluster } from './shared-clusters.js';
 
 /** The timeout for a new cluster to become ready. A cluster with slow elections gets a longer timeout. */
 const readyMsMax = 30_000;
@@ -14,7 +16,7 @@ const electionsMax = 5;
 
 /**
  * Starts a cluster in this process and resolves when it serves clients: by default three nodes on free
- * ports, whose data is deleted at the end.
+ * ports, whose data is deleted at the end. With a `name`, other processes find it: see `connectCluster`.
  * @throws {LetoError} LETO_BAD_OPTION, LETO_PORT_TAKEN, LETO_DATA_UNWRITABLE, LETO_DATA_FOREIGN,
  * LETO_DATA_LOCKED, LETO_DATA_DAMAGED, LETO_LEVELDB_MISSING, LETO_TIMED_OUT; the reason of `signal` when it aborts
  * @example await using cluster = await startCluster({ nodes: 5 });
@@ -28,8 +30,10 @@ export async function startCluster(options: StartOptions = {}): Promise<Cluster>
       const cluster = await LocalCluster.start({ port: 0, ...given }, { letProcessEnd: true });
       addOpenCluster(cluster, place);
       await untilReady(cluster, given, signal);
-      const { password, tls, follower = clusterDefaults.follower } = given;
-      return new Cluster(cluster, { ...(password && { password }), ...(tls && { tls }) }, follower);
+      const faults = await replyFaultsOf(cluster);
+      const stop = () => void closeCluster(cluster, {}).catch(() => {});
+      if (given.name !== undefined) await shareCluster(cluster, stop);
+      return new Cluster(cluster, cluster.clientSettings, faults);
     });
   } catch (error) {
     throw toLibraryError(error);

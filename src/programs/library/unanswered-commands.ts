@@ -4,7 +4,9 @@
  * WATCH.
  */
 
+import type { Socket } from 'node:net';
 import type { Redis } from 'ioredis';
+import type { Outcome, ReplyLoss, ReportHit, Verdict } from '../../engines/cluster/index.js';
 import { keepAlive } from './open-clusters.js';
 
 export type Command = Parameters<Redis['sendCommand']>[0];
@@ -21,7 +23,13 @@ const refusedTransaction = /^EXECABORT .*READONLY You can't write/;
 const endOfWatch = /^(exec|discard|unwatch|reset)$/;
 
 export class UnansweredCommands {
-  readonly #onRefusal: () => void;
+  readonly #stream: () => Socket;
+  readonly #replyLoss: ReplyLoss | null;
+  #watchForLoss: ReturnType<ReplyLoss['watchConnection']> | undefined;
+  /** The commands in flight that may lose their reply. */
+  readonly #verdicts = new Map<Command, Verdict>();
+  /** Set once this connection has lost a reply. */
+  #reportHit: ReportHit | null = null;
   readonly #unsettled = new Set<Command>();
   /** What was written to this connection and has no answer yet, oldest first. */
   readonly #inFlight = new Map<Command, QueuedCommand>();
@@ -33,9 +41,10 @@ export class UnansweredCommands {
   #isWatchLost = false;
   #release = () => {};
 
-  /** `onRefusal` must close the connection. */
-  constructor(onRefusal: () => void) {
-    this.#onRefusal = onRefusal;
+  /** `stream` returns the current connection, which is closed after a refusal or a lost reply. */
+  constructor(stream: () => Socket, replyLoss: ReplyLoss | null) {
+    this.#stream = stream;
+    this.#replyLoss = replyLoss;
   }
 
   /**
@@ -48,12 +57,14 @@ export class UnansweredCommands {
     this.#unsettled.add(command);
     const { resolve, reject } = command;
     command.resolve = (result) => {
+      this.#judge(command, result);
       if (this.#settle(command)) resolve(result);
     };
     command.reject = (error) => {
-      if (this.#inFlight.has(command) && isRefusal(error)) {
+      this.#verdicts.delete(command);
+      if (this.#inFlight.has(command) && !this.#reportHit && isRefusal(error)) {
         this.#isRefused = true;
-        this.#onRefusal();
+        this.#stream().destroy();
       }
       if (this.#settle(command)) reject(error);
     };
@@ -61,6 +72,17 @@ export class UnansweredCommands {
 
   forget(command: Command): void {
     if (this.#unsettled.delete(command) && this.#unsettled.size === 0) this.#release();
+  }
+
+  /** True after a refusal or a lost reply: all that is in flight will be resent, whatever its answer. */
+  get isResending(): boolean {
+    return this.#isRefused || this.#reportHit !== null;
+  }
+
+  /** Call this for a command that got an error, and that ioredis has rejected or will resend. */
+  leaveToIoredis(command: Command): void {
+    this.#inFlight.delete(command);
+    this.#verdicts.delete(command);
   }
 
   /** Call this just before a command is written to the connection. */
@@ -71,10 +93,33 @@ export class UnansweredCommands {
     if (endOfWatch.test(name)) this.#isWatchLost = false;
   }
 
+  /** Call this just after a command was written to the connection. */
+  watchForLoss(command: Command): void {
+    this.#watchForLoss ??= this.#replyLoss?.watchConnection();
+    const name = nameOf(command);
+    const keys = () => (command as unknown as { getKeys(): unknown[] }).getKeys().map(String);
+    const verdict = this.#watchForLoss?.({ name, args: () => command.args.map(String), keys });
+    if (verdict) this.#verdicts.set(command, verdict);
+  }
+
+  /** Loses the reply if a fault is aimed at its command. */
+  #judge(command: Command, result: unknown): void {
+    const verdict = this.#verdicts.get(command);
+    this.#verdicts.delete(command);
+    if (!verdict || this.isResending) return;
+    this.#reportHit = verdict(outcomeOf(result));
+    // After a half-close, the leader runs all that it has received before it closes the connection.
+    if (this.#reportHit) this.#stream().end();
+  }
+
   /** Call this when the connection has closed. Returns what the next one must send first. */
   takeForResend(): QueuedCommand[] {
     const commands = [...this.#prefix, ...this.#inFlight.values()];
     const mayHaveRun = !this.#isRefused;
+    this.#reportHit?.();
+    this.#reportHit = null;
+    this.#watchForLoss = undefined;
+    this.#verdicts.clear();
     this.#inFlight.clear();
     this.#prefix = [];
     this.#isInTransaction = false;
@@ -89,10 +134,10 @@ export class UnansweredCommands {
     return commands;
   }
 
-  /** Returns false for a refusal and for every answer after it, because those commands will be resent. */
+  /** Returns false for a refusal or a lost reply and for every answer after it, because those commands will be resent. */
   #settle(command: Command): boolean {
     const queued = this.#inFlight.get(command);
-    if (queued && this.#isRefused) return false;
+    if (queued && this.isResending) return false;
     if (queued) this.#noteAnswer(queued);
     this.#inFlight.delete(command);
     this.forget(command);
@@ -119,6 +164,12 @@ export function isRefusal({ message }: Error): boolean {
  */
 export function resendIfRefused({ message }: Error): 2 | false {
   return refusal.test(message) && 2;
+}
+
+function outcomeOf(result: unknown): Outcome {
+  if (Array.isArray(result)) return result.map(outcomeOf);
+  if (result === null) return 'null';
+  return (result as Error).name === 'ReplyError' ? 'error' : 'value';
 }
 
 export function nameOf(command: Command): string {

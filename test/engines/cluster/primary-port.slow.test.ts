@@ -1,8 +1,9 @@
-/** The port that follows the leader, and the replies that it can lose. */
+/** The port that follows the leader. */
 
 import assert from 'node:assert/strict';
+import { spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { connect } from 'node:net';
+import { connect, createServer } from 'node:net';
 import { type TestContext, test } from 'node:test';
 import { Redis, type RedisOptions } from 'ioredis';
 import { statusTable } from '../../../src/programs/cli/cluster/verbs/status-table.js';
@@ -28,7 +29,8 @@ function application(
   return endWithTest(t, new Redis(cluster.primaryUrl, options)).on('error', () => {});
 }
 
-const noRetry = { retryStrategy: () => null };
+const open = (t: TestContext, cluster: Cluster) =>
+  endWithTest(t, connect(cluster.status().primaryPort ?? 0, '127.0.0.1'));
 
 for (const engine of ['raft', 'sentinel'] as const) {
   const options = { skip: engine === 'sentinel' && skip };
@@ -51,39 +53,59 @@ for (const engine of ['raft', 'sentinel'] as const) {
     },
   );
 
-  test(`on ${engine}, a command whose reply is lost has taken effect`, options, async (t) => {
-    const cluster = await start(t, { engine, nodes: 1 });
-    const sends = [
-      (redis: Redis) => redis.incr('count'),
-      (redis: Redis) => redis.multi().set('large', 'x'.repeat(500_000)).incr('count').exec(),
-      async (redis: Redis) => {
-        await redis.watch('count');
-        await redis.multi({ pipeline: false });
-        await redis.incr('count');
-        await redis.exec();
-      },
-    ];
-    for (const [at, send] of sends.entries()) {
-      cluster.loseNextReply();
-      await assert.rejects(send(application(t, cluster, noRetry)), /connection.*close/i);
-      assert.equal(await application(t, cluster, noRetry).get('count'), String(at + 1));
+  test(`on ${engine}, the port refuses connections while no node runs`, options, async (t) => {
+    const cluster = await start(t, { engine });
+    const { primaryUrl } = cluster;
+    for (const round of [1, 2]) {
+      await cluster.kill('all');
+      await assert.rejects(once(open(t, cluster), 'connect'), { code: 'ECONNREFUSED' });
+      await cluster.restart('all');
+      assert.equal(cluster.primaryUrl, primaryUrl);
+      await once(open(t, cluster), 'connect');
+      assert.equal(await application(t, cluster).set('round', round), 'OK');
     }
-    cluster.loseNextReply();
-    cluster.loseNextReply();
-    assert.equal(await application(t, cluster).incr('retried'), 3);
   });
+
+  test(
+    `on ${engine}, the port finds a new leader while this thread is blocked`,
+    options,
+    async (t) => {
+      const cluster = await start(t, { engine });
+      const seed = `const socket = require('node:net').connect(${cluster.status().primaryPort}, '127.0.0.1');
+      socket.on('data', (reply) => { process.stdout.write(reply); socket.destroy(); }).write('SET a 1\\r\\n');`;
+      const runSeed = () => spawnSync(process.execPath, ['-e', seed], { encoding: 'utf8' }).stdout;
+      // The port closes a connection for which it finds no leader in time, and an election may take longer.
+      const untilAnswered = () => runSeed() || runSeed() || runSeed() || runSeed();
+      assert.equal(runSeed(), '+OK\r\n');
+      await cluster.kill('leader');
+      assert.equal(untilAnswered(), '+OK\r\n');
+      await cluster.kill('all');
+      await cluster.restart('all');
+      assert.equal(untilAnswered(), '+OK\r\n');
+    },
+  );
 }
 
 test('without a leader, a connection waits for one, and is closed if none comes', async (t) => {
   const cluster = await start(t, { nodes: 1 });
-  await cluster.kill('n1');
-  const open = () => endWithTest(t, connect(cluster.status().primaryPort ?? 0, '127.0.0.1'));
-  await once(open().resume(), 'close');
+  await cluster.pause('n1');
+  await once(open(t, cluster).resume(), 'close');
   const [[reply]] = await Promise.all([
-    once(open().end('PING\r\n'), 'data'),
-    cluster.restart('n1'),
+    once(open(t, cluster).end('PING\r\n'), 'data'),
+    cluster.resume('n1'),
   ]);
   assert.equal(String(reply), '+PONG\r\n');
+});
+
+test('a restart says so if another program took the port during the outage', async (t) => {
+  const cluster = await start(t, { nodes: 1 });
+  await cluster.kill('all');
+  const other = endWithTest(t, createServer()).listen(cluster.status().primaryPort, '127.0.0.1');
+  await once(other, 'listening');
+  await assert.rejects(cluster.restart('all'), { code: 'LETO_PORT_TAKEN' });
+  await once(other.close(), 'close');
+  await cluster.reset();
+  assert.equal(await application(t, cluster).ping(), 'PONG');
 });
 
 test('a password and TLS pass through, and a reply can be lost', {
@@ -94,8 +116,10 @@ test('a password and TLS pass through, and a reply can be lost', {
   assert.match(cluster.primaryUrl, /^rediss:\/\/:p%40ss@127\.0\.0\.1:\d+$/);
   const redis = application(t, cluster, { tls: { ...tls, checkServerIdentity: () => undefined } });
   await redis.ping();
-  cluster.loseNextReply();
+  assert.throws(() => cluster.loseNextReply({ key: 'count' }), /under TLS; leave out/);
+  const lost = cluster.loseNextReply();
   assert.equal(await redis.incr('count'), 2);
+  assert.deepEqual(await lost, []);
 });
 
 test('the port is shown when it is on, refused when it is taken, and freed at the end', async (t) => {

@@ -16,6 +16,7 @@ const entries = [
     'node/node.cjs',
     'storage/disk-worker.js',
     'storage/disk.cjs',
+    'relay/relay.cjs',
     'keeper/index.js',
   ],
   ...['library/index.cjs', 'library/lab.js', ...pureEntries],

@@ -48,7 +48,7 @@ export const groups = {
   },
   engines: {
     recording: ['base', 'control'],
-    cluster: ['base', 'control', 'platform', 'resp', 'recording'],
+    cluster: ['base', 'kv', 'control', 'platform', 'resp', 'client', 'recording'],
     keeper: ['base', 'control', 'platform', 'client'],
     remote: ['base', 'control', 'client', 'cluster'],
     world: ['base', 'raft', 'kv', 'control', 'replica', 'telemetry'],
@@ -74,6 +74,7 @@ export const groups = {
       'kv',
       'control',
       'replica',
+      'client',
       'cluster',
       'world',
       'harness',

@@ -130,6 +130,21 @@ test('a refused write takes effect once, although reconnectOnError asks to send 
   assert.equal(await client.get('count'), `${count}`);
 });
 
+test('a command that reconnectOnError resends after any other error is resent once', async () => {
+  await cluster.client().set('busy', 'yes');
+  const script = `if redis.call('DEL', 'busy') == 1 then return redis.error_reply('TRYAGAIN') end
+    return redis.call('INCR', 'tries')`;
+  const client = cluster.client({ reconnectOnError: () => 2 });
+  assert.equal(await client.eval(script, 0), 1);
+  assert.equal(await client.get('tries'), '1');
+});
+
+test('an option that is undefined counts as left out', async (t) => {
+  const other = await endWithTest(t, startCluster({ nodes: 1, password: 'secret' }));
+  const client = other.client({ password: undefined, host: undefined } as object);
+  assert.equal(await client.ping(), 'PONG');
+});
+
 test('a node that has left can still be looked up and stopped', async (t) => {
   const other = await endWithTest(t, startCluster(steadyTiming));
   await other.transfer('n1');

@@ -20,7 +20,7 @@ import {
 
 /** The options of `up` and `startCluster`. Each has a default. */
 export interface ClusterOptions {
-  /** The name of the cluster: 1 to 64 letters, digits, `-` and `_`. */
+  /** The name of the cluster: 1 to 64 letters, digits, `-` and `_`. Other processes find the cluster by it. */
   readonly name?: string;
   /**
    * `sentinel` runs a real Redis or Valkey master, replicas and Sentinels instead of Raft nodes, with the `redis-server`

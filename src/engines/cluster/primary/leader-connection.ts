@@ -1,13 +1,18 @@
 /** Connections that last as long as their node leads. The primary port and the library's client use them. */
 
 import { connect, type Socket } from 'node:net';
-import { type ClusterView, type NodeView, servingLeaderOf } from '../../../core/control/index.js';
+import {
+  type ClusterView,
+  isSupported,
+  type NodeView,
+  servingLeaderOf,
+} from '../../../core/control/index.js';
 import type { Board } from '../watch/board.js';
 
 /** How often a wait for a leader reads the nodes' shared memory, which is ahead of their reports. */
 const refreshIntervalMs = 10;
 /** How long a former leader has to answer the commands that it has received. Its own request timeout is 5 s. */
-const drainMsMax = 6000;
+export const drainMsMax = 6000;
 
 /** Resolves with the leader, or with null once `isWanted` returns false or the cluster closes. */
 export async function findLeader(board: Board, isWanted: () => boolean): Promise<NodeView | null> {
@@ -21,9 +26,11 @@ export async function findLeader(board: Board, isWanted: () => boolean): Promise
 }
 
 /** True once a leader has been elected after the term in which `leader` was seen. */
-function isReplaced({ nodes }: ClusterView, leader: NodeView): boolean {
+function isReplaced(view: ClusterView, leader: NodeView): boolean {
   const term = leader.report?.term ?? 0;
-  return nodes.some(({ report }) => report?.role === 'leader' && report.term > term);
+  // The Sentinels may name a master before its report has the new epoch.
+  const rivals = view.nodes.filter(({ id }) => id !== leader.id || isSupported(view, 'raft'));
+  return rivals.some(({ report }) => report?.role === 'leader' && report.term > term);
 }
 
 /**

@@ -1,63 +1,90 @@
-/** A port that relays to whichever node leads, as the primary endpoint of a managed Redis does. */
+/**
+ * A port that relays to whichever node leads, as the primary endpoint of a managed Redis does. The relay has a thread of
+ * its own (relay-worker.ts), so it works while a test blocks this one, as `spawnSync` does.
+ */
 
-import { once } from 'node:events';
-import { createServer, type Socket } from 'node:net';
-import { listen, relay } from '../../../node/platform/index.js';
-import { loopback } from '../threads/node-settings.js';
+import { Worker } from 'node:worker_threads';
+import { assertPresent, fromErrorData, LetoError } from '../../../core/base/index.js';
+import { type ClusterPlan, type NodeView, usualMasterName } from '../../../core/control/index.js';
+import { threadOptions } from '../threads/node-options.js';
+import { PendingRequests } from '../threads/pending-requests.js';
+import type { Threads } from '../threads/threads.js';
 import type { Board } from '../watch/board.js';
-import { connectToLeader, delay, findLeader } from './leader-connection.js';
-import { ReplyLoss } from './reply-loss.js';
-
-/** How long a new connection waits for a leader before it is closed. */
-export const primaryWaitMsMax = 5000;
-const redialMs = 20;
-const connectionsMax = 10_000;
+import type { FaultAddress } from './fault-socket.js';
+import type { FromRelay, RelayOrder, ToRelay } from './relay-messages.js';
 
 export class PrimaryPort {
-  readonly replyLoss = new ReplyLoss();
-  readonly #board: Board;
-  readonly #clients = new Set<Socket>();
-  readonly #server = createServer(
-    { noDelay: true, allowHalfOpen: true, pauseOnConnect: true },
-    (client) => void this.#serve(client),
-  );
+  /** Where `connectToFaults` reaches the relay. Null until the port is open. */
+  faultAddress: FaultAddress | null = null;
+  readonly #worker: Worker;
+  readonly #requests = new PendingRequests<FromRelay>();
+  /** Why the thread has ended. Null while it runs. */
+  #ending: string | null = null;
+  #sentRoutes = '';
+  #lastUpdate: Promise<unknown> = Promise.resolve();
 
-  constructor(board: Board) {
-    this.#board = board;
-    this.#server.maxConnections = connectionsMax;
+  /** Starts the thread, which loads its code while the nodes start. */
+  constructor({ relay, letProcessEnd }: Threads) {
+    this.#worker = new Worker(relay, threadOptions());
+    this.#worker.on('message', (answer: FromRelay) => this.#requests.settle(answer.number, answer));
+    this.#worker.once('error', ({ message }) => {
+      this.#ending = message;
+    });
+    this.#worker.once('exit', () => {
+      this.#ending ??= 'it was closed';
+      this.#requests.end();
+    });
+    if (letProcessEnd) this.#worker.unref();
   }
 
   /** Listens, and shows the port in the view. @throws {LetoError} LETO_PORT_TAKEN, LETO_BAD_OPTION */
-  async open(port: number): Promise<void> {
-    const address = { host: loopback, port, flag: '--primary-port' };
-    this.#board.showPrimaryPort(await listen(this.#server.unref(), address));
+  async open(board: Board, { primaryPort, masterName }: ClusterPlan): Promise<void> {
+    const port = assertPresent(primaryPort, 'only a cluster with a primary port has a relay');
+    const { view, rowsMemory: rows } = board;
+    const order = { port, view, rows, masterName: masterName ?? usualMasterName };
+    const answer = await this.#order({ type: 'open', ...order });
+    const opened = assertPresent(answer.opened, 'the relay says where it listens');
+    this.faultAddress = opened.faults;
+    board.showPrimaryPort(opened.port);
+    board.onChange(() => this.#update(board));
+    this.#update(board);
+    await this.settle();
   }
 
-  close(): void {
-    this.#server.close();
-    for (const client of this.#clients) client.destroy();
+  /**
+   * Waits until the port accepts or refuses connections as the view demands.
+   * @throws {LetoError} LETO_PORT_TAKEN if another program took the port during an outage
+   */
+  async settle(): Promise<void> {
+    await this.#lastUpdate;
   }
 
-  async #serve(client: Socket): Promise<void> {
-    this.#clients.add(client.unref());
-    client.on('error', () => {}).once('close', () => this.#clients.delete(client));
-    const leader = await this.#dial();
-    if (!leader) return void client.destroy();
-    const isEncrypted = this.#board.view.nodes.some(({ tls }) => tls);
-    relay(client, leader, this.replyLoss.filterFor(leader, isEncrypted));
-    client.resume();
+  async close(): Promise<void> {
+    await this.#worker.terminate();
   }
 
-  async #dial(): Promise<Socket | null> {
-    const deadlineMs = performance.now() + primaryWaitMsMax;
-    for (;;) {
-      const leader = await findLeader(this.#board, () => performance.now() < deadlineMs);
-      if (!leader) return null;
-      const socket = connectToLeader(this.#board, leader);
-      await Promise.race([once(socket, 'connect'), once(socket, 'close')]).catch(() => {});
-      if (!socket.destroyed) return socket;
-      // The leader has died, and the view does not show it yet.
-      await delay(redialMs);
-    }
+  #update({ view: { nodes } }: Board): void {
+    const routes = nodes.map(routeOf).join();
+    if (routes === this.#sentRoutes) return;
+    this.#sentRoutes = routes;
+    this.#lastUpdate = this.#order({ type: 'nodes', nodes });
+    // The next change of the view tries again.
+    this.#lastUpdate.catch(() => {
+      this.#sentRoutes = '';
+    });
   }
+
+  async #order(order: RelayOrder): Promise<FromRelay> {
+    const post = (number: number) => this.#worker.postMessage({ number, order } satisfies ToRelay);
+    const answer = this.#ending ? null : await this.#requests.send(post);
+    if (!answer)
+      throw new LetoError('LETO_CLUSTER_GONE', `the primary port has ended: ${this.#ending}`);
+    if (answer.error) throw fromErrorData(answer.error);
+    return answer;
+  }
+}
+
+/** Returns what decides where connections go. The relay reads a leader's commit index from shared memory. */
+function routeOf({ id, state, respPort, report }: NodeView): string {
+  return [id, state, respPort, report?.role, report?.term, report?.voter, report?.voters].join();
 }

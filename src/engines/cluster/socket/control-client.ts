@@ -5,8 +5,8 @@
 
 import { once } from 'node:events';
 import type { Socket } from 'node:net';
-import type { MessageConnection } from 'vscode-jsonrpc/node';
-import { LetoError } from '../../../core/base/index.js';
+import type { MessageConnection, NotificationType, RequestType } from 'vscode-jsonrpc/node';
+import { type ErrorData, LetoError } from '../../../core/base/index.js';
 import {
   type AnswerTo,
   type ClusterEvent,
@@ -134,6 +134,27 @@ export class ControlClient {
     await this.#request(() => this.#connection.sendRequest(methods().sent, line)).catch(() => {});
   }
 
+  /** Sends any request of the protocol. A cluster that lacks it counts as older. */
+  call<Params, Result>(
+    method: RequestType<Params, Result, ErrorData>,
+    params: Params,
+  ): Promise<Result> {
+    return this.#request(() =>
+      this.#connection.sendRequest<Result>(method.method, params).catch((error) => {
+        throw isUnknownMethod(error) ? otherBuildError(this.#name, 'older') : error;
+      }),
+    );
+  }
+
+  on<Params>(method: NotificationType<Params>, listener: (params: Params) => void): void {
+    this.#connection.onNotification(method, listener);
+  }
+
+  /** Lets the process end while this connection is open. */
+  unref(): void {
+    this.#socket.unref();
+  }
+
   async untilClosed(): Promise<void> {
     if (!this.#socket.closed) await once(this.#socket, 'close');
   }
@@ -172,10 +193,14 @@ async function versionsOf(connection: MessageConnection): Promise<readonly numbe
   try {
     return await connection.sendRequest(methods().versions);
   } catch (error) {
-    const { ErrorCodes, ResponseError } = loadJsonRpc();
-    if (!(error instanceof ResponseError) || error.code !== ErrorCodes.MethodNotFound) throw error;
+    if (!isUnknownMethod(error)) throw error;
     return 'faults' in (await connection.sendRequest(methods().status)) ? [2] : [1];
   }
+}
+
+function isUnknownMethod(error: unknown): boolean {
+  const { ErrorCodes, ResponseError } = loadJsonRpc();
+  return error instanceof ResponseError && error.code === ErrorCodes.MethodNotFound;
 }
 
 function otherBuildError(name: string, age: Exclude<Age, 'same'>): LetoError {
@@ -191,6 +216,6 @@ async function withLetoErrors<T>(send: () => Promise<T>): Promise<T> {
   try {
     return await send();
   } catch (error) {
-    throw fromResponseError(error);
+    throw error instanceof LetoError ? error : fromResponseError(error);
   }
 }

@@ -5,8 +5,8 @@
 
 import type { Socket } from 'node:net';
 import type { MessageConnection, NotificationType } from 'vscode-jsonrpc/node';
-import type { HostedCluster, Telemetry } from '../../../core/control/index.js';
-import { methods } from './control-protocol.js';
+import type { HostedCluster, Telemetry, WatchLevel } from '../../../core/control/index.js';
+import { type FollowWish, methods } from './control-protocol.js';
 
 /** The number of unread events, lines and changes at which a slow reader is disconnected. */
 export const unreadMax = 10_000;
@@ -21,6 +21,10 @@ export class ControlFeed {
   readonly #socket: Socket;
   readonly #unsubscribes = new Map<string, () => void>();
   #unread = 0;
+  #batch: Telemetry[] = [];
+  #batchTimer: NodeJS.Timeout | undefined;
+  #isStreamingChanges = false;
+  #addChange: unknown;
 
   constructor(connection: MessageConnection, socket: Socket) {
     this.#connection = connection;
@@ -47,22 +51,47 @@ export class ControlFeed {
 
   /** Streams changes of the cluster's state in delayed batches, so the caller has time to send the initial state. */
   streamChanges(cluster: HostedCluster): void {
-    let batch: Telemetry[] = [];
-    let timer: NodeJS.Timeout | null = null;
-    const flush = () => {
-      if (timer) clearTimeout(timer);
-      timer = null;
-      if (batch.length > 0) this.#send(methods().changed, batch, batch.length);
-      batch = [];
+    this.#isStreamingChanges = true;
+    this.#watch(cluster, 'heartbeats');
+  }
+
+  /** Keeps the changes of the cluster's state until `follow` is called. */
+  collectChanges(cluster: HostedCluster): void {
+    this.#watch(cluster, 'none');
+  }
+
+  follow(cluster: HostedCluster, { isWatching, linesOf }: FollowWish): void {
+    this.#isStreamingChanges = true;
+    this.#watch(cluster, isWatching ? 'heartbeats' : 'none');
+    const stops = cluster
+      .view()
+      .nodes.filter(({ id }) => linesOf.includes(id))
+      .map(({ id: node }) =>
+        cluster.onLines(node, (lines) =>
+          this.#send(methods().nodeLines, { node, lines }, lines.length),
+        ),
+      );
+    this.#subscribe('lines', () => stops.map((stop) => stop()));
+  }
+
+  flushChanges(): void {
+    clearTimeout(this.#batchTimer);
+    this.#batchTimer = undefined;
+    if (!this.#isStreamingChanges || this.#batch.length === 0) return;
+    this.#send(methods().changed, this.#batch, this.#batch.length);
+    this.#batch = [];
+  }
+
+  #watch(cluster: HostedCluster, level: WatchLevel): void {
+    // Ending the old subscription can itself change the view, and the new one must not get that twice.
+    const add = (telemetry: Telemetry) => {
+      if (this.#addChange !== add) return;
+      this.#batchTimer ??= setTimeout(() => this.flushChanges(), batchIntervalMs).unref();
+      if (this.#batch.push(telemetry) >= batchMax) this.flushChanges();
+      if (this.#batch.length > unreadMax) this.#socket.destroy();
     };
-    const stop = cluster.watch((telemetry) => {
-      timer ??= setTimeout(flush, batchIntervalMs);
-      if (batch.push(telemetry) >= batchMax) flush();
-    });
-    this.#subscribe('changes', () => {
-      stop();
-      if (timer) clearTimeout(timer);
-    });
+    this.#addChange = add;
+    this.#subscribe('changes', cluster.watch(add, undefined, level));
   }
 
   #subscribe(kind: string, stop: () => void): void {

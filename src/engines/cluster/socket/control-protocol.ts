@@ -18,6 +18,7 @@ import type {
   Telemetry,
 } from '../../../core/control/index.js';
 import { loadJsonRpc } from '../load-packages.js';
+import type { ClientSettings } from '../test-cluster.js';
 
 /** The control protocol's version. Version 2 added injected faults to the status, and descriptions to events. */
 export const controlVersion = 2;
@@ -32,6 +33,39 @@ export interface DatedView {
 export interface SentLine {
   readonly command: string;
   readonly reply: string | null;
+}
+
+export interface JoinedCluster extends DatedView {
+  readonly dataDir: string;
+  readonly isTemporary: boolean;
+  readonly clientSettings: ClientSettings;
+}
+
+/** What a client of the library wants besides the changes of the view. */
+export interface FollowWish {
+  /** True if the changes should include the nodes' messages. */
+  readonly isWatching: boolean;
+  /** The nodes whose log lines are sent as `nodeLines` notifications. */
+  readonly linesOf: readonly string[];
+}
+
+/** The methods of `connectCluster`, which a cluster has from 0.4.0 on. */
+function defineLibraryMethods() {
+  const { NotificationType, RequestType } = loadJsonRpc();
+  type Dispatched = { readonly nodes: readonly string[]; readonly fault: number | null };
+  return {
+    /** Returns the cluster's state. Later changes are sent as `changed` notifications, once `follow` was called. */
+    join: new RequestType<null, JoinedCluster, ErrorData>('join'),
+    follow: new RequestType<FollowWish, void, ErrorData>('follow'),
+    /** Sends the changes that are still waiting. */
+    refresh: new RequestType<null, void, ErrorData>('refresh'),
+    /** Executes an action. If it is a fault, the result has a number for `undoFault`. */
+    dispatchFault: new RequestType<Intent, Dispatched, ErrorData>('dispatchFault'),
+    undoFault: new RequestType<number, void, ErrorData>('undoFault'),
+    endFaults: new RequestType<null, void, ErrorData>('endFaults'),
+    untilReady: new RequestType<{ readonly timeoutMs?: number }, void, ErrorData>('untilReady'),
+    nodeLines: new NotificationType<{ node: string; lines: readonly string[] }>('nodeLines'),
+  };
 }
 
 function defineMethods() {
@@ -59,6 +93,7 @@ function defineMethods() {
     event: new NotificationType<ClusterEvent>('event'),
     changed: new NotificationType<readonly Telemetry[]>('changed'),
     newLines: new NotificationType<readonly string[]>('lines'),
+    ...defineLibraryMethods(),
   };
 }
 

@@ -9,7 +9,7 @@ import { createServer, type Server, type Socket } from 'node:net';
 import type { MessageConnection } from 'vscode-jsonrpc/node';
 import { LetoError } from '../../../core/base/index.js';
 import { commandLineFor, type HostedCluster } from '../../../core/control/index.js';
-import { listenLocally } from '../../../node/platform/index.js';
+import { deleteAtExit, keepAtExit, listenLocally } from '../../../node/platform/index.js';
 import { loadJsonRpc } from '../load-packages.js';
 import { ControlFeed } from './control-feed.js';
 import {
@@ -21,6 +21,7 @@ import {
 } from './control-protocol.js';
 import {
   checkHomeVersion,
+  clusterHome,
   forgetCluster,
   isClusterRunning,
   makeClusterHome,
@@ -29,8 +30,11 @@ import {
   stoppedDataDirOf,
   writeHomeRecord,
 } from './home.js';
+import { answerLibraryRequests } from './library-requests.js';
 
-const connectionsMax = 64;
+/** Each test file of a suite may connect. */
+const connectionsMax = 1000;
+const closeMsMax = 2000;
 
 /**
  * The control socket of a cluster. It is bound before the cluster starts, so two clusters cannot run under the same
@@ -45,6 +49,7 @@ export class ControlServer {
   /** The data folder of an earlier, now stopped cluster that had the same name. Null if there is none. */
   #stoppedDataDir: string | null = null;
   #resolveCluster: (cluster: HostedCluster) => void = () => {};
+  #endsWithProcess = false;
   #stopListening: () => void = () => {};
   #onSent: ((line: SentLine) => void) | null = null;
 
@@ -84,6 +89,13 @@ export class ControlServer {
     this.#onSent = listener;
   }
 
+  /** Lets the process end without `release`, and leaves no trace of the cluster in the home folder then. */
+  endWithProcess(): void {
+    this.#endsWithProcess = true;
+    this.#server.unref();
+    if (this.#stoppedDataDir === null) deleteAtExit(clusterHome(this.#name));
+  }
+
   /** Starts to answer requests. */
   async serve(cluster: HostedCluster): Promise<void> {
     const { dataDir, isTemporary } = cluster;
@@ -102,9 +114,13 @@ export class ControlServer {
   async release(keepsData: boolean): Promise<void> {
     const closed = once(this.#server, 'close');
     this.#stopListening();
+    keepAtExit(clusterHome(this.#name));
     if (!keepsData) await this.#restoreHome();
     for (const socket of this.#sockets) socket.end();
+    // A test whose thread is blocked never closes its end.
+    const late = setTimeout(() => [...this.#sockets].map((socket) => socket.destroy()), closeMsMax);
     await closed;
+    clearTimeout(late);
   }
 
   async #restoreHome(): Promise<void> {
@@ -132,7 +148,10 @@ export class ControlServer {
     this.#sockets.add(socket);
     socket.on('error', () => {});
     const connection = toMessageConnection(socket);
-    this.#registerHandlers(connection, new ControlFeed(connection, socket));
+    const feed = new ControlFeed(connection, socket);
+    this.#registerHandlers(connection, feed);
+    answerLibraryRequests(connection, feed, this.#cluster);
+    if (this.#endsWithProcess) socket.unref();
     socket.once('close', () => {
       this.#sockets.delete(socket);
       connection.dispose();

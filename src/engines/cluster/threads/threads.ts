@@ -8,6 +8,8 @@ export interface Threads {
   readonly disk: URL;
   /** The script of the child process that runs the servers when the cluster is real Redis with Sentinel. */
   readonly keeper: URL;
+  /** The script of the thread behind the primary port. */
+  readonly relay: URL;
   readonly resourceLimits?: ResourceLimits;
   /** True when the cluster should not keep the process alive. The command-line programs leave it unset. */
   readonly letProcessEnd?: boolean;

@@ -15,6 +15,7 @@ import {
   type NodeReport,
   type NodeView,
   type RawEvent,
+  type RowsMemory,
   type Telemetry,
   toClusterEvent,
   withRow,
@@ -68,12 +69,24 @@ export class Board implements EngineBoard {
     return this.#isClosing;
   }
 
+  /** With this, another thread's board reads the nodes' Raft state too. */
+  get rowsMemory(): RowsMemory {
+    return this.#rows.memory;
+  }
+
   nowMs(): number {
     return sharedNowMs();
   }
 
   node(id: NodeId): NodeView | undefined {
     return this.#view.nodes.find((node) => node.id === id);
+  }
+
+  /** Returns the RESP address of each node that has ever served clients. */
+  addresses(): { readonly id: string; readonly host: string; readonly port: number }[] {
+    return this.#view.nodes.flatMap(({ id, host, respPort }) =>
+      respPort === null ? [] : [{ id, host, port: respPort }],
+    );
   }
 
   change(id: NodeId, change: Partial<Omit<NodeView, 'id'>>): void {
@@ -145,7 +158,6 @@ export class Board implements EngineBoard {
     const at = this.dateOf(this.#latestMs);
     const event = toClusterEvent({ at, node, order }, rawEvent);
     this.publish({ type: 'event', event });
-    this.#events.emit(event);
   }
 
   /** Converts a reading of the monotonic clock (`sharedNowMs`) to an ISO 8601 date and time. */
@@ -169,6 +181,7 @@ export class Board implements EngineBoard {
     this.#view = foldTelemetry(this.#view, telemetry);
     this.#telemetry.emit(telemetry);
     this.#changes.emit();
+    if (telemetry.type === 'event') this.#events.emit(telemetry.event);
   }
 
   readonly onTelemetry = this.#telemetry.subscribe;

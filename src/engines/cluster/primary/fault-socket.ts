@@ -1,0 +1,93 @@
+/**
+ * The loopback socket through which tests arm faults in the relay's thread, from this process or another. It carries
+ * lines of JSON. The control socket would not do: `loseNextReply()` cannot wait for an answer, so its message must be
+ * written at once, and to a thread that the test cannot block.
+ */
+
+import { randomUUID } from 'node:crypto';
+import { once } from 'node:events';
+import { connect, createServer, type Socket } from 'node:net';
+import { createInterface } from 'node:readline';
+import { LetoError } from '../../../core/base/index.js';
+import { listen } from '../../../node/platform/index.js';
+import { loopback } from '../threads/node-settings.js';
+import type { Aim, ReplyFaults, ReplyLoss } from './reply-loss.js';
+
+export interface FaultAddress {
+  readonly port: number;
+  /** The first line that a client must send, so that only those who control the cluster can arm faults. */
+  readonly token: string;
+}
+
+type Request = { readonly id: number; readonly aim: Aim } | 'disarmAll';
+type Answer = { readonly id: number; readonly hit: string[] | null } | 'ready';
+
+const connectionsMax = 1000;
+const tokenMsMax = 30_000;
+
+export async function serveFaults(loss: ReplyLoss): Promise<FaultAddress> {
+  const token = randomUUID();
+  const server = createServer({ noDelay: true }, (socket) => {
+    socket.on('error', () => {}).setTimeout(tokenMsMax, () => socket.destroy());
+    socket.once('data', (first) => {
+      if (String(first) === token) answerRequests(socket.setTimeout(0), loss);
+      else socket.destroy();
+    });
+  });
+  server.maxConnections = connectionsMax;
+  return { port: await listen(server, { host: loopback, port: 0, flag: '--primary-port' }), token };
+}
+
+function answerRequests(socket: Socket, loss: ReplyLoss): void {
+  readLines<Request>(socket, (request) => {
+    if (request === 'disarmAll') return loss.disarmAll();
+    const { id, aim } = request;
+    void loss.arm(aim, socket).then((hit) => writeLine<Answer>(socket, { id, hit }));
+  });
+  socket.once('close', () => loss.close(socket));
+  writeLine<Answer>(socket, 'ready');
+}
+
+/** The connection does not keep the process alive. @throws {LetoError} LETO_CLUSTER_GONE */
+export async function connectToFaults({ port, token }: FaultAddress): Promise<ReplyFaults> {
+  const socket = connect({ host: loopback, port, noDelay: true }).on('error', () => {});
+  const armed = new Map<number, (hit: string[] | null) => void>();
+  let lastId = 0;
+  const end = (id: number, hit: string[] | null) => {
+    armed.get(id)?.(hit);
+    armed.delete(id);
+  };
+  readLines<Answer>(socket, (answer) => answer !== 'ready' && end(answer.id, answer.hit));
+  socket.once('close', () => [...armed.keys()].map((id) => end(id, null))).write(token);
+  await Promise.race([once(socket, 'data'), once(socket, 'close')]).catch(() => {});
+  if (socket.destroyed) throw new LetoError('LETO_CLUSTER_GONE', 'the primary port has closed');
+  socket.unref();
+  return {
+    arm(aim) {
+      if (socket.destroyed) return Promise.resolve(null);
+      lastId += 1;
+      writeLine<Request>(socket, { id: lastId, aim });
+      return new Promise((resolve) => armed.set(lastId, resolve));
+    },
+    disarmAll: () => writeLine<Request>(socket, 'disarmAll'),
+    close: () => socket.destroy(),
+  };
+}
+
+function readLines<T>(input: Socket, take: (message: T) => void): void {
+  createInterface({ input })
+    .on('error', () => {})
+    .on('line', (line) => {
+      try {
+        take(JSON.parse(decodeURI(line)));
+      } catch {
+        // A process that is killed may leave half a line.
+        input.destroy();
+      }
+    });
+}
+
+/** The encoding hides the Unicode separators that `readline` also takes for the end of a line. */
+function writeLine<T>(socket: Socket, message: T): void {
+  if (socket.writable) socket.write(`${encodeURI(JSON.stringify(message))}\n`);
+}

@@ -1,0 +1,28 @@
+/** The messages between the primary port (primary-port.ts) and the thread that relays its connections. */
+
+import type { ErrorData } from '../../../core/base/index.js';
+import type { ClusterView, NodeView, RowsMemory } from '../../../core/control/index.js';
+import type { FaultAddress } from './fault-socket.js';
+
+export type RelayOrder =
+  | {
+      readonly type: 'open';
+      readonly port: number;
+      readonly view: ClusterView;
+      /** With the nodes' shared memory, the relay finds a new leader while the main thread is blocked. */
+      readonly rows: RowsMemory;
+      readonly masterName: string;
+    }
+  /** Answered once the port accepts or refuses connections, as the states of these nodes demand. */
+  | { readonly type: 'nodes'; readonly nodes: readonly NodeView[] };
+
+export interface ToRelay {
+  readonly number: number;
+  readonly order: RelayOrder;
+}
+
+export interface FromRelay {
+  readonly number: number;
+  readonly opened?: { readonly port: number; readonly faults: FaultAddress };
+  readonly error?: ErrorData;
+}

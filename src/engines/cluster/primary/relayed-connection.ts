@@ -1,0 +1,66 @@
+/** Passes the bytes of one client to the leader and back, until either closes or a reply is lost. */
+
+import type { Socket } from 'node:net';
+import { delay, drainMsMax } from './leader-connection.js';
+import type { Tap } from './taps.js';
+
+/** After a lost reply, the client's pipeline counts as complete once it has sent nothing for this long. */
+const quietMs = 25;
+
+export function relayConnection(client: Socket, leader: Socket, tap: Tap): void {
+  let isFinishing = false;
+  const send = (chunk: Buffer) => {
+    if (!leader.writable) return void client.resume();
+    tap.sent(chunk);
+    if (leader.write(chunk)) client.resume();
+  };
+  const answer = (chunks: readonly Buffer[]) => {
+    for (const chunk of chunks) if (client.writable && !client.write(chunk)) leader.pause();
+  };
+  client.on('data', (chunk: Buffer) => {
+    client.pause();
+    afterNextPoll(() => send(chunk));
+  });
+  client.on('drain', () => leader.resume());
+  client.on('end', () => afterNextPoll(() => leader.end()));
+  client.on('close', () => afterNextPoll(() => leader.resume().end(() => leader.destroy())));
+  leader.on('data', (chunk: Buffer) => {
+    answer(tap.received(chunk));
+    if (!tap.reportHit || isFinishing) return;
+    isFinishing = true;
+    void finishPipeline(client, leader, tap);
+  });
+  leader.on('drain', () => client.resume());
+  leader.on('error', () => {});
+  leader.on('close', () => {
+    answer(tap.release());
+    tap.reportHit?.();
+    // The test hears of the hit before its client sees the connection close.
+    setImmediate(() => client.resume().end(() => client.destroy()));
+  });
+  client.resume();
+}
+
+/** Lets the rest of the client's pipeline take effect, and then closes the connection to the leader. */
+async function finishPipeline(client: Socket, leader: Socket, tap: Tap): Promise<void> {
+  const deadlineMs = performance.now() + drainMsMax;
+  let bytesRead = -1;
+  const isSending = () => client.bytesRead !== bytesRead || client.isPaused() || tap.isMidCommand;
+  while (leader.writable && isSending() && performance.now() < deadlineMs) {
+    bytesRead = client.bytesRead;
+    await delay(quietMs);
+    await new Promise<void>(afterNextPoll);
+  }
+  // After a half-close, the leader runs all that it has received before it closes the connection.
+  leader.end();
+  await delay(drainMsMax);
+  leader.destroy();
+}
+
+/**
+ * Runs `task` once the event loop has read what is waiting on all sockets. A test arms a fault and at once sends a
+ * command, over two sockets, and the fault must be known first.
+ */
+function afterNextPoll(task: () => void): void {
+  setImmediate(() => setImmediate(task));
+}

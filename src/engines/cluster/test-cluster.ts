@@ -1,0 +1,52 @@
+/** What the library needs of a cluster, whether it runs in this process or in another. */
+
+import type {
+  AnswerTo,
+  ClientAccess,
+  ClusterEvent,
+  ClusterView,
+  FollowerMode,
+  Intent,
+  Question,
+  Telemetry,
+} from '../../core/control/index.js';
+import type { Departures } from './departures.js';
+import type { FaultAddress } from './primary/fault-socket.js';
+import type { Board } from './watch/board.js';
+
+export interface DispatchedIntent {
+  readonly nodes: readonly string[];
+  /** Reverts the fault that this action injected, even if other actions have followed. Null if it injected none. */
+  readonly undo: (() => Promise<void>) | null;
+}
+
+/** What the view does not say about how to reach a cluster. */
+export interface ClientSettings {
+  readonly access: ClientAccess;
+  readonly follower: FollowerMode;
+  /** Null without a primary port. */
+  readonly faultAddress: FaultAddress | null;
+}
+
+/** `LocalCluster` documents the members. */
+export interface TestCluster {
+  readonly board: Board;
+  readonly dataDir: string;
+  readonly isTemporary: boolean;
+  readonly isClosed: boolean;
+  readonly departures?: Departures | undefined;
+  nowMs(): number;
+  dispatchFault(intent: Intent): Promise<DispatchedIntent>;
+  endFaults(): Promise<void>;
+  ask<Q extends Question>(question: Q): Promise<AnswerTo<Q>>;
+  waitForReady(timeoutMs?: number): Promise<void>;
+  waitUntil(
+    predicate: (view: ClusterView) => boolean,
+    timeoutMs: number,
+    what: string,
+  ): Promise<void>;
+  watch(listener: (telemetry: Telemetry) => void): () => void;
+  onEvent(listener: (event: ClusterEvent) => void): () => void;
+  onLines(node: string, listener: (lines: readonly string[]) => void): () => void;
+  close(options?: { readonly force?: boolean }): Promise<void>;
+}

@@ -1,0 +1,46 @@
+/** Connects a user of the library to a cluster that runs elsewhere. */
+
+import { LetoError } from '../../core/base/index.js';
+import { checkName, checkOptionNames, defaultClusterName } from '../../core/control/index.js';
+import { ConnectedCluster } from '../../engines/cluster/index.js';
+import { Cluster } from './cluster.js';
+import { toLibraryError } from './library-words.js';
+import { replyFaultsOf } from './lost-replies.js';
+import { keepAliveDuring } from './open-clusters.js';
+import { checkOptions } from './options.js';
+
+export interface ConnectOptions {
+  /** The `name` that was given to `startCluster`, or the `--name` of `leto-cluster up`. The default is `default`. */
+  readonly name?: string;
+}
+
+/**
+ * Connects to a cluster that runs in any process on this machine, such as the global set-up of a test suite. The result
+ * has the same API as that of `startCluster`, but `close()` only disconnects.
+ * @throws {LetoError} LETO_BAD_OPTION, LETO_NO_SUCH_CLUSTER, LETO_CLUSTER_UNREACHABLE, LETO_DATA_FOREIGN when another
+ * version of this package runs the cluster
+ * @example await using cluster = await connectCluster({ name: 'shared' });
+ */
+export async function connectCluster(options: ConnectOptions = {}): Promise<Cluster> {
+  if (typeof options === 'object') checkOptionNames(options ?? {}, ['name']);
+  const { name = defaultClusterName } = checkOptions(options);
+  try {
+    checkName(name);
+    return await keepAliveDuring(() => connect(name));
+  } catch (error) {
+    if (!(error instanceof LetoError)) throw error;
+    if (error.code === 'LETO_BAD_OPTION') throw toLibraryError(error);
+    if (error.code !== 'LETO_NO_SUCH_CLUSTER') throw error;
+    throw new LetoError(error.code, `${error.message}, or startCluster({ name: '${name}' })`);
+  }
+}
+
+async function connect(name: string): Promise<Cluster> {
+  const cluster = await ConnectedCluster.connect(name);
+  try {
+    return new Cluster(cluster, cluster.clientSettings, await replyFaultsOf(cluster));
+  } catch (error) {
+    await cluster.close();
+    throw error;
+  }
+}

@@ -1,0 +1,74 @@
+/** The library's side of `loseNextReply`. engines/cluster/primary/reply-loss.ts decides which reply is lost. */
+
+import * as v from 'valibot';
+import { badOption, LetoError } from '../../core/base/index.js';
+import {
+  type Aim,
+  type Board,
+  type ClientSettings,
+  connectToFaults,
+  type ReplyFaults,
+  ReplyLoss,
+} from '../../engines/cluster/index.js';
+import { optionComplaint } from './option-checks.js';
+
+/** Which command loses its reply. With both options, it must fit both. */
+export interface LoseReplyOptions {
+  /** The command's name in any letter case, or a list of names such as `['eval', 'evalsha']`. */
+  readonly command?: string | readonly string[];
+  /** One of the command's keys, in full: with the client's `keyPrefix`, if it has one. */
+  readonly key?: string;
+}
+
+const nameMessage = "a command's name, such as 'incr', or a list of names";
+const commandName = v.pipe(v.string(nameMessage), v.regex(/^\S+$/, nameMessage));
+const checks = {
+  command: v.optional(
+    v.union([commandName, v.pipe(v.array(commandName), v.nonEmpty(nameMessage))], nameMessage),
+  ),
+  key: v.optional(v.string('a string')),
+};
+const schema = v.strictObject(checks, 'an object');
+
+/**
+ * Returns where a cluster's faults are armed: in the relay behind its primary port, through which `client()` then
+ * connects too, or else here. They are disarmed when the cluster closes.
+ */
+export async function replyFaultsOf(cluster: {
+  readonly board: Board;
+  readonly clientSettings: ClientSettings;
+}): Promise<ReplyFaults> {
+  const { board, clientSettings } = cluster;
+  const { faultAddress } = clientSettings;
+  const faults = faultAddress ? await connectToFaults(faultAddress) : new ReplyLoss();
+  board.onChange(() => board.isClosing && faults.close());
+  return faults;
+}
+
+/** @throws {LetoError} LETO_BAD_OPTION */
+export function toAim(options: LoseReplyOptions): Aim {
+  const result = v.safeParse(schema, options);
+  if (!result.success) throw badOption(optionComplaint(result.issues[0], Object.keys(checks)));
+  const { command, key = null } = result.output;
+  const commands = command === undefined ? null : [command].flat().map((one) => one.toLowerCase());
+  return { commands, key };
+}
+
+/** Arms a fault. The promise may be ignored, even if it rejects. */
+export function loseReply(faults: ReplyFaults, board: Board, aim: Aim): Promise<string[]> {
+  const armed = board.isClosing ? Promise.resolve(null) : faults.arm(aim);
+  const hit = armed.then((words) => {
+    if (words) return words;
+    const [code, end] = board.isClosing
+      ? (['LETO_CLUSTER_GONE', 'closed'] as const)
+      : (['LETO_NODE_STATE', 'reset'] as const);
+    const name = aim.commands?.join(' or ') ?? 'command';
+    const key = aim.key === null ? '' : ` on the key ${JSON.stringify(aim.key)}`;
+    throw new LetoError(
+      code,
+      `no reply was lost: no ${name}${key} took effect before the cluster was ${end}`,
+    );
+  });
+  hit.catch(() => {});
+  return hit;
+}

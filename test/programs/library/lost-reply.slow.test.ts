@@ -1,0 +1,177 @@
+/** `loseNextReply()` does the same on each way to the leader, and on both engines. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { Redis, type RedisOptions } from 'ioredis';
+import { type Cluster, startCluster } from '../../../src/programs/library/index.js';
+import { skip } from '../../engines/sentinel/engine.js';
+import { endWithTest, fileEnding } from '../../helpers/resources.js';
+
+const ending = fileEnding();
+const noRetry = { retryStrategy: () => null };
+const closed = /connection.*close/i;
+const increment = "return redis.call('INCR', KEYS[1])";
+
+const ways = [
+  { engine: 'raft', way: 'primaryUrl', primaryPort: 0 },
+  { engine: 'raft', way: 'client()' },
+  { engine: 'sentinel', way: 'primaryUrl', primaryPort: 0 },
+  { engine: 'sentinel', way: 'client()' },
+] as const;
+
+type Open = (options?: RedisOptions) => Redis;
+
+const clusters = new Map<object, Promise<Cluster>>();
+
+/** Runs a test once for each way, on a cluster that all tests of that way share. */
+function check(title: string, run: (open: Open, cluster: Cluster) => Promise<void>): void {
+  for (const each of ways) {
+    const { way, ...options } = each;
+    const isSkipped = options.engine === 'sentinel' && skip;
+    test(`${title}: ${way} on ${options.engine}`, { skip: isSkipped }, async (t) => {
+      const starting =
+        clusters.get(each) ?? endWithTest(ending, startCluster({ nodes: 1, ...options }));
+      clusters.set(each, starting);
+      const cluster = await starting;
+      await cluster.reset();
+      const create = (given: RedisOptions) =>
+        way === 'client()' ? cluster.client(given) : new Redis(cluster.primaryUrl, given as object);
+      await run((given = {}) => endWithTest(t, create(given)).on('error', () => {}), cluster);
+    });
+  }
+}
+
+check(
+  'the command takes effect, also in a transaction, and each fault hits once',
+  async (open, cluster) => {
+    const sends = [
+      (redis: Redis) => redis.incr('count'),
+      (redis: Redis) => redis.multi().set('large', 'x'.repeat(500_000)).incr('count').exec(),
+      async (redis: Redis) => {
+        await redis.watch('count');
+        await redis.multi({ pipeline: false });
+        await redis.incr('count');
+        await redis.exec();
+      },
+    ];
+    for (const [at, send] of sends.entries()) {
+      const redis = open(noRetry);
+      cluster.loseNextReply();
+      await assert.rejects(send(redis), closed);
+      assert.equal(await open().get('count'), String(at + 1));
+    }
+    cluster.loseNextReply();
+    cluster.loseNextReply();
+    assert.equal(await open().incr('retried'), 3);
+  },
+);
+
+check(
+  'an aimed fault passes over other commands and keys, and says what it hit',
+  async (open, cluster) => {
+    const redis = open({ keyPrefix: 'café:' });
+    const lost = cluster.loseNextReply({ command: ['INCRBY', 'decr'], key: 'café:a' });
+    assert.deepEqual([await redis.incr('a'), await redis.incrby('b', 5)], [1, 5]);
+    assert.equal(await redis.incrby('a', 10), 21);
+    assert.deepEqual(await lost, ['incrby', 'café:a', '10']);
+  },
+);
+
+check('a key is found in a script, but a value is not taken for it', async (open, cluster) => {
+  const redis = open();
+  const lost = cluster.loseNextReply({ key: 'count' });
+  assert.equal(await redis.rpush('list', 'count'), 1);
+  assert.equal(await redis.eval(increment, 1, 'count'), 2);
+  assert.deepEqual(await lost, ['eval', increment, '1', 'count']);
+});
+
+check('a command that had no effect does not use the fault up', async (open, cluster) => {
+  const [redis, other] = [open(), open()];
+  await redis.set('text', 'a');
+  await redis.watch('count');
+  await other.set('count', 0);
+  const lost = cluster.loseNextReply();
+  assert.equal(await redis.multi().incr('count').exec(), null);
+  await assert.rejects(redis.evalsha('0'.repeat(40), 1, 'count'), /NOSCRIPT/);
+  await assert.rejects(redis.incr('text'), /not an integer/);
+  assert.match(String(await redis.multi().incr('text').exec()), /not an integer/);
+  assert.equal(await redis.incr('count'), 2);
+  assert.deepEqual(await lost, ['incr', 'count']);
+});
+
+check(
+  'a fault that is aimed into a transaction or a pipeline makes the client resend all of it',
+  async (open, cluster) => {
+    const redis = open();
+    for (const [at, batch] of (['multi', 'pipeline'] as const).entries()) {
+      const lost = cluster.loseNextReply({ command: 'rpush' });
+      await redis[batch]().set('a', 1).rpush('list', 'x').incr('count').exec();
+      assert.deepEqual(await lost, ['rpush', 'list', 'x']);
+      assert.equal(await redis.llen('list'), 2 * (at + 1));
+      assert.equal(await redis.get('count'), String(2 * (at + 1)));
+    }
+  },
+);
+
+check('a long pipeline takes effect whole', async (open, cluster) => {
+  const redis = open(noRetry);
+  await redis.ping();
+  const pipeline = redis.pipeline();
+  for (let at = 0; at < 2000; at += 1) pipeline.rpush('list', 'x'.repeat(2000));
+  const lost = cluster.loseNextReply();
+  await Promise.all([pipeline.exec(), lost]);
+  assert.equal(await open().llen('list'), 2000);
+});
+
+for (const protocol of [2, 3] as const) {
+  check(
+    `in RESP${protocol}, a subscriber's messages are not taken for replies`,
+    async (open, cluster) => {
+      const [redis, other] = [open({ protocol }), open()];
+      await redis.subscribe('a', 'b');
+      await other.publish('a', 'news');
+      await redis.unsubscribe('a', 'b');
+      await redis.info();
+      const lost = cluster.loseNextReply({ command: 'incr' });
+      assert.equal(await redis.incr('count'), 2);
+      assert.deepEqual(await lost, ['incr', 'count']);
+    },
+  );
+}
+
+check(
+  'a reset disarms a fault, and its promise says that nothing was hit',
+  async (open, cluster) => {
+    const redis = open();
+    cluster.loseNextReply();
+    const lost = cluster.loseNextReply({ command: 'incr', key: 'a' });
+    await cluster.reset();
+    await assert.rejects(lost, /no incr on the key "a" took effect before the cluster was reset/);
+    assert.equal(await redis.incr('a'), 1);
+  },
+);
+
+test('one fault hits one command, when client() and primaryUrl send at once', async (t) => {
+  const cluster = await endWithTest(t, startCluster({ nodes: 1, primaryPort: 0 }));
+  const clients = [cluster.client(), endWithTest(t, new Redis(cluster.primaryUrl))];
+  for (let round = 1; round <= 5; round += 1) {
+    cluster.loseNextReply();
+    await Promise.all(clients.map((client) => client.incr('count')));
+    assert.equal(await clients[0]?.get('count'), String(3 * round));
+  }
+});
+
+test('a wrong aim is refused, and closing the cluster rejects the promise', async (t) => {
+  const cluster = await endWithTest(t, startCluster({ nodes: 1, primaryPort: 0 }));
+  for (const [aim, message] of [
+    [{ comand: 'incr' }, /no option comand; the nearest is command/],
+    [{ command: 'incr a' }, /it must be a command's name/],
+    [{ command: [] }, /it must be a command's name/],
+    [{ key: 1 }, /key is 1; it must be a string/],
+    ['incr', /it must be an object/],
+  ] as const)
+    assert.throws(() => cluster.loseNextReply(aim as never), message);
+  const lost = cluster.loseNextReply();
+  await cluster.close();
+  await assert.rejects(lost, { code: 'LETO_CLUSTER_GONE' });
+});

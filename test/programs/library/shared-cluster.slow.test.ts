@@ -1,0 +1,154 @@
+/** A cluster that is found by its name: `connectCluster`, the verbs, and `reset()` between tests. */
+
+import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import { existsSync } from 'node:fs';
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { type TestContext, test } from 'node:test';
+import { Redis } from 'ioredis';
+import {
+  ControlServer,
+  connectCluster,
+  type StartOptions,
+  startCluster,
+} from '../../../src/programs/library/index.js';
+import { skip } from '../../engines/sentinel/engine.js';
+import { until } from '../../helpers/leto.js';
+import { Program } from '../../helpers/program.js';
+import { endWithTest, fileEnding } from '../../helpers/resources.js';
+import { steadyTiming } from '../../helpers/timing.js';
+
+const program = Program.create(fileEnding());
+const home = String(program.env.LETO_CLUSTER_HOME);
+process.env.LETO_CLUSTER_HOME = home;
+const name = 'shared';
+
+const start = (t: TestContext, options: StartOptions = {}) =>
+  endWithTest(t, startCluster({ ...steadyTiming, name, ...options }));
+const connect = (t: TestContext) => endWithTest(t, connectCluster({ name }));
+
+test('the verbs find a named cluster, and down closes it without a trace', async (t) => {
+  const cluster = await start(t);
+  const connected = await connect(t);
+  assert.equal((await program.run('kill', 'n2', '--name', name)).code, 0);
+  assert.equal(cluster.node('n2').status().state, 'dead');
+  assert.equal((await program.run('down', '--name', name)).code, 0);
+  assert.deepEqual([cluster.dataDir, home].filter(existsSync), []);
+  await assert.rejects(connected.leader(), { code: 'LETO_CLUSTER_GONE' });
+  await assert.rejects(connect(t), /no cluster named shared .* startCluster\(\{ name: 'shared'/);
+});
+
+test('a cluster without a name is not found', async (t) => {
+  await endWithTest(t, startCluster({ nodes: 1 }));
+  await assert.rejects(connectCluster(), { code: 'LETO_NO_SUCH_CLUSTER' });
+  await assert.rejects(connectCluster({ nodes: 1 } as object), /no option nodes; use name/);
+  await assert.rejects(connectCluster(name as never), /it must be an object/);
+});
+
+test('a connected cluster has the API of a started one, and closing it only disconnects', async (t) => {
+  const host = await start(t, { password: 'secret' });
+  const cluster = await connect(t);
+  for (const member of ['name', 'dataDir', 'isTemporary', 'urls', 'sentinels'] as const)
+    assert.deepEqual(cluster[member], host[member]);
+  const [events, lines, changes] = [cluster.events(), [] as string[], new Set<string>()];
+  cluster.watch(({ type }) => changes.add(type));
+  const client = cluster.client();
+  await client.set('a', 'b');
+  const old = await cluster.leader();
+  cluster.onLines(old.id, (more) => lines.push(...more));
+  await cluster.during(old.kill(), async () => {
+    assert.equal(old.status().state, 'dead');
+    assert.notEqual((await cluster.waitForLeader({ not: old })).id, old.id);
+    assert.equal(await client.get('a'), 'b');
+  });
+  await cluster.waitForReady({ timeoutMs: Number.POSITIVE_INFINITY });
+  assert.ok(cluster.status().ready);
+  assert.ok((await old.log()).length > 0);
+  await assert.rejects(cluster.kill('n7'), { code: 'LETO_NO_SUCH_NODE' });
+  await until(() => lines.length > 0 && changes.has('traffic'));
+
+  await Promise.all([once(client, 'end'), cluster.close()]);
+  const seen = [];
+  for await (const { event } of events) seen.push(event);
+  assert.ok(seen.includes('killed'));
+  await assert.rejects(cluster.kill('n1'), { code: 'LETO_CLUSTER_GONE' });
+  assert.equal(await host.client().get('a'), 'b');
+});
+
+test('a cluster of up -d loses the very next reply, and its faults end with the connection', async (t) => {
+  const passwordFile = join(program.home, 'password');
+  await writeFile(passwordFile, 'secret\n', { mode: 0o600 });
+  const flags = ['--port', '0', '--primary-port', '0', '--password-file', passwordFile];
+  assert.equal((await program.run('up', '-d', '--name', name, '--nodes', '1', ...flags)).code, 0);
+  t.after(() => program.run('down', '--name', name));
+  const cluster = await connect(t);
+  const redis = endWithTest(t, new Redis(cluster.primaryUrl, { retryStrategy: () => 1 }));
+  for (let round = 1; round <= 20; round += 1) {
+    const lost = cluster.loseNextReply();
+    assert.equal(await redis.incr('count'), 2 * round);
+    assert.deepEqual(await lost, ['incr', 'count']);
+  }
+  cluster.loseNextReply();
+  await cluster.close();
+  assert.equal(await redis.incr('later'), 1);
+});
+
+test('a second cluster of the same name works, with a warning, and the name stays with the first', async (t) => {
+  const first = await start(t, { nodes: 1 });
+  const [[warning], second] = await Promise.all([once(process, 'warning'), start(t, { nodes: 1 })]);
+  assert.match(warning.message, /as shared: another cluster has that name/);
+  assert.equal(await second.client().ping(), 'PONG');
+  await second.close();
+  assert.equal((await connect(t)).url, first.url);
+});
+
+test('the deprecated ControlServer still takes the name of a running cluster', async (t) => {
+  const cluster = await start(t, { nodes: 1 });
+  const server = await ControlServer.take(name, () => {});
+  await server.serve(cluster);
+  assert.equal((await connect(t)).url, cluster.url);
+  await server.release(false);
+});
+
+test('reset ends every kind of fault, and deletes the keys of all databases', async (t) => {
+  await start(t, { nodes: 5, password: 'secret' });
+  const cluster = await connect(t);
+  const client = cluster.client({ db: 3 });
+  await client.set('a', 'b');
+  await client.acl('SETUSER', 'default', '-flushall', '-get', 'resetkeys', '~other');
+  await client.client('PAUSE', 600_000, 'WRITE');
+  await cluster.disk('n2', { type: 'slow', delayMs: 500 });
+  await cluster.kill('n3');
+  await cluster.pause('n4');
+  await cluster.link('n1', 'n2', { drop: 0.5 });
+  await cluster.isolate('n5');
+  await cluster.align();
+  await cluster.speed(0);
+  await cluster.reset();
+  const { ready, speed, links, faults } = cluster.status();
+  assert.deepEqual(
+    { ready, speed, links, faults },
+    { ready: true, speed: 1, links: [], faults: { disks: [], alignArmed: false, recording: null } },
+  );
+  assert.equal(await client.get('a'), null);
+});
+
+test('reset says what to do if it may not restore the default user', async (t) => {
+  const cluster = await start(t, { nodes: 1 });
+  await cluster.client().acl('SETUSER', 'default', '-acl');
+  await assert.rejects(cluster.reset(), /NOPERM .* let the default user run ACL again/);
+});
+
+test('reset works on Redis with Sentinel', { skip }, async (t) => {
+  await start(t, { engine: 'sentinel' });
+  const cluster = await connect(t);
+  const client = cluster.client();
+  await client.set('a', 'b');
+  await client.acl('SETUSER', 'default', '-get');
+  await cluster.kill('n2');
+  await cluster.isolate('leader');
+  await cluster.reset();
+  assert.ok(cluster.status().ready);
+  assert.equal(await client.get('a'), null);
+});
