@@ -1,0 +1,3 @@
+export default {
+  test: { globalSetup: './global-setup.js', fileParallelism: false, testTimeout: 30_000 },
+};
