@@ -103,6 +103,11 @@ export type {
 } from './protocol/step-report.js';
 export { formatAddress, isLoopback, isWildcard, parseAddress, portMax } from './setup/address.js';
 export { type EngineName, engineNames } from './setup/engines.js';
+export {
+  checkKeyspaceEvents,
+  hasOnlyEventLetters,
+  keyspaceEventLetters,
+} from './setup/keyspace-events.js';
 export { type MemoryBudget, memoryBudget } from './setup/memory-budget.js';
 export {
   type Address,

@@ -44,7 +44,11 @@ function common(part: Part): string[] {
 }
 
 /** Like our nodes, Redis is set to fsync each write before replying, so any lost write is due to replication. */
-export function serverConfig(own: RedisMember, master: RedisMember): string[] {
+export function serverConfig(
+  own: RedisMember,
+  master: RedisMember,
+  keyspaceEvents: string,
+): string[] {
   return [
     ...common('server'),
     `replica-announce-ip ${redisHost}`,
@@ -56,6 +60,7 @@ export function serverConfig(own: RedisMember, master: RedisMember): string[] {
     // After a diskless sync, a replica would report its link to the master as up before it starts to receive writes.
     'repl-diskless-sync no',
     'enable-debug-command local',
+    `notify-keyspace-events "${keyspaceEvents}"`,
     ...(own === master ? [] : [`replicaof ${redisHost} ${master.port}`]),
   ];
 }

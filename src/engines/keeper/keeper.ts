@@ -64,7 +64,7 @@ export class Keeper {
   }
 
   /** Starts the master, replicas and Sentinels in that order. A process that connects too early waits 1 s to retry. */
-  async #start({ program, masterName, nodes }: KeeperPlan): Promise<void> {
+  async #start({ program, masterName, notifyKeyspaceEvents, nodes }: KeeperPlan): Promise<void> {
     const context = {
       program,
       masterName,
@@ -80,7 +80,10 @@ export class Keeper {
     for (const host of hosts) await host.openPorts();
     const master = assertPresent(hosts[0], 'a cluster has a node');
     for (const host of hosts) {
-      await host.writeConfig('server', serverConfig(host.member, master.member));
+      await host.writeConfig(
+        'server',
+        serverConfig(host.member, master.member, notifyKeyspaceEvents),
+      );
       await host.writeConfig('sentinel', sentinelConfig(host.member, this.#members(), masterName));
     }
     await master.startPart('server');

@@ -116,6 +116,7 @@ export class ClientService implements NodeContext, ConnectionHandlers {
       submit: (command) => this.#router.submitHere(command),
     });
     this.replicaWaits = new ReplicaWaits(options.replica);
+    this.keyNotifications.choose(this.settings.notifyKeyspaceEvents);
   }
 
   get uptimeMs(): number {
@@ -151,11 +152,11 @@ export class ClientService implements NodeContext, ConnectionHandlers {
     const { machine, raftState } = this.replica;
     this.lastSave.follow(raftState.snapshot.index);
     const { published } = machine.keyspace.scripts;
-    this.keyNotifications.follow(machine.keyspace);
     for (const message of published.take()) this.subscriptions.deliver(message);
-    // Drop pub/sub messages from log entries replayed after a restart: they predate the current subscribers.
+    // Drop messages and keyspace events from log entries replayed after a restart: they predate the subscribers.
     this.#hasCaughtUp ||= isCaughtUp(raftState);
     published.isHeard = this.#hasCaughtUp;
+    if (this.#hasCaughtUp) this.keyNotifications.follow(machine.keyspace);
   }
 
   /** Updates which members count as down, and publishes the changes as Sentinel events. Call it periodically. */

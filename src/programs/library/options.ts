@@ -45,6 +45,7 @@ const checks = {
   flush: flag,
   follower: oneOf(...followerModes),
   masterName: v.nullable(text),
+  notifyKeyspaceEvents: v.string("a string of Redis's letters, such as 'Ex'"),
   reads: oneOf(...readModes),
   electionTimeoutMs: v.custom<readonly [number, number]>(
     (value) => v.is(v.strictTuple([v.number(), v.number()]), value),

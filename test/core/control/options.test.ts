@@ -10,6 +10,7 @@ test('without options a cluster has three nodes and every default', () => {
     isSizeGiven: false,
     engine: 'raft',
     masterName: null,
+    notifyKeyspaceEvents: '',
     ids: ['n1', 'n2', 'n3'],
     port: 5379,
     raftPort: 0,
@@ -68,6 +69,7 @@ test('given options replace the defaults', () => {
     isSizeGiven: true,
     engine: 'raft',
     masterName: null,
+    notifyKeyspaceEvents: '',
     ids: ['n1', 'n2', 'n3', 'n4', 'n5'],
     port: 7000,
     raftPort: 8000,
@@ -137,6 +139,9 @@ const bounds: readonly ClusterOptions[] = [
   { name: 'x'.repeat(64) },
   { reads: 'local' },
   { follower: 'moved' },
+  { notifyKeyspaceEvents: '' },
+  { notifyKeyspaceEvents: 'Ag$lshzxeKEtmdn' },
+  { notifyKeyspaceEvents: 'Ex', engine: 'sentinel' },
 ];
 
 for (const options of bounds) {
@@ -150,6 +155,7 @@ const port = 'it must be a whole number from 0 to 65535';
 const name = 'must consist of 1 to 64 letters, digits, - and _';
 const speed = 'it must be 0 (time is stopped), or from 0.01 to 1 (real time)';
 const timeout = 'it must be a whole number from 1 to 60000';
+const events = 'as in Ex for expired keys, or KEA for all events';
 
 const refusals: readonly [options: object, message: string][] = [
   [{ nodes: 0 }, `nodes is 0; ${nodes}`],
@@ -185,6 +191,18 @@ const refusals: readonly [options: object, message: string][] = [
   [
     { transport: 'tcp', httpPort: 15381 },
     'raft ports from 15379 and HTTP ports from 15381 overlap',
+  ],
+  [
+    { notifyKeyspaceEvents: 'EX' },
+    `--notify-keyspace-events is "EX"; use only the letters Ag$lshzxeKEtmdn, ${events}`,
+  ],
+  [
+    { notifyKeyspaceEvents: 'x' },
+    `--notify-keyspace-events is "x"; add K or E to choose the channels, ${events}`,
+  ],
+  [
+    { notifyKeyspaceEvents: 'KE' },
+    `--notify-keyspace-events is "KE"; add a class of events, ${events}`,
   ],
   [{ transport: 'udp' }, 'transport is udp; it must be one of message-port, tcp'],
   [{ follower: 'leader' }, 'follower is leader; it must be one of error, readonly, moved, proxy'],

@@ -40,6 +40,7 @@ export const settings: NodeSettings = {
   advertised: null,
   follower: 'error',
   masterName: null,
+  notifyKeyspaceEvents: '',
   reads: 'linearizable',
   electionTimeoutMsMin: defaultRaftOptions.electionTimeoutMsMin,
   electionTimeoutMsMax: defaultRaftOptions.electionTimeoutMsMax,

@@ -180,7 +180,7 @@ test('-h asks for the usage, which names every flag with its default', () => {
   assert.equal(lines[0], 'Usage of leto:');
   const names = lines.flatMap((line) => /^ {2}-([\w-]+)/.exec(line)?.[1] ?? []);
   const expected =
-    'advertise backup before-index cluster cluster-id config debug election-timeout follower h heartbeat http id init insecure join listen master-name node p password-file ' +
+    'advertise backup before-index cluster cluster-id config debug election-timeout follower h heartbeat http id init insecure join listen master-name node notify-keyspace-events p password-file ' +
     'raftbind raftdir restore secret-file tls-ca tls-cert tls-key trace v verify';
   assert.equal(names.join(' '), expected);
   for (const initial of [':5379', ':15379', './']) {

@@ -14,6 +14,7 @@ export interface KeeperPlan {
   /** `redis-server` or `valkey-server`. */
   readonly program: string;
   readonly masterName: string;
+  readonly notifyKeyspaceEvents: string;
   /** The first node starts as the master. Port 0 means any free port. */
   readonly nodes: readonly {
     readonly id: NodeId;

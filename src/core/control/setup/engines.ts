@@ -15,6 +15,7 @@ const sentinelOptions = [
   'port',
   'primaryPort',
   'masterName',
+  'notifyKeyspaceEvents',
   'electionTimeoutMs',
   'failover',
   'hideValues',

@@ -47,6 +47,8 @@ export interface NodeSettings {
   readonly follower: FollowerMode;
   /** An additional name by which Sentinel clients can ask for the master. Null for none. */
   readonly masterName: string | null;
+  /** The value of `notify-keyspace-events` until CONFIG SET changes it. */
+  readonly notifyKeyspaceEvents: string;
   readonly reads: ReadMode;
   readonly electionTimeoutMsMin: number;
   readonly electionTimeoutMsMax: number;

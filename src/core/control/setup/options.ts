@@ -9,6 +9,7 @@ import { checkSpeed } from '../intents/check-intent.js';
 import { defaultClusterName } from '../intents/intents.js';
 import { portMax } from './address.js';
 import { checkSentinelOptions, type EngineName, engineNames } from './engines.js';
+import { checkKeyspaceEvents } from './keyspace-events.js';
 import {
   type FollowerMode,
   followerModes,
@@ -45,6 +46,11 @@ export interface ClusterOptions {
   readonly follower?: FollowerMode;
   /** The name by which Sentinel clients ask for the master, if it is neither `mymaster` nor the cluster's name. */
   readonly masterName?: string;
+  /**
+   * Turns on keyspace events on every node, so that they go on after a failover or a restart. It takes the letters of
+   * Redis's `notify-keyspace-events`, such as `Ex` for expired keys.
+   */
+  readonly notifyKeyspaceEvents?: string;
   readonly reads?: ReadMode;
   /** Each election timeout is drawn at random from [min, max), in milliseconds. */
   readonly electionTimeoutMs?: readonly [min: number, max: number];
@@ -99,6 +105,7 @@ export const clusterDefaults = {
   flush: false,
   follower: 'error',
   masterName: null,
+  notifyKeyspaceEvents: '',
   reads: 'linearizable',
   electionTimeoutMs: [300, 600],
   heartbeatMs: 50,
@@ -147,6 +154,7 @@ export function planCluster(options: ClusterOptions) {
     flush: all.flush || all.dataDir !== null,
     follower: checkOneOf('follower', all.follower, followerModes),
     masterName: all.masterName === null ? null : checkMasterName(all.masterName),
+    notifyKeyspaceEvents: checkKeyspaceEvents(all.notifyKeyspaceEvents),
     reads: checkOneOf('reads', all.reads, readModes),
     electionTimeoutMsMin: checkWholeNumber('election timeout', shortestMs, 1, timeoutMsMax),
     electionTimeoutMsMax: checkWholeNumber('election timeout', longestMs, 2, timeoutMsMax),

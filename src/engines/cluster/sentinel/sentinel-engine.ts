@@ -92,7 +92,8 @@ function toKeeperPlan(plan: ClusterPlan, program: string): KeeperPlan {
     downAfterMs: Math.round(min + (at * (max - min)) / Math.max(1, ids.length - 1)),
     askPeriodMs: askPeriodMsMin + at * askPeriodStepMs,
   }));
-  return { program, masterName: plan.masterName ?? usualMasterName, nodes };
+  const masterName = plan.masterName ?? usualMasterName;
+  return { program, masterName, notifyKeyspaceEvents: plan.notifyKeyspaceEvents, nodes };
 }
 
 class SentinelEngine implements ClusterEngine {

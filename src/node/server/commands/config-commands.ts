@@ -8,7 +8,7 @@ import {
   type Reply,
   valueBytesMax,
 } from '../../../core/base/index.js';
-import { size } from '../../../core/control/index.js';
+import { hasOnlyEventLetters, keyspaceEventLetters, size } from '../../../core/control/index.js';
 import { databaseCount, matchesGlob, wrongArity } from '../../../core/kv/index.js';
 import type { NodeContext } from '../node-context.js';
 import { namesMax } from '../server-limits.js';
@@ -73,15 +73,13 @@ const parameters: ReadonlyMap<string, Parameter> = new Map(
     'maxmemory-policy': fixed('noeviction'),
     'notify-keyspace-events': {
       read: ({ keyNotifications }) => keyNotifications.letters,
-      parse: (letters) => {
-        const isValid = /^[Ag$lshzxeKEtmdn]*$/.test(letters);
-        return isValid
+      parse: (letters) =>
+        hasOnlyEventLetters(letters)
           ? ({ keyNotifications, replica }) => {
               keyNotifications.choose(letters);
               keyNotifications.follow(replica.machine.keyspace);
             }
-          : "Invalid event class character. Use 'Ag$lshzxeKEtmdn'.";
-      },
+          : `Invalid event class character. Use '${keyspaceEventLetters}'.`,
     },
     port: fixed(({ addresses, settings }) => addresses.get(settings.id)?.port ?? 0),
     'proto-max-bulk-len': fixedSize(valueBytesMax),

@@ -115,6 +115,11 @@ export const flags = [
   },
   { name: 'node', argument: 'id', help: 'id of this node in the -cluster list' },
   {
+    name: 'notify-keyspace-events',
+    argument: 'classes',
+    help: "keyspace events to publish, in Redis's letters, as in Ex or KEA; give every node the same",
+  },
+  {
     name: 'p',
     argument: 'port',
     help:

@@ -6,6 +6,7 @@ import { badOption, type LetoError } from '../../../core/base/index.js';
 import {
   type Address,
   type ClusterOptions,
+  checkKeyspaceEvents,
   checkMasterName,
   durationInMs,
   durationRange,
@@ -61,6 +62,8 @@ export interface LetoPlan {
   readonly follower: FollowerMode;
   /** From -master-name: an additional name under which Sentinel clients can look up the leader. */
   readonly masterName?: string;
+  /** From -notify-keyspace-events. Absent when events are off. */
+  readonly notifyKeyspaceEvents?: string;
   readonly timing: Pick<ClusterOptions, 'electionTimeoutMs' | 'heartbeatMs'>;
   readonly level: LogLevel;
   readonly warnings: readonly string[];
@@ -115,6 +118,7 @@ export function planLeto(given: FlagValues, storedId: string | null = null): Let
     protection,
     follower: readFlag(flags, 'follower', oneOf(followerModes)),
     ...masterNameOf(flags),
+    ...keyspaceEventsOf(flags),
     timing: timingOf(flags),
     level: [...logLevels].reverse().find((level) => flags.get(level)) ?? 'quiet',
     warnings: notes,
@@ -280,6 +284,11 @@ function masterNameOf(flags: FlagValues): Pick<LetoPlan, 'masterName'> {
   return name === undefined ? {} : { masterName: checkMasterName(name) };
 }
 
+function keyspaceEventsOf(flags: FlagValues): Pick<LetoPlan, 'notifyKeyspaceEvents'> {
+  const letters = flags.get('notify-keyspace-events');
+  return letters ? { notifyKeyspaceEvents: checkKeyspaceEvents(letters) } : {};
+}
+
 function addressOf(flags: FlagValues, name: FlagName): Address {
   const mustBe = 'host:port, or :port on this machine';
   return readFlag(flags, name, { read: parseAddress, mustBe });
@@ -339,6 +348,7 @@ export function toLetoNodeSettings(plan: LetoPlan, clusterId: string): NodeSetti
   return {
     ...planCluster({ follower, ...plan.timing }),
     masterName: plan.masterName ?? null,
+    notifyKeyspaceEvents: plan.notifyKeyspaceEvents ?? '',
     id,
     cluster: 'leto',
     clusterId,

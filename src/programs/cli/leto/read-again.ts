@@ -46,6 +46,7 @@ function fixedChanges(started: LetoPlan, plan: LetoPlan): string[] {
     ['its timing', JSON.stringify(of.timing)],
     ['its follower mode', of.follower],
     ["the master's name", of.masterName ?? null],
+    ['its keyspace events', of.notifyKeyspaceEvents ?? null],
     ['its secret', of.protection.secret],
     ['whether it uses TLS', `${of.protection.tls !== null}`],
   ];

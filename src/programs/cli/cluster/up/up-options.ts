@@ -171,6 +171,10 @@ function addAccessOptions(command: Command): void {
       '--master-name <name>',
       "name of the master for Sentinel clients, besides mymaster and the cluster's name",
     )
+    .option(
+      '--notify-keyspace-events <classes>',
+      "keyspace events that every node publishes, in Redis's letters, as in Ex or KEA (default: off)",
+    )
     .option('--password-file <file>', 'file whose first line is the password for clients')
     .option('--tls-cert <file>', 'certificate of the nodes; turns on TLS on all ports')
     .option('--tls-key <file>', 'private key of the nodes')
@@ -190,6 +194,7 @@ export const flagsByOption = {
   flush: 'flush',
   follower: 'follower',
   masterName: 'masterName',
+  notifyKeyspaceEvents: 'notifyKeyspaceEvents',
   reads: 'reads',
   electionTimeoutMs: 'electionTimeout',
   heartbeatMs: 'heartbeat',

@@ -1,0 +1,109 @@
+/** Keyspace events that are turned on at the start: in the library, with `up` and with `leto`. */
+
+import assert from 'node:assert/strict';
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { type TestContext, test } from 'node:test';
+import type { Redis } from 'ioredis';
+import { type StartOptions, startCluster } from '../../../src/programs/library/index.js';
+import { LetoNodes, until } from '../../helpers/leto.js';
+import { connectTo } from '../../helpers/load.js';
+import { Program } from '../../helpers/program.js';
+import { endWithTest } from '../../helpers/resources.js';
+import { steadyFlags, steadyTimeouts } from '../../helpers/timing.js';
+import { missing } from '../../helpers/tools.js';
+
+function start(t: TestContext, options: StartOptions) {
+  return endWithTest(t, startCluster({ ...steadyTimeouts, ...options }));
+}
+
+async function connect(t: TestContext, port: number): Promise<Redis> {
+  const client = connectTo(t, port);
+  await client.connect();
+  return client;
+}
+
+async function lettersAt(t: TestContext, port: number): Promise<string | undefined> {
+  const reply = await (await connect(t, port)).config('GET', 'notify-keyspace-events');
+  return (reply as string[])[1];
+}
+
+/** Subscribes to an event, and returns a list that grows by the key of each one. */
+async function listen(listener: Redis, event: string): Promise<string[]> {
+  const keys: string[] = [];
+  listener.on('message', (_, key) => keys.push(key));
+  await listener.subscribe(`__keyevent@0__:${event}`);
+  return keys;
+}
+
+for (const engine of ['raft', 'sentinel'] as const) {
+  test(`on ${engine}, keyspace events go on after a failover, and a restarted node has them on`, {
+    skip: engine === 'sentinel' && missing('redis-server'),
+  }, async (t) => {
+    const cluster = await start(t, { engine, notifyKeyspaceEvents: 'Ex' });
+    const [client, listener] = [cluster.client(), cluster.client()];
+    const expired = await listen(listener, 'expired');
+    const expire = async (key: string) => {
+      await listener.ping();
+      await client.set(key, 1, 'PX', 1);
+      await until(() => expired.includes(key));
+    };
+    await expire('before');
+    const old = await cluster.leader();
+    await old.kill();
+    await cluster.waitForLeader({ not: old });
+    await expire('after');
+    await old.restart();
+    await cluster.waitForReady();
+    assert.equal(await lettersAt(t, old.port), 'xE');
+  });
+}
+
+test('an added node publishes keyspace events', async (t) => {
+  const cluster = await start(t, { nodes: 1, notifyKeyspaceEvents: 'E$' });
+  await cluster.add();
+  await cluster.waitForReady();
+  const keys = await listen(await connect(t, cluster.node('n2').port), 'set');
+  await cluster.client().set('new', 1);
+  await until(() => keys.includes('new'));
+});
+
+test('a restarted node does not publish the events of its log again', async (t) => {
+  const cluster = await start(t, { notifyKeyspaceEvents: 'E$' });
+  const client = cluster.client();
+  await client.set('old', 1);
+  const node = cluster.node('n3');
+  await node.kill();
+  // The node cannot apply its log until it hears from the leader, so the subscriber comes first.
+  await cluster.isolate(node.id);
+  await node.restart();
+  const reader = await connect(t, node.port);
+  const keys = await listen(await connect(t, node.port), 'set');
+  await cluster.heal();
+  await until(async () => (await reader.get('old').catch(() => null)) === '1');
+  await client.set('new', 1);
+  await until(() => keys.includes('new'));
+  assert.deepEqual(keys, ['new']);
+});
+
+test('startCluster names the option whose letters are wrong', async (t) => {
+  await assert.rejects(start(t, { notifyKeyspaceEvents: 'expired' }), {
+    code: 'LETO_BAD_OPTION',
+    message: /^`notifyKeyspaceEvents` is "expired"; use only the letters /,
+  });
+});
+
+test('up takes --notify-keyspace-events', async (t) => {
+  const program = Program.create(t);
+  await program.run('up', '-d', '--port', '0', ...steadyFlags, '--notify-keyspace-events', 'KEA');
+  const { nodes } = JSON.parse((await program.run('status', '--json')).stdout);
+  for (const { respPort } of nodes) assert.equal(await lettersAt(t, respPort), 'AKE');
+});
+
+test('leto reads notify-keyspace-events from its settings file', async (t) => {
+  const nodes = await LetoNodes.create(t);
+  const file = join(nodes.folder, 'leto.conf');
+  await writeFile(file, 'notify-keyspace-events "K$"\n');
+  await nodes.run(1, '-config', file).says(/id1 is running/);
+  assert.equal(await lettersAt(t, nodes.respPort(1)), '$K');
+});
