@@ -96,7 +96,7 @@ test('a value of 16 MiB comes through in pieces', () => {
 
 const garbage: readonly (readonly [what: string, text: string])[] = [
   ['HTTP', 'HTTP/1.1 400 Bad Request\r\n'],
-  ['a type that no node sends', '(1\r\n'],
+  ['a type that no server sends', '|1\r\n'],
   ['an empty line', '\r\n'],
   ['an integer in letters', ':abc\r\n'],
   ['a length in letters', '$abc\r\n'],
@@ -134,4 +134,14 @@ test('a reply of more than 128 MiB is refused', () => {
   assert.deepEqual(decoder.decode(bytes('*3\r\n')), []);
   assert.deepEqual(decoder.decode(value), []);
   assert.throws(() => decoder.decode(value), { code: 'LETO_DATA_DAMAGED' });
+});
+
+test('pushes, and the RESP3 types that only Redis sends, are decoded', () => {
+  const bytes = Buffer.from('>1\r\n$1\r\na\r\n#t\r\n(12\r\n=6\r\ntxt:hi\r\n');
+  assert.deepEqual(new ReplyDecoder().decode(bytes), [
+    { type: 'array', items: [{ type: 'bulk', bytes: 'a' }], resp3: 'push' },
+    { type: 'integer', value: 1 },
+    { type: 'bulk', bytes: '12' },
+    { type: 'bulk', bytes: 'hi' },
+  ]);
 });

@@ -22,6 +22,6 @@ export function blocksOfDocument(name: string): Block[] {
 /** The text of every recipe in the folder of examples. */
 export function recipes(): string[] {
   return filesIn('examples')
-    .filter((name) => name.endsWith('.test.js'))
+    .filter((name) => name.endsWith('.js'))
     .map(readDocument);
 }
