@@ -37,6 +37,12 @@ export interface RuleSet {
    * @internal
    */
   readonly hasOwnHelp: boolean;
+  /**
+   * Whether LMOVE and RENAME from a key to itself leave the key in place. If not, they delete and recreate it, so a list
+   * of one element loses its TTL, and RENAME aborts the transactions that watch a collection.
+   * @internal
+   */
+  readonly movesInPlace: boolean;
 }
 
 /** The original command limits and costs. They apply when a log or snapshot names no later version. */
@@ -51,6 +57,7 @@ export const firstRuleSet: RuleSet = {
   unknownToScripts: ['getrange', 'substr'],
   redisVersion: '7.0.0',
   hasOwnHelp: false,
+  movesInPlace: false,
 };
 
 const secondRuleSet: RuleSet = {
@@ -66,7 +73,12 @@ const secondRuleSet: RuleSet = {
 
 const thirdRuleSet: RuleSet = { ...secondRuleSet, number: 3, redisVersion: '7.2.0' };
 
-const fourthRuleSet: RuleSet = { ...thirdRuleSet, number: 4, hasOwnHelp: true };
+const fourthRuleSet: RuleSet = {
+  ...thirdRuleSet,
+  number: 4,
+  hasOwnHelp: true,
+  movesInPlace: true,
+};
 
 export const allRuleSets: readonly RuleSet[] = [
   firstRuleSet,

@@ -34,7 +34,7 @@ function move(store: Store, from: ByteString, to: ByteString): void {
 
 function runRename(store: Store, [from = '', to = '']: Args): Reply {
   if (!store.has(from)) return noSuchKey;
-  move(store, from, to);
+  if (from !== to || !store.owner.rules.movesInPlace) move(store, from, to);
   return okReply;
 }
 

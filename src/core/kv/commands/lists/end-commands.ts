@@ -86,7 +86,16 @@ function endOf(word = ''): End {
 function move(store: Store, from: ByteString, to: ByteString, ends: readonly [End, End]): Reply {
   if (!store.read(from, List)) return nullReply;
   store.read(to, List);
-  const [element = ''] = store.update(from, List, (list) => list.pop(ends[0], 1));
+  const pop = (list: List) => list.pop(ends[0], 1)[0] ?? '';
+  if (from === to && store.owner.rules.movesInPlace) {
+    // Between two updates a list of one element would be empty, and so be deleted with its TTL.
+    return store.update(from, List, (list) => {
+      const element = pop(list);
+      list.push(ends[1], element);
+      return bulkReply(element);
+    });
+  }
+  const element = store.update(from, List, pop);
   store.update(to, List, (list) => list.push(ends[1], element));
   return bulkReply(element);
 }
