@@ -43,6 +43,11 @@ export interface RuleSet {
    * @internal
    */
   readonly movesInPlace: boolean;
+  /**
+   * Whether trimming a stream with `~` ends a node at 4 KiB too, and not only at 100 entries.
+   * @internal
+   */
+  readonly measuresStreamNodes: boolean;
 }
 
 /** The original command limits and costs. They apply when a log or snapshot names no later version. */
@@ -58,6 +63,7 @@ export const firstRuleSet: RuleSet = {
   redisVersion: '7.0.0',
   hasOwnHelp: false,
   movesInPlace: false,
+  measuresStreamNodes: false,
 };
 
 const secondRuleSet: RuleSet = {
@@ -78,6 +84,7 @@ const fourthRuleSet: RuleSet = {
   number: 4,
   hasOwnHelp: true,
   movesInPlace: true,
+  measuresStreamNodes: true,
 };
 
 export const allRuleSets: readonly RuleSet[] = [

@@ -3,7 +3,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { allRuleSets } from '../../../src/core/kv/index.js';
-import { MachineClient, show } from './transcript.js';
+import { fc } from '../../helpers/fast-check.js';
+import { restore, slicesOf } from './machine-state.js';
+import { MachineClient, run, show } from './transcript.js';
 
 /** Runs commands, separated by commas, under a rule set. */
 function clientAfter(ruleSet: number, commands: string): MachineClient {
@@ -47,4 +49,50 @@ test('RENAME to the same name is no change for WATCH', () => {
     return client.machine.digest() !== before;
   };
   assert.deepEqual([3, 4].map(isChanged), [true, false]);
+});
+
+const wide = `data ${'x'.repeat(200)}`;
+
+/** Returns the commands that add entries with the IDs 1 to `count`. */
+function additions(count: number, fields: string, options = ''): string {
+  return Array.from({ length: count }, (_, at) => `xadd s ${options}${at + 1} ${fields}`).join(
+    ', ',
+  );
+}
+
+for (const [what, commands, before, after] of [
+  ['XADD MAXLEN ~', additions(115, wide, 'maxlen ~ 20 '), 115, 20],
+  ['XTRIM MINID ~', `${additions(115, wide)}, xtrim s minid ~ 50`, 115, 77],
+  ['XTRIM MAXLEN ~', `${additions(115, wide)}, xtrim s maxlen ~ 30`, 115, 39],
+  ['XTRIM LIMIT', `${additions(115, wide)}, xtrim s maxlen ~ 0 limit 40`, 115, 77],
+  ['an entry larger than a node', additions(9, `a ${'x'.repeat(5000)}`, 'maxlen ~ 2 '), 9, 2],
+  ['small entries', additions(250, 'a 1', 'maxlen ~ 20 '), 50, 50],
+] as const)
+  test(`trimming removes nodes of 100 entries or 4 KiB: ${what}`, () => {
+    assert.deepEqual(repliesAfter(commands, 'xlen s'), [
+      `(integer) ${before}`,
+      `(integer) ${after}`,
+    ]);
+  });
+
+test('a restored stream is trimmed like one that was never saved', () => {
+  const small = fc.nat(40).map(String);
+  const value = fc.constantFrom(0, 300, 1500, 5000).map((length) => 'x'.repeat(length));
+  const command = fc.oneof(
+    { weight: 6, arbitrary: value.map((text) => ['xadd', 's', '0-*', 'a', text]) },
+    { weight: 2, arbitrary: small.map((serial) => ['xdel', 's', `0-${serial}`]) },
+    { weight: 3, arbitrary: small.map((length) => ['xtrim', 's', 'maxlen', '~', length]) },
+    { weight: 1, arbitrary: fc.constant(['xtrim', 's', 'maxlen', '~', '0', 'limit', '1']) },
+    { weight: 1, arbitrary: small.map((length) => ['xtrim', 's', 'maxlen', length]) },
+  );
+  fc.assert(
+    fc.property(fc.array(command, { minLength: 60, maxLength: 80 }), (commands) => {
+      const { machine } = new MachineClient(allRuleSets);
+      for (const words of commands) {
+        const restored = restore(slicesOf(machine.beginSnapshot(), 2 ** 20));
+        assert.equal(show(run(restored, words)), show(run(machine, words)));
+      }
+    }),
+    { numRuns: 30 },
+  );
 });

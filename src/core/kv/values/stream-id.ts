@@ -20,8 +20,12 @@ export function msOf(id: bigint): bigint {
   return id >> partBits;
 }
 
+export function serialOf(id: bigint): bigint {
+  return id & partMax;
+}
+
 export function formatId(id: bigint): ByteString {
-  return `${msOf(id)}-${id & partMax}`;
+  return `${msOf(id)}-${serialOf(id)}`;
 }
 
 function parsePart(text: string): bigint | null {

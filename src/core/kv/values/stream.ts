@@ -8,6 +8,7 @@ import { Named } from './named.js';
 import { loadPart, type StreamEntry, savedParts } from './saved-stream.js';
 import { Sequence } from './sequence.js';
 import { idMax } from './stream-id.js';
+import { emptyNode, filledNode, nodeEntriesMax, type StreamNode } from './stream-nodes.js';
 
 const entryBytes = 80;
 
@@ -41,6 +42,8 @@ export class Stream extends Collection {
   #addedCount = 0n;
   #wideFields = 0;
   #memberBytes = 0;
+  /** What has been measured of the first node. It is only a cache, which spares each capped XADD from measuring it again. */
+  #firstNode = emptyNode;
 
   get size(): number {
     return this.#entries.size;
@@ -130,6 +133,13 @@ export class Stream extends Collection {
     if (count > 0) this.#remove(0, count);
   }
 
+  /** Returns how many entries Redis would store in a node that starts at `position`; 0 if no entry is there. */
+  nodeSizeAt(position: number): number {
+    if (position > 0) return this.#filled(emptyNode, position).size;
+    this.#firstNode = this.#filled(this.#firstNode, 0);
+    return this.#firstNode.size;
+  }
+
   countBefore(id: bigint): number {
     return id > idMax ? this.size : this.#entries.countBefore((other) => other.id < id);
   }
@@ -189,6 +199,7 @@ export class Stream extends Collection {
     copy.#addedCount = this.#addedCount;
     copy.#wideFields = this.#wideFields;
     copy.#memberBytes = this.#memberBytes;
+    copy.#firstNode = this.#firstNode;
     return copy as this;
   }
 
@@ -209,7 +220,16 @@ export class Stream extends Collection {
     return copy;
   }
 
+  #filled(node: StreamNode, position: number): StreamNode {
+    const first = node.isClosed ? undefined : this.#entries.at(position);
+    if (!first) return node;
+    const next = this.#entries.parts(position + node.size, position + nodeEntriesMax + 1);
+    return filledNode(node, first, next);
+  }
+
   #remove(position: number, count: number): void {
+    // The entry just after the first node matters too, because its successor may fit where it did not.
+    if (position <= this.#firstNode.size) this.#firstNode = emptyNode;
     for (const entry of this.#entries.slice(position, position + count)) {
       this.changed(-bytesOf(entry), -digestOfEntry(entry));
       this.#wideFields -= wideFieldsOf(entry);

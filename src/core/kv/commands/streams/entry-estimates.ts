@@ -11,21 +11,21 @@ import type { ConsumerGroup } from '../../values/consumer-group.js';
 import { Stream } from '../../values/stream.js';
 import { readId, readRangeEnd, readRangeStart } from '../../values/stream-id.js';
 import { readReading } from './reading.js';
-import { surplusIn, TrimmingReader } from './trimming.js';
+import { TrimmingReader, trimmedMax } from './trimming.js';
 
 /** How many pending entries XAUTOCLAIM may scan for each one that its COUNT option requests. */
 export const attemptsPerEntry = 10;
 export const autoClaimedDefault = 100;
 
-/** Returns how many entries XADD or XTRIM will trim. Parsing stops at the first non-option, XADD's entry ID. */
-function trimmed(stream: Stream, [, ...words]: Args): number {
+/** Returns how many entries XADD or XTRIM may trim. Parsing stops at the first non-option, XADD's entry ID. */
+function trimmed(stream: Stream, [, ...words]: Args, { owner }: Store): number {
   const reader = new TrimmingReader();
   for (let at = 0, taken = 1; taken > 0; at += taken) {
     const isOther = words[at]?.toLowerCase() === 'nomkstream';
     taken = isOther ? 1 : reader.take(words, at);
   }
   const trimming = reader.finish();
-  return trimming ? surplusIn(stream, trimming) : 0;
+  return trimming ? trimmedMax(stream, trimming, owner.rules) : 0;
 }
 
 function inRange(stream: Stream, start: ByteString | undefined, end: ByteString | undefined) {
@@ -69,10 +69,10 @@ function described(stream: Stream, [, , full, , count = '10']: Args): number {
 }
 
 /** Builds a cost estimate for a command whose stream key is `args[at]`. A missing key costs 0. */
-function onStream(at: number, estimate: (stream: Stream, args: Args) => number) {
+function onStream(at: number, estimate: (stream: Stream, args: Args, store: Store) => number) {
   return (store: Store, args: Args) => {
     const stream = store.read(args[at] ?? '', Stream);
-    return stream ? estimate(stream, args) : 0;
+    return stream ? estimate(stream, args, store) : 0;
   };
 }
 

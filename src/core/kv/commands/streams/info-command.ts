@@ -11,6 +11,7 @@ import type { ConsumerGroup, Pending } from '../../values/consumer-group.js';
 import { lagOf } from '../../values/group-lag.js';
 import { Stream } from '../../values/stream.js';
 import { idMax } from '../../values/stream-id.js';
+import { nodeEntriesMax } from '../../values/stream-nodes.js';
 import { withSubcommands } from '../subcommands.js';
 import { keyAfterSubcommand } from '../users/key-access.js';
 import { describedEntries } from './entry-estimates.js';
@@ -18,12 +19,11 @@ import { entryReply, idReply } from './entry-reply.js';
 import { describedFields } from './field-estimates.js';
 import { groupOf } from './group-commands.js';
 
-/** Redis stores about this many entries per radix tree node. Used to emulate the `radix-tree-*` fields. */
-const entriesPerNode = 100;
 const shownDefault = 10;
 
 function describeStream(stream: Stream) {
-  const nodes = Math.ceil(stream.size / entriesPerNode);
+  // An estimate, because measuring the nodes would read the whole stream.
+  const nodes = Math.ceil(stream.size / nodeEntriesMax);
   return {
     length: stream.size,
     'radix-tree-keys': nodes,

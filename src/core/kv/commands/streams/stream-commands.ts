@@ -86,7 +86,7 @@ function runXadd(store: Store, args: Args, nowMs: number): Reply {
   const id = nextId(stream?.lastId ?? 0n, given, dateMs);
   store.update(key, Stream, (changed) => {
     changed.append({ id, fields });
-    if (trimming) trim(changed, trimming);
+    if (trimming) trim(changed, trimming, store.owner.rules);
   });
   return idReply(id);
 }
@@ -198,7 +198,9 @@ export const streamCommands: readonly CommandSpec[] = [
     run: (store, args) =>
       integerReply(
         store.read(args[0] ?? '', Stream)
-          ? store.update(args[0] ?? '', Stream, (stream) => trim(stream, readTrimming(args)))
+          ? store.update(args[0] ?? '', Stream, (stream) =>
+              trim(stream, readTrimming(args), store.owner.rules),
+            )
           : 0,
       ),
   },

@@ -3,12 +3,13 @@
 import type { ByteString } from '../../../base/index.js';
 import { type Args, integerOf, numberOf } from '../../arguments/arguments.js';
 import { refuseCommand } from '../../replies/refusal.js';
+import type { RuleSet } from '../../rule-sets.js';
 import type { Stream } from '../../values/stream.js';
 import { readId } from '../../values/stream-id.js';
+import { nodeEntriesMax } from '../../values/stream-nodes.js';
 
-/** As in Redis, approximate (`~`) trimming removes stream entries only in whole groups of this size. */
-const groupSize = 100;
-const groupsMax = 100;
+/** How many entries trimming with `~` removes at most, unless LIMIT says otherwise. */
+const limitDefault = 100 * nodeEntriesMax;
 
 export interface Trimming {
   readonly kind: 'maxlen' | 'minid';
@@ -60,7 +61,7 @@ export class TrimmingReader {
     }
     if (limit !== null && !trimming.isApproximate)
       refuseCommand('ERR syntax error, LIMIT cannot be used without the special ~ option');
-    return { ...trimming, limit: limit ?? (trimming.isApproximate ? groupSize * groupsMax : 0) };
+    return { ...trimming, limit: limit ?? (trimming.isApproximate ? limitDefault : 0) };
   }
 }
 
@@ -69,18 +70,32 @@ function lengthOf(text: ByteString | undefined): bigint {
   return length < 0n ? refuseCommand('ERR The MAXLEN argument must be >= 0.') : length;
 }
 
-/** Returns the number of entries that `trim` will remove. */
-export function surplusIn(stream: Stream, { kind, bound, isApproximate, limit }: Trimming): number {
+/** Returns how many entries `trim` removes at most. It is an estimate of the cost, so it measures only the first node. */
+export function trimmedMax(stream: Stream, trimming: Trimming, rules: RuleSet): number {
+  const { kind, bound, isApproximate, limit } = trimming;
   const surplus = kind === 'minid' ? stream.countBefore(bound) : stream.size - Number(bound);
-  const allowed = Math.min(surplus, limit || surplus);
-  // Approximate trimming rounds down to a multiple of `groupSize`, unless it empties the stream.
-  const isWhole = !isApproximate || allowed === stream.size;
-  const count = isWhole ? allowed : Math.floor(allowed / groupSize) * groupSize;
-  return Math.max(0, count);
+  const allowed = Math.max(0, Math.min(surplus, limit || surplus));
+  if (!isApproximate || allowed === 0 || allowed === stream.size) return allowed;
+  if (!rules.measuresStreamNodes) return allowed - (allowed % nodeEntriesMax);
+  return allowed < stream.nodeSizeAt(0) ? 0 : allowed;
 }
 
-export function trim(stream: Stream, trimming: Trimming): number {
-  const count = surplusIn(stream, trimming);
+/** Counts the entries of the oldest whole nodes that together hold at most `countMax`, which is less than all. */
+function inWholeNodes(stream: Stream, countMax: number): number {
+  let count = 0;
+  while (count < countMax) {
+    const size = stream.nodeSizeAt(count);
+    if (count + size > countMax) break;
+    count += size;
+  }
+  return count;
+}
+
+/** Removes the oldest entries, and returns their count. As in Redis, `~` removes only whole nodes. */
+export function trim(stream: Stream, trimming: Trimming, rules: RuleSet): number {
+  const countMax = trimmedMax(stream, trimming, rules);
+  const isMeasured = trimming.isApproximate && rules.measuresStreamNodes && countMax < stream.size;
+  const count = isMeasured ? inWholeNodes(stream, countMax) : countMax;
   stream.removeFirst(count);
   return count;
 }
