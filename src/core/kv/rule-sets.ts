@@ -48,6 +48,12 @@ export interface RuleSet {
    * @internal
    */
   readonly measuresStreamNodes: boolean;
+  /**
+   * Whether two changes of Redis 7.2 apply: XREADGROUP, XCLAIM and XAUTOCLAIM create their consumer even if it gets no
+   * entry, and XSETID refuses an ID below one that XDEL has deleted.
+   * @internal
+   */
+  readonly followsStreamsOf72: boolean;
 }
 
 /** The original command limits and costs. They apply when a log or snapshot names no later version. */
@@ -64,6 +70,7 @@ export const firstRuleSet: RuleSet = {
   hasOwnHelp: false,
   movesInPlace: false,
   measuresStreamNodes: false,
+  followsStreamsOf72: false,
 };
 
 const secondRuleSet: RuleSet = {
@@ -85,6 +92,7 @@ const fourthRuleSet: RuleSet = {
   hasOwnHelp: true,
   movesInPlace: true,
   measuresStreamNodes: true,
+  followsStreamsOf72: true,
 };
 
 export const allRuleSets: readonly RuleSet[] = [

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { allRuleSets } from '../../../src/core/kv/index.js';
 import { fc } from '../../helpers/fast-check.js';
+import { eventsOf } from './heard-events.js';
 import { restore, slicesOf } from './machine-state.js';
 import { MachineClient, run, show } from './transcript.js';
 
@@ -95,4 +96,28 @@ test('a restored stream is trimmed like one that was never saved', () => {
     }),
     { numRuns: 30 },
   );
+});
+
+for (const command of [
+  'xreadgroup group g c streams s >',
+  'xreadgroup group g c block 0 streams s >',
+  'xclaim s g c 0 1-1',
+  'xautoclaim s g c 0 0',
+])
+  test(`${command} creates its consumer although it gets no entry`, () => {
+    const commands = `xgroup create s g 0 mkstream, ${command}`;
+    assert.deepEqual(repliesAfter(commands, 'xgroup createconsumer s g c'), [
+      '(integer) 1',
+      '(integer) 0',
+    ]);
+    const client = clientAfter(4, 'xgroup create s g 0 mkstream');
+    const words = command.split(' ');
+    assert.deepEqual(eventsOf(client, [words, words]), ['t xgroup-createconsumer s']);
+  });
+
+test('XSETID refuses an ID below one that was deleted', () => {
+  assert.deepEqual(repliesAfter('xadd s 5 a 1, xdel s 5', 'xsetid s 4'), [
+    'OK',
+    '(error) ERR The ID specified in XSETID is smaller than current max_deleted_entry_id',
+  ]);
 });

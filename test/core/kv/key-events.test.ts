@@ -1,9 +1,43 @@
-/** Tests what notifications about keys cost. Their names are compared with Redis's in test/product/redis. */
+/** Tests the keyspace events of write commands, and what they cost. test/product/redis compares more with a real Redis. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { KeyEvents } from '../../../src/core/kv/index.js';
-import { MachineClient } from './transcript.js';
+import { allCommands, allRuleSets, KeyEvents } from '../../../src/core/kv/index.js';
+import { eventCases } from './event-cases.js';
+import { eventsOf } from './heard-events.js';
+import { MachineClient, passTime } from './transcript.js';
+
+test('each write sends the events of Redis, in its classes and its order', () => {
+  const client = new MachineClient(allRuleSets);
+  assert.deepEqual(
+    eventCases.map(({ words }) => ({ words, events: eventsOf(client, [words]) })),
+    eventCases,
+  );
+});
+
+test('every command of Redis that writes keys has a case', () => {
+  const tried = new Set(eventCases.map(({ words }) => words[0]));
+  const untried = [...allCommands()].filter(
+    ({ name, kind, since, group }) =>
+      kind === 'write' && since && group !== 'scripting' && !tried.has(name),
+  );
+  assert.deepEqual(
+    untried.map(({ name }) => name),
+    [],
+  );
+});
+
+test('a key that is overwritten before its expiry was carried out still sends `expired`', () => {
+  const client = new MachineClient(allRuleSets);
+  // An entry removes only 100 expired keys, the earliest first.
+  for (let at = 0; at < 300; at += 1) client.run(['set', `k${at}`, '', 'px', '1']);
+  client.run(['set', 'late', '', 'px', '2']);
+  passTime(client.machine, 5);
+  assert.deepEqual(
+    eventsOf(client, [['rpush', 'late', 'a']]).filter((event) => event.endsWith('late')),
+    ['x expired late', 'n new late', 'l rpush late'],
+  );
+});
 
 /** With a search for each key, this many would take minutes. */
 const keyCount = 100_000;

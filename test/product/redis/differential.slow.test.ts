@@ -7,52 +7,23 @@ import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { fc } from '../../helpers/fast-check.js';
 import { missing } from '../../helpers/tools.js';
-import { bitmapCalls } from './bitmap-calls.js';
+import { callGroups } from './call-groups.js';
 import type { Call } from './calls.js';
-import {
-  hashCalls,
-  lexicalCalls,
-  listCalls,
-  setCalls,
-  sortedSetCalls,
-} from './collection-calls.js';
-import { geoCalls, hyperLogLogCalls } from './estimate-calls.js';
-import { functionCalls } from './function-calls.js';
 import { MachinePeer, RedisPeer } from './peers.js';
 import { replyText } from './reply-text.js';
-import { streamCalls, streamGroupCalls } from './stream-calls.js';
-import { databaseCalls, dateCalls, keyCalls, stringCalls } from './string-calls.js';
 
 /** The calls of all tests together. */
 const callCount = Number(process.env.CALLS ?? 5000);
 const callsPerRun = 30;
 
-const groups = {
-  strings: stringCalls,
-  dates: dateCalls,
-  bitmaps: bitmapCalls,
-  hyperloglogs: hyperLogLogCalls,
-  places: geoCalls,
-  keys: keyCalls,
-  databases: databaseCalls,
-  functions: functionCalls,
-  hashes: hashCalls,
-  lists: listCalls,
-  sets: setCalls,
-  'sorted sets': sortedSetCalls,
-  'sorted sets by member': lexicalCalls,
-  streams: streamCalls,
-  'consumer groups': streamGroupCalls,
-};
-
 const skip = missing('redis-server');
 const redis = skip ? null : RedisPeer.start({ after });
 const machine = new MachinePeer();
 
-for (const [what, calls] of Object.entries(groups)) {
+for (const [what, calls] of Object.entries(callGroups)) {
   test(`Redis replies the same to calls on ${what}`, { skip }, async () => {
     const drawn = fc.array(fc.oneof(...calls), { minLength: 1, maxLength: callsPerRun });
-    const numRuns = Math.ceil((2 * callCount) / callsPerRun / Object.keys(groups).length);
+    const numRuns = Math.ceil((2 * callCount) / callsPerRun / Object.keys(callGroups).length);
     await fc.assert(fc.asyncProperty(drawn, fc.constantFrom(2, 3), compare), {
       numRuns,
       includeErrorInReport: true,

@@ -1,134 +1,125 @@
-/** Compares the notifications about keys with those of redis-server, command by command. */
+/**
+ * Compares keyspace events with those of redis-server 7.0 or 7.2: their names, keys, classes and order. `CALLS` sets
+ * the number of random calls, as in differential.slow.test.ts.
+ */
 
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
-import { type KeyEvent, KeyEvents } from '../../../src/core/kv/index.js';
+import { after, test } from 'node:test';
+import { allRuleSets } from '../../../src/core/kv/index.js';
+import { eventCases } from '../../core/kv/event-cases.js';
+import { eventsOf, eventText } from '../../core/kv/heard-events.js';
 import { MachineClient } from '../../core/kv/transcript.js';
+import { fc } from '../../helpers/fast-check.js';
 import { missing } from '../../helpers/tools.js';
+import { callGroups } from './call-groups.js';
+import type { Call } from './calls.js';
 import { RedisPeer } from './peers.js';
-import { type ReplyTree, replyText } from './reply-text.js';
+import type { ReplyTree } from './reply-text.js';
 
-const calls = `
-  set s 1
-  set s 1 ex 100
-  getex s persist
-  getset s 2
-  incr s
-  decrby s 2
-  incrbyfloat s 1.5
-  append s 0
-  setrange s 1 x
-  getex s persist
-  getex s ex 100
-  mset a 1 b 2
-  getdel a
-  del b nothing
-  expire s 50
-  persist s
-  set s 1 exat 4000000000
-  getex s pxat 4000000000500
-  expireat s 4000000001
-  getex s exat 1
-  set s 1
-  expireat s 1
-  set s 1
-  expire s -1
-  set s 1
-  rename s t
-  move t 3
-  copy nothing t
-  setbit bits 3 1
-  pfadd estimate a
-  lpush l a b
-  rpush l c
-  linsert l before a x
-  lset l 0 y
-  lrem l 1 y
-  ltrim l 0 1
-  lmove l m left right
-  rpoplpush l m
-  lpop m
-  rpop m
-  rpush LEFT a b c d
-  lmpop 1 LEFT right
-  blmpop 1 1 LEFT right count 2
-  lmpop 2 nothing LEFT left
-  sadd e 1 2 3
-  srem e 1
-  smove e f 2
-  spop e
-  sinterstore g f f
-  hset h a 1
-  hsetnx h b 1
-  hincrby h a 1
-  hincrbyfloat h a 1
-  hdel h a b
-  zadd z 1 a 2 b 3 c 4 d
-  zincrby z 1 a
-  zadd z ch incr 1 a
-  zadd z 1 incr
-  zrem z incr
-  zrem z a
-  zremrangebyrank z 0 0
-  zpopmin z
-  zpopmax z
-  zadd MIN 1 a 2 b 3 c
-  zmpop 1 MIN max
-  bzmpop 1 1 MIN max
-  zmpop 1 MIN min
-  sort f store sorted
-  geoadd places 1 1 a
-  xadd x 1-1 a 1
-  xdel x 1-1
-  xgroup create x group 0
-  xgroup createconsumer x group bob
-  xgroup createconsumer x group bob
-  xadd x 2-1 a 1
-  xreadgroup group group ann streams x >
-  xreadgroup group group ann streams x 0
-  xclaim x group mike 0 2-1 force
-  xgroup delconsumer x group lee
-  xautoclaim x group eve 0 2-1
-  xgroup delconsumer x group bob
-  flushdb
-`;
+/** Commands whose events are compared together. */
+type Step = readonly (readonly string[])[];
 
-/** Returns the text of a bulk string. */
-function textOf(reply: ReplyTree): string | undefined {
-  return 'line' in reply ? reply.line.split('\r\n')[1] : undefined;
+const callCount = Number(process.env.CALLS ?? 5000);
+const callsPerRun = 30;
+const kinds = [...'g$lshztxn'];
+
+const skip = missing('redis-server');
+const started = skip ? null : start();
+
+async function start() {
+  const redis = await RedisPeer.start({ after });
+  const listener = await redis.another({ after });
+  await listener.ask([['psubscribe', '__keyevent@*']]);
+  return { redis, listener, isOld: (await redis.version()).startsWith('7.0.') };
 }
 
-test('notifications about keys are those of Redis', {
-  skip: missing('redis-server'),
-}, async (t) => {
-  const redis = await RedisPeer.start(t);
-  await redis.ask([['flushall'], ['config', 'set', 'notify-keyspace-events', 'EA']]);
-  const listener = await redis.another(t);
-  await listener.ask([
-    ['hello', '3'],
-    ['psubscribe', '__keyevent@*'],
+/** Returns the text of a bulk string. */
+function textOf(reply: ReplyTree | undefined): string {
+  return (reply && 'line' in reply && reply.line.split('\r\n')[1]) || '';
+}
+
+/** Returns the events of each step in an empty Redis that has only these classes turned on. */
+async function heardFromRedis(steps: readonly Step[], letters: string) {
+  const { redis, listener } = (await started) ?? assert.fail();
+  const partsOf = (reply: ReplyTree) => ('items' in reply ? reply.items.slice(2).map(textOf) : []);
+  const hearing = listener.until([], (reply) => partsOf(reply)[0] === '__keyevent@end');
+  await redis.ask([
+    ...[['select', '0'], ['flushall'], ['function', 'flush']],
+    ['config', 'set', 'notify-keyspace-events', `E${letters}`],
+    ...steps.flatMap((step) => [...step, ['publish', '__keyevent@step', '']]),
+    ['publish', '__keyevent@end', ''],
   ]);
-  const events: KeyEvent[] = [];
-  const [ourEvents, theirEvents]: [string[], string[]] = [[], []];
-  const client = new MachineClient();
-  client.machine.keyspace.events = new KeyEvents((event) => events.push(event));
-  for (const line of calls.trim().split('\n')) {
-    const words = line.trim().split(' ');
-    events.length = 0;
-    client.run(words);
-    const ours = events
-      .filter(({ kind }) => kind !== 'n')
-      .map(({ database, name, key }) => `__keyevent@${database}__:${name} ${key}`);
-    const hearing = listener.until([], (reply) => replyText(reply).includes('@done'));
-    await redis.ask([words, ['publish', '__keyevent@done', '']]);
-    const theirs = await hearing;
-    const told = theirs.flatMap((reply) => {
-      if (!('items' in reply)) return [];
-      const [what, , channel, key] = reply.items.map(textOf);
-      return what === 'pmessage' && key ? [`${channel} ${key}`] : [];
-    });
-    ourEvents.push(`${line}: ${ours.join(', ')}`);
-    theirEvents.push(`${line}: ${told.join(', ')}`);
+  const heard: { database: number; name: string; key: string }[][] = [[]];
+  for (const [channel = '', key = ''] of (await hearing).map(partsOf)) {
+    const [, database, name] = /^__keyevent@(\d+)__:(.*)$/.exec(channel) ?? [];
+    if (name) heard.at(-1)?.push({ database: Number(database), name, key });
+    else heard.push([]);
   }
-  assert.deepEqual(ourEvents, theirEvents);
+  return heard.slice(0, steps.length);
+}
+
+/** A message does not name its class, so this repeats the steps with each class alone to find it. */
+async function eventsInRedis(steps: readonly Step[]): Promise<string[][]> {
+  const kindByName = new Map<string, string>();
+  for (const kind of kinds)
+    for (const { name } of (await heardFromRedis(steps, kind)).flat())
+      kindByName.set(name, (kindByName.get(name)?.replace(kind, '') ?? '') + kind);
+  return (await heardFromRedis(steps, kinds.join(''))).map((events) =>
+    events.map((event) => eventText({ ...event, kind: kindByName.get(event.name) ?? '?' })),
+  );
+}
+
+/** Redis removes a key that is stored with a past date only when it is next looked up. */
+function lookUp(words: readonly string[]): readonly string[] {
+  return ['exists', words[1] ?? ''];
+}
+
+test('the events that the quick test expects are those of Redis', { skip }, async () => {
+  const heard = await eventsInRedis(eventCases.map(({ words }) => [words, lookUp(words)]));
+  assert.deepEqual(
+    eventCases.map(({ words }, at) => ({ words, events: heard[at] })),
+    eventCases,
+  );
 });
+
+/** With `hasTtls`, each key gets a TTL before the call, and a `persist` event afterwards shows that it has kept it. */
+function stepOf({ words }: Call, hasTtls: boolean): Step {
+  const keys = hasTtls ? words.filter((word) => /^[a-z]+[1-3]$/.test(word)) : [];
+  return [
+    ...keys.map((key) => ['expire', key, '9000']),
+    words,
+    lookUp(words),
+    ...keys.map((key) => ['persist', key]),
+  ];
+}
+
+async function compare(calls: readonly Call[], hasTtls: boolean): Promise<void> {
+  const { isOld } = (await started) ?? assert.fail();
+  const latest = allRuleSets.at(-1) ?? assert.fail();
+  const rules = { ...latest, followsStreamsOf72: !isOld };
+  const client = new MachineClient(allRuleSets.with(-1, rules));
+  const steps = calls.map((call) => stepOf(call, hasTtls));
+  const shown = (events: readonly string[], at: number) =>
+    `${calls[at]?.words.join(' ')} -> ${events.join(', ')}`;
+  assert.deepEqual(
+    steps.map((step) => eventsOf(client, step)).map(shown),
+    (await eventsInRedis(steps)).map(shown),
+  );
+}
+
+for (const [what, calls] of Object.entries(callGroups)) {
+  test(`Redis sends the same events and keeps the same TTLs for calls on ${what}`, {
+    skip,
+  }, async () => {
+    const drawn = fc.array(fc.oneof(...calls), {
+      minLength: 1,
+      maxLength: callsPerRun,
+      size: 'max',
+    });
+    const numRuns = Math.ceil((2 * callCount) / callsPerRun / Object.keys(callGroups).length);
+    await fc.assert(fc.asyncProperty(drawn, fc.boolean(), compare), {
+      numRuns,
+      includeErrorInReport: true,
+    });
+  });
+}

@@ -171,7 +171,8 @@ export interface CommandSpec extends AccessFacts {
    */
   readonly cost: CommandCost;
   /**
-   * The keyspace event for each key that the command changes. The default is the command's name.
+   * The keyspace event for each key that the command changes. The default is the command's name. With null,
+   * `run` announces the events itself.
    * @internal
    */
   readonly event?: EventName | ((args: readonly ByteString[]) => EventName);

@@ -2,7 +2,20 @@
 
 import { type ByteString, integerReply } from '../../base/index.js';
 import type { CommandSpec } from '../command-spec/command.js';
+import type { Store } from '../store/store.js';
 import type { Collection } from '../values/collection.js';
+
+/** Announces that a command took elements from a key, and that the key is gone if none are left. */
+export function announceRemoval(
+  store: Store,
+  kind: 'l' | 's',
+  name: string,
+  key: ByteString,
+): void {
+  if (store.owner.events === null) return;
+  store.announce(kind, name, key);
+  if (!store.has(key)) store.announce('g', 'del', key);
+}
 
 /** Returns what the specs of HLEN, LLEN, SCARD, ZCARD and XLEN share. */
 export function counting(type: new () => Collection) {

@@ -1,6 +1,7 @@
 /**
  * Generates Redis keyspace notifications. The store records which keys a command changes, and the command's spec
- * supplies the event name. Nothing is recorded while notifications are off.
+ * supplies the event name. A command whose events do not follow from its changes announces them itself. Nothing is
+ * recorded while notifications are off.
  */
 
 import type { ByteString } from '../../base/index.js';
@@ -29,11 +30,8 @@ interface KeyFacts {
   readonly deadlineMs: number | null;
 }
 
-/**
- * The name of a command's keyspace event, or a [source, destination] pair for commands such as RENAME and LMOVE. Null
- * for consumer group commands that emit an event only when they create a consumer.
- */
-export type EventName = string | readonly [taken: string, given: string] | null;
+/** The name of a command's keyspace event. Null if the command calls `Store.announce` for all its events. */
+export type EventName = string | null;
 
 interface RanCommand {
   readonly name: string;
@@ -55,8 +53,13 @@ const kinds: ReadonlyMap<string, KeyEventKind> = new Map([
   ['stream', 't'],
 ]);
 
-/** Events that already mean that the key was removed, so no extra `del` event follows them. */
-const removals = new Set(['del', 'rename_from', 'move_from']);
+/** The events whose letter does not depend on the group of the command. */
+const kindsByName: ReadonlyMap<string, KeyEventKind> = new Map([
+  ['del', 'g'],
+  ['expire', 'g'],
+  ['persist', 'g'],
+  ['sortstore', 'l'],
+]);
 
 /** The memory limit for one script's buffered keyspace events. Events beyond it are dropped to protect subscribers. */
 const heldBytesMax = 256 * 1024 * 1024;
@@ -69,9 +72,6 @@ export class KeyEvents {
   #heldBytes = 0;
   /** The running command's changes, keyed by database and key, in the order in which they happened. */
   readonly #changes = new Map<string, Change>();
-
-  /** The streams in which the running command has created a consumer. */
-  readonly #withNewConsumer: Pick<KeyEvent, 'database' | 'key'>[] = [];
 
   constructor(deliver: (event: KeyEvent) => void) {
     this.#deliver = deliver;
@@ -92,13 +92,15 @@ export class KeyEvents {
 
   /** Records a key's state for notifications. Call it before the key changes; repeats within a command are ignored. */
   noteChange(change: Change): void {
-    const id = `${change.database} ${change.key}`;
+    const { database, key, before } = change;
+    if (!before.exists) this.emit({ database, key, kind: 'n', name: 'new' });
+    const id = `${database} ${key}`;
     if (!this.#changes.has(id)) this.#changes.set(id, change);
   }
 
-  /** Queues an `xgroup-createconsumer` event. Must be called when a command creates a stream consumer. */
+  /** Emits an `xgroup-createconsumer` event. Must be called when a command creates a stream consumer. */
   consumerMade(database: number, key: ByteString): void {
-    this.#withNewConsumer.push({ database, key });
+    this.emit({ database, key, kind: 't', name: 'xgroup-createconsumer' });
   }
 
   /** Emits the keyspace events for the keys that a command changed. Must be called after every command. */
@@ -106,26 +108,22 @@ export class KeyEvents {
     if (this.#changes.size === 0) return;
     const changes = [...this.#changes.values()];
     this.#changes.clear();
-    const { event = spec.name } = spec;
-    const name = typeof event === 'function' ? event(args) : event;
-    if (name === null) {
-      for (const stream of this.#withNewConsumer.splice(0))
-        this.#emit({ ...stream, kind: 't', name: 'xgroup-createconsumer' });
-      return;
-    }
-    // A command with its own event, such as XGROUP CREATECONSUMER, needs no separate event for a new consumer.
-    this.#withNewConsumer.length = 0;
-    if (typeof name === 'string') for (const change of changes) this.#notify(change, spec, name);
-    else this.#notifyPair(changes, spec, args, name);
+    const { event = spec.name, group } = spec;
+    const usual = typeof event === 'function' ? event(args) : event;
+    if (usual === null) return;
+    for (const { database, key, before, after } of changes)
+      for (const name of eventsOf(before, after(), usual))
+        this.emit({ database, key, kind: kindsByName.get(name) ?? kinds.get(group) ?? 'g', name });
   }
 
   /** Emits the `expired` keyspace event. Must be called after an expired key is removed. */
   expired(database: number, key: ByteString): void {
     this.#changes.clear();
-    this.#emit({ database, key, kind: 'x', name: 'expired' });
+    this.emit({ database, key, kind: 'x', name: 'expired' });
   }
 
-  #emit(event: KeyEvent): void {
+  /** @internal Delivers an event, or buffers it while its write may still be rolled back. */
+  emit(event: KeyEvent): void {
     if (this.#held === null) {
       this.#deliver(event);
       return;
@@ -133,46 +131,16 @@ export class KeyEvents {
     this.#heldBytes += eventBytes + event.key.length;
     if (this.#heldBytes <= heldBytesMax) this.#held.push(event);
   }
-
-  #notifyPair(
-    changes: readonly Change[],
-    spec: RanCommand,
-    [first]: readonly ByteString[],
-    [taken, given]: readonly [string, string],
-  ): void {
-    const isSource = ({ key, after }: Change) =>
-      key === first && !(taken === 'move_from' && after().exists);
-    const ordered = [...changes].sort((a, b) => Number(isSource(b)) - Number(isSource(a)));
-    // As in Redis, a list move emits the push event before the pop event.
-    if (spec.group === 'list') ordered.reverse();
-    for (const change of ordered) this.#notify(change, spec, isSource(change) ? taken : given);
-  }
-
-  #notify({ database, key, before, after }: Change, spec: RanCommand, name: string): void {
-    const now = after();
-    if (!before.exists && !now.exists) return;
-    if (!before.exists) this.#emit({ database, key, kind: 'n', name: 'new' });
-    for (const event of eventsOf(before, now, spec, name))
-      this.#emit({
-        database,
-        key,
-        kind: event === name ? (kinds.get(spec.group) ?? 'g') : 'g',
-        name: event,
-      });
-  }
 }
 
-function eventsOf(
-  before: KeyFacts,
-  now: KeyFacts,
-  { group }: RanCommand,
-  name: string,
-): readonly string[] {
-  if (!now.exists && name === 'expire') return ['del'];
-  if (!now.exists) return removals.has(name) ? [name] : [name, 'del'];
-  const hasNewDeadline = now.deadlineMs !== null && now.deadlineMs !== before.deadlineMs;
+function eventsOf(before: KeyFacts, now: KeyFacts, name: string): readonly string[] {
+  if (!now.exists) return actsOnWholeKey(name) ? ['del'] : [name, 'del'];
   if (name === 'expire' && now.deadlineMs === null)
     return before.deadlineMs === null ? [] : ['persist'];
-  if (name === 'expire') return ['expire'];
-  return hasNewDeadline && group === 'string' ? [name, 'expire'] : [name];
+  return [name];
+}
+
+/** Returns whether an event concerns a key as a whole, and not its elements. If the key is gone, `del` replaces it. */
+function actsOnWholeKey(name: string): boolean {
+  return name === 'del' || name === 'expire' || name === 'set' || name.endsWith('store');
 }

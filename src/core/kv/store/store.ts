@@ -12,7 +12,7 @@ import { textOf } from '../values/chunked-string.js';
 import type { Collection } from '../values/collection.js';
 import type { Ownership } from '../values/ownership.js';
 import { AwaitedKeys } from './awaited-keys.js';
-import type { KeyEvents } from './key-events.js';
+import type { KeyEventKind, KeyEvents } from './key-events.js';
 import { digestOfRecords, recordOverheadBytes } from './packed-records.js';
 import type { Draws } from './random.js';
 import type { ScriptCache } from './script-cache.js';
@@ -225,7 +225,7 @@ export class Store {
     const before = this.content.maps.replace(key, stored);
     saved?.replaced(key, before);
     this.#addToDigest(key, digestOfStored(stored) - digestOfStored(before));
-    this.#noteChange(key, before);
+    this.#noteReplacement(key, before);
     if (before === undefined) {
       this.content.keyCount += 1;
       this.content.usedBytes += key.length + keyOverheadBytes;
@@ -255,6 +255,11 @@ export class Store {
     const exists = this.has(key);
     if (exists) this.#remove(key);
     return exists;
+  }
+
+  /** @internal Emits a keyspace event at once. It is for commands whose spec has `event: null`. */
+  announce(kind: KeyEventKind, name: string, key: ByteString): void {
+    this.owner.events?.emit({ database: this.number, key, kind, name });
   }
 
   clear(): void {
@@ -352,6 +357,14 @@ export class Store {
   #isUnexpired(stored: StoredValue): boolean {
     if (typeof stored === 'string' || stored.deadline === null) return true;
     return stored.deadline.atMs > this.logTimeMs;
+  }
+
+  /** A key that expired but was not removed yet gets its `expired` event now, and then counts as new. */
+  #noteReplacement(key: ByteString, before: StoredValue | undefined): void {
+    if (this.owner.events === null) return;
+    const hasExpired = before !== undefined && !this.#isUnexpired(before);
+    if (hasExpired) this.announce('x', 'expired', key);
+    this.#noteChange(key, hasExpired ? undefined : before);
   }
 
   #noteChange(key: ByteString, stored: StoredValue | undefined): void {

@@ -12,7 +12,7 @@ import {
   refuseSyntax,
 } from '../../replies/refusal.js';
 import type { Store } from '../../store/store.js';
-import { readBitmapBytes, writeBytes } from './bytes.js';
+import { isPastEnd, readBitmapBytes, writeBytes } from './bytes.js';
 
 const { read, write } = basesOf('bitmap');
 
@@ -46,7 +46,9 @@ function runSetBit(store: Store, args: Args): Reply {
   const byte = readBitmapBytes(store, key, position >> 3, 1).charCodeAt(0);
   const mask = 0x80 >> (position & 7);
   const changed = value === 1 ? byte | mask : byte & ~mask;
+  const isChange = changed !== byte || isPastEnd(store, key, position >> 3);
   writeBytes(store, key, position >> 3, String.fromCharCode(changed));
+  if (isChange) store.announce('$', 'setbit', key);
   return integerReply(byte & mask ? 1 : 0);
 }
 
@@ -183,6 +185,7 @@ export const bitCommands: readonly CommandSpec[] = [
     summary:
       'Writes one bit of a string, growing it with zeros if necessary, and returns the old bit.',
     access: 'RW access update',
+    event: null,
     cost: { elements: null, sizes: [bitsWritten], multiplies: true, inScripts: ['chunked'] },
     check: checkBy(readBit),
     run: runSetBit,

@@ -13,7 +13,7 @@ import { bitsWritten } from '../../costs/size-estimates.js';
 import { refuseCommand, refuseSyntax } from '../../replies/refusal.js';
 import type { Store } from '../../store/store.js';
 import { offsetOf } from './bit-commands.js';
-import { readBitmapBytes, writeBytes } from './bytes.js';
+import { isPastEnd, readBitmapBytes, writeBytes } from './bytes.js';
 
 type Overflow = 'wrap' | 'sat' | 'fail';
 
@@ -110,15 +110,26 @@ function fit(value: bigint, { isSigned, width }: Field, overflow: Overflow): big
   return isSigned ? BigInt.asIntN(width, value) : BigInt.asUintN(width, value);
 }
 
-function runStep(store: Store, key: ByteString, { kind, field, operand, overflow }: Step): Reply {
+/** What one step replies, and the field's value before and after it. `after` is null if the step wrote nothing. */
+interface StepResult {
+  readonly reply: Reply;
+  readonly before: bigint;
+  readonly after: bigint | null;
+}
+
+function runStep(
+  store: Store,
+  key: ByteString,
+  { kind, field, operand, overflow }: Step,
+): StepResult {
   const before = readField(store, key, field);
-  if (kind === 'get') return integerReply(before);
+  if (kind === 'get') return { reply: integerReply(before), before, after: null };
   // As in Redis, a negative value for an unsigned field is reinterpreted as an unsigned 64-bit integer.
   const given = field.isSigned ? operand : BigInt.asUintN(64, operand);
   const after = fit(kind === 'set' ? given : before + operand, field, overflow);
-  if (after === null) return nullReply;
+  if (after === null) return { reply: nullReply, before, after };
   writeField(store, key, field, after);
-  return integerReply(kind === 'set' ? before : after);
+  return { reply: integerReply(kind === 'set' ? before : after), before, after };
 }
 
 function runBitfield(store: Store, args: Args, isReadOnly: boolean): Reply {
@@ -128,12 +139,17 @@ function runBitfield(store: Store, args: Args, isReadOnly: boolean): Reply {
   const ends = steps
     .filter(({ kind }) => kind !== 'get')
     .map(({ field: { offset, width } }) => offset + width);
+  let hasGrown = false;
   // As in Redis, the string grows even when no field changes.
   if (ends.length > 0) {
     const last = (ends.reduce((max, end) => Math.max(max, end)) - 1) >> 3;
+    hasGrown = isPastEnd(store, key, last);
     writeBytes(store, key, last, readBitmapBytes(store, key, last, 1));
   }
-  return arrayReply(steps.map((step) => runStep(store, key, step)));
+  const results = steps.map((step) => runStep(store, key, step));
+  if (results.some(({ before, after }) => after !== null && (hasGrown || after !== before)))
+    store.announce('$', 'setbit', key);
+  return arrayReply(results.map(({ reply }) => reply));
 }
 
 const { read, write } = basesOf('bitmap');
@@ -148,7 +164,7 @@ export const bitfieldCommands: readonly CommandSpec[] = [
       'Reads, writes and increments integers of up to 64 bits that are packed into a string.',
     access: ([, ...words]) =>
       words.some((word) => /^(set|incrby)$/i.test(word)) ? 'RW access update' : 'RO access',
-    event: 'setbit',
+    event: null,
     cost: {
       elements: null,
       sizes: [bitsWritten],

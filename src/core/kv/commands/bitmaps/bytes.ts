@@ -2,7 +2,7 @@
 
 import type { ByteString } from '../../../base/index.js';
 import type { Store } from '../../store/store.js';
-import { ChunkedString, wholeBytesMax } from '../../values/chunked-string.js';
+import { ChunkedString, textLengthOf, wholeBytesMax } from '../../values/chunked-string.js';
 
 /** Returns `count` bytes of a key's string, starting at `position`. Bytes past the end read as zero. */
 export function readBitmapBytes(
@@ -17,6 +17,11 @@ export function readBitmapBytes(
       ? value.read(position, count)
       : (store.get(key) ?? '').slice(position, position + count);
   return bytes.padEnd(count, '\0');
+}
+
+/** Returns whether a write at `position` would make a key's string longer, or create it. */
+export function isPastEnd(store: Store, key: ByteString, position: number): boolean {
+  return position >= textLengthOf(store.value(key));
 }
 
 /** Writes bytes into a key's string, padding the string with zeros if it is too short. */

@@ -291,7 +291,7 @@ function storingFacts({ stores, center }: Form): Partial<CommandSpec> {
     findKeys: keyAndDestinations(center === 'place' ? 5 : 4, 'store', 'storedist'),
     hasMovableKeys: true,
     access: ['RO access', 'OW update'],
-    event: 'geosearchstore',
+    event: 'georadiusstore',
   };
 }
 

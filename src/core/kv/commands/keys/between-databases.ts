@@ -7,6 +7,7 @@ import { basesOf, type CommandSpec, twoKeys } from '../../command-spec/command.j
 import { copiedKey, forkedKey } from '../../costs/size-estimates.js';
 import { refuseCommand } from '../../replies/refusal.js';
 import type { Store } from '../../store/store.js';
+import { replaceKey } from './key-commands.js';
 
 const { write, removal } = basesOf('generic');
 
@@ -21,6 +22,8 @@ function runMove(store: Store, [key = '', number]: Args): Reply {
   if (value === undefined || target.has(key)) return integerReply(0);
   target.set(key, value, store.deadlineMs(key));
   store.delete(key);
+  store.announce('g', 'move_from', key);
+  target.announce('g', 'move_to', key);
   return integerReply(1);
 }
 
@@ -42,7 +45,7 @@ function runCopy(store: Store, args: Args): Reply {
   if (target === store && from === to) return refuseSame();
   const value = store.value(from);
   if (value === undefined || (target.has(to) && !replaces)) return integerReply(0);
-  target.set(to, value, store.deadlineMs(from));
+  replaceKey(target, to, value, store.deadlineMs(from));
   return integerReply(1);
 }
 
@@ -63,7 +66,7 @@ export const databaseExchangeCommands: readonly CommandSpec[] = [
     summary: 'Transfers a key and its TTL to another database, unless the name is taken there.',
     categories: ['fast'],
     access: 'RW access update',
-    event: ['move_from', 'move_to'],
+    event: null,
     cost: { elements: null, sizes: [forkedKey] },
     check: checkBy(([, number]) => databaseOf(number)),
     run: runMove,
@@ -76,7 +79,7 @@ export const databaseExchangeCommands: readonly CommandSpec[] = [
     keys: twoKeys,
     summary: 'Duplicates a key and its TTL under another name or in another database.',
     access: ['RO access', 'OW update'],
-    event: ['copy_to', 'copy_to'],
+    event: 'copy_to',
     cost: { elements: null, sizes: [forkedKey, copiedKey], multiplies: true },
     check: checkBy(readCopy),
     run: runCopy,

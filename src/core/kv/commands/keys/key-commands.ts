@@ -14,6 +14,7 @@ import type { Args } from '../../arguments/arguments.js';
 import { allKeys, basesOf, type CommandSpec, twoKeys } from '../../command-spec/command.js';
 import { forkedKey } from '../../costs/size-estimates.js';
 import type { Store } from '../../store/store.js';
+import type { Value } from '../../store/store-snapshot.js';
 
 const { read, removal } = basesOf('generic');
 
@@ -26,10 +27,23 @@ export function typeOf(store: Store, key: ByteString): string {
   return typeof value === 'string' ? 'string' : value.type;
 }
 
+/** Stores the destination of RENAME or COPY. Redis deletes an existing one first, and so always announces it as new. */
+export function replaceKey(
+  store: Store,
+  key: ByteString,
+  value: Value,
+  deadlineMs: number | null,
+): void {
+  if (store.owner.events !== null && store.has(key)) store.announce('n', 'new', key);
+  store.set(key, value, deadlineMs);
+}
+
 function move(store: Store, from: ByteString, to: ByteString): void {
   const [value = '', deadlineMs] = [store.value(from), store.deadlineMs(from)];
   store.delete(from);
-  store.set(to, value, deadlineMs);
+  replaceKey(store, to, value, deadlineMs);
+  store.announce('g', 'rename_from', from);
+  store.announce('g', 'rename_to', to);
 }
 
 function runRename(store: Store, [from = '', to = '']: Args): Reply {
@@ -124,7 +138,7 @@ export const keyCommands: readonly CommandSpec[] = [
     keys: twoKeys,
     summary: 'Gives a key a new name, replacing any key of that name. The TTL is kept.',
     access: ['RW access delete', 'OW update'],
-    event: ['rename_from', 'rename_to'],
+    event: null,
     cost: { elements: null, sizes: [forkedKey], inScripts: ['quick', 'tree'] },
     run: runRename,
   },
@@ -137,7 +151,7 @@ export const keyCommands: readonly CommandSpec[] = [
     summary: 'Gives a key a new name, unless that name is taken.',
     categories: ['fast'],
     access: ['RW access delete', 'OW insert'],
-    event: ['rename_from', 'rename_to'],
+    event: null,
     cost: { elements: null, sizes: [forkedKey], inScripts: ['quick', 'tree'] },
     run: runRenameNx,
   },

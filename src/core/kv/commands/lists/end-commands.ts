@@ -15,6 +15,7 @@ import { countAfterKey } from '../../costs/element-estimates.js';
 import { refuseCommand, refuseSyntax } from '../../replies/refusal.js';
 import type { Store } from '../../store/store.js';
 import { type End, List } from '../../values/list.js';
+import { announceRemoval } from '../collections.js';
 import { blockingMultiPop, blockingPop, multiPop, type Popping } from '../popping.js';
 import { timeoutOf, waitReply, withLastTimeout } from '../waiting.js';
 
@@ -86,18 +87,24 @@ function endOf(word = ''): End {
 function move(store: Store, from: ByteString, to: ByteString, ends: readonly [End, End]): Reply {
   if (!store.read(from, List)) return nullReply;
   store.read(to, List);
-  const pop = (list: List) => list.pop(ends[0], 1)[0] ?? '';
-  if (from === to && store.owner.rules.movesInPlace) {
-    // Between two updates a list of one element would be empty, and so be deleted with its TTL.
-    return store.update(from, List, (list) => {
-      const element = pop(list);
-      list.push(ends[1], element);
-      return bulkReply(element);
-    });
-  }
-  const element = store.update(from, List, pop);
-  store.update(to, List, (list) => list.push(ends[1], element));
+  const element = moveElement(store, from, to, ends);
+  // As in Redis, the push is announced before the pop.
+  store.announce('l', `${letterOf(ends[1])}push`, to);
+  announceRemoval(store, 'l', `${letterOf(ends[0])}pop`, from);
   return bulkReply(element);
+}
+
+function moveElement(store: Store, from: ByteString, to: ByteString, ends: readonly [End, End]) {
+  const pop = (list: List) => list.pop(ends[0], 1)[0] ?? '';
+  const push = (list: List, element: ByteString) => {
+    list.push(ends[1], element);
+    return element;
+  };
+  // Between two updates a list of one element would be empty, and so be deleted with its TTL.
+  if (from === to && store.owner.rules.movesInPlace)
+    return store.update(from, List, (list) => push(list, pop(list)));
+  const element = store.update(from, List, pop);
+  return store.update(to, List, (list) => push(list, element));
 }
 
 function moveOrWait(store: Store, args: Args, ends: readonly [End, End]): Reply {
@@ -107,7 +114,12 @@ function moveOrWait(store: Store, args: Args, ends: readonly [End, End]): Reply 
   return waitReply(store, 'list', { keys: [from], timeoutMs, args }, nullReply);
 }
 
-const moving = { ...write, keys: twoKeys, access: ['RW access delete', 'RW insert'] } as const;
+const moving = {
+  ...write,
+  keys: twoKeys,
+  access: ['RW access delete', 'RW insert'],
+  event: null,
+} as const;
 
 const lists: Popping<End> = {
   type: 'list',
@@ -127,7 +139,6 @@ export const listEndCommands: readonly CommandSpec[] = [
     since: '6.2.0',
     summary:
       'Takes an element off one end of a list, and adds it at one end of the same or another list.',
-    event: moveEvents,
     cost: { elements: null, inScripts: ['quick'] },
     check: checkBy(([, , from, to]) => [endOf(from), endOf(to)]),
     run: (store, [from = '', to = '', fromEnd, toEnd]) =>
@@ -139,7 +150,6 @@ export const listEndCommands: readonly CommandSpec[] = [
     arity: 3,
     since: '1.2.0',
     summary: 'Does the same as LMOVE with RIGHT LEFT.',
-    event: ['rpop', 'lpush'],
     cost: { elements: null, inScripts: ['quick'] },
     run: (store, [from = '', to = '']) => move(store, from, to, ['right', 'left']),
   },
@@ -169,7 +179,6 @@ export const listEndCommands: readonly CommandSpec[] = [
     arity: 6,
     since: '6.2.0',
     summary: 'Like LMOVE, but waits up to a timeout while the source is empty.',
-    event: moveEvents,
     check: checkBy(([, , from, to, timeout]) => [endOf(from), endOf(to), timeoutOf(timeout)]),
     run: (store, args) => moveOrWait(store, args, [endOf(args[2]), endOf(args[3])]),
   },
@@ -180,16 +189,11 @@ export const listEndCommands: readonly CommandSpec[] = [
     arity: 4,
     since: '2.2.0',
     summary: 'Does the same as BLMOVE with RIGHT LEFT.',
-    event: ['rpop', 'lpush'],
     run: (store, args) => moveOrWait(store, args, ['right', 'left']),
   },
 ];
 
 /** Returns the prefix for a list end in command and event names: `l` for left, `r` for right. */
-function letterOf(end = ''): string {
-  return end.toLowerCase() === 'left' ? 'l' : 'r';
-}
-
-function moveEvents([, , from, to]: Args): readonly [string, string] {
-  return [`${letterOf(from)}pop`, `${letterOf(to)}push`];
+function letterOf(end: End): string {
+  return end === 'left' ? 'l' : 'r';
 }

@@ -23,7 +23,7 @@ import { refuseCommand, refuseSyntax } from '../../replies/refusal.js';
 import { bulkOrNull } from '../../replies/reply-forms.js';
 import type { Store } from '../../store/store.js';
 import { List } from '../../values/list.js';
-import { counting } from '../collections.js';
+import { announceRemoval, counting } from '../collections.js';
 
 const { read, write, removal } = basesOf('list');
 
@@ -37,12 +37,15 @@ function runLrange(store: Store, [key = '', first, last]: Args): Reply {
 
 function runLtrim(store: Store, [key = '', first, last]: Args): Reply {
   const range = ranksOf(first, last);
+  if (!store.has(key)) return okReply;
   store.update(key, List, (list) => {
     const { from, to } = range(list);
     const isEmpty = from >= to;
     list.remove(isEmpty ? 0 : to, list.size);
     list.remove(0, isEmpty ? 0 : from);
   });
+  // Redis announces LTRIM even when it removes nothing.
+  announceRemoval(store, 'l', 'ltrim', key);
   return okReply;
 }
 
@@ -206,6 +209,7 @@ export const listCommands: readonly CommandSpec[] = [
     since: '1.0.0',
     summary: 'Cuts a list down to the elements between two positions.',
     access: 'RW delete',
+    event: null,
     cost: { elements: outsideRankRange, inScripts: ['quick'] },
     check: checkBy(([, first, last]) => [numberOf(first), numberOf(last)]),
     run: runLtrim,

@@ -17,7 +17,7 @@ import { drawCountOf, drawPositions } from '../../store/random.js';
 import type { Store } from '../../store/store.js';
 import { MemberSet } from '../../values/member-set.js';
 import { joinParts } from '../../values/sequence.js';
-import { counting, deleting } from '../collections.js';
+import { announceRemoval, counting, deleting } from '../collections.js';
 import { elementScanCost, scanOptionsOf, scanReply } from '../scanning.js';
 
 const { read, write, removal } = basesOf('set');
@@ -39,7 +39,8 @@ function runSmove(store: Store, [from = '', to = '', member = '']: Args): Reply 
   if (!source.has(member)) return integerReply(0);
   if (from === to) return integerReply(1);
   store.update(from, MemberSet, (set) => set.delete(member));
-  store.update(to, MemberSet, (set) => set.add(member));
+  announceRemoval(store, 's', 'srem', from);
+  if (store.update(to, MemberSet, (set) => set.add(member))) store.announce('s', 'sadd', to);
   return integerReply(1);
 }
 
@@ -99,7 +100,7 @@ export const setCommands: readonly CommandSpec[] = [
     summary: 'Takes a member out of one set and puts it into another, atomically.',
     categories: ['fast'],
     access: ['RW access delete', 'RW insert'],
-    event: ['srem', 'sadd'],
+    event: null,
     cost: { elements: null, sizes: [comparedArguments], inScripts: ['quick'] },
     run: runSmove,
   },

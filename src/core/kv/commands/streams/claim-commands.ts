@@ -19,7 +19,7 @@ import { parseId, readId, readRangeStart } from '../../values/stream-id.js';
 import { attemptsPerEntry, autoClaimedDefault, autoClaimedEntries } from './entry-estimates.js';
 import { entryReply, idReply } from './entry-reply.js';
 import { autoClaimedFields, claimedFields } from './field-estimates.js';
-import { changeGroup, checkNewName } from './group-commands.js';
+import { changeGroup, checkNewName, meetConsumer } from './group-commands.js';
 
 const autoClaimedMax = 100_000;
 /** The largest COUNT that XAUTOCLAIM accepts. Redis has this limit to avoid an integer overflow. */
@@ -97,6 +97,7 @@ function runXclaim(store: Store, args: Args, nowMs: number): Reply {
   checkGroup(store, key, name, consumer);
   const aheadMs = store.owner.dateAheadMs ?? 0;
   const { ids, claim: given, isForced, lastId } = readClaim(args, nowMs, aheadMs);
+  meetConsumer(store, key, name, consumer, nowMs);
   return changeGroup(store, key, name, (group, stream) => {
     if (lastId > group.lastId) group.lastId = lastId;
     const claimed: Reply[] = [];
@@ -130,6 +131,7 @@ function runXautoClaim(store: Store, args: Args, nowMs: number): Reply {
   const { from, countMax, claim: given } = readAutoClaim(args, nowMs);
   const [key = '', name = '', consumer = ''] = args;
   checkGroup(store, key, name, consumer);
+  meetConsumer(store, key, name, consumer, nowMs);
   return changeGroup(store, key, name, (group, stream) => {
     const [claimed, deleted]: [Reply[], Reply[]] = [[], []];
     const attemptsMax = countMax * attemptsPerEntry;

@@ -141,6 +141,18 @@ export function changeGroup<T>(
   );
 }
 
+/** Creates the consumer that a read or a claim names, even if it gets no entry. The group must exist. */
+export function meetConsumer(
+  store: Store,
+  key: ByteString,
+  name: ByteString,
+  consumer: ByteString,
+  nowMs: number,
+): void {
+  if (store.owner.rules.followsStreamsOf72 && !groupOf(store, key, name).consumer(consumer))
+    changeGroup(store, key, name, (group) => group.see(consumer, nowMs));
+}
+
 function readGroupOptions(words: Args, mayCreate: boolean) {
   const given = readOptions(words, {
     mkstream: mayCreate,
@@ -258,7 +270,9 @@ export const streamGroupCommands: readonly CommandSpec[] = [
       'Creates, repositions and deletes consumer groups, and adds or removes their consumers.',
     findKeys: keyAfterSubcommand,
     access: ([word = '']) => subcommands[word.toLowerCase()]?.access ?? 'RW update',
-    event: ([word]) => `xgroup-${word?.toLowerCase()}`,
+    // `changeGroup` announces a new consumer, whichever command creates it.
+    event: ([word = '']) =>
+      /^createconsumer$/i.test(word) ? null : `xgroup-${word.toLowerCase()}`,
     cost: { elements: releasedEntries, namesakes: membersOfKey(1), inScripts: ['estimated'] },
     ...withSubcommands('xgroup', subcommands, runXgroup),
   },

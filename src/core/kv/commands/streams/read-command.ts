@@ -22,7 +22,7 @@ import { waitReply } from '../waiting.js';
 import { readableEntries } from './entry-estimates.js';
 import { entryReply, idReply } from './entry-reply.js';
 import { fieldsRead } from './field-estimates.js';
-import { changeGroup, checkNewName } from './group-commands.js';
+import { changeGroup, checkNewName, meetConsumer } from './group-commands.js';
 import type { Reading } from './reading.js';
 import { readReading } from './reading.js';
 
@@ -71,6 +71,7 @@ function runXreadGroup(store: Store, args: Args, nowMs: number): Reply {
     checkNewName(store, consumer);
   const found: [ByteString, Reply][] = [];
   for (const { key, from } of reading.sources) {
+    meetConsumer(store, key, name, consumer, nowMs);
     const stream = store.read(key, Stream);
     const lastId = stream?.group(name)?.lastId ?? 0n;
     if (from === '>' && !(stream?.last && stream.last.id > lastId)) continue;

@@ -84,10 +84,12 @@ function runXadd(store: Store, args: Args, nowMs: number): Reply {
   // replaying them generates the same stream IDs as before.
   const dateMs = nowMs + (store.owner.dateAheadMs ?? 0);
   const id = nextId(stream?.lastId ?? 0n, given, dateMs);
-  store.update(key, Stream, (changed) => {
+  const trimmedCount = store.update(key, Stream, (changed) => {
     changed.append({ id, fields });
-    if (trimming) trim(changed, trimming, store.owner.rules);
+    return trimming ? trim(changed, trimming, store.owner.rules) : 0;
   });
+  store.announce('t', 'xadd', key);
+  if (trimmedCount > 0) store.announce('t', 'xtrim', key);
   return idReply(id);
 }
 
@@ -159,6 +161,8 @@ function runXsetId(store: Store, args: Args): Reply {
   const { lastId, addedCount, deletedIdMax } = readSetId(args);
   const [key = ''] = args;
   const stream = store.read(key, Stream) ?? refuseCommand('ERR no such key');
+  if (lastId < stream.deletedIdMax && store.owner.rules.followsStreamsOf72)
+    refuseCommand('ERR The ID specified in XSETID is smaller than current max_deleted_entry_id');
   if (stream.last && lastId < stream.last.id)
     refuseCommand('ERR The ID specified in XSETID is smaller than the target stream top item');
   if (stream.last && addedCount !== null && BigInt(stream.size) > addedCount)
@@ -180,6 +184,7 @@ export const streamCommands: readonly CommandSpec[] = [
     summary:
       'Adds an entry at the end of a stream, and returns its ID. It can also trim the stream.',
     categories: ['fast'],
+    event: null,
     cost: { elements: trimmedEntries, inScripts: ['quick'] },
     check: checkBy(readAddition),
     // The ID `*` needs the wall clock. A field or value of `*` also matches, which is harmless.

@@ -43,11 +43,28 @@ function deadlineIn({ expiry, expiryDigits }: SetOptions, store: Store, key: Byt
   return expiry && deadlineAfter(expiry, expiryDigits, 'set', store);
 }
 
+/** Stores a string with a deadline, and announces it. `isKept` says that the key had this deadline already. */
+export function setString(
+  store: Store,
+  key: ByteString,
+  value: ByteString,
+  deadlineMs: number | null,
+  isKept = false,
+): void {
+  const hasPassed = deadlineMs !== null && deadlineMs <= store.logTimeMs;
+  // Redis stores a key whose deadline has passed, and expires it soon after. Only its events are needed here.
+  if (!hasPassed) store.set(key, value, deadlineMs);
+  else if (!store.delete(key)) store.announce('n', 'new', key);
+  store.announce('$', 'set', key);
+  if (deadlineMs !== null && !isKept) store.announce('g', 'expire', key);
+  if (hasPassed) store.announce('x', 'expired', key);
+}
+
 function runSet(store: Store, args: Args): Reply {
   const key = args[0] ?? '';
   const value = args[1] ?? '';
   if (args.length === 2) {
-    store.set(key, value);
+    setString(store, key, value, null);
     return okReply;
   }
   const options = readSet(args);
@@ -55,9 +72,7 @@ function runSet(store: Store, args: Args): Reply {
   const before = options.returnsOld ? store.get(key) : undefined;
   const conditionHolds =
     options.condition === null || (options.condition === 'xx') === store.has(key);
-  const hasPassed = deadlineMs !== null && deadlineMs <= store.logTimeMs;
-  if (conditionHolds && hasPassed) store.delete(key);
-  else if (conditionHolds) store.set(key, value, deadlineMs);
+  if (conditionHolds) setString(store, key, value, deadlineMs, options.expiry === 'keepttl');
   if (options.returnsOld) return bulkOrNull(before);
   return conditionHolds ? okReply : nullReply;
 }
@@ -72,6 +87,7 @@ export const setCommand: CommandSpec = {
   access: ([, , ...options]) =>
     // Only with GET does SET return what the key held.
     options.some((word) => word.toLowerCase() === 'get') ? 'RW access update' : 'OW update',
+  event: null,
   cost: { elements: null, inScripts: ['quick'] },
   check: checkBy(check),
   needsDate: (args) => haveDate(args, 2),

@@ -22,7 +22,7 @@ import {
   isExpiryOption,
   timeAfter,
 } from '../keys/lifetime.js';
-import { setCommand } from './set-command.js';
+import { setCommand, setString } from './set-command.js';
 
 const { read, write, removal } = basesOf('string');
 
@@ -63,7 +63,7 @@ function runGetEx(store: Store, args: Args): Reply {
 
 function runMset(store: Store, args: Args): Reply {
   for (let at = 0; at + 1 < args.length; at += 2) {
-    store.set(args[at] as ByteString, args[at + 1] as ByteString);
+    setString(store, args[at] as ByteString, args[at + 1] as ByteString, null);
   }
   return okReply;
 }
@@ -77,11 +77,11 @@ function setExCommand(name: string, option: 'ex' | 'px', since: string, unit: st
     since,
     summary: `Stores a string under a key, with a TTL in ${unit}.`,
     access: 'OW update',
-    event: 'set',
+    event: null,
     cost: { elements: null },
     check: checkBy(lifetimeIn),
     run: (store, args) => {
-      store.set(args[0] ?? '', args[2] ?? '', store.logTimeMs + lifetimeIn(args));
+      setString(store, args[0] ?? '', args[2] ?? '', store.logTimeMs + lifetimeIn(args));
       return okReply;
     },
   };
@@ -104,7 +104,7 @@ export const stringCommands: readonly CommandSpec[] = [
     keys: { first: 1, last: -1, step: 2 },
     summary: 'Stores several strings, each under its key, in one atomic write.',
     access: 'OW update',
-    event: 'set',
+    event: null,
     cost: { elements: null, inScripts: ['searching'] },
     check: (args) => (args.length % 2 === 0 ? null : wrongArity('mset')),
     run: runMset,
@@ -194,7 +194,7 @@ export const stringCommands: readonly CommandSpec[] = [
     keys: { first: 1, last: -1, step: 2 },
     summary: 'Like MSET, but stores nothing if any of the keys exists.',
     access: 'OW insert',
-    event: 'set',
+    event: null,
     cost: { elements: null, inScripts: ['searching'] },
     check: (args) => (args.length % 2 === 0 ? null : wrongArity('msetnx')),
     run: runMsetNx,

@@ -1,0 +1,32 @@
+/** The random calls that are compared with Redis, in groups that work on the same keys. */
+
+import { bitmapCalls } from './bitmap-calls.js';
+import {
+  hashCalls,
+  lexicalCalls,
+  listCalls,
+  setCalls,
+  sortedSetCalls,
+} from './collection-calls.js';
+import { geoCalls, hyperLogLogCalls } from './estimate-calls.js';
+import { functionCalls } from './function-calls.js';
+import { streamCalls, streamGroupCalls } from './stream-calls.js';
+import { databaseCalls, dateCalls, keyCalls, stringCalls } from './string-calls.js';
+
+export const callGroups = {
+  strings: stringCalls,
+  dates: dateCalls,
+  bitmaps: bitmapCalls,
+  hyperloglogs: hyperLogLogCalls,
+  places: geoCalls,
+  keys: keyCalls,
+  databases: databaseCalls,
+  functions: functionCalls,
+  hashes: hashCalls,
+  lists: listCalls,
+  sets: setCalls,
+  'sorted sets': sortedSetCalls,
+  'sorted sets by member': lexicalCalls,
+  streams: streamCalls,
+  'consumer groups': streamGroupCalls,
+};
