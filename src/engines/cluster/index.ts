@@ -37,4 +37,5 @@ export {
 export type { ClientSettings, TestCluster } from './test-cluster.js';
 export { DiskHandle } from './threads/disk-handle.js';
 export { processOptions } from './threads/node-options.js';
+export { timeoutMsMax } from './wait-until.js';
 export { Board, sharedNowMs } from './watch/board.js';

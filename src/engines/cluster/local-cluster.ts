@@ -197,7 +197,7 @@ export class LocalCluster extends ClusterVerbs implements HostedCluster, TestClu
 
   async #settle(): Promise<void> {
     await this.#engine.settle?.();
-    if (!this.isClosed) await this.#primaryPort?.settle();
+    if (!this.isClosed) await this.#primaryPort?.settle(this.board);
   }
 
   /** @internal Ends all faults, whoever injected them, and restarts the dead nodes. */
@@ -206,6 +206,7 @@ export class LocalCluster extends ClusterVerbs implements HostedCluster, TestClu
     if (this.view().faults.alignArmed) await this.#engine.carryOut({ type: 'disarm' });
     const speed = this.#plan.speed || clusterDefaults.speed;
     for (const intent of intentsToEndFaults(this.view(), speed)) await this.dispatch(intent);
+    await this.#settle();
   }
 
   async #execute(plan: IntentPlan): Promise<ReturnType<Planner['complete']>> {

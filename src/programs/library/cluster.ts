@@ -293,7 +293,7 @@ export class Cluster extends DeprecatedMethods {
    * the cluster is ready. It also ends a CLIENT PAUSE, and gives the default user all permissions back. The members,
    * scripts, functions, sessions and other users stay.
    * @throws {LetoError} LETO_TIMED_OUT, LETO_CLUSTER_GONE, LETO_NODE_STATE when the default user may not run ACL
-   * @example beforeEach(() => cluster.reset());
+   * @example t.after(() => cluster.reset());
    */
   async reset(options: WaitOptions | number = {}): Promise<void> {
     const given = toWaitOptions(options);

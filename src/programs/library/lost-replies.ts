@@ -10,6 +10,7 @@ import {
   type ReplyFaults,
   ReplyLoss,
 } from '../../engines/cluster/index.js';
+import { awaitBeforeExit } from './open-clusters.js';
 import { optionComplaint } from './option-checks.js';
 
 /** Which command loses its reply. With both options, it must fit both. */
@@ -19,6 +20,9 @@ export interface LoseReplyOptions {
   /** One of the command's keys, in full: with the client's `keyPrefix`, if it has one. */
   readonly key?: string;
 }
+
+/** How long news of a hit may be on its way, as after `spawnSync`. An ignored fault delays the exit by this much. */
+const hitMsMax = 1000;
 
 const nameMessage = "a command's name, such as 'incr', or a list of names";
 const commandName = v.pipe(v.string(nameMessage), v.regex(/^\S+$/, nameMessage));
@@ -56,18 +60,13 @@ export function toAim(options: LoseReplyOptions): Aim {
 
 /** Arms a fault. The promise may be ignored, even if it rejects. */
 export function loseReply(faults: ReplyFaults, board: Board, aim: Aim): Promise<string[]> {
-  const armed = board.isClosing ? Promise.resolve(null) : faults.arm(aim);
-  const hit = armed.then((words) => {
-    if (words) return words;
-    const [code, end] = board.isClosing
-      ? (['LETO_CLUSTER_GONE', 'closed'] as const)
-      : (['LETO_NODE_STATE', 'reset'] as const);
+  const armed = board.isClosing ? Promise.resolve('closed' as const) : faults.arm(aim);
+  const hit = awaitBeforeExit(armed, hitMsMax).then((end) => {
+    if (Array.isArray(end)) return end;
     const name = aim.commands?.join(' or ') ?? 'command';
     const key = aim.key === null ? '' : ` on the key ${JSON.stringify(aim.key)}`;
-    throw new LetoError(
-      code,
-      `no reply was lost: no ${name}${key} took effect before the cluster was ${end}`,
-    );
+    const message = `no reply was lost: no ${name}${key} took effect before the cluster was ${end}`;
+    throw new LetoError(end === 'reset' ? 'LETO_NODE_STATE' : 'LETO_CLUSTER_GONE', message);
   });
   hit.catch(() => {});
   return hit;

@@ -9,11 +9,13 @@ import { unshareCluster } from './shared-clusters.js';
 
 /** The clusters, each with the place in the user's code where it was started. */
 const open = new Map<TestCluster, string>();
+/** Each starts a timer that postpones the exit. */
+const lastWaits = new Set<() => void>();
 
 /** Registers an open cluster. `place` is the source location that started it, from `placeOfCaller`. */
 export function addOpenCluster(cluster: TestCluster, place: string): void {
-  if (open.size === 0) process.on('beforeExit', closeForgotten);
   open.set(cluster, place);
+  watchExit();
 }
 
 export async function closeCluster(
@@ -21,8 +23,34 @@ export async function closeCluster(
   options: { readonly force?: boolean },
 ): Promise<void> {
   open.delete(cluster);
-  if (open.size === 0) process.off('beforeExit', closeForgotten);
+  watchExit();
   await keepAliveDuring(() => cluster.close(options).finally(() => unshareCluster(cluster)));
+}
+
+/** Does not keep the process alive for `work`, but gives it `ms` more once nothing else does. */
+export function awaitBeforeExit<T>(work: Promise<T>, ms: number): Promise<T> {
+  let timer: NodeJS.Timeout | undefined;
+  const wait = () => {
+    timer = setTimeout(() => {}, ms);
+  };
+  lastWaits.add(wait);
+  watchExit();
+  return work.finally(() => {
+    clearTimeout(timer);
+    lastWaits.delete(wait);
+    watchExit();
+  });
+}
+
+function watchExit(): void {
+  process.off('beforeExit', beforeExit);
+  if (open.size + lastWaits.size > 0) process.on('beforeExit', beforeExit);
+}
+
+function beforeExit(): void {
+  if (lastWaits.size === 0) closeForgotten();
+  for (const wait of lastWaits) wait();
+  lastWaits.clear();
 }
 
 function closeForgotten(): void {

@@ -9,12 +9,20 @@ import {
   leaderOf,
   type NodeView,
 } from '../../core/control/index.js';
-import { delay, type TestCluster } from '../../engines/cluster/index.js';
-import { ClientConnection, itemsIn, logIn, stringIn } from '../../node/client/index.js';
+import { delay, type TestCluster, timeoutMsMax } from '../../engines/cluster/index.js';
+import {
+  ClientConnection,
+  ConnectionClosed,
+  itemsIn,
+  logIn,
+  stringIn,
+} from '../../node/client/index.js';
 
 const retryMs = 20;
 /** Refusals that no change of leader explains, so that another attempt would get them again. */
 const lastingRefusal = /^(NOPERM|NOAUTH|WRONGPASS)/;
+/** A node that takes longer to answer counts as stuck. */
+const answerMsMax = 2000;
 const allPermissions = ['~*', '&*', '+@all'];
 
 /** @throws {LetoError} LETO_TIMED_OUT, LETO_NODE_STATE, LETO_CLUSTER_GONE, or what keeps a node from starting */
@@ -29,8 +37,9 @@ export async function resetCluster(
   for (;;) {
     await cluster.endFaults();
     await cluster.waitUntil(isReadyOrCrashed, msLeft(), 'the cluster to be ready');
-    const { view } = cluster.board;
-    const obstacle = isReady(view) ? await clearNodes(view, access, msLeft()) : 'a node is dead';
+    const obstacle = isReady(cluster.board.view)
+      ? await clearNodes(cluster, access, msLeft())
+      : 'a node is dead';
     if (obstacle === null) return cluster.waitForReady(msLeft());
     const message = `the cluster cannot be reset: ${obstacle}`;
     if (lastingRefusal.test(obstacle))
@@ -46,25 +55,38 @@ function isReadyOrCrashed(view: ClusterView): boolean {
 
 /** Ends the faults that a test injects with commands, and deletes the keys. Returns what prevented that, or null. */
 async function clearNodes(
-  view: ClusterView,
+  cluster: TestCluster,
   access: ClientAccess,
   timeoutMs: number,
 ): Promise<string | null> {
+  const { view } = cluster.board;
   const leader = leaderOf(view);
-  const clear = (node: NodeView) =>
-    withConnection(node, access, timeoutMs, async (ask) => {
-      // A test may have forbidden this command, and then cannot have paused the clients since.
-      await ask('client', 'unpause').catch(() => {});
+  const clear = async (node: NodeView) => {
+    // Only a restart ends CLIENT PAUSE ALL, which holds CLIENT UNPAUSE too, or a script that Redis cannot finish.
+    await withConnection(node, access, answerMsMax, unpause).catch(async (error) => {
+      if (error instanceof ConnectionClosed || thrownMessage(error).startsWith('BUSY'))
+        await cluster.dispatchFault({ type: 'kill', target: node.id });
+      throw error;
+    });
+    await withConnection(node, access, timeoutMs, async (ask) => {
       // Redis does not replicate its users.
       if (node === leader || !isSupported(view, 'raft')) await restoreDefaultUser(ask);
       if (node === leader) await ask('flushall');
     });
+  };
   const results = await Promise.allSettled(view.nodes.map(clear));
   const failure = results.find((result) => result.status === 'rejected');
   return failure ? thrownMessage(failure.reason) : null;
 }
 
 type Ask = (...words: string[]) => ReturnType<ClientConnection['ask']>;
+
+async function unpause(ask: Ask): Promise<void> {
+  await ask('client', 'unpause').catch((error) => {
+    // A test may have forbidden the command.
+    if (!thrownMessage(error).startsWith('NOPERM')) throw error;
+  });
+}
 
 async function restoreDefaultUser(ask: Ask): Promise<void> {
   const users = itemsIn(await ask('acl', 'list')).map(stringIn);
@@ -82,7 +104,7 @@ async function withConnection(
 ): Promise<void> {
   const secure = tls ? { ...tls, checkServerIdentity: () => undefined } : null;
   const endpoint = { host, port: respPort ?? 0, tls: secure };
-  const connection = await ClientConnection.open(endpoint, Math.min(timeoutMs, 2 ** 31 - 1));
+  const connection = await ClientConnection.open(endpoint, Math.min(timeoutMs, timeoutMsMax));
   const ask: Ask = async (...words) => {
     const reply = await connection.ask(words);
     if (reply.type === 'error') throw new Error(reply.text);

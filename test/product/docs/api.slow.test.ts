@@ -13,7 +13,7 @@ const neverFail = /\.(close|\[asyncDispose\])$/;
 /** What the examples speak of. */
 const surroundings = `
 import { createWorld, foldTelemetry, isReady, leaderOf, replayWorld, type ClusterView, type World } from 'leto-cluster/world';
-import { startCluster, type Cluster, type ClusterNode } from 'leto-cluster';
+import { connectCluster, startCluster, type Cluster, type ClusterNode } from 'leto-cluster';
 import { newMemoryDisk, nodeId, Raft, type Entry, type LogIndex, type MemoryDisk, type Message, type NodeId, type Persist, type RaftOptions, type Ready } from 'leto-cluster/raft';
 import { findCommand, machineOn, Replica, type CommandSpec, type ReplicaOptions, type StateMachine } from 'leto-cluster/replica';
 import { checkLab, replayLab } from 'leto-cluster/lab';

@@ -35,7 +35,9 @@ function check(title: string, run: (open: Open, cluster: Cluster) => Promise<voi
       const cluster = await starting;
       await cluster.reset();
       const create = (given: RedisOptions) =>
-        way === 'client()' ? cluster.client(given) : new Redis(cluster.primaryUrl, given as object);
+        way === 'client()'
+          ? cluster.client(given)
+          : endWithTest(t, new Redis(cluster.primaryUrl, given as object));
       await run((given = {}) => endWithTest(t, create(given)).on('error', () => {}), cluster);
     });
   }
@@ -122,6 +124,22 @@ check('a long pipeline takes effect whole', async (open, cluster) => {
   await Promise.all([pipeline.exec(), lost]);
   assert.equal(await open().llen('list'), 2000);
 });
+
+check(
+  'a fault that waits for a blocked command lets earlier replies pass',
+  async (open, cluster) => {
+    const redis = open();
+    await redis.ping();
+    const lost = cluster.loseNextReply({ command: 'blpop' });
+    const [set, popped] = [redis.set('a', 1), redis.blpop('jobs', 0)];
+    assert.equal(await set, 'OK');
+    await open().rpush('jobs', 'lost', 'kept');
+    assert.deepEqual(await Promise.all([lost, popped]), [
+      ['blpop', 'jobs', '0'],
+      ['jobs', 'kept'],
+    ]);
+  },
+);
 
 for (const protocol of [2, 3] as const) {
   check(

@@ -1,6 +1,7 @@
-/** A program that starts a cluster and ends as its argument says. endings.slow.test.ts runs it. */
+/** A program that starts a cluster and ends as its argument says. The tests beside it run it. */
 
 import assert from 'node:assert/strict';
+import { spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { test } from 'node:test';
 import { startCluster } from '../../../src/programs/library/index.js';
@@ -12,6 +13,13 @@ if (end === 'fails') {
     await startCluster({ nodes: 1 });
     throw new Error('as planned');
   });
+} else if (end === 'loses a reply') {
+  const dataDir = `${process.env.LETO_CLUSTER_HOME}-data`;
+  const cluster = await startCluster({ name: 'kept', nodes: 1, primaryPort: 0, dataDir });
+  const lost = cluster.loseNextReply();
+  const seed = `require('node:net').connect(${cluster.status().primaryPort}, '127.0.0.1').resume().write('INCR count\\n')`;
+  spawnSync(process.execPath, ['-e', seed]);
+  process.stdout.write(String(await lost), () => process.exit());
 } else {
   const cluster = await startCluster({ nodes: 1 });
   if (end === 'closes') await cluster.close();

@@ -1,11 +1,14 @@
 /** A cluster that is found by its name: `connectCluster`, the verbs, and `reset()` between tests. */
 
 import assert from 'node:assert/strict';
+import { execFile } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
+import { fileURLToPath } from 'node:url';
+import { promisify } from 'node:util';
 import { Redis } from 'ioredis';
 import {
   ControlServer,
@@ -84,6 +87,7 @@ test('a cluster of up -d loses the very next reply, and its faults end with the 
   t.after(() => program.run('down', '--name', name));
   const cluster = await connect(t);
   const redis = endWithTest(t, new Redis(cluster.primaryUrl, { retryStrategy: () => 1 }));
+  redis.on('error', () => {});
   for (let round = 1; round <= 20; round += 1) {
     const lost = cluster.loseNextReply();
     assert.equal(await redis.incr('count'), 2 * round);
@@ -132,6 +136,26 @@ test('reset ends every kind of fault, and deletes the keys of all databases', as
     { ready: true, speed: 1, links: [], faults: { disks: [], alignArmed: false, recording: null } },
   );
   assert.equal(await client.get('a'), null);
+});
+
+test('reset ends a pause of all clients', async (t) => {
+  const cluster = await start(t, { nodes: 1 });
+  const client = cluster.client();
+  await client.client('PAUSE', 600_000);
+  await cluster.reset();
+  assert.equal(await client.incr('count'), 1);
+});
+
+test('a program hears of a reply that was lost while it was blocked, and leaves a stopped cluster registered', async () => {
+  const flags = ['--name', 'kept', '--port', '0', '--nodes', '1'];
+  await program.run('up', '-d', ...flags, '--data-dir', join(program.home, 'kept'));
+  await program.run('down', '--name', 'kept');
+  const before = await program.run('ps', '--json');
+  assert.match(before.stdout, /"stopped"/);
+  const script = [fileURLToPath(new URL('program.js', import.meta.url)), 'loses a reply'];
+  const { stdout } = await promisify(execFile)(process.execPath, script);
+  assert.equal(stdout, 'incr,count');
+  assert.deepEqual(await program.run('ps', '--json'), before);
 });
 
 test('reset says what to do if it may not restore the default user', async (t) => {

@@ -11,7 +11,7 @@ import { createInterface } from 'node:readline';
 import { LetoError } from '../../../core/base/index.js';
 import { listen } from '../../../node/platform/index.js';
 import { loopback } from '../threads/node-settings.js';
-import type { Aim, ReplyFaults, ReplyLoss } from './reply-loss.js';
+import type { Aim, FaultEnd, ReplyFaults, ReplyLoss } from './reply-loss.js';
 
 export interface FaultAddress {
   readonly port: number;
@@ -20,7 +20,7 @@ export interface FaultAddress {
 }
 
 type Request = { readonly id: number; readonly aim: Aim } | 'disarmAll';
-type Answer = { readonly id: number; readonly hit: string[] | null } | 'ready';
+type Answer = { readonly id: number; readonly hit: FaultEnd } | 'ready';
 
 const connectionsMax = 1000;
 const tokenMsMax = 30_000;
@@ -51,20 +51,20 @@ function answerRequests(socket: Socket, loss: ReplyLoss): void {
 /** The connection does not keep the process alive. @throws {LetoError} LETO_CLUSTER_GONE */
 export async function connectToFaults({ port, token }: FaultAddress): Promise<ReplyFaults> {
   const socket = connect({ host: loopback, port, noDelay: true }).on('error', () => {});
-  const armed = new Map<number, (hit: string[] | null) => void>();
+  const armed = new Map<number, (hit: FaultEnd) => void>();
   let lastId = 0;
-  const end = (id: number, hit: string[] | null) => {
+  const end = (id: number, hit: FaultEnd) => {
     armed.get(id)?.(hit);
     armed.delete(id);
   };
   readLines<Answer>(socket, (answer) => answer !== 'ready' && end(answer.id, answer.hit));
-  socket.once('close', () => [...armed.keys()].map((id) => end(id, null))).write(token);
+  socket.once('close', () => [...armed.keys()].map((id) => end(id, 'closed'))).write(token);
   await Promise.race([once(socket, 'data'), once(socket, 'close')]).catch(() => {});
   if (socket.destroyed) throw new LetoError('LETO_CLUSTER_GONE', 'the primary port has closed');
   socket.unref();
   return {
     arm(aim) {
-      if (socket.destroyed) return Promise.resolve(null);
+      if (socket.destroyed) return Promise.resolve('closed');
       lastId += 1;
       writeLine<Request>(socket, { id: lastId, aim });
       return new Promise((resolve) => armed.set(lastId, resolve));

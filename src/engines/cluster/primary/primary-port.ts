@@ -47,15 +47,15 @@ export class PrimaryPort {
     this.faultAddress = opened.faults;
     board.showPrimaryPort(opened.port);
     board.onChange(() => this.#update(board));
-    this.#update(board);
-    await this.settle();
+    await this.settle(board);
   }
 
   /**
    * Waits until the port accepts or refuses connections as the view demands.
    * @throws {LetoError} LETO_PORT_TAKEN if another program took the port during an outage
    */
-  async settle(): Promise<void> {
+  async settle(board: Board): Promise<void> {
+    this.#update(board);
     await this.#lastUpdate;
   }
 

@@ -4,8 +4,10 @@ import type { Socket } from 'node:net';
 import { delay, drainMsMax } from './leader-connection.js';
 import type { Tap } from './taps.js';
 
-/** After a lost reply, the client's pipeline counts as complete once it has sent nothing for this long. */
-const quietMs = 25;
+/** After a lost reply, the rest of the client's pipeline is awaited in steps of this length. */
+const stepMs = 25;
+/** A client that sends fewer bytes in a step is sending unrelated commands, which should not be repeated. */
+const pipelineBytesMin = 16 * 1024;
 
 export function relayConnection(client: Socket, leader: Socket, tap: Tap): void {
   let isFinishing = false;
@@ -44,12 +46,13 @@ export function relayConnection(client: Socket, leader: Socket, tap: Tap): void 
 /** Lets the rest of the client's pipeline take effect, and then closes the connection to the leader. */
 async function finishPipeline(client: Socket, leader: Socket, tap: Tap): Promise<void> {
   const deadlineMs = performance.now() + drainMsMax;
-  let bytesRead = -1;
-  const isSending = () => client.bytesRead !== bytesRead || client.isPaused() || tap.isMidCommand;
-  while (leader.writable && isSending() && performance.now() < deadlineMs) {
-    bytesRead = client.bytesRead;
-    await delay(quietMs);
+  let isSending = true;
+  while (leader.writable && isSending && performance.now() < deadlineMs) {
+    const before = client.bytesRead;
+    await delay(stepMs);
     await new Promise<void>(afterNextPoll);
+    isSending =
+      client.bytesRead - before >= pipelineBytesMin || leader.writableNeedDrain || tap.isMidCommand;
   }
   // After a half-close, the leader runs all that it has received before it closes the connection.
   leader.end();

@@ -27,10 +27,12 @@ export type ReportHit = () => void;
 /** Judges the reply to one command. Returns null if the reply may pass. */
 export type Verdict = (outcome: Outcome) => ReportHit | null;
 
+/** The name and arguments of the command that a fault has hit, or what disarmed it. */
+export type FaultEnd = string[] | 'reset' | 'closed';
+
 /** Arms faults, in this thread or in the relay's. */
 export interface ReplyFaults {
-  /** Resolves with the name and arguments of the command that was hit, or with null if the fault is disarmed first. */
-  arm(aim: Aim): Promise<string[] | null>;
+  arm(aim: Aim): Promise<FaultEnd>;
   disarmAll(): void;
   /** Disarms the faults that were armed through this object. */
   close(): void;
@@ -39,12 +41,12 @@ export interface ReplyFaults {
 interface Fault {
   readonly aim: Aim;
   readonly owner: unknown;
-  readonly end: (hit: string[] | null) => void;
+  readonly end: (hit: FaultEnd) => void;
 }
 
 /** What clients send by themselves, and what only prepares a write. Losing such a reply would test nothing. */
 const preparation =
-  /^(auth|hello|client|select|info|command|ping|readonly|raft|watch|unwatch|multi|discard|reset)$/;
+  /^(auth|hello|client|select|info|command|ping|readonly|raft|watch|unwatch|multi|discard|reset|quit)$/;
 
 /** A fault cannot be aimed at the later commands of a longer transaction. */
 const queuedMax = 100_000;
@@ -57,17 +59,18 @@ export class ReplyLoss implements ReplyFaults {
     return this.#faults.size > 0;
   }
 
-  arm(aim: Aim, owner: unknown = null): Promise<string[] | null> {
+  arm(aim: Aim, owner: unknown = null): Promise<FaultEnd> {
     return new Promise((end) => this.#faults.add({ aim, owner, end }));
   }
 
   disarmAll(): void {
-    for (const { owner } of this.#faults) this.close(owner);
+    for (const fault of this.#faults) fault.end('reset');
+    this.#faults.clear();
   }
 
   close(owner: unknown = null): void {
     for (const fault of this.#faults)
-      if (fault.owner === owner && this.#faults.delete(fault)) fault.end(null);
+      if (fault.owner === owner && this.#faults.delete(fault)) fault.end('closed');
   }
 
   /** Returns the function to call with each command of one connection. Its result is null for a reply that passes. */

@@ -26,6 +26,7 @@ export interface Tap {
 interface Unanswered {
   readonly name: string;
   readonly verdict: Verdict | null;
+  readonly mayBlock: boolean;
   /** SUBSCRIBE and its relatives are confirmed once for each channel. */
   confirmationsLeft: number;
 }
@@ -43,6 +44,7 @@ export class RespTap implements Tap {
   readonly #replies = new ReplyDecoder();
   readonly #unanswered = new Fifo<Unanswered>();
   #verdictCount = 0;
+  #blockingCount = 0;
   #held: Buffer[] = [];
   #heldBytes = 0;
   /** In RESP2, a subscriber's messages look like replies. */
@@ -68,7 +70,7 @@ export class RespTap implements Tap {
 
   /**
    * Holds replies back while a later one may be lost. Clients resend a pipeline or a transaction that got no answer, but
-   * give up on one that was answered in part.
+   * give up on one that was answered in part. Nothing is held for a blocking command, which may wait for this client.
    */
   received(chunk: Buffer): Buffer[] {
     if (this.reportHit) return [];
@@ -85,7 +87,7 @@ export class RespTap implements Tap {
     this.#held.push(isValid ? bytes.subarray(0, start) : bytes);
     this.#heldBytes += start;
     const mayLose = isValid && this.#verdictCount > 0 && this.#heldBytes < heldBytesMax;
-    return mayLose ? [] : this.release();
+    return mayLose && this.#blockingCount === 0 ? [] : this.release();
   }
 
   release(): Buffer[] {
@@ -98,12 +100,15 @@ export class RespTap implements Tap {
   #addRequest(request: RawRequest): void {
     const command = toSentCommand(request);
     const { name } = command;
-    const silencesReplies = name === 'client' && request[1]?.toLowerCase() === 'reply';
+    const silencesReplies =
+      name === 'client' && /^reply,(off|skip)$/i.test(request.slice(1).join());
     if (silencesReplies || /^(monitor|p?sync)$/.test(name)) this.#isPairing = false;
     if (!this.#isPairing) return;
     const verdict = this.#watch(command);
     if (verdict) this.#verdictCount += 1;
-    this.#unanswered.add({ name, verdict, confirmationsLeft: request.length - 1 });
+    const mayBlock = Boolean(findCommand(name)?.timeout?.(request.slice(1)));
+    if (mayBlock) this.#blockingCount += 1;
+    this.#unanswered.add({ name, verdict, mayBlock, confirmationsLeft: request.length - 1 });
   }
 
   #addReply(bytes: Buffer, start: number): void {
@@ -113,6 +118,7 @@ export class RespTap implements Tap {
     if ((mayBePush && !this.#isAnswer(readReply(bytes, start))) || !oldest) return;
     this.#unanswered.take();
     if (oldest.name === 'reset') this.#isSubscribed = false;
+    if (oldest.mayBlock) this.#blockingCount -= 1;
     if (!oldest.verdict) return;
     this.#verdictCount -= 1;
     this.reportHit = oldest.verdict(outcomeOf(readReply(bytes, start)));

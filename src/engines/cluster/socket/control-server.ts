@@ -93,14 +93,20 @@ export class ControlServer {
   endWithProcess(): void {
     this.#endsWithProcess = true;
     this.#server.unref();
-    if (this.#stoppedDataDir === null) deleteAtExit(clusterHome(this.#name));
+    deleteAtExit(this.#leftover);
+  }
+
+  get #leftover(): string {
+    return (this.#stoppedDataDir === null ? clusterHome : socketPath)(this.#name);
   }
 
   /** Starts to answer requests. */
   async serve(cluster: HostedCluster): Promise<void> {
     const { dataDir, isTemporary } = cluster;
     const stoppedDataDir = isTemporary ? this.#stoppedDataDir : null;
-    await writeHomeRecord(this.#name, { pid: process.pid, dataDir, isTemporary, stoppedDataDir });
+    // Nobody could restore a stopped cluster's record if the process ends without `release`.
+    if (!this.#endsWithProcess || this.#stoppedDataDir === null)
+      await writeHomeRecord(this.#name, { pid: process.pid, dataDir, isTemporary, stoppedDataDir });
     // Load the JSON-RPC library now. An upgrade may replace the package's files before the first request arrives, and
     // `leto-cluster down` must still work then.
     loadJsonRpc();
@@ -114,7 +120,7 @@ export class ControlServer {
   async release(keepsData: boolean): Promise<void> {
     const closed = once(this.#server, 'close');
     this.#stopListening();
-    keepAtExit(clusterHome(this.#name));
+    keepAtExit(this.#leftover);
     if (!keepsData) await this.#restoreHome();
     for (const socket of this.#sockets) socket.end();
     // A test whose thread is blocked never closes its end.

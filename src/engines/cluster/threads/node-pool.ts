@@ -13,7 +13,7 @@ import { loadPiscina } from '../load-packages.js';
 import { threadOptions } from './node-options.js';
 import type { Threads } from './threads.js';
 
-type PoolThreads = Omit<Threads, 'keeper'>;
+type PoolThreads = Omit<Threads, 'keeper' | 'relay'>;
 
 const idlePoolsMax = 2;
 /** How long an idle pool is kept for reuse. */
