@@ -38,6 +38,16 @@ const corrections: readonly Difference[] = [
       "added = [...autograderFiles().keys()].slice(0, -1).concat('autograder/.gitignore', '.github/workflows/lab.yml')",
     ],
   },
+  {
+    release: 'bcf2ca57',
+    reason: 'The primary port accepted connections while no node ran, unlike a stopped Redis.',
+    edit: ["await cluster.kill('n1');\n  const open", "await cluster.pause('n1');\n  const open"],
+  },
+  {
+    release: 'bcf2ca57',
+    reason: 'The same test must then resume its node.',
+    edit: ["'data'),\n    cluster.restart('n1')", "'data'),\n    cluster.resume('n1')"],
+  },
 ];
 
 /**
