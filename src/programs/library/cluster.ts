@@ -33,7 +33,7 @@ import {
   type TestCluster,
 } from '../../engines/cluster/index.js';
 import { ClusterNode, type NodeOwner } from './cluster-node.js';
-import { DeprecatedMethods, toViewChange, type ViewChange } from './deprecated.js';
+import { allowEarlyAwait, DeprecatedMethods, toViewChange, type ViewChange } from './deprecated.js';
 import { eventStream } from './event-stream.js';
 import { FollowingClients } from './following-client.js';
 import { toLibraryError } from './library-words.js';
@@ -177,8 +177,8 @@ export class Cluster extends DeprecatedMethods {
    * await cluster.client().incr('visits');
    * console.log(await lost); // [ 'incr', 'visits' ]
    */
-  loseNextReply(options: LoseReplyOptions = {}): Promise<string[]> {
-    const aim = toAim(options);
+  loseNextReply(options?: LoseReplyOptions): Promise<string[]> {
+    const aim = toAim(options ?? {});
     const { primaryPort } = this.view();
     if (!primaryPort && !this.#clients.hasCreated)
       throw badOption(
@@ -188,7 +188,8 @@ export class Cluster extends DeprecatedMethods {
       throw badOption(
         'the primary port cannot read commands under TLS; leave out command and key, or tls',
       );
-    return loseReply(this.#replyFaults, this.#cluster.board, aim);
+    const hit = loseReply(this.#replyFaults, this.#cluster.board, aim);
+    return options ? hit : allowEarlyAwait(hit);
   }
 
   /**

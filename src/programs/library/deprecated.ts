@@ -19,6 +19,7 @@ import {
   ClusterVerbs,
   clusterHome as clusterHomeOf,
   DiskHandle,
+  delay,
   deleteClusterData as deleteData,
   forgetCluster as forget,
   knownClusterNames,
@@ -28,7 +29,7 @@ import {
   ControlServer as Server,
   type TestCluster,
 } from '../../engines/cluster/index.js';
-import { subscribe } from './open-clusters.js';
+import { keepAliveDuring, subscribe } from './open-clusters.js';
 import { unshareName } from './shared-clusters.js';
 
 /** A change of the view, as `cluster.watch` reports it. */
@@ -41,6 +42,29 @@ export type ViewChange =
 
 export function toViewChange(telemetry: Telemetry): ViewChange {
   return telemetry.type === 'event' ? { ...telemetry, later: 0 } : telemetry;
+}
+
+/** How long an `await` that directly follows `loseNextReply()` waits for a command that is already on its way. */
+const earlyAwaitMsMax = 1000;
+
+/**
+ * In 0.3.0, `loseNextReply()` returned nothing, so a program may await it before sending the command. Such an `await`
+ * must not wait forever: if nothing is hit soon, it gets an empty list, and the fault stays armed.
+ */
+export function allowEarlyAwait(hit: Promise<string[]>): Promise<string[]> {
+  let isEarly = false;
+  // `await` calls `then` in a microtask, which sets it apart from a program's own call of `then`.
+  queueMicrotask(() => {
+    isEarly = true;
+  });
+  setImmediate(() => {
+    isEarly = false;
+  });
+  const hitOrNothing = () =>
+    keepAliveDuring(() => Promise.race([hit, delay(earlyAwaitMsMax).then((): string[] => [])]));
+  const then: typeof hit.then = (...handlers) => (isEarly ? hitOrNothing() : hit).then(...handlers);
+  // `await` would skip the `then` of a promise whose constructor is Promise.
+  return Object.assign(Promise.resolve([]), { then, constructor: Object });
 }
 
 /** The base class of `Cluster`, which holds its deprecated methods. */

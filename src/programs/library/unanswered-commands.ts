@@ -25,7 +25,7 @@ const endOfWatch = /^(exec|discard|unwatch|reset)$/;
 export class UnansweredCommands {
   readonly #stream: () => Socket;
   readonly #replyLoss: ReplyLoss | null;
-  #watchForLoss: ReturnType<ReplyLoss['watchConnection']> | undefined;
+  #lossWatch: ReturnType<ReplyLoss['watchConnection']> | undefined;
   /** The commands in flight that may lose their reply. */
   readonly #verdicts = new Map<Command, Verdict>();
   /** Set once this connection has lost a reply. */
@@ -95,10 +95,10 @@ export class UnansweredCommands {
 
   /** Call this just after a command was written to the connection. */
   watchForLoss(command: Command): void {
-    this.#watchForLoss ??= this.#replyLoss?.watchConnection();
+    this.#lossWatch ??= this.#replyLoss?.watchConnection();
     const name = nameOf(command);
     const keys = () => (command as unknown as { getKeys(): unknown[] }).getKeys().map(String);
-    const verdict = this.#watchForLoss?.({ name, args: () => command.args.map(String), keys });
+    const verdict = this.#lossWatch?.({ name, args: () => command.args.map(String), keys });
     if (verdict) this.#verdicts.set(command, verdict);
   }
 
@@ -118,7 +118,7 @@ export class UnansweredCommands {
     const mayHaveRun = !this.#isRefused;
     this.#reportHit?.();
     this.#reportHit = null;
-    this.#watchForLoss = undefined;
+    this.#lossWatch = undefined;
     this.#verdicts.clear();
     this.#inFlight.clear();
     this.#prefix = [];

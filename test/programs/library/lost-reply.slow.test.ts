@@ -120,7 +120,7 @@ check('a long pipeline takes effect whole', async (open, cluster) => {
   await redis.ping();
   const pipeline = redis.pipeline();
   for (let at = 0; at < 2000; at += 1) pipeline.rpush('list', 'x'.repeat(2000));
-  const lost = cluster.loseNextReply();
+  const lost = cluster.loseNextReply({ command: 'rpush' });
   await Promise.all([pipeline.exec(), lost]);
   assert.equal(await open().llen('list'), 2000);
 });
@@ -177,6 +177,16 @@ test('one fault hits one command, when client() and primaryUrl send at once', as
     await Promise.all(clients.map((client) => client.incr('count')));
     assert.equal(await clients[0]?.get('count'), String(3 * round));
   }
+});
+
+test('a program may await the call before it sends the command, as it could in 0.3.0', async (t) => {
+  const cluster = await endWithTest(t, startCluster({ nodes: 1, primaryPort: 0 }));
+  const client = cluster.client();
+  assert.deepEqual(await cluster.loseNextReply(), []);
+  assert.equal(await client.incr('count'), 2);
+  const hit = cluster.loseNextReply().then(String);
+  assert.equal(await client.incr('count'), 4);
+  assert.equal(await hit, 'incr,count');
 });
 
 test('a wrong aim is refused, and closing the cluster rejects the promise', async (t) => {

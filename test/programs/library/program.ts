@@ -16,7 +16,7 @@ if (end === 'fails') {
 } else if (end === 'loses a reply') {
   const dataDir = `${process.env.LETO_CLUSTER_HOME}-data`;
   const cluster = await startCluster({ name: 'kept', nodes: 1, primaryPort: 0, dataDir });
-  const lost = cluster.loseNextReply();
+  const lost = cluster.loseNextReply({ key: 'count' });
   const seed = `require('node:net').connect(${cluster.status().primaryPort}, '127.0.0.1').resume().write('INCR count\\n')`;
   spawnSync(process.execPath, ['-e', seed]);
   process.stdout.write(String(await lost), () => process.exit());
