@@ -129,3 +129,15 @@ test('a script is ended before it has read or built large collections for second
     assert.match(ask(machine, 'eval', body, '0'), /ended after/, call);
   }
 });
+
+test('a script may spell a command in more ways than are remembered', () => {
+  const spellings = Array.from({ length: 2048 }, (_, variant) =>
+    'zrangebyscore'.replace(/./g, (char, at) => ((variant >> at) & 1 ? char.toUpperCase() : char)),
+  );
+  const body = `local count = 0
+    for _, name in ipairs(ARGV) do count = count + #redis.call(name, 'z', 0, 2) end
+    return count`;
+  const machine = new StateMachine();
+  ask(machine, 'zadd', 'z', '1', 'a');
+  assert.equal(ask(machine, 'eval', body, '0', ...spellings), '(integer) 2048');
+});

@@ -19,10 +19,10 @@ export interface CommandCost {
    */
   readonly elements: Estimate | null;
   /** Estimates of the extra running time for large values. They apply only if the rule set has `countsSizes`. */
-  readonly sizes?: readonly Estimate[];
-  readonly fields?: FieldCount;
+  readonly sizes?: readonly Estimate[] | undefined;
+  readonly fields?: FieldCount | undefined;
   /** Estimates how many names a lookup may compare when a stream's group or consumer has a very long name. */
-  readonly namesakes?: Estimate;
+  readonly namesakes?: Estimate | undefined;
   /** True if short arguments can add much data, as with COPY, so maxmemory is checked again at apply time. */
   readonly multiplies?: boolean;
   /** True if the command marks stream entries as pending (XREADGROUP), which is refused far above maxmemory. */
@@ -33,7 +33,7 @@ export interface CommandCost {
    */
   readonly inScripts?: readonly ScriptTrait[];
   /** Overrides `usualSteps`, the number of Lua steps that a script is charged for calling this command. */
-  readonly scriptSteps?: (store: Store, args: Args, usualSteps: number) => number;
+  readonly scriptSteps?: ((store: Store, args: Args, usualSteps: number) => number) | undefined;
 }
 
 /** Traits that decide how many Lua steps a script pays for a command: see commands/scripts/command-steps.ts. */

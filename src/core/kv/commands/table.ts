@@ -1,6 +1,7 @@
 /** The table of all commands of the state machine. */
 
 import { assertPresent, type Reply } from '../../base/index.js';
+import type { Args } from '../arguments/arguments.js';
 import type { Command, CommandSpec } from '../command-spec/command.js';
 import { replyOfRefusal } from '../replies/refusal.js';
 import { bitCommands } from './bitmaps/bit-commands.js';
@@ -118,23 +119,27 @@ function byName(specs: readonly CommandSpec[]): ReadonlyMap<string, CommandSpec>
 
 /** Wraps a command so that Redis errors it throws become error replies, and it emits keyspace notifications. */
 function withRefusals(spec: CommandSpec): CommandSpec {
-  const { check } = spec;
-  const run = guarded(spec.run);
+  const { check, run } = spec;
   return {
     ...spec,
     ...(check && { check: guarded(check) }),
     run: (store, args, nowMs) => {
-      const reply = run(store, args, nowMs);
+      let reply: Reply;
+      try {
+        reply = run(store, args, nowMs);
+      } catch (error) {
+        reply = replyOfRefusal(error);
+      }
       store.owner.events?.commandRan(spec, args);
       return reply;
     },
   };
 }
 
-function guarded<Inputs extends readonly unknown[], T>(run: (...args: Inputs) => T) {
-  return (...args: Inputs): T | Reply => {
+function guarded(check: (args: Args) => Reply | null) {
+  return (args: Args): Reply | null => {
     try {
-      return run(...args);
+      return check(args);
     } catch (error) {
       return replyOfRefusal(error);
     }

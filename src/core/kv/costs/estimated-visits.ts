@@ -1,9 +1,10 @@
 /** Estimates a command's running time before it runs, in "visits": units of about a microsecond. */
 
+import type { ByteString } from '../../base/index.js';
 import type { Args } from '../arguments/arguments.js';
 import { findDatabase } from '../arguments/database-number.js';
 import { type CommandSpec, costOf, type FindCommand } from '../command-spec/command.js';
-import type { CommandCost } from '../command-spec/command-cost.js';
+import type { CommandCost, Estimate } from '../command-spec/command-cost.js';
 import { refusalIn } from '../replies/refusal.js';
 import { hashedCharsMax } from '../store/key-maps.js';
 import type { Store } from '../store/store.js';
@@ -35,24 +36,24 @@ export function estimatedElements({ elements }: CommandCost, store: Store, args:
 }
 
 /** Estimates the microseconds that long arguments and values add to a command. Infinity if the reply is too big. */
-export function sizeVisits(
-  { sizes, fields, namesakes }: CommandCost,
-  store: Store,
-  args: Args,
-): number {
+export function sizeVisits(cost: CommandCost, store: Store, args: Args): number {
+  const { sizes, fields } = cost;
   const { countsSizes, visitsMax } = store.owner.rules;
   if (!countsSizes) {
     const isTooMuch = fields && fields(store, args, repliedFieldsMax) > repliedFieldsMax;
     return isTooMuch ? Number.POSITIVE_INFINITY : 0;
   }
   let visits = fields ? fields(store, args, fieldsPerVisit * visitsMax) / fieldsPerVisit : 0;
-  for (const { length } of args) {
+  for (let at = 0; at < args.length; at += 1) {
+    const { length } = args[at] as ByteString;
+    if (length < scannedBytes) continue;
     visits += Math.floor(length / scannedBytes);
     if (length <= hashedCharsMax) continue;
-    const compared = store.content.maps.longKeyCount + (namesakes?.(store, args) ?? 0);
+    const compared = store.content.maps.longKeyCount + (cost.namesakes?.(store, args) ?? 0);
     visits += (compared * length) / equalBytes;
   }
-  if (sizes) for (const estimate of sizes) visits += estimate(store, args);
+  if (sizes === undefined) return Math.floor(visits);
+  for (let at = 0; at < sizes.length; at += 1) visits += (sizes[at] as Estimate)(store, args);
   return Math.floor(visits);
 }
 

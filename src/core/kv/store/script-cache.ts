@@ -52,6 +52,11 @@ export class ScriptCache {
 
   /** Returns whether a script is among the most recently used ones whose total size fits in `bytesMax`. */
   isRecent(sha: string, bytesMax: number): boolean {
+    if (this.#bytes <= bytesMax) return this.#bodies.has(sha);
+    return this.#isAmongLast(sha, bytesMax);
+  }
+
+  #isAmongLast(sha: string, bytesMax: number): boolean {
     let bytes = this.#bytes;
     for (const [older, body] of this.#bodies) {
       if (bytes <= bytesMax) return this.#bodies.has(sha);

@@ -38,42 +38,73 @@ const changeSteps = 80;
 const treeCallSteps = 180;
 const searchSteps = 40;
 
-function has({ inScripts }: CommandCost, trait: ScriptTrait): boolean {
-  return inScripts?.includes(trait) ?? false;
+/**
+ * A command's `cost` with every field present and every trait as a flag. All of these objects have one shape, which V8
+ * reads several times faster than the many shapes in the specs.
+ */
+export type ScriptCost = ReturnType<typeof scriptCostOf>;
+
+export function scriptCostOf(cost: CommandCost) {
+  const { elements, sizes, fields, namesakes, scriptSteps, inScripts = [] } = cost;
+  const has: Record<ScriptTrait, boolean> = { ...noTraits };
+  for (const trait of inScripts) has[trait] = true;
+  return { elements, sizes, fields, namesakes, scriptSteps, has } as const;
 }
 
+const noTraits: Readonly<Record<ScriptTrait, false>> = {
+  quick: false,
+  chunked: false,
+  thorough: false,
+  lookUp: false,
+  tree: false,
+  searching: false,
+  estimated: false,
+  drawing: false,
+  slow: false,
+  listing: false,
+  scanning: false,
+  coordinates: false,
+};
+
 /** Returns the Lua steps charged before a script's command runs. `WorkMeter` may charge more while it runs. */
-export function commandSteps(store: Store, cost: CommandCost, args: Args): number {
-  const usualSteps = keySteps(store, cost, args);
-  const elementSteps = cost.scriptSteps?.(store, args, usualSteps) ?? usualSteps;
-  const steps = elementSteps + stepsPerVisit * sizeVisits(cost, store, args);
+export function commandSteps(store: Store, cost: ScriptCost, args: Args): number {
+  const { has, scriptSteps } = cost;
+  const storedSteps = has.quick ? firstKeySteps(store, args) : keySteps(store, cost, args);
+  const usualSteps = callSteps + argumentSteps * args.length + storedSteps;
+  let steps = scriptSteps ? scriptSteps(store, args, usualSteps) : usualSteps;
+  steps += stepsPerVisit * sizeVisits(cost, store, args);
   if (!store.owner.rules.countsSizes) return steps;
-  const isEstimated =
-    has(cost, 'estimated') || (has(cost, 'drawing') && Math.abs(Number(args[1])) > fewDrawnMax);
-  const visits = isEstimated ? Math.ceil(estimatedElements(cost, store, args)) : 0;
-  const slowSteps = has(cost, 'slow') ? slowArgumentSteps * (2 + args.length) : 0;
-  const showsPlaces = has(cost, 'coordinates') && args.some((arg) => /^withcoord$/i.test(arg));
-  const estimatedSteps = stepsPerVisit * visits * (showsPlaces ? 4 : 1);
-  return (
-    steps + estimatedSteps + slowSteps + listingSteps(store, cost, args) + treeSteps(cost, args)
-  );
+  if (has.estimated || has.drawing) steps += estimatedSteps(store, cost, args);
+  if (has.slow) steps += slowArgumentSteps * (2 + args.length);
+  if (has.listing || has.scanning) steps += listingSteps(store, cost, args);
+  return steps + treeSteps(cost, args);
+}
+
+/** Returns a script's extra charge for the elements that a command is estimated to touch. */
+function estimatedSteps(store: Store, cost: ScriptCost, args: Args): number {
+  const { has } = cost;
+  const isEstimated = has.estimated || Math.abs(Number(args[1])) > fewDrawnMax;
+  if (!isEstimated) return 0;
+  const visits = Math.ceil(estimatedElements(cost, store, args));
+  const showsPlaces = has.coordinates && args.some((arg) => /^withcoord$/i.test(arg));
+  return stepsPerVisit * visits * (showsPlaces ? 4 : 1);
 }
 
 /**
  * Returns a script's extra charge for a command that changes a value or walks a tree, as in a sorted set. These are
  * several times slower than a key lookup or delete, so a script could otherwise run until peers time out.
  */
-function treeSteps(cost: CommandCost, args: Args): number {
-  if (has(cost, 'lookUp')) return 0;
-  const steps = has(cost, 'tree') ? treeCallSteps : changeSteps;
-  return has(cost, 'searching') ? steps + searchSteps * (args.length - 1) : steps;
+function treeSteps({ has }: ScriptCost, args: Args): number {
+  if (has.lookUp) return 0;
+  const steps = has.tree ? treeCallSteps : changeSteps;
+  return has.searching ? steps + searchSteps * (args.length - 1) : steps;
 }
 
 /** Returns a script's extra charge for listing a whole collection, on top of the charge for each reply item. */
-function listingSteps(store: Store, cost: CommandCost, [key = '']: Args): number {
-  const value = has(cost, 'listing') || has(cost, 'scanning') ? store.value(key) : undefined;
+function listingSteps(store: Store, { has }: ScriptCost, args: Args): number {
+  const value = store.value(args[0] ?? '');
   if (typeof value !== 'object') return 0;
-  const isWhole = has(cost, 'listing') || /^(listpack|intset)$/.test(value.encoding);
+  const isWhole = has.listing || /^(listpack|intset)$/.test(value.encoding);
   return isWhole ? listedSteps * Math.max(0, value.size - fewListedMax) : 0;
 }
 
@@ -94,21 +125,28 @@ export function aclCheckSteps(
   return commands + patterns * (names.length + Math.floor(bytesIn(names) / aclBytesPerStep));
 }
 
-function keySteps(store: Store, cost: CommandCost, args: Args): number {
-  const isQuick = has(cost, 'quick');
-  const partSteps = has(cost, 'thorough') ? stepsPerVisit : 1;
-  let steps = callSteps + argumentSteps * args.length;
-  for (const key of isQuick ? args.slice(0, 1) : args) {
-    const value = store.value(key);
+/** Returns the charge for the value that a `quick` command finds at its key. Only a plain string costs anything. */
+function firstKeySteps(store: Store, args: Args): number {
+  const key = args[0];
+  const value = key === undefined ? undefined : store.value(key);
+  return typeof value === 'string' ? value.length >> 6 : 0;
+}
+
+/** Returns the charge for the values at a command's keys, taking every argument for a key. */
+function keySteps(store: Store, cost: ScriptCost, args: Args): number {
+  const partSteps = cost.has.thorough ? stepsPerVisit : 1;
+  let steps = 0;
+  for (let at = 0; at < args.length; at += 1) {
+    const value = store.value(args[at] as ByteString);
     if (typeof value === 'string') steps += value.length >> 6;
-    else if (value !== undefined && !isQuick) steps += partSteps * partsOf(store, cost, value);
+    else if (value !== undefined) steps += partSteps * partsOf(store, cost, value);
   }
   return steps;
 }
 
-function partsOf({ owner }: Store, cost: CommandCost, { type, size }: Collection): number {
+function partsOf({ owner }: Store, { has }: ScriptCost, { type, size }: Collection): number {
   if (type !== 'string' || !owner.rules.countsSizes) return size;
-  return has(cost, 'chunked') ? 0 : size >> 6;
+  return has.chunked ? 0 : size >> 6;
 }
 
 function keysInMap({ size }: Store): number {

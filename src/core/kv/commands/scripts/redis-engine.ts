@@ -105,7 +105,7 @@ export class RedisEngine {
       hasWritten: false,
     };
     try {
-      const [value] = start(limitsOf(store));
+      const value = start(limitsOf(store))[0];
       return new ReplyMaker(this.engine, this.#scope.protocol).make(value);
     } catch (error) {
       if (!(error instanceof LuaError)) throw error;
@@ -122,7 +122,8 @@ function limitsOf({ owner: { rules, trialEndSteps }, scripts }: Store): ScriptLi
   const limits = rules.scriptLimits;
   if (trialEndSteps === null) return limits;
   const stepsLeft = Math.max(0, Math.floor(trialEndSteps - scripts.spentSteps));
-  return { ...limits, steps: Math.min(limits.steps, stepsLeft) };
+  const { steps, bytes, isStrict = false } = limits;
+  return { steps: Math.min(steps, stepsLeft), bytes, isStrict };
 }
 
 /** Formats an uncaught Lua error, with the script name and source line if the location is known. */

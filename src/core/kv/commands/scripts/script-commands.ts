@@ -67,22 +67,22 @@ export function scriptCommands(runner: FindRunner): readonly CommandSpec[] {
   return [...writes, ...reads, scriptCommand(runner)];
 }
 
-function checkKeyCount([, digits = '', ...words]: Args): Reply | null {
-  const count = parseInt64(digits);
+function checkKeyCount(args: Args): Reply | null {
+  const count = parseInt64(args[1] ?? '');
   if (count === null) return notAnIntegerReply;
-  if (count > words.length) return tooManyKeys;
+  if (count > args.length - 2) return tooManyKeys;
   return count < 0 ? negativeKeys : null;
 }
 
 /** Finds, compiles and runs a script. Its first argument is followed by `numkeys`, then KEYS, then ARGV. */
-function run(runner: FindRunner, source: Source, args: Args, scope: RunScope): Reply {
-  const [first = '', keyCount, ...words] = args;
+function run(findRunner: FindRunner, source: Source, args: Args, scope: RunScope): Reply {
   const { store, isReadOnly } = scope;
-  const body = source.bodyOf(first, store.scripts);
+  const body = source.bodyOf(args[0] ?? '', store.scripts);
   if (body === undefined) return noScript;
-  const script = runner(store).load(store, body);
+  const runner = findRunner(store);
+  const script = runner.load(store, body);
   if ('type' in script) return script;
-  const reply = runner(store).run(script, beginCall(words, Number(keyCount), scope), scope);
+  const reply = runner.run(script, beginCall(args.slice(2), Number(args[1]), scope), scope);
   // Cache the script only now, so that a run aborted as too slow (trial.ts) leaves the cache unchanged.
   if (!isReadOnly) store.scripts.use(script.sha, body);
   return reply;

@@ -22,7 +22,10 @@ interface ScriptHeader {
 
 /** Returns the header of a script, or the error reply when it is not valid. */
 export function readHeader(body: ByteString): ScriptHeader | Reply {
-  if (!body.startsWith('#!')) return { text: body, isReadOnly: false };
+  return body.startsWith('#!') ? readShebang(body) : { text: body, isReadOnly: false };
+}
+
+function readShebang(body: ByteString): ScriptHeader | Reply {
   const end = body.indexOf('\n');
   if (end === -1 || end > shebangBytesMax) return errorReply('ERR Invalid script shebang');
   const [engine, ...options] = splitWords(body.slice(0, end)) ?? [];

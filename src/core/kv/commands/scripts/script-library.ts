@@ -23,8 +23,9 @@ import { isLimitReply } from '../../replies/refusal.js';
 import type { RedisVersion } from '../../rule-sets.js';
 import type { Store } from '../../store/store.js';
 import { denialOf, type JudgedCommand } from '../users/permissions.js';
+import { type Callee, Callees } from './callees.js';
 import { aclCheckSteps, commandSteps } from './command-steps.js';
-import { costOfUnknown, plainCommands, refuseWrite } from './plain-commands.js';
+import { plainCommands, refuseWrite } from './plain-commands.js';
 import { field, type ScriptProtocol, showDouble, toLua } from './script-replies.js';
 
 export interface ScriptScope {
@@ -87,24 +88,18 @@ export function redisLibrary(
   const raise = (text: string): never => {
     throw new LuaError(errorTable(engine, text), interpreter.place);
   };
-  const run = (args: readonly LuaValue[]): LuaValue => {
-    const words = wordsOf(engine, args);
-    if (typeof words === 'string') return errorTable(engine, words);
-    const [name = '', ...rest] = words;
-    interpreter.meter.surcharge(name.length > nameBytesMax ? name.length >> 2 : 0);
-    const lower = name.toLowerCase();
-    const spec = find(lower);
-    const cost = (spec ?? plainCommands.get(lower))?.cost ?? costOfUnknown(lower);
-    interpreter.meter.spendSteps(commandSteps(scope().store, cost, rest));
-    const { scripts, owner } = scope().store;
-    if (owner.users.actor) interpreter.meter.spendSteps(aclCheckSteps(scope().store, spec, rest));
-    const { spentSteps } = scripts;
-    const reply = runCommand(words, scope(), spec);
-    // The command added its execution steps to the node-wide counter. Charge them to this script instead.
-    const meteredSteps = scripts.spentSteps - spentSteps;
-    scripts.spentSteps = spentSteps;
-    interpreter.meter.spendSteps(meteredSteps);
-    return toLua(engine, reply, scope().protocol);
+  const callees = new Callees(find);
+  const run = (values: readonly LuaValue[]): LuaValue => {
+    if (values.length === 0)
+      return errorTable(engine, 'Please specify at least one argument for this redis lib call');
+    const name = wordOf(engine, values[0]);
+    const args = name === undefined ? null : argsOf(engine, name, values);
+    if (name === undefined || args === null)
+      return errorTable(engine, 'Lua redis lib command arguments must be strings or integers');
+    if (name.length > nameBytesMax) interpreter.meter.surcharge(name.length >> 2);
+    const running = scope();
+    const reply = runCharged(engine, running, callees.get(name), name, args);
+    return toLua(engine, reply, running.protocol);
   };
   const functions: Library = {
     call: (args) => {
@@ -183,17 +178,24 @@ function isLineEnd(char: string | undefined): boolean {
   return char === '\r' || char === '\n';
 }
 
-/** Converts the arguments of redis.call to strings. Returns an error message if they are invalid. */
-function wordsOf(engine: Engine, args: readonly LuaValue[]): readonly ByteString[] | string {
-  if (args.length === 0) return 'Please specify at least one argument for this redis lib call';
-  const words: ByteString[] = [];
-  for (const arg of args) {
-    if (typeof arg === 'string') words.push(arg);
-    else if (typeof arg === 'number') words.push(showDouble(engine, arg));
-    else return 'Lua redis lib command arguments must be strings or integers';
+/** Converts an argument of redis.call to a string. Returns undefined if it is invalid. */
+function wordOf(engine: Engine, value: LuaValue): ByteString | undefined {
+  if (typeof value === 'string') return value;
+  return typeof value === 'number' ? showDouble(engine, value) : undefined;
+}
+
+/** Converts the arguments of redis.call that follow the command's name. Returns null if one is invalid. */
+function argsOf(engine: Engine, name: ByteString, values: readonly LuaValue[]): Args | null {
+  const args = values.slice(1);
+  let bytes = name.length;
+  for (let at = 0; at < args.length; at += 1) {
+    const word = wordOf(engine, args[at]);
+    if (word === undefined) return null;
+    args[at] = word;
+    bytes += word.length;
   }
-  if (engine.interpreter.meter.isStrict) checkSize(words);
-  return words;
+  if (engine.interpreter.meter.isStrict) checkSize(values.length, bytes);
+  return args as Args;
 }
 
 /** The maximum number of arguments to one redis.call, and their maximum total size. */
@@ -204,53 +206,63 @@ const wordBytesMax = 2 * valueBytesMax;
  * Aborts the script if the arguments of a redis.call are too many or too large. A script can pass one large string many
  * times at almost no cost, but the command then has to read it each time.
  */
-function checkSize(words: Args): void {
-  const bytes = words.reduce((sum, word) => sum + word.length, 0);
-  if (words.length <= wordsMax && bytes <= wordBytesMax) return;
-  const limit = words.length > wordsMax ? `${wordsMax} arguments` : `${wordBytesMax} bytes`;
+function checkSize(wordCount: number, bytes: number): void {
+  if (wordCount <= wordsMax && bytes <= wordBytesMax) return;
+  const limit = wordCount > wordsMax ? `${wordsMax} arguments` : `${wordBytesMax} bytes`;
   throw new ScriptLimitError(
     `the script was ended since it called a command with more than ${limit}`,
   );
 }
 
-function runCommand(
-  [name = '', ...args]: Args,
+/** Runs a command, and charges the script for it. `spelling` is the command's name as the script gave it. */
+function runCharged(
+  { interpreter: { meter } }: Engine,
   scope: ScriptScope,
-  spec: CommandSpec | undefined,
+  callee: Callee,
+  spelling: ByteString,
+  args: Args,
 ): Reply {
-  const { store, nowMs, usedBytesMax } = scope;
-  if (spec?.isRefusedInScripts) return refused;
-  // Scripts can call only commands that exist in Redis, which are those with a `since` version.
-  if (spec?.since === undefined) return runPlainCommand(name.toLowerCase(), args, scope);
-  if (store.owner.rules.unknownToScripts.includes(spec.name)) return unknown;
-  if (!hasRightArity(arityUnder(store.owner.rules, spec), args.length)) return wrongArity;
-  const denied = denialFor(store, spec, args) ?? writeRefusal(scope, spec, args);
+  const { store } = scope;
+  const { scripts, owner } = store;
+  meter.spendSteps(commandSteps(store, callee.cost, args));
+  if (owner.users.actor) meter.spendSteps(aclCheckSteps(store, callee.spec, args));
+  const { spentSteps } = scripts;
+  const reply = callee.isCallable
+    ? runCommand(scope, callee, spelling, args)
+    : runPlainCommand(scope, callee, args);
+  // The command added its execution steps to the node-wide counter. Charge them to this script instead.
+  const meteredSteps = scripts.spentSteps - spentSteps;
+  scripts.spentSteps = spentSteps;
+  meter.spendSteps(meteredSteps);
+  return reply;
+}
+
+function runCommand(scope: ScriptScope, callee: Callee, spelling: ByteString, args: Args): Reply {
+  const { store } = scope;
+  const { owner } = store;
+  const { rules } = owner;
+  const spec = callee.spec as CommandSpec;
+  if (rules.unknownToScripts.includes(callee.name)) return unknown;
+  if (!hasRightArity(arityUnder(rules, spec), args.length)) return wrongArity;
+  const denied = denialFor(store, spec, args);
   if (denied) return denied;
-  scope.hasWritten ||= spec.kind === 'write';
-  if (spec.name.startsWith('xread') && hasBlockOption(args)) {
-    return errorReply(`ERR ${name} command is not allowed with BLOCK option from scripts`);
+  if (callee.isWrite) {
+    if (scope.isReadOnly) return refuseWrite(store);
+    // As in Redis, only a script's first write can fail with OOM.
+    if (owner.isFull && !scope.hasWritten && mayGrowMemory({ spec, args })) return outOfMemoryReply;
+    scope.hasWritten = true;
   }
-  const reply = spec.check?.(args) ?? spec.run(store, args, nowMs);
-  if (reply.type === 'error' && isLimitReply(reply) && store.owner.rules.undoesEndedScripts)
+  if (callee.readsStreams && hasBlockOption(args))
+    return errorReply(`ERR ${spelling} command is not allowed with BLOCK option from scripts`);
+  const reply = spec.check?.(args) ?? spec.run(store, args, scope.nowMs);
+  if (reply.type === 'error' && isLimitReply(reply) && rules.undoesEndedScripts)
     throw new ScriptLimitError(
       `the script was ended at a limit: ${reply.text.replace(/^ERR /, '')}`,
     );
-  if (store.owner.usedBytes <= usedBytesMax) return reply;
+  if (owner.usedBytes <= scope.usedBytesMax) return reply;
   throw new ScriptLimitError(
-    `the script was ended since it stored more than ${store.owner.rules.grownBytesMax} bytes`,
+    `the script was ended since it stored more than ${rules.grownBytesMax} bytes`,
   );
-}
-
-/** Returns an error if the script may not run this write. As in Redis, only its first write can fail with OOM. */
-function writeRefusal(
-  { store, isReadOnly, hasWritten }: ScriptScope,
-  spec: CommandSpec,
-  args: Args,
-): Reply | null {
-  if (spec.kind !== 'write') return null;
-  if (isReadOnly) return refuseWrite(store);
-  const isRefused = store.owner.isFull && !hasWritten && mayGrowMemory({ spec, args });
-  return isRefused ? outOfMemoryReply : null;
 }
 
 /** True if a stream read has the BLOCK option. Arguments after STREAMS are keys and IDs, so they do not count. */
@@ -260,7 +272,8 @@ function hasBlockOption(args: Args): boolean {
   return at !== -1 && at < words.indexOf('streams');
 }
 
-function runPlainCommand(name: string, args: Args, scope: ScriptScope): Reply {
+function runPlainCommand(scope: ScriptScope, { name, spec }: Callee, args: Args): Reply {
+  if (spec?.isRefusedInScripts) return refused;
   const command = plainCommands.get(name);
   if (!command) return refusedNames.has(name) ? refused : unknown;
   const [countMin, countMax] = command.argCount;

@@ -10,6 +10,7 @@ import {
   mapReply,
   nullReply,
   type Reply,
+  type Resp3Array,
   unreachable,
   valueBytesMax,
 } from '../../../base/index.js';
@@ -75,6 +76,10 @@ function arrayToLua(
   engine.interpreter.meter.spendSteps(2 * items.length);
   const values = items.map((item) => toLua(engine, item, protocol));
   if (protocol === 2 || resp3 === undefined || resp3 === 'push') return engine.list(values);
+  return resp3ToLua(engine, values, resp3);
+}
+
+function resp3ToLua(engine: Engine, values: readonly LuaValue[], resp3: Resp3Array): LuaTable {
   if (resp3 === 'pairs') {
     const pairCount = values.length / 2;
     const pairs = Array.from({ length: pairCount }, (_, at) => values.slice(2 * at, 2 * at + 2));
@@ -99,7 +104,11 @@ function mapToLua(
 ): LuaTable {
   engine.interpreter.meter.spendSteps(pairSteps * pairs.length);
   if (protocol === 2) {
-    return engine.list(pairs.flat().map((item) => toLua(engine, item, protocol)));
+    const values: LuaValue[] = [];
+    pairs.forEach((pair) => {
+      values.push(toLua(engine, pair[0], protocol), toLua(engine, pair[1], protocol));
+    });
+    return engine.list(values);
   }
   const table = engine.interpreter.newTable();
   for (const [key, value] of pairs) {

@@ -59,7 +59,7 @@ export class ScriptRunner {
   }
 
   run({ program, sha, isReadOnly }: Script, call: Call, scope: RunScope): Reply {
-    const own = { ...scope, isReadOnly: scope.isReadOnly || isReadOnly };
+    const own = isReadOnly ? { ...scope, isReadOnly } : scope;
     const { keys, args, seed } = call;
     return this.#redis.run(sha, own, (limits) =>
       this.#redis.engine.run(program, { keys, args, seed, limits }),

@@ -29,8 +29,8 @@ export function scriptUseOf(
   find: FindCommand,
   commands = transactionWords(spec.name, args),
 ): ScriptUse {
-  if (spec.group === 'scripting') return classify([[spec.name, ...args.slice(0, 3)]], find);
-  return commands === null ? 'none' : classify(commands, find);
+  if (spec.group !== 'scripting') return commands === null ? 'none' : classify(commands, find);
+  return spec.runsScript?.(args) ? 'tried' : classify([[spec.name, ...args.slice(0, 3)]], find);
 }
 
 function classify(commands: readonly (readonly ByteString[])[], find: FindCommand): ScriptUse {
