@@ -107,6 +107,26 @@ test('LINDEX, LSET, LINSERT, LREM and LTRIM work inside a list', () => {
   `);
 });
 
+test('a long list is searched from either end', () => {
+  const marked = [0, 255, 256, 343, 344, 599];
+  const elements = Array.from({ length: 600 }, (_, at) => (marked.includes(at) ? 'a' : 'b'));
+  const positions = (found: number[]) => `[${found.map((at) => `(integer) ${at}`).join(', ')}]`;
+  play(`
+    > rpush l ${elements.join(' ')}
+    (integer) 600
+    > lpos l a count 0
+    ${positions(marked)}
+    > lpos l a count 0 rank -1
+    ${positions(marked.toReversed())}
+    > lpos l a count 0 rank -2 maxlen 257
+    ${positions([344, 343])}
+    > lrem l -4 a
+    (integer) 4
+    > lpos l a count 0
+    ${positions([0, 255])}
+  `);
+});
+
 test('LPOS finds the positions of equal elements', () => {
   play(`
     > rpush l a b c a b a

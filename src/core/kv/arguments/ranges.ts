@@ -15,13 +15,15 @@ export type Range = (set: SortedSet) => { readonly from: number; readonly to: nu
 export function rangeOf(kind: RangeKind, min = '', max = ''): Range {
   if (kind === 'rank') return ranksOf(min, max);
   const borderOf = kind === 'score' ? scoreBorderOf : memberBorderOf;
-  const [isBefore, isWithin] = [borderOf(min, false), borderOf(max, true)];
+  const isBefore = borderOf(min, false);
+  const isWithin = borderOf(max, true);
   return (set) => ({ from: set.countBefore(isBefore), to: set.countBefore(isWithin) });
 }
 
 /** Parses an inclusive range of ranks, as in `ZRANGE key 0 -1` or LRANGE. Negative ranks count from the end. */
 export function ranksOf(first = '', last = '') {
-  const [start, end] = [numberOf(first), numberOf(last)];
+  const start = numberOf(first);
+  const end = numberOf(last);
   return ({ size }: { readonly size: number }) => ({
     from: Math.max(0, start < 0 ? size + start : start),
     to: Math.min(size, (end < 0 ? size + end : end) + 1),
@@ -54,6 +56,7 @@ export const noLimit = { offset: 0, count: -1 };
 
 /** Parses the values of `LIMIT offset count`. As in Redis, a missing value is reported before an invalid one. */
 export function readLimit(next: () => ByteString): typeof noLimit {
-  const [offset, count] = [next(), next()];
+  const offset = next();
+  const count = next();
   return { offset: numberOf(offset), count: numberOf(count) };
 }

@@ -24,7 +24,7 @@ export function counting(type: new () => Collection) {
     categories: ['fast'],
     access: 'RO',
     cost: { elements: null, inScripts: ['quick', 'lookUp'] },
-    run: (store, [key = '']) => integerReply(store.read(key, type)?.size ?? 0),
+    run: (store, args) => integerReply(store.read(args[0] ?? '', type)?.size ?? 0),
   } satisfies Partial<CommandSpec>;
 }
 
@@ -34,9 +34,13 @@ export function deleting(type: new () => Collection & { delete(name: ByteString)
     arity: -3,
     categories: ['fast'],
     access: 'RW delete',
-    run: (store, [key = '', ...names]) =>
+    run: (store, args) =>
       integerReply(
-        store.update(key, type, (all) => names.filter((name) => all.delete(name)).length),
+        store.update(
+          args[0] ?? '',
+          type,
+          (all) => args.slice(1).filter((name) => all.delete(name)).length,
+        ),
       ),
   } satisfies Partial<CommandSpec>;
 }

@@ -35,9 +35,9 @@ export function isOutOfMemory(
   command: Command,
   rules: RuleSet,
   excessBytes: number,
-  parts: () => readonly CommandSpec[],
+  parts: (command: Command) => readonly CommandSpec[],
 ): boolean {
   if (excessBytes < 0) return false;
   if (excessBytes < excessBytesMax) return mayGrowMemory(command, rules) && !isScript(command);
-  return mayGrowMemory(command, rules) || parts().some((spec) => costOf(spec).delivers);
+  return mayGrowMemory(command, rules) || parts(command).some((spec) => costOf(spec).delivers);
 }

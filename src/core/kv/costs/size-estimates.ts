@@ -30,7 +30,9 @@ const registersVisits = 64;
 export const fieldsPerVisit = 4;
 
 function sum<T>(items: readonly T[], count: (item: T) => number): number {
-  return items.reduce((total, item) => total + count(item), 0);
+  let total = 0;
+  for (let at = 0; at < items.length; at += 1) total += count(items[at] as T);
+  return total;
 }
 
 function ofKey(at: number, count: (value: Value, args: Args) => number): Estimate {

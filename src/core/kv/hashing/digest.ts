@@ -23,11 +23,11 @@ const readBytesMax = 16 * 1024;
 export function digestOf(text: ByteString): number {
   const { length } = text;
   if (length > readBytesMax) return finish(length);
-  if (length > wholeBytesMax)
-    return finish(add(add(length, wordAt(text, 0)), wordAt(text, length - wordBytes)));
+  // In a long string, the second word that is read is its last one.
+  const stride = length > wholeBytesMax ? length - wordBytes : wordBytes;
   let digest = length;
   let at = 0;
-  for (; at + wordBytes <= length; at += wordBytes) digest = add(digest, wordAt(text, at));
+  for (; at + wordBytes <= length; at += stride) digest = add(digest, wordAt(text, at));
   for (; at < length; at += 1) digest = add(digest, text.charCodeAt(at));
   return finish(digest);
 }

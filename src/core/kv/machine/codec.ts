@@ -215,10 +215,23 @@ function readStart(version: number, reader: CommandReader, argCountMax: number):
   const header = readHeader(version, reader);
   const name = reader.takeBytes();
   const args = takeArgs(reader, Math.min(header.argCount, argCountMax));
-  const start = withCommand(header, specOf(name), args);
-  const hasPrefix = header.ruleSet !== undefined || header.usedBytesMax !== undefined;
-  return hasPrefix ? { ...start, ...header } : start;
+  const { database, logTimeMs, session, argCount, dateMs, ruleSet, usedBytesMax } = header;
+  const start: Draft<CommandStart> = {
+    spec: specOf(name),
+    args,
+    database,
+    logTimeMs,
+    session,
+    argCount,
+  };
+  if (dateMs !== undefined) start.dateMs = dateMs;
+  if (ruleSet !== undefined) start.ruleSet = ruleSet;
+  if (usedBytesMax !== undefined) start.usedBytesMax = usedBytesMax;
+  return start;
 }
+
+/** An object that is still being decoded. Adding its optional fields in place is many times faster than spreading. */
+type Draft<T> = { -readonly [Field in keyof T]: T[Field] };
 
 /** Caches the last command lookup. Consecutive entries often repeat a name, and comparing is faster than hashing. */
 let latestSpec: CommandSpec | undefined;
@@ -232,16 +245,20 @@ function specOf(name: ByteString): CommandSpec {
 function readHeader(version: number, reader: CommandReader): Header {
   if (version !== memoryVersion.charCodeAt(0)) return readRuleSetHeader(version, reader);
   const usedBytesMax = reader.takeNumber();
-  return { ...readRuleSetHeader(reader.takeNumber(), reader), usedBytesMax };
+  const header = readRuleSetHeader(reader.takeNumber(), reader);
+  header.usedBytesMax = usedBytesMax;
+  return header;
 }
 
-function readRuleSetHeader(version: number, reader: CommandReader): Header {
+function readRuleSetHeader(version: number, reader: CommandReader): Draft<Header> {
   if (version !== ruleSetVersion.charCodeAt(0)) return readCommandHeader(version, reader);
   const ruleSet = reader.takeNumber();
-  return { ...readCommandHeader(reader.takeNumber(), reader), ruleSet };
+  const header = readCommandHeader(reader.takeNumber(), reader);
+  header.ruleSet = ruleSet;
+  return header;
 }
 
-function readCommandHeader(version: number, reader: CommandReader): Header {
+function readCommandHeader(version: number, reader: CommandReader): Draft<Header> {
   const hasDate = version === dateVersion.charCodeAt(0);
   const hasDatabase = hasDate || version === databaseVersion.charCodeAt(0);
   const isKnown = hasDatabase || version === formatVersion.charCodeAt(0);
@@ -254,15 +271,6 @@ function readCommandHeader(version: number, reader: CommandReader): Header {
   const argCount = reader.takeNumber();
   if (dateMs === undefined) return { database, logTimeMs, session, argCount };
   return { database, logTimeMs, session, argCount, dateMs };
-}
-
-function withCommand(
-  { database, logTimeMs, session, argCount, dateMs }: Header,
-  spec: CommandSpec,
-  args: readonly ByteString[],
-): CommandStart {
-  if (dateMs === undefined) return { spec, args, database, logTimeMs, session, argCount };
-  return { spec, args, database, logTimeMs, session, argCount, dateMs };
 }
 
 /** Reads a command's arguments. Short lists use array literals, which need 80% less memory than `push` allocates. */

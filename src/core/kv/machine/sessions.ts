@@ -68,6 +68,10 @@ export class Sessions {
 
   /** Forgets the sessions that have not been used for sessionTtlMs, and adds them to `forgotten`. */
   expire(logTimeMs: number, forgotten?: Session[]): void {
+    if (this.#sessions.size > 0) this.#expireOldest(logTimeMs, forgotten);
+  }
+
+  #expireOldest(logTimeMs: number, forgotten?: Session[]): void {
     for (const session of this.#sessions.values()) {
       if (logTimeMs - session.lastUsedMs < sessionTtlMs) return;
       this.#sessions.delete(session.id);

@@ -4,7 +4,7 @@
  */
 
 import { assert, type ByteString, okReply, type Reply } from '../../base/index.js';
-import type { Command } from '../command-spec/command.js';
+import type { Command, CommandSpec } from '../command-spec/command.js';
 import { longestScriptUs, scriptUseOf, trialEnded } from '../commands/scripts/trial.js';
 import { findCommand } from '../commands/table.js';
 import { transactionWords } from '../commands/transaction.js';
@@ -186,13 +186,8 @@ export class StateMachine {
    */
   runWithin(usedBytesMax: number | undefined, command: Command): Reply {
     if (usedBytesMax === undefined) return this.run(command);
-    const { spec, args } = command;
-    const parts = () =>
-      transactionWords(spec.name, args)?.flatMap(([name = '']) => findCommand(name) ?? []) ?? [
-        spec,
-      ];
     const excessBytes = this.keyspace.usedBytes - usedBytesMax;
-    if (isOutOfMemory(command, this.keyspace.rules, excessBytes, parts)) return outOfMemoryReply;
+    if (isOutOfMemory(command, this.keyspace.rules, excessBytes, specsIn)) return outOfMemoryReply;
     this.keyspace.isFull = excessBytes >= 0;
     try {
       return this.run(command);
@@ -349,6 +344,12 @@ export class StateMachine {
   beginSnapshot(): StateMachineSnapshot {
     return new StateMachineSnapshot(this.keyspace, this.sessions, this.parts.unfinished);
   }
+}
+
+/** Returns the specs of a transaction's commands, or that of any other command. */
+function specsIn({ spec, args }: Command): readonly CommandSpec[] {
+  const commands = transactionWords(spec.name, args);
+  return commands?.flatMap(([name = '']) => findCommand(name) ?? []) ?? [spec];
 }
 
 /** Derives an integer PRNG seed from the low 32 bits of a time and the low 14 bits of a counter. */

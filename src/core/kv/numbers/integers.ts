@@ -5,6 +5,8 @@ import type { ByteString } from '../../base/index.js';
 const int64Max = 2n ** 63n - 1n;
 export const int64Min = -(2n ** 63n);
 const charsMax = 20;
+/** An integer of at most this many characters is exact as a double. */
+const safeCharsMax = 15;
 const integerPattern = /^(0|-?[1-9][0-9]{0,18})$/;
 
 /**
@@ -14,6 +16,8 @@ const integerPattern = /^(0|-?[1-9][0-9]{0,18})$/;
 export function parseInt64(bytes: ByteString): bigint | null {
   // Check the length first, because V8 might flatten (copy) a long string to match it against a regex.
   if (bytes.length > charsMax || !integerPattern.test(bytes)) return null;
+  // V8 makes a bigint much faster from a number than from a string.
+  if (bytes.length <= safeCharsMax) return BigInt(Number(bytes));
   const value = BigInt(bytes);
   return isInt64(value) ? value : null;
 }

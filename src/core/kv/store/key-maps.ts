@@ -44,7 +44,11 @@ export class KeyMaps {
   }
 
   get(key: ByteString): StoredValue | undefined {
-    if (this.count === 1) return this.#shard(0).get(key, 0);
+    const shards = this.#shards;
+    return shards.length === 1 ? (shards[0] as Shard).get(key, 0) : this.#getAmongMany(key);
+  }
+
+  #getAmongMany(key: ByteString): StoredValue | undefined {
     const hash = placeHash(key);
     const number = shardOf(hash);
     return this.#packed[number]?.get(key, hash) ?? this.#shard(number).get(key, hash);

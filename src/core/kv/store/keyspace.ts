@@ -87,8 +87,9 @@ export class Keyspace implements DatabaseOwner {
 
   /** The estimated memory of all keys, in bytes. */
   get usedBytes(): number {
+    const used = this.#used;
     let sum = 0;
-    for (const { usedBytes } of this.#used) sum += usedBytes;
+    for (let at = 0; at < used.length; at += 1) sum += (used[at] as Store).usedBytes;
     return sum;
   }
 
@@ -107,7 +108,8 @@ export class Keyspace implements DatabaseOwner {
 
   /** Removes some of the expired keys. It must be called once for each applied entry. */
   removeExpired(): void {
-    for (const store of this.#used) store.removeExpired();
+    const used = this.#used;
+    for (let at = 0; at < used.length; at += 1) (used[at] as Store).removeExpired();
   }
 
   /** Swaps two databases, for SWAPDB. Blocked clients keep waiting on the same database number. */

@@ -155,7 +155,8 @@ export class Store {
 
   /** Returns a key's collection, for reading only. Aborts the command with WRONGTYPE for any other type. */
   read<C extends Collection>(key: ByteString, type: new () => C): C | undefined {
-    return this.readAny(key, [type]);
+    const value = this.value(key);
+    return value === undefined || value instanceof type ? value : refuseType();
   }
 
   /** Like `read`, but accepts any of several types. */
@@ -174,22 +175,26 @@ export class Store {
     type: new () => C,
     change: (collection: C) => T,
   ): T {
-    const before = this.read(key, type);
+    const stored = this.#find(key);
+    const before = stored === undefined ? undefined : valueIn(stored);
+    if (before !== undefined && !(before instanceof type)) return refuseType();
     const isShared = before !== undefined && this.ownership.isShared(before);
     const collection = isShared ? before.fork() : (before ?? new type());
-    const { changeCount, usedBytes, digest } = collection;
+    const { totals } = collection;
+    const { changeCount, usedBytes, digest } = totals;
     const result = change(collection);
-    if (collection.changeCount === changeCount) return result;
+    if (totals.changeCount === changeCount) return result;
+    const { isEmpty } = collection;
     if (collection === before) {
-      this.#noteChange(key, this.#find(key));
-      this.content.usedBytes += collection.usedBytes - usedBytes;
-      this.#addToDigest(key, collection.digest - digest);
+      this.#noteChange(key, stored);
+      this.content.usedBytes += totals.usedBytes - usedBytes;
+      this.#addToDigest(key, totals.digest - digest);
     }
-    // Count the change exactly once, here or in `put`. WATCH needs the same count on all nodes, although only some of
+    // Count the change exactly once, here or in `set`. WATCH needs the same count on all nodes, although only some of
     // them may have had to copy the collection.
-    if (collection === before || collection.isEmpty) this.ownership.changed(collection);
-    if (collection !== before || collection.isEmpty)
-      this.put(key, collection, this.deadlineMs(key));
+    if (collection === before || isEmpty) this.ownership.changed(collection);
+    if (isEmpty) this.delete(key);
+    else if (collection !== before) this.set(key, collection, deadlineIn(stored));
     else this.awaited.changed(key);
     return result;
   }
@@ -225,7 +230,7 @@ export class Store {
     const before = this.content.maps.replace(key, stored);
     saved?.replaced(key, before);
     this.#addToDigest(key, digestOfStored(stored) - digestOfStored(before));
-    this.#noteReplacement(key, before);
+    if (this.owner.events !== null) this.#noteReplacement(key, before);
     if (before === undefined) {
       this.content.keyCount += 1;
       this.content.usedBytes += key.length + keyOverheadBytes;
@@ -361,7 +366,6 @@ export class Store {
 
   /** A key that expired but was not removed yet gets its `expired` event now, and then counts as new. */
   #noteReplacement(key: ByteString, before: StoredValue | undefined): void {
-    if (this.owner.events === null) return;
     const hasExpired = before !== undefined && !this.#isUnexpired(before);
     if (hasExpired) this.announce('x', 'expired', key);
     this.#noteChange(key, hasExpired ? undefined : before);
@@ -391,8 +395,9 @@ export class Store {
 
   /** Cleans up after a key's old value: updates memory use, drops its TTL, and wakes blocked stream readers. */
   #release(key: ByteString, stored: StoredValue): void {
-    this.awaited.released(key, valueIn(stored));
-    this.content.usedBytes -= bytesOf(valueIn(stored));
+    const value = valueIn(stored);
+    this.awaited.released(key, value);
+    this.content.usedBytes -= bytesOf(value);
     if (typeof stored === 'string' || stored.deadline === null) return;
     this.content.deadlines.remove(stored.deadline);
     this.content.usedBytes -= deadlineBytes;

@@ -11,14 +11,15 @@ export function valueIn(stored: StoredValue): Value {
 }
 
 export function bytesOf(value: Value): number {
-  return typeof value === 'string' ? value.length : collectionBytes + value.usedBytes;
+  return typeof value === 'string' ? value.length : collectionBytes + value.totals.usedBytes;
 }
 
 /** Returns a checksum of a key's value and expiry time, or 0 for a missing key. */
 export function digestOfStored(stored: StoredValue | undefined): number {
   if (typeof stored !== 'object') return stored === undefined ? 0 : digestOf(stored);
   const { value, deadline } = stored;
-  const own = typeof value === 'string' ? digestOf(value) : value.digest + digestOf(value.type);
+  const own =
+    typeof value === 'string' ? digestOf(value) : value.totals.digest + digestOf(value.type);
   return (deadline === null ? own : own + digestOfNumber(deadline.atMs)) | 0;
 }
 

@@ -5,7 +5,19 @@ import type { ByteString } from '../../base/index.js';
 /** The names that TYPE returns. `string` is here because a ChunkedString is a Collection too. */
 export type CollectionType = 'string' | 'hash' | 'list' | 'set' | 'zset' | 'stream';
 
-/** A value made of elements. Modify it only through `Store.update`, which tracks memory use and the digest. */
+/** What the store compares before and after a change to a collection. */
+interface Totals {
+  usedBytes: number;
+  digest: number;
+  changeCount: number;
+}
+
+/**
+ * A value made of elements. Modify it only through `Store.update`, which tracks memory use and the digest.
+ *
+ * The fields are assigned in the constructor. With this many subclasses, V8 would take a slow path for each field that
+ * has an initializer, and scripts copy every collection that they change.
+ */
 export abstract class Collection {
   abstract readonly type: CollectionType;
   /** The name that OBJECT ENCODING replies with. Some replies have an order that depends on it. */
@@ -15,10 +27,15 @@ export abstract class Collection {
    * The store's change counter at this collection's last modification. WATCH and snapshots use it to detect changes. It
    * is 0 until the collection is stored, and only the store sets it.
    */
-  version = 0;
-  #usedBytes = 0;
-  #digest = 0;
-  #changeCount = 0;
+  declare version: number;
+  /** @internal Only this class may change them. */
+  declare readonly totals: Totals;
+
+  /** @internal `digest` is that of the empty collection. */
+  constructor(digest = 0) {
+    this.version = 0;
+    this.totals = { usedBytes: 0, digest, changeCount: 0 };
+  }
 
   /** True when the store should delete the key that holds this collection. */
   get isEmpty(): boolean {
@@ -27,24 +44,26 @@ export abstract class Collection {
 
   /** The estimated memory of the elements in bytes, which is the same on all nodes. */
   get usedBytes(): number {
-    return this.#usedBytes;
+    return this.totals.usedBytes;
   }
 
   /** The sum of the elements' hashes, part of the checksum by which nodes compare state (hashing/digest.ts). */
   get digest(): number {
-    return this.#digest;
+    return this.totals.digest;
   }
 
   /** Incremented on every modification of this collection. */
   get changeCount(): number {
-    return this.#changeCount;
+    return this.totals.changeCount;
   }
 
   /** Returns a copy-on-write copy that belongs to no store yet. This is fast at any size. */
   fork(): this {
     const copy = this.copy();
-    copy.#usedBytes = this.#usedBytes;
-    copy.#digest = this.#digest;
+    const { usedBytes, digest } = this.totals;
+    const { totals } = copy;
+    totals.usedBytes = usedBytes;
+    totals.digest = digest;
     return copy;
   }
 
@@ -65,9 +84,10 @@ export abstract class Collection {
 
   /** Subclasses must call this on every modification, with the resulting change in memory use and in the digest. */
   protected changed(addedBytes: number, addedDigest: number): void {
-    this.#usedBytes += addedBytes;
-    this.#digest = (this.#digest + addedDigest) | 0;
-    this.#changeCount += 1;
+    const { totals } = this;
+    totals.usedBytes += addedBytes;
+    totals.digest = (totals.digest + addedDigest) | 0;
+    totals.changeCount += 1;
   }
 }
 

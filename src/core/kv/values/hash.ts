@@ -4,6 +4,7 @@ import type { ByteString } from '../../base/index.js';
 import { combine, digestOf } from '../hashing/digest.js';
 import { bytesOfPart, Collection, compactPartBytesMax } from './collection.js';
 import { Dictionary, type DictionaryEntry } from './dictionary.js';
+import { joinParts } from './sequence.js';
 
 /** The maximum number of fields in the compact (listpack) encoding, as in Redis. */
 const compactFieldsMax = 512;
@@ -18,7 +19,12 @@ type Fields = Map<ByteString, ByteString> | Dictionary<ByteString>;
  * exist only so that a script can be rolled back.
  */
 interface Sharing {
-  saved: { readonly names: ByteString[]; readonly values: ByteString[] } | null;
+  saved: SavedFields | null;
+}
+
+interface SavedFields {
+  readonly names: ByteString[];
+  readonly values: ByteString[];
 }
 
 /**
@@ -27,13 +33,21 @@ interface Sharing {
  */
 export class Hash extends Collection {
   readonly type = 'hash';
-  #stored: Fields = new Map();
+  #stored: Fields;
   /** Set while a copy of this hash may share its Map, and null otherwise. */
   #sharing: Sharing | null = null;
 
+  constructor(fields: Fields = new Map()) {
+    super();
+    this.#stored = fields;
+  }
+
   get #fields(): Fields {
     const saved = this.#sharing?.saved;
-    if (!saved) return this.#stored;
+    return saved ? this.#restore(saved) : this.#stored;
+  }
+
+  #restore(saved: SavedFields): Fields {
     this.#stored = new Map(saved.names.map((name, at) => [name, saved.values[at] as ByteString]));
     this.#sharing = null;
     return this.#stored;
@@ -48,10 +62,9 @@ export class Hash extends Collection {
   }
 
   protected copy(): this {
-    const copy = new Hash();
     const fields = this.#fields;
     if (fields instanceof Map) this.#sharing ??= { saved: null };
-    copy.#stored = fields instanceof Map ? fields : fields.fork();
+    const copy = new Hash(fields instanceof Map ? fields : fields.fork());
     copy.#sharing = this.#sharing;
     return copy as this;
   }
@@ -68,9 +81,10 @@ export class Hash extends Collection {
     const digest = combine(named, digestOf(value));
     if (before === undefined) this.changed(bytesOfPart(name) + bytesOfPart(value), digest);
     else this.changed(value.length - before.length, digest - combine(named, digestOf(before)));
-    this.#ownFields().set(name, value);
-    if (Math.max(name.length, value.length) > compactPartBytesMax) this.expand();
-    else if (this.size > compactFieldsMax) this.expand();
+    const fields = this.#ownFields();
+    fields.set(name, value);
+    const isLong = Math.max(name.length, value.length) > compactPartBytesMax;
+    if (isLong || fields.size > compactFieldsMax) this.expand();
     return before === undefined;
   }
 
@@ -88,8 +102,7 @@ export class Hash extends Collection {
 
   #ownFields(): Fields {
     const fields = this.#fields;
-    if (this.#sharing && fields instanceof Map)
-      this.#sharing.saved = { names: [...fields.keys()], values: [...fields.values()] };
+    if (this.#sharing && fields instanceof Map) this.#sharing.saved = savedFieldsOf(fields);
     this.#sharing = null;
     return fields;
   }
@@ -101,6 +114,11 @@ export class Hash extends Collection {
     for (const [name, value] of this.#fields) dictionary.set(name, value);
     this.#stored = dictionary;
     this.#sharing = null;
+  }
+
+  all(): Field[] {
+    const fields = this.#fields;
+    return fields instanceof Map ? Array.from(fields) : joinParts(fields.parts()).map(fieldOf);
   }
 
   /** Yields all fields in batches. */
@@ -135,6 +153,10 @@ export class Hash extends Collection {
     const { entries, next } = this.#fields.scan(cursor, countMin);
     return { fields: entries.map(fieldOf), next };
   }
+}
+
+function savedFieldsOf(fields: Map<ByteString, ByteString>): SavedFields {
+  return { names: Array.from(fields.keys()), values: Array.from(fields.values()) };
 }
 
 function fieldOf(entry: DictionaryEntry<ByteString> | undefined): Field {

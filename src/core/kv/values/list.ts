@@ -7,6 +7,9 @@ import { Sequence } from './sequence.js';
 
 export type End = 'left' | 'right';
 
+/** A search copies this many elements at a time, so that it can stop early. */
+const searchedPartSize = 256;
+
 export class List extends Collection {
   readonly type = 'list';
   readonly encoding = 'quicklist';
@@ -82,21 +85,20 @@ export class List extends Collection {
     return end === 'left' ? this.remove(0, count) : this.remove(this.size - count, count).reverse();
   }
 
-  /** Yields the positions of `element`, searching from `end` through at most `comparedMax` elements. */
-  *find(element: ByteString, end: End, comparedMax = this.size): Generator<number, undefined> {
-    let compared = 0;
-    for (const part of end === 'left' ? this.parts() : this.#partsFromRight()) {
-      for (const other of part) {
-        if (compared === comparedMax) return;
-        if (other === element) yield end === 'left' ? compared : this.size - 1 - compared;
-        compared += 1;
-      }
+  /**
+   * Returns the first `countMax` positions of `element`, searching from `end` through at most `comparedMax` elements.
+   */
+  find(element: ByteString, end: End, countMax: number, comparedMax = this.size): number[] {
+    const { size } = this;
+    const found: number[] = [];
+    const limit = Math.min(size, comparedMax);
+    for (let from = 0; from < limit && found.length < countMax; from += searchedPartSize) {
+      const to = Math.min(limit, from + searchedPartSize);
+      const part =
+        end === 'left' ? this.slice(from, to) : this.slice(size - to, size - from).reverse();
+      for (let at = 0; at < part.length && found.length < countMax; at += 1)
+        if (part[at] === element) found.push(end === 'left' ? from + at : size - 1 - from - at);
     }
-  }
-
-  *#partsFromRight(): Generator<readonly ByteString[], undefined> {
-    const partSize = 1024;
-    for (let to = this.size; to > 0; to -= partSize)
-      yield this.slice(Math.max(0, to - partSize), to).reverse();
+    return found;
   }
 }

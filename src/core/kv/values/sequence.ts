@@ -33,13 +33,16 @@ interface Inner<T> {
 
 type Node<T> = Leaf<T> | Inner<T>;
 
+/** The root of every empty sequence. None of them owns it, so it is never modified. */
+const emptyLeaf = leafOf<never>({}, []);
+
 export class Sequence<T> {
   #owner: Owner = {};
   #root: Node<T>;
 
   /** Builds the tree in linear time, much faster than inserting the items one by one. */
-  constructor(items: readonly T[] = []) {
-    this.#root = treeOf(this.#owner, items);
+  constructor(items?: readonly T[]) {
+    this.#root = items ? treeOf(this.#owner, items) : emptyLeaf;
   }
 
   get size(): number {
@@ -102,7 +105,9 @@ export class Sequence<T> {
 
   /** Returns the items from position `from` up to but not including `to`. */
   slice(from = 0, to = this.size): T[] {
-    return joinParts(this.parts(from, to));
+    const items: T[] = [];
+    if (from < to) collect(this.#root, from, to, items);
+    return items;
   }
 
   /** Yields the items at positions [from, to), one tree leaf at a time, so that a caller can stop early. */
@@ -137,14 +142,16 @@ export class Sequence<T> {
     this.#root = this.#own(this.#root);
     this.#removeFrom(this.#root, position, position + count);
     while (this.#root.children?.length === 1) this.#root = this.#root.children[0] as Node<T>;
-    if (this.#root.size === 0) this.#root = leafOf(this.#owner, []);
+    if (this.#root.size === 0) this.#root = emptyLeaf;
   }
 
   #own(node: Node<T>): Node<T> {
     if (node.owner === this.#owner) return node;
+    const owner = this.#owner;
+    const { size, last } = node;
     return node.children === null
-      ? leafOf(this.#owner, node.items.slice())
-      : innerOf(this.#owner, node.children.slice());
+      ? { owner, children: null, items: node.items.slice(), size, last }
+      : { owner, children: node.children.slice(), items: null, size, last };
   }
 
   #ownChild(children: Node<T>[], number: number): Node<T> {
@@ -156,7 +163,8 @@ export class Sequence<T> {
   /** Inserts an item under a tree node. Returns the node's new right sibling if it had to be split. */
   #insertInto(node: Node<T>, position: number, item: T): Node<T> | null {
     if (node.children === null) {
-      node.items.splice(position, 0, item);
+      if (position === node.size) node.items.push(item);
+      else node.items.splice(position, 0, item);
       return this.#added(node, position);
     }
     // At the boundary between two children, append to the left one.
@@ -169,20 +177,20 @@ export class Sequence<T> {
 
   /** Updates a tree node's size after an insert. If it is overfull, splits it and returns the new right sibling. */
   #added(node: Node<T>, position: number): Node<T> | null {
-    const length = (node.children ?? node.items).length;
-    let right: Node<T> | null = null;
-    if (length > nodeItemsMax) {
-      // After an insert at either end, split off just one item, so that repeated pushes leave full nodes behind.
-      const isAtEnd = position >= length - 1;
-      const from = isAtEnd ? length - 1 : position === 0 ? 1 : length >> 1;
-      right =
-        node.children === null
-          ? leafOf(this.#owner, node.items.splice(from))
-          : innerOf(this.#owner, node.children.splice(from));
-    }
+    const right = lengthOf(node) > nodeItemsMax ? this.#splitOff(node, position) : null;
     node.size += 1 - (right?.size ?? 0);
     node.last = lastOf(node);
     return right;
+  }
+
+  #splitOff(node: Node<T>, position: number): Node<T> {
+    const length = lengthOf(node);
+    // After an insert at either end, split off just one item, so that repeated pushes leave full nodes behind.
+    const isAtEnd = position >= length - 1;
+    const from = isAtEnd ? length - 1 : position === 0 ? 1 : length >> 1;
+    return node.children === null
+      ? leafOf(this.#owner, node.items.splice(from))
+      : innerOf(this.#owner, node.children.splice(from));
   }
 
   #removeFrom(node: Node<T>, from: number, to: number): void {
@@ -217,14 +225,12 @@ export class Sequence<T> {
   /** Merges `children[number]` with each neighbour if either of the pair is underfull and both fit in one node. */
   #joinAround(children: Node<T>[], number: number): void {
     for (let at = Math.min(number + 1, children.length - 1); at > 0 && at >= number; at -= 1) {
-      const [left, right] = [children[at - 1] as Node<T>, children[at] as Node<T>];
-      const [one, other] = [lengthOf(left), lengthOf(right)];
+      const left = children[at - 1] as Node<T>;
+      const right = children[at] as Node<T>;
+      const one = lengthOf(left);
+      const other = lengthOf(right);
       if (Math.min(one, other) >= nodeItemsMin || one + other > nodeItemsMax) continue;
-      const joined =
-        left.children === null
-          ? leafOf(this.#owner, [...left.items, ...(right.items as T[])])
-          : innerOf(this.#owner, [...left.children, ...(right.children as Node<T>[])]);
-      children.splice(at - 1, 2, joined);
+      children.splice(at - 1, 2, joinNodes(this.#owner, left, right));
     }
   }
 }
@@ -246,11 +252,17 @@ function innerOf<T>(owner: Owner, children: Node<T>[]): Node<T> {
   return { owner, children, items: null, size, last: children[children.length - 1]?.last };
 }
 
+function joinNodes<T>(owner: Owner, left: Node<T>, right: Node<T>): Node<T> {
+  return left.children === null
+    ? leafOf(owner, left.items.concat(right.items as T[]))
+    : innerOf(owner, left.children.concat(right.children as Node<T>[]));
+}
+
 /** Builds a B+ tree of `items` bottom-up, filling each node to capacity. */
 function treeOf<T>(owner: Owner, items: readonly T[]): Node<T> {
   let nodes = groupsOf(items).map((group) => leafOf(owner, group));
   while (nodes.length > 1) nodes = groupsOf(nodes).map((group) => innerOf(owner, group));
-  return nodes[0] ?? leafOf(owner, []);
+  return nodes[0] ?? emptyLeaf;
 }
 
 /** Splits a list into groups of `nodeItemsMax` items. The last group may be smaller. */
@@ -265,7 +277,8 @@ function lengthOf<T>(node: Node<T>): number {
   return (node.children ?? node.items).length;
 }
 
-function lastOf<T>({ children, items }: Node<T>): T | undefined {
+function lastOf<T>({ children, items, size }: Node<T>): T | undefined {
+  if (size === 0) return undefined;
   return children === null ? items[items.length - 1] : children[children.length - 1]?.last;
 }
 
@@ -283,13 +296,29 @@ function childAt<T>(children: readonly Node<T>[], position: number) {
 
 /** Returns the position of the first item for which `isBefore` is false, by bisection. */
 function firstNotBefore<T>(items: readonly T[], isBefore: (item: T) => boolean): number {
-  let [low, high] = [0, items.length];
+  let low = 0;
+  let high = items.length;
   while (low < high) {
     const middle = (low + high) >> 1;
     if (isBefore(items[middle] as T)) low = middle + 1;
     else high = middle;
   }
   return low;
+}
+
+/** Appends the items at positions [from, to) under `node` to `found`. For a few items it is far faster than `partsOf`. */
+function collect<T>(node: Node<T>, from: number, to: number, found: T[]): void {
+  const { children, items } = node;
+  if (children === null) {
+    const end = Math.min(to, items.length);
+    for (let at = Math.max(0, from); at < end; at += 1) found.push(items[at] as T);
+    return;
+  }
+  for (let at = 0, start = 0; at < children.length && start < to; at += 1) {
+    const child = children[at] as Node<T>;
+    if (from - start < child.size) collect(child, from - start, to - start, found);
+    start += child.size;
+  }
 }
 
 function* partsOf<T>(node: Node<T>, from: number, to: number): Generator<readonly T[], undefined> {

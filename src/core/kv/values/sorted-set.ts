@@ -23,24 +23,39 @@ function digestOfScored({ hash, value }: Scored): number {
   return combine(hash, digestOfNumber(value));
 }
 
+/** Normalizes -0 to 0, as Redis does in the compact (listpack) encoding. */
+function compactScore(score: number): number {
+  return score + 0;
+}
+
 export class SortedSet extends Collection {
   readonly type = 'zset';
-  #byMember = new Dictionary<number>();
+  readonly #byMember: Dictionary<number>;
   /** The same entries as `#byMember`, sorted by score and then by member. */
-  #byScore = new Sequence<Scored>();
-  #isCompact = true;
+  readonly #byScore: Sequence<Scored>;
+  #isCompact: boolean;
+
+  constructor(
+    isCompact = true,
+    byMember = new Dictionary<number>(),
+    byScore = new Sequence<Scored>(),
+  ) {
+    super();
+    this.#isCompact = isCompact;
+    this.#byMember = byMember;
+    this.#byScore = byScore;
+  }
 
   /** Bulk-builds a sorted set from the entries of other sets. Members must be unique. */
   static of(found: readonly Scored[]): SortedSet {
-    const set = new SortedSet();
-    set.#isCompact =
+    const isCompact =
       found.length <= compactMembersMax &&
       found.every(({ key }) => key.length <= compactPartBytesMax);
-    const entries = set.#isCompact
-      ? found.map((entry) => withValue(entry, set.#keptScore(entry.value)))
+    const entries = isCompact
+      ? found.map((entry) => withValue(entry, compactScore(entry.value)))
       : found;
-    set.#byMember = Dictionary.of(entries);
-    set.#byScore = new Sequence(sortByNumber(entries, ({ value }) => value));
+    const byScore = new Sequence(sortByNumber(entries, ({ value }) => value));
+    const set = new SortedSet(isCompact, Dictionary.of(entries), byScore);
     for (const entry of entries) set.changed(bytesOf(entry), digestOfScored(entry));
     return set;
   }
@@ -54,11 +69,7 @@ export class SortedSet extends Collection {
   }
 
   protected copy(): this {
-    const copy = new SortedSet();
-    copy.#byMember = this.#byMember.fork();
-    copy.#byScore = this.#byScore.fork();
-    copy.#isCompact = this.#isCompact;
-    return copy as this;
+    return new SortedSet(this.#isCompact, this.#byMember.fork(), this.#byScore.fork()) as this;
   }
 
   scoreOf(member: ByteString): number | undefined {
@@ -69,7 +80,7 @@ export class SortedSet extends Collection {
     const before = this.#byMember.get(member);
     if (before) this.#byScore.remove(this.#positionOf(before));
     else if (this.size >= compactMembersMax || member.length > compactPartBytesMax) this.expand();
-    const entry = this.#byMember.set(member, this.#keptScore(score));
+    const entry = this.#byMember.set(member, this.#isCompact ? compactScore(score) : score);
     if (before) this.changed(0, digestOfScored(entry) - digestOfScored(before));
     else this.changed(bytesOf(entry), digestOfScored(entry));
     this.#byScore.insert(this.#positionOf(entry), entry);
@@ -145,11 +156,6 @@ export class SortedSet extends Collection {
   scan(cursor: number, countMin: number) {
     if (this.#isCompact) return { entries: this.slice(), next: 0 };
     return this.#byMember.scan(cursor, countMin);
-  }
-
-  /** Normalizes -0 to 0 in the compact (listpack) encoding, as Redis does. */
-  #keptScore(score: number): number {
-    return this.#isCompact ? score + 0 : score;
   }
 
   #positionOf({ key, value }: Scored): number {

@@ -13,7 +13,9 @@ import { emptyNode, filledNode, nodeEntriesMax, type StreamNode } from './stream
 const entryBytes = 80;
 
 function bytesOf({ fields }: StreamEntry): number {
-  return fields.reduce((sum, field) => sum + bytesOfPart(field), entryBytes);
+  let bytes = entryBytes;
+  for (let at = 0; at < fields.length; at += 1) bytes += bytesOfPart(fields[at] as ByteString);
+  return bytes;
 }
 
 /** In running time estimates, a stream entry costs extra for each field name or value beyond this many. */
@@ -23,27 +25,42 @@ export function wideFieldsOf({ fields }: StreamEntry): number {
   return Math.max(0, fields.length - narrowFieldsMax);
 }
 
-function digestOfEntry({ id, fields }: StreamEntry): number {
-  return fields.reduce((digest, field) => combine(digest, digestOf(field)), digestOfBigInt(id));
+function digestOfEntry({ fields }: StreamEntry, idDigest: number): number {
+  let digest = idDigest;
+  for (let at = 0; at < fields.length; at += 1)
+    digest = combine(digest, digestOf(fields[at] as ByteString));
+  return digest;
 }
+
+const zeroIdDigest = digestOfBigInt(0n);
+
+/** Never changed: a stream copies its groups before it first changes them. */
+const noGroups = new Named<ConsumerGroup>();
 
 export class Stream extends Collection {
   readonly type = 'stream';
   readonly encoding = 'stream';
-  #entries = new Sequence<StreamEntry>();
-  #groups = new Named<ConsumerGroup>();
+  #entries: Sequence<StreamEntry>;
+  #groups = noGroups;
   /**
    * Copies of a stream share their consumer groups until one is modified (copy-on-write). This set holds the groups
    * that belong to this stream alone. It is null while the `#groups` map itself may be shared.
    */
   #ownedGroups: Set<ConsumerGroup> | null = null;
   #lastId = 0n;
+  /** The share of `#lastId` in the stream's digest. */
+  #lastIdDigest = zeroIdDigest;
   #deletedIdMax = 0n;
   #addedCount = 0n;
   #wideFields = 0;
   #memberBytes = 0;
   /** What has been measured of the first node. It is only a cache, which spares each capped XADD from measuring it again. */
   #firstNode = emptyNode;
+
+  constructor(entries = new Sequence<StreamEntry>()) {
+    super(zeroIdDigest);
+    this.#entries = entries;
+  }
 
   get size(): number {
     return this.#entries.size;
@@ -52,10 +69,6 @@ export class Stream extends Collection {
   /** Always false: as in Redis, a stream's key remains after its last entry is deleted. */
   override get isEmpty(): boolean {
     return false;
-  }
-
-  override get digest(): number {
-    return (super.digest + digestOfBigInt(this.#lastId)) | 0;
   }
 
   /** The last ID added to the stream, even if that entry has been deleted. */
@@ -102,18 +115,24 @@ export class Stream extends Collection {
   /** Adds an entry, whose ID must be higher than the last one. */
   append(entry: StreamEntry): void {
     this.#entries.insert(this.size, entry);
-    this.#lastId = entry.id;
+    this.#setLastId(entry.id);
     this.#addedCount += 1n;
     this.#wideFields += wideFieldsOf(entry);
-    this.changed(bytesOf(entry), digestOfEntry(entry));
+    this.changed(bytesOf(entry), digestOfEntry(entry, this.#lastIdDigest));
   }
 
   /** Overwrites the stream's ID metadata and its count of added entries, as XSETID does. */
   reset(lastId: bigint, deletedIdMax: bigint, addedCount: bigint): void {
-    this.#lastId = lastId;
+    this.#setLastId(lastId);
     this.#deletedIdMax = deletedIdMax;
     this.#addedCount = addedCount;
-    this.changed(0, 0);
+  }
+
+  #setLastId(id: bigint): void {
+    const digest = digestOfBigInt(id);
+    this.changed(0, digest - this.#lastIdDigest);
+    this.#lastId = id;
+    this.#lastIdDigest = digest;
   }
 
   find(id: bigint): StreamEntry | undefined {
@@ -190,11 +209,11 @@ export class Stream extends Collection {
   }
 
   protected copy(): this {
-    const copy = new Stream();
-    copy.#entries = this.#entries.fork();
+    const copy = new Stream(this.#entries.fork());
     copy.#groups = this.#groups;
     this.#ownedGroups = null;
     copy.#lastId = this.#lastId;
+    copy.#lastIdDigest = this.#lastIdDigest;
     copy.#deletedIdMax = this.#deletedIdMax;
     copy.#addedCount = this.#addedCount;
     copy.#wideFields = this.#wideFields;
@@ -231,7 +250,7 @@ export class Stream extends Collection {
     // The entry just after the first node matters too, because its successor may fit where it did not.
     if (position <= this.#firstNode.size) this.#firstNode = emptyNode;
     for (const entry of this.#entries.slice(position, position + count)) {
-      this.changed(-bytesOf(entry), -digestOfEntry(entry));
+      this.changed(-bytesOf(entry), -digestOfEntry(entry, digestOfBigInt(entry.id)));
       this.#wideFields -= wideFieldsOf(entry);
     }
     this.#entries.remove(position, count);

@@ -27,7 +27,6 @@ import { bulkOrNull } from '../../replies/reply-forms.js';
 import { drawPositions, readDraw } from '../../store/random.js';
 import type { Store } from '../../store/store.js';
 import { type Field, Hash } from '../../values/hash.js';
-import { joinParts } from '../../values/sequence.js';
 import { counting, deleting } from '../collections.js';
 import { elementScanCost, scanOptionsOf, scanReply } from '../scanning.js';
 
@@ -37,12 +36,12 @@ function checkPairs(name: string) {
   return (args: Args) => (args.length % 2 === 1 ? null : wrongArity(name));
 }
 
-/** Sets field-value pairs in the hash at `key`, and returns how many of the fields are new. */
-function setFields(store: Store, [key = '', ...pairs]: Args): number {
-  return store.update(key, Hash, (hash) => {
+/** Sets the field-value pairs that follow the key of a hash, and returns how many of the fields are new. */
+function setFields(store: Store, args: Args): number {
+  return store.update(args[0] ?? '', Hash, (hash) => {
     let created = 0;
-    for (let at = 0; at < pairs.length; at += 2)
-      if (hash.set(pairs[at] as ByteString, pairs[at + 1] ?? '')) created += 1;
+    for (let at = 1; at < args.length; at += 2)
+      if (hash.set(args[at] as ByteString, args[at + 1] ?? '')) created += 1;
     return created;
   });
 }
@@ -53,8 +52,10 @@ function runHsetNx(store: Store, [key = '', name = '', value = '']: Args): Reply
   return integerReply(isNew ? 1 : 0);
 }
 
-function runHincrBy(store: Store, [key = '', name = '', delta]: Args): Reply {
-  const change = integerOf(delta);
+function runHincrBy(store: Store, args: Args): Reply {
+  const key = args[0] ?? '';
+  const name = args[1] ?? '';
+  const change = integerOf(args[2]);
   const before = store.read(key, Hash)?.get(name) ?? '0';
   const after = integerOf(before, 'ERR hash value is not an integer') + change;
   if (!isInt64(after)) refuseCommand('ERR increment or decrement would overflow');
@@ -80,7 +81,11 @@ function runHincrByFloat(store: Store, args: Args): Reply {
 }
 
 function allFields(store: Store, key: ByteString): Field[] {
-  return joinParts(store.read(key, Hash)?.parts() ?? []);
+  return store.read(key, Hash)?.all() ?? [];
+}
+
+function fieldReply(field: Field): [Reply, Reply] {
+  return [bulkReply(field[0]), bulkReply(field[1])];
 }
 
 function runHrandField(store: Store, args: Args): Reply {
@@ -149,7 +154,7 @@ export const hashCommands: readonly CommandSpec[] = [
     categories: ['fast'],
     access: 'RW access update',
     cost: { elements: null, inScripts: ['quick'] },
-    check: checkBy(([, , delta]) => integerOf(delta)),
+    check: checkBy((args) => integerOf(args[2])),
     run: runHincrBy,
   },
   {
@@ -181,7 +186,7 @@ export const hashCommands: readonly CommandSpec[] = [
     summary: 'Reads one field of a hash, or null if it is missing.',
     categories: ['fast'],
     cost: { elements: null, inScripts: ['quick', 'lookUp'] },
-    run: (store, [key = '', name = '']) => bulkOrNull(store.read(key, Hash)?.get(name)),
+    run: (store, args) => bulkOrNull(store.read(args[0] ?? '', Hash)?.get(args[1] ?? '')),
   },
   {
     ...read,
@@ -191,9 +196,9 @@ export const hashCommands: readonly CommandSpec[] = [
     summary: 'Reads several fields of a hash, with null for each missing one.',
     categories: ['fast'],
     cost: { elements: null, inScripts: ['quick'] },
-    run: (store, [key = '', ...names]) => {
-      const hash = store.read(key, Hash);
-      return arrayReply(names.map((name) => bulkOrNull(hash?.get(name))));
+    run: (store, args) => {
+      const hash = store.read(args[0] ?? '', Hash);
+      return arrayReply(args.slice(1).map((name) => bulkOrNull(hash?.get(name))));
     },
   },
   {
@@ -203,8 +208,7 @@ export const hashCommands: readonly CommandSpec[] = [
     since: '2.0.0',
     summary: 'Reads a whole hash as pairs of field and value.',
     cost: { elements: wholeKeys, inScripts: ['listing'] },
-    run: (store, [key = '']) =>
-      mapReply(allFields(store, key).map(([name, value]) => [bulkReply(name), bulkReply(value)])),
+    run: (store, args) => mapReply(allFields(store, args[0] ?? '').map(fieldReply)),
   },
   {
     ...read,

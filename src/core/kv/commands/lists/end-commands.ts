@@ -24,9 +24,9 @@ const { write, removal } = basesOf('list');
 /** Builds the push and pop commands for one end of a list. `prefix` is `l` for LPUSH, or `r` for RPUSH. */
 function endCommands(end: End, prefix: string): readonly CommandSpec[] {
   const where = end === 'left' ? 'start' : 'end';
-  const push = (store: Store, [key = '', ...elements]: Args) =>
-    store.update(key, List, (list) => {
-      for (const element of elements) list.push(end, element);
+  const push = (store: Store, args: Args) =>
+    store.update(args[0] ?? '', List, (list) => {
+      for (let at = 1; at < args.length; at += 1) list.push(end, args[at] as ByteString);
       return integerReply(list.size);
     });
   return [

@@ -68,7 +68,7 @@ function runLset(store: Store, [key = '', index, element = '']: Args): Reply {
 function runLinsert(store: Store, [key = '', where = '', pivot = '', element = '']: Args): Reply {
   const list = store.read(key, List);
   if (!list) return integerReply(0);
-  const { value: position } = list.find(pivot, 'left').next();
+  const [position] = list.find(pivot, 'left', 1);
   if (position === undefined) return integerReply(-1);
   const at = where.toLowerCase() === 'after' ? position + 1 : position;
   return store.update(key, List, (changed) => {
@@ -77,16 +77,12 @@ function runLinsert(store: Store, [key = '', where = '', pivot = '', element = '
   });
 }
 
-function runLrem(store: Store, [key = '', count, element = '']: Args): Reply {
-  const wanted = numberOf(count);
+function runLrem(store: Store, args: Args): Reply {
+  const wanted = numberOf(args[1]);
   const countMax = wanted === 0 ? Number.POSITIVE_INFINITY : Math.abs(wanted);
   return integerReply(
-    store.update(key, List, (list) => {
-      const found: number[] = [];
-      for (const position of list.find(element, wanted < 0 ? 'right' : 'left')) {
-        found.push(position);
-        if (found.length === countMax) break;
-      }
+    store.update(args[0] ?? '', List, (list) => {
+      const found = list.find(args[2] ?? '', wanted < 0 ? 'right' : 'left', countMax);
       // Remove from right to left, so that the remaining positions stay valid.
       if (wanted >= 0) found.reverse();
       for (const position of found) list.remove(position, 1);
@@ -118,14 +114,10 @@ function runLpos(store: Store, args: Args): Reply {
   const [key = '', element = ''] = args;
   const list = store.read(key, List);
   const countMax = count === 0 ? Number.POSITIVE_INFINITY : (count ?? 1);
-  const found: number[] = [];
-  let skipped = 0;
+  const skipped = Math.abs(rank) - 1;
   const end = rank < 0 ? 'right' : 'left';
-  for (const position of list?.find(element, end, comparedMax || list.size) ?? []) {
-    skipped += 1;
-    if (skipped >= Math.abs(rank)) found.push(position);
-    if (found.length === countMax) break;
-  }
+  const matches = list?.find(element, end, skipped + countMax, comparedMax || list.size) ?? [];
+  const found = matches.slice(skipped);
   if (count !== null) return arrayReply(found.map(integerReply));
   return found[0] === undefined ? nullReply : integerReply(found[0]);
 }

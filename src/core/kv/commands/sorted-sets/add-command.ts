@@ -10,13 +10,15 @@ import type { Store } from '../../store/store.js';
 import { SortedSet } from '../../values/sorted-set.js';
 import { scoreReply } from './scored-reply.js';
 
-const optionWords = ['nx', 'xx', 'gt', 'lt', 'ch', 'incr'] as const;
+const noOptions = { nx: false, xx: false, gt: false, lt: false, ch: false, incr: false };
 
-type Option = (typeof optionWords)[number];
+type Options = Readonly<typeof noOptions>;
+
+const optionPattern = /^(nx|xx|gt|lt|ch|incr)$/i;
 
 interface Addition {
-  readonly options: ReadonlySet<Option>;
-  readonly pairs: readonly (readonly [score: number, member: ByteString])[];
+  readonly options: Options;
+  readonly members: readonly { readonly member: ByteString; readonly score: number }[];
 }
 
 const { write } = basesOf('sorted-set');
@@ -25,60 +27,60 @@ function scoreOf(text: ByteString): number {
   return parseDouble(text) ?? refuseCommand('ERR value is not a valid float');
 }
 
-export function readAddition([, ...words]: Args): Addition {
-  const options = new Set<Option>();
-  const optionOf = (word = '') => optionWords.find((option) => option === word.toLowerCase());
-  let at = 0;
-  for (let option = optionOf(words[0]); option; option = optionOf(words[at])) {
-    options.add(option);
-    at += 1;
-  }
-  const rest = words.slice(at);
-  if (rest.length === 0 || rest.length % 2 === 1) refuseSyntax();
-  checkOptions(options, rest.length / 2);
-  const pairs: [number, ByteString][] = [];
-  for (let pair = 0; pair < rest.length; pair += 2)
-    pairs.push([scoreOf(rest[pair] ?? ''), rest[pair + 1] ?? '']);
-  return { options, pairs };
+/** Returns the position of the first score among the arguments. The options are between the key and it. */
+function scoresAt(args: Args): number {
+  let at = 1;
+  while (optionPattern.test(args[at] ?? '')) at += 1;
+  return at;
 }
 
-function checkOptions(options: ReadonlySet<Option>, pairCount: number): void {
-  const [nx, xx, gt, lt] = optionWords.map((word) => options.has(word));
+export function readAddition(args: Args): Addition {
+  const start = scoresAt(args);
+  const pairCount = (args.length - start) / 2;
+  if (pairCount < 1 || !Number.isInteger(pairCount)) refuseSyntax();
+  const options = start === 1 ? noOptions : readFlags(args.slice(1, start), pairCount);
+  const members = [];
+  for (let at = start; at < args.length; at += 2)
+    members.push({ member: args[at + 1] ?? '', score: scoreOf(args[at] ?? '') });
+  return { options, members };
+}
+
+function readFlags(words: Args, pairCount: number): Options {
+  const options = { ...noOptions };
+  for (const word of words) options[word.toLowerCase() as keyof Options] = true;
+  const { nx, xx, gt, lt, incr } = options;
   if (nx && xx) refuseCommand('ERR XX and NX options at the same time are not compatible');
   if ((nx && (gt || lt)) || (gt && lt))
     refuseCommand('ERR GT, LT, and/or NX options at the same time are not compatible');
-  if (options.has('incr') && pairCount > 1)
+  if (incr && pairCount > 1)
     refuseCommand('ERR INCR option supports a single increment-element pair');
+  return options;
 }
 
 /** Returns a member's new score, or null when NX, XX, GT or LT prevents the update. */
-function newScore(
-  options: ReadonlySet<Option>,
-  before: number | undefined,
-  given: number,
-): number | null {
-  if (before === undefined) return options.has('xx') ? null : given;
-  if (options.has('nx')) return null;
-  const score = options.has('incr') ? before + given : given;
+function newScore(options: Options, before: number | undefined, given: number): number | null {
+  if (before === undefined) return options.xx ? null : given;
+  if (options.nx) return null;
+  const score = options.incr ? before + given : given;
   if (Number.isNaN(score)) refuseCommand('ERR resulting score is not a number (NaN)');
-  if (options.has('lt') && score >= before) return null;
-  return options.has('gt') && score <= before ? null : score;
+  if (options.lt && score >= before) return null;
+  return options.gt && score <= before ? null : score;
 }
 
-export function addTo(store: Store, key: ByteString, { options, pairs }: Addition): Reply {
-  let [added, updated, latest]: [number, number, number | null] = [0, 0, null];
-  store.update(key, SortedSet, (set) => {
-    for (const [given, member] of pairs) {
+export function addTo(store: Store, key: ByteString, { options, members }: Addition): Reply {
+  return store.update(key, SortedSet, (set) => {
+    let count = 0;
+    let latest: number | null = null;
+    for (const { member, score } of members) {
       const before = set.scoreOf(member);
-      latest = newScore(options, before, given);
+      latest = newScore(options, before, score);
       if (latest === null || latest === before) continue;
       set.set(member, latest);
-      if (before === undefined) added += 1;
-      else updated += 1;
+      if (before === undefined || options.ch) count += 1;
     }
+    if (!options.incr) return integerReply(count);
+    return latest === null ? nullReply : scoreReply(latest);
   });
-  if (options.has('incr')) return latest === null ? nullReply : scoreReply(latest);
-  return integerReply(options.has('ch') ? added + updated : added);
 }
 
 export const addCommands: readonly CommandSpec[] = [
@@ -106,12 +108,14 @@ export const addCommands: readonly CommandSpec[] = [
     cost: { elements: null, sizes: [comparedArguments], inScripts: ['quick', 'tree'] },
     check: checkBy(([, score = '']) => scoreOf(score)),
     run: (store, [key = '', score = '', member = '']) =>
-      addTo(store, key, { options: new Set(['incr']), pairs: [[scoreOf(score), member]] }),
+      addTo(store, key, {
+        options: { ...noOptions, incr: true },
+        members: [{ member, score: scoreOf(score) }],
+      }),
   },
 ];
 
 /** Looks for INCR only among the options before the first score, because a member may also be named `incr`. */
-function hasIncrement([, ...args]: Args): boolean {
-  const scoreAt = args.findIndex((word) => !/^(nx|xx|gt|lt|ch|incr)$/i.test(word));
-  return args.slice(0, scoreAt).some((word) => word.toLowerCase() === 'incr');
+function hasIncrement(args: Args): boolean {
+  return args.slice(1, scoresAt(args)).some((word) => word.toLowerCase() === 'incr');
 }

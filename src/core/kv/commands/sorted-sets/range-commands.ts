@@ -30,9 +30,11 @@ interface Selection {
   readonly count: number;
 }
 
-function readSelection([, start, end, ...words]: Args, form: Form): Selection {
+function readSelection(args: Args, form: Form): Selection {
+  const start = args[1];
+  const end = args[2];
   const chosen = { ...form };
-  const given = readOptions(words, {
+  const given = readOptions(args.slice(3), {
     withscores: !form.isStored,
     limit: readLimit,
     rev: form.isReverse === undefined,

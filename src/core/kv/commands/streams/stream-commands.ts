@@ -20,7 +20,7 @@ import { counting } from '../collections.js';
 import { entriesInRange, entriesInReverseRange, trimmedEntries } from './entry-estimates.js';
 import { entryReply, idReply } from './entry-reply.js';
 import { fieldsInRange } from './field-estimates.js';
-import { type Trimming, TrimmingReader, trim } from './trimming.js';
+import { type Trimming, TrimmingReader, trim, trimmedMax } from './trimming.js';
 
 const { read, write, removal } = basesOf('stream');
 
@@ -38,21 +38,24 @@ interface Addition {
   readonly fields: readonly ByteString[];
 }
 
-function readAddition([, ...words]: Args): Addition {
+function readAddition(args: Args): Addition {
   const reader = new TrimmingReader();
-  let [at, mayCreate] = [0, true];
-  for (; at < words.length; at += 1) {
-    const taken = reader.take(words, at);
+  let at = 1;
+  let mayCreate = true;
+  for (; at < args.length && args[at] !== '*'; at += 1) {
+    const taken = reader.take(args, at);
     if (taken > 0) at += taken - 1;
-    else if (words[at]?.toLowerCase() === 'nomkstream') mayCreate = false;
+    else if (args[at]?.toLowerCase() === 'nomkstream') mayCreate = false;
     else break;
   }
-  const [id = '', ...fields] = words.slice(at);
+  const id = args[at] ?? '';
+  const fields = args.slice(at + 1);
   if (id !== '*') readId(id.length > idCharsMax ? id : id.replace(openSerial, ''));
   const trimming = reader.finish();
   if (fields.length === 0 || fields.length % 2 === 1)
     refuseCommand("ERR wrong number of arguments for 'xadd' command");
-  if (/^0(-0)?$/.test(id)) refuseCommand('ERR The ID specified in XADD must be greater than 0-0');
+  if (id === '0' || id === '0-0')
+    refuseCommand('ERR The ID specified in XADD must be greater than 0-0');
   return { trimming, mayCreate, id, fields };
 }
 
@@ -77,7 +80,7 @@ function nextId(lastId: bigint, given: ByteString, dateMs: number): bigint {
 
 function runXadd(store: Store, args: Args, nowMs: number): Reply {
   const { trimming, mayCreate, id: given, fields } = readAddition(args);
-  const [key = ''] = args;
+  const key = args[0] ?? '';
   const stream = store.read(key, Stream);
   if (!stream && !mayCreate) return nullReply;
   // Log entries written by older releases carry no wall-clock time. Use the replicated clock for those entries, so that
@@ -93,13 +96,24 @@ function runXadd(store: Store, args: Args, nowMs: number): Reply {
   return idReply(id);
 }
 
-function readTrimming([, ...words]: Args): Trimming {
+function readTrimming(args: Args): Trimming {
   const reader = new TrimmingReader();
-  for (let at = 0; at < words.length; ) at += reader.take(words, at) || refuseSyntax();
+  for (let at = 1; at < args.length; ) at += reader.take(args, at) || refuseSyntax();
   return (
     reader.finish() ??
     refuseCommand('ERR syntax error, XTRIM must be called with a trimming strategy')
   );
+}
+
+function runXtrim(store: Store, args: Args): Reply {
+  const key = args[0] ?? '';
+  const stream = store.read(key, Stream);
+  if (!stream) return integerReply(0);
+  const trimming = readTrimming(args);
+  const { rules } = store.owner;
+  // Most calls remove nothing, and `update` would copy the stream for a script.
+  if (trimmedMax(stream, trimming, rules) === 0) return integerReply(0);
+  return integerReply(store.update(key, Stream, (changed) => trim(changed, trimming, rules)));
 }
 
 function runXdel(store: Store, [key = '', ...words]: Args): Reply {
@@ -200,14 +214,7 @@ export const streamCommands: readonly CommandSpec[] = [
     access: 'RW delete',
     cost: { elements: trimmedEntries },
     check: checkBy(readTrimming),
-    run: (store, args) =>
-      integerReply(
-        store.read(args[0] ?? '', Stream)
-          ? store.update(args[0] ?? '', Stream, (stream) =>
-              trim(stream, readTrimming(args), store.owner.rules),
-            )
-          : 0,
-      ),
+    run: runXtrim,
   },
   {
     ...removal,

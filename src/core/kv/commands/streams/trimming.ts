@@ -51,7 +51,8 @@ export class TrimmingReader {
   }
 
   finish(): Trimming | null {
-    const [trimming, limit] = [this.#trimming, this.#limit];
+    const trimming = this.#trimming;
+    const limit = this.#limit;
     if (!trimming) {
       if (limit)
         refuseCommand(
@@ -61,7 +62,8 @@ export class TrimmingReader {
     }
     if (limit !== null && !trimming.isApproximate)
       refuseCommand('ERR syntax error, LIMIT cannot be used without the special ~ option');
-    return { ...trimming, limit: limit ?? (trimming.isApproximate ? limitDefault : 0) };
+    const { kind, bound, isApproximate } = trimming;
+    return { kind, bound, isApproximate, limit: limit ?? (isApproximate ? limitDefault : 0) };
   }
 }
 

@@ -21,11 +21,12 @@ const expiryReaders = { ex: digits, px: digits, exat: digits, pxat: digits, keep
 const expiryWords = Object.keys(expiryReaders) as (keyof typeof expiryReaders)[];
 const readers = { ...expiryReaders, get: true, nx: () => 'nx' as const, xx: () => 'xx' as const };
 
-function readSet([, , ...words]: Args): SetOptions {
-  const given = readOptions(words, readers);
-  const [expiry = null, otherExpiry] = expiryWords.filter((word) => word in given);
+function readSet(args: Args): SetOptions {
+  const given = readOptions(args.slice(2), readers);
+  const expiries = expiryWords.filter((word) => word in given);
   // An option may be repeated, but not combined with another of its kind.
-  if (otherExpiry || (given.nx && given.xx)) refuseSyntax();
+  if (expiries.length > 1 || (given.nx && given.xx)) refuseSyntax();
+  const expiry = expiries[0] ?? null;
   const condition = given.nx ?? given.xx ?? null;
   const expiryDigits = (expiry && given[expiry]) ?? '';
   return { condition, returnsOld: given.get ?? false, expiry, expiryDigits };
