@@ -24,7 +24,14 @@ import {
   type Registers,
   SharedCell,
 } from './values.js';
-import { beginVariable, cellAt, type Write, writeVariable } from './variables.js';
+import {
+  assignment,
+  beginVariable,
+  cellAt,
+  declaration,
+  type Write,
+  writeVariable,
+} from './variables.js';
 
 /**
  * Compiles Lua source to its main function.
@@ -123,9 +130,9 @@ class FunctionCompiler extends ExpressionCompiler {
     }
   }
 
-  #run(line: number, run: (registers: Registers) => void): void {
+  #write(write: Write, read: Read, line: number): void {
     this.emit({ line, names: [] }, (next) => (registers) => {
-      run(registers);
+      write(registers, read(registers));
       return next;
     });
   }
@@ -146,9 +153,7 @@ class FunctionCompiler extends ExpressionCompiler {
   #declaration({ variables, values, line }: StatementOf<'declaration'>): void {
     const reads = this.#adjusted(values, variables.length, line);
     variables.forEach((variable, at) => {
-      const read = reads[at] as Read;
-      const begin = beginVariable(variable);
-      this.#run(line, (registers) => begin(registers, read(registers)));
+      this.emit({ line, names: [] }, (next) => declaration(variable, reads[at] as Read, next));
     });
   }
 
@@ -177,40 +182,42 @@ class FunctionCompiler extends ExpressionCompiler {
 
   #holdList(list: ReadList, line: number): ReadList {
     const register = this.takeRegister();
-    this.#run(line, (registers) => {
+    this.emit({ line, names: [] }, (next) => (registers) => {
       registers[register] = list(registers);
+      return next;
     });
     return (registers) => registers[register] as LuaValue[];
   }
 
   /** Declares the variable before creating the closure, so that the function can call itself. */
   #localFunction({ variable, value, line }: StatementOf<'localFunction'>): void {
-    const begin = beginVariable(variable);
-    this.#run(line, (registers) => begin(registers, undefined));
+    this.emit({ line, names: [] }, (next) => declaration(variable, null, next));
+    this.#assignLocal(variable, value, line);
+  }
+
+  #assignLocal(variable: Variable, value: Expression, line: number): void {
     const read = this.value(value);
-    const write = writeVariable(variable);
-    this.#run(line, (registers) => write(registers, read(registers)));
+    this.emit({ line, names: [] }, (next) => assignment(variable, read, next));
   }
 
   #assignment({ targets, values, line }: StatementOf<'assignment'>): void {
     const [target, ...others] = targets;
     const [value, ...otherValues] = values;
     if (target && value && others.length + otherValues.length === 0) {
-      this.#assignOne(target, value, line);
+      if (target.type === 'local') this.#assignLocal(target.variable, value, line);
+      else this.#assignOne(target, value, line);
       return;
     }
     const writes = targets.map((each) => this.#writeTo(each, 'all', line));
     const reads = this.#adjusted(values, targets.length, line).map((read) => this.hold(read, line));
     for (let at = targets.length - 1; at >= 0; at -= 1) {
-      const [write, read] = [writes[at] as Write, reads[at] as Read];
-      this.#run(line, (registers) => write(registers, read(registers)));
+      this.#write(writes[at] as Write, reads[at] as Read, line);
     }
   }
 
   #assignOne(target: Target, value: Expression, line: number): void {
     const write = this.#writeTo(target, value.isLong ? 'computed' : 'none', line);
-    const read = this.value(value);
-    this.#run(line, (registers) => write(registers, read(registers)));
+    this.#write(write, this.value(value), line);
   }
 
   /**
@@ -288,12 +295,12 @@ class FunctionCompiler extends ExpressionCompiler {
   #count(statement: StatementOf<'count'>): void {
     const { variable, control, start, limit, step, block, line } = statement;
     const reads = this.values(step ? [start, limit, step] : [start, limit]);
-    if (!step) reads.push(() => 1);
+    const [readStart, readLimit, readStep] = reads as [Read, Read, Read?];
     const [test, body, exit] = [new Label(), new Label(), new Label()];
     this.emit({ line, names: [] }, () => (registers) => {
-      const [first = 0, last = 0, by = 0] = reads.map((read, at) =>
-        this.#loopNumber(read(registers), at, line),
-      );
+      const first = this.#loopNumber(readStart(registers), 'initial value', line);
+      const last = this.#loopNumber(readLimit(registers), 'limit', line);
+      const by = readStep ? this.#loopNumber(readStep(registers), 'step', line) : 1;
       registers[control] = first - by;
       registers[control + 1] = last;
       registers[control + 2] = by;
@@ -307,19 +314,16 @@ class FunctionCompiler extends ExpressionCompiler {
     this.place(exit);
   }
 
-  #loopNumber(value: LuaValue, at: number, line: number): number {
+  #loopNumber(value: LuaValue, what: string, line: number): number {
     const number = toNumber(this.interpreter.meter, value);
     if (number !== undefined) return number;
-    const what = ['initial value', 'limit', 'step'][at];
     throw this.interpreter.errorAt({ line, names: [] }, `'for' ${what} must be a number`);
   }
 
   #iterate(statement: StatementOf<'iterate'>): void {
     const { variables, control, values, block, line } = statement;
     this.#adjusted(values, 3, line).forEach((read, at) => {
-      this.#run(line, (registers) => {
-        registers[control + at] = read(registers);
-      });
+      this.hold(read, line, control + at);
     });
     const [test, body, exit] = [new Label(), new Label(), new Label()];
     this.#jump(test, line);

@@ -8,6 +8,7 @@ import { ArgumentReader } from './arguments.js';
 import { baseLibrary, type Library } from './base-library.js';
 import { bitLibrary } from './bit-library.js';
 import { compile } from './compiler.js';
+import type { CompilerHost } from './expression-compiler.js';
 import { Interpreter } from './interpreter.js';
 import { JsonDecoder } from './json-decoder.js';
 import { JsonEncoder } from './json-encoder.js';
@@ -26,6 +27,7 @@ import { stringLibrary } from './string-library.js';
 import { structLibrary } from './struct-library.js';
 import { Table } from './table.js';
 import { tableLibrary } from './table-library.js';
+import { ceilLog2 } from './table-places.js';
 import {
   Chunk,
   Closure,
@@ -33,6 +35,7 @@ import {
   type LuaValue,
   nullPointer,
   type Prototype,
+  SharedCell,
 } from './values.js';
 
 interface RunOptions {
@@ -50,6 +53,10 @@ export class Engine {
   readonly interpreter = new Interpreter();
   readonly check = new ArgumentReader(this.interpreter);
   readonly #globals: LuaTable;
+  /** These mirror KEYS and ARGV in `#globals`, so that compiled code reads them without a lookup. */
+  readonly #keys = new SharedCell(undefined);
+  readonly #args = new SharedCell(undefined);
+  readonly #host: CompilerHost;
   readonly #random = new Random();
   readonly #jsonOptions = { ...defaultJsonOptions };
 
@@ -59,7 +66,12 @@ export class Engine {
     interpreter.meter.begin(defaultLimits);
     const globals = this.library(baseLibrary(interpreter, check));
     this.#globals = globals;
-    this.#define(globals, loadFunctions(interpreter, check, globals));
+    const changingGlobals = new Map([
+      ['KEYS', this.#keys],
+      ['ARGV', this.#args],
+    ]);
+    this.#host = { interpreter, globals, changingGlobals };
+    this.#define(globals, loadFunctions(this.#host, check));
     const string = this.library(stringLibrary(interpreter, check));
     const libraries = {
       string,
@@ -78,7 +90,7 @@ export class Engine {
     for (const [name, library] of Object.entries(libraries)) globals.set(name, library);
     globals.set('_G', globals);
     globals.set('_VERSION', 'Lua 5.1');
-    for (const name of ['KEYS', 'ARGV']) globals.set(name, interpreter.newTable());
+    for (const name of changingGlobals.keys()) globals.set(name, interpreter.newTable());
     globals.metatable = this.library({ __index: (args) => this.#failGlobal(args) });
     interpreter.stringMetatable = interpreter.newTable();
     interpreter.stringMetatable.set('__index', string);
@@ -104,7 +116,7 @@ export class Engine {
     this.reset();
     interpreter.meter.spendSteps(text.length * compileStepsPerByte);
     interpreter.meter.spendBytes(text.length * compiledBytesPerByte);
-    return compile({ interpreter, globals: this.#globals, chunk: new Chunk(source) }, text);
+    return compile({ ...this.#host, chunk: new Chunk(source) }, text);
   }
 
   /**
@@ -117,8 +129,7 @@ export class Engine {
     this.reset(limits);
     this.#random.seed(seed);
     const lists = [keys && this.list(keys), args && this.list(args)] as const;
-    this.#globals.set('KEYS', lists[0]);
-    this.#globals.set('ARGV', lists[1]);
+    this.#setArguments(lists[0], lists[1]);
     interpreter.roots = lists;
     return interpreter.call(new Closure(interpreter.meter.takeId(), program, []), []);
   }
@@ -127,13 +138,19 @@ export class Engine {
   reset(limits = defaultLimits): void {
     this.interpreter.reset(limits);
     Object.assign(this.#jsonOptions, defaultJsonOptions);
-    this.#globals.set('KEYS', undefined);
-    this.#globals.set('ARGV', undefined);
+    this.#setArguments(undefined, undefined);
+  }
+
+  #setArguments(keys: LuaTable | undefined, args: LuaTable | undefined): void {
+    this.#keys.value = keys;
+    this.#args.value = args;
+    this.#globals.set('KEYS', keys);
+    this.#globals.set('ARGV', args);
   }
 
   /** Creates a Lua array with a power-of-2 capacity, as if the items had been appended one by one. */
   list(values: readonly LuaValue[]): LuaTable {
-    const size = values.length === 0 ? 0 : 2 ** Math.ceil(Math.log2(values.length));
+    const size = values.length === 0 ? 0 : 1 << ceilLog2(values.length);
     const table = this.interpreter.newTable(size);
     for (let at = 0; at < values.length; at += 1) table.set(at + 1, values[at]);
     return table;

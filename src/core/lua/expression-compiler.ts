@@ -14,6 +14,7 @@ import {
   readBinary,
   readConcat,
   readEnclosed,
+  readField,
   readIndex,
   readList,
   readRegister,
@@ -40,13 +41,10 @@ import {
   type SharedCell,
   type Site,
 } from './values.js';
-import { cellAt, cellFor } from './variables.js';
+import { cellAt, cellsFor } from './variables.js';
 
 /** A table constructor stores its array items in batches of this size, as in Lua 5.1. */
 const itemsPerBatch = 50;
-
-/** The globals that differ between script executions. The rest are immutable, and inlined at compile time. */
-const changingGlobals = new Set<LuaValue>(['KEYS', 'ARGV']);
 
 type Call = Extract<Expression, { readonly type: 'call' }>;
 type Composite = Extract<Expression, { readonly type: 'index' | 'call' | 'binary' | 'logical' }>;
@@ -56,10 +54,16 @@ export class Label {
   position = -1;
 }
 
-/** The context shared by all functions compiled from one source text. */
-export interface CompilerContext {
+/** The parts of an engine that its compiled code uses. */
+export interface CompilerHost {
   readonly interpreter: Interpreter;
   readonly globals: LuaTable;
+  /** The values of the globals that differ between runs. The rest are immutable, and inlined at compile time. */
+  readonly changingGlobals: ReadonlyMap<LuaValue, SharedCell>;
+}
+
+/** The context shared by all functions compiled from one source text. */
+export interface CompilerContext extends CompilerHost {
   readonly chunk: Chunk;
 }
 
@@ -208,7 +212,10 @@ export abstract class ExpressionCompiler {
         const [object, key] = this.#pair(node.object, first, node.key);
         const fixed = this.#fixedField(node.object, node.key);
         if (fixed !== undefined) return () => fixed;
-        return readIndex(this.interpreter, object, key, siteOf(node, node.object));
+        const site = siteOf(node, node.object);
+        return node.key.type === 'constant'
+          ? readField(this.interpreter, object, node.key.value, site)
+          : readIndex(this.interpreter, object, key, site);
       }
       case 'binary': {
         const [left, right] = this.#pair(node.left, first, node.right);
@@ -252,14 +259,17 @@ export abstract class ExpressionCompiler {
   }
 
   #global(name: ByteString, site: Site): Read {
-    const { globals } = this.context;
+    const { globals, changingGlobals } = this.context;
     const fixed = this.#fixedGlobal(name);
     if (fixed !== undefined) return () => fixed;
+    const cell = changingGlobals.get(name);
+    if (cell) return () => cell.value ?? getIndex(this.interpreter, globals, name, site);
     return () => globals.get(name) ?? getIndex(this.interpreter, globals, name, site);
   }
 
   #fixedGlobal(name: LuaValue): LuaValue {
-    return changingGlobals.has(name) ? undefined : this.context.globals.get(name);
+    const { globals, changingGlobals } = this.context;
+    return changingGlobals.has(name) ? undefined : globals.get(name);
   }
 
   /** Constant-folds a field of a read-only library, such as `math.floor`. Returns undefined for anything else. */
@@ -276,7 +286,7 @@ export abstract class ExpressionCompiler {
     const sources = body.scope.cells;
     const { meter } = this.interpreter;
     return (registers) => {
-      const cells = sources.map((source) => cellFor(registers, source));
+      const cells = cellsFor(registers, sources);
       meter.spendBytes(closureBytes);
       if (cells.length > 1) meter.surchargeBytes((cells.length - 1) * cellBytes);
       return new Closure(meter.takeId(), prototype, cells);
@@ -312,7 +322,7 @@ export abstract class ExpressionCompiler {
     }
     const object = isFixed(node.callee) ? callee : this.hold(callee, line);
     const site = siteOf(node, node.callee);
-    const found = readIndex(this.interpreter, object, () => method, site);
+    const found = readField(this.interpreter, object, method, site);
     return [isLong ? this.hold(found, line) : found, this.list(args, [object])];
   }
 
@@ -321,9 +331,10 @@ export abstract class ExpressionCompiler {
     const last = fields.at(-1);
     const rest = last && last.key === null && isMultiple(last.value) ? last.value : null;
     const itemCount = fields.filter(({ key }) => key === null).length - (rest === null ? 0 : 1);
-    const sizes = [itemCount, fields.filter(({ key }) => key !== null).length].map(roundedSize);
+    const arraySize = roundedSize(itemCount);
+    const nodeCount = roundedSize(fields.filter(({ key }) => key !== null).length);
     this.emit({ line, names: [] }, (next) => (registers) => {
-      registers[register] = this.interpreter.newTable(...sizes);
+      registers[register] = this.interpreter.newTable(arraySize, nodeCount);
       return next;
     });
     const lastLong = fields.findLastIndex(({ key, value }) => key?.isLong || value.isLong);
@@ -364,9 +375,7 @@ export abstract class ExpressionCompiler {
       const values = items(registers);
       meter.stepsLeft -= values.length;
       table.reserveArray(storedCount + values.length);
-      values.forEach((value, at) => {
-        table.set(storedCount + at + 1, value);
-      });
+      for (let at = 0; at < values.length; at += 1) table.set(storedCount + at + 1, values[at]);
       return next;
     });
   }

@@ -92,9 +92,10 @@ export class JsonEncoder {
   /** Returns the largest index when all keys are positive integers, and else -1. */
   #arrayLength(table: LuaTable): number {
     const { sparseRatio, sparseSafe, convertsSparseArrays } = this.#options;
-    let [max, count] = [0, 0];
+    let max = 0;
+    let count = 0;
     for (let found = table.next(undefined); found; found = table.next(found[0])) {
-      const [key] = found;
+      const key = found[0];
       if (!Number.isInteger(key) || (key as number) < 1) {
         this.#interpreter.meter.surcharge(count);
         return -1;
@@ -129,14 +130,14 @@ export class JsonEncoder {
       this.#add('}');
       return;
     }
-    const [key, value] = found;
+    const key = found[0];
     open.key = key;
     open.count += 1;
     if (open.count > 1) this.#add(',');
     if (typeof key === 'number') this.#add(`"${this.#number(key)}":`);
     else if (typeof key === 'string') this.#add(`${this.#text(key)}:`);
     else throw this.#fail(key, 'table key must be a number or string');
-    this.#begin(value);
+    this.#begin(found[1]);
   }
 
   #text(text: ByteString): ByteString {

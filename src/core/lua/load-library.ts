@@ -4,11 +4,12 @@ import type { ByteString } from '../base/index.js';
 import type { ArgumentReader } from './arguments.js';
 import type { Library } from './base-library.js';
 import { compile } from './compiler.js';
+import type { CompilerHost } from './expression-compiler.js';
 import type { Interpreter } from './interpreter.js';
 import { LuaError } from './lua-error.js';
 import { toText } from './operators.js';
 import { TextBuilder } from './texts.js';
-import { Chunk, Closure, Coroutine, type LuaTable, type LuaValue } from './values.js';
+import { Chunk, Closure, Coroutine, type LuaValue } from './values.js';
 
 /** What compiling one byte of Lua source charges against the script's step limit and its memory limit. */
 export const compileStepsPerByte = 20;
@@ -27,11 +28,8 @@ export function compileSteps(text: ByteString): number {
   return text.length * compileStepsPerByte + compileSurcharge(text);
 }
 
-export function loadFunctions(
-  interpreter: Interpreter,
-  check: ArgumentReader,
-  globals: LuaTable,
-): Library {
+export function loadFunctions(host: CompilerHost, check: ArgumentReader): Library {
+  const { interpreter } = host;
   const load = (source: ByteString, name: ByteString): LuaValue[] => {
     let results: LuaValue[] = [];
     const error = interpreter.protect(() => {
@@ -39,7 +37,7 @@ export function loadFunctions(
       interpreter.meter.spendSteps(source.length * compileStepsPerByte);
       interpreter.meter.spendBytes(source.length * compiledBytesPerByte);
       interpreter.meter.surcharge(compileSurcharge(source));
-      const context = { interpreter, globals, chunk: new Chunk(name) };
+      const context = { ...host, chunk: new Chunk(name) };
       const prototype = compile(context, source, interpreter.nativeDepth);
       results = [new Closure(interpreter.meter.takeId(), prototype, [])];
     });

@@ -86,7 +86,7 @@ class MsgpackDecoder {
       this.#interpreter.meter.endIfStrict(tooDeep);
       throw this.#interpreter.errorInCall(tooDeep);
     }
-    const first = this.#take(1).charCodeAt(0);
+    const first = this.#text.charCodeAt(this.#skip(1));
     if (first <= 0x7f) return first;
     if (first <= 0x8f) return this.#map(first & 0xf, depth);
     if (first <= 0x9f) return this.#array(first & 0xf, depth);
@@ -109,16 +109,16 @@ class MsgpackDecoder {
       case 0xcd:
       case 0xce:
       case 0xcf:
-        return this.#integer(2 ** (first - 0xcc), false);
+        return this.#integer(1 << (first - 0xcc), false);
       case 0xd0:
       case 0xd1:
       case 0xd2:
       case 0xd3:
-        return this.#integer(2 ** (first - 0xd0), true);
+        return this.#integer(1 << (first - 0xd0), true);
       case 0xd9:
       case 0xda:
       case 0xdb:
-        return this.#take(this.#integer(2 ** (first - 0xd9), false));
+        return this.#take(this.#integer(1 << (first - 0xd9), false));
       case 0xdc:
       case 0xdd:
         return this.#array(this.#integer(first === 0xdc ? 2 : 4, false), depth);
@@ -130,20 +130,31 @@ class MsgpackDecoder {
     }
   }
 
-  #take(length: number): ByteString {
+  /** Charges the script for the next `length` bytes, and moves past them. Returns where they start. */
+  #skip(length: number): number {
     const { meter } = this.#interpreter;
-    if (this.at + length > this.#text.length) {
+    const start = this.at;
+    if (start + length > this.#text.length) {
       throw this.#interpreter.errorInCall('Missing bytes in input.');
     }
     meter.spendSteps(4);
     if (length > 8) meter.spendBytes(length);
     this.at += length;
-    return copyPart(this.#text, this.at - length, this.at);
+    return start;
+  }
+
+  #take(length: number): ByteString {
+    const start = this.#skip(length);
+    return copyPart(this.#text, start, this.at);
   }
 
   #integer(size: number, isSigned: boolean): number {
     if (size === 8) this.#interpreter.meter.surcharge(size);
-    return Number(integerFrom(this.#take(size), isSigned));
+    if (size === 8 || isSigned) return Number(integerFrom(this.#take(size), isSigned));
+    let value = 0;
+    for (let at = this.#skip(size); at < this.at; at += 1)
+      value = value * 256 + this.#text.charCodeAt(at);
+    return value;
   }
 
   #array(length: number, depth: number): LuaValue {

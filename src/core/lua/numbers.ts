@@ -15,7 +15,8 @@ const namedPattern = /^([-+]?)(inf|infinity|nan)$/i;
 
 /** Trims whitespace, as defined by C's `isspace`, from both ends. */
 export function trimSpaces(text: ByteString): ByteString {
-  let [start, end] = [0, text.length];
+  let start = 0;
+  let end = text.length;
   while (start < end && isSpace(text.charCodeAt(start))) start += 1;
   while (end > start && isSpace(text.charCodeAt(end - 1))) end -= 1;
   return text.slice(start, end);

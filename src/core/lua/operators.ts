@@ -272,7 +272,7 @@ export function concatenate(
   values: readonly LuaValue[],
   site: Site | null,
 ): LuaValue {
-  let joined = values.at(-1);
+  let joined = values[values.length - 1];
   if (typeof joined === 'string') interpreter.meter.spendBytes(joined.length);
   for (let at = values.length - 2; at >= 0; at -= 1) {
     joined = join(interpreter, values[at], joined, site, at);

@@ -50,6 +50,15 @@ export function readIndex(interpreter: Interpreter, object: Read, key: Read, sit
   };
 }
 
+/** Like `readIndex`, for a constant key. */
+export function readField(interpreter: Interpreter, object: Read, key: LuaValue, site: Site): Read {
+  return (registers) => {
+    const holder = object(registers);
+    const value = holder instanceof Table ? (holder as LuaTable).get(key) : undefined;
+    return value === undefined ? getIndex(interpreter, holder, key, site) : value;
+  };
+}
+
 export function readUnary(
   interpreter: Interpreter,
   operator: UnaryOperator,
@@ -135,7 +144,8 @@ export function readList(reads: readonly Read[], rest: ReadList | null = null): 
     const start = readList(reads);
     return (registers) => {
       const values = start(registers);
-      for (const value of rest(registers)) values.push(value);
+      const more = rest(registers);
+      for (let at = 0; at < more.length; at += 1) values.push(more[at]);
       return values;
     };
   }
@@ -146,5 +156,10 @@ export function readList(reads: readonly Read[], rest: ReadList | null = null): 
   if (reads.length === 3) {
     return (registers) => [first(registers), second(registers), third(registers)];
   }
-  return (registers) => reads.map((read) => read(registers));
+  const blank: LuaValue[] = Array.from(reads, () => undefined);
+  return (registers) => {
+    const values = blank.slice();
+    for (let at = 0; at < reads.length; at += 1) values[at] = (reads[at] as Read)(registers);
+    return values;
+  };
 }

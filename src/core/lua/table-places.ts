@@ -45,11 +45,15 @@ export function borderIn(array: readonly unknown[]): number {
 /**
  * Chooses the size of a Lua table's array part from `counts`, a histogram of its integer keys. `size` is the largest
  * power of 2 at which the array would be more than half full, and `used` is the number of keys that it would hold.
+ * `keyCount` is the number of all keys, which bounds the search.
  */
-export function arraySizeFor(counts: readonly number[]): { size: number; used: number } {
+export function arraySizeFor(
+  counts: readonly number[],
+  keyCount: number,
+): { size: number; used: number } {
   let below = 0;
   let best = { size: 0, used: 0 };
-  for (let bits = 0; bits <= arrayBitsMax; bits += 1) {
+  for (let bits = 0; bits <= arrayBitsMax && 2 * keyCount > 1 << bits; bits += 1) {
     const count = counts[bits] as number;
     below += count;
     if (count > 0 && 2 * below > 1 << bits) best = { size: 1 << bits, used: below };

@@ -106,7 +106,8 @@ export class Table<Value> {
     const { length } = this.#array;
     if (length > 0 && this.#array[length - 1] === undefined) return borderIn(this.#array);
     if (this.#nodes.length === 0) return length;
-    let [present, absent] = [length, length + 1];
+    let present = length;
+    let absent = length + 1;
     while (this.get(absent as Value) !== undefined) {
       this.#meter.surcharge(1);
       present = absent;
@@ -179,7 +180,8 @@ export class Table<Value> {
   }
 
   #border(low: number, high: number): number {
-    let [present, absent] = [low, high];
+    let present = low;
+    let absent = high;
     while (absent - present > 1) {
       const middle = Math.floor((present + absent) / 2);
       this.#meter.surcharge(1);
@@ -192,7 +194,9 @@ export class Table<Value> {
   #find(key: Value): Node<Value> | undefined {
     if (typeof key === 'string' && key.length > shortKeyChars) this.#spendSearch(key.length);
     if (!this.#index) {
-      for (const node of this.#nodes) if (node.key === key) return node;
+      const nodes = this.#nodes;
+      for (let at = 0; at < nodes.length; at += 1)
+        if ((nodes[at] as Node<Value>).key === key) return nodes[at];
       return undefined;
     }
     if (this.#nodes.length > cachedNodesMax) this.#meter.surcharge(cacheMissSteps);
@@ -218,7 +222,10 @@ export class Table<Value> {
     const index = this.#index;
     if (index === null || typeof node.key === 'number') return;
     index.set(node.key as Value, node);
-    if (index.size <= 2 * this.#nodes.length) return;
+    if (index.size > 2 * this.#nodes.length) this.#rebuildIndex();
+  }
+
+  #rebuildIndex(): void {
     this.#index = new Map();
     for (const each of this.#nodes) if (each.key !== undefined) this.#addToIndex(each);
   }
@@ -294,15 +301,17 @@ export class Table<Value> {
   /** Resizes the array and hash parts when the hash part is full, keeping the array part more than half used. */
   #rehash(added: Value): void {
     this.#meter.spendSteps(this.#array.length + this.#nodes.length);
+    const nodes = this.#nodes;
     const counts = noCounts.slice();
     let total = 1 + countItems(counts, this.#array);
-    for (const { key, value } of this.#nodes) {
+    for (let at = 0; at < nodes.length; at += 1) {
+      const { key, value } = nodes[at] as Node<Value>;
       if (value === undefined) continue;
       total += 1;
       countIndex(counts, key);
     }
     countIndex(counts, added);
-    const { size, used } = arraySizeFor(counts);
+    const { size, used } = arraySizeFor(counts, total);
     this.#resize(size, total - used);
   }
 
@@ -310,14 +319,18 @@ export class Table<Value> {
     const before = this.#nodes;
     if (arraySize > this.#array.length) this.#growArray(arraySize);
     this.#newNodes(nodeCount);
-    const vanishing = arraySize < this.#array.length ? this.#array.splice(arraySize) : [];
-    vanishing.forEach((value, at) => {
-      if (value !== undefined) this.set((arraySize + at + 1) as Value, value);
-    });
+    if (arraySize < this.#array.length) this.#shrinkArray(arraySize);
     for (let at = before.length - 1; at >= 0; at -= 1) {
       const { key, value } = before[at] as Node<Value>;
       if (value !== undefined) this.set(key as Value, value);
     }
+  }
+
+  /** Moves the items after the first `size` to the hash part. */
+  #shrinkArray(size: number): void {
+    this.#array.splice(size).forEach((value, at) => {
+      if (value !== undefined) this.set((size + at + 1) as Value, value);
+    });
   }
 
   #growArray(size: number): void {

@@ -37,7 +37,11 @@ export type Instruction = (registers: Registers) => number;
 
 /** A local variable that a closure shares with the function that declared it. */
 export class SharedCell {
-  constructor(public value: LuaValue) {}
+  declare value: LuaValue;
+
+  constructor(value: LuaValue) {
+    this.value = value;
+  }
 }
 
 /** A compiled function. Each evaluation of `function ... end` creates a closure from it. */
@@ -84,12 +88,17 @@ export interface OperandName {
   readonly name: ByteString;
 }
 
+/** Its fields, like that of SharedCell, are only declared, which spares V8 a call to initialize them. */
 export class Closure {
-  constructor(
-    readonly id: number,
-    readonly prototype: Prototype,
-    readonly cells: readonly SharedCell[],
-  ) {}
+  declare readonly id: number;
+  declare readonly prototype: Prototype;
+  declare readonly cells: readonly SharedCell[];
+
+  constructor(id: number, prototype: Prototype, cells: readonly SharedCell[]) {
+    this.id = id;
+    this.prototype = prototype;
+    this.cells = cells;
+  }
 }
 
 /** A library function implemented in JavaScript. */
