@@ -16,7 +16,7 @@ const scripts = {
   test: [...build, 'dist/test/runner/run-tests.js'],
   docs: [...build, 'dist/tools/reference/write-pages.js'],
   sim: ['tools/transpile.mjs', 'dist/test/core/sim/run-sim.js'],
-  'bench:peers': [...build, 'dist/tools/peers/run-peers.js'],
+  'bench:peers': [...buildWithTestPackages, 'dist/tools/peers/run-peers.js'],
 };
 
 const tools = {
@@ -42,7 +42,7 @@ const tools = {
   },
   profile: {
     purpose: 'profile a cluster under one load',
-    steps: [...build, 'dist/tools/profile/run-profile.js'],
+    steps: [...buildWithTestPackages, 'dist/tools/profile/run-profile.js'],
   },
   failovers: {
     purpose: "measure the manual's table of clients and faults; needs Redis and redis-py",

@@ -5,6 +5,7 @@ import { availableParallelism, cpus, loadavg, machine, tmpdir, totalmem, type } 
 import { programFile } from '../../test/helpers/program.js';
 import { hasBenchFlag, runBenchVerb } from './bench-verb.js';
 import { failoverSection, startSection, testSection } from './fresh-sections.js';
+import { jobSection } from './job-section.js';
 import { firstSection, restartSection, throughputSection, valueSection } from './load-sections.js';
 import { givenServers } from './servers.js';
 import { type PeerSettings, readPeerSettings } from './settings.js';
@@ -15,6 +16,7 @@ const sections = {
   failover: ['Failover', failoverSection],
   first: ['The first commands', firstSection],
   throughput: ['Throughput', throughputSection],
+  bullmq: ['BullMQ', jobSection],
   restart: ['Restart, disk and memory', restartSection],
   value: ['Memory after a 64 MiB value', valueSection],
 } as const;

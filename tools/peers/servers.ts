@@ -9,7 +9,7 @@ import { programFile } from '../../test/helpers/program.js';
 import { type Load, type LoadFigures, sendLoad } from './load.js';
 import { endProcess, launch, newFolder, removeFolder } from './processes.js';
 import type { PeerSettings } from './settings.js';
-import { memoryMiB } from './usage.js';
+import { cpuMs, memoryMiB } from './usage.js';
 
 const writableMsMax = 60_000;
 const retryMs = 5;
@@ -94,6 +94,10 @@ export class OwnServer extends RespServer {
 
   memoryMiB(field: 'VmRSS' | 'VmHWM' = 'VmRSS'): number {
     return memoryMiB(this.#process.pid, field);
+  }
+
+  cpuMs(): number {
+    return cpuMs(this.#process.pid);
   }
 
   diskMiB(): number {

@@ -25,9 +25,19 @@ export function processTree(pid: number): number[] {
   return [pid, ...children.map(Number).flatMap(processTree)];
 }
 
+/** Returns the sum of two neighbouring fields of a process's `stat`, counted from its state: a user and a system time. */
+function statMs(pid: number | 'self' | undefined, userField: number): number {
+  const fields = readProc(`${pid}/stat`).split(') ')[1]?.split(' ') ?? [];
+  const msPerTick = 10;
+  return msPerTick * (Number(fields[userField]) + Number(fields[userField + 1]));
+}
+
+/** Returns the CPU time that all threads of a process have used so far. */
+export function cpuMs(pid: number | undefined): number {
+  return statMs(pid, 11);
+}
+
 /** Returns the CPU time of the descendants that have ended and were waited for. */
 export function endedChildrenCpuMs(): number {
-  const fields = readProc('self/stat').split(') ')[1]?.split(' ') ?? [];
-  const msPerTick = 10;
-  return msPerTick * (Number(fields[13]) + Number(fields[14]));
+  return statMs('self', 13);
 }

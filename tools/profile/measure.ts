@@ -1,9 +1,10 @@
-/** Takes all measurements of a profile, one after the other, each in the middle of a steady load. */
+/** Takes all measurements of a profile, one after the other, each in the middle of a steady load or over one run of BullMQ. */
 
 import { setTimeout as pause } from 'node:timers/promises';
 import { ClientConnection } from '../../src/node/client/index.js';
 import { type BenchCell, type CellResult, runCell } from '../../src/programs/check/bench-cell.js';
 import type { Ending } from '../../test/helpers/resources.js';
+import { type JobLoad, runJobLoad } from '../../test/product/libraries/job-load.js';
 import type { ProfiledProcess, ThreadResults } from './profiled-process.js';
 import { beginSyscalls, type Syscalls } from './syscalls.js';
 
@@ -21,8 +22,11 @@ interface Durations {
 interface Measured<T> {
   readonly result: T;
   readonly commands: number;
-  readonly load: CellResult;
+  /** The speed of the load, in words. */
+  readonly speed: string;
 }
+
+export type ProfileLoad = BenchCell | JobLoad;
 
 export interface ProfileRun {
   readonly counts: Measured<ThreadResults<'counts'>>;
@@ -35,12 +39,12 @@ export interface ProfileRun {
 
 export class Profiler {
   readonly #process: ProfiledProcess;
-  readonly #cell: BenchCell;
+  readonly #load: ProfileLoad;
   readonly #durations: Durations;
 
-  constructor(process: ProfiledProcess, cell: BenchCell, durations: Durations) {
+  constructor(process: ProfiledProcess, load: ProfileLoad, durations: Durations) {
     this.#process = process;
-    this.#cell = cell;
+    this.#load = load;
     this.#durations = durations;
   }
 
@@ -59,19 +63,32 @@ export class Profiler {
     return { counts, cpu, allocations, survivors, syscalls };
   }
 
+  #underLoad<T>(begin: () => Promise<() => Promise<T>>): Promise<Measured<T>> {
+    const load = this.#load;
+    return 'jobCount' in load ? this.#underJobs(load, begin) : this.#underCell(load, begin);
+  }
+
+  /** Adding jobs and completing them are different work, so a measurement covers one whole run. */
+  async #underJobs<T>(load: JobLoad, begin: () => Promise<() => Promise<T>>): Promise<Measured<T>> {
+    const end = await begin();
+    const commandsBefore = await this.#commandsProcessed();
+    const perSecond = await runJobLoad(this.#process.address, load);
+    const commands = (await this.#commandsProcessed()) - commandsBefore;
+    const speed = `${Math.round(perSecond)} jobs/s, ${(commands / load.jobCount).toFixed(1)} commands per job`;
+    return { result: await end(), commands, speed };
+  }
+
   /** @throws {Error} when commands were refused: then the leader has changed */
-  async #underLoad<T>(begin: () => Promise<() => Promise<T>>): Promise<Measured<T>> {
+  async #underCell<T>(
+    cell: BenchCell,
+    begin: () => Promise<() => Promise<T>>,
+  ): Promise<Measured<T>> {
     const { leadSeconds, seconds } = this.#durations;
     const { signal } = new AbortController();
     const loadSeconds = leadSeconds + seconds + tailSeconds;
     let isMeasured = false;
     const loadOn = async (): Promise<CellResult> => {
-      const load = await runCell(
-        async () => this.#process.address,
-        this.#cell,
-        loadSeconds,
-        signal,
-      );
+      const load = await runCell(async () => this.#process.address, cell, loadSeconds, signal);
       // On a busy machine a measurement may begin late, and must not find the process idle.
       return isMeasured || load.refused > 0 ? load : loadOn();
     };
@@ -83,9 +100,10 @@ export class Profiler {
     const commands = (await this.#commandsProcessed()) - commandsBefore;
     const result = await end();
     isMeasured = true;
-    const load = await running;
-    if (load.refused > 0) throw new Error('the leader changed during the measurement; try again');
-    return { result, commands, load };
+    const { refused, opsPerSecond, p50Ms, p99Ms } = await running;
+    if (refused > 0) throw new Error('the leader changed during the measurement; try again');
+    const speed = `${opsPerSecond} commands/s, p50 ${p50Ms} ms, p99 ${p99Ms} ms`;
+    return { result, commands, speed };
   }
 
   async #commandsProcessed(): Promise<number> {

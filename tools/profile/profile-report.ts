@@ -10,12 +10,11 @@ const allocationsShown = 15;
 const syscallsShown = 8;
 
 export function profileText(run: ProfileRun, leader: string): string {
-  const { opsPerSecond, p50Ms, p99Ms } = run.counts.load;
   const threads = [...run.counts.result.keys()];
   const followers = threads.filter((name) => /^n\d+$/.test(name) && name !== leader);
   const shown = [leader, `${leader}-disk`, ...followers.slice(0, 1)];
   return [
-    `${opsPerSecond} commands/s, p50 ${p50Ms} ms, p99 ${p99Ms} ms; the leader is ${leader}`,
+    `${run.counts.speed}; the leader is ${leader}`,
     '',
     'Each thread: shares of the time, and costs of one command',
     ...alignColumns([

@@ -9,7 +9,8 @@ import { parseArgs } from 'node:util';
 import type { TransportKind } from '../../src/core/control/index.js';
 import type { BenchCell } from '../../src/programs/check/bench-cell.js';
 import { Endings } from '../../test/helpers/resources.js';
-import { type ProfileRun, Profiler } from './measure.js';
+import { jobCountDefault } from '../../test/product/libraries/job-load.js';
+import { type ProfileLoad, type ProfileRun, Profiler } from './measure.js';
 import { profileText } from './profile-report.js';
 import { ProfiledProcess } from './profiled-process.js';
 import { whyNoSyscalls } from './syscalls.js';
@@ -28,11 +29,14 @@ const { values } = parseArgs({
 
 const leadSeconds = 2;
 
-/** Reads a load such as `set-50x16`: SET by 50 clients, each with 16 commands in a pipeline. */
-function readLoad(text: string): BenchCell {
+/** Reads `bullmq`, or a load such as `set-50x16`: SET by 50 clients, each with 16 commands in a pipeline. */
+function readLoad(text: string): ProfileLoad {
+  if (text === 'bullmq') return { jobCount: jobCountDefault };
   const [, op, clients, pipeline = '1'] = /^(set|get)-(\d+)(?:x(\d+))?$/.exec(text) ?? [];
   if (!op) {
-    process.stderr.write(`--load must be like set-1, set-50x16 or get-50, not ${text}\n`);
+    process.stderr.write(
+      `--load must be bullmq, or like set-1, set-50x16 or get-50, not ${text}\n`,
+    );
     process.exit(2);
   }
   return {
@@ -54,7 +58,7 @@ function writeFiles({ cpu }: ProfileRun): string {
   return folder;
 }
 
-const cell = readLoad(values.load);
+const load = readLoad(values.load);
 
 async function profile(endings: Endings): Promise<string> {
   const server = await ProfiledProcess.start(endings, {
@@ -64,7 +68,7 @@ async function profile(endings: Endings): Promise<string> {
   });
   const why = whyNoSyscalls();
   const durations = { leadSeconds, seconds: Number(values.seconds) };
-  const run = await new Profiler(server, cell, durations).run(endings, why === null);
+  const run = await new Profiler(server, load, durations).run(endings, why === null);
   return [
     profileText(run, server.leader),
     ...(why === null ? [] : ['', why]),

@@ -9,13 +9,14 @@ import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { temporaryFolder } from '../../helpers/resources.js';
 import { missing } from '../../helpers/tools.js';
+import { RedisPeer } from '../redis/peers.js';
 
 const script = fileURLToPath(new URL('../../../tools/peers/run-peers.js', import.meta.url));
 const tinySize = ['--rounds', '1', '--seconds', '0.01', '--keys', '100'];
 /** Speed does not count here, so two runs share the work. */
 const halves = [
   ['start', 'test', 'failover'],
-  ['first', 'throughput', 'restart', 'value'],
+  ['first', 'throughput', 'bullmq', 'restart', 'value'],
 ];
 const skip = missing('redis-server') || missing('etcd');
 
@@ -30,7 +31,7 @@ test('every row has figures for us and for a peer, and nothing is left', { skip 
   const bodies = tables.map((table) => table.trim().split('\n').slice(2));
   assert.deepEqual(
     bodies.map((rows) => rows.length),
-    [4, 6, 2, 2, 16, 16, 6, 3],
+    [4, 6, 2, 2, 16, 16, 2, 6, 3],
   );
   for (const row of bodies.flat()) {
     const [label = '', ...cells] = row.slice(2, -2).split(' | ');
@@ -38,9 +39,29 @@ test('every row has figures for us and for a peer, and nothing is left', { skip 
     assert.ok(figures.length >= 3, row);
     // What is still held is a difference, which may be zero and then has no ratio.
     if (label.startsWith('Still held')) assert.ok(figures.slice(0, 2).every(Number.isFinite), row);
+    // redis-server may need less CPU time for a few jobs than Linux counts.
+    else if (label.startsWith('CPU time of the server')) assert.ok(Number(figures[0]) > 0, row);
     else assert.ok(Math.min(...figures) >= 0 && Math.min(...figures.slice(0, 2)) > 0, row);
   }
   assert.deepEqual(readdirSync(folder), []);
+});
+
+test('a given server that cannot run BullMQ gets dashes, and one that can keeps no jobs', {
+  skip: missing('redis-server'),
+}, async (t) => {
+  const able = await RedisPeer.start(t);
+  const unable = await RedisPeer.start(t);
+  await unable.ask([['acl', 'setuser', 'default', '-@scripting']]);
+  const against = Object.entries({ able, unable }).map(
+    ([name, { port }]) => `--against=${name}=127.0.0.1:${port}`,
+  );
+  const options = { env: { ...process.env, TMPDIR: temporaryFolder(t) }, signal: t.signal };
+  const flags = [...tinySize, ...against, '--only', 'bullmq'];
+  const run = await promisify(execFile)(process.execPath, [script, ...flags], options);
+  assert.match(run.stdout, /^\| Jobs per second( \| [\d,.]+){3} \| - \|/m);
+  assert.match(run.stderr, /unable did not complete the jobs of BullMQ/);
+  // Only the key bench:probe is left.
+  assert.deepEqual(await able.ask([['dbsize']]), [{ line: ':1' }]);
 });
 
 test('the deprecated --json and --save run the verb bench beside Redis', { skip }, async (t) => {

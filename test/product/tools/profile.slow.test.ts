@@ -34,3 +34,11 @@ test('a profile shows what each thread of a leto does and where its time goes', 
   });
   assert.ok(run.cpu.result.get('n1')?.samples?.length);
 });
+
+test('a profile of BullMQ shows its jobs per second, and the time spent in Lua', async (t) => {
+  const leto = await ProfiledProcess.start(t, { isLeto: true, nodes: 1, transport: 'tcp' });
+  const profiler = new Profiler(leto, { jobCount: 50 }, { leadSeconds: 0, seconds: 0 });
+  const text = profileText(await profiler.run(t, false), leto.leader);
+  assert.match(text, /^\d+ jobs\/s, [\d.]+ commands per job; the leader is n1\n/);
+  assert.match(text, /core\/lua/);
+});

@@ -1,0 +1,69 @@
+/** The section of `bench:peers` that runs BullMQ. docs/performance.md has its method. */
+
+import { once } from 'node:events';
+import { text } from 'node:stream/consumers';
+import { fileURLToPath } from 'node:url';
+import { endProcess, launch } from './processes.js';
+import type { JobRun } from './run-jobs.js';
+import { givenServers, type OwnServer, type RespServer, startOurs, startRedis } from './servers.js';
+import type { PeerSettings } from './settings.js';
+import { comparison, inRounds } from './tables.js';
+
+const script = fileURLToPath(new URL('run-jobs.js', import.meta.url));
+const runMsMax = 120_000;
+
+/** Resolves with the jobs per second. BullMQ runs in a new process, so that it is equally cold for every server. */
+async function runJobs(server: RespServer, settings: PeerSettings, cleansUp: boolean) {
+  const address = await server.leader();
+  const run: JobRun = { address, jobCountMax: Math.min(...settings.keys), cleansUp };
+  const child = launch([process.execPath, script, JSON.stringify(run)], 'pipe');
+  const timer = setTimeout(() => endProcess(child, 'SIGKILL'), runMsMax);
+  const [[code], printed] = await Promise.all([
+    once(child, 'exit'),
+    child.stdout && text(child.stdout),
+  ]);
+  clearTimeout(timer);
+  if (code !== 0) throw new Error(`${server.name} did not complete the jobs of BullMQ`);
+  return Number(printed);
+}
+
+async function measureOwn(server: OwnServer, settings: PeerSettings) {
+  const beganCpuMs = server.cpuMs();
+  const perSecond = await runJobs(server, settings, false);
+  const cpuMs = server.cpuMs() - beganCpuMs;
+  await server.close();
+  return { perSecond, cpuMs };
+}
+
+/** A given server may lack scripts or streams. It then gets dashes in the table. */
+async function measureGiven(server: RespServer, settings: PeerSettings) {
+  const perSecond = await runJobs(server, settings, true).catch((error: Error) => {
+    process.stderr.write(`${error.message}\n`);
+    return Number.NaN;
+  });
+  return { perSecond, cpuMs: Number.NaN };
+}
+
+export async function jobSection(settings: PeerSettings): Promise<string> {
+  const systems = [
+    { name: 'new cluster', measure: async () => measureOwn(await startOurs(settings), settings) },
+  ];
+  if (settings.hasRedis) {
+    const start = async () => (await startRedis(settings))[0] as OwnServer;
+    systems.push({
+      name: 'redis-server',
+      measure: async () => measureOwn(await start(), settings),
+    });
+  }
+  for (const server of givenServers(settings))
+    systems.push({ name: server.name, measure: () => measureGiven(server, settings) });
+  const figure = await inRounds(settings.rounds ?? 3, systems, ({ measure }) => measure());
+  return comparison(
+    'A bulk of jobs, and one worker',
+    systems.map(({ name }) => name),
+    [
+      ['Jobs per second', figure('perSecond')],
+      ['CPU time of the server, ms', figure('cpuMs')],
+    ],
+  );
+}

@@ -1,0 +1,20 @@
+/** Runs the BullMQ load once, and prints its jobs per second. job-section.ts starts it, with a JobRun as JSON. */
+
+import type { Address } from '../../src/core/control/index.js';
+import { jobCountDefault, runJobLoad } from '../../test/product/libraries/job-load.js';
+
+export interface JobRun {
+  readonly address: Address;
+  readonly jobCountMax: number;
+  readonly cleansUp: boolean;
+}
+
+const { address, jobCountMax, cleansUp } = JSON.parse(process.argv[2] ?? '') as JobRun;
+const jobCount = Math.min(jobCountDefault, jobCountMax);
+try {
+  const perSecond = await runJobLoad(address, { jobCount, cleansUp });
+  process.stdout.write(String(perSecond));
+} catch (error) {
+  process.stderr.write(`BullMQ: ${(error as Error).message}\n`);
+  process.exit(1);
+}
