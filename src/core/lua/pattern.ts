@@ -50,13 +50,18 @@ const classTests: Readonly<Record<string, RegExp>> = {
   z: /\0/,
 };
 
-const allChars = Array.from({ length: 256 }, (_, code) => String.fromCharCode(code));
+/** Character class membership, as classes[letter code][char code]. Each is made on first use, to keep the start short. */
+const classes: (readonly boolean[] | null)[] = [];
 
-/** Character class membership, as classes[letter code][char code]. An upper-case letter is the complement. */
-const classes = allChars.map((letter) => {
+/** Returns null if the letter names no class. An upper-case letter is the complement. */
+function newClass(letter: string): boolean[] | null {
   const test = classTests[letter.toLowerCase()];
-  return test ? allChars.map((char) => test.test(char) === letter >= 'a') : null;
-});
+  if (!test) return null;
+  return Array.from(
+    { length: 256 },
+    (_, code) => test.test(String.fromCharCode(code)) === letter >= 'a',
+  );
+}
 
 /** Matches one pattern against one text, from any start. */
 export class Matcher {
@@ -338,5 +343,6 @@ export class Matcher {
 
 /** Tests a character against `%<letter>`. A letter that is not a class name matches literally. */
 function isInClass(code: number, letter: number): boolean {
+  if (classes[letter] === undefined) classes[letter] = newClass(String.fromCharCode(letter));
   return classes[letter]?.[code] ?? code === letter;
 }

@@ -15,6 +15,7 @@ import {
   deleteFolder,
   deleteFolderIfEmpty,
   isDiskFull,
+  isFlushing,
   type Lock,
   renamePath,
   retryWhileHeld,
@@ -174,19 +175,9 @@ export function databaseMissing(folder: string): LetoError {
 
 async function openStore(options: DataOptions): Promise<DiskStore> {
   const { folder } = options;
-  const location = join(folder, databaseName);
   const identity = await readIdentity(folder);
   if (identity) checkOwner(folder, identity, options);
-  if (identity && locationOf(folder, identity) !== location)
-    await moveIntoPlace(folder, identity.storeId);
-  if (!exists(location)) {
-    if (identity || !options.isNew) throw databaseMissing(folder);
-    await createDatabase(folder, async () => {});
-  } else if (!identity) {
-    if (!options.isNew) throw identityMissing(folder);
-    await checkNeverServed(folder);
-  }
-  const store = await DiskStore.open(location, identity ?? nothingExpected);
+  const store = identity ? await openUsedStore(folder, identity) : await openNewStore(options);
   try {
     if (!identity) await initializeStore(options, store);
     await updateIdentity(options, store);
@@ -197,6 +188,38 @@ async function openStore(options: DataOptions): Promise<DiskStore> {
   }
 }
 
+async function openUsedStore(folder: string, identity: Identity): Promise<DiskStore> {
+  const location = join(folder, databaseName);
+  if (locationOf(folder, identity) !== location) await moveIntoPlace(folder, identity.storeId);
+  if (!exists(location)) throw databaseMissing(folder);
+  return DiskStore.open(location, identity);
+}
+
+/** Opens the store of a folder without node.json, and first creates it, unless an interrupted start has done so. */
+async function openNewStore({ folder, isNew }: DataOptions): Promise<DiskStore> {
+  const location = join(folder, databaseName);
+  if (!isNew) throw exists(location) ? identityMissing(folder) : databaseMissing(folder);
+  if (exists(location)) await checkNeverServed(folder);
+  else if (isFlushing()) await createDatabase(folder, async () => {});
+  else return createTemporaryStore(location);
+  return DiskStore.open(location, nothingExpected);
+}
+
+/** Temporary data is never opened again after a crash of the process, so its creation need not be atomic. */
+async function createTemporaryStore(location: string): Promise<DiskStore> {
+  await createFolder(location);
+  try {
+    return await DiskStore.createOpen(location, newStoreId());
+  } catch (error) {
+    await deleteFolder(location);
+    throw error;
+  }
+}
+
+function newStoreId(): string {
+  return randomBytes(16).toString('hex');
+}
+
 /**
  * Creates the database under a temporary name and renames it, because LevelDB's creation is not atomic. `fill` may
  * write to it before the rename.
@@ -205,7 +228,7 @@ export async function createDatabase(
   folder: string,
   fill: (staging: string) => Promise<void>,
 ): Promise<void> {
-  const storeId = randomBytes(16).toString('hex');
+  const storeId = newStoreId();
   const staging = stagingPath(folder, storeId);
   await createFolder(staging);
   await DiskStore.create(staging, storeId);

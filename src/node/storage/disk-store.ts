@@ -78,16 +78,20 @@ export class DiskStore implements LogStore {
 
   /** Creates the files of a new store in an empty folder. Call `initialize` next, to write its first snapshot. */
   static async create(location: string, storeId: string): Promise<void> {
-    await createSegments(join(location, segmentsName));
-    new SyncedMark(location, storeMarkOf(storeId)).close();
-    // LevelDB syncs the folder when it writes its MANIFEST, which also makes the files created above durable.
-    const database = await openDatabase(location, { createIfMissing: true });
+    const database = await createFiles(location, storeId);
+    await database.close();
+  }
+
+  /** Like `create` and then `open`, but cheaper, because the database stays open. Such a folder cannot be renamed. */
+  static async createOpen(location: string, storeId: string): Promise<DiskStore> {
+    const database = await createFiles(location, storeId);
     try {
-      await database.put(metaKey, encodeMeta(new ByteWriter(), newMeta(storeId)), {
-        sync: isFlushing(),
-      });
-    } finally {
+      const content = await reopenContent(location, database);
+      const mark = new SyncedMark(location, storeMarkOf(storeId));
+      return new DiskStore(location, { ...content, database, mark });
+    } catch (error) {
       await database.close();
+      throw error;
     }
   }
 
@@ -341,6 +345,21 @@ export class DiskStore implements LogStore {
   #fail(cause: unknown): Error {
     this.#state = 'failed';
     return diskFailed(this.#location, cause);
+  }
+}
+
+async function createFiles(location: string, storeId: string): Promise<Database> {
+  await createSegments(join(location, segmentsName));
+  new SyncedMark(location, storeMarkOf(storeId)).close();
+  // LevelDB syncs the folder when it writes its MANIFEST, which also makes the files created above durable.
+  const database = await openDatabase(location, { createIfMissing: true });
+  try {
+    const meta = encodeMeta(new ByteWriter(), newMeta(storeId));
+    await database.put(metaKey, meta, { sync: isFlushing() });
+    return database;
+  } catch (error) {
+    await database.close();
+    throw error;
   }
 }
 
