@@ -29,6 +29,6 @@ export function assert(
  * @throws {LetoError} LETO_ASSERTION when the value is null or undefined
  */
 export function assertPresent<T>(value: T | null | undefined, message: string): T {
-  assert(value !== undefined && value !== null, message);
+  if (value === undefined || value === null) throw new LetoError('LETO_ASSERTION', message);
   return value;
 }

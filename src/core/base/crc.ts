@@ -36,7 +36,8 @@ export function crc32c(bytes: Uint8Array, from = 0, to = bytes.length, previous 
     for (; at <= last; at += 8)
       crc = addWords(crc ^ words.getInt32(at, true), words.getInt32(at + 4, true));
   }
-  for (; at < to; at += 1) crc = addByte(crc, bytes[at] as number);
+  for (; at < to; at += 1)
+    crc = (crc >>> 8) ^ (tables[(crc ^ (bytes[at] as number)) & 0xff] as number);
   return ~crc >>> 0;
 }
 
@@ -52,10 +53,6 @@ export function crc32cOfString(text: ByteString, previous = 0): number {
     crc = crc32c(piece, 0, part.length, crc);
   }
   return crc;
-}
-
-function addByte(crc: number, byte: number): number {
-  return (crc >>> 8) ^ (tables[(crc ^ byte) & 0xff] as number);
 }
 
 /**

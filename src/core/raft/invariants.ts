@@ -59,10 +59,9 @@ function checkRole(state: RaftState): void {
 }
 
 function checkProgress({ leadership, log }: RaftState): void {
-  if (!leadership) return;
-  for (const [peer, { nextIndex, matchIndex }] of leadership.progress) {
+  leadership?.progress.forEach(({ nextIndex, matchIndex }, peer) => {
     assert(nextIndex > matchIndex, 'nextIndex is not past matchIndex', peer, nextIndex);
     assert(matchIndex <= log.lastIndex, 'matchIndex is past the log', peer, matchIndex);
     assert(nextIndex <= log.lastIndex + 1, 'nextIndex is past the log', peer, nextIndex);
-  }
+  });
 }

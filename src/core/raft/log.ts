@@ -24,7 +24,15 @@ import {
  * Methods throw LETO_ASSERTION when a change would break an invariant, or a range is outside the log.
  */
 export class RaftLog {
-  #base: LogBase;
+  // These are read many times in each turn, so they are fields and not getters. Only this class may change them.
+  base: LogBase;
+  lastIndex: LogIndex;
+  lastTerm: Term;
+  /** The current configuration: the latest one, committed or not (4.1). */
+  configuration: Configuration;
+  /** The log index of the entry that holds the current membership configuration. */
+  configurationIndex: LogIndex;
+
   #entries: Entry[] = [];
   /** The configurations among the entries, oldest first. */
   #configurations: { readonly index: LogIndex; readonly configuration: Configuration }[] = [];
@@ -33,40 +41,22 @@ export class RaftLog {
   #baseBytes = 0;
 
   constructor(base: LogBase, entries: readonly Entry[]) {
-    this.#base = base;
+    this.base = base;
+    this.lastIndex = base.index;
+    this.lastTerm = base.term;
+    this.configuration = base.configuration;
+    this.configurationIndex = base.index;
     for (const entry of entries) this.append(entry);
   }
 
-  get base(): LogBase {
-    return this.#base;
-  }
-
   get firstIndex(): LogIndex {
-    return successor(this.#base.index);
-  }
-
-  get lastIndex(): LogIndex {
-    return (this.#base.index + this.#entries.length) as LogIndex;
-  }
-
-  get lastTerm(): Term {
-    return this.#entries.at(-1)?.term ?? this.#base.term;
-  }
-
-  /** The current configuration: the latest one, committed or not (4.1). */
-  get configuration(): Configuration {
-    return this.#configurations.at(-1)?.configuration ?? this.#base.configuration;
-  }
-
-  /** The log index of the entry that holds the current membership configuration. */
-  get configurationIndex(): LogIndex {
-    return this.#configurations.at(-1)?.index ?? this.#base.index;
+    return successor(this.base.index);
   }
 
   /** The previous membership configuration. Null once the entry with the current configuration has been compacted. */
   get previousConfiguration(): Configuration | null {
     if (this.#configurations.length === 0) return null;
-    return this.#configurations.at(-2)?.configuration ?? this.#base.configuration;
+    return this.#configurations.at(-2)?.configuration ?? this.base.configuration;
   }
 
   /** The size of all entries, as `entryBytes` counts it. */
@@ -76,16 +66,16 @@ export class RaftLog {
 
   /** The size of the entries after `index`, which must not be below the last compacted index. */
   bytesAfter(index: LogIndex): number {
-    return this.#endBytes(this.#entries.length) - this.#endBytes(index - this.#base.index);
+    return this.#endBytes(this.#entries.length) - this.#endBytes(index - this.base.index);
   }
 
   entryAt(index: LogIndex): Entry | undefined {
-    return index > this.#base.index ? this.#entries[index - this.#base.index - 1] : undefined;
+    return index > this.base.index ? this.#entries[index - this.base.index - 1] : undefined;
   }
 
   /** Returns the term at `index`, the base included, or undefined outside the log. */
   termAt(index: LogIndex): Term | undefined {
-    return index === this.#base.index ? this.#base.term : this.entryAt(index)?.term;
+    return index === this.base.index ? this.base.term : this.entryAt(index)?.term;
   }
 
   /** The consistency check of AppendEntries (3.5): equal index and term mean equal prefixes. */
@@ -104,63 +94,83 @@ export class RaftLog {
     assert(entry.term >= this.lastTerm, 'terms fall in the log', entry.index, entry.term);
     this.#ends.push(this.#endBytes(this.#entries.length) + entryBytes(entry));
     this.#entries.push(entry);
+    this.lastIndex = entry.index;
+    this.lastTerm = entry.term;
     if (entry.kind !== 'configuration') return;
-    this.#configurations.push({
-      index: entry.index,
-      configuration: decodeConfiguration(entry.data),
-    });
+    this.configuration = decodeConfiguration(entry.data);
+    this.configurationIndex = entry.index;
+    this.#configurations.push({ index: entry.index, configuration: this.configuration });
   }
 
   /** Removes and returns the entry at `index` and all entries after it. */
   truncateFrom(index: LogIndex): Entry[] {
-    assert(index > this.#base.index, 'a truncation begins below the log', index);
-    const count = Math.min(index - this.#base.index - 1, this.#entries.length);
+    assert(index > this.base.index, 'a truncation begins below the log', index);
+    const count = Math.min(index - this.base.index - 1, this.#entries.length);
     this.#ends.length = count;
-    while (this.configurationIndex >= index) this.#configurations.pop();
-    return this.#entries.splice(count);
+    this.#configurations = this.#configurations.filter((held) => held.index < index);
+    const removed = this.#entries.splice(count);
+    this.#entriesRemoved();
+    return removed;
+  }
+
+  /** Brings the public fields up to date, after entries have been removed. */
+  #entriesRemoved(): void {
+    const latest = this.#configurations.at(-1) ?? this.base;
+    this.lastIndex = (this.base.index + this.#entries.length) as LogIndex;
+    this.lastTerm = this.#entries.at(-1)?.term ?? this.base.term;
+    this.configuration = latest.configuration;
+    this.configurationIndex = latest.index;
+  }
+
+  /** Returns the configuration that was in force when the log ended at `index`. */
+  configurationAt(index: LogIndex): Configuration {
+    if (index >= this.configurationIndex) return this.configuration;
+    const latest = this.#configurations.findLast((held) => held.index <= index) ?? this.base;
+    return latest.configuration;
   }
 
   /** Returns the index, term and configuration that the log would start from if it were compacted up to `index`. */
   baseAt(index: LogIndex): LogBase {
     const term = assertPresent(this.termAt(index), 'a base is requested outside the log');
-    const before = this.#configurations.filter((held) => held.index <= index);
-    return { index, term, configuration: before.at(-1)?.configuration ?? this.#base.configuration };
+    return { index, term, configuration: this.configurationAt(index) };
   }
 
   /** Removes the entries up to `base`, which a snapshot covers (5.1). */
   compactTo(base: LogBase): void {
-    const isInside = base.index >= this.#base.index && this.matches(base.index, base.term);
+    const isInside = base.index >= this.base.index && this.matches(base.index, base.term);
     assert(isInside, 'a compaction ends outside the log', base.index, base.term);
-    const count = base.index - this.#base.index;
+    const count = base.index - this.base.index;
     this.#baseBytes = this.#endBytes(count);
     this.#entries = this.#entries.slice(count);
     this.#ends = this.#ends.slice(count);
     this.#configurations = this.#configurations.filter(({ index }) => index > base.index);
-    this.#base = base;
+    this.base = base;
+    this.#entriesRemoved();
   }
 
   /** Removes and returns all entries: a snapshot replaces them (5.1). */
   replaceWith(base: LogBase): Entry[] {
     const removed = this.#entries;
-    this.#base = base;
+    this.base = base;
     this.#entries = [];
     this.#ends = [];
     this.#configurations = [];
+    this.#entriesRemoved();
     return removed;
   }
 
   /** Returns the index to compact to in order to keep at most `bytesMax` bytes of the entries up to `index`. */
   trailingBaseIndex(index: LogIndex, bytesMax: number): LogIndex {
-    const from = this.#endBytes(index - this.#base.index) - bytesMax;
-    if (this.#baseBytes >= from) return this.#base.index;
-    return successor((this.#base.index + this.#countWhile((bytes) => bytes < from)) as LogIndex);
+    const from = this.#endBytes(index - this.base.index) - bytesMax;
+    if (this.#baseBytes >= from) return this.base.index;
+    return successor((this.base.index + this.#countWhile((bytes) => bytes < from)) as LogIndex);
   }
 
   /** Returns entries in [from, to]: as many as `bytesMax` allows, but at least one, if any. */
   slice(from: LogIndex, to: LogIndex, bytesMax: number): Entry[] {
-    const start = from - this.#base.index - 1;
+    const start = from - this.base.index - 1;
     assert(start >= 0, 'a slice begins below the log', from);
-    const wanted = Math.min(to, this.lastIndex) - this.#base.index;
+    const wanted = Math.min(to, this.lastIndex) - this.base.index;
     if (wanted <= start) return [];
     const end = this.#endBytes(start) + bytesMax;
     const fitting =
@@ -199,7 +209,7 @@ export class RaftLog {
   /** Returns the last index at or below `from` whose term is no higher than `term`. */
   lastIndexWithTermAtMost(term: Term, from: LogIndex): LogIndex {
     let index = from;
-    while (index > this.#base.index && (this.termAt(index) as Term) > term) {
+    while (index > this.base.index && (this.termAt(index) as Term) > term) {
       index = predecessor(index);
     }
     return index;

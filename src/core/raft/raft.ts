@@ -48,7 +48,7 @@ import { checkTransfer, maybeSendTimeoutNow, startTransfer } from './extensions/
 import { checkInvariants } from './invariants.js';
 import type { LeadershipProof, Message } from './messages.js';
 import type { RaftOptions } from './options.js';
-import { drainReady, type Ready, recordPersisted } from './ready.js';
+import { drainReady, hasOutput, type Ready, recordPersisted } from './ready.js';
 import type { FollowerReason } from './reasons.js';
 import {
   appendToOwnLog,
@@ -57,6 +57,8 @@ import {
   hasMoreToSend,
   maybeAdvanceCommitIndex,
   maybeSendAppendEntriesReply,
+  mayReplicate,
+  owesReply,
   replicate,
 } from './replication.js';
 import { becomeFollower } from './roles.js';
@@ -374,6 +376,20 @@ export class Raft {
   /** True when this leader has more entries ready to send, so `drainReady` should be called again soon. */
   get hasMoreToSend(): boolean {
     return hasMoreToSend(this.#state);
+  }
+
+  /** @internal False when `drainReady` has nothing to do, as after a reply that the majority did not need. */
+  get hasReady(): boolean {
+    const state = this.#state;
+    if (hasOutput(state) || state.announcedMs > 0) return true;
+    const { leadership, following, log } = state;
+    if (!leadership) return following !== null && owesReply(state, following);
+    return (
+      leadership.rounds.waitingReads.length > 0 ||
+      leadership.transfer !== null ||
+      leadership.settledConfigurationIndex !== log.configurationIndex ||
+      mayReplicate(state, leadership)
+    );
   }
 
   /**

@@ -57,6 +57,20 @@ export function drainReady(state: RaftState): Ready {
   };
 }
 
+/** False when `drainReady` would return an empty Ready. */
+export function hasOutput(state: Readonly<RaftState>): boolean {
+  const { outbox, readResults, chunkRequests, events, dropped, durable } = state;
+  const queuedCount =
+    outbox.length + readResults.length + chunkRequests.length + events.length + dropped.length;
+  if (queuedCount > 0 || state.lastApplied < state.commitIndex) return true;
+  return durable.writing === null && hasUnwritten(state);
+}
+
+function hasUnwritten(state: Readonly<RaftState>): boolean {
+  const { durable, log, staging } = state;
+  return durable.lastIndex < log.lastIndex || staging !== null || !isHardStateDurable(state);
+}
+
 /** Empties a queue and returns its items, with a fast path for the common empty case. */
 function takeAll<T>(queue: T[]): T[] {
   return queue.length === 0 ? [] : queue.splice(0);
@@ -64,7 +78,7 @@ function takeAll<T>(queue: T[]): T[] {
 
 function takePersist(state: RaftState): Persist | null {
   const { durable, log, options } = state;
-  if (durable.writing) return null;
+  if (durable.writing || !hasUnwritten(state)) return null;
   const hardState = isHardStateDurable(state) ? null : hardStateOf(state);
   const { staging } = state;
   const snapshot = takeSnapshotPersist(state);
@@ -95,7 +109,8 @@ export function recordPersisted(state: RaftState): void {
 
 function takeMessages(state: RaftState): Message[] {
   const messages: Message[] = [];
-  for (const outgoing of takeAll(state.outbox)) {
+  if (state.outbox.length === 0) return messages;
+  for (const outgoing of state.outbox.splice(0)) {
     if (isDurable(state, outgoing.hardState)) messages.push(outgoing.message);
     else state.outbox.push(outgoing);
   }

@@ -54,26 +54,29 @@ export function appendToOwnLog(state: RaftState, kind: EntryKind, data: string):
  */
 export function replicate(state: RaftState): void {
   const leadership = assertPresent(state.leadership, 'only a leader replicates');
+  if (!mayReplicate(state, leadership)) return;
+  leadership.progress.forEach((progress, peer) => {
+    maybeSendSnapshot(state, peer, progress);
+  });
+  let sentBytes = 0;
+  let sentBefore: number;
+  do {
+    sentBefore = sentBytes;
+    leadership.progress.forEach((progress, peer) => {
+      sentBytes += maybeSendNext(state, leadership, peer, progress);
+    });
+  } while (sentBytes > sentBefore && sentBytes < state.options.sendBytesPerTurnMax);
+}
+
+function maybeSendSnapshot(state: RaftState, peer: NodeId, progress: Progress): void {
   const { log, snapshot } = state;
   // A snapshot helps a peer only if the in-memory log continues from it. If later entries were evicted from memory
   // (log-eviction.ts), lagging peers must wait for a newer snapshot.
   const reachesLog = snapshot.index >= log.base.index;
-  for (const [peer, progress] of leadership.progress) {
-    if (reachesLog && progress.mode !== 'snapshot' && progress.nextIndex <= log.base.index) {
-      startSendingSnapshot(state, peer, progress);
-    }
-    maybeResendChunks(state, peer, progress);
+  if (reachesLog && progress.mode !== 'snapshot' && progress.nextIndex <= log.base.index) {
+    startSendingSnapshot(state, peer, progress);
   }
-  let bytesLeft = state.options.sendBytesPerTurnMax;
-  for (let hasSent = true; hasSent && bytesLeft > 0; ) {
-    hasSent = false;
-    for (const [peer, progress] of leadership.progress) {
-      const bytes = maybeSendNext(state, leadership, peer, progress);
-      if (bytes === null) continue;
-      hasSent = true;
-      bytesLeft -= bytes;
-    }
-  }
+  if (progress.sending) maybeResendChunks(state, peer, progress);
 }
 
 /** True when a peer could be sent more entries right now, because `replicate` stopped at its byte limit. */
@@ -85,25 +88,38 @@ export function hasMoreToSend({ leadership, log, options }: Readonly<RaftState>)
   return false;
 }
 
+/** False when `replicate` would do nothing: every peer has been sent the latest round, and all entries it may be sent. */
+export function mayReplicate(
+  { log, options }: Readonly<RaftState>,
+  leadership: Leadership,
+): boolean {
+  for (const progress of leadership.progress.values()) {
+    const needsSnapshot = progress.nextIndex <= log.base.index || progress.sending !== null;
+    const lacksRound = progress.sentRound < leadership.rounds.latest;
+    if (needsSnapshot || lacksRound || mayBeSentEntries(progress, log, options)) return true;
+  }
+  return false;
+}
+
 function mayBeSentEntries(progress: Progress, log: RaftLog, options: RaftOptions): boolean {
   // Compacted entries cannot be sent; the peer needs a snapshot instead.
-  const isInLog = progress.nextIndex >= log.firstIndex && progress.nextIndex <= log.lastIndex;
+  const isInLog = progress.nextIndex > log.base.index && progress.nextIndex <= log.lastIndex;
   return isInLog && !isWindowFull(progress, options);
 }
 
 /**
  * Sends a peer one AppendEntries if it lacks entries or has not been sent the latest heartbeat.
- * @returns The size of the entries. Null when nothing was sent.
+ * @returns The size of the entries that were sent.
  */
 function maybeSendNext(
   state: RaftState,
   leadership: Leadership,
   peer: NodeId,
   progress: Progress,
-): number | null {
+): number {
   const { log, options } = state;
   const lacksEntries = mayBeSentEntries(progress, log, options);
-  if (!lacksEntries && progress.sentRound >= leadership.rounds.latest) return null;
+  if (!lacksEntries && progress.sentRound >= leadership.rounds.latest) return 0;
   const entries = lacksEntries
     ? log.slice(progress.nextIndex, log.lastIndex, options.appendBytesMax)
     : [];
@@ -142,9 +158,10 @@ function sendAppendEntries(
     round: leadership.rounds.latest,
   });
   progress.sentRound = leadership.rounds.latest;
-  const bytes = entries.reduce((sum, entry) => sum + entryBytes(entry), 0);
   const last = entries.at(-1);
-  if (last) recordSent(progress, last.index, bytes);
+  if (!last) return 0;
+  const bytes = entries.reduce((sum, entry) => sum + entryBytes(entry), 0);
+  recordSent(progress, last.index, bytes);
   return bytes;
 }
 
@@ -236,9 +253,12 @@ export function rejectStaleLeader(
 /** Replies to the leader if it is owed a reply, or if more of its entries have reached our disk (Figure 3.1). */
 export function maybeSendAppendEntriesReply(state: RaftState): void {
   const { following } = state;
-  if (!following) return;
-  const hasRisen = minIndex(following.matchIndex, state.durable.lastIndex) > following.ackedIndex;
-  if (following.replyIsDue || hasRisen) sendAppendEntriesReply(state, following, null);
+  if (following && owesReply(state, following)) sendAppendEntriesReply(state, following, null);
+}
+
+export function owesReply({ durable }: Readonly<RaftState>, following: FollowerState): boolean {
+  const { replyIsDue, matchIndex, ackedIndex } = following;
+  return replyIsDue || minIndex(matchIndex, durable.lastIndex) > ackedIndex;
 }
 
 function sendAppendEntriesReply(

@@ -17,17 +17,17 @@ export class EntryApplier {
   readonly digests = new StateDigests();
   readonly #raft: Raft;
   readonly #writes: PendingWrites;
-  readonly #longTurns: LongTurns;
+  readonly longTurns: LongTurns;
 
   constructor(options: ReplicaOptions, raft: Raft, writes: PendingWrites) {
     this.#raft = raft;
     this.#writes = writes;
-    this.#longTurns = new LongTurns(options, raft);
+    this.longTurns = new LongTurns(options, raft);
   }
 
   /** Call first in each event loop iteration. Unblocks a slow command once peers know that this node will stall. */
   beginTurn(): void {
-    this.#longTurns.beginTurn();
+    this.longTurns.beginTurn();
   }
 
   /** Applies entries in order, calling `applied` after each. Any beyond the work budget or the time limit are postponed. */
@@ -66,7 +66,7 @@ export class EntryApplier {
   #maybeApply(entry: Entry, machine: StateMachine): Reply | null {
     const known = this.#writes.find(entry)?.command;
     try {
-      if (!this.#longTurns.mayRun(machine.foreseeEntry(entry, known))) return null;
+      if (!this.longTurns.mayRun(machine.foreseeEntry(entry, known))) return null;
       if (entry.kind === 'noop') machine.termBegins();
       return entry.kind === 'command'
         ? machine.applyIfShort(entry.data, known ?? null, trialSteps)

@@ -32,6 +32,11 @@ export class LongTurns {
     this.#raft = raft;
   }
 
+  /** True from the request for a warning until it has been used or has expired. `beginTurn` is needed only then. */
+  get isAnnouncing(): boolean {
+    return this.#countBefore !== null || this.#isAnnounced;
+  }
+
   /**
    * Checks whether a requested warning about a slow command has been sent to the peers. Call this at the start of each
    * event loop turn, before Raft sends any messages.

@@ -30,15 +30,17 @@ export class MemberAddresses {
   }
 
   /**
-   * Proposes a configuration entry if members report new addresses. Call it in every event loop turn, so that a refused
-   * proposal is retried. Does nothing in an in-process cluster, whose configuration has no addresses.
+   * Proposes a configuration entry if members report new addresses. Does nothing in an in-process cluster, whose
+   * configuration has no addresses.
+   * @returns True if it must be called again in the next turn, because the proposal may have been refused.
    */
-  proceed(): void {
+  proceed(): boolean {
     const { leadership, configuration } = this.#raft.state;
     const { addresses } = configuration;
-    if (!leadership || !addresses) return;
+    if (!leadership || !addresses) return false;
     const moved = this.#movedMembers(configuration, addresses);
     if (moved.length > 0) this.#raft.proposeAddresses(Object.fromEntries(moved));
+    return moved.length > 0;
   }
 
   /**

@@ -45,6 +45,10 @@ export class PendingAdminRequests {
     this.#raft = raft;
   }
 
+  get isEmpty(): boolean {
+    return this.#pending.length === 0;
+  }
+
   get wantsSnapshot(): boolean {
     return this.#pending.some(({ request }) => request.command.type === 'snapshot');
   }

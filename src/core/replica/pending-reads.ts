@@ -30,13 +30,13 @@ export class PendingReads {
   }
 
   get isEmpty(): boolean {
-    return this.#asked.size === 0 && this.#waiting.size === 0 && !this.#hasGathered();
+    return this.#asked.size === 0 && this.#waiting.size === 0 && !this.hasGathered;
   }
 
   /** The time of the next ReadIndex retry or read timeout, whichever is first. */
   nextDeadlineMs(state: Readonly<RaftState>, retryMs: number): number {
     let nextMs = Number.POSITIVE_INFINITY;
-    if (this.isEmpty) return nextMs;
+    if (this.#asked.size + this.#waiting.size === 0) return nextMs;
     for (const batch of this.#asked.values()) {
       nextMs = Math.min(nextMs, batch.deadlineMs, retryAtMs(batch, state, retryMs));
     }
@@ -51,14 +51,13 @@ export class PendingReads {
     this.#gathered[proof].push(request);
   }
 
-  #hasGathered(): boolean {
+  get hasGathered(): boolean {
     return this.#gathered.round.length > 0 || this.#gathered.lease.length > 0;
   }
 
   /** Batches the reads that arrived since the last call, and returns one ReadIndex request per batch. */
   takeGathered(state: Readonly<RaftState>, deadlineMs: number): ReadIndexRequest[] {
     const indexRequests: ReadIndexRequest[] = [];
-    if (!this.#hasGathered()) return indexRequests;
     for (const proof of ['round', 'lease'] as const) {
       const requests = this.#gathered[proof];
       if (requests.length === 0) continue;

@@ -25,10 +25,10 @@ export class ReadBudget {
    * it will be unresponsive for a while.
    */
   readonly #long = new WeakSet<Request>();
-  readonly #longTurns: LongTurns;
+  readonly longTurns: LongTurns;
 
   constructor(options: ReplicaOptions, raft: Raft) {
-    this.#longTurns = new LongTurns(options, raft);
+    this.longTurns = new LongTurns(options, raft);
   }
 
   get hasPostponed(): boolean {
@@ -44,7 +44,7 @@ export class ReadBudget {
   ): Reply | null {
     const { command } = request;
     const wasLong = this.#long.has(request);
-    if (this.#keysLeft <= 0 || !this.#longTurns.mayRun(machine.foresee(command, wasLong))) {
+    if (this.#keysLeft <= 0 || !this.longTurns.mayRun(machine.foresee(command, wasLong))) {
       this.#postponed.push(request);
       return null;
     }
@@ -60,11 +60,11 @@ export class ReadBudget {
     return null;
   }
 
-  /** Renews the read budget at the start of an event loop turn, and returns the reads that were postponed. */
+  /** Renews the budget, and returns the reads that were postponed. Call it when requests arrive, or reads are postponed. */
   beginTurn(isOverdue: () => boolean): readonly Request[] {
     this.#isOverdue = isOverdue;
     this.#keysLeft = readKeysPerTurnMax;
-    this.#longTurns.beginTurn();
+    this.longTurns.beginTurn();
     return this.hasPostponed ? this.#postponed.splice(0) : [];
   }
 }

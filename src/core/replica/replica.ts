@@ -22,6 +22,7 @@ import {
   type ReadResult,
   type SnapshotDrop,
 } from '../raft/index.js';
+import type { AdminAnswer } from './admin-request.js';
 import { Calendar } from './calendar.js';
 import type { Effects } from './effects.js';
 import { EntryApplier } from './entry-applier.js';
@@ -51,6 +52,7 @@ import { TurnAnswers } from './turn-answers.js';
 export class Replica {
   readonly #options: ReplicaOptions;
   readonly #raft: Raft;
+  readonly #state: Readonly<RaftState>;
   readonly #adminRequests: PendingAdminRequests;
   readonly #memberAddresses: MemberAddresses;
   readonly #ruleSets: RuleSetAgreement;
@@ -68,6 +70,12 @@ export class Replica {
   readonly #snapshotSchedule: SnapshotSchedule;
   readonly #logClock: LogClock;
   readonly #calendar = new Calendar();
+  readonly #onApplied = (entry: Entry, reply: Reply) => this.#applied(entry, reply);
+  /**
+   * True when a part other than Raft may have work. Most turns only handle a message or a finished write, and skip those
+   * parts (see `#proceed`).
+   */
+  #hasWork = true;
 
   /** Starts from what was on disk: Raft's `durable` state, and the state machine restored from the snapshot. */
   constructor(
@@ -78,10 +86,11 @@ export class Replica {
   ) {
     this.#options = options;
     this.#raft = new Raft(options, durable, nowMs);
+    this.#state = this.#raft.state;
     this.#readBudget = new ReadBudget(options, this.#raft);
     this.#entryApplier = new EntryApplier(options, this.#raft, this.#writes);
     this.#machine = machine;
-    this.#logClock = new LogClock(this.#raft.state, machine.logTimeMs);
+    this.#logClock = new LogClock(this.#state, machine.logTimeMs);
     this.#adminRequests = new PendingAdminRequests(this.#raft);
     this.#memberAddresses = new MemberAddresses(this.#raft);
     this.#snapshotSchedule = new SnapshotSchedule(options);
@@ -94,7 +103,7 @@ export class Replica {
 
   /** The state of Raft, for reports and tests. It changes with every input. */
   get raftState(): Readonly<RaftState> {
-    return this.#raft.state;
+    return this.#state;
   }
 
   /** The state machine. A snapshot from a leader replaces the object. */
@@ -112,12 +121,12 @@ export class Replica {
 
   /** Digests of the state at recent indexes, oldest first. Nodes compare them to detect divergence. */
   get digests(): ReadonlyMap<LogIndex, number> {
-    return this.#entryApplier.digests.upTo(this.raftState.lastApplied, this.machine);
+    return this.#entryApplier.digests.upTo(this.#state.lastApplied, this.#machine);
   }
 
   /** True when the log is long enough that a snapshot at shutdown would speed up the next start. @internal */
   get wantsSnapshotAtStop(): boolean {
-    return this.#snapshotSchedule.isDueAtStop(this.raftState, this.machine);
+    return this.#snapshotSchedule.isDueAtStop(this.#state, this.#machine);
   }
 
   /** Calls `visit` with each unanswered client write whose log index is `from` or higher. */
@@ -127,14 +136,25 @@ export class Replica {
 
   /** The time of the next `tick`, in ms of the node's clock. Other inputs may change it. */
   get nextDeadlineMs(): number {
+    // Pending writes and proposals of the time exist only on a leader.
+    if (!this.#leadership && !this.#hasWork && this.#reads.isEmpty)
+      return this.#raft.nextDeadlineMs;
     return Math.min(
       this.#raft.nextDeadlineMs,
       this.#adminRequests.nextDeadlineMs,
       this.#writesDeadlineMs(),
       this.#largeWrites.nextDeadlineMs,
-      this.#reads.nextDeadlineMs(this.raftState, this.#retryMs),
+      this.#reads.nextDeadlineMs(this.#state, this.#retryMs),
       this.#nextTimeProposalMs(),
     );
+  }
+
+  /**
+   * @internal False when `takeEffects` would return nothing, and so need not be called. That is so after about half of a
+   * leader's inputs: a reply that the majority did not need, or its own write while no follower has answered.
+   */
+  get hasEffects(): boolean {
+    return this.#hasWork || this.#raft.hasReady;
   }
 
   /** Handles one input, such as a message or a request. The next `takeEffects` returns the resulting I/O. */
@@ -143,8 +163,6 @@ export class Replica {
       case 'clock':
         this.#raft.setClock(input.nowMs);
         this.#calendar.setDate(input.dateMs ?? null);
-        // Give Raft the cluster's current time for its outgoing messages. Applying entries may have advanced that time.
-        this.#raft.setLogTime(this.logTimeMs);
         break;
       case 'tick':
         this.#raft.tick();
@@ -159,7 +177,7 @@ export class Replica {
         break;
       case 'message':
         this.#raft.step(input.message);
-        this.#logClock.handleMessage(input.message, this.machine.logTimeMs);
+        this.#logClock.handleMessage(input.message, this.#machine.logTimeMs);
         break;
       case 'persisted':
         if (input.snapshotDrop) this.#dropSnapshot(input.snapshotDrop);
@@ -181,7 +199,7 @@ export class Replica {
         this.#ruleSets.announce(input.peer, input.ruleSetMax);
         break;
       case 'admin':
-        this.#adminRequests.add(input.request, this.raftState.nowMs + this.#options.adminTimeoutMs);
+        this.#adminRequests.add(input.request, this.#state.nowMs + this.#options.adminTimeoutMs);
         break;
       case 'snapshotRead':
         this.#raft.snapshotRead();
@@ -192,9 +210,13 @@ export class Replica {
       default:
         unreachable(input);
     }
-    this.#snapshots.receive(this.#raft.takeReceivedChunks());
+    const isForRaftOnly =
+      input.type === 'clock' || input.type === 'message' || input.type === 'persisted';
+    if (!isForRaftOnly) this.#hasWork = true;
+    const { receivedChunks, leadership } = this.#state;
+    if (receivedChunks.length > 0) this.#snapshots.receive(this.#raft.takeReceivedChunks());
     if (this.#raft.takeHasInstalledSnapshot()) this.#replaceMachine();
-    if (this.raftState.leadership !== this.#leadership) this.#handleLeadershipChange();
+    if (leadership !== this.#leadership) this.#handleLeadershipChange();
   }
 
   /**
@@ -202,39 +224,34 @@ export class Replica {
    * @param isOverdue Called between commands. If it returns true, the rest wait for the next call (see `hasMore`).
    */
   takeEffects(isOverdue: () => boolean = () => false): Effects {
-    this.#entryApplier.beginTurn();
-    for (const request of this.#readBudget.beginTurn(isOverdue)) this.#read(request);
-    this.#proceedWithLargeWrites();
-    this.#requestReads(this.#reads.takeGathered(this.raftState, this.#deadlineMs()));
-    this.#adminRequests.proceed();
-    this.#memberAddresses.proceed();
-    this.#snapshots.proceed();
-    this.#raft.setLogTime(this.logTimeMs);
-    const settledBefore = settledConfigurationIndex(this.raftState);
+    const adminAnswers = this.#hasWork ? this.#proceed(isOverdue) : [];
+    // Raft needs the cluster's time for its outgoing messages.
+    if (this.#leadership) this.#raft.setLogTime(this.logTimeMs);
+    const settledBefore = settledConfigurationIndex(this.#state);
     const ready = this.#raft.drainReady();
     // Apply the committed entries before serving reads. Reads rely on `lastApplied`, which Raft has already advanced
     // past these entries.
-    this.#entryApplier.apply(ready.committed, this.machine, isOverdue, (entry, reply) =>
-      this.#applied(entry, reply),
-    );
+    if (ready.committed.length > 0)
+      this.#entryApplier.apply(ready.committed, this.#machine, isOverdue, this.#onApplied);
     for (const result of ready.readResults) this.#handleReadResult(result);
     this.#maybeSnapshot();
     // An admin command may be waiting for a membership change to complete. If one just did, set `hasMore` so that
     // `takeEffects` is called again.
-    const isSettled = settledBefore !== settledConfigurationIndex(this.raftState);
+    const isSettled = settledBefore !== settledConfigurationIndex(this.#state);
     const hasMore =
-      this.raftState.lastApplied < this.raftState.commitIndex ||
-      this.#snapshots.hasMore ||
+      this.#state.lastApplied < this.#state.commitIndex ||
+      (this.#hasWork && this.#snapshots.hasMore) ||
       this.#readBudget.hasPostponed ||
       this.#raft.hasMoreToSend ||
       isSettled;
+    this.#hasWork ||= hasMore;
     const { answers, uncertain } = this.#answers.take();
     // The fields are listed because V8 is 100x slower for an object literal that begins with a spread.
     return {
       persist: ready.persist,
       messages: ready.messages,
       answers,
-      adminAnswers: this.#adminRequests.takeAnswers(),
+      adminAnswers,
       chunkRequests: ready.chunkRequests,
       events: ready.events,
       dropped: ready.dropped,
@@ -243,34 +260,59 @@ export class Replica {
     };
   }
 
+  /** Lets each part other than Raft do its work, and notes whether any has some left. Returns the admin answers. */
+  #proceed(isOverdue: () => boolean): readonly AdminAnswer[] {
+    this.#entryApplier.beginTurn();
+    for (const request of this.#readBudget.beginTurn(isOverdue)) this.#read(request);
+    if (!this.#largeWrites.isEmpty) this.#proceedWithLargeWrites();
+    if (this.#reads.hasGathered)
+      this.#requestReads(this.#reads.takeGathered(this.#state, this.#deadlineMs()));
+    this.#adminRequests.proceed();
+    const hasMovedMembers = this.#memberAddresses.proceed();
+    this.#snapshots.proceed();
+    this.#hasWork =
+      hasMovedMembers ||
+      this.#entryApplier.longTurns.isAnnouncing ||
+      this.#readBudget.longTurns.isAnnouncing ||
+      !this.#largeWrites.isEmpty ||
+      !this.#adminRequests.isEmpty ||
+      this.#snapshots.isTaking;
+    return this.#adminRequests.takeAnswers();
+  }
+
   /** Switches to the state restored from the leader's snapshot, and serves the reads waiting for entries it covers. */
   #replaceMachine(): void {
     this.#machine = this.#snapshots.takeRestored();
-    this.#logClock.follow(this.machine.logTimeMs, this.machine.logTimeMs);
+    this.#logClock.follow(this.#machine.logTimeMs, this.#machine.logTimeMs);
     this.#snapshotSchedule.restart();
-    for (const request of this.#reads.takeWaitingUpTo(this.raftState.snapshot.index))
+    for (const request of this.#reads.takeWaitingUpTo(this.#state.snapshot.index))
       this.#read(request);
   }
 
   /** Begins a snapshot when the log has grown enough (dissertation chapter 5), or an operator or a peer needs one. */
   #maybeSnapshot(): void {
-    if (!this.#raft.maySnapshot || this.#snapshotSchedule.isPostponed(this.raftState)) return;
-    const isDue = this.#snapshotSchedule.isDue(this.raftState, this.machine);
-    if (!isDue && !this.#adminRequests.wantsSnapshot && !this.#raft.needsSnapshot) return;
-    this.#snapshotSchedule.restart();
-    this.#snapshots.begin(this.machine);
+    const schedule = this.#snapshotSchedule;
+    const isWanted =
+      (this.#hasWork && this.#adminRequests.wantsSnapshot) ||
+      (this.#leadership !== null && this.#raft.needsSnapshot);
+    if (!isWanted && this.#state.nowMs < schedule.nextCheckMs) return;
+    if (!this.#raft.maySnapshot || schedule.isPostponed(this.#state)) return;
+    if (!schedule.isDue(this.#state, this.#machine) && !isWanted) return;
+    schedule.restart();
+    this.#snapshots.begin(this.#machine);
+    this.#hasWork = true;
   }
 
   #dropSnapshot(drop: SnapshotDrop): void {
     this.#raft.snapshotDropped();
-    this.#snapshotSchedule.postpone(this.raftState);
+    this.#snapshotSchedule.postpone(this.#state);
     if (drop === 'failed') this.#adminRequests.snapshotFailed();
   }
 
   #handleRequest(request: Request): void {
     if (this.#largeWrites.maybeHold(request)) return;
     if (request.command.spec.kind === 'write') this.#propose(request);
-    else if (request.client.readMode === 'local') this.#readAt(request, this.raftState.lastApplied);
+    else if (request.client.readMode === 'local') this.#readAt(request, this.#state.lastApplied);
     else this.#reads.gather(request);
   }
 
@@ -281,7 +323,7 @@ export class Replica {
       return;
     }
     if (this.#largeWrites.isLarge(request)) {
-      this.#largeWrites.add(request, this.raftState.nowMs);
+      this.#largeWrites.add(request, this.#state.nowMs);
       return;
     }
     const index = this.#raft.propose(encodeCommand(request.command, this.#metadataOf(request)));
@@ -289,11 +331,11 @@ export class Replica {
   }
 
   #writeRefusal({ command, client }: Request): Outcome | null {
-    const { leadership, log, lastApplied } = this.raftState;
+    const { leadership, log, lastApplied } = this.#state;
     if (!leadership || client.writeOrder === 'broken') return this.#notLeader();
     // Do not redirect to the target of a leadership transfer, which may never become leader.
     if (this.#raft.transferTarget !== null) return { type: 'notLeader', leader: null };
-    const { keyspace } = this.machine;
+    const { keyspace } = this.#machine;
     // Count unapplied entries too, because pipelining clients can build up a large backlog.
     const isFull = keyspace.usedBytes + log.bytesAfter(lastApplied) >= this.#options.maxMemoryBytes;
     // A script is checked against the memory limit while it runs, since only then is it known whether it adds data.
@@ -308,22 +350,22 @@ export class Replica {
     // Some commands' memory growth is known only when they are applied (core/kv/costs/growth.ts). Their log entries
     // carry the memory limit, so that all nodes check against the same value.
     const usedBytesMax = this.#options.maxMemoryBytes;
-    const needsLimit = mayMultiply(request.command.spec) && this.machine.keyspace.rules.countsSizes;
+    const needsLimit =
+      mayMultiply(request.command.spec) && this.#machine.keyspace.rules.countsSizes;
     if (needsLimit && Number.isSafeInteger(usedBytesMax)) metadata = { ...metadata, usedBytesMax };
-    const ruleSet = this.#ruleSets.next(this.raftState, this.machine);
+    const ruleSet = this.#ruleSets.next(this.#state, this.#machine);
     return ruleSet === null ? metadata : { ...metadata, ruleSet };
   }
 
   #awaitCommit(request: Request, index: LogIndex): void {
     request.client.lastWriteIndex = index;
-    this.#writes.add(request, index, this.raftState.currentTerm, this.#deadlineMs());
+    this.#writes.add(request, index, this.#state.currentTerm, this.#deadlineMs());
   }
 
   /** Continues appending writes that span several entries, except during a leadership transfer (dissertation 3.10). */
   #proceedWithLargeWrites(): void {
-    if (this.#largeWrites.isEmpty) return;
-    if (!this.raftState.leadership || this.#raft.transferTarget !== null) return;
-    const { commitIndex, nowMs } = this.raftState;
+    if (!this.#state.leadership || this.#raft.transferTarget !== null) return;
+    const { commitIndex, nowMs } = this.#state;
     const log: PartLog = {
       commitIndex,
       isFull: () => this.#raft.isOverloaded,
@@ -353,8 +395,8 @@ export class Replica {
     this.#snapshotSchedule.applied(entry);
     if (kind === 'command') {
       const request = this.#writes.take(entry);
-      this.#logClock.raise(this.machine.logTimeMs);
-      this.#calendar.adoptOffset(this.machine.keyspace.dateAheadMs);
+      this.#logClock.raise(this.#machine.logTimeMs);
+      this.#calendar.adoptOffset(this.#machine.keyspace.dateAheadMs);
       if (request) this.#answers.add(request, reply, index);
     }
     if (this.#reads.isEmpty) return;
@@ -364,7 +406,7 @@ export class Replica {
   #read(request: Request): void {
     const { logTimeMs } = this;
     const aheadMs = this.#calendar.aheadOf(logTimeMs);
-    const reply = this.#readBudget.maybeRead(request, this.machine, logTimeMs, aheadMs);
+    const reply = this.#readBudget.maybeRead(request, this.#machine, logTimeMs, aheadMs);
     if (reply !== null) this.#answers.add(request, reply);
   }
 
@@ -381,14 +423,15 @@ export class Replica {
 
   /** Serves a read once both `readIndex` and its connection's earlier writes are applied. */
   #readAt(request: Request, readIndex: LogIndex): void {
-    const index = Math.max(readIndex, ownWriteIndex(request, this.raftState)) as LogIndex;
-    if (index <= this.raftState.lastApplied) this.#read(request);
+    const index = Math.max(readIndex, ownWriteIndex(request, this.#state)) as LogIndex;
+    if (index <= this.#state.lastApplied) this.#read(request);
     else this.#reads.waitFor(index, request, this.#deadlineMs());
   }
 
   /** Handles gaining or losing leadership. Pending writes are answered `uncertain`: a new leader may commit them. */
   #handleLeadershipChange(): void {
-    this.#leadership = this.raftState.leadership;
+    this.#leadership = this.#state.leadership;
+    this.#hasWork = true;
     if (this.#leadership) this.#logClock.raiseToLog();
     this.#raft.setLogTime(this.logTimeMs);
     this.#answers.addUncertain(this.#writes.takeAll(), { type: 'leadershipLost' });
@@ -397,12 +440,12 @@ export class Replica {
 
   /** A committed write has found its quorum, so it does not time out, however slowly this node applies entries. */
   #writesDeadlineMs(): number {
-    const isApplying = this.#writes.hasCommitted(this.raftState.commitIndex);
+    const isApplying = this.#writes.hasCommitted(this.#state.commitIndex);
     return isApplying ? Number.POSITIVE_INFINITY : this.#writes.nextDeadlineMs;
   }
 
   #expire(): void {
-    const { nowMs } = this.raftState;
+    const { nowMs } = this.#state;
     const waitedMs = this.#options.requestTimeoutMs;
     if (this.#writesDeadlineMs() <= nowMs)
       this.#answers.addUncertain(this.#writes.takeExpired(nowMs), { type: 'noQuorum', waitedMs });
@@ -411,35 +454,35 @@ export class Replica {
     for (const request of this.#reads.takeExpired(nowMs))
       this.#answers.add(request, { type: 'notLeader', leader: null });
     if (this.#reads.isEmpty) return;
-    this.#requestReads(this.#reads.takeRetries(this.raftState, this.#retryMs));
+    this.#requestReads(this.#reads.takeRetries(this.#state, this.#retryMs));
   }
 
   /** Proposes a time-only entry while the log is idle, because keys expire only when an entry advances log time. */
   #maybeProposeTime(): void {
-    if (this.#nextTimeProposalMs() <= this.raftState.nowMs)
+    if (this.#nextTimeProposalMs() <= this.#state.nowMs)
       this.#raft.propose(encodeTime(this.logTimeMs));
   }
 
   /** Returns the local time at which to propose a time-only entry to expire keys. Infinity if none is needed. */
   #nextTimeProposalMs(): number {
-    const { leadership, log, lastApplied, nowMs } = this.raftState;
-    const { nextDeadlineMs } = this.machine.keyspace;
+    const { leadership, log, lastApplied, nowMs } = this.#state;
+    const { nextDeadlineMs } = this.#machine.keyspace;
     const isIdle = leadership && !leadership.transfer && lastApplied === log.lastIndex;
     if (!isIdle || nextDeadlineMs === null) return Number.POSITIVE_INFINITY;
-    const dueMs = Math.min(nextDeadlineMs, this.machine.logTimeMs + logTimeLagMsMax);
+    const dueMs = Math.min(nextDeadlineMs, this.#machine.logTimeMs + logTimeLagMsMax);
     return nowMs + Math.max(0, dueMs - this.logTimeMs);
   }
 
   #deadlineMs(): number {
-    return this.raftState.nowMs + this.#options.requestTimeoutMs;
+    return this.#state.nowMs + this.#options.requestTimeoutMs;
   }
 
   /** Returns the answer to a read whose ReadIndex was refused. On a leader, the cause is too many pending reads. */
   #readRefusal(): Outcome {
-    return this.raftState.leadership ? overloaded : this.#notLeader();
+    return this.#state.leadership ? overloaded : this.#notLeader();
   }
 
   #notLeader(): Outcome {
-    return { type: 'notLeader', leader: this.raftState.leaderId };
+    return { type: 'notLeader', leader: this.#state.leaderId };
   }
 }

@@ -29,7 +29,10 @@ const idleTimeouts = 5;
 const retryTimeouts = 5;
 
 export class SnapshotSchedule {
+  /** `isDue` stays false until this time. Only this class may change it. */
+  nextCheckMs = Number.NEGATIVE_INFINITY;
   readonly #options: ReplicaOptions;
+  readonly #idleAfterMs: number;
   /** The size of the entries that were applied since the last snapshot began. */
   #appliedBytes = 0;
   /** The size of the entries that the latest snapshot added to the one before it. */
@@ -41,10 +44,12 @@ export class SnapshotSchedule {
 
   constructor(options: ReplicaOptions) {
     this.#options = options;
+    this.#idleAfterMs = idleTimeouts * options.electionTimeoutMsMax;
   }
 
   applied(entry: Entry): void {
     this.#appliedBytes += entryBytes(entry);
+    this.nextCheckMs = Number.NEGATIVE_INFINITY;
   }
 
   /** Resets the count of log growth. Must be called when a snapshot begins, and when one has been installed. */
@@ -52,11 +57,13 @@ export class SnapshotSchedule {
     this.#coveredBytes = this.#appliedBytes;
     this.#appliedBytes = 0;
     this.#idleFromBytes = 0;
+    this.nextCheckMs = Number.NEGATIVE_INFINITY;
   }
 
   /** Must be called when the disk has dropped a snapshot. What that covered counts as log growth again. */
   postpone({ nowMs }: Readonly<RaftState>): void {
     this.#appliedBytes += this.#coveredBytes;
+    this.nextCheckMs = Number.NEGATIVE_INFINITY;
     this.#postponedUntilMs = nowMs + retryTimeouts * this.#options.electionTimeoutMsMax;
   }
 
@@ -74,6 +81,10 @@ export class SnapshotSchedule {
   ): boolean {
     const bytesMin = this.#bytesMin(keyspace.usedBytes);
     const isIdle = this.#isIdle(nowMs, bytesMin * idleGrowthShareMax);
+    // Unless the log grows, the answer changes only when the node becomes idle. The margin allows for rounding.
+    this.nextCheckMs = isIdle
+      ? Number.POSITIVE_INFINITY
+      : this.#idleSinceMs + this.#idleAfterMs - 1;
     if (this.#appliedBytes >= (isIdle ? bytesMin * idleShare : bytesMin)) return true;
     const entries = lastApplied - snapshot.index;
     const { snapshotLogEntriesMin, snapshotLogEntriesPerKey = 0 } = this.#options;
@@ -100,6 +111,6 @@ export class SnapshotSchedule {
       this.#idleFromBytes = this.#appliedBytes;
       this.#idleSinceMs = nowMs;
     }
-    return nowMs - this.#idleSinceMs >= idleTimeouts * this.#options.electionTimeoutMsMax;
+    return nowMs - this.#idleSinceMs >= this.#idleAfterMs;
   }
 }

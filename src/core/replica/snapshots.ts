@@ -36,6 +36,10 @@ export class Snapshots {
     this.#own = { slices: machine.beginSnapshot(), staging: this.#raft.state.staging };
   }
 
+  get isTaking(): boolean {
+    return this.#own !== null;
+  }
+
   /** True when this node is taking a snapshot and Raft is ready for its next chunk. */
   get hasMore(): boolean {
     return this.#own !== null && this.#raft.wantsChunk;

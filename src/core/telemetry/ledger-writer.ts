@@ -78,15 +78,22 @@ export class LedgerWriter {
    */
   turnTaken(replica: Replica, { answers, dropped, events, uncertain }: Effects): void {
     const { raftState: raft } = replica;
+    const isSame =
+      raft.log.lastIndex === this.#last &&
+      raft.durable.lastIndex === this.#synced &&
+      raft.commitIndex === this.#committed &&
+      raft.lastApplied === this.#applied &&
+      raft.snapshot.index === this.#snapshot;
+    if (isSame && dropped.length + uncertain.length === 0) return;
     const atMs = this.#nowMs();
-    this.#followDropped(dropped, atMs);
+    if (dropped.length > 0) this.#followDropped(dropped, atMs);
     if (raft.snapshot.index !== this.#snapshot) this.#followSnapshot(raft, events, atMs);
     if (raft.log.lastIndex > this.#last) this.#followArrivals(replica, atMs);
     this.#synced = this.#follow('synced', this.#synced, raft.durable.lastIndex, atMs);
     if (raft.commitIndex > this.#committed) this.#followCommit(raft, atMs);
     this.#applied = this.#follow('applied', this.#applied, raft.lastApplied, atMs);
-    this.#followAnswers(answers);
-    this.#followUncertain(uncertain, atMs);
+    if (answers.length > 0) this.#followAnswers(answers);
+    if (uncertain.length > 0) this.#followUncertain(uncertain, atMs);
   }
 
   /** Records that the log entries `before + 1` through `now` reached a state such as `synced`. Returns `now`. */
@@ -138,20 +145,20 @@ export class LedgerWriter {
   }
 
   /** Records the log's new entries, as one range per term. Usually there is only one term. */
-  #followLog({ log, configuration }: Raft, kindOf: (term: Term) => MarkKind, atMs: number): void {
-    const voters = nodeBits(configuration.voters);
+  #followLog({ log }: Raft, kindOf: (term: Term) => MarkKind, atMs: number): void {
+    const voters = nodeBits(log.configuration.voters);
     while (this.#last < log.lastIndex) {
       const first = (this.#last + 1) as LogIndex;
       const term = log.termAt(first) as Term;
       let last = term === log.lastTerm ? log.lastIndex : first;
-      while (log.termAt(successor(last)) === term) last = successor(last);
+      while (last < log.lastIndex && log.termAt(successor(last)) === term) last = successor(last);
       this.#ledger.mark(kindOf(term), first, last, atMs, term, voters);
       this.#last = last;
     }
   }
 
   #followCommit(raft: Raft, atMs: number): void {
-    const holders = nodeBits(holdersOf(raft));
+    const holders = raft.leadership ? nodeBits(holdersOf(raft)) : 0;
     const { commitIndex, currentTerm } = raft;
     this.#ledger.mark('committed', this.#committed + 1, commitIndex, atMs, currentTerm, holders);
     this.#committed = commitIndex;

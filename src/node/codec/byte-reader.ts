@@ -27,10 +27,10 @@ export class ByteReader {
   }
 
   uint8(): number {
-    this.#need(1);
-    const value = this.#bytes.charCodeAt(this.#at);
-    this.#at += 1;
-    return value;
+    const at = this.#at;
+    if (at >= this.#bytes.length) throw endsTooEarly();
+    this.#at = at + 1;
+    return this.#bytes.charCodeAt(at);
   }
 
   uint32(): number {
@@ -54,7 +54,7 @@ export class ByteReader {
   /** Reads a length and then that many bytes. The result is a slice that keeps the reader's whole input in memory. */
   bytes(): ByteString {
     const length = this.varint();
-    this.#need(length);
+    if (this.#at + length > this.#bytes.length) throw endsTooEarly();
     const bytes = this.#bytes.slice(this.#at, this.#at + length);
     this.#at += length;
     return bytes;
@@ -64,10 +64,10 @@ export class ByteReader {
   since(from: number): ByteString {
     return this.#bytes.slice(from, this.#at);
   }
+}
 
-  #need(bytes: number): void {
-    if (this.#at + bytes > this.#bytes.length) throw damaged('the data ends too early');
-  }
+function endsTooEarly(): LetoError {
+  return damaged('the data ends too early');
 }
 
 export function toByteString(bytes: Uint8Array): ByteString {

@@ -11,6 +11,7 @@ import {
   diskWaitIntervalMs,
   type Message,
   type Persist,
+  type RaftState,
   type SnapshotChunk,
   type SnapshotDrop,
 } from '../../core/raft/index.js';
@@ -18,14 +19,10 @@ import type { AdminAnswer, Answer, Effects, Input, Replica } from '../../core/re
 import { ClockReader } from './clock-reader.js';
 import { type DriverRequest, GatheredRequests } from './gathered-requests.js';
 import type { HeldMessages } from './held-messages.js';
-import { RestDetector } from './rest-detector.js';
 
 /** Performs the I/O that the replica asks for. Inputs that a handler produces are processed in the next batch. */
 export interface EffectHandlers {
-  /**
-   * Called after a batch of inputs but before the resulting I/O, so that observers see the new state first. It is not
-   * called while the node is at rest, as there is no new state.
-   */
+  /** Called after a batch of inputs but before the resulting I/O, so that observers see the new state first. */
   turnTaken(effects: Effects): void;
   persist(persist: Persist, onPersisted: (snapshotDrop?: SnapshotDrop | null) => void): void;
   send(messages: readonly Message[]): void;
@@ -33,7 +30,7 @@ export interface EffectHandlers {
   answerAdmin(answers: readonly AdminAnswer[]): void;
   readChunk(request: ChunkRequest, onRead: (chunk: SnapshotChunk | null) => void): void;
   /** Called once all the disk writes, messages and replies resulting from a batch of inputs have been issued. */
-  turnEnded(isAtRest: boolean): void;
+  turnEnded(): void;
 }
 
 type PlainInput = Exclude<Input, { type: 'request' | 'message' | 'electionTimeout' }>;
@@ -50,10 +47,12 @@ const requestsPerClockCheck = 32;
 /** A request with more arguments than this may take long, so the clock is checked after it. */
 const quickArgumentsMax = 32;
 /**
- * How long inputs may be processed synchronously, as they arrive, before the driver must use `setImmediate` again. This
- * keeps the event loop from starving, and puts the inputs that pile up during a stall into one batch.
+ * How long the driver may spend on inputs synchronously, as they arrive, before it must use `setImmediate` again. This
+ * keeps the event loop from starving.
  */
 const promptMsMax = 5;
+/** After a longer gap between two turns, the thread may have stalled. The inputs that have piled up become one batch. */
+const stallMsMin = 100;
 /** With more uncommitted entries than this, the node batches its inputs instead of processing each on arrival. */
 const promptEntriesMax = 2;
 /** The longest real time between two checks of the replica's timers. */
@@ -61,9 +60,22 @@ const timerMsMax = 1000;
 /** The shortest timer delay. Prevents a busy loop when rounding leaves a deadline just in the future. */
 const timerMsMin = 1;
 
+const noEffects: Effects = {
+  persist: null,
+  messages: [],
+  answers: [],
+  adminAnswers: [],
+  chunkRequests: [],
+  events: [],
+  dropped: [],
+  uncertain: [],
+  hasMore: false,
+};
+
 /** Runs a replica's event loop. Stopping the cluster's clock suspends only timers and incoming Raft messages. */
 export class Driver {
   readonly #replica: Replica;
+  readonly #raft: Readonly<RaftState>;
   readonly #clock: ClusterClock;
   readonly #effectHandlers: EffectHandlers;
   /** Inputs from the disk, peers and timers. They are all processed before any client request. */
@@ -71,16 +83,20 @@ export class Driver {
   readonly #requests = new GatheredRequests(
     // A leader batches client writes while it has uncommitted entries.
     // A follower only rejects writes, so it reports 0 to avoid delaying them.
-    () => (this.#replica.raftState.leadership ? this.#uncommittedCount : 0),
+    () => (this.#raft.leadership ? this.#uncommittedCount() : 0),
     () => this.#takeTurnSoon(),
   );
   #isTurnDue = false;
-  /** Until this `performance.now()` time, the driver may process inputs without yielding to the event loop. */
-  #promptUntilMs = 0;
+  /** The time spent on turns since the driver last yielded to the event loop. */
+  #promptMs = 0;
+  /** The `performance.now()` time at which the latest turn began. */
+  #turnBeganMs = Number.NEGATIVE_INFINITY;
   /** The messages that wait while the clock is stopped. */
   readonly held: HeldMessages;
   /** The number of disk operations in progress: writes and reads of snapshot chunks. */
   #diskTasks = 0;
+  #isWriting = false;
+  /** One timer serves consecutive writes, because making and clearing one for each is costly. */
   #diskWaitTimer: NodeJS.Timeout | undefined;
   #onIdle: (() => void)[] = [];
   #isRunning = false;
@@ -88,7 +104,6 @@ export class Driver {
   /** The virtual time at which `#timer` fires, unless the speed changes. */
   #timerDueMs = Number.POSITIVE_INFINITY;
   readonly #clockReader: ClockReader;
-  readonly #rest: RestDetector;
   /** The `performance.now()` time at which this turn stops running commands. Null until the replica first asks. */
   #commandsEndMs: number | null = null;
   readonly #isOverdue = () => {
@@ -109,7 +124,7 @@ export class Driver {
     this.#effectHandlers = effectHandlers;
     this.held = held;
     this.#clockReader = new ClockReader(clock, Date.now, trustsClock);
-    this.#rest = new RestDetector(replica.raftState);
+    this.#raft = replica.raftState;
   }
 
   start(): void {
@@ -122,34 +137,31 @@ export class Driver {
     this.#isRunning = false;
     if (this.#timer) clearTimeout(this.#timer);
     this.#timer = null;
-    clearInterval(this.#diskWaitTimer);
+    this.#stopDiskWaitTimer();
     this.#inbox.clear();
     this.#requests.remove(this.#requests.all.length);
     this.#onIdle.length = 0;
   }
 
   request(request: DriverRequest): void {
-    this.#rest.interrupt();
     this.#requests.add(request);
   }
 
   /** Handles a peer's message, synchronously unless the node is busy. Must be called as `promptly` is. */
   receive(message: Message): void {
-    if (!this.#rest.isAtRest || !this.#rest.isRoutine(message) || !this.#maybeBeginRestingTurn()) {
-      this.promptly(() => this.message(message));
-      return;
-    }
-    this.#replica.handle({ type: 'message', message });
-    // A routine reply leaves a leader nothing to do before its next heartbeat, unless it confirms a read.
-    const { leadership, outbox, readResults, events } = this.#replica.raftState;
-    if (!leadership || outbox.length + readResults.length + events.length > 0) this.#endTurn();
+    const nowMs = performance.now();
+    if (this.#holdsMessages() || this.#isBusy(nowMs)) this.message(message);
+    else this.#takePromptTurn(nowMs, { type: 'message', message });
   }
 
   message(message: Message): void {
-    // Just after the clock resumes, messages that arrived while it was stopped may still be queued.
-    // A new message must not overtake them.
-    if (this.#clock.isStopped || this.held.count > 0) this.held.add(message);
+    if (this.#holdsMessages()) this.held.add(message);
     else this.deliver(message);
+  }
+
+  /** Just after the clock resumes, messages that arrived while it was stopped may still be queued. None may overtake them. */
+  #holdsMessages(): boolean {
+    return this.#clock.isStopped || this.held.count > 0;
   }
 
   /**
@@ -157,27 +169,37 @@ export class Driver {
    * event loop. Must be called from an event handler, never while the driver is already processing inputs.
    */
   promptly(giveInputs: () => void): void {
-    const isBusy = this.#isTurnDue || this.#uncommittedCount > promptEntriesMax;
-    if (isBusy || performance.now() >= this.#promptUntilMs) {
+    const nowMs = performance.now();
+    if (this.#isBusy(nowMs)) {
       giveInputs();
       return;
     }
     this.#isTurnDue = true;
     giveInputs();
     this.#isTurnDue = false;
-    if (this.#inbox.length > 0 || this.#requests.isDue) this.#takeTurn();
+    if (this.#inbox.length > 0 || this.#requests.isDue) this.#takePromptTurn(nowMs);
+  }
+
+  /** True if an input must wait to be batched with others. */
+  #isBusy(nowMs: number): boolean {
+    if (this.#isTurnDue || this.#uncommittedCount() > promptEntriesMax) return true;
+    return this.#promptMs >= promptMsMax || nowMs - this.#turnBeganMs >= stallMsMin;
+  }
+
+  #takePromptTurn(nowMs: number, input?: Input): void {
+    this.#turnBeganMs = nowMs;
+    this.#takeTurn(input);
+    this.#promptMs += performance.now() - nowMs;
   }
 
   /** Passes a message on to the replica without holding it, even while the clock is stopped. */
   deliver(message: Message): void {
-    if (!this.#rest.isRoutine(message)) this.#rest.interrupt();
     this.#inbox.add({ type: 'message', message });
     this.#takeTurnSoon();
   }
 
   /** Must be called after the clock has changed. Delivers held messages once time runs again. */
   clockChanged(): void {
-    this.#rest.interrupt();
     if (this.#timer) clearTimeout(this.#timer);
     this.#timer = null;
     if (this.#clock.isStopped) return;
@@ -192,7 +214,6 @@ export class Driver {
    */
   electionTimeout(): void {
     this.#clock.countChange();
-    this.#rest.interrupt();
     this.#inbox.add({ type: 'electionTimeout' });
     this.#takeTurn();
   }
@@ -221,20 +242,7 @@ export class Driver {
 
   #onTimer(): void {
     this.#timer = null;
-    if (this.#rest.isAtRest && this.#maybeBeginRestingTurn()) {
-      this.#replica.handle({ type: 'tick' });
-      this.#endTurn();
-    } else {
-      this.#takeTurnSoon();
-    }
-  }
-
-  /** Gives the replica the time. Returns false if other inputs may be waiting, as after a stall, and must come first. */
-  #maybeBeginRestingTurn(): boolean {
-    if (!this.#isRunning || this.#isTurnDue || this.#clock.speed !== 1) return false;
-    if (this.held.count > 0) return false;
-    this.#clockReader.update(this.#replica);
-    return !this.#rest.isLate;
+    this.#takeTurnSoon();
   }
 
   /**
@@ -242,14 +250,12 @@ export class Driver {
    * while heartbeats still wait in the queue, and the heartbeats must count first.
    */
   #maybeTick(): void {
-    if (this.#timer || this.#clock.isStopped) return;
-    const { nextDeadlineMs, raftState } = this.#replica;
-    if (nextDeadlineMs <= raftState.nowMs) this.#replica.handle({ type: 'tick' });
+    if (this.#clock.isStopped) return;
+    if (this.#replica.nextDeadlineMs <= this.#raft.nowMs) this.#replica.handle({ type: 'tick' });
   }
 
   /** Queues an input for the next turn. Requests, messages and forced timeouts have methods of their own. */
   push(input: PlainInput): void {
-    this.#rest.interrupt();
     this.#inbox.add(input);
     this.#takeTurnSoon();
   }
@@ -258,37 +264,36 @@ export class Driver {
     if (this.#isTurnDue) return;
     this.#isTurnDue = true;
     setImmediate(() => {
-      this.#promptUntilMs = performance.now() + promptMsMax;
+      this.#promptMs = 0;
+      this.#turnBeganMs = performance.now();
       this.#takeTurn();
     });
   }
 
-  #takeTurn(): void {
+  /** `input` is one that has just arrived, and skips the empty inbox. */
+  #takeTurn(input?: Input): void {
     this.#isTurnDue = false;
     if (!this.#isRunning) return;
     this.#clockReader.update(this.#replica);
+    if (input) this.#replica.handle(input);
     while (this.#inbox.length > 0) this.#replica.handle(this.#inbox.take() as Input);
-    this.#maybeTick();
+    if (!this.#timer) this.#maybeTick();
     if (this.#requests.isDue) this.#handleRequests();
-    // In slow motion, watchers follow every heartbeat.
-    if (this.#clock.speed !== 1) this.#rest.interrupt();
     this.#endTurn();
   }
 
   #endTurn(): void {
-    const effects = this.#replica.takeEffects(this.#isOverdue);
+    const { hasEffects } = this.#replica;
+    const effects = hasEffects ? this.#replica.takeEffects(this.#isOverdue) : noEffects;
     this.#commandsEndMs = null;
-    this.#rest.turnTaken(effects);
-    const { isAtRest } = this.#rest;
-    if (!isAtRest) this.#effectHandlers.turnTaken(effects);
-    this.#carryOut(effects);
-    this.#effectHandlers.turnEnded(isAtRest);
+    this.#effectHandlers.turnTaken(effects);
+    if (hasEffects) this.#carryOut(effects);
+    this.#effectHandlers.turnEnded();
     if (effects.hasMore || this.#requests.isDue) this.#takeTurnSoon();
     if (this.#onIdle.length > 0 && this.#isIdle)
       for (const onIdle of this.#onIdle.splice(0)) onIdle();
-    // At rest, only the random election timeout can move a deadline ahead of a running timer.
-    const isEarlier = this.#replica.raftState.electionDeadlineMs < this.#timerDueMs;
-    if (!isAtRest || !this.#timer || isEarlier) this.#setTimer();
+    // Without effects, only a follower's random election timeout can move a deadline ahead of the running timer.
+    if (hasEffects || !this.#raft.leadership || !this.#timer) this.#setTimer();
   }
 
   get #isIdle(): boolean {
@@ -296,8 +301,8 @@ export class Driver {
     return !this.#isTurnDue && this.#diskTasks === 0 && !hasInputs;
   }
 
-  get #uncommittedCount(): number {
-    const { log, commitIndex } = this.#replica.raftState;
+  #uncommittedCount(): number {
+    const { log, commitIndex } = this.#raft;
     return log.lastIndex - commitIndex;
   }
 
@@ -305,12 +310,12 @@ export class Driver {
     const endMs = performance.now() + turnMsMax;
     let count = 0;
     for (const request of this.#requests.all) {
-      const { lastIndex } = this.#replica.raftState.log;
+      const { lastIndex } = this.#raft.log;
       this.#replica.handle({ type: 'request', request });
       count += 1;
       // End the batch when a write forwarded by a peer is rejected. To keep their order, that peer's later writes must
       // be rejected too, and that takes effect only when the batch's replies go out.
-      if (isOrderedWrite(request) && this.#replica.raftState.log.lastIndex === lastIndex) break;
+      if (isOrderedWrite(request) && this.#raft.log.lastIndex === lastIndex) break;
       const isCheckDue =
         count % requestsPerClockCheck === 0 || request.command.args.length > quickArgumentsMax;
       if (isCheckDue && performance.now() >= endMs) break;
@@ -333,17 +338,30 @@ export class Driver {
     }
   }
 
-  /** Times the write by counting intervals, so that a pause of this thread counts as one, however long it is. */
   #persist(persist: Persist): void {
-    const realMs = diskWaitIntervalMs(this.#replica.raftState.options);
-    this.#diskWaitTimer = setInterval(() => {
-      if (!this.#clock.isStopped) this.push({ type: 'diskWaited', ms: realMs * this.#clock.speed });
-    }, realMs).unref();
+    if (this.#diskWaitTimer) this.#diskWaitTimer.refresh();
+    else this.#startDiskWaitTimer();
+    this.#isWriting = true;
     this.#diskTasks += 1;
     this.#effectHandlers.persist(persist, (snapshotDrop = null) => {
-      clearInterval(this.#diskWaitTimer);
+      this.#isWriting = false;
       this.#pushFromDisk({ type: 'persisted', snapshotDrop });
     });
+  }
+
+  /** Times a write by counting intervals, so that a pause of this thread counts as one, however long it is. */
+  #startDiskWaitTimer(): void {
+    const realMs = diskWaitIntervalMs(this.#raft.options);
+    this.#diskWaitTimer = setInterval(() => {
+      if (!this.#isWriting) this.#stopDiskWaitTimer();
+      else if (!this.#clock.isStopped)
+        this.push({ type: 'diskWaited', ms: realMs * this.#clock.speed });
+    }, realMs).unref();
+  }
+
+  #stopDiskWaitTimer(): void {
+    clearInterval(this.#diskWaitTimer);
+    this.#diskWaitTimer = undefined;
   }
 
   #pushFromDisk(input: PlainInput): void {

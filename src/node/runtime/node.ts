@@ -198,7 +198,7 @@ export class Node {
 
   #submit(request: NodeRequest): void {
     this.#metrics?.requestSubmitted(request);
-    this.#telemetry.clientWatch.requestSubmitted(request);
+    this.#telemetry.requestSubmitted(request);
     this.#driver.request(request);
   }
 
@@ -219,14 +219,14 @@ export class Node {
       answer: (answers) => {
         this.#metrics?.requestsAnswered(answers);
         answerRequests(answers);
-        this.#telemetry.clientWatch.requestsAnswered(answers);
+        this.#telemetry.requestsAnswered(answers);
       },
       answerAdmin: (answers) => settleAdminRequests(answers),
       readChunk: ({ snapshotIndex, number }, onRead) => {
         // A rejection is ignored here because DiskClient reports the disk failure itself, which stops the node.
         disk.readSnapshotChunk(snapshotIndex, number).then(onRead, () => {});
       },
-      turnEnded: (isAtRest) => this.#turnEnded(isAtRest),
+      turnEnded: () => this.#turnEnded(),
     };
     return new Driver(this.#replica, this.#clock, held, handlers, this.#settings.trustClocks);
   }
@@ -272,8 +272,12 @@ export class Node {
         this.#telemetry.messageReceived(message);
         this.#driver.receive(message);
       },
-      onPeerLost: (peer) => this.#driver.push({ type: 'peerLost', peer }),
+      onPeerLost: (peer) => {
+        this.#network?.checkHealthSoon();
+        this.#driver.push({ type: 'peerLost', peer });
+      },
       onPeerHello: (peer, address, ruleSetMax) => {
+        this.#network?.checkHealthSoon();
         this.#driver.push({ type: 'nodeAddress', node: peer, address });
         this.#driver.push({ type: 'peerRuleSet', peer, ruleSetMax });
       },
@@ -408,18 +412,18 @@ export class Node {
   }
 
   #follow(events: readonly RaftEvent[]): void {
+    this.#network?.checkHealthSoon();
     if (events.some(({ type }) => type === 'configurationChanged')) {
       this.#network?.updateConfiguration(this.#replica.raftState.configuration);
     }
     if (events.some(({ type }) => type === 'steppedDown')) this.#clients.leadershipLost();
   }
 
-  #turnEnded(isAtRest: boolean): void {
-    this.#clients.turnEnded(isAtRest);
-    if (isAtRest) return;
-    this.#network?.checkHealthSoon();
-    this.#telemetry.turnEnded(this.#replica.raftState);
-    if (this.#clock.isStopped && this.#network) {
+  #turnEnded(): void {
+    const { speed } = this.#clock;
+    this.#clients.turnEnded();
+    this.#telemetry.turnEnded(this.#replica.raftState, speed);
+    if (speed === 0 && this.#network) {
       const timed = { replica: this.#replica, transport: this.#network.transport };
       this.#telemetry.heldNotice.nextTimerIsAt(nextTimerAtMs(timed));
     }

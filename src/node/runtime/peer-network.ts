@@ -224,7 +224,7 @@ function withFaults(
   inner: Transport,
 ): FaultyTransport {
   const prng = new Prng(settings.prngSeed);
-  return new FaultyTransport(telemetry.counted(inner), clock, prng, (message, isLost) => {
+  return new FaultyTransport(inner, clock, prng, (message, isLost) => {
     if (isOfRaft(message)) telemetry.messageSent(message, isLost);
   });
 }

@@ -10,7 +10,7 @@ import {
   memoryBudget,
   type NodeSettings,
 } from '../../core/control/index.js';
-import type { NodeId } from '../../core/raft/index.js';
+import type { NodeId, RaftState } from '../../core/raft/index.js';
 import type { Replica } from '../../core/replica/index.js';
 import { AccessControl } from './access/access-control.js';
 import { ClientMemory, smallBytesMax } from './client/client-memory.js';
@@ -91,6 +91,7 @@ export class ClientService implements NodeContext, ConnectionHandlers {
   #latestSenderId = 0;
   #nextWarningMs = 0;
   #hasCaughtUp = false;
+  #seen: Pick<RaftState, 'lastApplied' | 'leaderId' | 'snapshot'> | null = null;
   /** True if a client has been connected at any time since the latest `turnEnded`. */
   #hadClients = false;
 
@@ -139,24 +140,38 @@ export class ClientService implements NodeContext, ConnectionHandlers {
   }
 
   /** Wakes blocked clients and publishes pending events. Call after the replica has processed each batch of inputs. */
-  turnEnded(isAtRest = false): void {
-    // At rest the replica is unchanged, so only a client can have left something to do.
-    if (isAtRest && !this.#hadClients) return;
+  turnEnded(): void {
+    const { lastApplied, leaderId, snapshot } = this.replica.raftState;
+    const seen = this.#seen;
+    const isSame =
+      lastApplied === seen?.lastApplied && leaderId === seen.leaderId && snapshot === seen.snapshot;
+    if (!isSame || !this.#hasCaughtUp) this.#followReplica();
+    else if (!this.#hadClients) return;
     this.#hadClients = this.connections.size > 0;
-    if (this.health.followLeader()) this.#publishSentinelEvents();
     this.statistics.slowLog.settle();
-    this.waitingClients.turnEnded();
     this.replicaWaits.turnEnded();
     this.clientPause.turnEnded();
+    const { published } = this.replica.machine.keyspace.scripts;
+    if (published.count > 0)
+      for (const message of published.take()) this.subscriptions.deliver(message);
+  }
+
+  /** Does what only a change of the state machine, the leader or the snapshot can call for. */
+  #followReplica(): void {
+    const {
+      machine: { keyspace },
+      raftState,
+    } = this.replica;
+    const { lastApplied, leaderId, snapshot } = raftState;
+    this.#seen = { lastApplied, leaderId, snapshot };
+    if (this.health.followLeader()) this.#publishSentinelEvents();
+    this.waitingClients.turnEnded();
     this.access.closeForbidden(this.connections);
-    const { machine, raftState } = this.replica;
-    this.lastSave.follow(raftState.snapshot.index);
-    const { published } = machine.keyspace.scripts;
-    for (const message of published.take()) this.subscriptions.deliver(message);
+    this.lastSave.follow(snapshot.index);
     // Drop messages and keyspace events from log entries replayed after a restart: they predate the subscribers.
     this.#hasCaughtUp ||= isCaughtUp(raftState);
-    published.isHeard = this.#hasCaughtUp;
-    if (this.#hasCaughtUp) this.keyNotifications.follow(machine.keyspace);
+    keyspace.scripts.published.isHeard = this.#hasCaughtUp;
+    if (this.#hasCaughtUp) this.keyNotifications.follow(keyspace);
   }
 
   /** Updates which members count as down, and publishes the changes as Sentinel events. Call it periodically. */

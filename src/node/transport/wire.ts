@@ -252,7 +252,8 @@ export function encodeFrames(
   assert(writer.length === 0, 'the writer holds an unfinished frame');
   const frames: ByteString[] = [];
   for (const message of messages) {
-    if (message.to === peer) writeMessage(writer, message);
+    if (message.to !== peer) continue;
+    writeMessage(writer, message);
     if (writer.length >= frameBytesTarget) frames.push(writer.takeString());
   }
   if (writer.length > 0) frames.push(writer.takeString());

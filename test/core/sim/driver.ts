@@ -13,6 +13,7 @@ import type {
   Replica,
 } from '../../../src/core/replica/index.js';
 import { adminRequestText, type SimAdminRequest } from './admin-request.js';
+import { checkNoEffects } from './checkers/announced-effects.js';
 import type { Checkers } from './checkers/checkers.js';
 import { hearingOf } from './checkers/elections.js';
 import type { SimQueue } from './cluster.js';
@@ -83,7 +84,10 @@ export class Driver {
     }
     for (let turn = 0; turn < turnsMax; turn += 1) {
       const { lastIndex } = replica.raftState.log;
+      const { hasEffects, raftState } = replica;
+      const { lastApplied } = raftState;
       const effects = this.#takeEffects(node, replica);
+      if (!hasEffects) checkNoEffects(node, effects, raftState.lastApplied - lastApplied);
       this.#world.checkers.afterEffects(node, replica, effects, lastIndex);
       this.#world.checkers.heartbeats.afterEffects(
         node,

@@ -38,6 +38,7 @@ export const invariants = [
   'true-admin-answers',
   'reachable-majority',
   'bounds',
+  'announced-effects',
   'convergence',
   'slow-disks',
   'core-assertion',

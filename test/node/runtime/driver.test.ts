@@ -385,8 +385,8 @@ test('what piles up during a stall goes into one turn, though it is given prompt
 
 test('a write is timed in cluster time, and a jump of the clock adds nothing', async (t) => {
   const node = drive(t);
-  await lead(node);
   t.mock.timers.enable({ apis: ['setInterval'] });
+  await lead(node);
   node.driver.request(request(connection(), 'set key x'));
   await turns(2);
   node.clock.advance(60_000);

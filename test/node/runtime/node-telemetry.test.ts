@@ -11,8 +11,10 @@ import { busyTicksMax } from '../../../src/node/runtime/adaptive-timer.js';
 import { ClientWatch } from '../../../src/node/runtime/telemetry/client-watch.js';
 import { NodeTelemetry } from '../../../src/node/runtime/telemetry/node-telemetry.js';
 import { report } from '../../core/control/fixtures.js';
+import { connection } from '../../core/replica/replica-node.js';
 import { vote } from '../transport/messages.js';
 import { drive } from './driven-node.js';
+import { request } from './requests.js';
 
 /** Returns the telemetry of a node to which nothing has happened for a while. */
 function watchIdle(t: TestContext, level: WatchLevel, timer = (): ElectionTimer | null => null) {
@@ -52,10 +54,13 @@ for (const [level, count] of [
   });
 }
 
-test('a turn, a client, a lost message, the clock or the supervisor brings back the full rate', (t) => {
+test('a change, a request, slow motion, a client, a lost message, the clock or the supervisor brings back the full rate', (t) => {
   const { telemetry, replica, wakeUpsIn } = watchIdle(t, 'changes');
   for (const happen of [
-    () => telemetry.turnTaken(replica.raftState, { events: [], uncertain: [] }),
+    () => telemetry.turnEnded(replica.raftState, 1),
+    () => telemetry.requestSubmitted(request(connection(), 'get a')),
+    () => telemetry.requestsAnswered([]),
+    () => telemetry.turnEnded(replica.raftState, 0.1),
     () => telemetry.observe({ type: 'clientDisconnected', client: 1 }),
     () => telemetry.messageSent(vote(1), true),
     () => telemetry.watch('changes'),
@@ -64,6 +69,15 @@ test('a turn, a client, a lost message, the clock or the supervisor brings back 
     happen();
     assert.deepEqual([50, 1900, 3000].map(wakeUpsIn), [1, 19, 3]);
   }
+});
+
+test('turns that change nothing do not keep up the full rate', (t) => {
+  const { telemetry, replica, wakeUpsIn } = watchIdle(t, 'changes');
+  telemetry.turnEnded(replica.raftState, 1);
+  wakeUpsIn(3000);
+  telemetry.turnTaken(replica.raftState, { events: [], uncertain: [] });
+  telemetry.turnEnded(replica.raftState, 1);
+  assert.equal(wakeUpsIn(2000), 2);
 });
 
 test('a timer that runs down keeps up the full rate, and one that is refilled or stopped does not', (t) => {

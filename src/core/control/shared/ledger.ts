@@ -79,7 +79,7 @@ export class Ledger {
     const count = Math.min(to - from + 1, clientsMax);
     const start = (to - count + 1) % clientsMax;
     this.#ports.fill(0, start, start + count);
-    this.#ports.fill(0, 0, Math.max(0, start + count - clientsMax));
+    if (start + count > clientsMax) this.#ports.fill(0, 0, start + count - clientsMax);
   }
 
   /** Keeps the port of the client for which an entry was appended. */

@@ -27,9 +27,10 @@ export function maybeEvictEntries(state: RaftState): void {
   // Do not evict while a snapshot is being written: installing it needs the entries from its index on.
   if (staging !== null || isInstalling(state)) return;
   const { shownBytesMin, evictLogBytesMin, trailingBytesMax } = options;
-  const last = minIndex(lastApplied, durable.lastIndex);
   // Use a higher threshold for the first eviction, so that users can inspect a small log from entry 1.
   const dueBytes = log.base.index === beforeLog ? evictLogBytesMin : 2 * shownBytesMin;
+  if (log.bytes <= Math.min(dueBytes, evictLogBytesMin)) return;
+  const last = minIndex(lastApplied, durable.lastIndex);
   maybeEvict(log, minIndex(last, matchIndexMinOf(state)), dueBytes, shownBytesMin);
   if (!state.leadership) maybeEvict(log, last, evictLogBytesMin, trailingBytesMax);
 }

@@ -30,7 +30,7 @@ const snapshotPace = 128;
 export function maySnapshot(state: Readonly<RaftState>): boolean {
   const { staging, lastApplied, snapshot, log } = state;
   if (staging !== null || lastApplied <= snapshot.index || isInstalling(state)) return false;
-  return log.baseAt(lastApplied).configuration.voters.length > 0;
+  return log.configurationAt(lastApplied).voters.length > 0;
 }
 
 /**

@@ -12,13 +12,11 @@ import type {
   WatchLevel,
 } from '../../../core/control/index.js';
 import type { Message, NodeId, RaftState } from '../../../core/raft/index.js';
-import type { Effects } from '../../../core/replica/index.js';
+import type { Answer, Effects, Request } from '../../../core/replica/index.js';
 import { NodeNews, SentMessages, SyncTimes } from '../../../core/telemetry/index.js';
 import type { NodeActivity, NodeObserver, RaftCounters } from '../../server/index.js';
-import { isOfRaft, type Transport } from '../../transport/index.js';
 import { AdaptiveTimer } from '../adaptive-timer.js';
 import { eventNowMs } from '../real-time.js';
-import { isHeartbeatOrReply } from '../rest-detector.js';
 import type { ClientWatch } from './client-watch.js';
 import { HeldNotice } from './held-notice.js';
 import { RaftChanges } from './raft-changes.js';
@@ -26,6 +24,8 @@ import { Reporter } from './reporter.js';
 
 /** How often a watched node reports, in real time. */
 const watchIntervalMs = { busy: 100, idle: 1000 } as const;
+/** Watchers can follow heartbeats that are further apart than this, so the node never reports at the idle rate. */
+const followedHeartbeatMsMin = 200;
 
 export class NodeTelemetry implements NodeObserver, RaftCounters {
   readonly #reporter: Reporter;
@@ -34,7 +34,7 @@ export class NodeTelemetry implements NodeObserver, RaftCounters {
   readonly #raftChanges = new RaftChanges();
   /** While time is stopped, tells the cluster's controlling thread about newly waiting messages and timers. */
   readonly heldNotice: HeldNotice;
-  readonly clientWatch: ClientWatch;
+  readonly #clientWatch: ClientWatch;
   /**
    * Counts the messages exchanged with each peer since the node started, so that one node's sent count can be compared
    * with another's received count.
@@ -56,7 +56,7 @@ export class NodeTelemetry implements NodeObserver, RaftCounters {
     counters: ClusterCounters,
     clientWatch: ClientWatch,
   ) {
-    this.clientWatch = clientWatch;
+    this.#clientWatch = clientWatch;
     this.#reporter = new Reporter(post, takeReport, eventNowMs, counters);
     this.#post = post;
     this.heldNotice = new HeldNotice(post);
@@ -93,7 +93,7 @@ export class NodeTelemetry implements NodeObserver, RaftCounters {
     this.#watchTimer.stop();
     this.heldNotice.stop();
     this.#traffic = null;
-    this.clientWatch.stop();
+    this.#clientWatch.stop();
   }
 
   /** Turns the reporting of messages, requests, keys and election timers on or off. */
@@ -104,7 +104,7 @@ export class NodeTelemetry implements NodeObserver, RaftCounters {
     if (isWatched) this.#watchTimer.start();
     else this.#watchTimer.stop();
     this.#traffic = isWatched ? (this.#traffic ?? new SentMessages(performance.now())) : null;
-    this.clientWatch.watch(isWatched);
+    this.#clientWatch.watch(isWatched);
     this.#reporter.watch(isWatched);
   }
 
@@ -118,7 +118,7 @@ export class NodeTelemetry implements NodeObserver, RaftCounters {
     if (isIdle) this.#traffic?.thinOut();
     const report = this.#traffic?.takeReport(performance.now());
     if (report) this.#post({ type: 'traffic', report });
-    this.clientWatch.report();
+    this.#clientWatch.report();
     const timer = this.#reporter.report()?.electionTimer;
     // A node that waits in vain for heartbeats takes no turns, so nothing else would keep up the rate.
     const isCountingDown = timer && timer.leftMs < timer.timeoutMs;
@@ -135,16 +135,33 @@ export class NodeTelemetry implements NodeObserver, RaftCounters {
     if (this.#watchLevel !== 'none') this.#reporter.report();
   }
 
-  /** Schedules a status report if the Raft state has changed. Must be called after each turn, except at rest. */
-  turnEnded(raft: Readonly<RaftState>): void {
-    if (this.#watchLevel !== 'none' || this.#reporter.isReportDue) return;
-    if (this.#raftChanges.take(raft)) this.#reporter.reportSoon();
+  /** Must be called after each turn. Schedules a status report if the Raft state has changed. */
+  turnEnded(raft: Readonly<RaftState>, speed: number): void {
+    if (this.#reporter.isReportDue && this.#watchLevel === 'none') return;
+    const isSlowMotion = speed !== 1 || raft.options.heartbeatIntervalMs > followedHeartbeatMsMin;
+    const isFollowed = isSlowMotion && this.#watchLevel !== 'none';
+    if (this.#raftChanges.take(raft) || isFollowed) this.#reportSoon();
   }
 
   /** Reports the events that a batch of inputs caused. Call it before sending the resulting messages and replies. */
   turnTaken(raft: Readonly<RaftState>, effects: Pick<Effects, 'events' | 'uncertain'>): void {
-    if (this.#watchLevel !== 'none') this.#reportSoon();
-    this.#reporter.reportEvents(this.#news.take(raft, effects));
+    const news = this.#news.take(raft, effects);
+    if (news.length === 0) return;
+    this.#reportSoon();
+    this.#reporter.reportEvents(news);
+  }
+
+  requestSubmitted(request: Request): void {
+    if (this.#watchLevel === 'none') return;
+    this.#clientWatch.requestSubmitted(request);
+    this.#reportSoon();
+  }
+
+  /** Must be called after the clients have been answered. */
+  requestsAnswered(answers: readonly Answer[]): void {
+    if (this.#watchLevel === 'none') return;
+    this.#clientWatch.requestsAnswered(answers);
+    this.#reportSoon();
   }
 
   warn(message: string): void {
@@ -157,24 +174,13 @@ export class NodeTelemetry implements NodeObserver, RaftCounters {
     this.#observer?.observe(activity);
   }
 
-  /** Returns `transport` wrapped so that every Raft message it is asked to send is counted. */
-  counted(transport: Transport): Transport {
-    return {
-      send: (messages) => {
-        for (const message of messages)
-          if (isOfRaft(message)) increase(this.counts.sent, message.to);
-        transport.send(messages);
-      },
-      close: () => transport.close(),
-    };
-  }
-
   messageReceived(message: Message): void {
     increase(this.counts.received, message.from);
   }
 
   /** Records a message that was sent, or lost by a link fault. */
   messageSent(message: Message, isLost: boolean): void {
+    if (!isLost) increase(this.counts.sent, message.to);
     // A delayed message can leave long after the turn that sent it.
     if (this.#watchLevel !== 'none' && (isLost || !isHeartbeatOrReply(message))) this.#reportSoon();
     this.#traffic?.add(message, isLost);
@@ -190,6 +196,11 @@ export class NodeTelemetry implements NodeObserver, RaftCounters {
       onSynced(ms);
     };
   }
+}
+
+function isHeartbeatOrReply(message: Message): boolean {
+  if (message.type === 'AppendEntries') return message.entries.length === 0;
+  return message.type === 'AppendEntriesReply' && !message.rejection;
 }
 
 function sumOf(counts: MessageCounts): number {

@@ -10,9 +10,11 @@ export class RaftChanges {
 
   /** True when the Raft state has changed since the last call, ignoring the election timer. */
   take(raft: Readonly<RaftState>): boolean {
-    const [seen, shown] = [this.#seen, shownOf(raft)];
+    const seen = this.#seen;
+    const shown = shownOf(raft);
     this.#seen = shown;
-    return shown.length !== seen.length || shown.some((value, at) => value !== seen[at]);
+    for (let at = 0; at < shown.length; at += 1) if (shown[at] !== seen[at]) return true;
+    return shown.length !== seen.length;
   }
 }
 
@@ -27,15 +29,14 @@ function shownOf(raft: Readonly<RaftState>): unknown[] {
     raft.lastApplied,
     raft.snapshot.index,
     raft.votes.size,
-    raft.configuration,
-    log.firstIndex,
+    log.configuration,
+    log.base.index,
     log.lastIndex,
     log.lastTerm,
     hasSlowDisk(raft),
   ];
-  if (!leadership) return shown;
-  for (const [peer, { nextIndex, matchIndex, mode }] of leadership.progress) {
+  leadership?.progress.forEach(({ nextIndex, matchIndex, mode }, peer) => {
     shown.push(peer, nextIndex, matchIndex, mode);
-  }
+  });
   return shown;
 }

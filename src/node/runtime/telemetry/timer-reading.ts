@@ -5,7 +5,7 @@ import type { RaftState } from '../../../core/raft/index.js';
 
 /**
  * Returns the present time, so that the timer runs down. While heartbeats are punctual at full speed, it returns the
- * time of the latest one: they refill the timer faster than it is reported, and a full timer lets the node rest.
+ * time of the latest one: they refill the timer faster than it is reported, and a full timer needs no new report.
  */
 export function timerReadingMs(
   { electionDeadlineMs, electionTimeoutMs, options }: Readonly<RaftState>,

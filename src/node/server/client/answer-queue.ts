@@ -44,6 +44,11 @@ export class AnswerQueue {
     return this.#slots.length === 0 && this.#pieces === null;
   }
 
+  /** True when the next reply is known. */
+  get hasReady(): boolean {
+    return this.#pieces !== null || Boolean(this.#slots.first?.reply);
+  }
+
   get isFull(): boolean {
     const bytes = this.#requestBytes + this.#replyBytes;
     return this.#slots.length >= pipelineMax || bytes >= pipelineBytesMax;

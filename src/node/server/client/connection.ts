@@ -332,7 +332,7 @@ export class Connection implements CommandOrigin, TurnTaker, Subscriber {
   }
 
   #write(): void {
-    this.#answers.writeTo(this.socket);
+    if (this.#answers.hasReady) this.#answers.writeTo(this.socket);
     if (this.#isClosing && this.#answers.isEmpty) endThenDestroy(this.socket);
   }
 }

@@ -62,6 +62,8 @@ export async function readSynced(location: string, storeMark?: number): Promise<
 export class SyncedMark {
   readonly file: BlockingFile;
   readonly #bytes = Buffer.alloc(markBytes);
+  /** Buffer's own methods for numbers check their arguments in JavaScript, which costs more than the write. */
+  readonly #view = new DataView(this.#bytes.buffer, this.#bytes.byteOffset, markBytes);
   #timer: NodeJS.Timeout | null = null;
 
   /** Opens the file, or creates it durably. */
@@ -79,11 +81,11 @@ export class SyncedMark {
   /** Writes the given counts to synced.mark. Everything that they count must already be durable. */
   write({ records, batches, firstFullSize, lastSegment }: Synced): void {
     const bytes = this.#bytes;
-    bytes.writeDoubleLE(records, recordsAt);
-    bytes.writeDoubleLE(batches, batchesAt);
-    bytes.writeDoubleLE(firstFullSize, firstFullSizeAt);
-    bytes.writeDoubleLE(lastSegment, lastSegmentAt);
-    bytes.writeUInt32LE(crc32c(bytes, 0, checksumAt), checksumAt);
+    this.#view.setFloat64(recordsAt, records, true);
+    this.#view.setFloat64(batchesAt, batches, true);
+    this.#view.setFloat64(firstFullSizeAt, firstFullSize, true);
+    this.#view.setFloat64(lastSegmentAt, lastSegment, true);
+    this.#view.setUint32(checksumAt, crc32c(bytes, 0, checksumAt), true);
     try {
       this.file.write(bytes, 0);
     } catch {

@@ -204,6 +204,20 @@ class ForgetsRequests extends OpenReplica {
   }
 }
 
+/** Takes every reply of a follower for one that the majority did not need. */
+class HidesEffects extends OpenReplica {
+  #isAfterReply = false;
+
+  override handle(input: Input): void {
+    super.handle(input);
+    this.#isAfterReply = input.type === 'message' && input.message.type === 'AppendEntriesReply';
+  }
+
+  override get hasEffects(): boolean {
+    return !this.#isAfterReply;
+  }
+}
+
 export const clientMutants: readonly Mutant[] = [
   plant('answers reads locally', ReadsLocally, 'linearizable-reads', 'lease-reads'),
   plant('reads without a round', NeedsNoRound, 'linearizable-reads', 'lease-reads'),
@@ -239,6 +253,7 @@ export const clientMutants: readonly Mutant[] = [
     'linearizable-reads',
     'failed-not-logged',
   ),
+  plant('hides the effects of a reply', HidesEffects, 'announced-effects'),
   plant('answers twice', AnswersTwice, 'answered-once'),
   plant('answers an uncertain write as failed', AnswersFailed, 'failed-not-logged'),
   plant('acknowledges before the commit', AnswersEarly, 'acknowledged-once'),

@@ -35,6 +35,11 @@ export class OpenReplica extends Replica {
     else super.handle(input);
   }
 
+  /** Mutants may add effects while they are taken. */
+  override get hasEffects(): boolean {
+    return true;
+  }
+
   override takeEffects(): Effects {
     const effects = super.takeEffects();
     return { ...effects, messages: effects.messages.flatMap((message) => this.sent(message)) };

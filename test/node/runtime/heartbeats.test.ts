@@ -1,9 +1,8 @@
-/** Tests what a driver leaves out while its node only exchanges heartbeats, and what ends that. */
+/** Tests a driver whose node only exchanges heartbeats, and the inputs that leave it nothing to do. */
 
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
 import { defaultRaftOptions } from '../../../src/core/raft/index.js';
-import { restAfterMs } from '../../../src/node/runtime/rest-detector.js';
 import { appendEntries, appendEntriesReply, ofType } from '../../core/raft/messages.js';
 import { n1, n2, n3 } from '../../core/raft/node.js';
 import { connection } from '../../core/replica/replica-node.js';
@@ -13,7 +12,7 @@ import { request } from './requests.js';
 const { heartbeatIntervalMs } = defaultRaftOptions;
 const heartbeat = appendEntries(n2, n1, 1);
 
-async function rest(t: TestContext, role: 'leader' | 'follower') {
+async function idle(t: TestContext, role: 'leader' | 'follower') {
   t.mock.timers.enable({ apis: ['setTimeout'] });
   const node = drive(t, [n1, n2, n3]);
   const { clock, driver, handlers, replica } = node;
@@ -42,22 +41,40 @@ async function rest(t: TestContext, role: 'leader' | 'follower') {
       handlers.sync();
     }
   };
-  await beat((2 * restAfterMs) / heartbeatIntervalMs);
+  await beat(3);
   handlers.messages.length = 0;
-  const observed = t.mock.method(handlers, 'turnTaken').mock;
-  const ended = t.mock.method(handlers, 'turnEnded').mock;
-  return { ...node, pass, reply, beat, observed, ended };
+  const taken = t.mock.method(replica, 'takeEffects').mock;
+  return { ...node, pass, reply, beat, taken };
 }
 
-test('a leader at rest takes one turn per heartbeat, and none for the replies', async (t) => {
-  const { beat, handlers, observed, ended } = await rest(t, 'leader');
+test('an idle leader takes effects once per heartbeat, and not for the replies', async (t) => {
+  const { beat, handlers, taken } = await idle(t, 'leader');
   await beat(40);
   assert.equal(ofType(handlers.messages, 'AppendEntries').length, 80);
-  assert.deepEqual([ended.callCount(), observed.callCount()], [40, 0]);
+  assert.equal(taken.callCount(), 40);
 });
 
-test('a leader at rest answers a read as soon as its round is confirmed', async (t) => {
-  const { driver, reply, handlers } = await rest(t, 'leader');
+test('a write makes the leader take effects twice: to send it, and to answer it', async (t) => {
+  const { driver, handlers, replica, taken } = await idle(t, 'leader');
+  const round = replica.raftState.leadership?.rounds.latest ?? 0;
+  const counts = [];
+  for (const happen of [
+    () => driver.request(request(connection(), 'set a 1')),
+    () => handlers.sync(),
+    () => driver.receive(appendEntriesReply(n2, n1, 1, { match: 2, round })),
+    () => driver.receive(appendEntriesReply(n3, n1, 1, { match: 2, round })),
+  ]) {
+    happen();
+    await turns(2);
+    counts.push(taken.callCount());
+  }
+  assert.deepEqual(counts, [1, 1, 2, 2]);
+  assert.equal(handlers.answers.length, 1);
+  assert.equal(replica.raftState.leadership?.progress.get(n3)?.matchIndex, 2);
+});
+
+test('an idle leader answers a read as soon as its round is confirmed', async (t) => {
+  const { driver, reply, handlers } = await idle(t, 'leader');
   driver.request(request(connection(), 'get a'));
   await turns(2);
   assert.equal(handlers.answers.length, 0);
@@ -66,23 +83,14 @@ test('a leader at rest answers a read as soon as its round is confirmed', async 
   assert.equal(handlers.answers.length, 1);
 });
 
-test('a leader at rest steps down without replies, and reports it', async (t) => {
-  const { beat, handlers } = await rest(t, 'leader');
+test('an idle leader steps down without replies, and reports it', async (t) => {
+  const { beat, handlers } = await idle(t, 'leader');
   await beat(defaultRaftOptions.electionTimeoutMsMax / heartbeatIntervalMs, () => {});
   assert.ok(handlers.events.some(({ type }) => type === 'steppedDown'));
 });
 
-test('a follower at rest replies synchronously, and calls its observers only for a change', async (t) => {
-  const { driver, handlers, observed } = await rest(t, 'follower');
-  driver.receive(heartbeat);
-  assert.deepEqual([handlers.messages.length, observed.callCount()], [1, 0]);
-  driver.receive(appendEntries(n3, n1, 2));
-  await turns(2);
-  assert.equal(observed.callCount(), 1);
-});
-
-test('a follower at rest campaigns exactly at its election deadline', async (t) => {
-  const { beat, pass, clock, replica } = await rest(t, 'follower');
+test('an idle follower campaigns exactly at its election deadline', async (t) => {
+  const { beat, pass, clock, replica } = await idle(t, 'follower');
   for (let count = 20; count < 50; count += 1) {
     await beat(count);
     await pass(Math.ceil(replica.raftState.electionDeadlineMs - clock.nowMs));
@@ -90,16 +98,16 @@ test('a follower at rest campaigns exactly at its election deadline', async (t) 
   }
 });
 
-test('after a stall at rest, waiting heartbeats count before the election timer', async (t) => {
-  const { driver, pass, handlers } = await rest(t, 'follower');
+test('after a stall, waiting heartbeats count before the election timer', async (t) => {
+  const { driver, pass, handlers } = await idle(t, 'follower');
   const passing = pass(10_000);
   driver.receive(heartbeat);
   await passing;
   assert.deepEqual(ofType(handlers.messages, 'PreVote'), []);
 });
 
-test('a node at rest holds messages as soon as the shared clock stops', async (t) => {
-  const { driver, clock, held } = await rest(t, 'follower');
+test('an idle node holds messages as soon as the shared clock stops', async (t) => {
+  const { driver, clock, held } = await idle(t, 'follower');
   clock.setSpeed(0);
   driver.receive(heartbeat);
   assert.equal(held.count, 1);
