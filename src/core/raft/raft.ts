@@ -378,7 +378,7 @@ export class Raft {
     return hasMoreToSend(this.#state);
   }
 
-  /** @internal False when `drainReady` has nothing to do, as after a reply that the majority did not need. */
+  /** @internal If this is false, `drainReady` would return nothing, as after a reply that the majority did not need. */
   get hasReady(): boolean {
     const state = this.#state;
     if (hasOutput(state) || state.announcedMs > 0) return true;

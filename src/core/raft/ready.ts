@@ -57,7 +57,7 @@ export function drainReady(state: RaftState): Ready {
   };
 }
 
-/** False when `drainReady` would return an empty Ready. */
+/** If this is false, `drainReady` would return an empty Ready. */
 export function hasOutput(state: Readonly<RaftState>): boolean {
   const { outbox, readResults, chunkRequests, events, dropped, durable } = state;
   const queuedCount =

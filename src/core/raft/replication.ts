@@ -88,7 +88,7 @@ export function hasMoreToSend({ leadership, log, options }: Readonly<RaftState>)
   return false;
 }
 
-/** False when `replicate` would do nothing: every peer has been sent the latest round, and all entries it may be sent. */
+/** True if a peer needs a snapshot, the latest heartbeat or entries. Otherwise `replicate` has nothing to do. */
 export function mayReplicate(
   { log, options }: Readonly<RaftState>,
   leadership: Leadership,

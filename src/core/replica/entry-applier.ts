@@ -25,7 +25,7 @@ export class EntryApplier {
     this.longTurns = new LongTurns(options, raft);
   }
 
-  /** Call first in each event loop iteration. Unblocks a slow command once peers know that this node will stall. */
+  /** Unblocks a slow command once peers know that this node will stall. See `LongTurns.beginTurn`. */
   beginTurn(): void {
     this.longTurns.beginTurn();
   }

@@ -32,14 +32,14 @@ export class LongTurns {
     this.#raft = raft;
   }
 
-  /** True from the request for a warning until it has been used or has expired. `beginTurn` is needed only then. */
+  /** True from the request for a warning until it has been used or has expired. */
   get isAnnouncing(): boolean {
     return this.#countBefore !== null || this.#isAnnounced;
   }
 
   /**
-   * Checks whether a requested warning about a slow command has been sent to the peers. Call this at the start of each
-   * event loop turn, before Raft sends any messages.
+   * Checks whether a requested warning about a slow command has been sent to the peers. While `isAnnouncing` is true,
+   * call this at the start of each turn, before Raft sends any messages.
    */
   beginTurn(): void {
     const { announcementCount } = this.#raft.state;

@@ -150,8 +150,9 @@ export class Replica {
   }
 
   /**
-   * @internal False when `takeEffects` would return nothing, and so need not be called. That is so after about half of a
-   * leader's inputs: a reply that the majority did not need, or its own write while no follower has answered.
+   * @internal If this is false, `takeEffects` need not be called: it would return nothing, and a snapshot that has become
+   * due can wait for the next heartbeat. That is so after about half of a leader's inputs, such as a reply that the
+   * majority did not need.
    */
   get hasEffects(): boolean {
     return this.#hasWork || this.#raft.hasReady;

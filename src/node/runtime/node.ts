@@ -408,11 +408,12 @@ export class Node {
     this.#ledgerWriter?.turnTaken(this.#replica, effects);
     this.#rowWriter?.write(raftState);
     this.#telemetry.turnTaken(raftState, effects);
-    if (effects.events.length > 0) this.#follow(effects.events);
+    const { persist, answers, events } = effects;
+    if (persist || answers.length + events.length > 0) this.#network?.checkHealthSoon();
+    if (events.length > 0) this.#follow(events);
   }
 
   #follow(events: readonly RaftEvent[]): void {
-    this.#network?.checkHealthSoon();
     if (events.some(({ type }) => type === 'configurationChanged')) {
       this.#network?.updateConfiguration(this.#replica.raftState.configuration);
     }

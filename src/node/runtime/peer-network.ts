@@ -63,7 +63,7 @@ interface PeerNetworkOptions {
 }
 
 export interface PeerNetwork extends PeerLinks {
-  /** Must be called when the leader, the members or their addresses may have changed. */
+  /** Must be called while the node is busy, and when the leader, the members or their addresses may have changed. */
   checkHealthSoon(): void;
 }
 

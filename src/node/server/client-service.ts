@@ -141,6 +141,7 @@ export class ClientService implements NodeContext, ConnectionHandlers {
 
   /** Wakes blocked clients and publishes pending events. Call after the replica has processed each batch of inputs. */
   turnEnded(): void {
+    this.statistics.slowLog.settle();
     const { lastApplied, leaderId, snapshot } = this.replica.raftState;
     const seen = this.#seen;
     const isSame =
@@ -148,7 +149,6 @@ export class ClientService implements NodeContext, ConnectionHandlers {
     if (!isSame || !this.#hasCaughtUp) this.#followReplica();
     else if (!this.#hadClients) return;
     this.#hadClients = this.connections.size > 0;
-    this.statistics.slowLog.settle();
     this.replicaWaits.turnEnded();
     this.clientPause.turnEnded();
     const { published } = this.replica.machine.keyspace.scripts;

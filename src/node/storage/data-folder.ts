@@ -56,7 +56,7 @@ const stagingPrefix = `${databaseName}.new-`;
 /**
  * A node's open data folder. New data is created in this order, so that the next start can finish an interrupted
  * creation: 1. create the database under a temporary name and sync it, 2. move it into place, 3. write the first
- * configuration, 4. write the identity file, 5. start the node.
+ * configuration, 4. write the identity file, 5. start the node. A temporary cluster creates its database in place.
  *
  * A database with no identity file and no writes was never used, so its creation is resumed. A database with writes but
  * no identity file, or an identity file without a database, is rejected as damaged.

@@ -85,11 +85,14 @@ export class DiskStore implements LogStore {
   /** Like `create` and then `open`, but cheaper, because the database stays open. Such a folder cannot be renamed. */
   static async createOpen(location: string, storeId: string): Promise<DiskStore> {
     const database = await createFiles(location, storeId);
+    let log: SegmentLog | undefined;
     try {
-      const content = await reopenContent(location, database);
+      const opened = await reopenContent(location, database);
+      ({ log } = opened);
       const mark = new SyncedMark(location, storeMarkOf(storeId));
-      return new DiskStore(location, { ...content, database, mark });
+      return new DiskStore(location, { ...opened, database, mark });
     } catch (error) {
+      await log?.close();
       await database.close();
       throw error;
     }

@@ -54,13 +54,14 @@ for (const [level, count] of [
   });
 }
 
-test('a change, a request, slow motion, a client, a lost message, the clock or the supervisor brings back the full rate', (t) => {
+test('a change, a request, slow motion, a late heartbeat, a client, a lost message, the clock or the supervisor brings back the full rate', (t) => {
   const { telemetry, replica, wakeUpsIn } = watchIdle(t, 'changes');
   for (const happen of [
     () => telemetry.turnEnded(replica.raftState, 1),
     () => telemetry.requestSubmitted(request(connection(), 'get a')),
     () => telemetry.requestsAnswered([]),
     () => telemetry.turnEnded(replica.raftState, 0.1),
+    () => telemetry.turnEnded({ ...replica.raftState, nowMs: 250 }, 1),
     () => telemetry.observe({ type: 'clientDisconnected', client: 1 }),
     () => telemetry.messageSent(vote(1), true),
     () => telemetry.watch('changes'),

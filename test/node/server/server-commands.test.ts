@@ -365,3 +365,10 @@ test('the uptime does not turn negative when the calendar is set back', async (t
   t.mock.method(Date, 'now', () => 0);
   assert.match((await info(client)).get('uptime_in_seconds') ?? '', /^\d$/);
 });
+
+test('a slow command is dated when it ends, even if its client has left', async (t) => {
+  const { service } = await startLeader(t);
+  const settle = t.mock.method(service.statistics.slowLog, 'settle').mock;
+  service.turnEnded();
+  assert.deepEqual([service.connections.size, settle.callCount()], [0, 1]);
+});

@@ -23,7 +23,7 @@ export class Watchers {
     return this.#counts.changes > 0 ? 'changes' : 'none';
   }
 
-  /** Makes nodes at rest report promptly again. They cannot tell at once that a peer was paused, for example. */
+  /** Makes idle nodes report promptly again. They cannot tell at once that a peer was paused, for example. */
   #wakeNodes(): void {
     if (this.#level !== 'changes') return;
     for (const node of this.#nodes.values())

@@ -24,8 +24,8 @@ import { Reporter } from './reporter.js';
 
 /** How often a watched node reports, in real time. */
 const watchIntervalMs = { busy: 100, idle: 1000 } as const;
-/** Watchers can follow heartbeats that are further apart than this, so the node never reports at the idle rate. */
-const followedHeartbeatMsMin = 200;
+/** A longer gap between two turns means that heartbeats are late, or so far apart that watchers can follow the timer. */
+const turnGapMsMax = 200;
 
 export class NodeTelemetry implements NodeObserver, RaftCounters {
   readonly #reporter: Reporter;
@@ -46,6 +46,8 @@ export class NodeTelemetry implements NodeObserver, RaftCounters {
     this.#reportToWatchers(isIdle),
   );
   #watchLevel: WatchLevel = 'none';
+  /** Raft's time in the latest turn that was watched. */
+  #turnAtMs = 0;
   /** Samples and rates of outgoing messages. Null while nobody watches, so that they cost nothing. */
   #traffic: SentMessages | null = null;
 
@@ -135,12 +137,16 @@ export class NodeTelemetry implements NodeObserver, RaftCounters {
     if (this.#watchLevel !== 'none') this.#reporter.report();
   }
 
-  /** Must be called after each turn. Schedules a status report if the Raft state has changed. */
+  /** Must be called after each turn. Schedules a report if the Raft state has changed, or a timer is seen to run down. */
   turnEnded(raft: Readonly<RaftState>, speed: number): void {
-    if (this.#reporter.isReportDue && this.#watchLevel === 'none') return;
-    const isSlowMotion = speed !== 1 || raft.options.heartbeatIntervalMs > followedHeartbeatMsMin;
-    const isFollowed = isSlowMotion && this.#watchLevel !== 'none';
-    if (this.#raftChanges.take(raft) || isFollowed) this.#reportSoon();
+    if (this.#watchLevel === 'none') {
+      if (!this.#reporter.isReportDue && this.#raftChanges.take(raft)) this.#reportSoon();
+      return;
+    }
+    const gapMsMax = Math.min(turnGapMsMax, raft.options.electionTimeoutMsMin / 2);
+    const isTimerVisible = speed !== 1 || raft.nowMs - this.#turnAtMs > gapMsMax;
+    this.#turnAtMs = raft.nowMs;
+    if (this.#raftChanges.take(raft) || isTimerVisible) this.#reportSoon();
   }
 
   /** Reports the events that a batch of inputs caused. Call it before sending the resulting messages and replies. */

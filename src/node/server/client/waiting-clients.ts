@@ -92,7 +92,7 @@ export class WaitingClients {
     return client !== undefined;
   }
 
-  /** Call after the replica has processed each batch of inputs. Wakes the clients whose keys have changed. */
+  /** Call after each turn that has changed the state machine. Wakes the clients whose keys have changed. */
   turnEnded(): void {
     const keyspace = this.#handlers.keyspace();
     if (keyspace !== this.#keyspace) {

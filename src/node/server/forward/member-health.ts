@@ -107,7 +107,7 @@ export class MemberHealth {
   }
 
   /**
-   * Call after each batch of Raft inputs. Returns true when the leader has changed. A previous leader that timed out is
+   * Call when the leader may have changed. Returns true if it has. A previous leader that timed out is
    * marked down immediately, so that it is not listed to clients as a healthy replica.
    */
   followLeader(): boolean {

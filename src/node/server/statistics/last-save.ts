@@ -7,7 +7,7 @@ export class LastSave {
   /** Unix time in ms. Until the first snapshot it is the node's start time, as in Redis. */
   atMs = Date.now();
 
-  /** Sets the last save time to now if `snapshotIndex` has changed. Call after each batch of Raft inputs. */
+  /** Sets the last save time to now if `snapshotIndex` has changed. */
   follow(snapshotIndex: LogIndex): void {
     if (snapshotIndex !== this.#snapshotIndex) this.confirm();
     this.#snapshotIndex = snapshotIndex;
