@@ -122,7 +122,7 @@ export class RaftLog {
     this.configurationIndex = latest.index;
   }
 
-  /** Returns the configuration that was in force when the log ended at `index`. */
+  /** @internal Returns the configuration that was in force when the log ended at `index`. */
   configurationAt(index: LogIndex): Configuration {
     if (index >= this.configurationIndex) return this.configuration;
     const latest = this.#configurations.findLast((held) => held.index <= index) ?? this.base;
