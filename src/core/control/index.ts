@@ -213,7 +213,7 @@ export {
   type NodeQuestion,
   type Question,
 } from './view/questions.js';
-export { describeLeader, serviceOf } from './view/service.js';
+export { describeLeader, serviceOf, shownProblemOf } from './view/service.js';
 export {
   emptyReport,
   type NodeStatus,
@@ -235,6 +235,7 @@ export {
   type ClusterView,
   failedNodes,
   foldTelemetry,
+  healthProblemTexts,
   isOutdated,
   isReady,
   isReadyBesideFailed,

@@ -4,6 +4,7 @@
  */
 
 import { Prng } from '../base/index.js';
+import { newCatchUp } from './catch-up.js';
 import { checkConfiguration } from './configuration.js';
 import { RaftLog } from './log.js';
 import type { RaftOptions } from './options.js';
@@ -43,6 +44,7 @@ export function createState(options: RaftOptions, durable: DurableState, nowMs: 
     missedRequest: null,
     leadership: null,
     following: null,
+    catchUp: newCatchUp(),
     durable: { hardState, lastIndex: log.lastIndex, writing: null, lastWaitedMs: 0 },
     snapshotReadAtMs: Number.NEGATIVE_INFINITY,
     staging: null,

@@ -64,11 +64,15 @@ export function handleTimeoutNow(state: RaftState, message: TimeoutNow): void {
 }
 
 /**
- * Handles a broken connection to the leader, whose process may have died: cancels any timeout extension that the leader
- * requested (long-turn.ts). With `fastFailover`, this node campaigns within a heartbeat interval.
+ * Handles a broken connection to a peer, whose process may have died. A leader counts the peer as out of touch. A
+ * follower that loses its leader cancels any timeout extension that the leader requested (long-turn.ts), and with
+ * `fastFailover` it campaigns within a heartbeat interval.
  */
 export function handlePeerLost(state: RaftState, peer: NodeId): void {
-  if (state.leadership || state.leaderId !== peer) return;
+  const { leadership } = state;
+  const progress = leadership?.progress.get(peer);
+  if (leadership && progress) progress.lostRound = leadership.rounds.latest;
+  if (leadership || state.leaderId !== peer) return;
   if (!state.options.fastFailover) {
     endLongTurn(state);
     return;
@@ -289,6 +293,8 @@ export function handlePreVoteReply(state: RaftState, message: PreVoteReply): voi
 
 export function handleRequestVoteReply(state: RaftState, message: RequestVoteReply): void {
   if (message.term !== state.currentTerm) return;
+  // A vote is never taken back. A refusal that follows it is a late reply to an earlier request.
+  if (state.termVotes?.get(message.from) && !message.voteGranted && !state.options.isLegacy) return;
   state.termVotes?.set(message.from, message.voteGranted);
   if (state.role === 'candidate') {
     state.votes.set(message.from, message.voteGranted);

@@ -4,6 +4,7 @@
  * Section numbers: Ongaro's dissertation, "Consensus: Bridging Theory and Practice" (2014).
  */
 
+export { lagMsMax } from './catch-up.js';
 export {
   decodeConfiguration,
   isMember,
@@ -13,10 +14,19 @@ export {
 } from './configuration.js';
 export type { RaftEvent } from './events.js';
 export type { AdminCommand, AdminOutcome, AdminRefusal } from './extensions/admin-command.js';
+export {
+  type HealthProblem,
+  hasSlowDisk,
+  healthProblems,
+  isCaughtUp,
+  ownHealthProblem,
+  peerHealthProblem,
+  readableUntilMs,
+} from './extensions/health.js';
 export type { MembershipChange, MembershipRefusal } from './extensions/membership.js';
 export { votersAfter } from './extensions/membership.js';
 export { hasLease, leaseShare } from './extensions/read-index.js';
-export { diskWaitIntervalMs, hasSlowDisk } from './extensions/slow-disk.js';
+export { diskWaitIntervalMs } from './extensions/slow-disk.js';
 export { bestTransferTarget } from './extensions/transfer.js';
 export { MemoryDisk, newMemoryDisk } from './memory/memory-disk.js';
 export type {

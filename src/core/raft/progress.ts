@@ -5,6 +5,7 @@
  */
 
 import { assert } from '../base/index.js';
+import { type CatchUp, newCatchUp } from './catch-up.js';
 import type { RaftOptions } from './options.js';
 import { beforeLog, type LogIndex, maxIndex, successor } from './types.js';
 
@@ -27,8 +28,10 @@ export interface Progress {
    * lost entries; an earlier rejection may just have been delayed.
    */
   matchRound: number;
-  /** True in probe mode, until the peer replies to the probe or the next heartbeat is due. */
+  /** True in probe mode, until the peer replies or the probe may be repeated (see `maybeRepeatProbe`). */
   probeIsSent: boolean;
+  /** @internal The size of the entries in the last probe. */
+  probeBytes: number;
   /**
    * The heartbeat sequence number at which the peer joined or was found to have lost entries. Replies to earlier
    * heartbeats are ignored, because they may not reflect its current disk.
@@ -36,6 +39,10 @@ export interface Progress {
   firstRound: number;
   /** The highest heartbeat sequence number that the peer has answered. */
   ackedRound: number;
+  /** @internal The latest heartbeat sequence number when the connection to the peer last broke, or -1. */
+  lostRound: number;
+  /** @internal Whether the peer's matchIndex keeps up with commitIndex. */
+  readonly catchUp: CatchUp;
   /**
    * When the peer was last known to be reachable (see contact.ts). Initially the time when this node became leader or
    * the peer was added.
@@ -77,6 +84,10 @@ export interface SnapshotProgress {
   isReading: boolean;
   /** When the leader began waiting for a snapshot chunk to be acknowledged. Null while none is in flight. */
   waitingSinceMs: number | null;
+  /** @internal The highest heartbeat sequence number that was sent to the peer before the last chunk. */
+  sentRound: number;
+  /** @internal How often the wait for an acknowledgement has timed out since `ackedChunks` last rose. */
+  timeoutCount: number;
   /** The last snapshot chunk resent at the peer's request, or -1. Used to ignore duplicate requests for it. */
   repeatedFrom: number;
 }
@@ -94,8 +105,11 @@ export function newProgress(lastIndex: LogIndex, nowMs: number, firstRound: numb
     matchIndex: beforeLog,
     matchRound: 0,
     probeIsSent: false,
+    probeBytes: 0,
     firstRound,
     ackedRound: 0,
+    lostRound: -1,
+    catchUp: newCatchUp(),
     contactAtMs: nowMs,
     excusedUntilMs: Number.NEGATIVE_INFINITY,
     excusedRound: -1,
@@ -116,6 +130,17 @@ export function becomeProbe(progress: Progress, nextIndex: LogIndex): void {
   clearInflight(progress);
 }
 
+/** A probe with at most this many bytes of entries costs little more than a heartbeat. */
+const repeatedProbeBytesMax = 1024;
+
+/**
+ * Lets the next heartbeat repeat the entries of an unanswered probe, if they are small. Copies of large ones would
+ * flood a slow link. They are not needed either, because a heartbeat without entries makes the same consistency check.
+ */
+export function maybeRepeatProbe(progress: Progress, { isLegacy }: RaftOptions): void {
+  if (progress.probeBytes <= repeatedProbeBytesMax || isLegacy) progress.probeIsSent = false;
+}
+
 export function newSnapshotProgress(snapshotIndex: LogIndex, nowMs: number): SnapshotProgress {
   return {
     snapshotIndex,
@@ -127,6 +152,8 @@ export function newSnapshotProgress(snapshotIndex: LogIndex, nowMs: number): Sna
     chunkCount: null,
     isReading: false,
     waitingSinceMs: null,
+    sentRound: 0,
+    timeoutCount: 0,
     repeatedFrom: -1,
   };
 }
@@ -158,6 +185,7 @@ export function isWindowFull(progress: Progress, options: RaftOptions): boolean 
 export function recordSent(progress: Progress, lastIndex: LogIndex, bytes: number): void {
   if (progress.mode === 'probe') {
     progress.probeIsSent = true;
+    progress.probeBytes = bytes;
     return;
   }
   progress.nextIndex = successor(lastIndex);

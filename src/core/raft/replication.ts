@@ -7,6 +7,7 @@
 
 import { assert, assertPresent } from '../base/index.js';
 import { recordContact } from './extensions/contact.js';
+import { trackOwnLag, trackPeerLag } from './extensions/health.js';
 import { forgetMatchIndex, hasLostEntries } from './extensions/lost-entries.js';
 import { confirmRounds } from './extensions/read-index.js';
 import type { RaftLog } from './log.js';
@@ -172,6 +173,7 @@ export function handleAppendEntries(state: RaftState, message: AppendEntries): v
     return;
   }
   const following = followLeader(state, message.from);
+  trackOwnLag(state, message.leaderCommit);
   const roundIsNew = message.round > following.round;
   if (roundIsNew) following.round = message.round;
   if (!matchesPrev(state, message)) {
@@ -295,6 +297,7 @@ export function handleAppendEntriesReply(state: RaftState, message: AppendEntrie
     recordMatch(progress, message.matchIndex);
   }
   maybeAdvanceCommitIndex(state);
+  trackPeerLag(state, progress);
   confirmRounds(state);
 }
 

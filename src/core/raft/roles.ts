@@ -49,6 +49,7 @@ export function becomeFollower(
           round: 0,
           ackedIndex: beforeLog,
           replyIsDue: false,
+          sinceMs: state.nowMs,
         };
   const isNews = leaderId !== null && leaderId !== before.leaderId;
   if (before.role !== 'follower' || isNews || reason.type === 'connectionLost') {

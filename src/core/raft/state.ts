@@ -5,6 +5,7 @@
  */
 
 import type { Prng } from '../base/index.js';
+import type { CatchUp } from './catch-up.js';
 import type { RaftEvent } from './events.js';
 import type { RaftLog } from './log.js';
 import type { Message } from './messages.js';
@@ -68,6 +69,8 @@ export interface RaftState {
   leadership: Leadership | null;
   /** Null unless this node follows a leader that it has heard from in the current term. */
   following: FollowerState | null;
+  /** @internal Whether this node's lastApplied keeps up with the leader. An election does not reset it. */
+  readonly catchUp: CatchUp;
 
   /** The term, vote and last log index that are synced to disk, and the disk write in flight. */
   readonly durable: DiskProgress;
@@ -165,6 +168,8 @@ export interface FollowerState {
   ackedIndex: LogIndex;
   /** True when this follower owes the leader an AppendEntriesReply even if `matchIndex` has not risen. */
   replyIsDue: boolean;
+  /** @internal When this node began to follow the leader. */
+  readonly sinceMs: number;
 }
 
 export interface DiskProgress {

@@ -7,24 +7,29 @@ import { unreachable } from '../base/index.js';
 import {
   type AdminCommand,
   type AdminOutcome,
+  beforeLog,
   type LogIndex,
   type MembershipChange,
-  majority,
   type NodeId,
+  peerHealthProblem,
   type Raft,
   type RaftState,
   votersAfter,
 } from '../raft/index.js';
 import type { AdminAnswer, AdminRequest } from './admin-request.js';
+import { VoterPoll } from './voter-poll.js';
 
 /** The most admin requests that may be pending before more are refused. It is low because only operators send them. */
 const adminRequestsMax = 64;
 
 const done: AdminOutcome = { type: 'done' };
 
-type Change = Extract<AdminCommand, MembershipChange> & {
-  /** The round of heartbeats that finds out which voters are reachable. */
-  poll?: { readonly round: number; readonly untilMs: number } | null;
+type ChangeCommand = Extract<AdminCommand, MembershipChange>;
+
+type Change = ChangeCommand & {
+  poll?: VoterPoll | null;
+  /** The end of the log when the command arrived. Only later entries prove that a voter's disk works. */
+  readonly arrivalIndex: LogIndex;
 };
 
 interface PendingAdminRequest {
@@ -36,13 +41,16 @@ interface PendingAdminRequest {
 
 export class PendingAdminRequests {
   readonly #raft: Raft;
+  readonly #proposeFiller: () => LogIndex;
   #pending: PendingAdminRequest[] = [];
   #answers: AdminAnswer[] = [];
   /** True while a membership change waits for voters to answer. Later changes must not overtake it. */
   #isPolling = false;
 
-  constructor(raft: Raft) {
+  /** `proposeFiller` appends an entry that changes no key, and returns its index. */
+  constructor(raft: Raft, proposeFiller: () => LogIndex) {
     this.#raft = raft;
+    this.#proposeFiller = proposeFiller;
   }
 
   get isEmpty(): boolean {
@@ -139,10 +147,10 @@ export class PendingAdminRequests {
   }
 
   /** Proposes the changes one after the other, each once the previous one is committed. */
-  #beginChanges(changes: readonly Change[]): PendingAdminRequest['proceed'] {
-    const { leadership, currentTerm } = this.#raft.state;
+  #beginChanges(changes: readonly ChangeCommand[]): PendingAdminRequest['proceed'] {
+    const { leadership, currentTerm, log } = this.#raft.state;
     if (!leadership) return () => this.#notLeader();
-    const rest = changes.map((change) => ({ ...change }));
+    const rest = changes.map((change) => ({ ...change, arrivalIndex: log.lastIndex }));
     let index: LogIndex | null = null;
     const proceed = (): AdminOutcome | null => {
       const { state } = this.#raft;
@@ -164,28 +172,38 @@ export class PendingAdminRequests {
     return proceed;
   }
 
-  /**
-   * Refuses a change unless a majority of the resulting voters answer a new heartbeat within an election timeout, and
-   * sets `#isPolling` meanwhile. Earlier answers do not count, because a voter may have died a moment ago.
-   */
+  /** Refuses a change unless a majority of the resulting voters is healthy, and sets `#isPolling` meanwhile. */
   #pollVoters(change: Change): AdminOutcome | null {
-    const { id, leadership, nowMs, options } = this.#raft.state;
     const voters = votersAfter(this.#raft.state, change);
-    const isOver = nowMs > (change.poll?.untilMs ?? nowMs);
-    if (!voters && isOver) change.poll = null;
+    if (!voters && change.poll?.isOld) change.poll = null;
     if (!voters) return null;
-    const untilMs = nowMs + options.electionTimeoutMsMax;
-    change.poll ??= { round: this.#raft.startRound(), untilMs };
-    const { round } = change.poll;
-    const ackedRound = (voter: NodeId) => leadership?.progress.get(voter)?.ackedRound ?? 0;
-    const silent = voters.filter((voter) => voter !== id && ackedRound(voter) < round);
-    if (voters.length - silent.length >= majority(voters.length)) return null;
-    this.#isPolling = !isOver;
-    return isOver ? { type: 'refused', reason: 'noQuorum', silent } : null;
+    change.poll ??= new VoterPoll(this.#raft, this.#indexToStore(change, voters));
+    const result = change.poll.resultFor(voters);
+    this.#isPolling = result === 'waiting';
+    return typeof result === 'string' ? null : result;
+  }
+
+  /** Returns the entry that voters must store to prove that their disks work. If the log has no new one, appends one. */
+  #indexToStore({ arrivalIndex }: Change, voters: readonly NodeId[]): LogIndex {
+    const { configuration, log, options } = this.#raft.state;
+    const keepsVoters = voters.length === configuration.voters.length;
+    if (keepsVoters || options.isLegacy) return beforeLog;
+    return log.lastIndex > arrivalIndex ? log.lastIndex : this.#proposeFiller();
+  }
+
+  /** True for the promotion of a learner that answers, but has not caught up yet (dissertation 4.2.1). */
+  #isTooEarly({ type, id, force }: Change): boolean {
+    const { state } = this.#raft;
+    if (type !== 'promote' || force || state.options.isLegacy) return false;
+    return state.configuration.learners.includes(id) && peerHealthProblem(state, id) === 'behind';
   }
 
   /** Returns the index of the change's entry, or the outcome of a refusal, or null to retry later. */
   #propose(change: Change): LogIndex | AdminOutcome | null {
+    if (this.#isTooEarly(change)) {
+      change.poll = null;
+      return null;
+    }
     const noQuorum = change.force || this.#isPolling ? null : this.#pollVoters(change);
     if (noQuorum || this.#isPolling) return noQuorum;
     const answer = this.#raft.proposeChange(change);

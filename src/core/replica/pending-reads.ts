@@ -7,6 +7,9 @@ import type { Prng } from '../base/index.js';
 import type { LeadershipProof, LogIndex, RaftState, ReadResult } from '../raft/index.js';
 import type { Request } from './request.js';
 
+/** The wait before a ReadIndex request is repeated doubles each time, at most this many times. */
+const backoffDoublingsMax = 2;
+
 /**
  * Tracks reads through three phases: they are collected during one event loop turn, request a read index as a batch
  * with one readId, and then wait until that index is applied.
@@ -65,7 +68,7 @@ export class PendingReads {
       this.#lastReadId += 1;
       const readId = this.#lastReadId;
       const { askedAtMs, askedTerm } = askedNow(state);
-      this.#asked.set(readId, { requests, proof, deadlineMs, askedAtMs, askedTerm });
+      this.#asked.set(readId, { requests, proof, deadlineMs, askedAtMs, askedTerm, retryCount: 0 });
       indexRequests.push({ readId, proof });
     }
     return indexRequests;
@@ -80,6 +83,7 @@ export class PendingReads {
     for (const [readId, batch] of this.#asked) {
       if (state.nowMs < retryAtMs(batch, state, retryMs)) continue;
       Object.assign(batch, askedNow(state));
+      batch.retryCount += 1;
       indexRequests.push({ readId, proof: batch.proof });
     }
     return indexRequests;
@@ -120,7 +124,7 @@ export class PendingReads {
   takeExpired(nowMs: number): Request[] {
     const expired: Request[] = [];
     for (const [readId, batch] of this.#asked) {
-      if (batch.deadlineMs > nowMs) break;
+      if (batch.deadlineMs > nowMs) continue;
       this.#asked.delete(readId);
       for (const request of batch.requests) expired.push(request);
     }
@@ -152,6 +156,7 @@ interface ReadBatch {
   readonly deadlineMs: number;
   askedAtMs: number;
   askedTerm: number;
+  retryCount: number;
 }
 
 interface WaitingRead {
@@ -164,8 +169,12 @@ interface WaitingRead {
  * request to itself is lost only when its leadership ends.
  */
 function retryAtMs(batch: ReadBatch, state: Readonly<RaftState>, retryMs: number): number {
-  if (!state.leadership) return batch.askedAtMs + retryMs;
-  return batch.askedTerm === state.currentTerm ? Number.POSITIVE_INFINITY : state.nowMs;
+  const isSameTerm = batch.askedTerm === state.currentTerm;
+  if (state.leadership) return isSameTerm ? Number.POSITIVE_INFINITY : state.nowMs;
+  // Backoff spares a slow leader. Once that leader is gone, it would only delay the failover.
+  const backsOff = isSameTerm && state.leaderId !== null && !state.options.isLegacy;
+  const doublings = backsOff ? Math.min(batch.retryCount, backoffDoublingsMax) : 0;
+  return batch.askedAtMs + retryMs * 2 ** doublings;
 }
 
 function askedNow({ nowMs, currentTerm }: Readonly<RaftState>) {

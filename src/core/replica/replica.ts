@@ -17,9 +17,11 @@ import {
   type DurableState,
   type Entry,
   type LogIndex,
+  ownHealthProblem,
   Raft,
   type RaftState,
   type ReadResult,
+  readableUntilMs,
   type SnapshotDrop,
 } from '../raft/index.js';
 import type { AdminAnswer } from './admin-request.js';
@@ -91,7 +93,7 @@ export class Replica {
     this.#entryApplier = new EntryApplier(options, this.#raft, this.#writes);
     this.#machine = machine;
     this.#logClock = new LogClock(this.#state, machine.logTimeMs);
-    this.#adminRequests = new PendingAdminRequests(this.#raft);
+    this.#adminRequests = new PendingAdminRequests(this.#raft, () => this.#proposeTime());
     this.#memberAddresses = new MemberAddresses(this.#raft);
     this.#snapshotSchedule = new SnapshotSchedule(options);
     this.#ruleSets = new RuleSetAgreement(options.peersRunSameVersion ?? false);
@@ -267,7 +269,7 @@ export class Replica {
     for (const request of this.#readBudget.beginTurn(isOverdue)) this.#read(request);
     if (!this.#largeWrites.isEmpty) this.#proceedWithLargeWrites();
     if (this.#reads.hasGathered)
-      this.#requestReads(this.#reads.takeGathered(this.#state, this.#deadlineMs()));
+      this.#requestReads(this.#reads.takeGathered(this.#state, this.#readDeadlineMs()));
     this.#adminRequests.proceed();
     const hasMovedMembers = this.#memberAddresses.proceed();
     this.#snapshots.proceed();
@@ -314,7 +316,8 @@ export class Replica {
     if (this.#largeWrites.maybeHold(request)) return;
     if (request.command.spec.kind === 'write') this.#propose(request);
     else if (request.client.readMode === 'local') this.#readAt(request, this.#state.lastApplied);
-    else this.#reads.gather(request);
+    else if (readableUntilMs(this.#state) > this.#state.nowMs) this.#reads.gather(request);
+    else this.#answers.add(request, this.#readFailure());
   }
 
   #propose(request: Request): void {
@@ -426,7 +429,7 @@ export class Replica {
   #readAt(request: Request, readIndex: LogIndex): void {
     const index = Math.max(readIndex, ownWriteIndex(request, this.#state)) as LogIndex;
     if (index <= this.#state.lastApplied) this.#read(request);
-    else this.#reads.waitFor(index, request, this.#deadlineMs());
+    else this.#reads.waitFor(index, request, this.#readDeadlineMs());
   }
 
   /** Handles gaining or losing leadership. Pending writes are answered `uncertain`: a new leader may commit them. */
@@ -453,15 +456,18 @@ export class Replica {
     if (this.#largeWrites.nextDeadlineMs <= nowMs)
       this.#dropLargeWrites({ type: 'notLeader', leader: null });
     for (const request of this.#reads.takeExpired(nowMs))
-      this.#answers.add(request, { type: 'notLeader', leader: null });
+      this.#answers.add(request, this.#readFailure());
     if (this.#reads.isEmpty) return;
     this.#requestReads(this.#reads.takeRetries(this.#state, this.#retryMs));
   }
 
   /** Proposes a time-only entry while the log is idle, because keys expire only when an entry advances log time. */
   #maybeProposeTime(): void {
-    if (this.#nextTimeProposalMs() <= this.#state.nowMs)
-      this.#raft.propose(encodeTime(this.logTimeMs));
+    if (this.#nextTimeProposalMs() <= this.#state.nowMs) this.#proposeTime();
+  }
+
+  #proposeTime(): LogIndex {
+    return this.#raft.propose(encodeTime(this.logTimeMs));
   }
 
   /** Returns the local time at which to propose a time-only entry to expire keys. Infinity if none is needed. */
@@ -476,6 +482,18 @@ export class Replica {
 
   #deadlineMs(): number {
     return this.#state.nowMs + this.#options.requestTimeoutMs;
+  }
+
+  #readDeadlineMs(): number {
+    return Math.min(this.#deadlineMs(), Math.max(this.#state.nowMs, readableUntilMs(this.#state)));
+  }
+
+  /** Returns the answer to a read that cannot wait any longer. It names the leader if the fault lies with this node. */
+  #readFailure(): Outcome {
+    const state = this.#state;
+    const isOwnFault =
+      readableUntilMs(state) <= state.nowMs && ownHealthProblem(state) !== 'outOfTouch';
+    return { type: 'notLeader', leader: isOwnFault ? state.leaderId : null };
   }
 
   /** Returns the answer to a read whose ReadIndex was refused. On a leader, the cause is too many pending reads. */

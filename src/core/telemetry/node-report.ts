@@ -1,7 +1,16 @@
 /** The state of a node as it is reported to the supervisor and to `/status`. */
 
 import type { ElectionTimer, NodeReport, NodeRow, TermRun } from '../control/index.js';
-import { hasLease, hasSlowDisk, leaseShare, type RaftState, tallyOf } from '../raft/index.js';
+import {
+  type HealthProblem,
+  hasLease,
+  hasSlowDisk,
+  leaseShare,
+  ownHealthProblem,
+  peerHealthProblem,
+  type RaftState,
+  tallyOf,
+} from '../raft/index.js';
 import { logTermsOf } from './log-terms.js';
 
 /**
@@ -27,12 +36,18 @@ export function toNodeReport(
       nextIndex,
       matchIndex,
       mode,
+      ...problemField(peerHealthProblem(raft, id)),
     })),
     electionTimer: voter ? electionTimerOf(raft, nowMs) : null,
     ...counts,
     ...(hasSlowDisk(raft) && { slowDisk: true }),
+    ...problemField(ownHealthProblem(raft)),
     ...(isStopped && raft.options.checkQuorum && { clock: { nowMs, span: leaseSpanOf(raft) } }),
   };
+}
+
+function problemField(problem: HealthProblem | null) {
+  return problem && { unhealthy: problem };
 }
 
 function leaseSpanOf(raft: Readonly<RaftState>) {

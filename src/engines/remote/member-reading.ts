@@ -12,6 +12,7 @@ import {
   parseAddress,
   usualMasterName,
 } from '../../core/control/index.js';
+import { healthProblems } from '../../core/raft/index.js';
 import {
   type ClientConnection,
   fieldsIn,
@@ -86,6 +87,7 @@ function reportIn(id: NodeId, fields: Fields): NodeReport {
     voters,
     learners,
     peers: itemsIn(fields.get('peers')).map(fieldsIn).flatMap(peerIn),
+    ...healthIn(fields),
   };
 }
 
@@ -95,7 +97,15 @@ function peerIn(fields: Fields): PeerReport[] {
     integerIn,
   );
   const mode = stringIn(fields.get('mode'));
-  return id === null ? [] : [{ id, mode, nextIndex, matchIndex } as PeerReport];
+  return id === null
+    ? []
+    : [{ id, mode, nextIndex, matchIndex, ...healthIn(fields) } as PeerReport];
+}
+
+/** A member of an earlier release does not report its health, and so counts as healthy. */
+function healthIn(fields: Fields): Pick<NodeReport, 'unhealthy' | 'slowDisk'> {
+  const unhealthy = healthProblems.find((one) => one === stringIn(fields.get('unhealthy')));
+  return { ...(unhealthy && { unhealthy }), ...(unhealthy === 'slowDisk' && { slowDisk: true }) };
 }
 
 function advertisedIn(leader?: RespReply, sentinels?: RespReply): Map<NodeId, Address> {

@@ -4,7 +4,7 @@ import { memoryBudget, newClusterView } from '../../core/control/index.js';
 import { defaultReplicaOptions, Replica } from '../../core/replica/index.js';
 import { MemberChanges } from './member-changes.js';
 import type { WorldPlan } from './options.js';
-import { checkedChangesVersion, slowDiskVersion } from './recipe.js';
+import { checkedChangesVersion, healthVersion, slowDiskVersion } from './recipe.js';
 import { Version1Replica } from './version-1-replica.js';
 import { WorldBoard } from './world-board.js';
 import { WorldCluster } from './world-cluster.js';
@@ -26,6 +26,7 @@ export function buildWorld(plan: WorldPlan, version: number): WorldParts {
     ...(plan.oneEntryPerMessage ? { appendBytesMax: 1 } : {}),
     ...(plan.logTail ? {} : { trailingBytesMax: 0 }),
     peersRunSameVersion: true,
+    isLegacy: version < healthVersion,
     logBytesMax: memoryBudget(maxMemoryBytes).logBytes,
   };
   const cluster = new WorldCluster(

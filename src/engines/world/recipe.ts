@@ -20,7 +20,10 @@ export type WorldAct =
  * keep the outcome of older recipes; test/product/releases/world-links.test.ts detects such changes. Version 2 has two
  * bug fixes of release 0.2.0, which version-1-replica.ts undoes for version 1.
  */
-export const recipeVersion = 4;
+export const recipeVersion = 5;
+
+/** From this version on, leaders consider the health of members, and repeated messages back off (`isLegacy` in Raft). */
+export const healthVersion = 5;
 
 /** From this version on, membership changes are checked, and followed up after a failure (member-changes.ts). */
 export const checkedChangesVersion = 4;

@@ -22,6 +22,7 @@ import {
 } from '../../core/control/index.js';
 import {
   beforeLog,
+  bestTransferTarget,
   type Entry,
   type NodeId,
   noTerm,
@@ -372,7 +373,7 @@ export class Node {
     if (this.#clock.isStopped) return;
     this.#server.stopListening();
     this.#http?.stopListening();
-    const target = this.#clients.health.bestSuccessor();
+    const target = bestTransferTarget(this.#replica.raftState);
     if (target !== null) await this.#transferTo(target);
     await Promise.all([this.#server.finishRequests(), this.#http?.untilClientsLeave()]);
   }

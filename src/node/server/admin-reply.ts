@@ -1,7 +1,7 @@
 /** Submits admin commands (membership changes, leadership transfer, snapshot) and turns outcomes into replies. */
 
 import { errorReply, okReply, type Reply, unreachable } from '../../core/base/index.js';
-import type { AdminCommand, AdminOutcome, AdminRefusal } from '../../core/raft/index.js';
+import type { AdminCommand, AdminOutcome, AdminRefusal, NodeId } from '../../core/raft/index.js';
 import type { Connection } from './client/connection.js';
 import { PendingReply } from './client/pending-command.js';
 import { notLeaderReply } from './forward/redirection.js';
@@ -49,10 +49,19 @@ export function replyToAdmin(outcome: AdminOutcome, { addresses }: NodeContext):
       return errorReply('UNCERTAIN the command timed out: it may or may not happen');
     case 'refused':
       if (outcome.reason !== 'noQuorum') return refusals[outcome.reason];
-      return errorReply(
-        `NOQUORUM no answer from ${outcome.silent?.join(', ')}, so the reachable voters would be no majority; try again later, or add FORCE`,
-      );
+      return noQuorumReply(outcome.silent ?? [], outcome.lagging ?? []);
     default:
       return unreachable(outcome);
   }
+}
+
+function noQuorumReply(silent: readonly NodeId[], lagging: readonly NodeId[]): Reply {
+  const causes = [
+    ...(silent.length > 0 ? [`no answer from ${silent.join(', ')}`] : []),
+    ...(lagging.length > 0 ? [`new entries are not stored in time by ${lagging.join(', ')}`] : []),
+  ];
+  const voters = lagging.length > 0 ? 'healthy voters' : 'reachable voters';
+  return errorReply(
+    `NOQUORUM ${causes.join(' and ')}, so the ${voters} would be no majority; try again later, or add FORCE`,
+  );
 }

@@ -10,7 +10,7 @@ import {
   memoryBudget,
   type NodeSettings,
 } from '../../core/control/index.js';
-import type { NodeId, RaftState } from '../../core/raft/index.js';
+import { isCaughtUp, type NodeId, type RaftState } from '../../core/raft/index.js';
 import type { Replica } from '../../core/replica/index.js';
 import { AccessControl } from './access/access-control.js';
 import { ClientMemory, smallBytesMax } from './client/client-memory.js';
@@ -28,7 +28,7 @@ import { CommandRouter } from './forward/command-router.js';
 import { MemberHealth } from './forward/member-health.js';
 import { SentinelEvents, switchMasterChannel } from './forward/sentinel-events.js';
 import { masterNamesOf, topologyOf } from './forward/topology.js';
-import { type Counters, isCaughtUp, type NodeContext, type RaftCounters } from './node-context.js';
+import type { Counters, NodeContext, RaftCounters } from './node-context.js';
 import { KeyNotifications } from './pubsub/key-notifications.js';
 import { Subscriptions } from './pubsub/subscriptions.js';
 import { clientsMax } from './server-limits.js';

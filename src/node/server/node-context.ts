@@ -1,7 +1,7 @@
 /** The node state and services that the RESP and HTTP handlers can use. ClientService implements the interface. */
 
 import type { Address, NodeSettings } from '../../core/control/index.js';
-import type { AdminOutcome, NodeId, RaftState } from '../../core/raft/index.js';
+import type { AdminOutcome, NodeId } from '../../core/raft/index.js';
 import type { AdminRequest, Replica } from '../../core/replica/index.js';
 import type { Publication } from '../transport/index.js';
 import type { AccessControl } from './access/access-control.js';
@@ -85,12 +85,4 @@ export function leaderWithAddress(
 ): KnownLeader | null {
   const address = id === null ? undefined : addresses.get(id);
   return id === null || !address ? null : { id, address };
-}
-
-/** True when a node has applied an entry of the current term, and every entry that it knows to be committed. */
-export function isCaughtUp(raft: RaftState): boolean {
-  const { leaderId, log, commitIndex, currentTerm, lastApplied } = raft;
-  return (
-    leaderId !== null && lastApplied === commitIndex && log.termAt(commitIndex) === currentTerm
-  );
 }

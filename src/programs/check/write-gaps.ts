@@ -21,9 +21,13 @@ export class WriteGaps {
 
   /** Records whether any node could serve if it were the leader, and returns `status`. */
   observe(status: Status, nowNs: number): Status {
-    const hasMajority = status.nodes.some(
+    // A majority that is slow or catching up does not excuse a gap.
+    const nodes = status.nodes.map(({ unhealthy: _, ...node }) => node);
+    const hasMajority = nodes.some(
       ({ id, voter, state }) =>
-        voter && state === 'running' && serviceOf({ ...status, leader: id, speed: 1 }).isServing,
+        voter &&
+        state === 'running' &&
+        serviceOf({ ...status, nodes, leader: id, speed: 1 }).isServing,
     );
     const last = this.#outages.at(-1);
     const isOpen = last?.toNs === Infinity;

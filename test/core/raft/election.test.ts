@@ -378,3 +378,13 @@ test('the same seed draws the same timeouts', () => {
   const deadlines = [1, 2].map(() => new Node({ options: { prngSeed: 42 } }));
   assert.equal(deadlines[0]?.state.electionDeadlineMs, deadlines[1]?.state.electionDeadlineMs);
 });
+
+test('a late refusal does not replace the vote that followed it', () => {
+  const node = new Node({ voters: [n1, n2, n3, n4, n5], options: bare });
+  node.raft.forceElectionTimeout();
+  node.run();
+  const { currentTerm: term } = node.state;
+  node.step(requestVoteReply(n2, n1, term, true), requestVoteReply(n2, n1, term, false));
+  node.step(requestVoteReply(n3, n1, term, true));
+  assert.equal(node.state.role, 'leader');
+});

@@ -316,3 +316,21 @@ test('a follower does not answer a leader twice for the same news', () => {
   assert.equal(node.run().length, 1);
   assert.deepEqual(node.run(), []);
 });
+
+for (const [size, bytes, copies] of [
+  ['small', 10, 4],
+  ['large', 50_000, 1],
+] as const) {
+  test(`an unanswered probe with ${size} entries is sent ${copies} times in four heartbeats`, () => {
+    const node = new Node({ log: [1] });
+    makeLeader(node);
+    node.raft.propose('x'.repeat(bytes));
+    node.run();
+    const sent = [1, 2, 3, 4].flatMap(() => {
+      node.wait(50);
+      return ofType(node.run(), 'AppendEntries').filter(({ to }) => to === n2);
+    });
+    assert.equal(sent.length, 4);
+    assert.equal(sent.filter(({ entries }) => entries.length > 0).length, copies);
+  });
+}

@@ -36,3 +36,15 @@ function chunksTo(messages: readonly Message[], peer = n2): InstallSnapshot[] {
 export function numbersOf(messages: readonly Message[]): number[] {
   return chunksTo(messages).map(({ chunk }) => chunk.number);
 }
+
+/** Lets `ms` pass, a multiple of the heartbeat interval, in which n2 answers each heartbeat. Returns what is sent. */
+export function answerHeartbeats(node: Node, ms: number): Message[] {
+  const sent: Message[] = [];
+  for (let passedMs = 0; passedMs < ms; passedMs += 50) {
+    node.wait(50);
+    sent.push(...node.run());
+    node.step(appendEntriesReply(n2, n1, 2, { round: progressOf(node).sentRound }));
+    sent.push(...node.run());
+  }
+  return sent;
+}

@@ -12,7 +12,7 @@ import {
   theOnly,
 } from './messages.js';
 import { makeLeader, Node, n1, n2, n3, n4 } from './node.js';
-import { data, leader, numbersOf, progressOf } from './snapshot-leader.js';
+import { answerHeartbeats, data, leader, numbersOf, progressOf } from './snapshot-leader.js';
 
 test('a peer whose next entry is compacted away is sent the snapshot (Figure 5.3)', () => {
   const node = leader();
@@ -54,14 +54,26 @@ test('after the last chunk the entries after the snapshot follow (5.1)', () => {
   );
 });
 
-test('a chunk is sent again when it or its reply is lost for an election timeout (5)', () => {
+test('a lost chunk is sent again after an election timeout, and then less and less often (5)', () => {
   const node = leader();
   node.run();
-  const sent = node.state.nowMs;
-  node.wait(290);
-  assert.deepEqual(numbersOf(node.run()), []);
-  node.setClock(sent + 300);
-  assert.deepEqual(numbersOf(node.run()), [0]);
+  for (const waitMs of [350, 650, 1250, 1250]) {
+    assert.deepEqual(numbersOf(answerHeartbeats(node, waitMs - 50)), []);
+    assert.deepEqual(numbersOf(answerHeartbeats(node, 50)), [0]);
+  }
+  node.step(installSnapshotReply(n2, n1, 2, 9, 1));
+  assert.deepEqual(numbersOf(node.run()), [1, 2]);
+  assert.deepEqual(numbersOf(answerHeartbeats(node, 350)), [1], 'progress ends the backoff');
+});
+
+test('a chunk is not sent again while the heartbeats behind it have not arrived either (5)', () => {
+  const node = leader({ options: { checkQuorum: false } });
+  node.run();
+  for (let beat = 0; beat < 100; beat += 1) {
+    node.wait(50);
+    assert.deepEqual(numbersOf(node.run()), []);
+  }
+  assert.deepEqual(numbersOf(answerHeartbeats(node, 300)), [], 'the peer needs time to write it');
 });
 
 test('a reply of another term, or about another snapshot, changes nothing (5)', () => {
@@ -90,8 +102,7 @@ test('a late reply from before a crash of the peer does not keep it from the chu
   assert.equal(progressOf(node).sending?.ackedChunks, 4);
   node.step(installSnapshotReply(n2, n1, 2, 9, 2));
   assert.deepEqual(numbersOf(node.run()), [], 'the reply may be late itself');
-  node.wait(300);
-  assert.deepEqual(numbersOf(node.run()), [2]);
+  assert.deepEqual(numbersOf(answerHeartbeats(node, 350)), [2]);
 });
 
 test('heartbeats continue during a snapshot, and claim nothing about the log (3.4)', () => {
@@ -147,8 +158,7 @@ test('the new snapshot is sent also to a peer that was silent when it replaced t
   const node = leader({ options: replacing });
   node.run();
   node.snapshot('new,', 'and shorter');
-  node.wait(300);
-  assert.equal(theOnly(node.run(), 'InstallSnapshot').snapshot.index, 11);
+  assert.equal(theOnly(answerHeartbeats(node, 350), 'InstallSnapshot').snapshot.index, 11);
 });
 
 test('a chunk that the disk returns too late is not sent (5)', () => {

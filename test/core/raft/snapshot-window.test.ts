@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { appendEntriesReply, installSnapshotReply, ofType } from './messages.js';
 import { n1, n2, n3 } from './node.js';
-import { leader, many, numbersOf, progressOf } from './snapshot-leader.js';
+import { answerHeartbeats, leader, many, numbersOf, progressOf } from './snapshot-leader.js';
 
 test('the first chunk goes alone, and each acknowledged one opens the window by one (5)', () => {
   const node = leader({ chunks: many });
@@ -58,8 +58,7 @@ test('all chunks in flight are sent again after a silence, the first of them alo
   node.run();
   node.step(installSnapshotReply(n2, n1, 2, 9, 3));
   assert.deepEqual(numbersOf(node.run()), [3, 4, 5, 6]);
-  node.wait(300);
-  assert.deepEqual(numbersOf(node.run()), [3]);
+  assert.deepEqual(numbersOf(answerHeartbeats(node, 350)), [3]);
   node.step(installSnapshotReply(n2, n1, 2, 9, 4));
   assert.deepEqual(numbersOf(node.run()), [4, 5]);
 });

@@ -91,3 +91,29 @@ test('any number of reads may expire at the same time', () => {
   node.run();
   assert.deepEqual(node.outcome(reads.at(-1) as Request), notLeader(null));
 });
+
+test('a follower that stays behind refuses reads after an election timeout, and names the leader', () => {
+  const node = follower();
+  const heartbeat = appendEntries(n2, n1, 1, { commit: 300 });
+  node.step(heartbeat);
+  const waiting = readAt(node, 300);
+  node.setClock(600);
+  node.step(heartbeat);
+  node.tick();
+  const later = node.send(connection(), 'get k');
+  node.run();
+  assert.deepEqual([node.outcome(waiting), node.outcome(later)], [notLeader(n2), notLeader(n2)]);
+});
+
+test('an unanswered ReadIndex is repeated less and less often', () => {
+  const node = follower();
+  node.send(connection(), 'get k');
+  const sentAtMs = [];
+  for (let nowMs = 0; nowMs < 1000; nowMs += 50) {
+    node.setClock(nowMs);
+    node.step(appendEntries(n2, n1, 1));
+    node.tick();
+    if (node.run().some(({ type }) => type === 'ReadIndex')) sentAtMs.push(nowMs);
+  }
+  assert.deepEqual(sentAtMs, [0, 100, 300, 700]);
+});

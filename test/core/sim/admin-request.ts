@@ -16,12 +16,24 @@ export interface SimAdminRequest extends AdminRequest {
   term: number;
   /** The leader's latest round of heartbeats at that time. */
   round: number;
+  /** The end of the node's log at that time. */
+  lastIndex: number;
   outcome: AdminAnswer['outcome'] | null;
 }
 
 export function newAdminRequest(node: SimNode, command: AdminCommand): SimAdminRequest {
   const { life } = node;
-  return { node, life, command, handledAtMs: 0, appliedIndex: 0, term: 0, round: 0, outcome: null };
+  return {
+    node,
+    life,
+    command,
+    handledAtMs: 0,
+    appliedIndex: 0,
+    term: 0,
+    round: 0,
+    lastIndex: 0,
+    outcome: null,
+  };
 }
 
 /**

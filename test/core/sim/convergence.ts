@@ -38,7 +38,7 @@ const eventsMax = 2_000_000;
 
 /** Frees memory for the last write. */
 export const flush = { spec: assertPresent(findCommand('flushall'), 'FLUSHALL'), args: [] };
-const set = { spec: assertPresent(findCommand('set'), 'SET'), args: ['last', 'word'] };
+export const set = { spec: assertPresent(findCommand('set'), 'SET'), args: ['last', 'word'] };
 const expire = { spec: assertPresent(findCommand('pexpire'), 'PEXPIRE'), args: ['last', '10'] };
 const get = { spec: assertPresent(findCommand('get'), 'GET'), args: ['last'] };
 
@@ -219,7 +219,7 @@ function areMembersUnsettled({ nodes, checkers: { committed } }: DisturbedCluste
  * Sends a command until it succeeds, since older messages may still depose a leader. The command
  * may take effect twice.
  */
-function ask(
+export function ask(
   world: DisturbedCluster,
   limitMs: number,
   nodeOf: () => SimNode | null,
@@ -258,6 +258,25 @@ export function runUntil(
     if (events % 100 === 0) stopDisturbers(world);
     world.advance();
   }
+}
+
+/** Advances the world for at most so many election timeouts, and returns whether `isDone` became true. */
+export function happens(world: DisturbedCluster, timeouts: number, isDone: () => boolean): boolean {
+  const deadlineMs = world.nowMs + timeouts * world.settings.replica.electionTimeoutMsMax;
+  while (!isDone() && world.nowMs < deadlineMs) world.advance();
+  return isDone();
+}
+
+/** Lets the cluster converge, and stops the nodes that are not members. Returns null without three voters. */
+export function settle(world: DisturbedCluster): { leader: SimNode; voters: SimNode[] } | null {
+  runUntil(world, limitOf(world), 'all members are at the same state', () => isConverged(world));
+  const leader = leaderOf(world.nodes);
+  const members = membersOf(world);
+  const ids = world.checkers.committed.configuration.voters;
+  const voters = members.filter(({ id }) => ids.includes(id));
+  if (!leader || !voters.includes(leader) || voters.length < 3) return null;
+  for (const node of world.nodes) if (!members.includes(node)) world.stop(node);
+  return { leader, voters };
 }
 
 /**

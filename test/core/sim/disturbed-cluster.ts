@@ -96,7 +96,7 @@ export class DisturbedCluster extends Cluster {
 
   transferAndCut(leader: SimNode, target: SimNode): void {
     this.leaderToCutOff = leader;
-    this.#sendAdmin(newAdminRequest(leader, { type: 'transfer', target: target.id }));
+    this.sendAdmin(newAdminRequest(leader, { type: 'transfer', target: target.id }));
   }
 
   leaveAlone(untilMs: number): void {
@@ -150,11 +150,11 @@ export class DisturbedCluster extends Cluster {
   #letOperatorAct(): void {
     this.#scheduleOperator();
     for (const request of this.#operators.draw(this.checkers.committed.configuration)) {
-      this.#sendAdmin(request);
+      this.sendAdmin(request);
     }
   }
 
-  #sendAdmin(request: SimAdminRequest): void {
+  sendAdmin(request: SimAdminRequest): void {
     const { node, life } = request;
     if (node.replica === null || node.life !== life) return;
     node.openAdminRequests.add(request);

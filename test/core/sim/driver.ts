@@ -214,7 +214,7 @@ export class Driver {
 
   #read(node: SimNode, request: ChunkRequest): void {
     const { prng, disk } = this.#world;
-    const readMs = disk.writeMsMin + exponential(prng, disk.writeMsMean);
+    const readMs = node.readDelayMs + disk.writeMsMin + exponential(prng, disk.writeMsMean);
     this.#keepDiskBusy(node, readMs * node.diskSlowness);
     this.#world.read(node, request, readMs * node.diskSlowness);
   }
@@ -231,7 +231,7 @@ export class Driver {
     const arrivals = network.isDuplicated() ? 2 : 1;
     for (let copy = 0; copy < arrivals; copy += 1) {
       // A long turn ends before its messages leave.
-      const atMs = network.arrivalMs(node.index, to.index, nowMs + node.longTurnMs);
+      const atMs = network.arrivalMs(node.index, to.index, nowMs + node.longTurnMs, message);
       trace?.add(nowMs, node.id, `-> ${messageText(message)}${atMs === null ? ' LOST' : ''}`);
       if (atMs !== null) queue.add(atMs, 'message', to, node.index, message);
     }
@@ -242,7 +242,7 @@ export class Driver {
     const { nowMs, queue, prng } = this.#world;
     const lateMsMax = this.#world.lateCopyMsMax(message);
     if (lateMsMax === 0) return;
-    const atMs = this.#world.network.arrivalMs(node.index, to.index, nowMs);
+    const atMs = this.#world.network.arrivalMs(node.index, to.index, nowMs, message);
     if (atMs === null) return;
     queue.add(atMs + prng.next() * lateMsMax, 'message', to, node.index, message);
   }

@@ -1,6 +1,7 @@
 /** The links between the nodes of a simulation. Messages themselves are events in the queue. */
 
 import type { Prng } from '../../../src/core/base/prng.js';
+import type { Message } from '../../../src/core/raft/index.js';
 import type { NetworkSettings } from './settings.js';
 
 /** The most messages in flight in the whole world. Further ones are lost. */
@@ -15,6 +16,10 @@ export class Network {
   readonly #cloggedUntilMs: number[];
   readonly #lastArrivalMs: number[];
   #inFlight = 0;
+  /** How long each snapshot chunk occupies its link. Later messages wait behind it. */
+  chunkMs = 0;
+  /** The number of snapshot chunks that have been sent. */
+  chunkCount = 0;
 
   constructor(nodeCount: number, settings: NetworkSettings, prng: Prng) {
     this.#nodeCount = nodeCount;
@@ -26,7 +31,7 @@ export class Network {
   }
 
   /** Returns when a message that is sent now arrives. Null when it is lost. */
-  arrivalMs(from: number, to: number, nowMs: number): number | null {
+  arrivalMs(from: number, to: number, nowMs: number, { type }: Message): number | null {
     const { delayMsMin, delayMsMean, dropChance, keepsOrder } = this.#settings;
     const { lateChance, lateMsMax } = this.#settings;
     const link = from * this.#nodeCount + to;
@@ -38,8 +43,10 @@ export class Network {
     atMs = Math.max(atMs, this.#cloggedUntilMs[link] as number);
     if (keepsOrder && !isLate) {
       atMs = Math.max(atMs, this.#lastArrivalMs[link] as number);
+      if (type === 'InstallSnapshot') atMs += this.chunkMs;
       this.#lastArrivalMs[link] = atMs;
     }
+    if (type === 'InstallSnapshot') this.chunkCount += 1;
     this.#inFlight += 1;
     return atMs;
   }

@@ -31,6 +31,8 @@ export class SimNode extends VirtualNode {
   diskSlowness = 1;
   /** How much longer each write takes. */
   writeDelayMs = 0;
+  /** How much longer each read of a snapshot chunk takes. */
+  readDelayMs = 0;
   /** Why the disk dropped the snapshot of its last write, if it did. */
   snapshotDrop: SnapshotDrop | null = null;
   /** When the last operation that its disk has begun will be complete. */

@@ -5,6 +5,7 @@ import { Prng } from '../../../src/core/base/prng.js';
 import { type CreateReplica, createRealReplica } from './cluster.js';
 import { converge } from './convergence.js';
 import { DisturbedCluster } from './disturbed-cluster.js';
+import { judgeHealth } from './health.js';
 import {
   withFewSessions,
   withLateReplies,
@@ -125,6 +126,7 @@ function run(world: DisturbedCluster, steps: number): void {
   }
   converge(world);
   if (world.reportsDiskWaits) surviveSlowDisks(world);
+  else judgeHealth(world);
 }
 
 function failureOf(settings: Settings, body: () => void): Failure | null {

@@ -1,8 +1,9 @@
 /** The last part of some runs: disks of a cluster that has converged become slower than an election timeout. */
 
 import { majority } from '../../../src/core/raft/index.js';
-import { flush, isConverged, limitOf, membersOf, runUntil } from './convergence.js';
+import { flush, happens, settle } from './convergence.js';
 import type { DisturbedCluster } from './disturbed-cluster.js';
+import { leaveBehind } from './health.js';
 import type { SimNode } from './node.js';
 import { violate } from './violation.js';
 import { leaderOf } from './workload.js';
@@ -15,15 +16,10 @@ const handoverTimeoutsMax = 80;
 
 /** @throws {Violation} of `slow-disks`, when no leader is elected or leadership moves wrongly */
 export function surviveSlowDisks(world: DisturbedCluster): void {
-  if (!world.prng.chance(slowShare)) return;
-  runUntil(world, limitOf(world), 'all members are at the same state', () => isConverged(world));
-  const leader = leaderOf(world.nodes);
-  const members = membersOf(world);
-  const ids = world.checkers.committed.configuration.voters;
-  const voters = members.filter(({ id }) => ids.includes(id));
-  if (!leader || !voters.includes(leader) || voters.length < 3) return;
-  for (const node of world.nodes) if (!members.includes(node)) world.stop(node);
-  world.prng.pick([elect, elect, handOver, stay])(world, leader, voters);
+  const settled = world.prng.chance(slowShare) ? settle(world) : null;
+  if (!settled) return;
+  const endings = [elect, elect, handOver, handOverWithoutSnapshot, stay];
+  world.prng.pick(endings)(world, settled.leader, settled.voters);
   world.checkers.checkWhole(world.nodes);
 }
 
@@ -51,6 +47,20 @@ function handOver(world: DisturbedCluster, leader: SimNode): void {
   violate('slow-disks', `${leader.id} still leads although its disk hangs`);
 }
 
+/** A leader whose disk hangs is replaced although it cannot commit, because half of the voters wait for its snapshot. */
+function handOverWithoutSnapshot(
+  world: DisturbedCluster,
+  leader: SimNode,
+  voters: readonly SimNode[],
+): void {
+  const others = world.prng.shuffle(voters.filter((node) => node !== leader));
+  const absent = others.slice(0, voters.length - majority(voters.length));
+  if (!leaveBehind(world, leader, absent)) return;
+  leader.readDelayMs = 2 * handoverTimeoutsMax * world.settings.replica.electionTimeoutMsMax;
+  for (const node of absent) world.revive(node);
+  handOver(world, leader);
+}
+
 /** A leader does not hand over to disks that hang too, even if they finish first. */
 function stay(world: DisturbedCluster, leader: SimNode, voters: readonly SimNode[]): void {
   for (const node of voters) slowDown(world, node, node === leader ? 16 : 12);
@@ -61,10 +71,4 @@ function stay(world: DisturbedCluster, leader: SimNode, voters: readonly SimNode
 
 function slowDown({ settings }: DisturbedCluster, node: SimNode, timeouts: number): void {
   node.writeDelayMs = timeouts * settings.replica.electionTimeoutMsMax;
-}
-
-function happens(world: DisturbedCluster, timeouts: number, isDone: () => boolean): boolean {
-  const deadlineMs = world.nowMs + timeouts * world.settings.replica.electionTimeoutMsMax;
-  while (!isDone() && world.nowMs < deadlineMs) world.advance();
-  return isDone();
 }

@@ -41,6 +41,8 @@ export const invariants = [
   'announced-effects',
   'convergence',
   'slow-disks',
+  'slow-links',
+  'health',
   'core-assertion',
 ] as const;
 

@@ -101,7 +101,7 @@ test('the link of a world in which a lesson was given reaches the same moment', 
   signal,
 }) => {
   const { world } = await takeLesson(lessonOf(write, campaign), signal);
-  assert.equal(world.recipe.version, 4);
+  assert.equal(world.recipe.version, 5);
   assert.deepEqual(
     momentOf(replayWorld(JSON.parse(JSON.stringify(world.recipe)))),
     momentOf(world),

@@ -87,16 +87,14 @@ const adminRefusals = {
   tooManyMembers: 'the cluster has as many members as it may have; remove one first',
   diskFailed: 'the disk is full or failing; free some space and try again',
   busy: 'too many admin commands are in progress; try again',
-  noQuorum: 'the reachable voters would be no majority',
 } as const;
 
 /** Returns the error for an admin command that was refused, failed or timed out. */
 export function adminError({ type }: AdminCommand, outcome: AdminOutcome): LetoError {
   if (outcome.type === 'refused') {
-    const { reason, silent } = outcome;
-    const cause = silent ? `${listed(silent)} not answering, so ` : '';
-    const advice = silent ? `; bring ${oneOf(silent)} back, or use --force` : '';
-    return stateError(`can't ${verbs[type]}: ${cause}${adminRefusals[reason]}${advice}`);
+    const { reason, silent = [], lagging = [] } = outcome;
+    const why = reason === 'noQuorum' ? noQuorumText(silent, lagging) : adminRefusals[reason];
+    return stateError(`can't ${verbs[type]}: ${why}`);
   }
   if (outcome.type === 'failed') {
     return stateError('the target did not take over in time; it may be slow or cut off: try again');
@@ -105,6 +103,14 @@ export function adminError({ type }: AdminCommand, outcome: AdminOutcome): LetoE
     'LETO_TIMED_OUT',
     `${verbs[type]} did not finish in time; it may still happen`,
   );
+}
+
+function noQuorumText(silent: readonly NodeId[], lagging: readonly NodeId[]): string {
+  const noAnswer = silent.length > 0 ? [`${listed(silent)} not answering`] : [];
+  if (lagging.length === 0)
+    return `${noAnswer}, so the reachable voters would be no majority; bring ${oneOf(silent)} back, or use --force`;
+  const causes = [...noAnswer, `${listed(lagging)} not storing new entries in time`].join(' and ');
+  return `${causes}, so the healthy voters would be no majority; check the disks, try again later, or use --force`;
 }
 
 /** @throws {LetoError} LETO_NODE_STATE while time is running */

@@ -3,7 +3,7 @@
  * report for the UIs. Core fields such as role and term (`NodeRow`) also have a fresher copy in shared memory.
  */
 
-import type { LogIndex, NodeId, ProgressMode } from '../../raft/index.js';
+import type { HealthProblem, LogIndex, NodeId, ProgressMode } from '../../raft/index.js';
 import type { NodeRow } from './node-row.js';
 
 /** The state of a node, reported a few times a second and whenever its role changes. */
@@ -25,6 +25,8 @@ export interface NodeReport extends NodeRow {
   readonly syncMsP99: number | null;
   /** True while the node waits for a disk whose writes take longer than an election timeout. Otherwise absent. */
   readonly slowDisk?: true;
+  /** Why the node does not count itself as healthy. Absent while it does. */
+  readonly unhealthy?: HealthProblem;
   /** @internal Present only while time is stopped, because it would make every report differ from the last. */
   readonly clock?: NodeClock;
 }
@@ -56,6 +58,8 @@ export interface PeerReport {
   readonly nextIndex: LogIndex;
   readonly matchIndex: LogIndex;
   readonly mode: ProgressMode;
+  /** Why the leader does not count the peer as healthy. Absent while it does. */
+  readonly unhealthy?: HealthProblem;
 }
 
 /** Merges newer Raft state into a node's status report, clearing stale fields such as an ex-leader's `peers`. */

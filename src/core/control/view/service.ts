@@ -1,5 +1,6 @@
 /** Describes in words which node leads in which term, and whether the cluster can serve clients. */
 
+import type { HealthProblem } from '../../raft/index.js';
 import { isLinkCut } from './cut-links.js';
 import type { NodeStatus, Status } from './status.js';
 import { inEngineWords, isSupported, type Supporting } from './support.js';
@@ -45,7 +46,7 @@ function claimOf({ state, role, term }: NodeStatus, currentTerm: number): string
 }
 
 interface Service {
-  /** True when the leader reaches a majority, so that writes are answered. */
+  /** True when the leader reaches a healthy majority, so that writes are answered. */
   readonly isServing: boolean;
   /**
    * For example "serving, 2 of 3 nodes". Writes wait if the leader has lost its majority, and fail if there is no
@@ -70,10 +71,7 @@ export function serviceOf(seen: Seen, view: Supporting = {}): Service {
   });
   if (speed === 0) return waiting('time is stopped');
   const hasRaft = isSupported(view, 'raft');
-  if (hasRaft && !isSupported(view, 'messages')) {
-    const answering = nodes.filter(({ state }) => state === 'running').length;
-    return { isServing: leader !== null, text: `${answering} of ${nodes.length} nodes reachable` };
-  }
+  if (hasRaft && !isSupported(view, 'messages')) return remoteServiceOf(seen);
   const running = voters.filter(({ state }) => state === 'running');
   if (leader === null) {
     const outcome = isSure ? 'writes fail' : `${running.length} of ${voters.length} nodes running`;
@@ -82,8 +80,35 @@ export function serviceOf(seen: Seen, view: Supporting = {}): Service {
       text: `${hasRaft && running.length < quorum ? 'no quorum: ' : ''}${outcome}`,
     };
   }
-  const reached = running.filter(({ id }) => !isLinkCut(seen, leader, id)).length;
-  const share = `${reached} of ${voters.length} nodes`;
-  if (reached < quorum) return waiting(hasRaft ? 'no quorum' : `reaches ${share}`);
-  return { isServing: true, text: `${isSure ? 'serving,' : 'reaches'} ${share}` };
+  const reached = running.filter(({ id }) => !isLinkCut(seen, leader, id));
+  const shareOf = ({ length }: readonly NodeStatus[]) => `${length} of ${voters.length} nodes`;
+  if (reached.length < quorum)
+    return waiting(hasRaft ? 'no quorum' : `reaches ${shareOf(reached)}`);
+  const healthy = reached.filter((node) => !shownProblemOf(seen, node));
+  if (healthy.length < quorum) return waiting(`${shareOf(healthy)} healthy`);
+  return { isServing: true, text: `${isSure ? 'serving,' : 'reaches'} ${shareOf(healthy)}` };
+}
+
+function remoteServiceOf(seen: Seen): Service {
+  const { nodes, leader } = seen;
+  const answering = nodes.filter(({ state }) => state === 'running');
+  const healthy = answering.filter((node) => !shownProblemOf(seen, node));
+  const health = healthy.length < answering.length ? `, ${healthy.length} healthy` : '';
+  return {
+    isServing: leader !== null,
+    text: `${answering.length} of ${nodes.length} nodes reachable${health}`,
+  };
+}
+
+/**
+ * Returns why a node is not healthy, if that is worth showing. After each election, followers are briefly unhealthy only
+ * because they have yet to hear from the new leader, or to learn what it has committed.
+ */
+export function shownProblemOf({ nodes, leader }: Seen, node: NodeStatus): HealthProblem | null {
+  if (!node.unhealthy || node.unhealthy === 'slowDisk') return node.unhealthy ?? null;
+  const current = nodes.find(({ id }) => id === leader);
+  if (!current) return null;
+  if (current.peers.find(({ id }) => id === node.id)?.unhealthy === 'outOfTouch')
+    return 'outOfTouch';
+  return node.unhealthy === 'behind' && node.lastLogIndex < current.commitIndex ? 'behind' : null;
 }

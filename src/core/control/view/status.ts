@@ -1,12 +1,13 @@
 /** Converts the observed cluster state to the public JSON of `status --json`, which holds a subset of it. */
 
-import { beforeLog, type LogIndex, noTerm } from '../../raft/index.js';
+import { beforeLog, type HealthProblem, type LogIndex, noTerm } from '../../raft/index.js';
 import type { FaultyLink } from '../events/link-fault.js';
 import type { NodeReport, PeerReport } from '../shared/node-report.js';
 import type { ArmedFaults } from './armed-faults.js';
 import { isSupported, type Supporting } from './support.js';
 import {
   type ClusterView,
+  healthProblemOf,
   isReady,
   leaderOf,
   type NodeState,
@@ -64,6 +65,8 @@ export interface NodeStatus {
   readonly tls?: true;
   /** True while the node waits for a disk whose writes take longer than an election timeout. Otherwise absent. */
   readonly slowDisk?: true;
+  /** Why a running node is not healthy. Absent while it is. */
+  readonly unhealthy?: HealthProblem;
   /** Why the node is dead. Absent while it is alive. */
   readonly error?: string;
 }
@@ -79,7 +82,7 @@ export function toStatus(view: ClusterView, nowMs: number): Status {
     leader: leader?.id ?? null,
     term: leader?.report?.term ?? termOf(view),
     speed: view.speed,
-    nodes: view.nodes.map((node) => toNodeStatus(node, nowMs, view)),
+    nodes: view.nodes.map((node) => toNodeStatus(node, nowMs, view, healthProblemOf(view, node))),
     links: view.links,
     faults: { disks, alignArmed, recording: recording && { file: recording.file, durationMs } },
     ...(view.primaryPort && { primaryPort: view.primaryPort }),
@@ -87,7 +90,12 @@ export function toStatus(view: ClusterView, nowMs: number): Status {
 }
 
 /** Builds one node's part of `status --json`. A node that is down shows the term and log that it last reported. */
-export function toNodeStatus(node: NodeView, nowMs: number, view: Supporting = {}): NodeStatus {
+export function toNodeStatus(
+  node: NodeView,
+  nowMs: number,
+  view: Supporting = {},
+  problem = node.report?.unhealthy ?? null,
+): NodeStatus {
   const report = node.report ?? emptyReport;
   const isUp = node.state === 'running' || node.state === 'paused';
   const error = node.error ?? (node.state === 'dead' ? endedOnRequest : null);
@@ -114,9 +122,13 @@ export function toNodeStatus(node: NodeView, nowMs: number, view: Supporting = {
     ...(node.sentinelPort !== undefined && { sentinelPort: node.sentinelPort }),
     ...(!isSupported(view, 'raft') && withoutRaft),
     ...(node.tls && { tls: node.tls }),
-    ...(node.state === 'running' && report.slowDisk && { slowDisk: true }),
+    ...(node.state === 'running' && healthFields(report, problem)),
     ...(error === null ? {} : { error }),
   };
+}
+
+function healthFields({ slowDisk }: NodeReport, problem: HealthProblem | null) {
+  return { ...(slowDisk && { slowDisk }), ...(problem && { unhealthy: problem }) };
 }
 
 /**

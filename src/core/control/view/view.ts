@@ -4,7 +4,7 @@
  */
 
 import { unreachable } from '../../base/index.js';
-import type { NodeId } from '../../raft/index.js';
+import type { HealthProblem, NodeId } from '../../raft/index.js';
 import { type ClusterEvent, eventsKeptMax, repeatsKeptMax } from '../events/events.js';
 import type { HeldEvent } from '../events/held-event.js';
 import type { FaultyLink } from '../events/link-fault.js';
@@ -257,7 +257,7 @@ export function termOf(view: ClusterView): number {
 }
 
 /**
- * Returns true when the leader has committed an entry of its term and every member applied it.
+ * Returns true when the leader has committed an entry of its term, and every member has applied it and is healthy.
  * @example while (!isReady(world.view)) world.advance(10);
  */
 export function isReady(view: ClusterView): boolean {
@@ -294,6 +294,28 @@ export function whyNotReady(view: ClusterView, position = 0, except: NodeView[] 
     const follows = report?.term === leader.term && (hasRaft || report.leader === id);
     if (!follows) return `${member} does not follow ${id}`;
     const [unit, at] = hasRaft ? ['index', report.lastApplied] : ['offset', report.lastLogIndex];
-    return at < wanted ? `${member} is at ${unit} ${at} of ${wanted}` : [];
+    return at < wanted ? `${member} is at ${unit} ${at} of ${wanted}` : whyUnhealthy(view, node);
   });
+}
+
+function whyUnhealthy(view: ClusterView, node: NodeView): string[] {
+  const problem = healthProblemOf(view, node);
+  return problem ? [`${node.id} ${healthProblemTexts[problem]}`] : [];
+}
+
+/** Each text completes a sentence that begins with a node's name. */
+export const healthProblemTexts: Readonly<Record<HealthProblem, string>> = {
+  outOfTouch: 'is out of touch with the others',
+  slowDisk: 'has a slow disk',
+  behind: 'is catching up',
+};
+
+/**
+ * Returns why a running node is not healthy, or null. The leader's view counts too, because a follower cannot tell that
+ * its replies are lost.
+ */
+export function healthProblemOf(view: ClusterView, node: NodeView): HealthProblem | null {
+  if (node.state !== 'running') return null;
+  const seenByLeader = leaderOf(view)?.report?.peers.find(({ id }) => id === node.id);
+  return node.report?.unhealthy ?? seenByLeader?.unhealthy ?? null;
 }

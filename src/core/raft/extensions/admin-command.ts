@@ -17,7 +17,7 @@ export type AdminCommand =
   | ({ readonly type: 'addVoter'; readonly id: NodeId; readonly address?: string } & Forcible)
   | (MembershipChange & Forcible);
 
-/** With `force`, a membership change is made even if the reachable voters are no majority afterwards. */
+/** With `force`, a membership change is made even if the healthy voters are no majority afterwards. */
 type Forcible = { readonly force?: boolean };
 
 /**
@@ -31,10 +31,13 @@ export type AdminOutcome =
   | {
       readonly type: 'refused';
       readonly reason: AdminRefusal;
+      /** The voters that do not answer the leader. */
       readonly silent?: readonly NodeId[];
+      /** The voters that answer, but do not store new entries in time. Absent when there are none. */
+      readonly lagging?: readonly NodeId[];
     };
 
-/** Why an admin command was rejected. `busy`: too many are in progress. `noQuorum`: a majority would need `silent` voters. */
+/** Why an admin command was rejected. `busy`: too many are in progress. `noQuorum`: too few voters are healthy. */
 export type AdminRefusal =
   | Exclude<MembershipRefusal, 'notLeader' | 'notReady' | 'notCaughtUp'>
   | 'busy'

@@ -7,9 +7,11 @@
 import { assertPresent } from '../../base/index.js';
 import type { LeadershipProof, ReadIndex, ReadIndexReply } from '../messages.js';
 import { send } from '../outbox.js';
+import { maybeRepeatProbe } from '../progress.js';
 import { reachedByMajority } from '../quorum.js';
 import type { Leadership, RaftState, ReadRequest, Round, Rounds } from '../state.js';
 import type { LogIndex } from '../types.js';
+import { trackAllLags } from './health.js';
 
 /**
  * Requests a read index (6.4): the leader's commitIndex at some point after the read arrived, released once the leader
@@ -88,7 +90,8 @@ export function maybeSendHeartbeats(state: RaftState): void {
   const { leadership } = state;
   if (!leadership || state.nowMs < leadership.heartbeatDeadlineMs) return;
   leadership.heartbeatDeadlineMs = state.nowMs + state.options.heartbeatIntervalMs;
-  for (const progress of leadership.progress.values()) progress.probeIsSent = false;
+  for (const progress of leadership.progress.values()) maybeRepeatProbe(progress, state.options);
+  trackAllLags(state, leadership);
   startRound(state);
 }
 

@@ -10,24 +10,15 @@ import { isHardStateDurable, send } from '../outbox.js';
 import { majority } from '../quorum.js';
 import { resetElectionTimer } from '../roles.js';
 import type { RaftState } from '../state.js';
+import { expectedWriteMs, isDiskBlockingCommits } from './health.js';
 import { startTransfer } from './transfer.js';
 
-/** A write hangs after this many maximum election timeouts. There is no hurry, because the others commit (10.2.1). */
+/** A write hangs after this many maximum election timeouts. Until then, the others usually commit without it (10.2.1). */
 const hungTimeouts = 10;
 
 /** How often to report a write in flight. It is slow from the second report on, so one stall of the thread is not. */
 export function diskWaitIntervalMs({ electionTimeoutMsMin }: RaftOptions): number {
   return electionTimeoutMsMin / 6;
-}
-
-/** How long the write in flight is likely to take: at least as long as the previous one. */
-function expectedWriteMs({ durable }: Readonly<RaftState>): number {
-  return durable.writing ? Math.max(durable.writing.waitedMs, durable.lastWaitedMs) : 0;
-}
-
-/** True while this node waits for a disk that is slow enough to report to users. */
-export function hasSlowDisk(state: Readonly<RaftState>): boolean {
-  return expectedWriteMs(state) >= state.options.electionTimeoutMsMax;
 }
 
 /** True while this node cannot send anything, because a slow disk has yet to store its term or vote. */
@@ -70,10 +61,10 @@ export function resumeElection(state: RaftState): void {
 /**
  * Transfers leadership when this leader's write hangs (3.10). It could not store a vote, so its peers must be a majority
  * without it. They must also have stored its latest entries within an election timeout, or else leadership would
- * circle among slow disks.
+ * circle among slow disks. If others wait for a snapshot from this disk, one such peer is enough.
  */
 export function maybeLeaveHungDisk(state: RaftState, waitedMs: number): void {
-  const { leadership, nowMs, options, log, configuration } = state;
+  const { leadership, nowMs, options, log, configuration, durable } = state;
   if (!leadership || leadership.transfer || nowMs < leadership.peerDisks.dueMs) return;
   const { peerDisks, progress } = leadership;
   if (peerDisks.isIndexNew) {
@@ -82,14 +73,16 @@ export function maybeLeaveHungDisk(state: RaftState, waitedMs: number): void {
   peerDisks.isIndexNew = log.lastIndex > peerDisks.index;
   peerDisks.index = log.lastIndex;
   peerDisks.dueMs = nowMs + options.electionTimeoutMsMax;
+  const hungMs = hungTimeouts * options.electionTimeoutMsMax;
+  if (waitedMs < hungMs) return;
+  const isBlocking = isDiskBlockingCommits(state);
   const targets = configuration.voters.filter((voter) => {
     const peer = peerDisks.quick.find((quick) => quick === progress.get(voter));
-    return peer && nowMs - peer.contactAtMs < options.electionTimeoutMsMax;
+    if (!peer || nowMs - peer.contactAtMs >= options.electionTimeoutMsMax) return false;
+    // Peers prove nothing by holding entries that this disk has stored too.
+    return (isBlocking ? peer.matchIndex : state.commitIndex) > durable.lastIndex;
   });
-  const hungMs = hungTimeouts * options.electionTimeoutMsMax;
-  // Peers prove nothing by holding entries that this disk has stored too.
-  if (state.commitIndex <= state.durable.lastIndex) return;
-  if (waitedMs < hungMs || targets.length < majority(configuration.voters.length)) return;
+  if (targets.length < (isBlocking ? 1 : majority(configuration.voters.length))) return;
   // A transfer refuses writes, so one that fails is not repeated soon.
   peerDisks.dueMs = nowMs + hungMs;
   startTransfer(state, state.prng.pick(targets), { type: 'diskHung' });

@@ -10,6 +10,7 @@ import { send } from '../outbox.js';
 import type { TransferReason } from '../reasons.js';
 import type { RaftState } from '../state.js';
 import type { NodeId } from '../types.js';
+import { type HealthProblem, isDiskBlockingCommits, peerHealthProblem } from './health.js';
 
 /**
  * Starts a leadership transfer (3.10):
@@ -28,13 +29,17 @@ export function startTransfer(state: RaftState, target: NodeId, reason?: Transfe
   return true;
 }
 
-/** During a leadership transfer, sends TimeoutNow once the target has the whole log and this node has applied it. */
+/**
+ * During a leadership transfer, sends TimeoutNow once the target has the whole log and this node has applied it. It
+ * does not wait for entries that only the next leader can commit.
+ */
 export function maybeSendTimeoutNow(state: RaftState): void {
   const { leadership, log, lastApplied } = state;
   const transfer = leadership?.transfer;
   if (!leadership || !transfer || transfer.timeoutNowIsSent) return;
   const hasAll = leadership.progress.get(transfer.target)?.matchIndex === log.lastIndex;
-  if (!hasAll || lastApplied !== log.lastIndex) return;
+  const lastAwaited = isDiskBlockingCommits(state) ? state.commitIndex : log.lastIndex;
+  if (!hasAll || lastApplied !== lastAwaited) return;
   transfer.timeoutNowIsSent = true;
   sendTimeoutNow(state, transfer.target);
 }
@@ -59,20 +64,29 @@ export function mayTakeOver(state: RaftState, { from, term }: TimeoutNow): boole
   return state.leaderId === from && isVoter(state.configuration, state.id);
 }
 
-/** Returns the other voter with the highest matchIndex, or null if there is none. */
-export function bestTransferTarget({
-  leadership,
-  configuration,
-  id,
-}: Readonly<RaftState>): NodeId | null {
-  let best: NodeId | null = null;
-  let bestIndex = -1;
-  for (const voter of configuration.voters) {
-    if (voter === id) continue;
-    const matchIndex = leadership?.progress.get(voter)?.matchIndex ?? -1;
-    if (matchIndex <= bestIndex) continue;
-    best = voter;
-    bestIndex = matchIndex;
+/**
+ * Returns the voter to hand leadership to, or null unless this node leads other voters. Health comes before matchIndex,
+ * because in an idle cluster the matchIndex of a dead follower is as high as any.
+ */
+export function bestTransferTarget(state: Readonly<RaftState>): NodeId | null {
+  const { leadership, configuration, options } = state;
+  const peers = configuration.voters.flatMap((id) => {
+    const progress = leadership?.progress.get(id);
+    if (!progress) return [];
+    const { matchIndex, ackedRound } = progress;
+    return { id, matchIndex, ackedRound, fitness: fitnessOf(peerHealthProblem(state, id)) };
+  });
+  if (options.isLegacy) peers.sort((a, b) => b.matchIndex - a.matchIndex);
+  else {
+    peers.sort(
+      (a, b) => b.fitness - a.fitness || b.matchIndex - a.matchIndex || b.ackedRound - a.ackedRound,
+    );
   }
-  return best;
+  return peers[0]?.id ?? null;
+}
+
+/** A peer that is behind may still catch up during the transfer, but one that is out of touch cannot. */
+function fitnessOf(problem: HealthProblem | null): number {
+  if (problem === null) return 2;
+  return problem === 'outOfTouch' ? 0 : 1;
 }

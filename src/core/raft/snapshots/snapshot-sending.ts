@@ -17,6 +17,9 @@ import {
 import type { RaftState } from '../state.js';
 import type { LogIndex, NodeId, SnapshotChunk } from '../types.js';
 
+/** The wait for an acknowledgement doubles with each timeout, at most this many times. */
+const backoffDoublingsMax = 2;
+
 /** Starts sending the current snapshot to a peer whose next entry has been compacted. */
 export function startSendingSnapshot(state: RaftState, peer: NodeId, progress: Progress): void {
   becomeSnapshot(progress, newSnapshotProgress(state.snapshot.index, state.nowMs));
@@ -35,13 +38,20 @@ function isChunkWindowFull({ nextChunk, ackedChunks, windowChunks }: SnapshotPro
 }
 
 /**
- * Retransmits the in-flight chunks after the minimum election timeout passes without a reply. The window shrinks to one
- * chunk, in case the link is slow. If there is a newer snapshot by then, sends that from the start instead.
+ * Retransmits the in-flight chunks if no reply comes within the minimum election timeout, or longer after repeated
+ * timeouts. The window shrinks to one chunk. If there is a newer snapshot by then, sends that from the start instead.
+ *
+ * The wait begins only when the peer has answered a heartbeat that was sent after the chunks. Until then they may be
+ * crossing a slow link, and copies would only queue up behind them.
  */
 export function maybeResendChunks(state: RaftState, peer: NodeId, progress: Progress): void {
   const { sending } = progress;
+  const { electionTimeoutMsMin, isLegacy } = state.options;
   if (!sending || sending.waitingSinceMs === null) return;
-  if (state.nowMs - sending.waitingSinceMs < state.options.electionTimeoutMsMin) return;
+  if (progress.ackedRound <= sending.sentRound && !isLegacy) sending.waitingSinceMs = state.nowMs;
+  const doublings = isLegacy ? 0 : Math.min(sending.timeoutCount, backoffDoublingsMax);
+  if (state.nowMs - sending.waitingSinceMs < electionTimeoutMsMin * 2 ** doublings) return;
+  sending.timeoutCount += 1;
   if (sending.snapshotIndex !== state.snapshot.index) {
     startSendingSnapshot(state, peer, progress);
     return;
@@ -85,6 +95,7 @@ export function sendChunk(
   // Send the chunk only if it is still next: a retransmission may have begun while it was being read from disk.
   if (chunk.number === sending.nextChunk && !isChunkWindowFull(sending)) {
     sending.waitingSinceMs ??= state.nowMs;
+    sending.sentRound = progress.sentRound;
     sending.nextChunk += 1;
     if (chunk.isLast) sending.chunkCount = sending.nextChunk;
     send(state, { type: 'InstallSnapshot', from, to: peer, term, snapshot, chunk });
@@ -120,6 +131,7 @@ function recordAckedChunks(state: RaftState, sending: SnapshotProgress, nextChun
   sending.windowChunks = Math.min(opened, snapshotChunksInflightMax);
   sending.ackedChunks = nextChunk;
   sending.ackedAtMs = state.nowMs;
+  sending.timeoutCount = 0;
   sending.nextChunk = Math.max(sending.nextChunk, nextChunk);
   sending.waitingSinceMs = sending.nextChunk > nextChunk ? state.nowMs : null;
 }

@@ -139,6 +139,7 @@ export class NodeTelemetry implements NodeObserver, RaftCounters {
 
   /** Must be called after each turn. Schedules a report if the Raft state has changed, or a timer is seen to run down. */
   turnEnded(raft: Readonly<RaftState>, speed: number): void {
+    this.#reporter.maybeReportRecovery(raft);
     if (this.#watchLevel === 'none') {
       if (!this.#reporter.isReportDue && this.#raftChanges.take(raft)) this.#reportSoon();
       return;

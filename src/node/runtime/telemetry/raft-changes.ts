@@ -3,7 +3,12 @@
  * heartbeats, so it compares a few fields instead of building a full report (node-report.ts).
  */
 
-import { hasSlowDisk, type RaftState } from '../../../core/raft/index.js';
+import {
+  hasSlowDisk,
+  ownHealthProblem,
+  peerHealthProblem,
+  type RaftState,
+} from '../../../core/raft/index.js';
 
 export class RaftChanges {
   #seen: readonly unknown[] = [];
@@ -34,9 +39,10 @@ function shownOf(raft: Readonly<RaftState>): unknown[] {
     log.lastIndex,
     log.lastTerm,
     hasSlowDisk(raft),
+    ownHealthProblem(raft),
   ];
   leadership?.progress.forEach(({ nextIndex, matchIndex, mode }, peer) => {
-    shown.push(peer, nextIndex, matchIndex, mode);
+    shown.push(peer, nextIndex, matchIndex, mode, peerHealthProblem(raft, peer));
   });
   return shown;
 }

@@ -6,6 +6,12 @@ import type {
   NodeEvent,
   NodeReport,
 } from '../../../core/control/index.js';
+import {
+  type NodeId,
+  ownHealthProblem,
+  peerHealthProblem,
+  type RaftState,
+} from '../../../core/raft/index.js';
 
 /** Reports not triggered by an event are sent at most this often, and only if the state has changed. */
 const reportIntervalMs = 100;
@@ -20,6 +26,8 @@ export class Reporter {
   /** Set only while a report is pending, so that an idle node is not woken up. */
   #timer: NodeJS.Timeout | null = null;
   #lastReportText = '';
+  /** The nodes that the last report calls unhealthy: this one, or on a leader its peers. */
+  #unhealthy = { isSelf: false, peers: [] as readonly NodeId[] };
 
   /** `nowMs` timestamps events. It must read a clock that all threads share. */
   constructor(
@@ -68,6 +76,14 @@ export class Reporter {
     this.report();
   }
 
+  /** Reports immediately if a node has become healthy, because callers that wait for the cluster to be ready need that. */
+  maybeReportRecovery(raft: Readonly<RaftState>): void {
+    const { isSelf, peers } = this.#unhealthy;
+    if (!this.#isRunning || (!isSelf && peers.length === 0)) return;
+    const hasRecovered = (peer: NodeId) => peerHealthProblem(raft, peer) === null;
+    if ((isSelf && ownHealthProblem(raft) === null) || peers.some(hasRecovered)) this.report();
+  }
+
   #endInterval(): void {
     this.#timer = null;
     this.report();
@@ -79,6 +95,8 @@ export class Reporter {
     const text = JSON.stringify(this.#isWatched ? report : { ...report, electionTimer: null });
     if (text === this.#lastReportText) return null;
     this.#lastReportText = text;
+    const peers = report.peers.filter(({ unhealthy }) => unhealthy).map(({ id }) => id);
+    this.#unhealthy = { isSelf: report.unhealthy !== undefined, peers };
     this.#post({ type: 'report', report });
     return report;
   }

@@ -4,10 +4,10 @@
  */
 
 import { errorReply, type Reply, syntaxErrorReply } from '../../../core/base/index.js';
-import type { NodeId } from '../../../core/raft/index.js';
+import { bestTransferTarget, type NodeId, ownHealthProblem } from '../../../core/raft/index.js';
 import { submitAdminCommand } from '../admin-reply.js';
 import { PendingReply } from '../client/pending-command.js';
-import { masterNamesOf, topologyOf } from '../forward/topology.js';
+import { masterNamesOf, type RedisNode, topologyOf } from '../forward/topology.js';
 import type { Args, CommandContext } from './server-command.js';
 
 export const noSuchMasterReply = errorReply('ERR No such master with that name');
@@ -33,11 +33,15 @@ export function sentinelFailover(context: CommandContext, [name = '']: Args): Re
   const { node } = context;
   if (!masterNamesOf(node.settings).includes(name)) return noSuchMasterReply;
   const { replicas, hasLeader, isInMinority } = topologyOf(node);
+  const { raftState: raft } = node.replica;
+  // Only the leader knows the health of the others, so a follower prefers itself if it is healthy.
+  const preferred = raft.leadership ? bestTransferTarget(raft) : !ownHealthProblem(raft) && raft.id;
+  const rankOf = ({ id, isSelf }: RedisNode) => (id === preferred ? 1 : -Number(isSelf));
   const [best] = replicas
     .filter(({ isVoter, isDown }) => isVoter && !isDown)
-    .sort((a, b) => Number(b.isSelf) - Number(a.isSelf) || b.offset - a.offset);
+    .sort((a, b) => rankOf(b) - rankOf(a));
   if (!best || isInMinority) return noGoodReplica;
-  if (!hasLeader || node.replica.raftState.leadership?.transfer) return inProgress;
+  if (!hasLeader || raft.leadership?.transfer) return inProgress;
   return transferTo(context, best.id);
 }
 

@@ -12,7 +12,14 @@ import {
 } from '../../../core/base/index.js';
 import { followerModes, formatAddress, readModes } from '../../../core/control/index.js';
 import { fieldsReply, sessionIdBytesMax, type Usage } from '../../../core/kv/index.js';
-import { type LogIndex, nodeId, type SnapshotChunk } from '../../../core/raft/index.js';
+import {
+  type HealthProblem,
+  type LogIndex,
+  nodeId,
+  ownHealthProblem,
+  peerHealthProblem,
+  type SnapshotChunk,
+} from '../../../core/raft/index.js';
 import { describeEntry, entriesBetween } from '../../../core/telemetry/index.js';
 import { submitAdminCommand } from '../admin-reply.js';
 import { writeOrderIn } from '../client/client-state.js';
@@ -59,7 +66,8 @@ export const raftSubcommands: ReadonlyMap<string, RaftSubcommand> = new Map(
           '`lastApplied`, `firstLogIndex`, `snapshotIndex`, `snapshotTerm`, `voters`, `learners` and `peers`.',
         details:
           'Only the leader lists `peers`, each with `id`, `mode`, `nextIndex` and `matchIndex`. Where nodes join by ' +
-          '`JOIN`, the map also has `clusterId`, `raftAddress` and the `addresses` of all members.',
+          '`JOIN`, the map also has `clusterId`, `raftAddress` and the `addresses` of all members. A node or peer that ' +
+          'is not healthy has the field `unhealthy`: `outOfTouch`, `slowDisk` or `behind`.',
       },
       isAdmin: false,
       readsState: true,
@@ -161,7 +169,8 @@ function showLeader({ node }: CommandContext): Reply {
 function showStatus({ node }: CommandContext): Reply {
   const { raftState: raft } = node.replica;
   const peers = [...(raft.leadership?.progress ?? [])].map(
-    ([id, { mode, nextIndex, matchIndex }]) => fieldsReply({ id, mode, nextIndex, matchIndex }),
+    ([id, { mode, nextIndex, matchIndex }]) =>
+      fieldsReply({ id, mode, nextIndex, matchIndex, ...showProblem(peerHealthProblem(raft, id)) }),
   );
   return fieldsReply({
     id: raft.id,
@@ -180,7 +189,12 @@ function showStatus({ node }: CommandContext): Reply {
     learners: arrayReply(raft.configuration.learners.map(bulkReply)),
     ...showClusterIdAndAddresses(node),
     peers: arrayReply(peers),
+    ...showProblem(ownHealthProblem(raft)),
   });
+}
+
+function showProblem(problem: HealthProblem | null) {
+  return problem && { unhealthy: problem };
 }
 
 /**

@@ -7,7 +7,7 @@ import {
   type Reply,
   syntaxErrorReply,
 } from '../../../core/base/index.js';
-import { beforeLog, type NodeId } from '../../../core/raft/index.js';
+import { beforeLog, bestTransferTarget, type NodeId } from '../../../core/raft/index.js';
 import { submitAdminCommand } from '../admin-reply.js';
 import type { Connection } from '../client/connection.js';
 import { PendingReply } from '../client/pending-command.js';
@@ -132,7 +132,9 @@ function runFailover({ connection, node }: CommandContext, args: Args) {
   if (!node.replica.raftState.leadership)
     return errorReply('ERR FAILOVER is not valid when server is a replica.');
   const target =
-    to < 0 ? node.health.bestSuccessor() : voterAt(node, `${args[to + 1]}:${args[to + 2]}`);
+    to < 0
+      ? bestTransferTarget(node.replica.raftState)
+      : voterAt(node, `${args[to + 1]}:${args[to + 2]}`);
   if (target === null)
     return errorReply(
       to < 0

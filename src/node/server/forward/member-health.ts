@@ -4,7 +4,7 @@
  *
  * It sends nothing. A leader relies on heartbeat replies. Followers exchange no Raft messages, so they rely on the
  * state digests that all members send each other twice a second (node/runtime/state-comparison.ts).
- * Reasons: docs/internals/design.md#health-of-members
+ * Reasons: docs/internals/design.md#members-that-are-down
  */
 
 import type { ClusterClock, NodeSettings } from '../../../core/control/index.js';
@@ -73,19 +73,6 @@ export class MemberHealth {
 
   isDown(id: NodeId): boolean {
     return this.silentMs(id) >= this.downAfterMs;
-  }
-
-  /**
-   * Returns the voter to hand leadership to, or null unless this node leads others. matchIndex alone would not do:
-   * in an idle cluster, that of a dead follower is as high as any.
-   */
-  bestSuccessor(): NodeId | null {
-    const { configuration, leadership, id } = this.#raft;
-    const matchIndexOf = (voter: NodeId) => leadership?.progress.get(voter)?.matchIndex ?? 0;
-    const others = configuration.voters
-      .filter((voter) => leadership && voter !== id)
-      .sort((a, b) => matchIndexOf(b) - matchIndexOf(a));
-    return others.find((voter) => !this.isDown(voter)) ?? others[0] ?? null;
   }
 
   silentMs(id: NodeId): number {

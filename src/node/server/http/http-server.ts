@@ -15,8 +15,10 @@ import {
 import { type Command, findCommand } from '../../../core/kv/index.js';
 import {
   beforeLog,
+  isCaughtUp,
   isMember,
   type NodeId,
+  ownHealthProblem,
   type RaftState,
   type ReadMode,
 } from '../../../core/raft/index.js';
@@ -27,7 +29,7 @@ import { ConnectionTurns } from '../client/connection-turns.js';
 import { PacedInput } from '../client/paced-input.js';
 import { ClientPort } from '../client-port.js';
 import { keepReserve } from '../descriptors.js';
-import { isCaughtUp, leaderWithAddress, type NodeContext } from '../node-context.js';
+import { leaderWithAddress, type NodeContext } from '../node-context.js';
 import type { NodeClient, RequestOrigin } from '../node-request.js';
 import { ConnectionLimiter } from './connection-limiter.js';
 import { untilHandedOver } from './hand-over.js';
@@ -304,14 +306,20 @@ function isProbe({ type }: HttpRoute): boolean {
   return type === 'healthz' || type === 'readyz';
 }
 
-/** Answers /readyz. Checks membership too, because a removed node never sees a newer term and so looks caught up. */
+/** Answers /readyz. A node that is still catching up may not have reached the entry that makes it a member. */
 function readinessOf(raft: RaftState): HttpAnswer {
-  if (!isCaughtUp(raft)) return notReady;
-  return isMember(raft.configuration, raft.id) ? ready : noMember;
+  if (raft.leaderId === null || !isCaughtUp(raft)) return notReady.behind;
+  if (!isMember(raft.configuration, raft.id)) return noMember;
+  const problem = ownHealthProblem(raft);
+  return problem === null ? ready : notReady[problem];
 }
 
 const noMember = textAnswer(503, 'not a member of the cluster');
 const ready = textAnswer(200, 'ok');
-const notReady = textAnswer(503, 'not caught up with a leader yet');
+const notReady = {
+  behind: textAnswer(503, 'not caught up with a leader yet'),
+  outOfTouch: textAnswer(503, 'out of touch with the leader or the majority'),
+  slowDisk: textAnswer(503, 'the disk does not complete writes in time'),
+};
 const healthy = textAnswer(200, 'ok');
 const unhealthy = textAnswer(503, 'no leader');

@@ -1,4 +1,4 @@
-/** Names the faults of a node's disk and links. */
+/** Names the faults of a node's disk and links, or else why the node is not healthy. */
 
 import {
   type ClusterView,
@@ -7,6 +7,8 @@ import {
   isCutFrom,
   isIsolated,
   type NodeView,
+  shownProblemOf,
+  toStatus,
 } from '../../../core/control/index.js';
 import { partitionOf } from '../../picture/index.js';
 import type { Line } from '../terminal/paint.js';
@@ -18,7 +20,7 @@ type Wordings = readonly [string, string?, string?];
 /** Names the faults as fully as `columns` allows. Empty if there are none. */
 export function faultLine(view: ClusterView, { id }: NodeView, columns: number): Line {
   const faults = faultsOf(view, id);
-  if (faults.length === 0) return [];
+  if (faults.length === 0) return healthLine(view, id);
   // Red on both sides of a partition would hide which side is in trouble.
   const style = faults.length === 1 && isWithMajority(view, id) ? quiet : alert;
   const textOf = (brevity: number) => faults.map((texts) => texts[brevity] ?? texts[0]).join(', ');
@@ -26,6 +28,14 @@ export function faultLine(view: ClusterView, { id }: NodeView, columns: number):
     [0, 1, 2].map((brevity) => [style(textOf(brevity))]),
     columns,
   );
+}
+
+/** Without a fault to explain it, says that a node is not healthy. */
+function healthLine(view: ClusterView, id: NodeView['id']): Line {
+  const status = toStatus(view, 0);
+  const node = status.nodes.find((one) => one.id === id);
+  const problem = node && shownProblemOf(status, node);
+  return problem ? [quiet(problem === 'behind' ? 'catching up' : 'out of touch')] : [];
 }
 
 function faultsOf(view: ClusterView, id: NodeView['id']): Wordings[] {

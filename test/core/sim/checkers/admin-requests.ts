@@ -33,11 +33,12 @@ export class AdminRequests {
   beforeHandled({ raftState: raft }: Replica, request: SimAdminRequest): void {
     request.handledAtMs = raft.nowMs;
     request.appliedIndex = raft.lastApplied;
+    request.lastIndex = raft.log.lastIndex;
     request.term = raft.currentTerm;
     request.round = raft.leadership?.rounds.latest ?? 0;
   }
 
-  /** Checks that a leader changes the voters only by force, or after most of them answered since the request. */
+  /** Checks that a leader changes the voters only by force, or after most of them have answered and written since the request. */
   afterEffects(node: SimNode, raft: Readonly<RaftState>, lastIndexBefore: number): void {
     const { log, leadership } = raft;
     if (!leadership || log.configurationIndex <= lastIndexBefore) return;
@@ -47,14 +48,19 @@ export class AdminRequests {
       (id) => voters.includes(id) !== before.includes(id),
     );
     if (!changed) return;
-    for (const { command, round } of node.openAdminRequests) {
+    for (const { command, round, lastIndex } of node.openAdminRequests) {
       if (memberOf(command) !== changed) continue;
-      const heard = voters.filter(
-        (id) => id === raft.id || (leadership.progress.get(id)?.ackedRound ?? 0) > round,
-      );
+      const heard = voters.filter((id) => {
+        if (id === raft.id) return node.disk.lastIndex > lastIndex;
+        const { ackedRound = 0, matchIndex = 0 } = leadership.progress.get(id) ?? {};
+        return ackedRound > round && matchIndex > lastIndex;
+      });
       if (isForced(command) || 2 * heard.length > voters.length) return;
     }
-    violate('reachable-majority', `${node.id} makes ${voters} the voters, but has not heard most`);
+    violate(
+      'reachable-majority',
+      `${node.id} makes ${voters} the voters, but most may be unhealthy`,
+    );
   }
 
   /** Called when an answer reaches its operator. */

@@ -3,6 +3,7 @@
 import { decodePart, decodeTime } from '../../../../src/core/kv/index.js';
 import type { Entry, LogIndex, RaftState } from '../../../../src/core/raft/index.js';
 import { logTimeLagMsMax } from '../../../../src/core/replica/replica-options.js';
+import { memberOf, type SimAdminRequest } from '../admin-request.js';
 import type { SimNode } from '../node.js';
 import type { Operation } from '../operation.js';
 import { violate } from '../violation.js';
@@ -148,8 +149,15 @@ export class Logs {
     }
   }
 
-  /** Checks that a leader logs the time only when a key is due, or when the last time is old. */
-  #checkTime({ id }: SimNode, { lastApplied }: Readonly<RaftState>, entry: Entry): void {
+  /** Checks that a leader logs the time only when a key is due, the last time is old, or it tests the disks for a change. */
+  #checkTime(
+    { id, openAdminRequests }: SimNode,
+    { lastApplied }: Readonly<RaftState>,
+    entry: Entry,
+  ): void {
+    const testsDisks = ({ command, lastIndex }: SimAdminRequest) =>
+      memberOf(command) !== null && lastIndex === entry.index - 1;
+    if ([...openAdminRequests].some(testsDisks)) return;
     const machine = this.#committed.machineAt(lastApplied);
     const dueMs = machine?.keyspace.nextDeadlineMs ?? null;
     const timeMs = decodeTime(entry.data) ?? 0;

@@ -3,6 +3,7 @@
 import { clientMutants } from './client-mutants.js';
 import { durabilityMutants } from './durability-mutants.js';
 import { electionMutants } from './election-mutants.js';
+import { healthMutants } from './health-mutants.js';
 import { leaseMutants } from './lease-mutants.js';
 import { loadMutants } from './load-mutants.js';
 import { logMutants } from './log-mutants.js';
@@ -27,4 +28,5 @@ export const mutants: readonly Mutant[] = [
   ...loadMutants,
   ...stateMutants,
   ...slowDiskMutants,
+  ...healthMutants,
 ];

@@ -5,12 +5,14 @@ import {
   describeLeader,
   describeLink,
   diffLinks,
+  healthProblemTexts,
   inEngineWords,
   isSupported,
   type NodeStatus,
   type Status,
   type Supporting,
   serviceOf,
+  shownProblemOf,
   supportOf,
 } from '../../../../core/control/index.js';
 
@@ -51,7 +53,7 @@ function columnsFor(support: Supporting): Column[] {
   ];
 }
 
-/** Returns a line for the cluster, a line for each node, and then crashes and faulty links. */
+/** Returns a line for the cluster, a line for each node, and then crashes, unhealthy nodes and faults. */
 export function statusTable(status: Status): string {
   const support = supportOf(status);
   const columns = columnsFor(support);
@@ -68,9 +70,18 @@ export function statusTable(status: Status): string {
       ? [inEngineWords(support, `primary port ${status.primaryPort} follows the leader`)]
       : []),
     ...status.nodes.flatMap(({ id, error }) => (error === undefined ? [] : [`${id}: ${error}`])),
+    ...healthLines(status),
     ...diffLinks([], status.links).map(describeLink),
     ...faultLines(status),
   ].join('\n');
+}
+
+/** Slow disks are left out, because the first line names them. */
+function healthLines(status: Status): string[] {
+  return status.nodes.flatMap((node) => {
+    const problem = shownProblemOf(status, node);
+    return problem && problem !== 'slowDisk' ? `${node.id} ${healthProblemTexts[problem]}` : [];
+  });
 }
 
 function faultLines({ faults }: Status): string[] {

@@ -1,0 +1,52 @@
+/**
+ * Tracks whether a member keeps up with the leader's commit index. Under load a member is always a few entries behind,
+ * so its lag is measured in time: how long it takes to reach an index that the leader had committed.
+ */
+
+import type { RaftOptions } from './options.js';
+
+/** A member that has caught up may lag by this many maximum election timeouts before it counts as behind again. */
+const lagTimeoutsMax = 4;
+
+export interface CatchUp {
+  /** The leader's commitIndex at the last update. Infinity before the first. */
+  leaderCommit: number;
+  /** The index that the member must reach next: the leader's commitIndex at `goalAtMs`. */
+  goal: number;
+  goalAtMs: number;
+  isCaughtUp: boolean;
+}
+
+export function newCatchUp(): CatchUp {
+  return { leaderCommit: Infinity, goal: -1, goalAtMs: -Infinity, isCaughtUp: false };
+}
+
+export function lagMsMax({ electionTimeoutMsMax }: RaftOptions): number {
+  return lagTimeoutsMax * electionTimeoutMsMax;
+}
+
+/**
+ * Records that the member is at `index` while the leader has committed `leaderCommit`. Catching up takes a smaller lag
+ * than staying caught up does, so that the answer does not flap.
+ */
+export function updateCatchUp(
+  catchUp: CatchUp,
+  index: number,
+  leaderCommit: number,
+  { nowMs, options }: { readonly nowMs: number; readonly options: RaftOptions },
+): void {
+  const lagMs = nowMs - catchUp.goalAtMs;
+  const hasReachedGoal = index >= catchUp.goal;
+  const isClose = index >= catchUp.leaderCommit || lagMs < options.electionTimeoutMsMax;
+  if (lagMs >= lagMsMax(options)) catchUp.isCaughtUp = false;
+  else if (hasReachedGoal && isClose) catchUp.isCaughtUp = true;
+  catchUp.leaderCommit = leaderCommit;
+  if (!hasReachedGoal) return;
+  catchUp.goal = leaderCommit;
+  catchUp.goalAtMs = nowMs;
+}
+
+/** True when a member that is now at `index` has caught up, and has not fallen far behind since. */
+export function keepsUp({ isCaughtUp, leaderCommit }: CatchUp, index: number): boolean {
+  return isCaughtUp || index >= leaderCommit;
+}

@@ -1,0 +1,125 @@
+/**
+ * The definition of a healthy member: it is in touch with the leader, it has caught up with the leader's commit index,
+ * and its disk completes writes. A node can judge itself, and a leader can judge its peers. Safety never depends on it.
+ */
+
+import { keepsUp, updateCatchUp } from '../catch-up.js';
+import { isVoter } from '../configuration.js';
+import { isHardStateDurable } from '../outbox.js';
+import type { Progress } from '../progress.js';
+import { majority } from '../quorum.js';
+import type { Leadership, RaftState } from '../state.js';
+import type { LogIndex, NodeId } from '../types.js';
+import { leaderHeardAtMs } from './contact.js';
+
+/** Why a member is not healthy. Of several reasons, the first in this list is given. */
+export type HealthProblem = 'outOfTouch' | 'slowDisk' | 'behind';
+
+export const healthProblems: readonly HealthProblem[] = ['outOfTouch', 'slowDisk', 'behind'];
+
+/** Returns why this node is not healthy, or null if it is. A leader must be in touch with a majority. */
+export function ownHealthProblem(state: Readonly<RaftState>): HealthProblem | null {
+  const silentMs = state.nowMs - leaderHeardAtMs(state);
+  if (state.leaderId === null || silentMs >= state.options.electionTimeoutMsMax)
+    return 'outOfTouch';
+  if (hasSlowDisk(state)) return 'slowDisk';
+  return isCaughtUp(state) ? null : 'behind';
+}
+
+/**
+ * Returns why this leader finds a peer unhealthy, or null if it does not. A peer acknowledges only what it has synced,
+ * so one with a slow disk appears to be behind.
+ */
+export function peerHealthProblem(state: Readonly<RaftState>, peer: NodeId): HealthProblem | null {
+  const progress = state.leadership?.progress.get(peer);
+  if (!progress || !isInTouch(state, progress)) return 'outOfTouch';
+  if (lacksCompactedEntries(state, progress)) return 'behind';
+  return keepsUp(progress.catchUp, progress.matchIndex) ? null : 'behind';
+}
+
+/** True when this node has applied what the leader has committed, apart from the usual lag under load. */
+export function isCaughtUp(state: Readonly<RaftState>): boolean {
+  const { leadership, staging, catchUp, lastApplied } = state;
+  if (leadership && lastApplied >= leadership.noopIndex) return true;
+  if (leadership) return catchUp.isCaughtUp;
+  return !staging?.leaderId && keepsUp(catchUp, appliedInTerm(state));
+}
+
+/** Returns lastApplied, or -1 until the leader has committed in its term: before that, its commitIndex may be too low. */
+function appliedInTerm({
+  log,
+  commitIndex,
+  currentTerm,
+  lastApplied,
+}: Readonly<RaftState>): number {
+  return log.termAt(commitIndex) === currentTerm ? lastApplied : -1;
+}
+
+/** Must be called with the leader's commitIndex whenever this node learns it. */
+export function trackOwnLag(state: RaftState, leaderCommit: LogIndex): void {
+  updateCatchUp(state.catchUp, appliedInTerm(state), leaderCommit, state);
+}
+
+/** Must be called when a peer has replied. */
+export function trackPeerLag(state: RaftState, { catchUp, matchIndex }: Progress): void {
+  updateCatchUp(catchUp, matchIndex, state.commitIndex, state);
+}
+
+/** Must be called at each heartbeat, so that a peer also falls behind while it is silent. */
+export function trackAllLags(state: RaftState, { progress }: Leadership): void {
+  trackOwnLag(state, state.commitIndex);
+  for (const peer of progress.values()) trackPeerLag(state, peer);
+}
+
+/**
+ * Returns the time after which this follower should refuse a read instead of making it wait, or Infinity. A follower that
+ * is behind gets an election timeout to catch up, which is usually enough after a restart.
+ */
+export function readableUntilMs(state: Readonly<RaftState>): number {
+  const { following, catchUp, lastApplied, nowMs, options } = state;
+  if (!following || options.isLegacy) return Infinity;
+  if (!canAskLeader(state)) return nowMs;
+  if (isCaughtUp(state) || lastApplied >= catchUp.leaderCommit) return Infinity;
+  return Math.max(catchUp.goalAtMs, following.sinceMs) + options.electionTimeoutMsMax;
+}
+
+/** A voter that is out of touch forgets its leader at the next tick, but a learner never does. */
+function canAskLeader(state: Readonly<RaftState>): boolean {
+  // A node sends nothing before its term is on disk.
+  if (hasSlowDisk(state) && !isHardStateDurable(state)) return false;
+  return ownHealthProblem(state) !== 'outOfTouch' || isVoter(state.configuration, state.id);
+}
+
+function isInTouch({ nowMs, options }: Readonly<RaftState>, progress: Progress): boolean {
+  const silentMs = nowMs - Math.max(progress.contactAtMs, progress.excusedUntilMs);
+  return silentMs < options.electionTimeoutMsMax && progress.ackedRound > progress.lostRound;
+}
+
+function lacksCompactedEntries({ log }: Readonly<RaftState>, { nextIndex }: Progress): boolean {
+  return nextIndex <= log.base.index;
+}
+
+/** How long the write in flight is likely to take: at least as long as the previous one. */
+export function expectedWriteMs({ durable }: Readonly<RaftState>): number {
+  return durable.writing ? Math.max(durable.writing.waitedMs, durable.lastWaitedMs) : 0;
+}
+
+/** True while this node waits for a disk whose writes take longer than an election timeout. */
+export function hasSlowDisk(state: Readonly<RaftState>): boolean {
+  return expectedWriteMs(state) >= state.options.electionTimeoutMsMax;
+}
+
+/**
+ * True when this leader's peers could elect another leader, but cannot commit without its slow disk, because too many
+ * of them wait for a snapshot from that disk.
+ */
+export function isDiskBlockingCommits(state: Readonly<RaftState>): boolean {
+  const { leadership, configuration, options } = state;
+  if (!leadership || !hasSlowDisk(state) || options.isLegacy) return false;
+  const reached = configuration.voters
+    .flatMap((voter) => leadership.progress.get(voter) ?? [])
+    .filter((progress) => isInTouch(state, progress));
+  const storing = reached.filter((progress) => !lacksCompactedEntries(state, progress));
+  const quorum = majority(configuration.voters.length);
+  return reached.length >= quorum && storing.length < quorum;
+}

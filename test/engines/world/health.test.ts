@@ -1,0 +1,134 @@
+/** What the health of members changes in a whole cluster: its status, its membership changes and its successors. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { type Intent, toStatus } from '../../../src/core/control/index.js';
+import {
+  createWorld,
+  replayWorld,
+  type World,
+  type WorldOptions,
+} from '../../../src/engines/world/index.js';
+import { statusTable } from '../../../src/programs/cli/cluster/verbs/status-table.js';
+
+const statusOf = (world: World) => toStatus(world.view, world.nowMs);
+const votersOf = (world: World) => world.view.nodes[0]?.report?.voters;
+const warningsOf = ({ view }: World) =>
+  view.events.filter(({ event }) => event === 'warned').map(({ text }) => text);
+const link = { type: 'link', oneWay: true, drop: 0, delayMs: 0, jitterMs: 0 } as const;
+const hang = (target: string): Intent => ({
+  type: 'disk',
+  target,
+  fault: { type: 'slow', delayMs: 60_000 },
+});
+
+/** Returns a world that n1 leads. */
+function led(options: WorldOptions = {}): World {
+  const world = createWorld(options);
+  world.advance(2000);
+  if (statusOf(world).leader !== 'n1') world.act({ type: 'transfer', target: 'n1' });
+  world.advance(1000);
+  return world;
+}
+
+function ask(world: World, node: string, command: string, thenMs: number) {
+  const request = world.request(node, command);
+  world.advance(thenMs);
+  return request;
+}
+
+/** Returns a world in which n3 is dead, and will need a snapshot of many chunks. */
+function withSnapshotForN3(): World {
+  const world = led({ logTail: false });
+  world.act({ type: 'kill', target: 'n3' });
+  for (let key = 0; key < 20; key += 1) ask(world, 'n1', `SET k${key} ${'x'.repeat(100_000)}`, 50);
+  world.act({ type: 'snapshot', target: 'n1' });
+  world.advance(500);
+  return world;
+}
+
+test('a cluster is not ready while the disk of a follower hangs', () => {
+  const world = led();
+  world.act(hang('n3'));
+  ask(world, 'n1', 'SET a 1', 1000);
+  const status = statusOf(world);
+  assert.equal(status.ready, false);
+  assert.deepEqual(
+    status.nodes.map(({ unhealthy }) => unhealthy),
+    [undefined, undefined, 'slowDisk'],
+  );
+  assert.match(statusTable(status), /serving, 2 of 3 nodes; slow disk on n3/);
+  world.act({ type: 'kill', target: 'n2' });
+  assert.match(statusTable(statusOf(world)), /1 of 3 nodes healthy: writes wait/);
+});
+
+test('a cluster is not ready while the replies of a follower are lost', () => {
+  const world = led();
+  world.act({ ...link, from: 'n3', to: 'n1', drop: 1 });
+  world.advance(1000);
+  assert.equal(statusOf(world).ready, false);
+  assert.match(statusTable(statusOf(world)), /\nn3 is out of touch with the others\n/);
+});
+
+for (const [fault, intent, cause] of [
+  ['hangs', hang('n3'), /n3 is not storing new entries in time/],
+  ['is full', { type: 'disk', target: 'n3', fault: { type: 'full' } }, /n3 is not answering/],
+] as const) {
+  test(`n2 is not removed while the disk of n3 ${fault}, even if nothing was written since`, () => {
+    const world = led();
+    world.act(intent);
+    world.act({ type: 'remove', target: 'n2' });
+    world.advance(1500);
+    assert.match(warningsOf(world).join(), cause);
+    assert.deepEqual(votersOf(world), ['n1', 'n2', 'n3']);
+    assert.equal(ask(world, 'n1', 'SET a 1', 100).state, 'done');
+  });
+}
+
+test("a follower is not removed while the leader's own disk hangs", () => {
+  const world = led();
+  world.act(hang('n1'));
+  world.act({ type: 'remove', target: 'n2' });
+  world.advance(1500);
+  assert.match(warningsOf(world).join(), /n1 is not storing new entries in time/);
+});
+
+test('the voter whose disk hangs can be removed', () => {
+  const world = led();
+  world.act(hang('n3'));
+  world.act({ type: 'remove', target: 'n3' });
+  world.advance(500);
+  assert.deepEqual(votersOf(world), ['n1', 'n2']);
+});
+
+for (const type of ['stop', 'remove'] as const)
+  for (const deadMs of [0, 5000])
+    test(`${type} of the leader does not hand over to a follower that died ${deadMs} ms ago`, () => {
+      const world = led({ nodes: 5 });
+      world.act({ type: 'kill', target: 'n2' });
+      world.advance(deadMs);
+      world.act({ type, target: 'n1' });
+      world.advance(200);
+      assert.match(statusOf(world).leader ?? '', /n[345]/);
+    });
+
+test('a follower that waits for a snapshot says so, and refuses reads without making them wait', () => {
+  const world = withSnapshotForN3();
+  world.act({ ...link, from: 'n1', to: 'n3', delayMs: 250 });
+  world.act({ type: 'restart', target: 'n3' });
+  world.advance(1200);
+  assert.match(statusTable(statusOf(world)), /serving, 2 of 3 nodes\n.*\nn3 is catching up\n/s);
+  const refused = ask(world, 'n3', 'STRLEN k1', 1);
+  assert.match(JSON.stringify(refused.reply), /n1/);
+  world.advance(5000);
+  assert.equal(statusOf(world).ready, true);
+  assert.equal(ask(world, 'n3', 'STRLEN k1', 1000).state, 'done');
+});
+
+test('a recipe of an earlier version still removes a voter without a test of the disks', () => {
+  const world = led();
+  world.act(hang('n3'));
+  world.act({ type: 'remove', target: 'n2' });
+  world.advance(1500);
+  assert.deepEqual(votersOf(replayWorld({ ...world.recipe, version: 4 })), ['n1', 'n3']);
+});
