@@ -34,10 +34,11 @@ ${table(['exit code', 'meaning', '[error codes](errors.md)'], rows)}
 ### Signals
 
 - The first SIGINT or SIGTERM stops a cluster or node gracefully. The second forces it to stop. The third exits
-  immediately with ${exitCodes.failed}, without waiting for the disks.
+  immediately with ${exitCodes.failed}, without waiting for the disks. If a disk hangs, the process is killed after 2 s,
+  which a shell reports as 137. The first process of a container cannot be killed from inside, so use \`docker run --init\`.
 - SIGHUP stops \`leto-cluster up\` in the same way, but makes a running \`leto\` [reload its settings](../operating/nodes.md#reload).
 - A backup, an export, an import or \`leto -verify\` that a signal interrupts deletes its partial files and exits with 128 plus the signal's
-  number: 130 for Ctrl-C.
+  number: 130 for Ctrl-C. If a disk hangs, the signal itself ends it after 2 s.
 
 ### Lost output
 

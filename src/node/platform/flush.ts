@@ -1,9 +1,10 @@
 /**
- * Flushes files and folders to the device, so that they survive a power loss. The calls block their thread, because
- * asynchronous ones would queue in the thread pool that we share with the host program.
+ * Flushes files and folders to the device, so that they survive a power loss. The disk threads use the blocking calls,
+ * because asynchronous ones would queue in the thread pool that we share with the host program.
  */
 
 import { closeSync, fdatasyncSync, fsyncSync, openSync } from 'node:fs';
+import { open } from 'node:fs/promises';
 import { codeOf, isWindows } from './system.js';
 
 /**
@@ -39,5 +40,16 @@ export function syncFolder(folder: string): void {
     if (!cannotSyncCodes.includes(codeOf(error))) throw error;
   } finally {
     if (descriptor !== undefined) closeSync(descriptor);
+  }
+}
+
+/** Like `syncFolder`, for the main thread, which could not handle a signal while it was blocked by a disk that hangs. */
+export async function syncFolderInPool(folder: string): Promise<void> {
+  if (isWindows || !flushes) return;
+  try {
+    const handle = await open(folder, 'r');
+    await handle.sync().finally(() => handle.close());
+  } catch (error) {
+    if (!cannotSyncCodes.includes(codeOf(error))) throw error;
   }
 }

@@ -3,7 +3,7 @@
 import { existsSync, statSync } from 'node:fs';
 import { mkdir } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
-import { syncFolder } from './flush.js';
+import { syncFolderInPool } from './flush.js';
 import { checkPathNames } from './special-paths.js';
 
 /** The mode that makes new folders private to this user. On Windows they inherit the parent's permissions instead. */
@@ -27,6 +27,6 @@ export async function createFolder(folder: string, { isDurable = false } = {}): 
     if (statSync(path, { throwIfNoEntry: false })?.isDirectory()) return false;
     throw error;
   }
-  if (isDurable) syncFolder(parent);
+  if (isDurable) await syncFolderInPool(parent);
   return true;
 }

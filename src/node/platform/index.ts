@@ -6,10 +6,11 @@ export { deleteFolderIfEmpty, isClutter, listContent } from './clutter.js';
 export { deleteAtExit, keepAtExit } from './delete-at-exit.js';
 export { readDescriptorsMax } from './descriptor-limit.js';
 export { folderForBrowser, usesXdgOpen } from './desktop.js';
+export { exitNow } from './exit-now.js';
 export { locksByOpening } from './file-locks.js';
 export { orUnreadable, readPart } from './file-part.js';
 export { isOpenToOthers } from './file-privacy.js';
-export { isFlushing, skipFlushes, syncFile, syncFolder } from './flush.js';
+export { isFlushing, skipFlushes, syncFile, syncFolder, syncFolderInPool } from './flush.js';
 export { createFolder } from './folders.js';
 export {
   deleteFile,

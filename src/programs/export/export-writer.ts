@@ -13,7 +13,7 @@ import {
   keepAtExit,
   orUnwritable,
   renamePath,
-  syncFolder,
+  syncFolderInPool,
 } from '../../node/platform/index.js';
 import { encodeRequest } from '../../node/resp/index.js';
 import { exportHeader, exportTrailer } from './export-format.js';
@@ -79,7 +79,7 @@ export class ExportWriter implements CopyTarget {
     await this.#file.close();
     await (await ExportReader.open(this.#temporaryPath)).close();
     await this.#publish();
-    syncFolder(dirname(resolve(this.label)));
+    await syncFolderInPool(dirname(resolve(this.label)));
     return 0;
   }
 

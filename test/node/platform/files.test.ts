@@ -56,7 +56,7 @@ test('a file that may not be seen is not missing', (t) => {
 
 test('a folder is created where its parent cannot be synced', async (t) => {
   const folder = join(temporaryFolder(t), 'write-only', 'data');
-  const denied = failCalls(t, { call: 'openSync', code: 'EACCES', path: /write-only$/ });
+  const denied = failCalls(t, { call: 'open', code: 'EACCES', path: /write-only$/ });
   assert.equal(await createFolder(folder, { isDurable: true }), true);
   assert.equal(denied.count, process.platform === 'win32' ? 0 : 1);
   assert.equal(await createFolder(folder), false);

@@ -11,7 +11,7 @@ import {
   pathExists,
   readUserFile,
   renamePath,
-  syncFolder,
+  syncFolderInPool,
   typedFileBytesMax,
 } from '../../../node/platform/index.js';
 
@@ -126,7 +126,7 @@ export async function replaceRecord(
   await renamePath(`${file}.new`, file);
   // Sync the rename. Otherwise a power loss could bring back an older cluster.json that lists a node as having no data
   // yet, and a loss of that node's data would go unnoticed.
-  if (isDurable) syncFolder(path);
+  if (isDurable) await syncFolderInPool(path);
 }
 
 /**
@@ -138,7 +138,7 @@ export async function writeFirstRecord(path: string, record: ClusterRecord): Pro
   await writeFile(own, `${JSON.stringify(record)}\n`, { mode: 0o600, flush: true });
   try {
     await link(own, join(path, recordName));
-    syncFolder(path);
+    await syncFolderInPool(path);
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'EEXIST') throw startingError(path);
     // Fall back to a rename, because some file systems have no hard links.

@@ -17,8 +17,7 @@ import {
   keepAtExit,
   orUnwritable,
   renamePath,
-  syncFile,
-  syncFolder,
+  syncFolderInPool,
 } from '../../platform/index.js';
 import { fileMode } from '../files/blocking-file.js';
 import { type BackupHeader, encodeChunkHead, encodeHeader } from './backup-format.js';
@@ -80,11 +79,11 @@ export class BackupWriter {
    */
   async finish(check?: (path: string) => Promise<void>): Promise<void> {
     assert(this.#isWhole, 'a backup ends without its last chunk');
-    await orUnwritable(this.#path, () => syncFile(this.#file.fd));
+    await orUnwritable(this.#path, () => this.#file.datasync());
     await this.#file.close();
     await check?.(this.#temporaryPath);
     await this.#publish();
-    syncFolder(dirname(resolve(this.#path)));
+    await syncFolderInPool(dirname(resolve(this.#path)));
   }
 
   /** Deletes the unfinished file. Does nothing after `finish`. */

@@ -2,17 +2,17 @@
 
 import { once } from 'node:events';
 import { constants } from 'node:os';
-import { endingSignals } from '../../../node/platform/index.js';
+import { endingSignals, exitNow } from '../../../node/platform/index.js';
 
 /**
- * For commands that can be interrupted at any time: on a signal, exits with the usual code 128 + n. Going through
- * `process.exit` lets the exit handlers delete partly written files.
+ * For commands that can be interrupted at any time: on a signal, exits with the usual code 128 + n. The exit
+ * handlers delete partly written files first.
  */
 export function exitAtSignals(beforeExit?: () => void): void {
   for (const signal of endingSignals)
     process.once(signal, () => {
       beforeExit?.();
-      process.exit(128 + constants.signals[signal]);
+      exitNow(128 + constants.signals[signal], signal);
     });
 }
 
@@ -33,7 +33,7 @@ export class ProcessShutdown {
   readonly #onSignal = () => {
     this.request();
     if (this.#requestCount === 2) void this.#target?.close({ force: true });
-    if (this.#requestCount > 2) process.exit(1);
+    if (this.#requestCount > 2) exitNow(1);
   };
 
   constructor(signals = endingSignals) {
