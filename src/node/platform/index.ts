@@ -28,6 +28,7 @@ export { packageFile } from './package-file.js';
 export { ownProcess, stateOfProcess } from './process-name.js';
 export { type ProgramTree, startProgramTree } from './program-tree.js';
 export { relay } from './relay.js';
+export { isSameFile } from './same-file.js';
 export { endingSignals, hasJobControl, reloadSignal } from './signals.js';
 export { checkPathNames, isDevice, writeToDevice } from './special-paths.js';
 export {

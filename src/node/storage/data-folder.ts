@@ -105,17 +105,30 @@ export class DataFolder {
     const { folder } = this.#options;
     const location = join(folder, databaseName);
     const paths = [folder, identityPath(folder), join(location, 'CURRENT')];
-    const files = [...paths.map((path) => new BlockingFile(path, 'r')), ...this.store.files];
-    const removed = files.find((file) => file.isRemoved);
-    if (removed) throw dataRemoved(removed.path);
+    const removed = paths.find((path) => new BlockingFile(path, 'r').isRemoved);
+    if (removed) throw dataRemoved(removed);
+    this.store.checkInPlace();
     if (lacksLog(location)) throw dataRemoved(join(location, '*.log'));
   }
 
-  /** Saves the database's write count in node.json and closes the database. `keepsIdentity` skips the saving. */
+  get #isInPlace(): boolean {
+    try {
+      this.checkInPlace();
+      return true;
+    } catch {
+      return false;
+    }
+  }
+
+  /**
+   * Saves the database's write count in node.json and closes the database. `keepsIdentity` skips the saving. Nothing is
+   * written if the data is no longer in its place: our counts would make a restored copy look damaged.
+   */
   async close({ keepsIdentity = false } = {}): Promise<void> {
     try {
-      await this.store.flush();
-      if (!keepsIdentity && !this.store.hasFailed) await updateIdentity(this.#options, this.store);
+      if (this.#isInPlace) await this.store.flush();
+      if (!keepsIdentity && !this.store.hasFailed && this.#isInPlace)
+        await updateIdentity(this.#options, this.store);
     } finally {
       await this.store.close().finally(() => this.#claim.release());
     }

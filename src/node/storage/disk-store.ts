@@ -5,7 +5,7 @@
  */
 
 import { join } from 'node:path';
-import { assert, crc32c } from '../../core/base/index.js';
+import { assert, crc32c, LetoError } from '../../core/base/index.js';
 import type { DiskFault } from '../../core/control/index.js';
 import {
   type DurableState,
@@ -19,8 +19,7 @@ import {
 } from '../../core/raft/index.js';
 import { ByteWriter, damaged } from '../codec/index.js';
 import { isFlushing } from '../platform/index.js';
-import { diskFailed, toDataError, toReadError } from './data-errors.js';
-import type { BlockingFile } from './files/blocking-file.js';
+import { dataRemoved, diskFailed, toDataError, toReadError } from './data-errors.js';
 import { waitOutShortage } from './files/descriptor-shortage.js';
 import { type DiskChange, FaultyDisk } from './files/faulty-disk.js';
 import { chunkKey, type Database, metaKey, openDatabase } from './leveldb/database.js';
@@ -68,8 +67,8 @@ export class DiskStore implements LogStore {
   private constructor(location: string, { database, content, log, mark }: OpenStore) {
     this.#location = location;
     this.#database = database;
-    this.#disk = new FaultyDisk(database);
-    this.#chunkFiles = new ChunkFiles(location);
+    this.#disk = new FaultyDisk(database, mark.checkPlace);
+    this.#chunkFiles = new ChunkFiles(location, mark.checkPlace);
     this.#content = content;
     this.#log = log;
     this.#mark = mark;
@@ -85,14 +84,13 @@ export class DiskStore implements LogStore {
   /** Like `create` and then `open`, but cheaper, because the database stays open. Such a folder cannot be renamed. */
   static async createOpen(location: string, storeId: string): Promise<DiskStore> {
     const database = await createFiles(location, storeId);
-    let log: SegmentLog | undefined;
+    let mark: SyncedMark | undefined;
     try {
-      const opened = await reopenContent(location, database);
-      ({ log } = opened);
-      const mark = new SyncedMark(location, storeMarkOf(storeId));
+      mark = new SyncedMark(location, storeMarkOf(storeId));
+      const opened = await reopenContent(location, database, mark);
       return new DiskStore(location, { ...opened, database, mark });
     } catch (error) {
-      await log?.close();
+      mark?.close();
       await database.close();
       throw error;
     }
@@ -209,6 +207,7 @@ export class DiskStore implements LogStore {
     if (snapshot) checkChunks(snapshot, this.#content.slots.stagedChunks);
     return await this.#runWrite(async () => {
       await this.#disk.wait();
+      this.#checkNotCopiedOver();
       if (persist.hardState || persist.runs.length > 0)
         await this.#disk.write(await this.#log.append(persist, this.#disk.onShortage));
       const drop = snapshot && (await this.#writeSnapshot(snapshot));
@@ -217,11 +216,13 @@ export class DiskStore implements LogStore {
     });
   }
 
-  /** The files in use, apart from LevelDB's. Only the mark is always open, and so reveals any swap of the folder. */
-  get files(): BlockingFile[] {
+  /** @throws {LetoError} LETO_DISK_FAILED if a file in use, apart from LevelDB's, is no longer in its place */
+  checkInPlace(): void {
     const { slot, installedChunks } = this.#content.slots;
     const filed = filedBytesOf(installedChunks) > 0 ? [this.#chunkFiles.fileOf(slot)] : [];
-    return [...this.#log.files, ...filed, this.#mark.file];
+    const removed = [...this.#log.files, ...filed].find((file) => file.isRemoved);
+    if (removed) throw dataRemoved(removed.path);
+    this.#mark.checkPlace();
   }
 
   /** Sets the callback for when a write has to wait for a free file descriptor. */
@@ -236,7 +237,10 @@ export class DiskStore implements LogStore {
   /** Writes and syncs the changes that the simulated `lying` disk has acknowledged but only buffered. */
   async flush(): Promise<void> {
     if (this.#state === 'failed' || !this.#disk.hasUnsynced) return;
-    await this.#runWrite(() => this.#disk.flush());
+    await this.#runWrite(() => {
+      this.#mark.checkPlace();
+      return this.#disk.flush();
+    });
   }
 
   /**
@@ -248,7 +252,9 @@ export class DiskStore implements LogStore {
     await this.#log.close();
     this.#chunkFiles.close();
     try {
-      const { content, log } = await reopenContent(this.#location, this.#database);
+      // Another folder's files would not match the open database, and would be reported as damaged.
+      this.#mark.checkPlace();
+      const { content, log } = await reopenContent(this.#location, this.#database, this.#mark);
       this.#content = content;
       this.#log = log;
     } catch (error) {
@@ -261,6 +267,11 @@ export class DiskStore implements LogStore {
     this.#chunkFiles.close();
     this.#mark.close();
     await this.#database.close();
+  }
+
+  /** Beside a sync the check costs nothing. It would slow temporary data, which relies on `checkInPlace` instead. */
+  #checkNotCopiedOver(): void {
+    if (isFlushing()) this.#mark.checkContent();
   }
 
   /** Updates synced.mark. Must be called after a write is synced and before it is acknowledged. */
@@ -337,6 +348,8 @@ export class DiskStore implements LogStore {
     this.#state = 'writing';
     try {
       const result = await write();
+      // A copy may have arrived while we waited for the device. Updating the mark would erase the only sign of it.
+      this.#checkNotCopiedOver();
       this.#markSynced();
       this.#state = 'ready';
       return result;
@@ -347,7 +360,8 @@ export class DiskStore implements LogStore {
 
   #fail(cause: unknown): Error {
     this.#state = 'failed';
-    return diskFailed(this.#location, cause);
+    const isExplained = cause instanceof LetoError && cause.code === 'LETO_DISK_FAILED';
+    return isExplained ? cause : diskFailed(this.#location, cause);
   }
 }
 

@@ -49,15 +49,11 @@ export async function openStore(location: string, expected: Expected): Promise<O
       ? inspected
       : await verifyContent(location, await recordsOf(database), expected);
     if (verified.log.end.number > 0) syncSegments(join(location, segmentsName), verified.log);
-    const opened = await takeContent(location, database, verified);
+    const mark = new SyncedMark(location, storeMarkOf(verified.meta.storeId));
     try {
-      return {
-        ...opened,
-        database,
-        mark: new SyncedMark(location, storeMarkOf(verified.meta.storeId)),
-      };
+      return { ...(await takeContent(location, database, verified, mark)), database, mark };
     } catch (error) {
-      await opened.log.close();
+      mark.close();
       throw error;
     }
   } catch (error) {
@@ -67,9 +63,13 @@ export async function openStore(location: string, expected: Expected): Promise<O
 }
 
 /** Reads the content of an open store again. */
-export async function reopenContent(location: string, database: Database): Promise<OpenContent> {
+export async function reopenContent(
+  location: string,
+  database: Database,
+  mark: SyncedMark,
+): Promise<OpenContent> {
   const verified = await verifyContent(location, await recordsOf(database), nothingExpected);
-  return takeContent(location, database, verified);
+  return takeContent(location, database, verified, mark);
 }
 
 /** Opens a verified database. If LevelDB rejects a MANIFEST torn by a power loss, truncates it and retries. */
@@ -108,14 +108,21 @@ async function takeContent(
   location: string,
   database: Database,
   verified: VerifiedContent,
+  { checkPlace }: SyncedMark,
 ): Promise<OpenContent> {
+  checkPlace();
   const removals = verified.leftovers.map((key) => ({ type: 'del' as const, key }));
   await deleteSpareSnapshot(location, verified);
   if (removals.length > 0) await database.batch(removals, { sync: isFlushing() });
   const { storeId } = verified.meta;
   return {
     content: new StoreContent(verified),
-    log: new SegmentLog(join(location, segmentsName), storeMarkOf(storeId), verified.log),
+    log: new SegmentLog(
+      join(location, segmentsName),
+      storeMarkOf(storeId),
+      verified.log,
+      checkPlace,
+    ),
   };
 }
 

@@ -17,7 +17,6 @@ import {
 } from '../../product/releases/library-helpers.js';
 import {
   dataOptions,
-  entries,
   hardState,
   logWrite,
   point,
@@ -56,16 +55,6 @@ for (const [what, remove] of Object.entries(removals)) {
     assert.throws(() => data.checkInPlace(), removed);
   });
 }
-
-test('a replaced folder is noticed after the log has moved on to a segment in the copy', async (t) => {
-  const folder = join(temporaryFolder(t), 'n1');
-  await withData(dataOptions(folder), async (data) => {
-    await data.store.persist(logWrite(hardState(1), []));
-    replace(folder);
-    await data.store.persist(logWrite(null, entries(1, 1, 1, 'x'.repeat(300_000))));
-    assert.throws(() => data.checkInPlace(), removed);
-  });
-});
 
 test('files that cannot be looked at do not count as removed', async (t) => {
   await withData(dataOptions(temporaryFolder(t)), async (data) => {

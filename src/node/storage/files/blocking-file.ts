@@ -1,25 +1,31 @@
 /** A file whose reads, writes and syncs block the thread, and so never queue in Node's thread pool. */
 
 import { closeSync, fstatSync, openSync, readSync, statSync, writeSync } from 'node:fs';
-import { isMissing, syncFile } from '../../platform/index.js';
+import { isMissing, isSameFile, syncFile } from '../../platform/index.js';
 
 export const fileMode = 0o600;
+
+/** Throws if a store's paths no longer lead to the data that it opened. It precedes every change by path. */
+export type PlaceCheck = () => void;
 
 export class BlockingFile {
   readonly path: string;
   readonly #flags: string;
+  readonly #checkPlace: PlaceCheck | undefined;
   #descriptor: number | null = null;
 
-  constructor(path: string, flags: 'r' | 'r+' | 'w') {
+  constructor(path: string, flags: 'r' | 'r+' | 'w', checkPlace?: PlaceCheck) {
     this.path = path;
     this.#flags = flags;
+    this.#checkPlace = checkPlace;
   }
 
   /** True if the file was deleted or moved, or if its path now names another file than the open one. */
   get isRemoved(): boolean {
     try {
-      const { ino } = statSync(this.path);
-      return this.#descriptor !== null && fstatSync(this.#descriptor).ino !== ino;
+      const named = statSync(this.path, { bigint: true });
+      if (this.#descriptor === null) return false;
+      return !isSameFile(named, fstatSync(this.#descriptor, { bigint: true }));
     } catch (error) {
       return isMissing(error);
     }
@@ -52,7 +58,10 @@ export class BlockingFile {
   }
 
   open(): number {
-    this.#descriptor ??= openSync(this.path, this.#flags, fileMode);
+    if (this.#descriptor === null) {
+      this.#checkPlace?.();
+      this.#descriptor = openSync(this.path, this.#flags, fileMode);
+    }
     return this.#descriptor;
   }
 }

@@ -7,7 +7,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { type DiskFault, diskErrorTexts } from '../../../core/control/index.js';
 import { isFlushing } from '../../platform/index.js';
 import type { BatchOperation, Database } from '../leveldb/database.js';
-import type { BlockingFile } from './blocking-file.js';
+import type { BlockingFile, PlaceCheck } from './blocking-file.js';
 import { waitOutShortage } from './descriptor-shortage.js';
 
 /** How many bytes a disk that fakes fsync (the `lying` fault) buffers in memory before it really writes them. */
@@ -34,6 +34,7 @@ export type DiskChange =
  */
 export class FaultyDisk {
   readonly #database: Database;
+  readonly #checkPlace: PlaceCheck | undefined;
   #fault: DiskFault = { type: 'ok' };
   #delayController = new AbortController();
   /** Writes that were acknowledged but only buffered, in order, while faking fsync. Reads see them. */
@@ -42,8 +43,9 @@ export class FaultyDisk {
   /** Called when a write has to wait because the process has run out of file descriptors. */
   onShortage: () => void = () => {};
 
-  constructor(database: Database) {
+  constructor(database: Database, checkPlace?: PlaceCheck) {
     this.#database = database;
+    this.#checkPlace = checkPlace;
   }
 
   /** Sets the fault for subsequent writes. A write being delayed by the `slow` fault proceeds immediately. */
@@ -117,7 +119,12 @@ export class FaultyDisk {
   async #carryOut(changes: readonly DiskChange[]): Promise<void> {
     for (const [at, change] of changes.entries()) {
       if (change.type === 'batch') {
-        await writeSyncedBatch(this.#database, change.operations, this.onShortage);
+        await writeSyncedBatch(
+          this.#database,
+          change.operations,
+          this.onShortage,
+          this.#checkPlace,
+        );
         continue;
       }
       const { file, position, bytes } = change;
@@ -158,9 +165,12 @@ export async function writeSyncedBatch(
   database: Database,
   operations: readonly BatchOperation[],
   onShortage: () => void,
+  checkPlace?: PlaceCheck,
 ): Promise<void> {
   let hasFailed = false;
   const write = async () => {
+    // LevelDB creates and deletes files by path when it is opened, and when a batch fills its log.
+    checkPlace?.();
     if (hasFailed) {
       await database.close();
       await database.open();

@@ -7,7 +7,7 @@ import { open, readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { createFolder, deleteFile, syncFolder } from '../../platform/index.js';
-import { BlockingFile, syncPath } from '../files/blocking-file.js';
+import { BlockingFile, type PlaceCheck, syncPath } from '../files/blocking-file.js';
 
 export interface SegmentSize {
   readonly number: number;
@@ -97,17 +97,20 @@ export async function preallocateSegment(
   folder: string,
   number: number,
   bytes: number,
+  checkPlace?: PlaceCheck,
 ): Promise<void> {
   const file = new BlockingFile(segmentPath(folder, number), 'w');
   try {
     const zeros = Buffer.alloc(zerosBytes);
     for (let at = 0; at < bytes; ) {
       await nextTurn();
+      checkPlace?.();
       const end = Math.min(at + pieceBytes, bytes);
       for (; at < end; at += zerosBytes) file.write(zeros.subarray(0, end - at), at);
       file.sync();
     }
   } catch (error) {
+    checkPlace?.();
     await deleteFile(file.path);
     throw error;
   } finally {
@@ -133,8 +136,8 @@ export function syncSegments(
 export class SegmentFile extends BlockingFile {
   readonly number: number;
 
-  constructor(folder: string, number: number, flags: 'r' | 'r+' = 'r+') {
-    super(segmentPath(folder, number), flags);
+  constructor(folder: string, number: number, flags: 'r' | 'r+', checkPlace?: PlaceCheck) {
+    super(segmentPath(folder, number), flags, checkPlace);
     this.number = number;
   }
 }

@@ -6,6 +6,7 @@
 
 import { assert, assertPresent } from '../../../core/base/index.js';
 import type { HardState, SnapshotInstall } from '../../../core/raft/index.js';
+import type { PlaceCheck } from '../files/blocking-file.js';
 import { waitOutShortage } from '../files/descriptor-shortage.js';
 import type { AppendChange } from '../files/faulty-disk.js';
 import {
@@ -33,6 +34,7 @@ export class SegmentLog {
   /** The log's segment files with this number or higher all have their full preallocated size. */
   readonly firstFullSize: number;
   readonly #folder: string;
+  readonly #checkPlace: PlaceCheck;
   readonly #encoder: RecordEncoder;
   readonly #supply: SegmentSupply;
   #segments: OpenSegment[];
@@ -41,18 +43,19 @@ export class SegmentLog {
   #end: ChainEnd;
   #position: number;
 
-  constructor(folder: string, mark: number, log: StoredLog) {
+  constructor(folder: string, mark: number, log: StoredLog, checkPlace: PlaceCheck = () => {}) {
     this.runs = log.runs;
     const short = log.segments.findLast(({ number, bytes }) => bytes < segmentBytesOf(number));
     this.firstFullSize = (short?.number ?? 0) + 1;
     this.#folder = folder;
+    this.#checkPlace = checkPlace;
     this.#encoder = new RecordEncoder(mark);
     this.#segments = log.segments.map((segment) => this.#open(segment));
     this.#hardState = log.hardState;
     this.#discardedUpTo = log.discardedUpTo;
     this.#end = log.end;
     this.#position = log.position;
-    this.#supply = new SegmentSupply(folder, this.#current, log.unused);
+    this.#supply = new SegmentSupply(folder, this.#current, log.unused, checkPlace);
     this.#supply.recycle(log.obsolete);
   }
 
@@ -171,6 +174,9 @@ export class SegmentLog {
   }
 
   #open(segment: LogSegment): OpenSegment {
-    return { ...segment, file: new SegmentFile(this.#folder, segment.number) };
+    return {
+      ...segment,
+      file: new SegmentFile(this.#folder, segment.number, 'r+', this.#checkPlace),
+    };
   }
 }

@@ -4,6 +4,7 @@
  */
 
 import { deleteFile, renamePath, syncFolder } from '../../platform/index.js';
+import type { PlaceCheck } from '../files/blocking-file.js';
 import {
   preallocateSegment,
   type SegmentSize,
@@ -18,6 +19,7 @@ const readyMax = 16;
 /** Prepares spare log segment files in the background, one at a time. */
 export class SegmentSupply {
   readonly #folder: string;
+  readonly #checkPlace: PlaceCheck;
   /** The spare segments that follow the current one, in order. They contain zeros or obsolete records. */
   readonly #ready: SegmentSize[];
   #last: SegmentSize;
@@ -25,7 +27,13 @@ export class SegmentSupply {
   #isPreparing = false;
 
   /** `current` is the log segment being appended to. `unused` lists the later segment files found at startup. */
-  constructor(folder: string, current: SegmentSize, unused: readonly SegmentSize[]) {
+  constructor(
+    folder: string,
+    current: SegmentSize,
+    unused: readonly SegmentSize[],
+    checkPlace: PlaceCheck,
+  ) {
+    this.#checkPlace = checkPlace;
     this.#folder = folder;
     // A segment that is out of sequence or incomplete is recreated when it is needed.
     const isReady = ({ number, bytes }: SegmentSize, at: number) =>
@@ -74,11 +82,12 @@ export class SegmentSupply {
     if (this.#ready.length > 0) return;
     const number = this.#last.number + 1;
     const bytes = segmentBytesOf(number);
-    await preallocateSegment(this.#folder, number, bytes);
+    await preallocateSegment(this.#folder, number, bytes, this.#checkPlace);
     this.#add({ number, bytes });
   }
 
   async #recycle({ number, bytes }: SegmentSize): Promise<void> {
+    this.#checkPlace();
     const path = segmentPath(this.#folder, number);
     if (bytes !== segmentBytesMax || this.#ready.length >= readyMax) {
       await deleteFile(path);

@@ -6,6 +6,9 @@
  * second. It is therefore exact after a process crash, may lag after a power loss, and is never ahead. Its counts
  * never decrease, so it remains a valid lower bound after a release that ignores it has used the data. It holds no node
  * state, so a missing or damaged mark is ignored.
+ *
+ * The mark also shows whether a store's folder is still the one that it opened. The file is always open, so no other
+ * file can get its inode number, and its content changes with every write, so an older copy differs from it.
  * Reasons: docs/internals/design.md#the-synced-mark
  */
 
@@ -14,7 +17,8 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { crc32c } from '../../../core/base/index.js';
 import { syncFolder } from '../../platform/index.js';
-import { BlockingFile, fileMode } from '../files/blocking-file.js';
+import { dataRemoved } from '../data-errors.js';
+import { BlockingFile, fileMode, type PlaceCheck } from '../files/blocking-file.js';
 import { exists } from '../files/exists.js';
 
 export const markName = 'synced.mark';
@@ -60,10 +64,13 @@ export async function readSynced(location: string, storeMark?: number): Promise<
 
 /** Records in synced.mark how far the log is synced. Write errors are ignored: a stale or missing file is harmless. */
 export class SyncedMark {
-  readonly file: BlockingFile;
+  readonly #file: BlockingFile;
   readonly #bytes = Buffer.alloc(markBytes);
   /** Buffer's own methods for numbers check their arguments in JavaScript, which costs more than the write. */
   readonly #view = new DataView(this.#bytes.buffer, this.#bytes.byteOffset, markBytes);
+  readonly #found = Buffer.alloc(markBytes);
+  /** True if the file is known to hold `#bytes`. */
+  #isWritten = false;
   #timer: NodeJS.Timeout | null = null;
 
   /** Opens the file, or creates it durably. */
@@ -73,9 +80,31 @@ export class SyncedMark {
       writeFileSync(path, '', { flag: 'a', mode: fileMode });
       syncFolder(location);
     }
-    this.file = new BlockingFile(path, 'r+');
-    this.file.open();
+    this.#file = new BlockingFile(path, 'r+');
+    this.#file.open();
     this.#bytes.writeUInt32LE(storeMark);
+  }
+
+  /** @throws {LetoError} LETO_DISK_FAILED if the folder was deleted, moved, replaced or copied over */
+  readonly checkPlace: PlaceCheck = () => {
+    if (this.#file.isRemoved) throw dataRemoved(this.#file.path);
+    this.checkContent();
+  };
+
+  /**
+   * The part of `checkPlace` that a write to an open file needs, which is cheap enough for every write. Only a copy
+   * over the old files shares their inodes, and can be reached through our descriptors.
+   * @throws {LetoError} LETO_DISK_FAILED
+   */
+  checkContent(): void {
+    if (!this.#isWritten) return;
+    try {
+      this.#file.read(this.#found.fill(0), 0);
+    } catch {
+      // A read error says nothing about whose file it is.
+      return;
+    }
+    if (!this.#found.equals(this.#bytes)) throw dataRemoved(this.#file.path);
   }
 
   /** Writes the given counts to synced.mark. Everything that they count must already be durable. */
@@ -87,8 +116,10 @@ export class SyncedMark {
     this.#view.setFloat64(lastSegmentAt, lastSegment, true);
     this.#view.setUint32(checksumAt, crc32c(bytes, 0, checksumAt), true);
     try {
-      this.file.write(bytes, 0);
+      this.#file.write(bytes, 0);
+      this.#isWritten = true;
     } catch {
+      this.#isWritten = false;
       return;
     }
     this.#timer ??= setTimeout(() => this.#sync(), syncDelayMs).unref();
@@ -96,7 +127,7 @@ export class SyncedMark {
 
   close(): void {
     this.#sync();
-    this.file.close();
+    this.#file.close();
   }
 
   #sync(): void {
@@ -104,7 +135,7 @@ export class SyncedMark {
     clearTimeout(this.#timer);
     this.#timer = null;
     try {
-      this.file.sync();
+      this.#file.sync();
     } catch {
       // The mark stays a valid lower bound.
     }

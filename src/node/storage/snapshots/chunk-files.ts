@@ -9,7 +9,7 @@ import { statSync, truncateSync, writeFileSync } from 'node:fs';
 import { open, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { deleteFile, syncFolder } from '../../platform/index.js';
-import { BlockingFile, fileMode } from '../files/blocking-file.js';
+import { BlockingFile, fileMode, type PlaceCheck } from '../files/blocking-file.js';
 import { exists } from '../files/exists.js';
 import type { AppendChange } from '../files/faulty-disk.js';
 import type { Slot } from '../leveldb/database.js';
@@ -30,10 +30,13 @@ export interface FiledChunk {
 /** The two files that large snapshots alternate between. Reusing them spares fsync from allocating disk blocks. */
 export class ChunkFiles {
   readonly #location: string;
+  readonly #checkPlace: PlaceCheck;
   readonly #files: readonly [BlockingFile, BlockingFile];
 
-  constructor(location: string) {
-    const fileOf = (slot: Slot) => new BlockingFile(join(location, chunkFileNames[slot]), 'r+');
+  constructor(location: string, checkPlace: PlaceCheck) {
+    const fileOf = (slot: Slot) =>
+      new BlockingFile(join(location, chunkFileNames[slot]), 'r+', checkPlace);
+    this.#checkPlace = checkPlace;
     this.#location = location;
     this.#files = [fileOf(0), fileOf(1)];
   }
@@ -46,6 +49,7 @@ export class ChunkFiles {
   async prepare({ slot, position, bytes }: FiledChunk): Promise<AppendChange[]> {
     const file = this.#files[slot];
     if (position === chunkLengthBytes) {
+      this.#checkPlace();
       writeFileSync(file.path, '', { flag: 'a', mode: fileMode });
       syncFolder(this.#location);
     }
@@ -67,6 +71,7 @@ export class ChunkFiles {
       if (usedBytes === 0) {
         await this.delete(file);
       } else if (statSync(file.path).size > 2 * usedBytes) {
+        this.#checkPlace();
         truncateSync(file.path, usedBytes);
       }
     }
@@ -74,6 +79,7 @@ export class ChunkFiles {
 
   async delete(file: BlockingFile): Promise<void> {
     file.close();
+    this.#checkPlace();
     await deleteFile(file.path);
   }
 

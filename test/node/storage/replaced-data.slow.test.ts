@@ -1,0 +1,98 @@
+/** Puts an older copy in the place of a node's open data, which POSIX systems allow. Nothing may change the copy. */
+
+import assert from 'node:assert/strict';
+import { cpSync, existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { type TestContext, test } from 'node:test';
+import { DataFolder } from '../../../src/node/storage/data-folder.js';
+import type { DiskStore } from '../../../src/node/storage/disk-store.js';
+import { verifyFolder } from '../../../src/node/storage/index.js';
+import { segmentBytesMin } from '../../../src/node/storage/log/segment-file.js';
+import { databaseBytesMax } from '../../../src/node/storage/snapshots/snapshot-slots.js';
+import { atEnd, temporaryFolder } from '../../helpers/resources.js';
+import {
+  dataOptions,
+  entries,
+  hardState,
+  imageOf,
+  logWrite,
+  point,
+  segmentIn,
+  snapshotWrites,
+  withData,
+} from './fixtures.js';
+import { replacements } from './replacements.js';
+
+const replaced = { code: 'LETO_DISK_FAILED', message: /^\S+ was deleted, moved or replaced/ };
+
+/** Opens data that has a copy. `putBack` returns the image of the copy in its new place. */
+async function openWithCopy(t: TestContext, replace: (copy: string, folder: string) => void) {
+  const root = temporaryFolder(t);
+  const [folder, copy] = [join(root, 'n1'), join(root, 'copy')];
+  await withData(dataOptions(folder), (data) => data.store.persist(logWrite(hardState(1), [])));
+  cpSync(folder, copy, { recursive: true });
+  const data = await DataFolder.open(dataOptions(folder));
+  atEnd(t, () => data.close({ keepsIdentity: true }));
+  const putBack = () => {
+    replace(copy, folder);
+    return imageOf(folder);
+  };
+  return { folder, data, putBack };
+}
+
+async function snapshot(store: DiskStore, pieces: readonly string[]): Promise<void> {
+  for (const write of snapshotWrites(point(5, 2), pieces)) await store.persist(write);
+}
+
+const refusedWrites: Record<string, (store: DiskStore) => Promise<unknown>> = {
+  'a new segment': (store) =>
+    store.persist(logWrite(null, entries(1, 1, 2, 'x'.repeat(segmentBytesMin)))),
+  'a snapshot in LevelDB': (store) => snapshot(store, ['small']),
+  'a snapshot in a file': (store) => snapshot(store, ['x'.repeat(databaseBytesMax), 'filed']),
+};
+
+for (const [how, replace] of Object.entries(replacements)) {
+  test(`a copy that was ${how} is noticed, and is sound after a close`, async (t) => {
+    const { folder, data, putBack } = await openWithCopy(t, replace);
+    await data.store.persist(logWrite(hardState(2), []));
+    const image = putBack();
+    assert.throws(() => data.checkInPlace(), replaced);
+    await data.close();
+    assert.deepEqual(imageOf(folder), image);
+    await verifyFolder(folder);
+  });
+
+  for (const [what, write] of Object.entries(refusedWrites)) {
+    test(`${what} is not written into a copy that was ${how}`, async (t) => {
+      const { folder, data, putBack } = await openWithCopy(t, replace);
+      await data.store.persist(logWrite(hardState(2), []));
+      const image = putBack();
+      await assert.rejects(write(data.store), replaced);
+      await data.close();
+      assert.deepEqual(imageOf(folder), image);
+    });
+  }
+
+  test(`a segment is not prepared in a copy that was ${how}`, async (t) => {
+    const { folder, data, putBack } = await openWithCopy(t, replace);
+    const overHalf = 'x'.repeat(segmentBytesMin * 0.6);
+    await data.store.persist(logWrite(hardState(2), entries(1, 1, 2, overHalf)));
+    assert.equal(existsSync(segmentIn(folder, 2)), false);
+    const image = putBack();
+    await data.close();
+    assert.deepEqual(imageOf(folder), image);
+  });
+
+  for (const end of ['flush', 'discardUnsynced', 'close'] as const) {
+    test(`${end} of a lying disk leaves alone a copy that was ${how}`, async (t) => {
+      const { folder, data, putBack } = await openWithCopy(t, replace);
+      await data.store.persist(logWrite(hardState(2), []));
+      data.store.setFault({ type: 'lying' });
+      await data.store.persist(logWrite(hardState(3), []));
+      const image = putBack();
+      if (end !== 'close') await assert.rejects(data.store[end](), replaced);
+      await data.close();
+      assert.deepEqual(imageOf(folder), image);
+    });
+  }
+}
