@@ -70,6 +70,8 @@ async function changeMember(
       await takeSnapshot(members, id);
       break;
     case 'remove':
+      // Refuse before Raft commits a removal that cluster.json could not record.
+      await members.folder.checkInPlace();
       await submit(members, { type: 'remove', id, force: intent.force ?? false });
       await retire(members, id);
       break;

@@ -137,8 +137,9 @@ class Supervisor implements ClusterEngine {
     const threads = this.#threads;
     const view = this.#initialView(id);
     const { clusterId } = this.#folder;
-    const isJoining = this.#folder.isJoining(id);
     const openDisk = () => {
+      // Ask at every opening: once an added node has data, a missing folder is damage and must not be created anew.
+      const isJoining = this.#folder.isJoining(id);
       const disk = new DiskHandle(threads.disk, {
         folder: view.dataDir,
         clusterId,

@@ -35,6 +35,7 @@ import {
   toRecord,
   writeFirstRecord,
 } from './cluster-record.js';
+import { FolderPlace } from './folder-place.js';
 import { createTemporaryFolder, deleteTemporaryFolder } from './temporary-folders.js';
 
 const dataDirAdvice = 'choose another --data-dir';
@@ -47,6 +48,7 @@ interface FolderOrigin {
   readonly isFolderNew: boolean;
   /** The lock on the folder. Null for a temporary folder, whose path no other cluster knows. */
   readonly claim: Lock | null;
+  readonly place: FolderPlace;
 }
 
 export class ClusterFolder {
@@ -138,14 +140,27 @@ export class ClusterFolder {
   }
 
   async #change(change: Partial<ClusterRecord>): Promise<void> {
-    this.#record = { ...this.#record, ...change };
-    await replaceRecord(this.path, this.#record, { isDurable: !this.isTemporary });
+    const record = { ...this.#record, ...change };
+    await this.#origin.place.store(record, () => {
+      this.#record = record;
+      return replaceRecord(this.path, record, { isDurable: !this.isTemporary });
+    });
+  }
+
+  /** @throws {LetoError} LETO_DATA_FOREIGN if the folder is no longer the one that was opened, as all changes do */
+  async checkInPlace(): Promise<void> {
+    await this.#origin.place.check();
   }
 
   /** Deletes what `openClusterFolder` and the nodes have created, after a start that failed. */
   async discardIfNew(): Promise<void> {
     const { isNew, isFolderNew } = this.#origin;
-    if (isNew) await deleteRecorded(this.path, this.#record, { keepsFolder: !isFolderNew });
+    if (!isNew) return;
+    // A check that fails for another reason, such as a lack of descriptors, must not leave half a cluster behind.
+    await this.checkInPlace().catch((error: LetoError) => {
+      if (error.code === 'LETO_DATA_FOREIGN') throw error;
+    });
+    await deleteRecorded(this.path, this.#record, { keepsFolder: !isFolderNew });
   }
 
   /** Frees the folder for another owner, or deletes it if it is temporary. */
@@ -186,7 +201,8 @@ export async function openClusterFolder(
     }
     const record = known ?? (await newRecord(path, plan));
     if (!known && !isRecordedLast) await writeFirstRecord(path, record);
-    const origin = { isTemporary: false, isNew: known === null, isFolderNew, claim };
+    const place = new FolderPlace(path, known ?? (isRecordedLast ? null : record));
+    const origin = { isTemporary: false, isNew: known === null, isFolderNew, claim, place };
     return new ClusterFolder(path, record, origin);
   } catch (error) {
     await claim?.release();
@@ -214,7 +230,8 @@ async function openTemporaryFolder(plan: ClusterPlan): Promise<ClusterFolder> {
     const path = await createTemporaryFolder();
     const record = await newRecord(path, plan);
     await replaceRecord(path, record, { isDurable: false });
-    const origin = { isTemporary: true, isNew: true, isFolderNew: true, claim: null };
+    const place = new FolderPlace(path, record);
+    const origin = { isTemporary: true, isNew: true, isFolderNew: true, claim: null, place };
     return new ClusterFolder(path, record, origin);
   } catch (error) {
     throw unwritableError(`write to ${tmpdir()}`, error, dataDirAdvice);

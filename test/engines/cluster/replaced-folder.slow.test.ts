@@ -1,0 +1,100 @@
+/** Puts an older copy in the place of the folder of a cluster that is still open, which POSIX systems allow. */
+
+import assert from 'node:assert/strict';
+import { cpSync, existsSync, renameSync } from 'node:fs';
+import { join } from 'node:path';
+import { type TestContext, test } from 'node:test';
+import { planCluster } from '../../../src/core/control/index.js';
+import { openClusterFolder } from '../../../src/engines/cluster/data/cluster-folder.js';
+import { LocalCluster } from '../../../src/engines/cluster/index.js';
+import { verifyFolder } from '../../../src/node/storage/index.js';
+import { until } from '../../helpers/leto.js';
+import { clusterPorts } from '../../helpers/ports.js';
+import { endWithTest, temporaryFolder } from '../../helpers/resources.js';
+import { steadyTiming } from '../../helpers/timing.js';
+import { imageOf } from '../../node/storage/fixtures.js';
+import { replacements } from '../../node/storage/replacements.js';
+
+const foreign = { code: 'LETO_DATA_FOREIGN', message: /was deleted, moved or replaced/ };
+
+async function start(t: TestContext, dataDir: string): Promise<LocalCluster> {
+  const options = { ...steadyTiming, ...(await clusterPorts()), nodes: 1, dataDir };
+  const cluster = await endWithTest(t, LocalCluster.start(options));
+  await cluster.waitForReady();
+  return cluster;
+}
+
+/** Returns a cluster that was killed a term later than its copy was made. */
+async function killedWithCopy(t: TestContext) {
+  const root = temporaryFolder(t);
+  const [dataDir, copy] = [join(root, 'data'), join(root, 'copy')];
+  await (await start(t, dataDir)).close();
+  cpSync(dataDir, copy, { recursive: true });
+  const cluster = await start(t, dataDir);
+  await cluster.kill('all');
+  return { cluster, dataDir, copy };
+}
+
+for (const [how, replace] of Object.entries(replacements)) {
+  test(`closing a cluster leaves alone a copy that was ${how}`, async (t) => {
+    const { cluster, dataDir, copy } = await killedWithCopy(t);
+    replace(copy, dataDir);
+    const image = imageOf(dataDir);
+    await cluster.close();
+    assert.deepEqual(imageOf(dataDir), image);
+    await verifyFolder(join(dataDir, 'n1'));
+  });
+
+  test(`a restart runs on a node's copy that was ${how}`, async (t) => {
+    const { cluster, dataDir, copy } = await killedWithCopy(t);
+    replace(join(copy, 'n1'), join(dataDir, 'n1'));
+    await cluster.restart('n1');
+    await cluster.waitForReady();
+    await cluster.close();
+    await verifyFolder(join(dataDir, 'n1'));
+  });
+
+  test(`cluster.json is not changed or deleted in a copy that was ${how}`, async (t) => {
+    const root = temporaryFolder(t);
+    const [dataDir, copy] = [join(root, 'data'), join(root, 'copy')];
+    const folder = await endWithTest(t, openClusterFolder(planCluster({ dataDir })));
+    const [id = assert.fail()] = folder.ids;
+    cpSync(dataDir, copy, { recursive: true });
+    await folder.markComplete();
+    replace(copy, dataDir);
+    const image = imageOf(dataDir);
+    await assert.rejects(folder.removeNode(id), foreign);
+    await assert.rejects(folder.discardNode(id), foreign);
+    await assert.rejects(folder.discardIfNew(), foreign);
+    assert.deepEqual(imageOf(dataDir), image);
+  });
+}
+
+test('add and remove are refused after the whole folder was replaced', async (t) => {
+  const dataDir = join(temporaryFolder(t), 'data');
+  const cluster = await start(t, dataDir);
+  await cluster.dispatch({ type: 'add', learner: true });
+  await cluster.kill('all');
+  renameSync(dataDir, `${dataDir}.old`);
+  cpSync(`${dataDir}.old`, dataDir, { recursive: true });
+  await cluster.restart('all');
+  await cluster.waitForReady();
+  await assert.rejects(cluster.dispatch({ type: 'add', learner: true }), foreign);
+  await assert.rejects(cluster.remove('n2'), foreign);
+  assert.deepEqual(
+    cluster.view().nodes.map(({ state }) => state),
+    ['running', 'running'],
+  );
+  assert.equal(existsSync(join(dataDir, 'n3')), false);
+});
+
+test('an added node whose folder was moved away does not restart empty', async (t) => {
+  const dataDir = join(temporaryFolder(t), 'data');
+  const cluster = await start(t, dataDir);
+  await cluster.dispatch({ type: 'add', learner: true });
+  const folder = join(dataDir, 'n2');
+  renameSync(folder, `${folder}.old`);
+  await until(() => cluster.view().nodes[1]?.state === 'dead');
+  await assert.rejects(cluster.restart('n2'), { code: 'LETO_DATA_DAMAGED' });
+  assert.equal(existsSync(folder), false);
+});
