@@ -91,6 +91,8 @@ export class WorldCluster extends VirtualCluster<WorldNode> {
   /** Starts a new replica on the node, from the state on its disk. */
   begin(node: WorldNode): Replica {
     const { replicaClass, seed, options } = this.settings;
+    // A leader that stops may begin one more write in the turn that ends its handover.
+    if (node.disk.writing) node.disk.finish();
     const own = { ...options, id: node.id, prngSeed: lifeSeed(seed, node) };
     const replica = new replicaClass(own, node.disk.load(), this.nowMs, machineOn(node.disk));
     node.replica = replica;

@@ -108,3 +108,12 @@ test('a handover is replayed, except in a recipe of an earlier version', () => {
   old.act({ type: 'disk', target: 'n2', fault: { type: 'slow', delayMs: 1 } });
   assert.equal(statusOf(old.fork()).leader, 'n1');
 });
+
+test('a leader with a slow disk can be restarted right after it has stopped', () => {
+  const world = slowed([800, 0, 0]);
+  world.act({ type: 'stop', target: 'n1' });
+  while (world.view.nodes[0]?.state === 'running') world.advance(1);
+  world.act({ type: 'restart', target: 'n1' });
+  world.advance(5000);
+  assert.equal(statusOf(world).ready, true);
+});
