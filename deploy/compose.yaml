@@ -12,6 +12,8 @@ x-node: &node
   restart: unless-stopped
   # Gives a leader time to hand over its leadership.
   stop_grace_period: 30s
+  # Process 1 of a container cannot kill itself, which `leto` must do to exit while its disk hangs.
+  init: true
   configs: [leto.conf]
   secrets: [password, secret]
   healthcheck:

@@ -109,8 +109,8 @@ test('a handover is replayed, except in a recipe of an earlier version', () => {
   assert.equal(statusOf(old.fork()).leader, 'n1');
 });
 
-test('a leader with a slow disk can be restarted right after it has stopped', () => {
-  const world = slowed([800, 0, 0]);
+test('a leader that has stopped can be restarted before its last write is complete', () => {
+  const world = slowed([5, 0, 0]);
   world.act({ type: 'stop', target: 'n1' });
   while (world.view.nodes[0]?.state === 'running') world.advance(1);
   world.act({ type: 'restart', target: 'n1' });

@@ -28,6 +28,8 @@ const links: Record<string, { link: string; moment: unknown }> = {
   ...linksOf('ba1587c', 'world-links.json'),
   ...linksOf('8f183a8', 'world-links.json'),
   ...linksOf('fe0e424', 'world-links.json'),
+  ...linksOf('e493eaf', 'world-links.json'),
+  ...linksOf('c0765a8', 'world-links.json'),
 };
 
 function linksOf(commit: string, file: string): typeof links {
