@@ -14,11 +14,19 @@ export interface CatchUp {
   /** The index that the member must reach next: the leader's commitIndex at `goalAtMs`. */
   goal: number;
   goalAtMs: number;
+  /** True when the member reached its previous goal within `lagMsMax`. */
+  wasInTime: boolean;
   isCaughtUp: boolean;
 }
 
 export function newCatchUp(): CatchUp {
-  return { leaderCommit: Infinity, goal: -1, goalAtMs: -Infinity, isCaughtUp: false };
+  return {
+    leaderCommit: Infinity,
+    goal: -1,
+    goalAtMs: -Infinity,
+    wasInTime: false,
+    isCaughtUp: false,
+  };
 }
 
 export function lagMsMax({ electionTimeoutMsMax }: RaftOptions): number {
@@ -26,8 +34,8 @@ export function lagMsMax({ electionTimeoutMsMax }: RaftOptions): number {
 }
 
 /**
- * Records that the member is at `index` while the leader has committed `leaderCommit`. Catching up takes a smaller lag
- * than staying caught up does, so that the answer does not flap.
+ * Records that the member is at `index` while the leader has committed `leaderCommit`. So that the answer does not flap,
+ * a member catches up only with a small lag, or by reaching two goals in a row in time.
  */
 export function updateCatchUp(
   catchUp: CatchUp,
@@ -38,10 +46,12 @@ export function updateCatchUp(
   const lagMs = nowMs - catchUp.goalAtMs;
   const hasReachedGoal = index >= catchUp.goal;
   const isClose = index >= catchUp.leaderCommit || lagMs < options.electionTimeoutMsMax;
-  if (lagMs >= lagMsMax(options)) catchUp.isCaughtUp = false;
-  else if (hasReachedGoal && isClose) catchUp.isCaughtUp = true;
+  const isInTime = lagMs < lagMsMax(options);
+  if (!isInTime) catchUp.isCaughtUp = false;
+  else if (hasReachedGoal && (isClose || catchUp.wasInTime)) catchUp.isCaughtUp = true;
   catchUp.leaderCommit = leaderCommit;
   if (!hasReachedGoal) return;
+  catchUp.wasInTime = isInTime;
   catchUp.goal = leaderCommit;
   catchUp.goalAtMs = nowMs;
 }

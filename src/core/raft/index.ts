@@ -19,6 +19,7 @@ export {
   hasSlowDisk,
   healthProblems,
   isCaughtUp,
+  isDiskBlockingCommits,
   ownHealthProblem,
   peerHealthProblem,
   readableUntilMs,

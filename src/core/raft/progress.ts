@@ -41,6 +41,8 @@ export interface Progress {
   ackedRound: number;
   /** @internal The latest heartbeat sequence number when the connection to the peer last broke, or -1. */
   lostRound: number;
+  /** @internal When the peer's last AppendEntriesReply arrived. */
+  repliedAtMs: number;
   /** @internal Whether the peer's matchIndex keeps up with commitIndex. */
   readonly catchUp: CatchUp;
   /**
@@ -109,6 +111,7 @@ export function newProgress(lastIndex: LogIndex, nowMs: number, firstRound: numb
     firstRound,
     ackedRound: 0,
     lostRound: -1,
+    repliedAtMs: Number.NEGATIVE_INFINITY,
     catchUp: newCatchUp(),
     contactAtMs: nowMs,
     excusedUntilMs: Number.NEGATIVE_INFINITY,

@@ -7,7 +7,7 @@
 
 import { assert, assertPresent } from '../base/index.js';
 import { recordContact } from './extensions/contact.js';
-import { trackOwnLag, trackPeerLag } from './extensions/health.js';
+import { trackOwnLag, trackReply } from './extensions/health.js';
 import { forgetMatchIndex, hasLostEntries } from './extensions/lost-entries.js';
 import { confirmRounds } from './extensions/read-index.js';
 import type { RaftLog } from './log.js';
@@ -297,7 +297,7 @@ export function handleAppendEntriesReply(state: RaftState, message: AppendEntrie
     recordMatch(progress, message.matchIndex);
   }
   maybeAdvanceCommitIndex(state);
-  trackPeerLag(state, progress);
+  trackReply(state, leadership, progress);
   confirmRounds(state);
 }
 

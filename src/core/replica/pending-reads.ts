@@ -124,7 +124,7 @@ export class PendingReads {
   takeExpired(nowMs: number): Request[] {
     const expired: Request[] = [];
     for (const [readId, batch] of this.#asked) {
-      if (batch.deadlineMs > nowMs) continue;
+      if (batch.deadlineMs > nowMs) break;
       this.#asked.delete(readId);
       for (const request of batch.requests) expired.push(request);
     }

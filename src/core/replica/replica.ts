@@ -16,6 +16,7 @@ import {
 import {
   type DurableState,
   type Entry,
+  isDiskBlockingCommits,
   type LogIndex,
   ownHealthProblem,
   Raft,
@@ -147,6 +148,7 @@ export class Replica {
       this.#writesDeadlineMs(),
       this.#largeWrites.nextDeadlineMs,
       this.#reads.nextDeadlineMs(this.#state, this.#retryMs),
+      this.#reads.isEmpty ? Infinity : readableUntilMs(this.#state),
       this.#nextTimeProposalMs(),
     );
   }
@@ -188,6 +190,7 @@ export class Replica {
         break;
       case 'diskWaited':
         this.#raft.diskWaited(input.ms);
+        this.#maybeTestPeerDisks();
         break;
       case 'request':
         this.#handleRequest(input.request);
@@ -269,7 +272,7 @@ export class Replica {
     for (const request of this.#readBudget.beginTurn(isOverdue)) this.#read(request);
     if (!this.#largeWrites.isEmpty) this.#proceedWithLargeWrites();
     if (this.#reads.hasGathered)
-      this.#requestReads(this.#reads.takeGathered(this.#state, this.#readDeadlineMs()));
+      this.#requestReads(this.#reads.takeGathered(this.#state, this.#deadlineMs()));
     this.#adminRequests.proceed();
     const hasMovedMembers = this.#memberAddresses.proceed();
     this.#snapshots.proceed();
@@ -429,7 +432,7 @@ export class Replica {
   #readAt(request: Request, readIndex: LogIndex): void {
     const index = Math.max(readIndex, ownWriteIndex(request, this.#state)) as LogIndex;
     if (index <= this.#state.lastApplied) this.#read(request);
-    else this.#reads.waitFor(index, request, this.#readDeadlineMs());
+    else this.#reads.waitFor(index, request, this.#deadlineMs());
   }
 
   /** Handles gaining or losing leadership. Pending writes are answered `uncertain`: a new leader may commit them. */
@@ -455,7 +458,8 @@ export class Replica {
       this.#answers.addUncertain(this.#writes.takeExpired(nowMs), { type: 'noQuorum', waitedMs });
     if (this.#largeWrites.nextDeadlineMs <= nowMs)
       this.#dropLargeWrites({ type: 'notLeader', leader: null });
-    for (const request of this.#reads.takeExpired(nowMs))
+    const isUnreadable = readableUntilMs(this.#state) <= nowMs;
+    for (const request of this.#reads.takeExpired(isUnreadable ? Infinity : nowMs))
       this.#answers.add(request, this.#readFailure());
     if (this.#reads.isEmpty) return;
     this.#requestReads(this.#reads.takeRetries(this.#state, this.#retryMs));
@@ -464,6 +468,13 @@ export class Replica {
   /** Proposes a time-only entry while the log is idle, because keys expire only when an entry advances log time. */
   #maybeProposeTime(): void {
     if (this.#nextTimeProposalMs() <= this.#state.nowMs) this.#proposeTime();
+  }
+
+  /** A leader leaves a hung disk only for a peer that has stored a newer entry, so an idle one has to append one. */
+  #maybeTestPeerDisks(): void {
+    const { log, durable } = this.#state;
+    const isIdle = log.lastIndex === durable.lastIndex && this.#raft.transferTarget === null;
+    if (isIdle && isDiskBlockingCommits(this.#state)) this.#proposeTime();
   }
 
   #proposeTime(): LogIndex {
@@ -482,10 +493,6 @@ export class Replica {
 
   #deadlineMs(): number {
     return this.#state.nowMs + this.#options.requestTimeoutMs;
-  }
-
-  #readDeadlineMs(): number {
-    return Math.min(this.#deadlineMs(), Math.max(this.#state.nowMs, readableUntilMs(this.#state)));
   }
 
   /** Returns the answer to a read that cannot wait any longer. It names the leader if the fault lies with this node. */

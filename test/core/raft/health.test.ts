@@ -7,7 +7,7 @@ import {
   ownHealthProblem,
   peerHealthProblem,
 } from '../../../src/core/raft/index.js';
-import { clusterOf } from './cluster.js';
+import { clusterOf, clusterWith } from './cluster.js';
 import { appendEntries, installSnapshot } from './messages.js';
 import { chunkOf, entriesOf, Node, n1, n2, n3 } from './node.js';
 
@@ -52,14 +52,31 @@ test('a follower that is always one heartbeat behind becomes healthy', () => {
   );
 });
 
-test('a follower that has fallen far behind is healthy again only when it is close', () => {
+test('a follower that has fallen far behind is healthy again once it keeps a smaller lag', () => {
   const node = new Node();
   let commit = 1;
   while (hear(node, 1, commit) === null && commit < 100) commit += 1;
   assert.equal(commit, 50, 'after four election timeouts');
-  for (let beat = 0; beat < 60; beat += 1)
-    assert.equal(hear(node, ++commit - 20, commit), 'behind');
-  assert.equal(hear(node, commit, commit), null);
+  const problems = Array.from({ length: 100 }, () => hear(node, ++commit - 20, commit));
+  const healthyAt = problems.indexOf(null);
+  assert.ok(healthyAt > 40, 'one goal is not enough');
+  assert.deepEqual(new Set(problems.slice(healthyAt)), new Set([null]));
+});
+
+test('after all nodes have restarted, none is healthy before it has replayed its log', () => {
+  const options = { applyEntriesMax: 1 };
+  const cluster = clusterWith(Array(3).fill({ log: Array(20).fill(1), options }));
+  for (const node of cluster.members) {
+    const take = node.take.bind(node);
+    node.take = () => {
+      const messages = take();
+      if (node.state.lastApplied <= 20) assert.notEqual(ownHealthProblem(node.state), null);
+      return messages;
+    };
+  }
+  cluster.elect(n1);
+  cluster.advance(200);
+  for (const { state } of cluster.members) assert.equal(ownHealthProblem(state), null);
 });
 
 test('a follower is behind as soon as it receives a snapshot', () => {

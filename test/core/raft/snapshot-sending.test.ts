@@ -57,7 +57,7 @@ test('after the last chunk the entries after the snapshot follow (5.1)', () => {
 test('a lost chunk is sent again after an election timeout, and then less and less often (5)', () => {
   const node = leader();
   node.run();
-  for (const waitMs of [350, 650, 1250, 1250]) {
+  for (const waitMs of [350, 350, 350, 650, 650, 650, 1250, 1250, 1250, 1250]) {
     assert.deepEqual(numbersOf(answerHeartbeats(node, waitMs - 50)), []);
     assert.deepEqual(numbersOf(answerHeartbeats(node, 50)), [0]);
   }

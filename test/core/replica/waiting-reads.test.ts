@@ -92,12 +92,13 @@ test('any number of reads may expire at the same time', () => {
   assert.deepEqual(node.outcome(reads.at(-1) as Request), notLeader(null));
 });
 
-test('a follower that stays behind refuses reads after an election timeout, and names the leader', () => {
+test('a follower that stays behind refuses reads after four election timeouts, and names the leader', () => {
   const node = follower();
   const heartbeat = appendEntries(n2, n1, 1, { commit: 300 });
   node.step(heartbeat);
+  node.setClock(2000);
   const waiting = readAt(node, 300);
-  node.setClock(600);
+  node.setClock(2400);
   node.step(heartbeat);
   node.tick();
   const later = node.send(connection(), 'get k');

@@ -132,3 +132,32 @@ test('a recipe of an earlier version still removes a voter without a test of the
   world.advance(1500);
   assert.deepEqual(votersOf(replayWorld({ ...world.recipe, version: 4 })), ['n1', 'n3']);
 });
+
+test('a restarted follower behind a slow link serves reads, and becomes healthy under writes', () => {
+  const world = led();
+  world.act({ type: 'kill', target: 'n3' });
+  ask(world, 'n1', 'SET a 1', 100);
+  world.act({ ...link, from: 'n1', to: 'n3', delayMs: 350, oneWay: false });
+  world.act({ type: 'restart', target: 'n3' });
+  world.advance(450);
+  const read = world.request('n3', 'GET a');
+  for (let writes = 0; writes < 200; writes += 1) ask(world, 'n1', 'INCR count', 20);
+  assert.deepEqual([read.state, statusOf(world).ready], ['done', true]);
+});
+
+test('without CheckQuorum, a cluster whose round trips exceed an election timeout is ready', () => {
+  const world = led({ checkQuorum: false });
+  for (const from of ['n2', 'n3']) world.act({ ...link, from, to: 'n1', delayMs: 700 });
+  world.advance(3000);
+  assert.equal(statusOf(world).ready, true);
+});
+
+test('an idle leader whose disk hangs in a snapshot hands over if a follower needs that disk', () => {
+  const world = withSnapshotForN3();
+  ask(world, 'n1', 'SET a 1', 100);
+  world.act(hang('n1'));
+  world.act({ type: 'snapshot', target: 'n1' });
+  world.act({ type: 'restart', target: 'n3' });
+  world.advance(10_000);
+  assert.equal(statusOf(world).leader, 'n2');
+});

@@ -3,14 +3,13 @@
  * and its disk completes writes. A node can judge itself, and a leader can judge its peers. Safety never depends on it.
  */
 
-import { keepsUp, updateCatchUp } from '../catch-up.js';
+import { keepsUp, lagMsMax, updateCatchUp } from '../catch-up.js';
 import { isVoter } from '../configuration.js';
 import { isHardStateDurable } from '../outbox.js';
 import type { Progress } from '../progress.js';
 import { majority } from '../quorum.js';
 import type { Leadership, RaftState } from '../state.js';
 import type { LogIndex, NodeId } from '../types.js';
-import { leaderHeardAtMs } from './contact.js';
 
 /** Why a member is not healthy. Of several reasons, the first in this list is given. */
 export type HealthProblem = 'outOfTouch' | 'slowDisk' | 'behind';
@@ -19,9 +18,7 @@ export const healthProblems: readonly HealthProblem[] = ['outOfTouch', 'slowDisk
 
 /** Returns why this node is not healthy, or null if it is. A leader must be in touch with a majority. */
 export function ownHealthProblem(state: Readonly<RaftState>): HealthProblem | null {
-  const silentMs = state.nowMs - leaderHeardAtMs(state);
-  if (state.leaderId === null || silentMs >= state.options.electionTimeoutMsMax)
-    return 'outOfTouch';
+  if (!hearsLeaderOrMajority(state)) return 'outOfTouch';
   if (hasSlowDisk(state)) return 'slowDisk';
   return isCaughtUp(state) ? null : 'behind';
 }
@@ -45,14 +42,12 @@ export function isCaughtUp(state: Readonly<RaftState>): boolean {
   return !staging?.leaderId && keepsUp(catchUp, appliedInTerm(state));
 }
 
-/** Returns lastApplied, or -1 until the leader has committed in its term: before that, its commitIndex may be too low. */
-function appliedInTerm({
-  log,
-  commitIndex,
-  currentTerm,
-  lastApplied,
-}: Readonly<RaftState>): number {
-  return log.termAt(commitIndex) === currentTerm ? lastApplied : -1;
+/**
+ * Returns lastApplied, or -1 until this node has applied an entry of the current term. A new leader's commitIndex may be
+ * far too low, so reaching it would prove nothing.
+ */
+function appliedInTerm({ log, currentTerm, lastApplied }: Readonly<RaftState>): number {
+  return log.termAt(lastApplied) === currentTerm ? lastApplied : -1;
 }
 
 /** Must be called with the leader's commitIndex whenever this node learns it. */
@@ -60,38 +55,62 @@ export function trackOwnLag(state: RaftState, leaderCommit: LogIndex): void {
   updateCatchUp(state.catchUp, appliedInTerm(state), leaderCommit, state);
 }
 
-/** Must be called when a peer has replied. */
-export function trackPeerLag(state: RaftState, { catchUp, matchIndex }: Progress): void {
-  updateCatchUp(catchUp, matchIndex, state.commitIndex, state);
+/** Must be called when a peer has replied to an AppendEntries. */
+export function trackReply(state: RaftState, leadership: Leadership, progress: Progress): void {
+  progress.repliedAtMs = state.nowMs;
+  trackPeerLag(state, leadership, progress);
+}
+
+/** Any entry before a new leader's no-op may be committed already, although its commitIndex does not say so yet. */
+function trackPeerLag(state: RaftState, { noopIndex }: Leadership, progress: Progress): void {
+  updateCatchUp(
+    progress.catchUp,
+    progress.matchIndex,
+    Math.max(state.commitIndex, noopIndex),
+    state,
+  );
 }
 
 /** Must be called at each heartbeat, so that a peer also falls behind while it is silent. */
-export function trackAllLags(state: RaftState, { progress }: Leadership): void {
+export function trackAllLags(state: RaftState, leadership: Leadership): void {
   trackOwnLag(state, state.commitIndex);
-  for (const peer of progress.values()) trackPeerLag(state, peer);
+  for (const peer of leadership.progress.values()) trackPeerLag(state, leadership, peer);
 }
 
 /**
- * Returns the time after which this follower should refuse a read instead of making it wait, or Infinity. A follower that
- * is behind gets an election timeout to catch up, which is usually enough after a restart.
+ * Returns the time after which this follower should refuse reads instead of making them wait, or Infinity. A follower that
+ * is behind gets some time, because after a restart it usually catches up quickly. It gets less if it needs a snapshot.
  */
 export function readableUntilMs(state: Readonly<RaftState>): number {
   const { following, catchUp, lastApplied, nowMs, options } = state;
   if (!following || options.isLegacy) return Infinity;
   if (!canAskLeader(state)) return nowMs;
   if (isCaughtUp(state) || lastApplied >= catchUp.leaderCommit) return Infinity;
-  return Math.max(catchUp.goalAtMs, following.sinceMs) + options.electionTimeoutMsMax;
+  const waitMs = state.staging?.leaderId ? options.electionTimeoutMsMax : lagMsMax(options);
+  return Math.max(catchUp.goalAtMs, following.sinceMs) + waitMs;
 }
 
 /** A voter that is out of touch forgets its leader at the next tick, but a learner never does. */
 function canAskLeader(state: Readonly<RaftState>): boolean {
   // A node sends nothing before its term is on disk.
   if (hasSlowDisk(state) && !isHardStateDurable(state)) return false;
-  return ownHealthProblem(state) !== 'outOfTouch' || isVoter(state.configuration, state.id);
+  return isVoter(state.configuration, state.id) || hearsLeaderOrMajority(state);
+}
+
+function hearsLeaderOrMajority(state: Readonly<RaftState>): boolean {
+  const { leadership, leaderId, leaderHeardAtMs, configuration, nowMs, options } = state;
+  if (!leadership)
+    return leaderId !== null && nowMs - leaderHeardAtMs < options.electionTimeoutMsMax;
+  const heard = configuration.voters.filter((voter) => {
+    const progress = leadership.progress.get(voter);
+    return progress ? isInTouch(state, progress) : voter === state.id;
+  });
+  return heard.length >= majority(configuration.voters.length);
 }
 
 function isInTouch({ nowMs, options }: Readonly<RaftState>, progress: Progress): boolean {
-  const silentMs = nowMs - Math.max(progress.contactAtMs, progress.excusedUntilMs);
+  const silentMs =
+    nowMs - Math.max(progress.repliedAtMs, progress.contactAtMs, progress.excusedUntilMs);
   return silentMs < options.electionTimeoutMsMax && progress.ackedRound > progress.lostRound;
 }
 

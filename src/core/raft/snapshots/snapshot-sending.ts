@@ -17,7 +17,8 @@ import {
 import type { RaftState } from '../state.js';
 import type { LogIndex, NodeId, SnapshotChunk } from '../types.js';
 
-/** The wait for an acknowledgement doubles with each timeout, at most this many times. */
+/** The wait for an acknowledgement doubles after this many timeouts in a row. Fewer would slow down a lossy link. */
+const timeoutsPerDoubling = 3;
 const backoffDoublingsMax = 2;
 
 /** Starts sending the current snapshot to a peer whose next entry has been compacted. */
@@ -49,7 +50,9 @@ export function maybeResendChunks(state: RaftState, peer: NodeId, progress: Prog
   const { electionTimeoutMsMin, isLegacy } = state.options;
   if (!sending || sending.waitingSinceMs === null) return;
   if (progress.ackedRound <= sending.sentRound && !isLegacy) sending.waitingSinceMs = state.nowMs;
-  const doublings = isLegacy ? 0 : Math.min(sending.timeoutCount, backoffDoublingsMax);
+  const doublings = isLegacy
+    ? 0
+    : Math.min(Math.floor(sending.timeoutCount / timeoutsPerDoubling), backoffDoublingsMax);
   if (state.nowMs - sending.waitingSinceMs < electionTimeoutMsMin * 2 ** doublings) return;
   sending.timeoutCount += 1;
   if (sending.snapshotIndex !== state.snapshot.index) {

@@ -188,8 +188,8 @@ function showStatus({ node }: CommandContext): Reply {
     voters: arrayReply(raft.configuration.voters.map(bulkReply)),
     learners: arrayReply(raft.configuration.learners.map(bulkReply)),
     ...showClusterIdAndAddresses(node),
-    peers: arrayReply(peers),
     ...showProblem(ownHealthProblem(raft)),
+    peers: arrayReply(peers),
   });
 }
 

@@ -1,6 +1,7 @@
 /** Checks every log entry by entry. What is committed is checked in committed.ts. */
 
 import { decodePart, decodeTime } from '../../../../src/core/kv/index.js';
+import { isDiskBlockingCommits } from '../../../../src/core/raft/extensions/health.js';
 import type { Entry, LogIndex, RaftState } from '../../../../src/core/raft/index.js';
 import { logTimeLagMsMax } from '../../../../src/core/replica/replica-options.js';
 import { memberOf, type SimAdminRequest } from '../admin-request.js';
@@ -149,16 +150,12 @@ export class Logs {
     }
   }
 
-  /** Checks that a leader logs the time only when a key is due, the last time is old, or it tests the disks for a change. */
-  #checkTime(
-    { id, openAdminRequests }: SimNode,
-    { lastApplied }: Readonly<RaftState>,
-    entry: Entry,
-  ): void {
+  /** Checks that a leader logs the time only when a key is due, the last time is old, or it tests the disks of its peers. */
+  #checkTime({ id, openAdminRequests }: SimNode, raft: Readonly<RaftState>, entry: Entry): void {
     const testsDisks = ({ command, lastIndex }: SimAdminRequest) =>
       memberOf(command) !== null && lastIndex === entry.index - 1;
-    if ([...openAdminRequests].some(testsDisks)) return;
-    const machine = this.#committed.machineAt(lastApplied);
+    if ([...openAdminRequests].some(testsDisks) || isDiskBlockingCommits(raft)) return;
+    const machine = this.#committed.machineAt(raft.lastApplied);
     const dueMs = machine?.keyspace.nextDeadlineMs ?? null;
     const timeMs = decodeTime(entry.data) ?? 0;
     const isOld = machine !== undefined && timeMs - machine.logTimeMs >= logTimeLagMsMax;
