@@ -1,7 +1,7 @@
 /** The public interface of resp: bytes to commands and replies, and back. */
 export { ReplyDecoder } from './reply-decoder.js';
-export { encodeReply, encodeReplyPieces, sizeOfReply } from './reply-encoder.js';
+export { encodeReply, encodeReplyPieces, longBulksOf, sizeOfReply } from './reply-encoder.js';
 export { readReply } from './reply-reader.js';
 export { type DecodedRequests, type RawRequest, RequestDecoder } from './request-decoder.js';
-export { encodeRequest } from './request-encoder.js';
+export { encodeRequest, encodeRequestPieces } from './request-encoder.js';
 export { type RequestLimits, requestLimits, unauthenticatedLimits } from './request-limits.js';

@@ -65,11 +65,23 @@ function sizeOfAll(replies: readonly Reply[]): number {
   return replies.reduce((sum, reply) => sum + itemBytes + sizeOfReply(reply), 0);
 }
 
+/** Returns the strings of at least `bytesMin` bytes that encoding a reply would read. */
+export function longBulksOf(reply: Reply, bytesMin: number): ByteString[] {
+  const found: ByteString[] = [];
+  const visit = (item: Reply): void => {
+    if (item.type === 'bulk' && item.bytes.length >= bytesMin) found.push(item.bytes);
+    else if (item.type === 'array' || item.type === 'map') formOf(item, 2).items.forEach(visit);
+  };
+  const bytes = sizeOfReply(reply);
+  if (bytes >= bytesMin && bytes <= replyBytesMax) visit(reply);
+  return found;
+}
+
 /** Like `encodeReply`, but lazy, so that a large reply neither blocks the event loop nor is copied as a whole. */
 export function* encodeReplyPieces(reply: Reply, protocol: 2 | 3): Generator<ByteString, void> {
   if (sizeOfReply(reply) > replyBytesMax) {
     yield tooLargeReply;
-  } else if (reply.type === 'array') {
+  } else if (reply.type === 'array' || reply.type === 'map') {
     const { header, items } = formOf(reply, protocol);
     yield header;
     for (const item of items) yield* encodeReplyPieces(item, protocol);
@@ -97,13 +109,10 @@ function encode(reply: Reply, protocol: 2 | 3): ByteString {
       return `$${reply.bytes.length}\r\n${reply.bytes}\r\n`;
     case 'null':
       return reply.replaces === 'array' ? nullArrays[protocol] : nulls[protocol];
-    case 'array': {
+    case 'array':
+    case 'map': {
       const { header, items } = formOf(reply, protocol);
       return header + encodeAll(items, protocol);
-    }
-    case 'map': {
-      const header = protocol === 2 ? `*${2 * reply.pairs.length}` : `%${reply.pairs.length}`;
-      return `${header}\r\n${encodeAll(reply.pairs.flat(), protocol)}`;
     }
     default:
       return unreachable(reply);
@@ -111,9 +120,15 @@ function encode(reply: Reply, protocol: 2 | 3): ByteString {
 }
 
 function formOf(
-  { items, resp3 }: Extract<Reply, { readonly type: 'array' }>,
+  reply: Extract<Reply, { readonly type: 'array' | 'map' }>,
   protocol: 2 | 3,
 ): { readonly header: ByteString; readonly items: readonly Reply[] } {
+  if (reply.type === 'map') {
+    const { pairs } = reply;
+    const header = protocol === 2 ? `*${2 * pairs.length}` : `%${pairs.length}`;
+    return { header: `${header}\r\n`, items: pairs.flat() };
+  }
+  const { items, resp3 } = reply;
   switch (protocol === 3 ? resp3 : undefined) {
     case undefined:
       return { header: `*${items.length}\r\n`, items };

@@ -4,6 +4,7 @@
  */
 
 import { type ByteString, splitWords } from '../../core/base/index.js';
+import { bufferedBytesMax, LargeRequest } from './large-request.js';
 import { carriageReturn, findLineFeed, incomplete, invalid, lineFeed } from './lines.js';
 import { parseCommands } from './parse-commands.js';
 import { PendingBytes } from './pending-bytes.js';
@@ -31,6 +32,7 @@ export class RequestDecoder {
   readonly #scanner: RequestScanner;
   #requests: RawRequest[] = [];
   #error: string | null = null;
+  #large: LargeRequest | null = null;
 
   constructor(limits: RequestLimits) {
     this.#scanner = new RequestScanner(limits);
@@ -51,7 +53,7 @@ export class RequestDecoder {
 
   /** The memory that an incomplete command takes, in bytes. */
   get pendingBytes(): number {
-    return this.#pending.capacity;
+    return this.#pending.capacity + (this.#large?.heldBytes ?? 0);
   }
 
   /** Returns the commands that `chunk` completes. They are copies, so `chunk` may be reused. */
@@ -70,7 +72,8 @@ export class RequestDecoder {
     let at = 0;
     while (at < bytes.length && this.#error === null) {
       const start = at;
-      at = bytes[at] === star ? this.#decodeArrays(bytes, at) : this.#decodeInline(bytes, at);
+      if (this.#large) at = this.#decodeLarge(this.#large, bytes, at);
+      else at = bytes[at] === star ? this.#decodeArrays(bytes, at) : this.#decodeInline(bytes, at);
       if (at === start) break;
     }
     return at;
@@ -86,6 +89,19 @@ export class RequestDecoder {
     }
     if (end > start) for (const words of parseCommands(bytes, start, end)) this.#take(words ?? []);
     if (next === invalid) this.#error ??= this.#scanner.error;
+    else if (bytes[end] === star && bytes.length - end >= bufferedBytesMax) {
+      this.#large = new LargeRequest(this.#scanner, this.#scanner.takeOver(bytes, end));
+      return this.#scanner.headerEnd;
+    }
+    return end;
+  }
+
+  #decodeLarge(large: LargeRequest, bytes: Buffer, start: number): number {
+    const end = large.read(bytes, start);
+    if (large.isInvalid) this.#error = this.#scanner.error;
+    if (!large.isComplete) return end;
+    this.#large = null;
+    this.#take(large.words);
     return end;
   }
 

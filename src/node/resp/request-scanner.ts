@@ -54,6 +54,17 @@ export class RequestScanner {
     return at;
   }
 
+  /** The offset after the header that `takeOver` or `readLength` has read last. */
+  get headerEnd(): number {
+    return this.#header.end;
+  }
+
+  /** Abandons the scan of an incomplete command, which the caller reads itself. Returns its number of arguments. */
+  takeOver(bytes: Buffer, start: number): number {
+    this.#scanned = 0;
+    return this.#readCount(bytes, start);
+  }
+
   /** Returns the number of arguments. A negative count is treated as zero, as in Redis. */
   #readCount(bytes: Buffer, at: number): number {
     const count = this.#header.read(bytes, at);
@@ -67,6 +78,15 @@ export class RequestScanner {
 
   /** Returns the end of the argument at `at`, or `incomplete` or `invalid`. */
   #readArgument(bytes: Buffer, at: number): number {
+    const length = this.readLength(bytes, at, this.#argumentBytes);
+    if (length < 0) return length;
+    const end = this.readLineBreak(bytes, this.#header.end + length);
+    if (end >= 0) this.#argumentBytes += length;
+    return end;
+  }
+
+  /** Returns the length of the argument at `at`, or `incomplete` or `invalid`. Those before it have `earlierBytes`. */
+  readLength(bytes: Buffer, at: number, earlierBytes: number): number {
     if (at === bytes.length) return incomplete;
     const type = bytes[at] as number;
     if (type !== dollar) return this.#fail(errors.expectedBulk(type));
@@ -75,11 +95,13 @@ export class RequestScanner {
     if (length === tooLong) return this.#fail(errors.lengthLineTooLong);
     if (length < 0 || length > requestLimits.argumentBytesMax) return this.#fail(errors.badLength);
     if (length > this.limits.argumentBytesMax) return this.#fail(errors.unauthenticatedLength);
-    if (this.#argumentBytes + length > commandBytesMax) return this.#fail(errors.commandTooLong);
-    const end = lineBreakEnd(bytes, this.#header.end + length);
-    if (end === invalid) return this.#fail(errors.missingBulkCrlf);
-    if (end !== incomplete) this.#argumentBytes += length;
-    return end;
+    return earlierBytes + length > commandBytesMax ? this.#fail(errors.commandTooLong) : length;
+  }
+
+  /** Returns the offset after the CR LF that must end an argument at `at`, or `incomplete` or `invalid`. */
+  readLineBreak(bytes: Buffer, at: number): number {
+    const end = lineBreakEnd(bytes, at);
+    return end === invalid ? this.#fail(errors.missingBulkCrlf) : end;
   }
 
   #fail(error: string): number {

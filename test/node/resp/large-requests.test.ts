@@ -1,0 +1,92 @@
+/** Tests commands and replies that are too large to be copied in one go. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { bulkReply, mapReply } from '../../../src/core/base/index.js';
+import {
+  encodeReply,
+  encodeReplyPieces,
+  encodeRequest,
+  encodeRequestPieces,
+  RequestDecoder,
+  requestLimits,
+} from '../../../src/node/resp/index.js';
+import { bufferedBytesMax } from '../../../src/node/resp/large-request.js';
+import { fc } from '../../helpers/fast-check.js';
+import { bytes, decodeAll, decodePieces, encodeAll } from './decoding.js';
+
+function textOf(length: number): string {
+  return '*1\r\n$\u00ff7'.repeat(length / 7 + 1).slice(0, length);
+}
+
+/** Cuts a text into pieces of `size`, and into single bytes around each CR LF that follows an argument. */
+function cut(text: string, size: number): string[] {
+  const pieces: string[] = [];
+  for (const part of text.split(/(\r\n\$\d+\r\n|\r\n\*2|\r\n$)/)) {
+    const step = part.length < 20 ? 1 : size;
+    for (let at = 0; at < part.length; at += step) pieces.push(part.slice(at, at + step));
+  }
+  return pieces;
+}
+
+test('large commands are decoded alike wherever they are cut', () => {
+  const length = fc.oneof(
+    fc.nat(3),
+    fc.nat(3 * bufferedBytesMax),
+    fc.integer({ min: bufferedBytesMax - 2, max: bufferedBytesMax + 2 }),
+  );
+  const size = fc.integer({ min: 1000, max: 2 * bufferedBytesMax });
+  fc.assert(
+    fc.property(fc.array(length, { maxLength: 4 }), size, (lengths, pieceBytes) => {
+      const large = ['MSET', ...lengths.map(textOf)];
+      const requests = [['GET', 'a'], large, ['GET', 'b'], large];
+      const decoded = decodePieces(cut(encodeAll(requests), pieceBytes));
+      assert.deepEqual(decoded, { requests, error: null, isAttack: false });
+      assert.equal([...encodeRequestPieces(large)].join(''), encodeRequest(large));
+    }),
+    { numRuns: 40 },
+  );
+});
+
+test('a mistake late in a large command is the same error as in a small one', () => {
+  const value = textOf(3 * bufferedBytesMax);
+  const start = `*3\r\n$${value.length}\r\n${value}`;
+  for (const rest of ['xx', '\r\n:1\r\n', '\r\n$-1\r\n', '\r\n$1\r\nabc', '\r\n$67108864\r\n']) {
+    const whole = decodeAll(start + rest);
+    assert.notEqual(whole.error, null);
+    assert.deepEqual(decodePieces(cut(start + rest, 16_384)), whole);
+  }
+});
+
+for (const [what, args] of [
+  ['one long argument', [textOf(4_000_000)]],
+  ['many short arguments', Array.from({ length: 1000 }, () => textOf(4000))],
+] as const)
+  test(`no chunk makes the decoder copy much of a command with ${what}`, (t) => {
+    const all = bytes(encodeRequest(['MSET', ...args]));
+    const decoder = new RequestDecoder(requestLimits);
+    const converted = t.mock.method(Buffer.prototype, 'toString');
+    const allocated = t.mock.method(Buffer, 'allocUnsafeSlow');
+    for (let at = 0; at < all.length; at += 16_384) {
+      converted.mock.resetCalls();
+      const { requests } = decoder.decode(all.subarray(at, at + 16_384));
+      let copied = 0;
+      for (const { result } of converted.mock.calls) copied += `${result}`.length;
+      assert.ok(copied <= 2 * bufferedBytesMax, `${copied} bytes at ${at}`);
+      assert.ok(
+        requests.length === 1 || decoder.pendingBytes >= 0.99 * at,
+        'memory is not counted',
+      );
+    }
+    for (const call of allocated.mock.calls) assert.ok(call.arguments[0] <= 4 * bufferedBytesMax);
+    assert.equal(decoder.pendingBytes, 0);
+  });
+
+test('a large map is encoded in small pieces', () => {
+  const reply = mapReply([[bulkReply('field'), bulkReply(textOf(1_000_000))]]);
+  for (const protocol of [2, 3] as const) {
+    const pieces = [...encodeReplyPieces(reply, protocol)];
+    assert.equal(pieces.join(''), encodeReply(reply, protocol));
+    assert.ok(pieces.every(({ length }) => length <= 64 * 1024));
+  }
+});
