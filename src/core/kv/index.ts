@@ -63,3 +63,4 @@ export type { Keyspace } from './store/keyspace.js';
 export type { Store } from './store/store.js';
 export { countWords, describeUser, mayDoAll, type Selector, type User } from './store/user.js';
 export { defaultUserName, Users } from './store/users.js';
+export { flatten, longCopyBytesMin, longCopyUs } from './values/ropes.js';

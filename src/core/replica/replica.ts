@@ -98,7 +98,7 @@ export class Replica {
     this.#memberAddresses = new MemberAddresses(this.#raft);
     this.#snapshotSchedule = new SnapshotSchedule(options);
     this.#ruleSets = new RuleSetAgreement(options.peersRunSameVersion ?? false);
-    this.#snapshots = new Snapshots(this.#raft, options.snapshotChunkBytesMax, machine);
+    this.#snapshots = new Snapshots(this.#raft, options, machine);
     this.#largeWrites = new LargeWrites(options.commandBytesPerEntryMax, options.requestTimeoutMs);
     this.#reads = new PendingReads(new Prng(options.prngSeed));
     this.#retryMs = 2 * options.heartbeatIntervalMs;
@@ -160,6 +160,12 @@ export class Replica {
    */
   get hasEffects(): boolean {
     return this.#hasWork || this.#raft.hasReady;
+  }
+
+  /** @internal Warns the peers of slow work outside the replica, to be done right after sending the next effects. */
+  announceLongTurn(foreseenUs: number): void {
+    this.#raft.announceLongTurn((foreseenUs * this.#options.slownessMax) / 1000);
+    this.#hasWork = true;
   }
 
   /** Handles one input, such as a message or a request. The next `takeEffects` returns the resulting I/O. */

@@ -6,6 +6,8 @@
 import { assertPresent } from '../base/index.js';
 import { type StateMachine, StateMachineRestorer, type StateMachineSnapshot } from '../kv/index.js';
 import type { Raft, RaftState, SnapshotChunk } from '../raft/index.js';
+import { LongTurns } from './long-turns.js';
+import type { ReplicaOptions } from './replica-options.js';
 
 /**
  * Takes the node's own snapshot slice by slice while writes continue, and restores a snapshot that
@@ -14,15 +16,17 @@ import type { Raft, RaftState, SnapshotChunk } from '../raft/index.js';
 export class Snapshots {
   readonly #raft: Raft;
   readonly #chunkBytesMax: number;
+  readonly #longTurns: LongTurns;
   readonly #newRestorer: () => StateMachineRestorer;
   #own: { readonly slices: StateMachineSnapshot; readonly staging: RaftState['staging'] } | null =
     null;
   #restorer: StateMachineRestorer | null = null;
 
   /** State machines restored from snapshots copy their settings, such as the session limit, from `machine`. */
-  constructor(raft: Raft, chunkBytesMax: number, machine: StateMachine) {
+  constructor(raft: Raft, options: ReplicaOptions, machine: StateMachine) {
     this.#raft = raft;
-    this.#chunkBytesMax = chunkBytesMax;
+    this.#chunkBytesMax = options.snapshotChunkBytesMax;
+    this.#longTurns = new LongTurns(options, raft);
     const {
       sessions: { countMax },
       keyspace: { keysInOneMapMax },
@@ -36,8 +40,9 @@ export class Snapshots {
     this.#own = { slices: machine.beginSnapshot(), staging: this.#raft.state.staging };
   }
 
+  /** True while `proceed` must be called in every turn. */
   get isTaking(): boolean {
-    return this.#own !== null;
+    return this.#own !== null || this.#longTurns.isAnnouncing;
   }
 
   /** True when this node is taking a snapshot and Raft is ready for its next chunk. */
@@ -47,12 +52,13 @@ export class Snapshots {
 
   /** Serializes the next snapshot chunk if Raft has room for it. One per call keeps the event loop responsive. */
   proceed(): void {
+    this.#longTurns.beginTurn();
     if (!this.#own) return;
     if (this.#own.staging !== this.#raft.state.staging) {
       // A snapshot from the leader has superseded the local one.
       this.#own.slices.cancel();
       this.#own = null;
-    } else if (this.#raft.wantsChunk) {
+    } else if (this.#raft.wantsChunk && this.#longTurns.mayRun(this.#own.slices.foreseenUs)) {
       const { data, isLast } = this.#own.slices.take(this.#chunkBytesMax);
       this.#raft.stageChunk(data, isLast);
       if (isLast) this.#own = null;

@@ -6,7 +6,7 @@
 import { printable, unreachable } from '../base/index.js';
 import type { RequestNote, RequestSample } from '../control/index.js';
 import type { Outcome, Request } from '../replica/index.js';
-import { describeRequest, hiddenText, keysAmong } from './log-lines.js';
+import { describeRequest, hiddenText, keysAmong, sizeIfLong } from './log-lines.js';
 
 /** The maximum number of pending requests that are tracked. Further requests are not shown. */
 const followedMax = 1000;
@@ -84,7 +84,7 @@ export class ClientRequests {
       number,
       order: number,
       command: printable(describeRequest(command, this.#hideValues), commandCharsMax),
-      subject: `${spec.name} ${printable(key, commandCharsMax)}`,
+      subject: `${spec.name} ${sizeIfLong(key) ?? printable(key, commandCharsMax)}`,
       isWrite: spec.kind === 'write',
       ...(session && { serial: session.serial }),
       state: 'waiting',
@@ -122,7 +122,7 @@ export function describeEnd(end: RequestEnd, isHidden: boolean): [RequestNote['s
     case 'integer':
       return ['done', shown(String(end.value))];
     case 'bulk':
-      return ['done', shown(`"${printable(end.bytes, replyCharsMax)}"`)];
+      return ['done', shown(sizeIfLong(end.bytes) ?? `"${printable(end.bytes, replyCharsMax)}"`)];
     case 'null':
       return ['done', '(nil)'];
     case 'array':

@@ -3,6 +3,7 @@
 import { type ByteString, printable } from '../base/index.js';
 import { foundCharsMax, type KeysAnswer } from '../control/index.js';
 import type { Store } from '../kv/index.js';
+import { sizeIfLong } from './log-lines.js';
 
 /** How many keys a search scans between two yields. */
 const keysPerSlice = 256;
@@ -37,7 +38,7 @@ export function shownPairOf(
   if (value === undefined) return [];
   const shown =
     typeof value === 'string'
-      ? printable(value, charsMax.value)
+      ? (sizeIfLong(value) ?? printable(value, charsMax.value))
       : `(${value.type} of ${value.size})`;
   return [{ key: printable(key, charsMax.key), value: shown }];
 }

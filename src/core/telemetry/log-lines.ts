@@ -13,6 +13,7 @@ import {
   decodeStart,
   decodeTime,
   findCommand,
+  longCopyBytesMin,
   transactionWords,
   withoutSecret,
 } from '../kv/index.js';
@@ -145,5 +146,10 @@ function keysText([name = '', ...args]: readonly ByteString[], argCount: number)
 export const hiddenText = '(hidden)';
 
 function argumentText(argument: ByteString): string {
-  return printable(argument, argumentCharsMax);
+  return sizeIfLong(argument) ?? printable(argument, argumentCharsMax);
+}
+
+/** Describes a long string by its size, because reading its first bytes may make V8 copy all of it. Otherwise null. */
+export function sizeIfLong({ length }: ByteString): string | null {
+  return length < longCopyBytesMin ? null : `(${length} bytes)`;
 }

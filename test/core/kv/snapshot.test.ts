@@ -115,8 +115,9 @@ test('the largest value goes through slices of 128 KiB', () => {
   run(machine, ['set', 'large', largest]);
   run(machine, ['set', 'last', '']);
   const slices = slicesOf(machine.beginSnapshot(), 128 * 1024);
-  assert.equal(slices.length, 513);
-  assert.ok(slices.slice(0, -1).every(({ length }) => length === 128 * 1024));
+  // The long value starts a new slice.
+  assert.equal(slices.length, 514);
+  assert.ok(slices.slice(1, -1).every(({ length }) => length === 128 * 1024));
   const { store } = restore(slices);
   assert.ok(store.get('large') === largest);
   assert.deepEqual([store.size, store.get('small'), store.get('last')], [3, 'value', '']);

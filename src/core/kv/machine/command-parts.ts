@@ -114,6 +114,13 @@ export class CommandParts {
     return parts;
   }
 
+  /** Returns the size of the whole command if this entry holds its last part, and otherwise 0. @internal */
+  bytesCompletedBy(data: ByteString): number {
+    const part = this.#parts.length === 0 ? null : decodePart(data);
+    if (part === null || part.number < part.count - 1) return 0;
+    return this.#parts.reduce((sum, { length }) => sum + length, part.bytes.length);
+  }
+
   /** Undoes the `take` that completed a multi-entry command, so that its last entry can be applied again later. */
   putBack(parts: readonly ByteString[]): void {
     this.#parts = parts.slice(0, -1);

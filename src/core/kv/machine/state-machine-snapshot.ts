@@ -11,6 +11,7 @@ import type { FunctionLibrary } from '../store/function-libraries.js';
 import type { DatabaseSnapshot, Keyspace } from '../store/keyspace.js';
 import type { StoreSnapshot } from '../store/store-snapshot.js';
 import { fitsLine } from '../store/user-lines.js';
+import { longCopyBytesMin, longCopyUs } from '../values/ropes.js';
 import { userItems } from './saved-users.js';
 import type { Session, Sessions } from './sessions.js';
 import {
@@ -108,6 +109,11 @@ export class StateMachineSnapshot {
     this.#advance();
   }
 
+  /** @internal Estimates the microseconds that the next slice spends on flattening a long value, which may be a rope. */
+  get foreseenUs(): number {
+    return this.#at === 0 ? longCopyUs(this.#item[this.#piece]?.length ?? 0) : 0;
+  }
+
   /** Returns the next slice of at most `bytesMax` bytes. A longer value spans several slices. */
   take(bytesMax: number): SnapshotSlice {
     assert(bytesMax > 0, 'a slice must hold at least one byte', bytesMax);
@@ -116,6 +122,8 @@ export class StateMachineSnapshot {
     let room = bytesMax;
     while (room > 0 && parts.length < slicePiecesMax && this.#items !== null) {
       const piece = this.#item[this.#piece] as ByteString;
+      // A long value starts a slice, so that `foreseenUs` can report it first.
+      if (piece.length >= longCopyBytesMin && parts.length > 0) break;
       const part = piece.slice(this.#at, this.#at + room);
       parts.push(part);
       room -= part.length;

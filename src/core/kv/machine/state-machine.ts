@@ -16,6 +16,7 @@ import { allRuleSets, findRuleSet, type RuleSet } from '../rule-sets.js';
 import { Keyspace } from '../store/keyspace.js';
 import type { Store } from '../store/store.js';
 import { describeUser, type User } from '../store/user.js';
+import { longCopyUs } from '../values/ropes.js';
 import {
   type CommandMetadata,
   decodeCommand,
@@ -106,11 +107,15 @@ export class StateMachine {
       const command = decodeCommand(data);
       return this.#tryCommand(data, command, command, stepsMax);
     }
+    const decodingUs = longCopyUs(this.parts.bytesCompletedBy(data));
     const parts = this.parts.take(part);
     if (parts === null) return this.#applyTime(part.logTimeMs);
     const command = decodePieces(parts);
     this.commandName = command.spec.name;
-    const isLong = stepsMax !== null && this.foresee(command) * stepsPerSlowVisit > stepsMax;
+    // `foreseeEntry` has reported `decodingUs`. If that covers the command, a postponement would only decode it twice.
+    const isLong =
+      stepsMax !== null &&
+      this.foresee(command) > Math.max(stepsMax / stepsPerSlowVisit, decodingUs);
     const reply = isLong
       ? this.#postpone(data, command)
       : this.#tryCommand(data, command, command, stepsMax);
@@ -202,6 +207,7 @@ export class StateMachine {
    */
   run({ spec, args, database = 0 }: Command): Reply {
     const { keyspace, logTimeMs } = this;
+    if (!keyspace.ropeKeys.isEmpty) keyspace.ropeKeys.flatten(inspectedWords(spec, args));
     keyspace.draws.begin(drawSeed(logTimeMs, keyspace.ownership.changeCount));
     return runCounted(spec, keyspace.database(database), args, logTimeMs);
   }
@@ -228,6 +234,8 @@ export class StateMachine {
     dateAheadMs: number | null = null,
   ): Reply {
     assert(spec.kind === 'read', 'a write was passed as a read', spec.name);
+    const { ropeKeys } = this.keyspace;
+    if (!ropeKeys.isEmpty) ropeKeys.flatten(inspectedWords(spec, args));
     this.#readCount += 1;
     this.keyspace.dateAheadMs = dateAheadMs;
     this.keyspace.draws.begin(drawSeed(nowMs, this.#readCount));
@@ -287,7 +295,9 @@ export class StateMachine {
     const mayRunToLimit = use === 'unlimited' || (wasLong && use === 'tried');
     // Assume the newest script limits, because the log entry that carries this command may also activate them.
     const scriptUs = mayRunToLimit ? longestScriptUs(this.ruleSets.at(-1) as RuleSet) : 0;
-    return Math.min(visits, 2 * this.keyspace.rules.visitsMax) + scriptUs;
+    const { ropeKeys, rules } = this.keyspace;
+    const ropeBytes = ropeKeys.isEmpty ? 0 : ropeKeys.bytesUnder(inspectedWords(spec, args));
+    return Math.min(visits, 2 * rules.visitsMax) + scriptUs + longCopyUs(ropeBytes);
   }
 
   /**
@@ -298,11 +308,13 @@ export class StateMachine {
     { kind, data }: { readonly kind: string; readonly data: ByteString },
     known?: Command,
   ): number {
-    if (this.#long?.data === data) return this.#long.foreseenUs;
+    // Decoding a split command copies its short arguments, which may be all of it.
+    const decodingUs = kind === 'command' ? longCopyUs(this.parts.bytesCompletedBy(data)) : 0;
+    if (this.#long?.data === data) return Math.max(this.#long.foreseenUs, decodingUs);
     this.commandName = known?.spec.name ?? null;
-    if (known) return this.foresee(known);
+    if (known) return Math.max(this.foresee(known), decodingUs);
     const isWhole = kind === 'command' && decodeTime(data) === null && decodePart(data) === null;
-    if (!isWhole) return 0;
+    if (!isWhole) return decodingUs;
     this.#foreseen = { data, command: decodeCommand(data) };
     this.commandName = this.#foreseen.command.spec.name;
     return this.foresee(this.#foreseen.command);
@@ -350,6 +362,23 @@ export class StateMachine {
 function specsIn({ spec, args }: Command): readonly CommandSpec[] {
   const commands = transactionWords(spec.name, args);
   return commands?.flatMap(([name = '']) => findCommand(name) ?? []) ?? [spec];
+}
+
+/** The string commands that read bytes of a stored value. The others, such as GET and APPEND, leave a rope as it is. */
+const inspectingNames: ReadonlySet<string> = new Set(['getrange', 'substr', 'setrange', 'lcs']);
+
+function isInspecting({ name, group }: CommandSpec): boolean {
+  return group === 'bitmap' || group === 'hyperloglog' || inspectingNames.has(name);
+}
+
+/** Returns the arguments of a command, or of a transaction's commands, that may name a string whose bytes are read. */
+function inspectedWords(spec: CommandSpec, args: readonly ByteString[]): readonly ByteString[] {
+  const commands = transactionWords(spec.name, args);
+  if (commands === null) return isInspecting(spec) ? args : [];
+  return commands.flatMap(([name = '', ...rest]) => {
+    const own = findCommand(name);
+    return own && isInspecting(own) ? rest : [];
+  });
 }
 
 /** Derives an integer PRNG seed from the low 32 bits of a time and the low 14 bits of a counter. */

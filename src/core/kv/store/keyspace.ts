@@ -9,6 +9,7 @@ import { firstRuleSet } from '../rule-sets.js';
 import { Ownership } from '../values/ownership.js';
 import type { KeyEvents } from './key-events.js';
 import { Draws } from './random.js';
+import { RopeKeys } from './rope-keys.js';
 import { ScriptCache } from './script-cache.js';
 import { type DatabaseOwner, Store } from './store.js';
 import type { StoreSnapshot } from './store-snapshot.js';
@@ -42,6 +43,8 @@ export class Keyspace implements DatabaseOwner {
   isReading = false;
   /** Generates keyspace notifications. Null while they are off. Not replicated. */
   events: KeyEvents | null = null;
+  /** @internal */
+  readonly ropeKeys = new RopeKeys((key) => this.#used.map((store) => store.value(key)));
   /** @internal */
   undo: UndoLog | null = null;
   /** @internal */

@@ -11,10 +11,12 @@ import type { RuleSet } from '../rule-sets.js';
 import { textOf } from '../values/chunked-string.js';
 import type { Collection } from '../values/collection.js';
 import type { Ownership } from '../values/ownership.js';
+import { flatten } from '../values/ropes.js';
 import { AwaitedKeys } from './awaited-keys.js';
 import type { KeyEventKind, KeyEvents } from './key-events.js';
 import { digestOfRecords, recordOverheadBytes } from './packed-records.js';
 import type { Draws } from './random.js';
+import { isLongString, type RopeKeys } from './rope-keys.js';
 import type { ScriptCache } from './script-cache.js';
 import { emptyContent, type StoreData } from './store-data.js';
 import type { StoredValue, StoreSnapshot, Value } from './store-snapshot.js';
@@ -49,6 +51,8 @@ export interface DatabaseOwner {
   readonly usedBytes: number;
   /** Generates keyspace notifications. Null while they are off. */
   readonly events: KeyEvents | null;
+  /** @internal */
+  readonly ropeKeys: RopeKeys;
   /** @internal Records old values while the current writes may have to be rolled back. Null otherwise. */
   readonly undo: UndoLog | null;
   /**
@@ -223,6 +227,7 @@ export class Store {
 
   /** Sets a key's value and replaces its expiry time. With a null `deadlineMs`, the key never expires. */
   set(key: ByteString, value: Value, deadlineMs: number | null = null): void {
+    if (isLongString(value)) this.owner.ropeKeys.add(key);
     if (typeof value === 'string' && deadlineMs === null && this.#maybeOverwrite(key, value))
       return;
     const saved = this.owner.undo?.save(this);
@@ -232,6 +237,8 @@ export class Store {
     this.#addToDigest(key, digestOfStored(stored) - digestOfStored(before));
     if (this.owner.events !== null) this.#noteReplacement(key, before);
     if (before === undefined) {
+      // Otherwise the estimate of a later command would flatten the key, before anything is announced.
+      if (isLongString(key)) flatten(key);
       this.content.keyCount += 1;
       this.content.usedBytes += key.length + keyOverheadBytes;
     } else {

@@ -1,0 +1,75 @@
+/** Tests that a replica announces each copy of a long value, and nothing else that touches one. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { longCopyBytesMin, longCopyUs } from '../../../src/core/kv/index.js';
+import { defaultReplicaOptions } from '../../../src/core/replica/index.js';
+import { describeEnd } from '../../../src/core/telemetry/client-requests.js';
+import { shownPairOf } from '../../../src/core/telemetry/find-keys.js';
+import { bulk, connection, oneReplica, type ReplicaNode } from './replica-node.js';
+
+const value = 'x'.repeat(longCopyBytesMin);
+const options = { maxMemoryBytes: 1_000_000_000 };
+
+/** Runs a command to its end, and returns how many long turns the node announced meanwhile. */
+function announcementsFor(node: ReplicaNode, line: string): number {
+  const before = node.state.announcementCount;
+  const request = node.send(connection(), line);
+  node.run();
+  assert.notEqual(node.outcome(request)?.type ?? 'error', 'error', line.slice(0, 20));
+  return node.state.announcementCount - before;
+}
+
+test('the shortest long copy is slow enough to be announced', () => {
+  assert.ok(longCopyUs(longCopyBytesMin) > defaultReplicaOptions.foreseenUsMax);
+});
+
+test('only the first command that looks into a long string after a write is announced', () => {
+  const node = oneReplica(options);
+  assert.equal(announcementsFor(node, `set a ${value}`), 1);
+  for (const line of ['getrange a 1 2', 'getbit a 1', 'transaction_ro 0 4 getrange a 1 2']) {
+    for (const quick of ['append a y', 'strlen a', 'get a', 'rename a b', 'rename b a'])
+      assert.equal(announcementsFor(node, quick), 0, quick);
+    assert.equal(announcementsFor(node, line), 1, line);
+    assert.equal(announcementsFor(node, line), 0, line);
+  }
+  assert.equal(announcementsFor(node, 'setrange a 1 z'), 0);
+  assert.equal(announcementsFor(node, 'setrange a 1 z'), 1);
+});
+
+test('a large command of short arguments is announced before it is decoded', () => {
+  const node = oneReplica(options);
+  const pairs = Array.from(
+    { length: 30_000 },
+    (_, at) => `${`${at}`.padEnd(150, 'k')} ${'v'.repeat(150)}`,
+  );
+  assert.equal(announcementsFor(node, `mset ${pairs.join(' ')}`), 1);
+});
+
+test('a snapshot announces each long value in the turn before it reads it', () => {
+  const node = oneReplica(options);
+  for (const line of [`set a ${value}`, 'set b 1', `rpush c ${value.replaceAll('x', 'y')}`])
+    announcementsFor(node, line);
+  node.sendAdmin({ type: 'snapshot' });
+  const firstBytes: string[] = [];
+  for (let wasAnnounced = false, hasMore = true; hasMore; ) {
+    const { announcementCount } = node.state;
+    const effects = node.turn();
+    const first = effects.persist?.snapshot?.chunks.at(-1)?.data[0];
+    if (wasAnnounced && first) firstBytes.push(first);
+    wasAnnounced = node.state.announcementCount > announcementCount;
+    hasMore = effects.hasMore || effects.persist !== null;
+  }
+  assert.deepEqual(firstBytes, ['x', 'y']);
+  node.restart();
+  assert.ok(node.value('a') === value);
+});
+
+test('telemetry shows the size of a long value instead of reading it', () => {
+  const node = oneReplica(options);
+  announcementsFor(node, `set a ${value}`);
+  const size = `(${value.length} bytes)`;
+  const shown = shownPairOf(node.replica.machine.store, 'a', { key: 10, value: 10 });
+  assert.deepEqual(shown, [{ key: 'a', value: size }]);
+  assert.deepEqual(describeEnd(bulk(value), false), ['done', size]);
+});
