@@ -35,6 +35,12 @@ export interface EffectHandlers {
 
 type PlainInput = Exclude<Input, { type: 'request' | 'message' | 'electionTimeout' }>;
 
+/** Slow work outside the replica, with its estimated duration. */
+interface LongTask {
+  readonly foreseenUs: number;
+  run(): void;
+}
+
 /** How long the node may process client requests before it yields, so that heartbeats are not delayed. */
 const turnMsMax = 5;
 /**
@@ -86,6 +92,8 @@ export class Driver {
     () => (this.#raft.leadership ? this.#uncommittedCount() : 0),
     () => this.#takeTurnSoon(),
   );
+  /** Bounded by the number of connections, each of which waits for its task. */
+  readonly #longTasks = new Fifo<LongTask>();
   #isTurnDue = false;
   /** The time spent on turns since the driver last yielded to the event loop. */
   #promptMs = 0;
@@ -139,12 +147,19 @@ export class Driver {
     this.#timer = null;
     this.#stopDiskWaitTimer();
     this.#inbox.clear();
+    this.#longTasks.clear();
     this.#requests.remove(this.#requests.all.length);
     this.#onIdle.length = 0;
   }
 
   request(request: DriverRequest): void {
     this.#requests.add(request);
+  }
+
+  /** Calls `run`, which blocks this thread for about `foreseenUs` microseconds, once the peers have been warned. */
+  runLong(foreseenUs: number, run: () => void): void {
+    this.#longTasks.add({ foreseenUs, run });
+    this.#takeTurnSoon();
   }
 
   /** Handles a peer's message, synchronously unless the node is busy. Must be called as `promptly` is. */
@@ -178,6 +193,7 @@ export class Driver {
     giveInputs();
     this.#isTurnDue = false;
     if (this.#inbox.length > 0 || this.#requests.isDue) this.#takePromptTurn(nowMs);
+    else if (this.#longTasks.length > 0) this.#takeTurnSoon();
   }
 
   /** True if an input must wait to be batched with others. */
@@ -279,7 +295,17 @@ export class Driver {
     while (this.#inbox.length > 0) this.#replica.handle(this.#inbox.take() as Input);
     if (!this.#timer) this.#maybeTick();
     if (this.#requests.isDue) this.#handleRequests();
+    if (this.#longTasks.length > 0) this.#endTurnWithLongTask();
+    else this.#endTurn();
+  }
+
+  /** The task runs before any further turn, because a leader's next message would cancel its announcement. */
+  #endTurnWithLongTask(): void {
+    const task = this.#longTasks.take() as LongTask;
+    this.#replica.announceLongTurn(task.foreseenUs);
     this.#endTurn();
+    task.run();
+    this.#takeTurnSoon();
   }
 
   #endTurn(): void {

@@ -175,6 +175,7 @@ export class Node {
       replica: this.#replica,
       clock: this.#clock,
       submit: (command) => this.#submit(command),
+      runLong: (foreseenUs, run) => this.#driver.runLong(foreseenUs, run),
       promptly: (submitAll) => this.#driver.promptly(submitAll),
       admin: (request) => this.#driver.push({ type: 'admin', request }),
       readSnapshotChunk: (snapshotIndex, number) => {

@@ -37,7 +37,14 @@ import { Monitors } from './statistics/monitors.js';
 import { type NodeObserver, toCommandActivity } from './statistics/node-activity.js';
 import { Statistics } from './statistics/statistics.js';
 
-type GivenContext = 'settings' | 'replica' | 'submit' | 'admin' | 'raftCounters' | 'sendToPeers';
+type GivenContext =
+  | 'settings'
+  | 'replica'
+  | 'submit'
+  | 'admin'
+  | 'raftCounters'
+  | 'sendToPeers'
+  | 'runLong';
 
 interface ClientServiceOptions extends Pick<NodeContext, GivenContext> {
   readonly clock: ClusterClock;
@@ -80,6 +87,7 @@ export class ClientService implements NodeContext, ConnectionHandlers {
   readonly submit: NodeContext['submit'];
   readonly admin: NodeContext['admin'];
   readonly sendToPeers: NodeContext['sendToPeers'];
+  readonly runLong: NodeContext['runLong'];
   readonly raftCounters: RaftCounters;
   readonly #options: ClientServiceOptions;
   readonly #startedMs = performance.now();
@@ -102,6 +110,7 @@ export class ClientService implements NodeContext, ConnectionHandlers {
     this.submit = options.submit;
     this.admin = options.admin;
     this.sendToPeers = options.sendToPeers;
+    this.runLong = options.runLong;
     this.raftCounters = options.raftCounters;
     this.health = new MemberHealth(this.replica.raftState, options.clock, this.settings);
     this.#router = new CommandRouter(this, this.turns);

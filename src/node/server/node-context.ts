@@ -8,6 +8,7 @@ import type { AccessControl } from './access/access-control.js';
 import type { ClientMemory } from './client/client-memory.js';
 import type { ClientPause } from './client/client-pause.js';
 import type { Connection } from './client/connection.js';
+import type { RunLong } from './client/long-copies.js';
 import type { ReplicaWaits } from './client/replica-waits.js';
 import type { WaitingClients } from './client/waiting-clients.js';
 import type { BackupReads } from './commands/backup-reads.js';
@@ -49,6 +50,7 @@ export interface NodeContext {
   /** Starts a membership change, leadership transfer or snapshot. The result goes to `request.settle` later. */
   admin(request: NodeAdminRequest): void;
   readonly backupReads: BackupReads;
+  readonly runLong: RunLong;
 }
 
 export interface NodeAdminRequest extends AdminRequest {

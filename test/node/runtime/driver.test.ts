@@ -418,3 +418,21 @@ for (const name of ['eval', 'eval_ro'])
     }
     for (const { length } of batches) assert.ok(length <= 3, `${length} in one turn`);
   });
+
+test('a long task runs right after its announcement, which no heartbeat cancels', async (t) => {
+  const node = drive(t, [n1, n2, n3]);
+  await lead(node);
+  const lastSent: (string | undefined)[] = [];
+  const run = () => {
+    lastSent.push(node.handlers.messages.splice(0).findLast(({ to }) => to === n2)?.type);
+    node.clock.advance(defaultRaftOptions.heartbeatIntervalMs);
+  };
+  node.driver.promptly(() => node.driver.runLong(100_000, run));
+  await turns(2);
+  assert.deepEqual(lastSent, ['LongTurn']);
+  node.driver.request(request(connection(), 'set a 1'));
+  node.driver.runLong(100_000, run);
+  node.driver.runLong(100_000, run);
+  await turns(4);
+  assert.deepEqual(lastSent, ['LongTurn', 'LongTurn', 'LongTurn']);
+});

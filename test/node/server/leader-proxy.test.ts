@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { Socket } from 'node:net';
 import { mock, type TestContext, test } from 'node:test';
 import type { Reply } from '../../../src/core/base/index.js';
 import type { Address } from '../../../src/core/control/index.js';
@@ -58,12 +59,17 @@ function proxyTo(t: TestContext, at: Address | null, password: string | null = n
   const turns = new ConnectionTurns(() => 0);
   const sessions = new ForwardingSessions();
   const login = password === null ? null : ['auth', Buffer.from(password).toString('latin1')];
+  const announcedUs: number[] = [];
   const proxy = new LeaderProxy({
     leaderAddress,
     login: () => login,
     tls: null,
     memory,
     turns,
+    runLong: (foreseenUs, run) => {
+      announcedUs.push(foreseenUs);
+      setImmediate(run);
+    },
     sessions,
   });
   t.after(() => proxy.close());
@@ -72,7 +78,7 @@ function proxyTo(t: TestContext, at: Address | null, password: string | null = n
     proxy.forward(proxied);
     return proxied;
   };
-  return { context, proxy, forward };
+  return { context, proxy, forward, announcedUs };
 }
 
 /** Replaces `performance.now` with a clock that the test sets; timers stay real. */
@@ -93,6 +99,32 @@ test('a command is forwarded to the leader, and its reply back', async (t) => {
   assert.deepEqual(await set.settled(), ok);
   assert.ok(!proxy.isBusy);
   assert.deepEqual(leader.commands, ['set a b']);
+});
+
+test('a large command is written in small pieces, and no command overtakes it', async (t) => {
+  const leader = await FakeLeader.start(t);
+  const { forward } = proxyTo(t, leader.address);
+  const write = t.mock.method(Socket.prototype, 'write');
+  const lines = ['set a 1', `set b ${'xyz'.repeat(1_000_000)}`, 'set c 3'];
+  for (const line of lines) forward(line);
+  await leader.received(lines.length);
+  assert.deepEqual(leader.commands, lines);
+  for (const {
+    arguments: [written],
+  } of write.mock.calls)
+    assert.ok(written.length <= 128 * 1024);
+});
+
+test('a long reply is announced while it arrives, and a shorter one is not', async (t) => {
+  const leader = await FakeLeader.start(t);
+  const { forward, announcedUs } = proxyTo(t, leader.address);
+  for (const [at, length] of [1_000_000, 10_000_000].entries()) {
+    const getdel = forward('getdel a');
+    await leader.received(at + 1);
+    leader.answer(`$${length}\r\n${'x'.repeat(length)}\r\n`);
+    await getdel.settled();
+    assert.equal(announcedUs.length > 0, at === 1);
+  }
 });
 
 test('a command of a session is forwarded with it, and gets one reply', async (t) => {

@@ -5,8 +5,10 @@
 
 import type { Socket } from 'node:net';
 import { type ByteString, Fifo, type Reply } from '../../../core/base/index.js';
-import { encodeReply, encodeReplyPieces, sizeOfReply } from '../../resp/index.js';
+import { longCopyBytesMin } from '../../../core/kv/index.js';
+import { encodeReply, encodeReplyPieces, longBulksOf, sizeOfReply } from '../../resp/index.js';
 import type { Protocol } from './client-state.js';
+import type { LongCopies } from './long-copies.js';
 
 /** The most pending replies per connection. At the limit, no more requests are read (backpressure). */
 export const pipelineMax = 1024;
@@ -39,6 +41,11 @@ export class AnswerQueue {
   #pieces: Iterator<ByteString, void> | null = null;
   /** The memory charged to the client for the large reply that is being written, released after its last piece. */
   #piecesBytes = 0;
+  readonly #copies: LongCopies;
+
+  constructor(copies: LongCopies) {
+    this.#copies = copies;
+  }
 
   get isEmpty(): boolean {
     return this.#slots.length === 0 && this.#pieces === null;
@@ -92,6 +99,7 @@ export class AnswerQueue {
 
   /** Dequeues and encodes the next reply, or the next piece of a large one. Returns null if none is ready. */
   #takeEncoded(): ByteString | null {
+    if (this.#copies.isPending) return null;
     const piece = this.#pieces?.next();
     if (piece && !piece.done) return piece.value;
     this.#pieces = null;
@@ -111,6 +119,7 @@ export class AnswerQueue {
     }
     this.#piecesBytes = slot.replyBytes;
     this.#pieces = encodeReplyPieces(slot.reply, slot.protocol);
+    this.#copies.flatten(longBulksOf(slot.reply, longCopyBytesMin));
     return this.#takeEncoded();
   }
 }

@@ -21,6 +21,7 @@ import type { ClientMemory } from './client-memory.js';
 import type { ClientState } from './client-state.js';
 import type { ConnectionTurns, TurnTaker } from './connection-turns.js';
 import { endThenDestroy } from './end-then-destroy.js';
+import { LongCopies, type RunLong } from './long-copies.js';
 import { type CommandOrigin, PendingCommand, type Router } from './pending-command.js';
 import { UndecodedBytes } from './undecoded-bytes.js';
 
@@ -36,6 +37,7 @@ export const pushedBytesMax = 32 * 1024 * 1024;
 export interface ConnectionHandlers {
   readonly turns: ConnectionTurns;
   readonly clientMemory: ClientMemory;
+  readonly runLong: RunLong;
   /** Called when bytes arrive. The handler must call `connection.proceed()`. */
   onBytes(connection: Connection): void;
   /** Answers the request, or reserves a place for its answer, before it returns. */
@@ -68,7 +70,8 @@ export class Connection implements CommandOrigin, TurnTaker, Subscriber {
   readonly #decoder: RequestDecoder;
   readonly #input: UndecodedBytes;
   readonly #requests = new Fifo<RawRequest>();
-  readonly #answers = new AnswerQueue();
+  readonly #requestCopies: LongCopies;
+  readonly #answers: AnswerQueue;
   #ownBytes = 0;
   #protocolError: string | null = null;
   /** The remote address, cached on first use because a closed socket no longer reports it. */
@@ -93,10 +96,17 @@ export class Connection implements CommandOrigin, TurnTaker, Subscriber {
     this.routes = router.newRoutes();
     this.#input = new UndecodedBytes(socket);
     this.#handlers = handlers;
+    const proceed = () => this.proceed();
+    this.#requestCopies = new LongCopies(handlers.runLong, () => {
+      // Start the command under the same announcement, because it may copy its arguments again, as PUBLISH does.
+      this.takeSlice();
+      this.proceed();
+    });
+    this.#answers = new AnswerQueue(new LongCopies(handlers.runLong, proceed));
     const limits = client.isAuthenticated ? requestLimits : unauthenticatedLimits;
     this.#decoder = new RequestDecoder(limits);
     socket.on('data', (chunk) => this.#read(chunk));
-    socket.on('drain', () => this.proceed());
+    socket.on('drain', proceed);
     socket.on('end', () => {
       this.#hasEnded = true;
       if (this.#isParked || this.isPostponed) this.closeNow();
@@ -286,7 +296,10 @@ export class Connection implements CommandOrigin, TurnTaker, Subscriber {
   }
 
   #decode(chunk: Buffer): void {
+    const wasPending = this.#decoder.pendingBytes > 0;
     const { requests, error: protocolError, isAttack } = this.#decoder.decode(chunk);
+    // Only a request that began in an earlier chunk can be large.
+    if (wasPending && requests[0]) this.#requestCopies.flatten(requests[0]);
     for (const request of requests) this.#requests.add(request);
     this.#protocolError = protocolError;
     if (isAttack) this.#handlers.onAttack(this);
@@ -301,7 +314,7 @@ export class Connection implements CommandOrigin, TurnTaker, Subscriber {
 
   #mayTakeRequest(): boolean {
     const next = this.#requests.first;
-    if (!next || this.#isClosing || this.#isHeld) return false;
+    if (!next || this.#isClosing || this.#isHeld || this.#requestCopies.isPending) return false;
     if (this.readsPending > 0 && mayWrite(next[0] ?? '')) return false;
     // This request would be forwarded to the leader. Wait for earlier commands that are still running locally: they may
     // need forwarding too, and must not be overtaken.

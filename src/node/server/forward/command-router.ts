@@ -107,6 +107,7 @@ export class CommandRouter implements Router {
       leaderAddress: () => this.#search.address(),
       memory: this.#node.clientMemory,
       turns: this.#turns,
+      runLong: this.#node.runLong,
       sessions: this.#forwardingSessions,
       onLeaderMissed: (address) => this.#search.missed(address),
       // Read lazily, because the credentials and TLS settings may change before the leader is dialled.

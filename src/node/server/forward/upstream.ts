@@ -1,15 +1,16 @@
 /** The connection over which a follower forwards a client's commands to the leader. Retries are up to LeaderProxy. */
 
 import type { Socket } from 'node:net';
-import { type ByteString, LetoError, type Reply } from '../../../core/base/index.js';
+import { type ByteString, Fifo, LetoError, type Reply } from '../../../core/base/index.js';
 import type { Address, TlsSettings } from '../../../core/control/index.js';
-import type { SessionSerial } from '../../../core/kv/index.js';
+import { longCopyUs, type SessionSerial } from '../../../core/kv/index.js';
 import { readDescriptorsMax } from '../../platform/index.js';
-import { encodeRequest, ReplyDecoder } from '../../resp/index.js';
+import { encodeRequest, encodeRequestPieces, ReplyDecoder } from '../../resp/index.js';
 import { dial, onceReady } from '../../transport/index.js';
 import type { ClientMemory } from '../client/client-memory.js';
 import type { Protocol } from '../client/client-state.js';
-import type { ConnectionTurns } from '../client/connection-turns.js';
+import type { ConnectionTurns, TurnTaker } from '../client/connection-turns.js';
+import type { RunLong } from '../client/long-copies.js';
 import { PacedInput } from '../client/paced-input.js';
 import { admit, descriptorOf } from '../descriptors.js';
 import { tooManyClients } from '../server-limits.js';
@@ -19,6 +20,8 @@ const descriptorsMax = readDescriptorsMax();
 
 /** How many bytes of a reply are decoded at a time. */
 const decodedBytesMax = 64 * 1024;
+/** A larger command is written in pieces, as fast as the leader reads it. */
+const writtenBytesMax = 256 * 1024;
 
 /**
  * Tells the leader that this connection carries forwarded commands. To keep writes in order, a leader that rejects one
@@ -34,6 +37,7 @@ export interface UpstreamContext {
   readonly tls: TlsSettings | null;
   readonly memory: ClientMemory;
   readonly turns: ConnectionTurns;
+  readonly runLong: RunLong;
 }
 
 export interface UpstreamCommand {
@@ -53,7 +57,7 @@ interface UpstreamHandlers {
 }
 
 /** A connection to the leader, as an ordinary client. */
-export class Upstream {
+export class Upstream implements TurnTaker {
   readonly #socket: Socket;
   readonly #handlers: UpstreamHandlers;
   readonly #decoder = new ReplyDecoder();
@@ -61,6 +65,11 @@ export class Upstream {
   readonly #expected: boolean[];
   readonly #memory: ClientMemory;
   readonly #onLoginRefused: UpstreamContext['onLoginRefused'];
+  readonly #turns: ConnectionTurns;
+  readonly #runLong: RunLong;
+  /** The rest of a large command, and the commands behind it. LeaderProxy limits their number. */
+  readonly #unsent = new Fifo<Iterator<ByteString, void>>();
+  #isAnnouncing = false;
   #protocol: Protocol = 2;
   #incomingBytes = 0;
   #database = 0;
@@ -78,6 +87,8 @@ export class Upstream {
   ) {
     const { tls, memory } = context;
     this.#memory = memory;
+    this.#turns = context.turns;
+    this.#runLong = context.runLong;
     this.#onLoginRefused = context.onLoginRefused;
     const greetings = login ? [login, forwarderGreeting] : [forwarderGreeting];
     this.#expected = greetings.map(() => false);
@@ -86,6 +97,7 @@ export class Upstream {
     this.#socket.on('data', (chunk) => this.#read(chunk));
     const input = new PacedInput(this.#socket, context.turns, decodedBytesMax);
     this.#socket.once('end', () => input.flush());
+    this.#socket.on('drain', () => this.#unsent.length > 0 && this.#turns.serve(this));
     this.#socket.on('error', () => {});
     onceReady(this.#socket, () => {
       if (admit(descriptorOf(this.#socket), descriptorsMax) === 'hangUp') {
@@ -125,7 +137,23 @@ export class Upstream {
   /** `isExpected` is false for setup commands such as SELECT, whose replies are not passed to the client. */
   #write(words: readonly ByteString[], isExpected: boolean): void {
     this.#expected.push(isExpected);
-    this.#socket.write(encodeRequest(words), 'latin1');
+    const bytes = words.reduce((sum, { length }) => sum + length, 0);
+    if (this.#unsent.length === 0 && bytes <= writtenBytesMax) {
+      this.#socket.write(encodeRequest(words), 'latin1');
+      return;
+    }
+    this.#unsent.add(encodeRequestPieces(words));
+    this.#turns.serve(this);
+  }
+
+  /** Writes the next piece of the unsent commands, if the socket has room. */
+  takeSlice(): boolean {
+    const pieces = this.#unsent.first;
+    if (!pieces || this.#socket.destroyed || this.#socket.writableNeedDrain) return false;
+    const piece = pieces.next();
+    if (piece.done) this.#unsent.take();
+    else this.#socket.write(piece.value, 'latin1');
+    return true;
   }
 
   close(): void {
@@ -146,6 +174,7 @@ export class Upstream {
 
   #read(chunk: Buffer): void {
     const replies = this.#decode(chunk);
+    this.#maybeAnnounce();
     if (!this.#isClosed) this.#recordMemory(this.#decoder.pendingBytes);
     for (const reply of replies) {
       if (this.#isClosed) return;
@@ -159,6 +188,19 @@ export class Upstream {
         if (this.#onLoginRefused?.(this.login)) return;
       }
     }
+  }
+
+  /**
+   * Warns the leader while a large reply arrives, because any further chunk may make the decoder copy all of it. The
+   * decoder need not wait for the warning: a follower's later messages do not cancel the previous one.
+   */
+  #maybeAnnounce(): void {
+    const foreseenUs = longCopyUs(this.#decoder.pendingBytes);
+    if (foreseenUs === 0 || this.#isAnnouncing) return;
+    this.#isAnnouncing = true;
+    this.#runLong(foreseenUs, () => {
+      this.#isAnnouncing = false;
+    });
   }
 
   /** Closes the connection on invalid bytes: another program may have taken over the port. */

@@ -1,0 +1,21 @@
+/** Tests that a node announces the copy of a long request or reply. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { longCopyBytesMin } from '../../../src/core/kv/index.js';
+import { encodeRequest } from '../../../src/node/resp/index.js';
+import { startLeader } from './test-node.js';
+
+test('a long request and a long reply are announced, and keep their places in a pipeline', async (t) => {
+  const node = await startLeader(t);
+  const client = await node.connect(t);
+  for (const [length, count] of [
+    [longCopyBytesMin / 2, 0],
+    [longCopyBytesMin, 2],
+  ] as const) {
+    const value = 'x'.repeat(length);
+    client.write(['a', value, 'b'].map((text) => encodeRequest(['echo', text])).join(''));
+    assert.deepEqual(await client.values(3), ['a', value, 'b']);
+    assert.equal(node.replica.raftState.announcementCount, count);
+  }
+});
