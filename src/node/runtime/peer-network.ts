@@ -14,7 +14,7 @@ import {
   type NodeSettings,
   type ToNode,
 } from '../../core/control/index.js';
-import { firstRuleSet } from '../../core/kv/index.js';
+import { firstRuleSet, longCopyUs } from '../../core/kv/index.js';
 import type { Configuration, NodeId } from '../../core/raft/index.js';
 import type { Replica } from '../../core/replica/index.js';
 import { type ClientService, healthCheckIntervalMs } from '../server/index.js';
@@ -50,7 +50,7 @@ interface PeerNetworkOptions {
   /** The addresses at which the members serve clients, updated here from the peers' handshakes. */
   readonly clientAddresses: ClientAddresses;
   /** The service for Redis clients. It is told of peer messages and lost peers, to track the members' health. */
-  readonly clients: Pick<ClientService, 'health' | 'checkHealth'>;
+  readonly clients: Pick<ClientService, 'health' | 'checkHealth' | 'runLong'>;
   /** Tells whether this node has any Raft state (a term or a log), which it reports in every peer handshake. */
   historyClaim(): HistoryClaim;
   onMessage(message: Exclude<PeerMessage, DigestReport>): void;
@@ -153,6 +153,7 @@ async function openTcp(options: PeerNetworkOptions, onMessage: OnMessage): Promi
   const knowsDigests = (peer: NodeId) => !settings.advertised || newerPeers.has(peer);
   const handlers: TcpHandlers = {
     onMessage,
+    maybeDefer: (frameBytes, decode) => maybeDefer(options, frameBytes, decode),
     onPeerLost: (peer) => handlePeerLost(options, transport, peer),
     onPeerConnected: (peer, addresses, _claim, ruleSetMax) => {
       links?.handlePeerConnected(peer, addresses);
@@ -227,4 +228,18 @@ function withFaults(
   return new FaultyTransport(inner, clock, prng, (message, isLost) => {
     if (isOfRaft(message)) telemetry.messageSent(message, isLost);
   });
+}
+
+/** Decoding a frame joins it, checks it and converts it to a string. */
+const passesPerFrame = 3;
+
+/** Decodes a long frame in a turn that is announced to the peers. Returns false for any other frame. */
+function maybeDefer(
+  { clients }: PeerNetworkOptions,
+  frameBytes: number,
+  decode: () => void,
+): boolean {
+  const foreseenUs = longCopyUs(passesPerFrame * frameBytes);
+  if (foreseenUs > 0) clients.runLong(foreseenUs, decode);
+  return foreseenUs > 0;
 }

@@ -32,6 +32,11 @@ export class FrameDecoder {
   /** The frame size limit may be changed at any time. It is kept small until the peer completes the handshake. */
   constructor(public payloadBytesMax: number) {}
 
+  /** Returns the size of the partly received frame if `chunk` completes it, and otherwise 0. */
+  bytesCompletedBy(chunk: Buffer): number {
+    return this.#bytes + chunk.length < this.#neededBytes ? 0 : this.#neededBytes;
+  }
+
   /**
    * Yields the payload of each frame that `chunk` completes. Payloads are valid until the next call. The caller may
    * raise the size limit, `payloadBytesMax`, between two payloads.

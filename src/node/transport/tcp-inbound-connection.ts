@@ -29,6 +29,7 @@ interface InboundHandlers {
   /** Called when the peer has sent a valid hello and, with a secret, proved that it knows it. */
   onAdmitted(hello: ReceivedHello): void;
   onMessage(message: PeerMessage): void;
+  maybeDefer(frameBytes: number, decode: () => void): boolean;
 }
 
 /**
@@ -41,7 +42,7 @@ export class TcpInboundConnection {
   readonly #local: LocalIdentity;
   readonly #handlers: InboundHandlers;
   readonly #decoder = new FrameDecoder(helloBytesMax);
-  readonly #onData = (chunk: Buffer) => this.#decode(chunk);
+  readonly #onData = (chunk: Buffer) => this.#read(chunk);
   /** The messages of the chunk that is being decoded. */
   #messages: PeerMessage[] = [];
   #handleFrame: (frame: Buffer) => void = (frame) => this.#handleHello(frame);
@@ -52,6 +53,17 @@ export class TcpInboundConnection {
     this.#handlers = handlers;
     socket.on('error', () => {});
     socket.on('data', this.#onData);
+  }
+
+  /** A publication is one frame however large it is, so decoding it may have to be announced first. */
+  #read(chunk: Buffer): void {
+    const isDeferred = this.#handlers.maybeDefer(this.#decoder.bytesCompletedBy(chunk), () => {
+      if (this.#socket.destroyed) return;
+      this.#decode(chunk);
+      this.#socket.resume();
+    });
+    if (isDeferred) this.#socket.pause();
+    else this.#decode(chunk);
   }
 
   #decode(chunk: Buffer): void {

@@ -40,6 +40,8 @@ export interface TcpTransportOptions {
 }
 
 export interface TcpHandlers extends TransportHandlers {
+  /** Returns true if decoding a frame of this size would stall the node. It then calls `decode` later. */
+  maybeDefer?(frameBytes: number, decode: () => void): boolean;
   /** Called when a peer that advertises its addresses has connected to this node. */
   onPeerConnected?(
     peer: NodeId,
@@ -170,6 +172,7 @@ export class TcpTransport implements Transport {
       {
         onAdmitted: (hello) => this.#admit(socket, hello),
         onMessage: (message) => this.#handlers.onMessage(message),
+        maybeDefer: (bytes, decode) => this.#handlers.maybeDefer?.(bytes, decode) ?? false,
       },
     );
   }

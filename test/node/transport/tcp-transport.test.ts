@@ -183,3 +183,31 @@ test('port 0 stands for any free port, so two listeners get different ports', as
   const server = endWithTest(t, createServer());
   assert.ok((await listen(server, { host, port: 0, flag: '--port' })) > 0);
 });
+
+test('no message overtakes a long frame whose decoding is deferred', patience, async (t) => {
+  const deferred: number[] = [];
+  const maybeDefer = (frameBytes: number, decode: () => void) => {
+    if (frameBytes < mebibyte) return false;
+    deferred.push(frameBytes);
+    setTimeout(decode, 20);
+    return true;
+  };
+  const [a, b] = [new Endpoint(sender), Object.assign(new Endpoint(receiver), { maybeDefer })];
+  const options = {
+    clusterId,
+    host,
+    port: 0,
+    flag: '--raft-port',
+    advertisedAddresses: null,
+    protection: open,
+    historyClaim: () => atWork,
+    ...firstRules,
+  };
+  const fromA = await endWithTest(t, TcpTransport.listen({ ...options, id: sender }, a));
+  const fromB = await endWithTest(t, TcpTransport.listen({ ...options, id: receiver }, b));
+  fromA.link(receiver, { host, port: fromB.port });
+  const messages = [vote(1), append(2 * mebibyte, 2), append(mebibyte / 2, 3), vote(4)];
+  for (const message of messages) fromA.send([message]);
+  assert.deepEqual(await b.heard(messages.length), messages);
+  assert.equal(deferred.length, 1);
+});
