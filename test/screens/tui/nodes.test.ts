@@ -130,6 +130,20 @@ test('a dead or paused node names the key that brings it back, and whether to se
   assert.deepEqual(hintsOf(sceneOf({ ...view, supports: ['raft'] })), []);
 });
 
+test('a node without a fault says that it is catching up, but only if it lacks committed entries', () => {
+  const lineWith = (missing: number) => {
+    const view = healthy();
+    const nodes = view.nodes.map((node) => {
+      if (node.report?.role !== 'follower') return node;
+      const lastLogIndex = (node.report.commitIndex - missing) as LogIndex;
+      return { ...node, report: { ...node.report, lastLogIndex, unhealthy: 'behind' as const } };
+    });
+    return nodes.map((node) => paintPlain(faultLine({ ...view, nodes }, node, 80))).sort();
+  };
+  assert.deepEqual(lineWith(0), ['', '', '']);
+  assert.deepEqual(lineWith(1), ['', 'catching up', 'catching up']);
+});
+
 test('the faults of a node are those of its disk and of its own links', () => {
   const links = [cutLink('n1', 'n2'), linkOf('n2', 'n3', { drop: 0.1, delayMs: 5 })];
   const disks = [{ node: nodeId('n1'), type: 'lying' as const }];

@@ -1,0 +1,57 @@
+/** What real nodes say about their health: in `/readyz`, in the status and to `attach --join`. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { isReady, toStatus } from '../../../src/core/control/index.js';
+import { LocalCluster } from '../../../src/engines/cluster/index.js';
+import { attachToMembers } from '../../../src/engines/remote/index.js';
+import { statusTable } from '../../../src/programs/cli/cluster/verbs/status-table.js';
+import { until } from '../../helpers/leto.js';
+import { atEnd } from '../../helpers/resources.js';
+import { steadyTiming } from '../../helpers/timing.js';
+import { type Cluster, startCluster, write } from '../releases/library-helpers.js';
+
+async function ledByN1(): Promise<Cluster> {
+  const cluster = await startCluster({ ...steadyTiming, port: 0, httpPort: 0 });
+  await cluster.transfer('n1');
+  await cluster.waitForReady();
+  return cluster;
+}
+
+async function askN3(cluster: Cluster, path: string): Promise<string> {
+  const response = await fetch(`http://127.0.0.1:${cluster.status().nodes[2]?.httpPort}${path}`);
+  return response.text();
+}
+
+test('a follower is not ready before it has installed the snapshot that it needs', async () => {
+  await using cluster = await ledByN1();
+  await cluster.stop('n3');
+  for (let key = 0; key < 60; key += 1) await write(cluster, 'n1', `k${key}`, 'x'.repeat(100_000));
+  await cluster.snapshot('n1');
+  const { snapshotIndex = 0 } = cluster.status().nodes[0] ?? {};
+  await cluster.link('n1', 'n3', { delayMs: 100 });
+  await cluster.restart('n3');
+  await until(async () => (await askN3(cluster, '/readyz')).trim() === 'ok');
+  assert.equal(JSON.parse(await askN3(cluster, '/status')).snapshotIndex, snapshotIndex);
+});
+
+test('a follower whose disk hangs is unhealthy everywhere, until the disk is repaired', async (t) => {
+  await using cluster = await ledByN1();
+  const address = { host: '127.0.0.1', port: cluster.status().nodes[0]?.respPort ?? 0 };
+  const access = { password: null, passwordAlias: null, tls: null };
+  const attached = new LocalCluster((await attachToMembers(address, access)).engine);
+  atEnd(t, () => attached.close());
+
+  await cluster.disk('n3', { type: 'slow', delayMs: 60_000 });
+  await write(cluster, 'n1', 'a', '1');
+  await until(() => cluster.status().nodes[2]?.unhealthy === 'slowDisk');
+  assert.equal(cluster.status().ready, false);
+  assert.match(await askN3(cluster, '/readyz'), /disk does not complete writes/);
+  const table = () => statusTable(toStatus(attached.view(), 0));
+  await until(() => table().includes('3 of 3 nodes reachable, 2 healthy; slow disk on n3'));
+  await assert.rejects(cluster.remove('n2'), /n3 is not storing new entries in time/);
+
+  await cluster.disk('n3', { type: 'ok' });
+  await cluster.waitForReady();
+  await until(() => isReady(attached.view()));
+});
