@@ -55,7 +55,11 @@ const cluster: readonly Row[] = [
     time(limits.adminMsMax),
     '`LETO_TIMED_OUT`; it may still take effect.',
   ],
-  ['Retries of `leto -join`', time(limits.joinMsMax), 'The node exits.'],
+  [
+    'Retries of `leto -join`, until the leader reaches the node',
+    time(limits.joinMsMax),
+    'The node exits.',
+  ],
   [
     'Path of the control socket, except on Windows',
     bytes(limits.socketPathBytesMax),

@@ -24,6 +24,7 @@ import {
   beforeLog,
   bestTransferTarget,
   type Entry,
+  isMember,
   type NodeId,
   noTerm,
   type Persist,
@@ -294,6 +295,17 @@ export class Node {
   /** True when the node has neither a term nor a log: it has never heard of a cluster. */
   get isBlank(): boolean {
     return this.#historyClaim.isBlank;
+  }
+
+  /**
+   * True if the latest configuration in the log is this node's removal, or may be: a snapshot does not show who was a
+   * member before it.
+   */
+  get mayHaveLeft(): boolean {
+    const { id, log } = this.#replica.raftState;
+    if (isMember(log.configuration, id)) return false;
+    const previous = log.previousConfiguration;
+    return previous ? isMember(previous, id) : log.base.index > beforeLog;
   }
 
   /** Replaces the password and certificates. Open connections are kept. It cannot turn TLS on or off. */

@@ -27,7 +27,9 @@ import { askForRespPort, type MemberEndpoint } from './http-member.js';
 const answerMsMax = 5000;
 const backoffMsMin = 50;
 const backoffMsMax = 2000;
-const reportedReasonsMax = 10;
+export const reportedReasonsMax = 10;
+/** How long to wait for the answer to JOIN or LEAVE before it is sent again. */
+export const changeMsMax = 60_000;
 
 export type { MemberEndpoint };
 
@@ -45,6 +47,8 @@ export type JoinAttempt<T> = { readonly result: T } | { readonly retryReason: st
 type Joiner = { readonly id: NodeId; readonly raft: Address };
 
 export const noClusterYet = 'it is not in a cluster yet';
+export const unreachedAdvice =
+  'check -advertise, the firewall, and that all nodes have the same secret';
 const statusCommand = ['raft', 'status'];
 /** A dummy read, used to wait until a node has applied all entries committed before it (dissertation 6.4). */
 const catchUpCommand = ['exists', 'leto'];
@@ -176,19 +180,34 @@ export async function askForAddresses(
 }
 
 /**
- * Sends JOIN to a member, which forwards it to the leader. Retries until this node is a voter.
+ * Sends JOIN to a member, which forwards it to the leader. Retries until this node is a voter, and resolves with true.
+ * Resolves with false instead of retrying once `isReached()`: the node then knows other members to ask.
  * @throws {LetoError} LETO_TIMED_OUT; LETO_NODE_STATE on a permanent refusal
  */
 export function askToJoin(
   member: MemberEndpoint,
-  { id, raft }: Joiner,
+  joiner: Joiner,
   limits: RetryLimits,
-): Promise<void> {
-  const { signal } = limits;
+  isReached = () => false,
+): Promise<boolean> {
   // JOIN is answered only once this node has caught up with the log, so let it wait until the deadline.
   return retryUntilDeadline(member, limits, (leftMs) =>
-    askForChange(member, ['join', formatAddress(raft), id], leftMs, signal),
+    askOnceToJoin(member, joiner, leftMs, limits.signal, isReached),
   );
+}
+
+/** One attempt of `askToJoin`. */
+export async function askOnceToJoin(
+  member: MemberEndpoint,
+  { id, raft }: Joiner,
+  msMax: number,
+  signal: AbortSignal,
+  isReached: () => boolean,
+): Promise<JoinAttempt<boolean>> {
+  const asking = askForChange(member, ['join', formatAddress(raft), id], msMax, signal);
+  const outcome = await asking.catch((error) => toAttempt(member, error));
+  if ('result' in outcome) return { result: true };
+  return isReached() ? { result: false } : outcome;
 }
 
 /** Removes the learner that a failed JOIN has left. True if there was one with this id and address, and it is gone. */
@@ -241,7 +260,9 @@ const failureCauses: Readonly<Record<string, string>> = {
   ERR_SSL_WRONG_VERSION_NUMBER: 'it does not use TLS, and this node does',
 };
 
-function failureText({ tls }: MemberEndpoint, error: NodeJS.ErrnoException): string {
+/** Says why a request to a member has failed. */
+export function failureText({ tls }: MemberEndpoint, error: NodeJS.ErrnoException): string {
+  if (error instanceof LetoError) return error.message;
   if (error instanceof ConnectionClosed) {
     const what =
       error.foreignStart === null ? 'closed the connection' : 'speaks neither Redis nor HTTP';

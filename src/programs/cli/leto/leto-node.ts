@@ -1,6 +1,7 @@
 /**
  * Runs one node as the `leto` process: starts its disk thread, joins or creates the cluster, and transfers leadership
- * at shutdown. The join protocol is in join.ts, and plan.ts interprets the flags.
+ * at shutdown. The join protocol is in join.ts, own-membership.ts follows the node's membership from then on, and
+ * plan.ts interprets the flags.
  */
 
 import { randomUUID } from 'node:crypto';
@@ -38,20 +39,28 @@ import {
   type MemberEndpoint,
   type RetryLimits,
   retryUntilDeadline,
+  unreachedAdvice,
   withdrawJoin,
 } from './join.js';
 import type { LetoLog } from './log.js';
 import { alreadyMemberError, checkOwnData, NamedCluster } from './named-cluster.js';
+import { OwnMembership } from './own-membership.js';
 import { initialMembers, type LetoPlan, toLetoNodeSettings } from './plan.js';
 import type { LetoProtection } from './protection.js';
 import { rehearseStart } from './rehearse-start.js';
 import { isClusterOf, type StaticCluster } from './static-members.js';
 
-/** How long a node asks to join before it gives up. */
+/** How long a node that no leader has reached yet asks to join before it gives up. */
 export const joinMsMax = 60_000;
 /** How long a leader tries to hand over leadership before it stops. */
 const handOverMsMax = 3000;
 const findIntervalMs = 1000;
+
+/** Whether the node started without any Raft state, and whether its JOIN was then answered. */
+interface FirstJoin {
+  readonly isNew: boolean;
+  readonly hasJoined: boolean;
+}
 
 export class LetoNode implements Closable {
   #plan: LetoPlan;
@@ -65,6 +74,7 @@ export class LetoNode implements Closable {
   #node: Node | null = null;
   #ports: NodePorts | null = null;
   #report: NodeReport | null = null;
+  #membership: OwnMembership | null = null;
   /** True if the cluster refused this node's join. A timeout does not count, because that join may still succeed. */
   #isRefused = false;
   #started: Promise<void> = Promise.resolve();
@@ -85,7 +95,7 @@ export class LetoNode implements Closable {
   }
 
   /**
-   * Resolves when the node serves clients and, with -join, is a voter.
+   * Resolves when the node serves clients. A new node with -join must also have been reached by the leader.
    * @throws {LetoError} LETO_DATA_..., LETO_PORT_TAKEN, LETO_BAD_OPTION, LETO_TIMED_OUT, or
    * LETO_NODE_STATE
    */
@@ -131,7 +141,10 @@ export class LetoNode implements Closable {
     this.#signal.throwIfAborted();
     const node = await this.#serve(clusterId);
     void this.#keepFindingMembers(node, clusterId);
-    await this.#join();
+    const isNew = node.isBlank && !this.#report?.voters.length;
+    const hasJoined = isNew && (await this.#join(node));
+    if (hasJoined) this.#log.notice(`${this.#plan.id} has joined the cluster`);
+    this.#followMembership(node, clusterId, { isNew, hasJoined });
   }
 
   async #end(): Promise<void> {
@@ -287,26 +300,44 @@ export class LetoNode implements Closable {
     ].join(', ');
   }
 
-  async #join(): Promise<void> {
+  /** Asks the -join member to add this new node. False if there is none, or if the join was only begun. */
+  async #join(node: Node): Promise<boolean> {
     const { id, advertised } = this.#plan;
     const join = this.#joinMember;
+    if (!join) return false;
+    const isReached = () => !node.isBlank;
     const named = this.#namedCluster;
-    if (named) return named.untilVoter(() => this.#report);
-    const { voters = [], learners = [] } = this.#report ?? {};
-    if (voters.length > 0 && !learners.includes(id)) return;
-    if (!join) return this.#log.notice(`${id} is not in a cluster yet: start it again with -join`);
+    if (named) return named.askToJoin(isReached);
     this.#log.notice(`${id} asks ${formatAddress(join)} to join its cluster`);
     const joiner = { id, raft: advertised.raft };
     try {
-      await askToJoin(join, joiner, this.#retryLimits(join));
+      return await askToJoin(join, joiner, this.#retryLimits(join), isReached);
     } catch (error) {
       this.#isRefused = error instanceof LetoError && error.code === 'LETO_NODE_STATE';
-      // A node that the leader has reached stays a learner, and goes on catching up at its next start.
-      if (this.#isRefused || !this.#node?.isBlank) throw error;
+      if (this.#isRefused || isReached()) throw error;
       const isWithdrawn = await withdrawJoin(join, joiner, this.#signal).catch(() => false);
       throw isWithdrawn ? unreachedError(this.#plan) : error;
     }
-    this.#log.notice(`${id} has joined the cluster`);
+  }
+
+  #followMembership(node: Node, clusterId: string, { isNew, hasJoined }: FirstJoin): void {
+    const { id, advertised, join } = this.#plan;
+    // What a new node has received so far may name an earlier member with its id.
+    const isVoter = isNew ? hasJoined : this.#report?.voters.includes(id);
+    // -join may stay in a start script, so by itself it must not undo a LEAVE.
+    const isUnfinished = !isVoter && (isNew || !node.mayHaveLeft);
+    this.#membership = new OwnMembership({
+      id,
+      raft: advertised.raft,
+      clusterId,
+      standing: isVoter ? 'voter' : 'joining',
+      mayJoin: join !== null && !hasJoined && (isUnfinished || this.#namedCluster !== null),
+      members: () => this.#knownEndpoints(node),
+      notice: (text) => this.#log.notice(text),
+      signal: this.#closing.signal,
+    });
+    if (this.#report) this.#membership.observe(this.#report);
+    void this.#membership.follow();
   }
 
   /** The member given as -join, with this node's password and TLS files, which all members of a cluster share. */
@@ -326,23 +357,12 @@ export class LetoNode implements Closable {
 
   #handleNodeMessage(message: FromNode): void {
     if (message.type === 'running') this.#ports = message;
-    if (message.type === 'report') this.#noticeRemoval(message.report);
+    if (message.type === 'report') {
+      this.#report = message.report;
+      this.#membership?.observe(message.report);
+    }
     if (message.type !== 'events') return;
     for (const event of message.events) this.#log.event(event);
-  }
-
-  /** Logs a notice if the node was just removed from the cluster. It keeps running, so that it can be inspected. */
-  #noticeRemoval(report: NodeReport): void {
-    const { id } = this.#plan;
-    const isIn = ({ voters, learners }: NodeReport) => [...voters, ...learners].includes(id);
-    const wasIn = this.#report === null || isIn(this.#report);
-    if (wasIn && !isIn(report) && report.voters.length > 0) {
-      this.#log.notice(
-        `${id} has left the cluster: it keeps running but receives no new entries; ` +
-          `send JOIN ${formatAddress(this.#plan.advertised.raft)} ${id} to a member to bring it back`,
-      );
-    }
-    this.#report = report;
   }
 }
 
@@ -354,7 +374,7 @@ function otherClusterDataError(folder: string, flag: string): LetoError {
 }
 
 function unreachedError({ id, advertised }: LetoPlan): LetoError {
-  const message = `the leader did not reach ${id} at ${formatAddress(advertised.raft)}, so ${id} has not joined; check -advertise, the firewall, and that all nodes have the same secret`;
+  const message = `the leader did not reach ${id} at ${formatAddress(advertised.raft)}, so ${id} has not joined; ${unreachedAdvice}`;
   return new LetoError('LETO_TIMED_OUT', message);
 }
 

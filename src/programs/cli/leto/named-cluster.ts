@@ -5,11 +5,13 @@
  */
 
 import { LetoError } from '../../../core/base/index.js';
-import { formatAddress, type NodeReport } from '../../../core/control/index.js';
+import { formatAddress } from '../../../core/control/index.js';
 import { probePort } from '../../../node/runtime/index.js';
 import {
   askForChange,
   askForStatus,
+  askOnceToJoin,
+  changeMsMax,
   type JoinAttempt,
   type MemberEndpoint,
   type MemberStatus,
@@ -17,9 +19,6 @@ import {
 } from './join.js';
 import type { LetoPlan } from './plan.js';
 import { rehearseStart } from './rehearse-start.js';
-
-/** How long to wait for the answer to JOIN or LEAVE before it is sent again. */
-const changeMsMax = 60_000;
 
 /**
  * Checks that a node with -cluster-id can run. `own` is the cluster id in its data, or null without data.
@@ -95,21 +94,15 @@ export class NamedCluster {
     });
   }
 
-  /**
-   * Resolves when the running node is a voter, rejoining if necessary. Until it knows a leader, its own configuration
-   * is not trusted, because it may have been removed while it was down.
-   */
-  untilVoter(report: () => NodeReport | null): Promise<void> {
+  /** As `askToJoin` in join.ts, but without a deadline, and only through a member of the named cluster. */
+  askToJoin(isReached: () => boolean): Promise<boolean> {
     const { id, advertised } = this.#plan;
+    const joiner = { id, raft: advertised.raft };
     return this.#retry(async () => {
-      const own = report();
-      if (own?.leader && own.voters.includes(id)) return { result: undefined };
+      if (isReached()) return { result: false };
       const asked = await this.#askForStatus();
       if (!('result' in asked)) return asked;
-      if (asked.result.voters.includes(id)) return { result: undefined };
-      const joined = await this.#change('join', formatAddress(advertised.raft), id);
-      if ('result' in joined) this.#notice(`${id} has joined the cluster`);
-      return joined;
+      return askOnceToJoin(this.#member, joiner, changeMsMax, this.#signal, isReached);
     });
   }
 
@@ -122,7 +115,7 @@ export class NamedCluster {
     const port = await probePort(advertised.raft, this.#member.tls);
     if (port !== 'other') throw stillRunningError(this.#plan);
     await rehearseStart(this.#plan);
-    const left = await this.#change('leave', id);
+    const left = await askForChange(this.#member, ['leave', id], changeMsMax, this.#signal);
     if (!('result' in left)) return left;
     return { retryReason: `${id} has lost its data, so it was removed and joins as a new member` };
   }
@@ -137,11 +130,7 @@ export class NamedCluster {
     return { retryReason: 'it belongs to another cluster than -cluster-id' };
   }
 
-  #change(...command: string[]): Promise<JoinAttempt<void>> {
-    return askForChange(this.#member, command, changeMsMax, this.#signal);
-  }
-
-  #retry(attempt: () => Promise<JoinAttempt<void>>): Promise<void> {
+  #retry<T>(attempt: () => Promise<JoinAttempt<T>>): Promise<T> {
     const onRetry = (reason: string) =>
       this.#notice(`${this.#plan.id} keeps asking ${formatAddress(this.#member)}: ${reason}`);
     const limits = { retryMsMax: Number.POSITIVE_INFINITY, signal: this.#signal, onRetry };

@@ -1,0 +1,263 @@
+/** A `leto` process whose own log disagrees with the cluster about its membership. */
+
+import assert from 'node:assert/strict';
+import { rm, writeFile } from 'node:fs/promises';
+import { connect, createServer, type Socket } from 'node:net';
+import { join } from 'node:path';
+import { type TestContext, test } from 'node:test';
+import { listen } from '../../../src/node/platform/index.js';
+import { LetoNodes, type LetoProcess, patiently, retryUntil, until } from '../../helpers/leto.js';
+import { openClient } from '../../helpers/load.js';
+import { endWithTest } from '../../helpers/resources.js';
+import { steadyTimeouts } from '../../helpers/timing.js';
+
+const host = '127.0.0.1';
+const steady = ['-election-timeout', steadyTimeouts.electionTimeoutMs.join('-')];
+/** A log of which the gate lets too little through for a promotion. */
+const longLog = { entries: 3000, valueBytes: 2000 };
+const gateBytesMax = 2_000_000;
+
+async function fieldOf(nodes: LetoNodes, number: number, name: string): Promise<unknown> {
+  const status = (await nodes.ask(number, 'raft', 'status').catch(() => [])) as unknown[];
+  return status[status.indexOf(name) + 1];
+}
+
+function untilListed(nodes: LetoNodes, number: number, role: string, id: string): Promise<void> {
+  return until(async () => `${await fieldOf(nodes, number, role)}`.split(',').includes(id));
+}
+
+async function startVoters(t: TestContext, count: number) {
+  const nodes = await LetoNodes.create(t, { flags: steady, client: {} });
+  const processes = [nodes.run(1, '-http', `:${nodes.httpPort(1)}`)];
+  await nodes.leader(1);
+  for (let number = 2; number <= count; number += 1) processes.push(await nodes.join(number, 1));
+  const get = (number: number) => processes[number - 1] as LetoProcess;
+  return { nodes, get, viaFirst: ['-join', `:${nodes.respPort(1)}`] };
+}
+
+async function fillLog(nodes: LetoNodes, log = longLog): Promise<void> {
+  await retryUntil('a write was refused', async () => {
+    const client = openClient(nodes.respPort(await nodes.leader(1)));
+    await client.connect();
+    const value = 'x'.repeat(log.valueBytes);
+    const writes = Array.from({ length: log.entries }, () => client.set('a', value));
+    const outcomes = await Promise.allSettled(writes);
+    client.disconnect();
+    return outcomes.every(({ status }) => status === 'fulfilled');
+  });
+}
+
+/** Stands before a node's Raft port, and passes only the beginning of the log until it is opened. */
+async function gateBefore(t: TestContext, port: number) {
+  let bytesLeft = gateBytesMax;
+  const stalled = new Set<Socket>();
+  const server = createServer((outer) => {
+    const inner = connect(port, host);
+    for (const socket of [outer, inner]) {
+      socket.on('error', () => {});
+      socket.on('close', () => [outer, inner].map((each) => each.destroy()));
+    }
+    inner.pipe(outer);
+    outer.on('data', (chunk) => {
+      bytesLeft -= chunk.length;
+      if (bytesLeft < 0) stalled.add(outer);
+      else inner.write(chunk);
+    });
+  });
+  const address = `:${await listen(endWithTest(t, server), { host, port: 0, flag: '' })}`;
+  const open = () => {
+    bytesLeft = Number.POSITIVE_INFINITY;
+    for (const socket of stalled) socket.destroy();
+  };
+  return { flags: ['-advertise', address], open };
+}
+
+/** Starts a node that joins, and resolves when it has some of the log, but not the entry that adds it. */
+async function beginJoin(t: TestContext, nodes: LetoNodes, number: number, ...flags: string[]) {
+  await fillLog(nodes);
+  const gate = await gateBefore(t, nodes.raftPort(number));
+  const joiner = nodes.run(number, ...flags, ...gate.flags);
+  await untilListed(nodes, number, 'voters', 'id1');
+  return { joiner, gate };
+}
+
+/** Leaves id3 as a learner that is down. Kills the voters too, whose leader would go on promoting id3 for a minute. */
+async function interruptJoin(t: TestContext) {
+  const { nodes, get, viaFirst } = await startVoters(t, 2);
+  const { joiner, gate } = await beginJoin(t, nodes, 3, ...viaFirst);
+  assert.equal(await joiner.end('SIGINT'), 0);
+  assert.doesNotMatch(joiner.log, /has left/);
+  for (const number of [1, 2]) await untilListed(nodes, number, 'learners', 'id3');
+  await Promise.all([1, 2].map((number) => get(number).end('SIGKILL')));
+  const runVoters = async () => {
+    nodes.run(1, '-http', `:${nodes.httpPort(1)}`);
+    nodes.run(2);
+    await nodes.leader(1);
+  };
+  return { nodes, gate, viaFirst, runVoters };
+}
+
+async function assertJoins(nodes: LetoNodes, number: number, process: LetoProcess): Promise<void> {
+  await process.says(/has joined/);
+  await untilListed(nodes, number, 'voters', `id${number}`);
+  assert.doesNotMatch(process.log, /has left/);
+}
+
+const starts: Record<string, (nodes: LetoNodes) => Promise<string[]>> = {
+  'with -join': async (nodes) => ['-join', `:${nodes.respPort(1)}`],
+  'with -join and an HTTP address': async (nodes) => ['-join', `:${nodes.httpPort(1)}`],
+  'without -join': async () => [],
+  'with -cluster-id': async (nodes) => ['-cluster-id', `${await fieldOf(nodes, 1, 'clusterId')}`],
+};
+
+for (const [how, flagsFor] of Object.entries(starts)) {
+  test(`an interrupted join is finished at a start ${how}`, async (t) => {
+    const { nodes, runVoters } = await interruptJoin(t);
+    await runVoters();
+    await assertJoins(nodes, 3, nodes.run(3, ...(await flagsFor(nodes))));
+  });
+}
+
+test('an interrupted join is finished when the cluster comes back later', async (t) => {
+  const { nodes, viaFirst, runVoters } = await interruptJoin(t);
+  const alone = nodes.run(3);
+  await alone.says(/reaches no member: start it again with -join/);
+  await alone.end('SIGINT');
+  const again = nodes.run(3, ...viaFirst);
+  await again.says(/cannot confirm its membership, and keeps asking \S+ nothing listens there/);
+  await runVoters();
+  await assertJoins(nodes, 3, again);
+});
+
+test('an interrupted join does not go on in another cluster', async (t) => {
+  const { nodes } = await interruptJoin(t);
+  const again = nodes.run(3, '-join', `:${nodes.respPort(4)}`);
+  await again.says(/is running/);
+  nodes.run(4);
+  await again.says(/it belongs to another cluster/);
+  assert.deepEqual(await fieldOf(nodes, 4, 'learners'), []);
+});
+
+test('a join that the cluster no longer knows of begins again', async (t) => {
+  const { nodes, viaFirst, runVoters } = await interruptJoin(t);
+  await runVoters();
+  await nodes.command(1, 'leave', 'id3');
+  await assertJoins(nodes, 3, nodes.run(3, ...viaFirst));
+});
+
+test('a LEAVE ends a join that is being finished', async (t) => {
+  const { nodes, gate, viaFirst, runVoters } = await interruptJoin(t);
+  await runVoters();
+  const again = nodes.run(3, ...viaFirst, ...gate.flags);
+  await again.says(/is not a voter yet/);
+  await retryUntil('the JOIN came after the LEAVE', async () => {
+    await nodes.command(1, 'leave', 'id3');
+    const isAdded = async () =>
+      `${await fieldOf(nodes, await nodes.leader(1), 'learners')}` === 'id3';
+    await until(async () => /has left/.test(again.log) || (await isAdded()));
+    return /has left/.test(again.log);
+  });
+  assert.deepEqual(await fieldOf(nodes, await nodes.leader(1), 'learners'), []);
+});
+
+test('a join is finished through another member when the leader at -join dies', async (t) => {
+  const { nodes, get } = await startVoters(t, 3);
+  const leader = await nodes.leader(1);
+  const { joiner, gate } = await beginJoin(t, nodes, 4, '-join', `:${nodes.respPort(leader)}`);
+  await untilListed(nodes, (leader % 3) + 1, 'learners', 'id4');
+  await get(leader).end('SIGKILL');
+  gate.open();
+  await assertJoins(nodes, 4, joiner);
+});
+
+test('a node that was promoted before it heard of that catches up as a voter', async (t) => {
+  const { nodes, viaFirst } = await startVoters(t, 2);
+  // The leader counts a learner's lag in entries.
+  await fillLog(nodes, { entries: 10, valueBytes: 500_000 });
+  const gate = await gateBefore(t, nodes.raftPort(3));
+  const joiner = await nodes.join(3, 1, ...gate.flags);
+  await untilListed(nodes, 3, 'voters', 'id1');
+  assert.deepEqual(await fieldOf(nodes, 3, 'voters'), ['id1', 'id2']);
+  await joiner.end('SIGINT');
+  gate.open();
+  await assertJoins(nodes, 3, nodes.run(3, ...viaFirst));
+  assert.doesNotMatch(joiner.log, /has left/);
+});
+
+test('a node that replays the addition and removal of its predecessor joins all the same', async (t) => {
+  const { nodes, get, viaFirst } = await startVoters(t, 2);
+  await nodes.command(1, 'leave', 'id2');
+  await get(2).end('SIGKILL');
+  await rm(join(nodes.folder, 'id2'), { recursive: true });
+  const { joiner, gate } = await beginJoin(t, nodes, 2, ...viaFirst);
+  await joiner.end('SIGKILL');
+  await get(1).end('SIGKILL');
+  nodes.run(1);
+  gate.open();
+  await assertJoins(nodes, 2, nodes.run(2, ...viaFirst));
+  assert.doesNotMatch(joiner.log, /has left/);
+});
+
+test('a node that was removed while it was down says so, and JOIN brings it back', async (t) => {
+  const { nodes, get, viaFirst } = await startVoters(t, 3);
+  await get(3).end('SIGTERM');
+  await nodes.command(1, 'leave', 'id3');
+  const advice = new RegExp(`has left the cluster.* JOIN ${host}:${nodes.raftPort(3)} id3 `);
+  const withFlag = nodes.run(3, ...viaFirst);
+  await withFlag.says(advice);
+  await withFlag.end('SIGTERM');
+  const again = nodes.run(3);
+  await again.says(advice);
+  assert.deepEqual(await fieldOf(nodes, 1, 'voters'), ['id1', 'id2']);
+  await nodes.command(1, 'join', `:${nodes.raftPort(3)}`, 'id3');
+  await again.says(/has joined/);
+  assert.equal(again.log.match(/has left/g)?.length, 1);
+});
+
+test('a node that knows of its removal stays out despite -join, but not with -cluster-id', async (t) => {
+  const { nodes, get, viaFirst } = await startVoters(t, 2);
+  await nodes.command(1, 'leave', 'id2');
+  await get(2).says(/has left/);
+  await get(2).end('SIGTERM');
+  const again = nodes.run(2, ...viaFirst);
+  await again.says(/has left/);
+  await again.end('SIGTERM');
+  const clusterId = `${await fieldOf(nodes, 1, 'clusterId')}`;
+  const named = nodes.run(2, ...viaFirst, '-cluster-id', clusterId);
+  await assertJoins(nodes, 2, named);
+  await nodes.command(1, 'leave', 'id2');
+  await named.says(/has left/);
+});
+
+test('a node that was removed and added again while it was down becomes a voter', async (t) => {
+  const { nodes, get } = await startVoters(t, 3);
+  await get(3).end('SIGTERM');
+  await nodes.command(1, 'leave', 'id3');
+  await fillLog(nodes);
+  const leader = await nodes.leader(1);
+  nodes.ask(leader, 'join', `:${nodes.raftPort(3)}`, 'id3').catch(() => {});
+  for (const number of [1, 2]) await untilListed(nodes, number, 'learners', 'id3');
+  await get(leader).end('SIGKILL');
+  nodes.run(leader);
+  await assertJoins(nodes, 3, nodes.run(3));
+});
+
+test('a removed node that may not ask the members says why', async (t) => {
+  const { nodes, get } = await startVoters(t, 3);
+  await get(3).end('SIGTERM');
+  await nodes.command(1, 'leave', 'id3');
+  const file = join(nodes.folder, 'password');
+  await writeFile(file, 'not that of the others', { mode: 0o600 });
+  await nodes.run(3, '-password-file', file).says(/cannot confirm its membership.*AUTH/);
+});
+
+test('a static member that was removed while it was down says so', async (t) => {
+  const nodes = await LetoNodes.create(t);
+  const run = (number: number) =>
+    nodes.runStatic(number, '-listen', `:${nodes.respPort(number)}`, ...steady);
+  const [, , third] = [run(1), run(2), run(3)];
+  await nodes.serveHttp(1, 2, 3);
+  await third.end('SIGTERM');
+  assert.equal(await patiently(() => nodes.ask(1, 'leave', '3')), 'OK');
+  await run(3).says(/3 has left the cluster/);
+});
