@@ -93,7 +93,7 @@ async function addMember(members: Members, staysLearner: boolean, force = false)
   const { folder } = members;
   const id = firstFreeId((one) => folder.isFreeId(one));
   const isFormer = folder.isFormer(id);
-  await folder.addNode(id);
+  await folder.addNode(id, { isVoter: !staysLearner });
   members.departures.retired.delete(id);
   const node = members.createNode(id);
   try {
@@ -105,9 +105,13 @@ async function addMember(members: Members, staysLearner: boolean, force = false)
     await rollBackAdd(members, id, isFormer);
     throw error;
   }
-  // No rollback from here on: the node may become a member even if the command reports an error.
+  // No rollback from here on: the node may become a member even if the command reports an error, and
+  // promotions.ts then finishes the change.
   await submit(members, { type: staysLearner ? 'addLearner' : 'addVoter', id, force });
-  if (!staysLearner) await untilVoter(members.board, id);
+  if (staysLearner) return id;
+  // The node is a voter even if cluster.json cannot be written now.
+  await folder.markPromoted(id).catch(() => {});
+  await untilVoter(members.board, id);
   return id;
 }
 

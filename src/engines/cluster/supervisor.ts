@@ -36,6 +36,7 @@ import { Departures } from './departures.js';
 import { checkDescriptors, explainShortage } from './descriptor-need.js';
 import type { ClusterEngine } from './engine.js';
 import { changeMembers, type Members, retire, untilLeader } from './members.js';
+import { Promotions } from './promotions.js';
 import { DiskHandle } from './threads/disk-handle.js';
 import { DiskThread } from './threads/disk-thread.js';
 import { NodeHandle } from './threads/node-handle.js';
@@ -174,9 +175,15 @@ class Supervisor implements ClusterEngine {
   async #changeMembers(intent: MemberIntent): Promise<NodeId[]> {
     if (intent.type === 'snapshot') return changeMembers(this.#members, intent);
     await untilLeader(this.board);
-    // Check again: the leader may have been lost while this change was queued.
-    const turn = this.#lastChange.then(() => untilLeader(this.board));
-    const change = turn.then(() => changeMembers(this.#members, intent));
+    return this.#enqueue(async () => {
+      // Check again: the leader may have been lost while this change was queued.
+      await untilLeader(this.board);
+      return changeMembers(this.#members, intent);
+    });
+  }
+
+  #enqueue<T>(task: () => Promise<T>): Promise<T> {
+    const change = this.#lastChange.then(task);
     this.#lastChange = change.catch(() => {});
     return change;
   }
@@ -186,7 +193,7 @@ class Supervisor implements ClusterEngine {
     const departed = () => (this.board.isClosing ? [] : this.departures.find(this.board.view));
     if (departed().length === 0 || this.#isRetiring) return;
     this.#isRetiring = true;
-    this.#lastChange = this.#lastChange.then(async () => {
+    void this.#enqueue(async () => {
       this.#isRetiring = false;
       for (const id of departed()) {
         const view = this.board.node(id);
@@ -233,8 +240,13 @@ class Supervisor implements ClusterEngine {
     await Promise.all(nodes.filter((_, at) => sound[at]).map((node) => node.start()));
     await this.#time.refresh();
     this.#recording.begin({ sinceStart: true });
-    this.board.onChange(() => this.#followConfiguration());
-    this.#followConfiguration();
+    const promotions = new Promotions(this.#members, (task) => this.#enqueue(task));
+    const follow = () => {
+      this.#followConfiguration();
+      promotions.proceed();
+    };
+    this.board.onChange(follow);
+    follow();
   }
 
   async #hasSoundData(node: NodeHandle): Promise<boolean> {

@@ -103,14 +103,30 @@ export class ClusterFolder {
     return !former.includes(id) || existsSync(join(this.path, id));
   }
 
-  /** Records a node that is being added. */
-  async addNode(id: NodeId): Promise<void> {
+  /** Records a node that is being added, and whether it is to become a voter. */
+  async addNode(id: NodeId, { isVoter }: { readonly isVoter: boolean }): Promise<void> {
     const { nodes, joining, former } = this.#record;
     await this.#change({
       nodes: [...nodes, id],
       joining: former.includes(id) ? joining : [...joining, id],
       former: former.filter((other) => other !== id),
+      ...this.#withPromoting(id, isVoter),
     });
+  }
+
+  /** The nodes whose `add` is not finished until they are voters. */
+  get promoting(): readonly NodeId[] {
+    return this.#record.promoting?.map(nodeId) ?? [];
+  }
+
+  /** Records that the promotion of an added node is committed. */
+  async markPromoted(id: NodeId): Promise<void> {
+    await this.#change(this.#withPromoting(id, false));
+  }
+
+  #withPromoting(id: NodeId, isPromoting: boolean): Pick<ClusterRecord, 'promoting'> {
+    const ids = [...this.promoting.filter((other) => other !== id), ...(isPromoting ? [id] : [])];
+    return { promoting: ids.length > 0 ? ids : undefined };
   }
 
   /** Returns true when the node was removed from the cluster. It may rejoin with its old data. */
@@ -122,7 +138,8 @@ export class ClusterFolder {
   async discardNode(id: NodeId): Promise<void> {
     const { nodes, joining } = this.#record;
     const isOther = (other: string) => other !== id;
-    await this.#change({ nodes: nodes.filter(isOther), joining: joining.filter(isOther) });
+    const lists = { nodes: nodes.filter(isOther), joining: joining.filter(isOther) };
+    await this.#change({ ...lists, ...this.#withPromoting(id, false) });
     await deleteFolder(join(this.path, id));
   }
 
@@ -136,7 +153,7 @@ export class ClusterFolder {
     const without = (ids: readonly string[]) => ids.filter((other) => other !== id);
     const { nodes, joining, former } = this.#record;
     const all = { nodes: without(nodes), joining: without(joining), former: [...former, id] };
-    await this.#change(all);
+    await this.#change({ ...all, ...this.#withPromoting(id, false) });
   }
 
   async #change(change: Partial<ClusterRecord>): Promise<void> {

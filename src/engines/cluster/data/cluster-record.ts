@@ -46,6 +46,11 @@ export interface ClusterRecord {
    * its state could vote twice in a term (dissertation 3.8).
    */
   readonly former: readonly string[];
+  /**
+   * Nodes that are being added as voters, until their promotion is committed. Absent when there is none. Releases that
+   * do not know the field ignore it.
+   */
+  readonly promoting?: readonly string[] | undefined;
 }
 
 /** Parses the folder's cluster.json. Returns null if it is missing, and `{}` if it is not valid JSON. */
@@ -65,12 +70,12 @@ export async function toRecord(
   const file = join(path, recordName);
   const advice = 'upgrade leto-cluster, or choose another --data-dir';
   checkFormatVersion(file, fields.formatVersion, recordVersion, advice);
-  const { clusterId, nodes, joining, former, isComplete } = fields;
+  const { clusterId, nodes, joining, former, promoting = [], isComplete } = fields;
   const hasFields = typeof clusterId === 'string' && typeof isComplete === 'boolean';
   if (
     fields.formatVersion === recordVersion &&
     hasFields &&
-    [nodes, joining, former].every(isNameList)
+    [nodes, joining, former, promoting].every(isNameList)
   )
     return fields as ClusterRecord;
   const message = `${file} is damaged; restore it from a backup, or choose another --data-dir`;

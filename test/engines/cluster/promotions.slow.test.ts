@@ -1,0 +1,93 @@
+/** An `add` that is interrupted is finished or undone, and a learner on purpose stays one. */
+
+import assert from 'node:assert/strict';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { type TestContext, test } from 'node:test';
+import { type ClusterView, leaderOf } from '../../../src/core/control/index.js';
+import { LocalCluster } from '../../../src/engines/cluster/index.js';
+import { until } from '../../helpers/leto.js';
+import { clusterPorts } from '../../helpers/ports.js';
+import { temporaryFolder } from '../../helpers/resources.js';
+import { steadyTiming } from '../../helpers/timing.js';
+import { patienceMs } from './fault-cluster.js';
+
+function createRunner(t: TestContext) {
+  const dataDir = temporaryFolder(t, 'promotions');
+  const file = join(dataDir, 'cluster.json');
+  const start = async () =>
+    LocalCluster.start({ ...steadyTiming, ...(await clusterPorts()), dataDir });
+  return { start, file, record: () => JSON.parse(readFileSync(file, 'utf8')) };
+}
+
+function untilListed(cluster: LocalCluster, role: 'voters' | 'learners', id: string) {
+  const isListed = (view: ClusterView) => leaderOf(view)?.report?.[role].some((one) => one === id);
+  return cluster.waitUntil((view) => isListed(view) === true, patienceMs, `${id} in ${role}`);
+}
+
+/** Begins an `add` whose node is cut off, so that it stays a learner. `failed` resolves when the `add` gives up. */
+async function beginAdd(cluster: LocalCluster, id: string) {
+  const failed = assert.rejects(cluster.add());
+  await cluster.waitUntil(({ nodes }) => nodes.some((node) => node.id === id), patienceMs, id);
+  await cluster.isolate(id);
+  await untilListed(cluster, 'learners', id);
+  return { failed };
+}
+
+for (const force of [false, true]) {
+  test(`the next start finishes an add that a close${force ? ' by force' : ''} interrupted`, async (t) => {
+    const { start, record } = createRunner(t);
+    await using first = await start();
+    await first.waitForReady();
+    await first.add({ learner: true });
+    const { failed } = await beginAdd(first, 'n5');
+    await first.close({ force });
+    await failed;
+    await using second = await start();
+    await untilListed(second, 'voters', 'n5');
+    await until(() => !('promoting' in record()));
+    assert.deepEqual(leaderOf(second.view())?.report?.learners, ['n4']);
+  });
+}
+
+test('an add that has lost its leader is finished when the node can catch up', async (t) => {
+  await using cluster = await createRunner(t).start();
+  await cluster.waitForReady();
+  const { failed } = await beginAdd(cluster, 'n4');
+  const isEverywhere = ({ nodes }: ClusterView) =>
+    nodes.slice(0, 3).every(({ report }) => report?.learners.length === 1);
+  await cluster.waitUntil(isEverywhere, patienceMs, 'the learner in every log');
+  await cluster.kill('all');
+  await failed;
+  await cluster.heal();
+  await cluster.restart('all');
+  await untilListed(cluster, 'voters', 'n4');
+});
+
+test('a node that cannot catch up can be removed, and added again as a learner', async (t) => {
+  const { start, record } = createRunner(t);
+  await using first = await start();
+  await first.waitForReady();
+  const { failed } = await beginAdd(first, 'n4');
+  await first.close();
+  await failed;
+  await using second = await start();
+  await second.isolate('n4');
+  await second.remove('n4');
+  await second.add({ learner: true });
+  assert.ok(!('promoting' in record()));
+});
+
+test('the next start undoes an add that was killed before it reached the leader', async (t) => {
+  const { start, file, record } = createRunner(t);
+  await using first = await start();
+  await first.waitForReady();
+  await first.close();
+  const begun = { nodes: ['n1', 'n2', 'n3', 'n4'], joining: ['n4'], promoting: ['n4'] };
+  writeFileSync(file, JSON.stringify({ ...record(), ...begun }));
+  await using second = await start();
+  await second.waitUntil(({ nodes }) => nodes.length === 3, patienceMs, 'three nodes');
+  assert.ok(!('promoting' in record()));
+  assert.deepEqual((await second.add()).nodes, ['n4']);
+  assert.ok(!('promoting' in record()));
+});
