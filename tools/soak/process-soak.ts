@@ -1,5 +1,7 @@
 /** The soak on `leto` processes; soak.ts has the one on threads. */
 
+import { rm } from 'node:fs/promises';
+import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { Prng } from '../../src/core/base/prng.js';
 import { LetoNodes, type LetoProcess, until } from '../../test/helpers/leto.js';
@@ -12,11 +14,15 @@ const killGapMsMax = 2000;
 /** The share of kills that wait until writes succeed again; the others do not wait. */
 const loadedShare = 0.4;
 const loadedWritesMax = 200;
+/** The share of rounds that replace a node and interrupt its join. */
+const joinShare = 0.1;
+/** Short enough that the kill usually comes while the node catches up. */
+const joinGapMsMax = 100;
 const numbers = [1, 2, 3] as const;
 
 /**
  * Kills `leto` processes with SIGKILL under write load: one, two or all at once, also during the
- * first start and the joining. Returns the acknowledged writes that were lost.
+ * first start and the joining. Returns the acknowledged writes that were lost, and throws if a join is never finished.
  */
 export async function soakProcesses(
   t: Ending,
@@ -29,7 +35,7 @@ export async function soakProcesses(
     herd.revive();
     await pause(prng.below(killGapMsMax));
     if (prng.chance(loadedShare)) await load.acknowledged(1 + prng.below(loadedWritesMax));
-    done += await herd.killSome(prng);
+    done += await (prng.chance(joinShare) ? herd.interruptJoin(prng) : herd.killSome(prng));
     onProgress?.(done, load.tally);
   }
   herd.revive();
@@ -41,7 +47,7 @@ export async function soakProcesses(
   return { tally, missing, crashes: [...herd.crashes] };
 }
 
-/** Three processes that keep `-join` at each start; it has no effect once they have data. */
+/** Three processes that keep `-join` at each start, as a start script would. */
 class Herd {
   readonly #nodes: LetoNodes;
   readonly #processes = new Map<number, LetoProcess>();
@@ -62,15 +68,33 @@ class Herd {
     }
   }
 
-  #start(number: number): void {
-    const join = number === 1 ? [] : ['-join', `:${this.#nodes.respPort(1)}`];
-    const process = this.#nodes.run(number, ...join);
+  #start(number: number): LetoProcess {
+    const flags = number === 1 ? [] : ['-join', `:${this.#nodes.respPort(1)}`];
+    const process = this.#nodes.run(number, ...flags);
     this.#processes.set(number, process);
     void process.ended().then(() => {
       if (this.#processes.get(number) !== process) return;
       this.#processes.delete(number);
       this.crashes.push(`id${number}: ${process.log.trimEnd().split('\n').at(-1)}`);
     });
+    return process;
+  }
+
+  /**
+   * Replaces a node, and kills it while it joins. Kills the leader too, which would otherwise finish the join by itself.
+   * Returns how many processes it has killed.
+   */
+  async interruptJoin(prng: Prng): Promise<number> {
+    await this.untilWhole();
+    const number = prng.pick([2, 3]);
+    await this.#kill(number);
+    await this.#nodes.answers(1, 'OK', 'leave', `id${number}`);
+    await rm(join(this.#nodes.folder, `id${number}`), { recursive: true });
+    const leader = await this.#nodes.leader(1);
+    await this.#start(number).says(/to join its cluster/);
+    await pause(prng.below(joinGapMsMax));
+    await Promise.all([this.#kill(number), this.#kill(leader)]);
+    return 3;
   }
 
   /** Returns how many processes it has killed. */
