@@ -1,4 +1,4 @@
-/** An `add` that is interrupted is finished or undone, and a learner on purpose stays one. */
+/** An `add` or `remove` that is interrupted is finished or undone, and a learner on purpose stays one. */
 
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -90,4 +90,22 @@ test('the next start undoes an add that was killed before it reached the leader'
   assert.ok(!('promoting' in record()));
   assert.deepEqual((await second.add()).nodes, ['n4']);
   assert.ok(!('promoting' in record()));
+});
+
+test('the next start finishes a remove that a close interrupted before it was committed', async (t) => {
+  const { start, record } = createRunner(t);
+  await using first = await start();
+  await first.waitForReady();
+  await first.transfer('n1');
+  await first.kill('n3');
+  const failed = assert.rejects(first.remove('n2', { force: true }));
+  // With the entry in two logs of three, every leader has it.
+  const isStored = ({ nodes }: ClusterView) =>
+    nodes.slice(0, 2).every(({ report }) => report?.voters.length === 2);
+  await first.waitUntil(isStored, patienceMs, 'the removal in two logs');
+  await first.close();
+  await failed;
+  await using second = await start();
+  await second.waitUntil(({ nodes }) => nodes.length === 2, patienceMs, 'two nodes');
+  assert.deepEqual(record().former, ['n2']);
 });
