@@ -79,7 +79,7 @@ export class NamedCluster {
     const { id, folder } = this.#plan;
     this.#notice(`${id} has no data in ${folder} yet, and contacts ${formatAddress(this.#member)}`);
     let firstAbsence: MemberStatus | null = null;
-    return this.#retry(async () => {
+    return this.#retry<void>(async () => {
       const asked = await this.#askForStatus();
       if (!('result' in asked)) return asked;
       const status = asked.result;

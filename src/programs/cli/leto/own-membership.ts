@@ -31,7 +31,7 @@ const quietChecksMax = 5;
 /** What the cluster last said of this node or, before it has answered, what the node's log suggests. */
 type Standing = 'joining' | 'voter' | 'left';
 
-export interface MembershipOptions {
+interface MembershipOptions {
   readonly id: NodeId;
   readonly raft: Address;
   readonly clusterId: string;
