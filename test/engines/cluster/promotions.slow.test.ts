@@ -8,7 +8,7 @@ import { type ClusterView, leaderOf } from '../../../src/core/control/index.js';
 import { LocalCluster } from '../../../src/engines/cluster/index.js';
 import { until } from '../../helpers/leto.js';
 import { clusterPorts } from '../../helpers/ports.js';
-import { temporaryFolder } from '../../helpers/resources.js';
+import { endWithTest, temporaryFolder } from '../../helpers/resources.js';
 import { steadyTiming } from '../../helpers/timing.js';
 import { patienceMs } from './fault-cluster.js';
 
@@ -16,13 +16,17 @@ function createRunner(t: TestContext) {
   const dataDir = temporaryFolder(t, 'promotions');
   const file = join(dataDir, 'cluster.json');
   const start = async () =>
-    LocalCluster.start({ ...steadyTiming, ...(await clusterPorts()), dataDir });
+    endWithTest(t, LocalCluster.start({ ...steadyTiming, ...(await clusterPorts()), dataDir }));
   return { start, file, record: () => JSON.parse(readFileSync(file, 'utf8')) };
 }
 
+/** Waits for the commit too, because a kill may lose an entry that only the leader has. */
 function untilListed(cluster: LocalCluster, role: 'voters' | 'learners', id: string) {
-  const isListed = (view: ClusterView) => leaderOf(view)?.report?.[role].some((one) => one === id);
-  return cluster.waitUntil((view) => isListed(view) === true, patienceMs, `${id} in ${role}`);
+  const isListed = (view: ClusterView) => {
+    const report = leaderOf(view)?.report;
+    return !!report?.[role].some((one) => one === id) && report.commitIndex === report.lastLogIndex;
+  };
+  return cluster.waitUntil(isListed, patienceMs, `${id} in ${role}`);
 }
 
 /** Begins an `add` whose node is cut off, so that it stays a learner. `failed` resolves when the `add` gives up. */
@@ -37,13 +41,13 @@ async function beginAdd(cluster: LocalCluster, id: string) {
 for (const force of [false, true]) {
   test(`the next start finishes an add that a close${force ? ' by force' : ''} interrupted`, async (t) => {
     const { start, record } = createRunner(t);
-    await using first = await start();
+    const first = await start();
     await first.waitForReady();
     await first.add({ learner: true });
     const { failed } = await beginAdd(first, 'n5');
     await first.close({ force });
     await failed;
-    await using second = await start();
+    const second = await start();
     await untilListed(second, 'voters', 'n5');
     await until(() => !('promoting' in record()));
     assert.deepEqual(leaderOf(second.view())?.report?.learners, ['n4']);
@@ -51,12 +55,9 @@ for (const force of [false, true]) {
 }
 
 test('an add that has lost its leader is finished when the node can catch up', async (t) => {
-  await using cluster = await createRunner(t).start();
+  const cluster = await createRunner(t).start();
   await cluster.waitForReady();
   const { failed } = await beginAdd(cluster, 'n4');
-  const isEverywhere = ({ nodes }: ClusterView) =>
-    nodes.slice(0, 3).every(({ report }) => report?.learners.length === 1);
-  await cluster.waitUntil(isEverywhere, patienceMs, 'the learner in every log');
   await cluster.kill('all');
   await failed;
   await cluster.heal();
@@ -66,12 +67,12 @@ test('an add that has lost its leader is finished when the node can catch up', a
 
 test('a node that cannot catch up can be removed, and added again as a learner', async (t) => {
   const { start, record } = createRunner(t);
-  await using first = await start();
+  const first = await start();
   await first.waitForReady();
   const { failed } = await beginAdd(first, 'n4');
   await first.close();
   await failed;
-  await using second = await start();
+  const second = await start();
   await second.isolate('n4');
   await second.remove('n4');
   await second.add({ learner: true });
@@ -80,12 +81,12 @@ test('a node that cannot catch up can be removed, and added again as a learner',
 
 test('the next start undoes an add that was killed before it reached the leader', async (t) => {
   const { start, file, record } = createRunner(t);
-  await using first = await start();
+  const first = await start();
   await first.waitForReady();
   await first.close();
   const begun = { nodes: ['n1', 'n2', 'n3', 'n4'], joining: ['n4'], promoting: ['n4'] };
   writeFileSync(file, JSON.stringify({ ...record(), ...begun }));
-  await using second = await start();
+  const second = await start();
   await second.waitUntil(({ nodes }) => nodes.length === 3, patienceMs, 'three nodes');
   assert.ok(!('promoting' in record()));
   assert.deepEqual((await second.add()).nodes, ['n4']);
@@ -94,7 +95,7 @@ test('the next start undoes an add that was killed before it reached the leader'
 
 test('the next start finishes a remove that a close interrupted before it was committed', async (t) => {
   const { start, record } = createRunner(t);
-  await using first = await start();
+  const first = await start();
   await first.waitForReady();
   await first.transfer('n1');
   await first.kill('n3');
@@ -105,7 +106,7 @@ test('the next start finishes a remove that a close interrupted before it was co
   await first.waitUntil(isStored, patienceMs, 'the removal in two logs');
   await first.close();
   await failed;
-  await using second = await start();
+  const second = await start();
   await second.waitUntil(({ nodes }) => nodes.length === 2, patienceMs, 'two nodes');
   assert.deepEqual(record().former, ['n2']);
 });

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { listen } from '../../../src/node/platform/index.js';
 import { LetoNodes, type LetoProcess, patiently, retryUntil, until } from '../../helpers/leto.js';
-import { openClient } from '../../helpers/load.js';
+import { connectTo } from '../../helpers/load.js';
 import { endWithTest } from '../../helpers/resources.js';
 import { steadyTimeouts } from '../../helpers/timing.js';
 
@@ -35,9 +35,9 @@ async function startVoters(t: TestContext, count: number) {
   return { nodes, get, viaFirst: ['-join', `:${nodes.respPort(1)}`] };
 }
 
-async function fillLog(nodes: LetoNodes, log = longLog): Promise<void> {
+async function fillLog(t: TestContext, nodes: LetoNodes, log = longLog): Promise<void> {
   await retryUntil('a write was refused', async () => {
-    const client = openClient(nodes.respPort(await nodes.leader(1)));
+    const client = connectTo(t, nodes.respPort(await nodes.leader(1)));
     await client.connect();
     const value = 'x'.repeat(log.valueBytes);
     const writes = Array.from({ length: log.entries }, () => client.set('a', value));
@@ -52,7 +52,7 @@ async function gateBefore(t: TestContext, port: number) {
   let bytesLeft = gateBytesMax;
   const stalled = new Set<Socket>();
   const server = createServer((outer) => {
-    const inner = connect(port, host);
+    const inner = endWithTest(t, connect(port, host));
     for (const socket of [outer, inner]) {
       socket.on('error', () => {});
       socket.on('close', () => [outer, inner].map((each) => each.destroy()));
@@ -74,7 +74,7 @@ async function gateBefore(t: TestContext, port: number) {
 
 /** Starts a node that joins, and resolves when it has some of the log, but not the entry that adds it. */
 async function beginJoin(t: TestContext, nodes: LetoNodes, number: number, ...flags: string[]) {
-  await fillLog(nodes);
+  await fillLog(t, nodes);
   const gate = await gateBefore(t, nodes.raftPort(number));
   const joiner = nodes.run(number, ...flags, ...gate.flags);
   await untilListed(nodes, number, 'voters', 'id1');
@@ -173,7 +173,7 @@ test('a join is finished through another member when the leader at -join dies', 
 test('a node that was promoted before it heard of that catches up as a voter', async (t) => {
   const { nodes, viaFirst } = await startVoters(t, 2);
   // The leader counts a learner's lag in entries.
-  await fillLog(nodes, { entries: 10, valueBytes: 500_000 });
+  await fillLog(t, nodes, { entries: 10, valueBytes: 500_000 });
   const gate = await gateBefore(t, nodes.raftPort(3));
   const joiner = await nodes.join(3, 1, ...gate.flags);
   await untilListed(nodes, 3, 'voters', 'id1');
@@ -233,7 +233,7 @@ test('a node that was removed and added again while it was down becomes a voter'
   const { nodes, get } = await startVoters(t, 3);
   await get(3).end('SIGTERM');
   await nodes.command(1, 'leave', 'id3');
-  await fillLog(nodes);
+  await fillLog(t, nodes);
   const leader = await nodes.leader(1);
   nodes.ask(leader, 'join', `:${nodes.raftPort(3)}`, 'id3').catch(() => {});
   for (const number of [1, 2]) await untilListed(nodes, number, 'learners', 'id3');
