@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { ClusterView } from '../../../src/core/control/index.js';
-import { nodeId } from '../../../src/core/raft/index.js';
+import { type LogIndex, nodeId } from '../../../src/core/raft/index.js';
 import { compose } from '../../../src/screens/tui/layout/compose.js';
 import type { Size } from '../../../src/screens/tui/layout/layout.js';
 import { faultLine } from '../../../src/screens/tui/panels/node-faults.js';
