@@ -2,10 +2,9 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { isReady, toStatus } from '../../../src/core/control/index.js';
+import { isReady, serviceOf, toStatus } from '../../../src/core/control/index.js';
 import { LocalCluster } from '../../../src/engines/cluster/index.js';
 import { attachToMembers } from '../../../src/engines/remote/index.js';
-import { statusTable } from '../../../src/programs/cli/cluster/verbs/status-table.js';
 import { until } from '../../helpers/leto.js';
 import { atEnd } from '../../helpers/resources.js';
 import { steadyTiming } from '../../helpers/timing.js';
@@ -47,8 +46,8 @@ test('a follower whose disk hangs is unhealthy everywhere, until the disk is rep
   await until(() => cluster.status().nodes[2]?.unhealthy === 'slowDisk');
   assert.equal(cluster.status().ready, false);
   assert.match(await askN3(cluster, '/readyz'), /disk does not complete writes/);
-  const table = () => statusTable(toStatus(attached.view(), 0));
-  await until(() => table().includes('3 of 3 nodes reachable, 2 healthy; slow disk on n3'));
+  const service = () => serviceOf(toStatus(attached.view(), 0), attached.view()).text;
+  await until(() => service() === '3 of 3 nodes reachable, 2 healthy');
   await assert.rejects(cluster.remove('n2'), /n3 is not storing new entries in time/);
 
   await cluster.disk('n3', { type: 'ok' });

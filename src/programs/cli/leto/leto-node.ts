@@ -153,7 +153,9 @@ export class LetoNode implements Closable {
     await this.#node?.stop();
     await this.#disk?.close();
     // After a refused join, delete the unused data: it records a node id and a cluster id that may be wrong.
-    if (this.#isRefused && this.#node?.isBlank) await deleteUnusedData(this.#plan.folder);
+    // A failed disk may mean that other data has replaced it.
+    const isUnused = this.#isRefused && this.#node?.isBlank && !this.#disk?.hasFailed;
+    if (isUnused) await deleteUnusedData(this.#plan.folder);
   }
 
   /** Before shutdown, tries for a limited time to transfer leadership and compact the log. */
