@@ -3,6 +3,7 @@
 export {
   type AdminCommand,
   type AdminOutcome,
+  healthProblems,
   type NodeId,
   nodeId,
   type ReadMode,

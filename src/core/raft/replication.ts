@@ -19,6 +19,7 @@ import { becomeProbe, isWindowFull, type Progress, recordMatch, recordSent } fro
 import { reachedByMajority } from './quorum.js';
 import { becomeFollower, resetElectionTimer } from './roles.js';
 import { matchIndexMinOf } from './snapshots/log-eviction.js';
+import { maybeDropReceivedChunks } from './snapshots/snapshot.js';
 import { maybeResendChunks, startSendingSnapshot } from './snapshots/snapshot-sending.js';
 import type { FollowerState, Leadership, RaftState } from './state.js';
 import {
@@ -185,6 +186,7 @@ export function handleAppendEntries(state: RaftState, message: AppendEntries): v
   following.matchIndex = maxIndex(following.matchIndex, lastNewIndex);
   following.matchIndexMin = message.matchIndexMin;
   commitThrough(state, minIndex(message.leaderCommit, lastNewIndex));
+  maybeDropReceivedChunks(state);
   if (roundIsNew || following.matchIndex <= state.durable.lastIndex) following.replyIsDue = true;
 }
 

@@ -4,6 +4,7 @@ import {
   type Address,
   emptyReport,
   formatAddress,
+  healthProblems,
   isValidName,
   type NodeId,
   type NodeReport,
@@ -12,7 +13,6 @@ import {
   parseAddress,
   usualMasterName,
 } from '../../core/control/index.js';
-import { healthProblems } from '../../core/raft/index.js';
 import {
   type ClientConnection,
   fieldsIn,

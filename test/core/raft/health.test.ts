@@ -79,7 +79,7 @@ test('after all nodes have restarted, none is healthy before it has replayed its
   for (const { state } of cluster.members) assert.equal(ownHealthProblem(state), null);
 });
 
-test('a follower is behind as soon as it receives a snapshot', () => {
+test('a follower is behind as soon as it receives a snapshot, until it no longer needs it', () => {
   const node = new Node();
   assert.equal(hear(node, 1, 1), null);
   node.step(
@@ -90,6 +90,8 @@ test('a follower is behind as soon as it receives a snapshot', () => {
     }),
   );
   assert.equal(ownHealthProblem(node.state), 'behind');
+  assert.equal(hear(node, 9, 9), null);
+  assert.equal(node.raft.maySnapshot, true);
 });
 
 test('a node is unhealthy while a write takes longer than an election timeout', () => {

@@ -7,7 +7,12 @@ import { assertPresent } from '../../../src/core/base/assert.js';
 import { findCommand, type StateMachine } from '../../../src/core/kv/index.js';
 import { textOf } from '../../../src/core/kv/values/chunked-string.js';
 import { isMember } from '../../../src/core/raft/configuration.js';
-import type { LogIndex, RaftState } from '../../../src/core/raft/index.js';
+import {
+  type LogIndex,
+  ownHealthProblem,
+  peerHealthProblem,
+  type RaftState,
+} from '../../../src/core/raft/index.js';
 import { majority } from '../../../src/core/raft/quorum.js';
 import { noMembers } from '../../../src/engines/world/virtual-node.js';
 import { entriesOf } from '../kv/content.js';
@@ -69,6 +74,7 @@ export function converge(world: DisturbedCluster): void {
   runUntil(world, limitMs, 'the key expires at all members without further writes', () =>
     membersOf(world).every(({ replica }) => replica?.machine.store.has('last') === false),
   );
+  runUntil(world, limitMs, 'all members are healthy', () => areHealthy(world));
   if (world.checkers.committed.at(write.index)?.entry.term !== write.term) {
     violate('convergence', 'the last write is not at its index');
   }
@@ -100,6 +106,15 @@ function followUnderLoad(world: DisturbedCluster): void {
     const nextAtMs = world.nowMs + electionTimeoutMsMax;
     runUntil(world, limitMs, 'clients go on', () => world.nowMs >= nextAtMs);
   }
+}
+
+/** Returns whether every member counts itself as healthy, and the leader agrees. */
+function areHealthy(world: DisturbedCluster): boolean {
+  const leader = leaderOf(world.nodes)?.replica?.raftState;
+  return membersOf(world).every(({ id, replica }) => {
+    if (!leader || !replica || ownHealthProblem(replica.raftState) !== null) return false;
+    return id === leader.id || peerHealthProblem(leader, id) === null;
+  });
 }
 
 function hasApplied(replica: SimNode['replica'], index: number): boolean {
@@ -167,7 +182,7 @@ function waitingBytes(nodes: readonly SimNode[]): number {
 }
 
 /** Returns the nodes of the latest committed configuration. */
-export function membersOf({ nodes, checkers: { committed } }: DisturbedCluster): SimNode[] {
+function membersOf({ nodes, checkers: { committed } }: DisturbedCluster): SimNode[] {
   const { voters, learners } = committed.configuration;
   return nodes.filter(({ id }) => voters.includes(id) || learners.includes(id));
 }
@@ -219,7 +234,7 @@ function areMembersUnsettled({ nodes, checkers: { committed } }: DisturbedCluste
  * Sends a command until it succeeds, since older messages may still depose a leader. The command
  * may take effect twice.
  */
-export function ask(
+function ask(
   world: DisturbedCluster,
   limitMs: number,
   nodeOf: () => SimNode | null,
@@ -240,7 +255,7 @@ export function ask(
 }
 
 /** Advances the world until `isDone`. When `limitMs` has passed, `extensionMsOf` may extend the limit once. */
-export function runUntil(
+function runUntil(
   world: DisturbedCluster,
   limitMs: number,
   what: string,
@@ -307,7 +322,7 @@ function newestLeader(nodes: readonly SimNode[]): Readonly<RaftState> | null {
   return isOld ? null : leader;
 }
 
-export function isConverged(world: DisturbedCluster): boolean {
+function isConverged(world: DisturbedCluster): boolean {
   const leader = leaderOf(world.nodes)?.replica;
   if (!leader) return false;
   const { commitIndex, log, leadership } = leader.raftState;

@@ -226,6 +226,13 @@ export function isSnapshotRedundant(
   return index <= commitIndex || log.matches(index, term);
 }
 
+/** Forgets a leader's unfinished snapshot once delayed entries have made it needless: the leader will send no more of it. */
+export function maybeDropReceivedChunks(state: RaftState): void {
+  const { staging, commitIndex, options } = state;
+  if (!staging?.leaderId || staging.snapshot.index > commitIndex || options.isLegacy) return;
+  if (!isInstalling(state)) state.staging = null;
+}
+
 /** True while the write with a snapshot's last chunk is in flight, so the install can no longer be cancelled. */
 export function isInstalling({ durable }: Readonly<RaftState>): boolean {
   return durable.writing?.snapshot?.install != null;
