@@ -4,7 +4,6 @@
  * Section numbers: Ongaro's dissertation, "Consensus: Bridging Theory and Practice" (2014).
  */
 
-export { lagMsMax } from './catch-up.js';
 export {
   decodeConfiguration,
   isMember,
@@ -14,6 +13,7 @@ export {
 } from './configuration.js';
 export type { RaftEvent } from './events.js';
 export type { AdminCommand, AdminOutcome, AdminRefusal } from './extensions/admin-command.js';
+export { awaitsDiskTest } from './extensions/disk-test.js';
 export {
   type HealthProblem,
   hasSlowDisk,

@@ -62,6 +62,8 @@ export interface AppendEntries extends Envelope {
    * sender was still the leader when that broadcast began (6.4).
    */
   readonly round: number;
+  /** Asks for a write that tests the receiver's disk, once per number (extensions/disk-test.ts). Usually absent. */
+  readonly diskTest?: number;
 }
 
 /**
@@ -78,6 +80,8 @@ export interface AppendEntriesReply extends Envelope {
   readonly round: number;
   readonly matchIndex: LogIndex;
   readonly rejection: Rejection | null;
+  /** True until the write that `AppendEntries.diskTest` asked for is synced. Otherwise absent. */
+  readonly isTestingDisk?: true;
 }
 
 /** The place where the logs differ, which lets the leader skip a whole term at a time (3.5). */

@@ -43,6 +43,8 @@ export interface Progress {
   lostRound: number;
   /** @internal When the peer's last AppendEntriesReply arrived. */
   repliedAtMs: number;
+  /** @internal The heartbeat sequence number at which the disk test began that the peer has yet to pass, or 0. */
+  diskTest: number;
   /** @internal Whether the peer's matchIndex keeps up with commitIndex. */
   readonly catchUp: CatchUp;
   /**
@@ -111,6 +113,7 @@ export function newProgress(lastIndex: LogIndex, nowMs: number, firstRound: numb
     firstRound,
     ackedRound: 0,
     lostRound: -1,
+    diskTest: 0,
     repliedAtMs: Number.NEGATIVE_INFINITY,
     catchUp: newCatchUp(),
     contactAtMs: nowMs,

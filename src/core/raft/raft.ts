@@ -20,6 +20,7 @@ import {
   protectLiveLeader,
   quorumDeadlineMs,
 } from './election.js';
+import { startDiskTest } from './extensions/disk-test.js';
 import { maybeAnnounceFirstCommit } from './extensions/first-commit.js';
 import { handleLongTurn, maybeSendLongTurn } from './extensions/long-turn.js';
 import {
@@ -220,9 +221,12 @@ export class Raft {
     requestRead(this.#state, readId, proof);
   }
 
-  /** @internal Starts a round of heartbeats now, and returns its number. Only for a leader. */
-  startRound(): number {
-    return startRound(this.#state);
+  /** @internal Starts a round of heartbeats now, which may test all disks, and returns its number. Only for a leader. */
+  startRound({ testsDisks = false } = {}): number {
+    const state = this.#state;
+    const round = startRound(state);
+    if (testsDisks && state.leadership) startDiskTest(state, state.leadership);
+    return round;
   }
 
   /**

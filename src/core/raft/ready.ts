@@ -68,6 +68,7 @@ export function hasOutput(state: Readonly<RaftState>): boolean {
 
 function hasUnwritten(state: Readonly<RaftState>): boolean {
   const { durable, log, staging } = state;
+  if (durable.isTestDue) return true;
   return durable.lastIndex < log.lastIndex || staging !== null || !isHardStateDurable(state);
 }
 
@@ -79,7 +80,9 @@ function takeAll<T>(queue: T[]): T[] {
 function takePersist(state: RaftState): Persist | null {
   const { durable, log, options } = state;
   if (durable.writing || !hasUnwritten(state)) return null;
-  const hardState = isHardStateDurable(state) ? null : hardStateOf(state);
+  const isTest = durable.isTestDue;
+  durable.isTestDue = false;
+  const hardState = isHardStateDurable(state) && !isTest ? null : hardStateOf(state);
   const { staging } = state;
   const snapshot = takeSnapshotPersist(state);
   const entries = snapshot?.install
@@ -90,6 +93,7 @@ function takePersist(state: RaftState): Persist | null {
     hardState: hardState ?? durable.hardState,
     lastIndex: entries.at(-1)?.index ?? durable.lastIndex,
     waitedMs: 0,
+    isTest,
     snapshot,
     staging: snapshot ? staging : null,
   };
@@ -104,6 +108,7 @@ export function recordPersisted(state: RaftState): void {
   state.durable.lastIndex = writing.lastIndex;
   state.durable.lastWaitedMs = writing.waitedMs;
   state.durable.writing = null;
+  if (writing.isTest && state.following) state.following.replyIsDue = true;
   recordChunkWritten(state, writing);
 }
 

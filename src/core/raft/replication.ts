@@ -7,6 +7,7 @@
 
 import { assert, assertPresent } from '../base/index.js';
 import { recordContact } from './extensions/contact.js';
+import { handleDiskTest, isTestingDisk, recordDiskTest } from './extensions/disk-test.js';
 import { trackOwnLag, trackReply } from './extensions/health.js';
 import { forgetMatchIndex, hasLostEntries } from './extensions/lost-entries.js';
 import { confirmRounds } from './extensions/read-index.js';
@@ -146,7 +147,7 @@ function sendAppendEntries(
   const isBehind = progress.nextIndex <= state.log.base.index;
   const prevLogIndex = isBehind ? beforeLog : predecessor(progress.nextIndex);
   const prevLogTerm = isBehind ? noTerm : state.log.termAt(prevLogIndex);
-  send(state, {
+  const message: AppendEntries = {
     type: 'AppendEntries',
     from: state.id,
     to: peer,
@@ -158,7 +159,9 @@ function sendAppendEntries(
     matchIndexMin: matchIndexMinOf(state),
     logTimeMs: leadership.logTimeMs,
     round: leadership.rounds.latest,
-  });
+  };
+  const { diskTest } = progress;
+  send(state, diskTest === 0 ? message : { ...message, diskTest });
   progress.sentRound = leadership.rounds.latest;
   const last = entries.at(-1);
   if (!last) return 0;
@@ -175,6 +178,7 @@ export function handleAppendEntries(state: RaftState, message: AppendEntries): v
   }
   const following = followLeader(state, message.from);
   trackOwnLag(state, message.leaderCommit);
+  handleDiskTest(state, following, message);
   const roundIsNew = message.round > following.round;
   if (roundIsNew) following.round = message.round;
   if (!matchesPrev(state, message)) {
@@ -271,7 +275,7 @@ function sendAppendEntriesReply(
   rejection: Rejection | null,
 ): void {
   const matchIndex = minIndex(following.matchIndex, state.durable.lastIndex);
-  send(state, {
+  const reply: AppendEntriesReply = {
     type: 'AppendEntriesReply',
     from: state.id,
     to: assertPresent(state.leaderId, 'a reply without a known leader'),
@@ -279,7 +283,8 @@ function sendAppendEntriesReply(
     round: following.round,
     matchIndex,
     rejection,
-  });
+  };
+  send(state, isTestingDisk(state) ? { ...reply, isTestingDisk: true } : reply);
   following.ackedIndex = matchIndex;
   following.replyIsDue = false;
 }
@@ -292,6 +297,7 @@ export function handleAppendEntriesReply(state: RaftState, message: AppendEntrie
   assert(message.matchIndex <= state.log.lastIndex, "a peer's matchIndex is past the leader's log");
   recordContact(state, leadership, progress, message);
   progress.ackedRound = Math.max(progress.ackedRound, message.round);
+  recordDiskTest(progress, message);
   if (hasLostEntries(progress, message)) forgetMatchIndex(state, leadership, progress, message);
   if (message.rejection) handleRejection(state, progress, message.rejection);
   else if (message.matchIndex >= state.log.base.index || progress.mode !== 'snapshot') {

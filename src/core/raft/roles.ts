@@ -50,6 +50,7 @@ export function becomeFollower(
           ackedIndex: beforeLog,
           replyIsDue: false,
           sinceMs: state.nowMs,
+          diskTest: 0,
         };
   const isNews = leaderId !== null && leaderId !== before.leaderId;
   if (before.role !== 'follower' || isNews || reason.type === 'connectionLost') {

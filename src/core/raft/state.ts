@@ -170,6 +170,8 @@ export interface FollowerState {
   replyIsDue: boolean;
   /** @internal When this node began to follow the leader. */
   readonly sinceMs: number;
+  /** @internal The number of the latest disk test that the leader asked for, or 0. */
+  diskTest: number;
 }
 
 export interface DiskProgress {
@@ -179,6 +181,8 @@ export interface DiskProgress {
   writing: InflightWrite | null;
   /** The `waitedMs` of the previous write. */
   lastWaitedMs: number;
+  /** @internal True when a write must begin even if nothing has changed (disk-test.ts). */
+  isTestDue: boolean;
 }
 
 export interface InflightWrite {
@@ -186,6 +190,8 @@ export interface InflightWrite {
   lastIndex: LogIndex;
   /** How long the write has taken so far, according to `Raft.diskWaited`. */
   waitedMs: number;
+  /** @internal True when a leader waits for this write to test the disk. */
+  readonly isTest: boolean;
   readonly snapshot: SnapshotPersist | null;
   /** The unfinished snapshot whose chunks this disk write carries. Null when it carries none. */
   readonly staging: Staging | null;

@@ -7,7 +7,6 @@ import { unreachable } from '../base/index.js';
 import {
   type AdminCommand,
   type AdminOutcome,
-  beforeLog,
   type LogIndex,
   type MembershipChange,
   type NodeId,
@@ -24,13 +23,7 @@ const adminRequestsMax = 64;
 
 const done: AdminOutcome = { type: 'done' };
 
-type ChangeCommand = Extract<AdminCommand, MembershipChange>;
-
-type Change = ChangeCommand & {
-  poll?: VoterPoll | null;
-  /** The end of the log when the command arrived. Only later entries prove that a voter's disk works. */
-  readonly arrivalIndex: LogIndex;
-};
+type Change = Extract<AdminCommand, MembershipChange> & { poll?: VoterPoll | null };
 
 interface PendingAdminRequest {
   readonly request: AdminRequest;
@@ -41,16 +34,13 @@ interface PendingAdminRequest {
 
 export class PendingAdminRequests {
   readonly #raft: Raft;
-  readonly #proposeFiller: () => LogIndex;
   #pending: PendingAdminRequest[] = [];
   #answers: AdminAnswer[] = [];
   /** True while a membership change waits for voters to answer. Later changes must not overtake it. */
   #isPolling = false;
 
-  /** `proposeFiller` appends an entry that changes no key, and returns its index. */
-  constructor(raft: Raft, proposeFiller: () => LogIndex) {
+  constructor(raft: Raft) {
     this.#raft = raft;
-    this.#proposeFiller = proposeFiller;
   }
 
   get isEmpty(): boolean {
@@ -147,10 +137,10 @@ export class PendingAdminRequests {
   }
 
   /** Proposes the changes one after the other, each once the previous one is committed. */
-  #beginChanges(changes: readonly ChangeCommand[]): PendingAdminRequest['proceed'] {
-    const { leadership, currentTerm, log } = this.#raft.state;
+  #beginChanges(changes: readonly Change[]): PendingAdminRequest['proceed'] {
+    const { leadership, currentTerm } = this.#raft.state;
     if (!leadership) return () => this.#notLeader();
-    const rest = changes.map((change) => ({ ...change, arrivalIndex: log.lastIndex }));
+    const rest = changes.map((change) => ({ ...change }));
     let index: LogIndex | null = null;
     const proceed = (): AdminOutcome | null => {
       const { state } = this.#raft;
@@ -177,18 +167,10 @@ export class PendingAdminRequests {
     const voters = votersAfter(this.#raft.state, change);
     if (!voters && change.poll?.isOld) change.poll = null;
     if (!voters) return null;
-    change.poll ??= new VoterPoll(this.#raft, this.#indexToStore(change, voters));
+    change.poll ??= new VoterPoll(this.#raft, voters);
     const result = change.poll.resultFor(voters);
     this.#isPolling = result === 'waiting';
     return typeof result === 'string' ? null : result;
-  }
-
-  /** Returns the entry that voters must store to prove that their disks work. If the log has no new one, appends one. */
-  #indexToStore({ arrivalIndex }: Change, voters: readonly NodeId[]): LogIndex {
-    const { configuration, log, options } = this.#raft.state;
-    const keepsVoters = voters.length === configuration.voters.length;
-    if (keepsVoters || options.isLegacy) return beforeLog;
-    return log.lastIndex > arrivalIndex ? log.lastIndex : this.#proposeFiller();
   }
 
   /** True for the promotion of a learner that answers, but has not caught up yet (dissertation 4.2.1). */

@@ -94,7 +94,7 @@ export class Replica {
     this.#entryApplier = new EntryApplier(options, this.#raft, this.#writes);
     this.#machine = machine;
     this.#logClock = new LogClock(this.#state, machine.logTimeMs);
-    this.#adminRequests = new PendingAdminRequests(this.#raft, () => this.#proposeTime());
+    this.#adminRequests = new PendingAdminRequests(this.#raft);
     this.#memberAddresses = new MemberAddresses(this.#raft);
     this.#snapshotSchedule = new SnapshotSchedule(options);
     this.#ruleSets = new RuleSetAgreement(options.peersRunSameVersion ?? false);
@@ -483,8 +483,8 @@ export class Replica {
     if (isIdle && isDiskBlockingCommits(this.#state)) this.#proposeTime();
   }
 
-  #proposeTime(): LogIndex {
-    return this.#raft.propose(encodeTime(this.logTimeMs));
+  #proposeTime(): void {
+    this.#raft.propose(encodeTime(this.logTimeMs));
   }
 
   /** Returns the local time at which to propose a time-only entry to expire keys. Infinity if none is needed. */

@@ -58,7 +58,7 @@ export function replyToAdmin(outcome: AdminOutcome, { addresses }: NodeContext):
 function noQuorumReply(silent: readonly NodeId[], lagging: readonly NodeId[]): Reply {
   const causes = [
     ...(silent.length > 0 ? [`no answer from ${silent.join(', ')}`] : []),
-    ...(lagging.length > 0 ? [`new entries are not stored in time by ${lagging.join(', ')}`] : []),
+    ...(lagging.length > 0 ? [`a slow disk or a backlog on ${lagging.join(', ')}`] : []),
   ];
   const voters = lagging.length > 0 ? 'healthy voters' : 'reachable voters';
   return errorReply(

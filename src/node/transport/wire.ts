@@ -5,7 +5,13 @@
  */
 
 import { assert, type ByteString } from '../../core/base/index.js';
-import type { LogIndex, NodeId, Rejection, Term } from '../../core/raft/index.js';
+import {
+  type LogIndex,
+  type NodeId,
+  noTerm,
+  type Rejection,
+  type Term,
+} from '../../core/raft/index.js';
 import {
   type ByteReader,
   type ByteWriter,
@@ -217,7 +223,30 @@ const codecs: { readonly [T in Type]: Codec<T> } = {
   },
 };
 
+/**
+ * The optional fields of a disk test travel in a prefix: a LongTurn of term 0, which earlier releases ignore. Returns
+ * the number to send as its `forMs`, or 0 if the message needs no prefix.
+ */
+function prefixOf(message: PeerMessage): number {
+  if (message.type === 'AppendEntries') return message.diskTest ?? 0;
+  return message.type === 'AppendEntriesReply' && message.isTestingDisk ? 1 : 0;
+}
+
+function withPrefix(message: PeerMessage, prefix: number): PeerMessage {
+  if (message.type === 'AppendEntries') return { ...message, diskTest: prefix };
+  return message.type === 'AppendEntriesReply' ? { ...message, isTestingDisk: true } : message;
+}
+
 export function writeMessage(writer: ByteWriter, message: PeerMessage): void {
+  const forMs = prefixOf(message);
+  if (forMs > 0)
+    writeMessage(writer, {
+      type: 'LongTurn',
+      from: message.from,
+      to: message.to,
+      term: noTerm,
+      forMs,
+    });
   writer.uint8(typeNumbers[message.type]);
   writer.varint(message.term);
   const codec: AnyCodec = codecs[message.type];
@@ -236,7 +265,11 @@ function readMessage(reader: ByteReader, from: NodeId, to: NodeId): PeerMessage 
 /** Reads all messages of a frame. @throws {LetoError} LETO_DATA_DAMAGED */
 export function readMessages(reader: ByteReader, from: NodeId, to: NodeId): PeerMessage[] {
   const messages: PeerMessage[] = [];
-  while (!reader.isAtEnd) messages.push(readMessage(reader, from, to));
+  while (!reader.isAtEnd) {
+    const message = readMessage(reader, from, to);
+    const isPrefix = message.type === 'LongTurn' && message.term === noTerm && !reader.isAtEnd;
+    messages.push(isPrefix ? withPrefix(readMessage(reader, from, to), message.forMs) : message);
+  }
   return messages;
 }
 

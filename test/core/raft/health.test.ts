@@ -8,7 +8,7 @@ import {
   peerHealthProblem,
 } from '../../../src/core/raft/index.js';
 import { clusterOf, clusterWith } from './cluster.js';
-import { appendEntries, installSnapshot } from './messages.js';
+import { appendEntries, installSnapshot, theOnly } from './messages.js';
 import { chunkOf, entriesOf, Node, n1, n2, n3 } from './node.js';
 
 /** Lets a heartbeat interval pass. Then n2 sends the entries up to `last`, and says that it has committed `commit`. */
@@ -137,4 +137,17 @@ test('a peer that has missed a heartbeat is not the successor', () => {
   cluster.isolate(n2);
   cluster.advance(50);
   assert.equal(bestTransferTarget(cluster.leader.state), n3);
+});
+
+test('a follower says that it tests its disk until the write is synced, and writes once per test', () => {
+  const node = new Node();
+  hear(node, 1, 1);
+  const request = { ...appendEntries(n2, n1, 1, { round: 9 }), diskTest: 9 };
+  node.step(request);
+  assert.equal(theOnly(node.take(), 'AppendEntriesReply').isTestingDisk, true);
+  node.sync();
+  assert.equal(theOnly(node.take(), 'AppendEntriesReply').isTestingDisk, undefined);
+  node.step(request);
+  node.take();
+  assert.equal(node.isWriting, false);
 });

@@ -34,7 +34,7 @@ function progress({ leadership }: RaftState): Progress {
   return found;
 }
 
-const write = { snapshot: null, staging: null, waitedMs: 0 };
+const write = { snapshot: null, staging: null, waitedMs: 0, isTest: false };
 const hardState = { currentTerm: term(99), votedFor: null };
 
 const impossible: readonly [

@@ -16,8 +16,8 @@ export interface SimAdminRequest extends AdminRequest {
   term: number;
   /** The leader's latest round of heartbeats at that time. */
   round: number;
-  /** The end of the node's log at that time. */
-  lastIndex: number;
+  /** How many writes each node's disk had ended by then. */
+  writeNumbers: ReadonlyMap<NodeId, number>;
   outcome: AdminAnswer['outcome'] | null;
 }
 
@@ -31,7 +31,7 @@ export function newAdminRequest(node: SimNode, command: AdminCommand): SimAdminR
     appliedIndex: 0,
     term: 0,
     round: 0,
-    lastIndex: 0,
+    writeNumbers: new Map(),
     outcome: null,
   };
 }

@@ -71,7 +71,7 @@ test('a cluster is not ready while the replies of a follower are lost', () => {
 });
 
 for (const [fault, intent, cause] of [
-  ['hangs', hang('n3'), /n3 is not storing new entries in time/],
+  ['hangs', hang('n3'), /n3 is behind or not completing writes/],
   ['is full', { type: 'disk', target: 'n3', fault: { type: 'full' } }, /n3 is not answering/],
 ] as const) {
   test(`n2 is not removed while the disk of n3 ${fault}, even if nothing was written since`, () => {
@@ -90,7 +90,7 @@ test("a follower is not removed while the leader's own disk hangs", () => {
   world.act(hang('n1'));
   world.act({ type: 'remove', target: 'n2' });
   world.advance(1500);
-  assert.match(warningsOf(world).join(), /n1 is not storing new entries in time/);
+  assert.match(warningsOf(world).join(), /n1 is behind or not completing writes/);
 });
 
 test('the voter whose disk hangs can be removed', () => {
@@ -99,6 +99,12 @@ test('the voter whose disk hangs can be removed', () => {
   world.act({ type: 'remove', target: 'n3' });
   world.advance(500);
   assert.deepEqual(votersOf(world), ['n1', 'n2']);
+  const { entries } = world.ask({ type: 'log', node: 'n1', from: null, to: null });
+  assert.equal(
+    entries.filter(({ command }) => command !== 'no-op').length,
+    1,
+    'the test adds no entry',
+  );
 });
 
 for (const type of ['stop', 'remove'] as const)

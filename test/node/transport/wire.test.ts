@@ -42,6 +42,17 @@ test('a frame holds any number of messages, in their order', () => {
   );
 });
 
+test('the fields of a disk test arrive, and an earlier release reads a LongTurn of term 0 instead', () => {
+  const request = raft.appendEntries(sender, receiver, 3);
+  const reply = raft.appendEntriesReply(sender, receiver, 3);
+  const marked = [
+    { ...request, diskTest: 7 },
+    { ...reply, isTestingDisk: true },
+  ] as const;
+  assert.deepEqual(read(frameOf(...marked, request, reply)), [...marked, request, reply]);
+  assert.deepEqual(frameOf(marked[0]), frameOf(raft.longTurn(sender, receiver, 0, 7), request));
+});
+
 test('sender and receiver of a message come from the link, not from the frame', () => {
   const frame = frameOf(raft.preVoteReply(sender, receiver, 3, true));
   const [message] = readMessages(new ByteReader(frame), receiver, sender);

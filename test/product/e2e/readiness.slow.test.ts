@@ -48,7 +48,7 @@ test('a follower whose disk hangs is unhealthy everywhere, until the disk is rep
   assert.match(await askN3(cluster, '/readyz'), /disk does not complete writes/);
   const service = () => serviceOf(toStatus(attached.view(), 0), attached.view()).text;
   await until(() => service() === '3 of 3 nodes reachable, 2 healthy');
-  await assert.rejects(cluster.remove('n2'), /n3 is not storing new entries in time/);
+  await assert.rejects(cluster.remove('n2'), /n3 is behind or not completing writes/);
 
   await cluster.disk('n3', { type: 'ok' });
   await cluster.waitForReady();

@@ -163,7 +163,7 @@ test('commands are whole, short or left out by the room, and changes of members 
   const { world, leader } = started(3);
   world.act({ type: 'add', learner: false });
   world.advance(2000);
-  world.act({ type: 'remove', target: 'n4', force: true });
+  world.act({ type: 'remove', target: 'n4' });
   world.advance(2000);
   world.request(leader, 'SET x 1');
   world.advance(100);

@@ -256,5 +256,5 @@ test('while time is stopped, a leader is seen to commit its own removal before i
     watched.watch(2000, onFrame);
     world.act({ type: 'step', count: 1 });
   }
-  assert.deepEqual([last, watched.shown.nodes.length], ['leader 3 of 3', 2]);
+  assert.deepEqual([last, watched.shown.nodes.length], ['leader 2 of 2', 2]);
 });

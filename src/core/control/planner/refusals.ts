@@ -109,7 +109,7 @@ function noQuorumText(silent: readonly NodeId[], lagging: readonly NodeId[]): st
   const noAnswer = silent.length > 0 ? [`${listed(silent)} not answering`] : [];
   if (lagging.length === 0)
     return `${noAnswer}, so the reachable voters would be no majority; bring ${oneOf(silent)} back, or use --force`;
-  const causes = [...noAnswer, `${listed(lagging)} not storing new entries in time`].join(' and ');
+  const causes = [...noAnswer, `${listed(lagging)} behind or not completing writes`].join(' and ');
   return `${causes}, so the healthy voters would be no majority; check the disks, try again later, or use --force`;
 }
 

@@ -33,7 +33,7 @@ export type AdminOutcome =
       readonly reason: AdminRefusal;
       /** The voters that do not answer the leader. */
       readonly silent?: readonly NodeId[];
-      /** The voters that answer, but do not store new entries in time. Absent when there are none. */
+      /** The voters that answer, but are behind or do not complete a write in time. Absent when there are none. */
       readonly lagging?: readonly NodeId[];
     };
 

@@ -15,12 +15,19 @@ import type { Elections } from './elections.js';
 
 /** Checks that an operator is answered once, in time, and truthfully. */
 export class AdminRequests {
+  readonly #nodes: readonly SimNode[];
   readonly #committed: Committed;
   readonly #elections: Elections;
   readonly #adminTimeoutMs: number;
   #done = 0;
 
-  constructor(committed: Committed, elections: Elections, adminTimeoutMs: number) {
+  constructor(
+    nodes: readonly SimNode[],
+    committed: Committed,
+    elections: Elections,
+    adminTimeoutMs: number,
+  ) {
+    this.#nodes = nodes;
     this.#committed = committed;
     this.#elections = elections;
     this.#adminTimeoutMs = adminTimeoutMs;
@@ -33,7 +40,7 @@ export class AdminRequests {
   beforeHandled({ raftState: raft }: Replica, request: SimAdminRequest): void {
     request.handledAtMs = raft.nowMs;
     request.appliedIndex = raft.lastApplied;
-    request.lastIndex = raft.log.lastIndex;
+    request.writeNumbers = new Map(this.#nodes.map(({ id, disk }) => [id, disk.writeNumber]));
     request.term = raft.currentTerm;
     request.round = raft.leadership?.rounds.latest ?? 0;
   }
@@ -48,12 +55,12 @@ export class AdminRequests {
       (id) => voters.includes(id) !== before.includes(id),
     );
     if (!changed) return;
-    for (const { command, round, lastIndex } of node.openAdminRequests) {
+    for (const { command, round, writeNumbers } of node.openAdminRequests) {
       if (memberOf(command) !== changed) continue;
-      const heard = voters.filter((id) => {
-        if (id === raft.id) return node.disk.lastIndex > lastIndex;
-        const { ackedRound = 0, matchIndex = 0 } = leadership.progress.get(id) ?? {};
-        return ackedRound > round && matchIndex > lastIndex;
+      const heard = this.#nodes.filter(({ id, disk }) => {
+        const hasAnswered =
+          id === raft.id || (leadership.progress.get(id)?.ackedRound ?? 0) > round;
+        return voters.includes(id) && hasAnswered && disk.writeNumber !== writeNumbers.get(id);
       });
       if (isForced(command) || 2 * heard.length > voters.length) return;
     }

@@ -72,7 +72,12 @@ export class Checkers {
     this.committed = new Committed(nodes, first, newMachine(settings));
     this.clients = new Clients(this.committed);
     this.snapshots = new Snapshots(this.committed);
-    this.adminRequests = new AdminRequests(this.committed, this.elections, limits.adminTimeoutMs);
+    this.adminRequests = new AdminRequests(
+      nodes,
+      this.committed,
+      this.elections,
+      limits.adminTimeoutMs,
+    );
     this.#memberships = new Memberships(this.committed);
     const { elections, committed } = this;
     this.#logs = new Logs(nodes.length, { elections, committed, memberships: this.#memberships });

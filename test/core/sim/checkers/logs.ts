@@ -4,7 +4,6 @@ import { decodePart, decodeTime } from '../../../../src/core/kv/index.js';
 import { isDiskBlockingCommits } from '../../../../src/core/raft/extensions/health.js';
 import type { Entry, LogIndex, RaftState } from '../../../../src/core/raft/index.js';
 import { logTimeLagMsMax } from '../../../../src/core/replica/replica-options.js';
-import { memberOf, type SimAdminRequest } from '../admin-request.js';
 import type { SimNode } from '../node.js';
 import type { Operation } from '../operation.js';
 import { violate } from '../violation.js';
@@ -150,11 +149,9 @@ export class Logs {
     }
   }
 
-  /** Checks that a leader logs the time only when a key is due, the last time is old, or it tests the disks of its peers. */
-  #checkTime({ id, openAdminRequests }: SimNode, raft: Readonly<RaftState>, entry: Entry): void {
-    const testsDisks = ({ command, lastIndex }: SimAdminRequest) =>
-      memberOf(command) !== null && lastIndex === entry.index - 1;
-    if ([...openAdminRequests].some(testsDisks) || isDiskBlockingCommits(raft)) return;
+  /** Checks that a leader logs the time only when a key is due, the last time is old, or it needs an entry to leave a hung disk. */
+  #checkTime({ id }: SimNode, raft: Readonly<RaftState>, entry: Entry): void {
+    if (isDiskBlockingCommits(raft)) return;
     const machine = this.#committed.machineAt(raft.lastApplied);
     const dueMs = machine?.keyspace.nextDeadlineMs ?? null;
     const timeMs = decodeTime(entry.data) ?? 0;
