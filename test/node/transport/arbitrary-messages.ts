@@ -112,7 +112,8 @@ const arbitraries: { readonly [T in PeerMessage['type']]: fc.Arbitrary<PeerMessa
     fc.record({ snapshotIndex: index, nextChunk: number }),
   ),
   TimeoutNow: message('TimeoutNow', fc.record({})),
-  LongTurn: message('LongTurn', fc.record({ forMs: fc.nat() })),
+  // In term 0 it would be the prefix of the next message.
+  LongTurn: message('LongTurn', fc.record({ forMs: fc.nat() })).filter(({ term }) => term > 0),
   Publish: message('Publish', fc.record({ isSharded: fc.boolean(), channel: data, text: data })),
   Digests: message(
     'Digests',

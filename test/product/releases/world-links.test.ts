@@ -29,6 +29,7 @@ const links: Record<string, { link: string; moment: unknown }> = {
   ...linksOf('8f183a8', 'world-links.json'),
   ...linksOf('fe0e424', 'world-links.json'),
   ...linksOf('e493eaf', 'world-links.json'),
+  ...linksOf('4a2a7ad', 'world-links.json'),
 };
 
 function linksOf(commit: string, file: string): typeof links {

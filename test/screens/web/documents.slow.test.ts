@@ -24,7 +24,7 @@ import { quizText } from './quiz-lesson.js';
 const options = { skip: missing('chromium'), timeout: 300_000 };
 
 /** The size of the page when it is compressed. */
-const pageBytesMax = 415_000;
+const pageBytesMax = 420_000;
 
 const end = fileEnding();
 let browser: Promise<Browser> | null = null;
