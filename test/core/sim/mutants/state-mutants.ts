@@ -19,7 +19,13 @@ class UnpacksWrongly extends OpenReplica {
 }
 
 export const stateMutants: readonly Mutant[] = [
-  plant('keeps something of a read-only script', RemembersReadOnlyScripts, 'state-machine-safety'),
+  // The count of runs is part of a snapshot, so a snapshot may be the first to show the wrong count.
+  plant(
+    'keeps something of a read-only script',
+    RemembersReadOnlyScripts,
+    'state-machine-safety',
+    'snapshot-consistent',
+  ),
   startingAt(584, plant('changes a packed key', UnpacksWrongly, 'state-machine-safety')),
   plantAtStart(
     'keeps the writes of a script that a limit has ended',
