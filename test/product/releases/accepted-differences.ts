@@ -74,8 +74,18 @@ const breaks: readonly Difference[] = [
   },
 ];
 
-/** These change nothing that worked. The test relied on an internal step, or on the refusal of an option that is now accepted. */
+/** These change nothing that worked. The test relied on an internal step, or on the absence of something that was added. */
 const harmless: readonly Difference[] = [
+  ...(['e392ceda', 'bcf2ca57'] as const).map(
+    (release): Difference => ({
+      release,
+      reason: 'The page has a new built-in lesson, `one-at-a-time`.',
+      edit: [
+        'assert.deepEqual(Object.keys(lessons), [',
+        "assert.deepEqual(Object.keys(lessons).filter((name) => name !== 'one-at-a-time'), [",
+      ],
+    }),
+  ),
   {
     release: 'e392ceda',
     reason: "The engine `sentinel` refused `failover: 'fast'`, and now ignores it.",
