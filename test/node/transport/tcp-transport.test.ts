@@ -23,9 +23,8 @@ async function pretender(t: TestContext, welcome: (socket: Socket) => void) {
 
 const patience = { timeout: 60_000 };
 
-// This must be the first test of the file, because it counts all sockets of the process.
-test('closing leaves no socket open', patience, async (t) => {
-  const [a, b] = [new Endpoint(sender), new Endpoint(receiver)];
+/** Starts a transport for each endpoint, and links the first to the second. */
+async function linkPair(t: TestContext, a: Endpoint, b: Endpoint) {
   const options = {
     clusterId,
     host,
@@ -39,6 +38,13 @@ test('closing leaves no socket open', patience, async (t) => {
   const fromA = await endWithTest(t, TcpTransport.listen({ ...options, id: sender }, a));
   const fromB = await endWithTest(t, TcpTransport.listen({ ...options, id: receiver }, b));
   fromA.link(receiver, { host, port: fromB.port });
+  return { fromA, fromB };
+}
+
+// This must be the first test of the file, because it counts all sockets of the process.
+test('closing leaves no socket open', patience, async (t) => {
+  const [a, b] = [new Endpoint(sender), new Endpoint(receiver)];
+  const { fromA, fromB } = await linkPair(t, a, b);
   fromA.send([vote(1)]);
   await b.heardTerm(1);
   assert.ok(openSockets().length >= 4);
@@ -193,19 +199,7 @@ test('no message overtakes a long frame whose decoding is deferred', patience, a
     return true;
   };
   const [a, b] = [new Endpoint(sender), Object.assign(new Endpoint(receiver), { maybeDefer })];
-  const options = {
-    clusterId,
-    host,
-    port: 0,
-    flag: '--raft-port',
-    advertisedAddresses: null,
-    protection: open,
-    historyClaim: () => atWork,
-    ...firstRules,
-  };
-  const fromA = await endWithTest(t, TcpTransport.listen({ ...options, id: sender }, a));
-  const fromB = await endWithTest(t, TcpTransport.listen({ ...options, id: receiver }, b));
-  fromA.link(receiver, { host, port: fromB.port });
+  const { fromA } = await linkPair(t, a, b);
   const messages = [vote(1), append(2 * mebibyte, 2), append(mebibyte / 2, 3), vote(4)];
   for (const message of messages) fromA.send([message]);
   assert.deepEqual(await b.heard(messages.length), messages);
