@@ -144,6 +144,17 @@ test('a node without a fault says that it is catching up, but only if it lacks c
   assert.deepEqual(lineWith(1), ['', 'catching up', 'catching up']);
 });
 
+test('a node that is unhealthy because of its disk says so', () => {
+  const view = healthy();
+  const nodes = view.nodes.map((node) =>
+    node.report ? { ...node, report: { ...node.report, unhealthy: 'slowDisk' as const } } : node,
+  );
+  assert.deepEqual(
+    nodes.map((node) => paintPlain(faultLine({ ...view, nodes }, node, 80))),
+    ['slow disk', 'slow disk', 'slow disk'],
+  );
+});
+
 test('the faults of a node are those of its disk and of its own links', () => {
   const links = [cutLink('n1', 'n2'), linkOf('n2', 'n3', { drop: 0.1, delayMs: 5 })];
   const disks = [{ node: nodeId('n1'), type: 'lying' as const }];

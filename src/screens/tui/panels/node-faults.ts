@@ -17,6 +17,8 @@ import { alert, firstThatFits, quiet } from '../text/format.js';
 /** The wordings of one fault, from the longest to the shortest. */
 type Wordings = readonly [string, string?, string?];
 
+const healthLabels = { outOfTouch: 'out of touch', slowDisk: 'slow disk', behind: 'catching up' };
+
 /** Names the faults as fully as `columns` allows. Empty if there are none. */
 export function faultLine(view: ClusterView, { id }: NodeView, columns: number): Line {
   const faults = faultsOf(view, id);
@@ -35,7 +37,7 @@ function healthLine(view: ClusterView, id: NodeView['id']): Line {
   const status = toStatus(view, 0);
   const node = status.nodes.find((one) => one.id === id);
   const problem = node && shownProblemOf(status, node);
-  return problem ? [quiet(problem === 'behind' ? 'catching up' : 'out of touch')] : [];
+  return problem ? [quiet(healthLabels[problem])] : [];
 }
 
 function faultsOf(view: ClusterView, id: NodeView['id']): Wordings[] {
