@@ -74,7 +74,9 @@ export class LetoProcess {
 
   /** Resolves when the log matches the pattern; rejects when the process ends before. */
   async says(pattern: RegExp): Promise<void> {
-    await until(() => pattern.test(this.log) || this.#child.exitCode !== null);
+    await until(() => pattern.test(this.log) || this.#child.exitCode !== null).catch(() => {
+      throw new Error(`timed out waiting until leto says ${pattern}: ${this.log}`);
+    });
     if (!pattern.test(this.log)) throw new Error(`leto has ended: ${this.log}`);
   }
 }

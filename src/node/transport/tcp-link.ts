@@ -4,7 +4,7 @@
  */
 
 import type { ByteString } from '../../core/base/index.js';
-import type { Address } from '../../core/control/index.js';
+import { type Address, formatAddress } from '../../core/control/index.js';
 import type { Hello } from './tcp-hello.js';
 import { refusals, TcpOutboundConnection } from './tcp-outbound-connection.js';
 import type { Protection } from './tls.js';
@@ -28,6 +28,7 @@ export class TcpLink {
   #addresses: readonly Address[];
   #attempts = 0;
   #connection: TcpOutboundConnection | null = null;
+  #dialledAddress: Address | undefined;
   #redialTimer: NodeJS.Timeout | null = null;
   #backoffMs = backoffMsMin;
   #lastReason: string | null = null;
@@ -49,13 +50,14 @@ export class TcpLink {
     this.#dial();
   }
 
-  /** Sets the peer's addresses after it has restarted, and dials immediately unless already connected. */
+  /** Sets the peer's addresses after it has restarted. Dials immediately, unless connected and the peer has not moved. */
   redirect(addresses: readonly Address[]): void {
+    const hasMoved = this.#isNewAddress(addresses[0]);
     this.#addresses = addresses;
     this.#attempts = 0;
     this.#isRedialStopped = false;
     this.#backoffMs = backoffMsMin;
-    if (this.#connection && !this.#connection.isConnecting) return;
+    if (this.#connection && !this.#connection.isConnecting && !hasMoved) return;
     this.#connection?.close();
     if (this.#redialTimer) clearTimeout(this.#redialTimer);
     this.#dial();
@@ -86,11 +88,22 @@ export class TcpLink {
     this.#connection?.close();
   }
 
+  /**
+   * A connection to an address that the peer has left can stay open for a long time, for example through a proxy. An
+   * address that was already the first choice is not new: this node may have had to fall back to another one.
+   */
+  #isNewAddress(address: Address | undefined): boolean {
+    if (!address) return false;
+    const known = [this.#addresses[0], this.#dialledAddress];
+    return !known.some((each) => each && formatAddress(each) === formatAddress(address));
+  }
+
   #dial(): void {
     this.#redialTimer = null;
     const address = this.#addresses[this.#attempts % this.#addresses.length];
     if (!address) return;
     this.#attempts += 1;
+    this.#dialledAddress = address;
     const { secret, secretAlias, tls } = this.#protection;
     const isCurrent = (): boolean => this.#connection === connection && !this.#isClosed;
     const connection: TcpOutboundConnection = new TcpOutboundConnection(

@@ -74,6 +74,33 @@ test('a peer that restarts on the same port is found again without a new link', 
   assert.deepEqual(a.lost, [receiver]);
 });
 
+test('a peer is dialled at its new address while the old one is still connected', async (t) => {
+  const network = new TcpNetwork(t);
+  const [old, moved] = [new Endpoint(receiver), new Endpoint(receiver)];
+  const fromA = await network.start(new Endpoint(sender));
+  const oldAddress = { host, port: (await endWithTest(t, network.start(old))).port };
+  fromA.link(receiver, oldAddress);
+  fromA.send([vote(1)]);
+  await old.heardTerm(1);
+  fromA.link(receiver, { host, port: (await network.start(moved)).port }, oldAddress);
+  fromA.send([vote(2)]);
+  const heardBy = (endpoint: Endpoint) => endpoint.heardTerm(2).then(() => endpoint);
+  assert.equal(await Promise.race([old, moved].map(heardBy)), moved);
+});
+
+test('a connection to a fallback address is kept when the same addresses are given again', async (t) => {
+  const network = new TcpNetwork(t);
+  const b = new Endpoint(receiver);
+  const fromA = await network.start(new Endpoint(sender));
+  const refusing = { host, port: await pretender(t, (socket) => socket.destroy()) };
+  const fallback = { host, port: (await network.start(b)).port };
+  fromA.link(receiver, refusing, fallback);
+  const isHeard = b.heardTerm(1).then(() => true);
+  while (!(await Promise.race([isHeard, turn()]))) fromA.send([vote(1)]);
+  fromA.link(receiver, refusing, fallback);
+  assert.ok(fromA.isLinked(receiver));
+});
+
 function turn(): Promise<false> {
   return new Promise((resolve) => setTimeout(() => resolve(false), 2));
 }
