@@ -141,7 +141,8 @@ export class FaultyTransport implements Transport {
     const [first] = this.#delayed;
     const { nowMs, speed } = this.#clock;
     if (!first || speed === 0) return;
-    const realMs = Math.ceil((first.dueMs - nowMs) / speed);
+    // Node 21 and later print a warning for a negative delay.
+    const realMs = Math.max(0, Math.ceil((first.dueMs - nowMs) / speed));
     this.#timer = setTimeout(() => this.#deliverDue(), Math.min(realMs, timerMsMax));
   }
 

@@ -13,7 +13,7 @@ export function useStepLoop(scene: Scene, text: GuideText | null): [Scene, Guide
   const frame = direction && loop.at(scene.view, direction, performance.now());
   useEffect(() => {
     if (!frame || frame.endMs === Infinity) return undefined;
-    const timer = setTimeout(redraw, Math.ceil(frame.endMs - performance.now()));
+    const timer = setTimeout(redraw, Math.max(0, Math.ceil(frame.endMs - performance.now())));
     return () => clearTimeout(timer);
   });
   if (!frame || !text) return [scene, text];

@@ -279,3 +279,20 @@ test('the listener is told once per message that it was sent on or lost', (t) =>
     [5, true],
   ]);
 });
+
+test('a message that becomes due while its timer is set gets no negative delay', async (t) => {
+  const timers = t.mock.method(globalThis, 'setTimeout');
+  let nowMs = 0;
+  const clock = {
+    speed: 1,
+    get nowMs() {
+      nowMs += 10;
+      return nowMs;
+    },
+  };
+  const transport = new FaultyTransport(new Wire(clock), clock, new Prng(7));
+  transport.setFaults(new Map([[receiver, { ...sound, delayMs: 5 }]]));
+  transport.send([vote(1)]);
+  await transport.close();
+  assert.equal(timers.mock.calls[0]?.arguments[1], 0);
+});

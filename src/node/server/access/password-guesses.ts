@@ -87,7 +87,8 @@ export class PasswordGuesses {
       }
       if (guesser.waiting.length > 0) this.#schedule(guesser);
     };
-    guesser.timer ??= setTimeout(checkWaiting, Math.ceil(this.#waitMs(guesser))).unref();
+    const waitMs = Math.max(0, Math.ceil(this.#waitMs(guesser)));
+    guesser.timer ??= setTimeout(checkWaiting, waitMs).unref();
   }
 }
 
