@@ -34,8 +34,8 @@ export function lagMsMax({ electionTimeoutMsMax }: RaftOptions): number {
 }
 
 /**
- * Records that the member is at `index` while the leader has committed `leaderCommit`. So that the answer does not flap,
- * a member catches up only with a small lag, or by reaching two goals in a row in time.
+ * Records that the member is at `index` while the leader has committed `leaderCommit`. A member counts as caught up only
+ * if its lag is small, or if it has reached two goals in a row in time. Otherwise the answer would flap under load.
  */
 export function updateCatchUp(
   catchUp: CatchUp,

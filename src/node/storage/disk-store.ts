@@ -269,7 +269,7 @@ export class DiskStore implements LogStore {
     await this.#database.close();
   }
 
-  /** Beside a sync the check costs nothing. It would slow temporary data, which relies on `checkInPlace` instead. */
+  /** The check is cheap compared with a sync. Temporary clusters do not sync, so they rely on `checkInPlace` instead. */
   #checkNotCopiedOver(): void {
     if (isFlushing()) this.#mark.checkContent();
   }

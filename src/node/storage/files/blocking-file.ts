@@ -5,7 +5,7 @@ import { isMissing, isSameFile, syncFile } from '../../platform/index.js';
 
 export const fileMode = 0o600;
 
-/** Throws if a store's paths no longer lead to the data that it opened. It precedes every change by path. */
+/** Throws if a store's paths no longer lead to the data that it opened. Call it before changing a file by its path. */
 export type PlaceCheck = () => void;
 
 export class BlockingFile {

@@ -71,7 +71,7 @@ export class OwnMembership {
   async follow(): Promise<void> {
     const { signal, members } = this.#options;
     const pause = () => setTimeout(checkIntervalMs, null, { signal }).catch(() => {});
-    // Give the peers time to connect. After a plain restart, the leader's call leaves nothing to ask.
+    // Give the peers time to connect. After a plain restart, the leader's first heartbeat settles the question.
     if (this.#standing === 'voter' || members().length === 0) await pause();
     while (!signal.aborted) {
       if (this.#isInDoubt) await this.#check();
@@ -79,7 +79,7 @@ export class OwnMembership {
     }
   }
 
-  /** A leader calls only members, and will send whatever entry takes this node's vote away. */
+  /** A voter that hears a leader need not ask: that leader would send it the entry that removes it. */
   get #isServingVoter(): boolean {
     const own = this.#report;
     return this.#standing === 'voter' && !!own?.leader && own.voters.includes(this.#options.id);
