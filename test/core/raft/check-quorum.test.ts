@@ -1,4 +1,7 @@
-/** How a leader is deposed and protected: CheckQuorum (6.2), disruptive servers (4.2.3), partial cuts. */
+/**
+ * Tests when a leader is deposed and when it is protected: CheckQuorum (6.2), disruptive servers
+ * (4.2.3) and partial partitions.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -12,7 +15,7 @@ import {
 } from './messages.js';
 import { makeLeader, Node, n1, n2, n3, n4, n5 } from './node.js';
 
-test('a leader that no majority answers for an election timeout steps down (6.2)', () => {
+test('a leader steps down when it has not heard from a majority for an election timeout (6.2)', () => {
   const cluster = clusterOf(3);
   cluster.elect(n1);
   cluster.isolate(n1);
@@ -26,7 +29,7 @@ test('a leader that no majority answers for an election timeout steps down (6.2)
   assert.ok(cluster.member(n1).events.some(({ type }) => type === 'steppedDown'));
 });
 
-test('without CheckQuorum a leader without followers stays leader (6.2)', () => {
+test('without CheckQuorum, an isolated leader never steps down (6.2)', () => {
   const cluster = clusterOf(3, { checkQuorum: false });
   cluster.elect(n1);
   cluster.isolate(n1);
@@ -35,7 +38,7 @@ test('without CheckQuorum a leader without followers stays leader (6.2)', () => 
   assert.equal(cluster.inRole('leader').length, 2);
 });
 
-test('a leader of three stays leader while one of the others answers (6.2)', () => {
+test('the leader of a three-node cluster stays leader as long as one follower replies (6.2)', () => {
   const cluster = clusterOf(3);
   cluster.elect(n1);
   cluster.isolate(n3);
@@ -51,7 +54,7 @@ test('a single-node leader stays leader, however long it stalled (6.2)', () => {
   assert.equal(node.state.role, 'leader');
 });
 
-test('a majority counts from when its round began, not from when it answered (6.2)', () => {
+test('the CheckQuorum deadline counts from when a heartbeat was sent, not from when its reply arrived (6.2)', () => {
   const node = new Node();
   makeLeader(node);
   node.wait(50);
@@ -64,7 +67,7 @@ test('a majority counts from when its round began, not from when it answered (6.
   assert.equal(node.state.role, 'follower');
 });
 
-test('a peer that acknowledges more entries is in contact, although its round is old (6.2)', () => {
+test('a leader stays leader while a follower acknowledges new entries, even without replies to newer heartbeats (6.2)', () => {
   const node = new Node();
   makeLeader(node);
   for (let at = 0; at < 20; at += 1) node.raft.propose('x');
@@ -82,7 +85,7 @@ test('a peer that acknowledges more entries is in contact, although its round is
   assert.deepEqual(node.readResults, [], 'but a lease needs an answered round (6.4.1)');
 });
 
-test('a peer that repeats an old answer is not in contact (6.2)', () => {
+test('a leader steps down if its only responsive follower keeps repeating the same old reply (6.2)', () => {
   const node = new Node();
   makeLeader(node);
   for (let passedMs = 0; passedMs < 700; passedMs += 100) {
@@ -93,7 +96,7 @@ test('a peer that repeats an old answer is not in contact (6.2)', () => {
   assert.equal(node.state.role, 'follower');
 });
 
-test('replies of learners do not keep a leader in office (6.2)', () => {
+test('a leader steps down if only learners reply to its heartbeats (6.2)', () => {
   const node = new Node({ voters: [n1, n2, n3], learners: [n4, n5] });
   makeLeader(node);
   for (let round = 2; node.state.role === 'leader' && round < 100; round += 1) {
@@ -106,7 +109,7 @@ test('replies of learners do not keep a leader in office (6.2)', () => {
   assert.equal(node.state.role, 'follower');
 });
 
-test('a request for a vote within the smallest timeout of a live leader is ignored (4.2.3)', () => {
+test('a follower ignores RequestVote for the minimum election timeout after it has heard from a leader (4.2.3)', () => {
   const node = new Node();
   node.step(appendEntries(n2, n1, 1));
   node.run();
@@ -119,7 +122,7 @@ test('a request for a vote within the smallest timeout of a live leader is ignor
   assert.deepEqual(node.run(), [requestVoteReply(n1, n3, 5, true)]);
 });
 
-test('a node that restarts protects the leader that it may have heard (4.2.3)', () => {
+test('a restarted node ignores RequestVote for the minimum election timeout, in case a leader is still alive (4.2.3)', () => {
   const node = new Node();
   node.step(appendEntries(n2, n1, 1));
   node.run();
@@ -133,13 +136,13 @@ test('a node that restarts protects the leader that it may have heard (4.2.3)', 
   assert.deepEqual(node.run(), [requestVoteReply(n1, n3, 2, true)]);
 });
 
-test('a node of a new cluster votes at once: there was no leader yet (4.2.3)', () => {
+test('a node of a new cluster grants its vote without waiting, because no leader can exist yet (4.2.3)', () => {
   const node = new Node();
   node.step(requestVote(n3, n1, 1, [0, 0]));
   assert.deepEqual(node.run(), [requestVoteReply(n1, n3, 1, true)]);
 });
 
-test('a leader with a majority ignores a request for a vote too (4.2.3)', () => {
+test('a leader in contact with a majority ignores a RequestVote with a higher term (4.2.3)', () => {
   const cluster = clusterOf(3);
   cluster.elect(n1);
   cluster.member(n1).step(requestVote(n3, n1, 5, [9, 4]));
@@ -147,7 +150,7 @@ test('a leader with a majority ignores a request for a vote too (4.2.3)', () => 
   assert.equal(cluster.member(n1).state.currentTerm, 1);
 });
 
-test('a server that keeps campaigning, PreVote or not, disturbs no live leader (4.2.3)', () => {
+test('with CheckQuorum, a node that keeps starting elections does not depose a live leader, even without PreVote (4.2.3)', () => {
   const cluster = clusterOf(5, { preVote: false });
   cluster.elect(n1);
   cluster.cut(n1, n5);
@@ -167,7 +170,9 @@ test('without CheckQuorum a server that keeps campaigning deposes the leader (4.
   assert.ok(cluster.leader.state.currentTerm > 1);
 });
 
-/** Returns how many terms begin in ten seconds, after two seconds to settle. */
+/**
+ * Waits two seconds for the cluster to settle, then returns how many terms begin in ten seconds.
+ */
 function termsIn10s(cluster: Cluster): number {
   cluster.advance(2000);
   const before = cluster.leader.state.currentTerm;
@@ -184,7 +189,7 @@ function assertStable(cluster: Cluster): void {
   assert.ok(raft.state.commitIndex >= index, 'the leader commits nothing');
 }
 
-test('a cut between two nodes that both see the third leaves a stable leader', () => {
+test('in a three-node cluster, cutting one link does not change the leader', () => {
   for (const leader of [n1, n2, n3]) {
     const cluster = clusterOf(3);
     cluster.elect(leader);
@@ -194,7 +199,7 @@ test('a cut between two nodes that both see the third leaves a stable leader', (
   }
 });
 
-test('without PreVote and CheckQuorum a cut between two of three nodes deposes the leader', () => {
+test('without PreVote and CheckQuorum, cutting the link between the leader and a follower deposes the leader', () => {
   const cluster = clusterOf(3, { preVote: false, checkQuorum: false });
   cluster.elect(n1);
   cluster.cutBothWays(n1, n2);
@@ -202,7 +207,7 @@ test('without PreVote and CheckQuorum a cut between two of three nodes deposes t
   assert.ok(cluster.member(n1).state.currentTerm > 1);
 });
 
-test('two of five nodes that each see only one other depose no leader', () => {
+test('a five-node cluster keeps a stable leader when two of its nodes can each reach only one peer', () => {
   for (const leader of [n1, n2, n3, n4]) {
     const cluster = clusterOf(5);
     cluster.elect(leader);
@@ -213,7 +218,7 @@ test('two of five nodes that each see only one other depose no leader', () => {
   }
 });
 
-test('a leader that is heard but hears nothing steps down (6.2)', () => {
+test('a leader that can send but not receive messages is replaced (6.2)', () => {
   const cluster = clusterOf(3);
   cluster.elect(n1);
   cluster.cut(n2, n1);
@@ -222,7 +227,7 @@ test('a leader that is heard but hears nothing steps down (6.2)', () => {
   assert.notEqual(cluster.leader.id, n1);
 });
 
-test('a leader that hears but is not heard is replaced (3.4)', () => {
+test('a leader that can receive but not send messages is replaced (3.4)', () => {
   const cluster = clusterOf(3);
   cluster.elect(n1);
   cluster.cut(n1, n2);
@@ -231,7 +236,7 @@ test('a leader that hears but is not heard is replaced (3.4)', () => {
   assert.notEqual(cluster.leader.id, n1);
 });
 
-test('a follower that is heard but hears nothing deposes no leader', () => {
+test('a follower that can send but not receive messages does not depose the leader', () => {
   const cluster = clusterOf(3);
   cluster.elect(n1);
   cluster.cut(n1, n3);
@@ -240,7 +245,7 @@ test('a follower that is heard but hears nothing deposes no leader', () => {
   assert.equal(cluster.leader.id, n1);
 });
 
-test('a follower that hears but is not heard deposes no leader', () => {
+test('a follower that can receive but not send messages does not depose the leader', () => {
   const cluster = clusterOf(3);
   cluster.elect(n1);
   cluster.cut(n3, n1);
@@ -249,7 +254,7 @@ test('a follower that hears but is not heard deposes no leader', () => {
   assert.equal(cluster.leader.id, n1);
 });
 
-test('a leader sends heartbeats to all peers while nothing is written (3.4)', () => {
+test('an idle leader sends a heartbeat to every peer after the heartbeat interval (3.4)', () => {
   const node = new Node();
   makeLeader(node);
   node.step(

@@ -1,6 +1,6 @@
 /**
- * A cluster of nodes under one clock and a network that a test controls message by message. Here
- * scenarios are played by hand; the random, exhaustive simulator is in test/core/sim.
+ * A cluster whose nodes share one clock, on a network that the test controls message by message. It
+ * is for scripted tests; the randomized simulator is in test/core/sim.
  */
 
 import assert from 'node:assert/strict';
@@ -14,7 +14,7 @@ import {
 } from '../../../src/core/raft/index.js';
 import { Node, type NodeSetup } from './node.js';
 
-/** What a cluster needs of a member: a Raft, or something built around one. */
+/** What a Cluster needs from each node. The node may be a plain Raft or a wrapper around one. */
 export interface Member {
   readonly id: NodeId;
   readonly state: Readonly<RaftState>;
@@ -26,9 +26,9 @@ export interface Member {
   run(): readonly Message[];
 }
 
-type Which = (message: Message) => boolean;
+type MessageFilter = (message: Message) => boolean;
 
-/** The network loses only what a test drops, cuts, or takes out of `network`. */
+/** The network is reliable unless the test drops messages, cuts links or edits `network`. */
 export class Cluster<M extends Member = Node> {
   readonly members: M[];
   /** The messages in flight, oldest first. */
@@ -41,7 +41,7 @@ export class Cluster<M extends Member = Node> {
     this.members = [...members];
   }
 
-  /** Adds a machine that is not a member of the configuration yet. */
+  /** Connects a new node to the network. It is not a member of the Raft configuration yet. */
   join(member: M): void {
     member.setClock(this.nowMs);
     this.members.push(member);
@@ -74,7 +74,7 @@ export class Cluster<M extends Member = Node> {
   }
 
   /** Delivers the messages in flight that `which` selects, and returns how many there were. */
-  deliver(which: Which = () => true): number {
+  deliver(which: MessageFilter = () => true): number {
     const due = this.network.filter((message) => which(message) && !this.#paused.has(message.to));
     this.drop((message) => due.includes(message));
     for (const message of due) {
@@ -86,12 +86,12 @@ export class Cluster<M extends Member = Node> {
     return due.length;
   }
 
-  /** Loses the messages in flight that `which` selects. */
-  drop(which: Which = () => true): void {
+  /** Drops the messages in flight that `which` selects. */
+  drop(which: MessageFilter = () => true): void {
     this.network = this.network.filter((message) => !which(message));
   }
 
-  /** Delivers all messages, and those that follow from them, until there are none. */
+  /** Delivers all messages, including the replies that they cause, until none is left. */
   settle(): void {
     this.collect();
     for (let rounds = 0; this.deliver() > 0; rounds += 1) {
@@ -112,7 +112,9 @@ export class Cluster<M extends Member = Node> {
     }
   }
 
-  /** Lets so much time pass that no leader counts as alive, but only `id` campaigns. */
+  /**
+   * Advances the clock until no leader counts as alive, and fires only the election timer of `id`.
+   */
   campaign(id: NodeId): void {
     const { options } = this.member(id);
     this.nowMs += options.electionTimeoutMsMax;
@@ -147,7 +149,7 @@ export class Cluster<M extends Member = Node> {
     this.#cuts.clear();
   }
 
-  /** Stops a member: no timers, no turns. Messages to it wait. */
+  /** Pauses a node, so that it fires no timers and handles no input. Messages to it stay queued. */
   pause(id: NodeId): void {
     this.#paused.add(id);
   }
@@ -158,17 +160,17 @@ export class Cluster<M extends Member = Node> {
   }
 }
 
-/** Returns a new machine, which has an empty disk and knows no members. */
+/** Returns a new node, which has an empty disk and knows no members. */
 export function newcomer(id: NodeId, options: Partial<RaftOptions> = {}): Node {
   return new Node({ id, voters: [], options });
 }
 
-/** Returns the members n1 to n<size>, all with an empty disk. */
+/** Returns a cluster of the nodes n1 to n<size>, all with an empty disk. */
 export function clusterOf(size: number, options: Partial<RaftOptions> = {}): Cluster {
   return clusterWith(Array.from({ length: size }, () => ({ options })));
 }
 
-/** Returns the members n1, n2, ..., each with the disk and the options of its setup. */
+/** Returns a cluster of the nodes n1, n2, ..., each with the disk and the options of its setup. */
 export function clusterWith(setups: readonly Omit<NodeSetup, 'id' | 'voters'>[]): Cluster {
   const voters = setups.map((_, at) => nodeId(`n${at + 1}`));
   return new Cluster(voters.map((id, at) => new Node({ ...setups[at], id, voters })));

@@ -1,4 +1,7 @@
-/** When an entry is committed and applied (3.5), also ahead of the leader's own disk (10.2.1). */
+/**
+ * Tests when an entry is committed and applied (3.5), including before the leader's own disk has it
+ * (10.2.1).
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -35,7 +38,7 @@ test('a single-node leader commits an entry once its own disk holds it (10.2.1)'
   assert.equal(node.state.commitIndex, 2);
 });
 
-test('entries go to the state machine in order, each once (3.5)', () => {
+test('committed entries are passed to the state machine in order, exactly once (3.5)', () => {
   const node = leaderOfFive(10);
   for (const match of [3, 7, 7, 11, 5]) {
     node.step(appendEntriesReply(n2, n1, 1, { match }), appendEntriesReply(n3, n1, 1, { match }));
@@ -47,7 +50,7 @@ test('entries go to the state machine in order, each once (3.5)', () => {
   );
 });
 
-test('one turn hands over at most applyEntriesMax entries', () => {
+test('drainReady returns at most applyEntriesMax committed entries per call', () => {
   const node = new Node({ voters: [n1], options: { applyEntriesMax: 3 } });
   makeLeader(node);
   for (let write = 0; write < 7; write += 1) node.raft.propose('x');
@@ -62,7 +65,7 @@ test('one turn hands over at most applyEntriesMax entries', () => {
   assert.deepEqual(handed, [3, 3, 1, 0]);
 });
 
-test('one turn hands over at most applyBytesMax bytes, but at least one entry', () => {
+test('drainReady returns at most applyBytesMax bytes of committed entries, but at least one entry', () => {
   const node = new Node({ voters: [n1], options: { applyBytesMax: 1000 } });
   makeLeader(node);
   node.run();
@@ -79,7 +82,7 @@ test('one turn hands over at most applyBytesMax bytes, but at least one entry', 
   assert.deepEqual(handed, [2, 1, 1]);
 });
 
-test('a follower learns what is committed from its leader (3.5)', () => {
+test('a follower applies entries only up to the commit index that its leader sends (3.5)', () => {
   const node = new Node();
   const entries = entriesOf([1, 1, 1]);
   node.step(appendEntries(n2, n1, 1, { entries, commit: 1 }));
@@ -102,7 +105,7 @@ function leaderThatWrites(): { node: Node; index: number } {
   return { node, index };
 }
 
-test('a leader whose disk is slow commits by the disks of the others (10.2.1)', () => {
+test('a leader commits an entry that a majority has stored, even before its own write is synced (10.2.1)', () => {
   const { node, index } = leaderThatWrites();
   node.step(appendEntriesReply(n2, n1, 1, { match: index }));
   assert.equal(node.state.commitIndex, 1, 'one of three holds it');
@@ -113,7 +116,7 @@ test('a leader whose disk is slow commits by the disks of the others (10.2.1)', 
   assert.equal(node.store.state.entries.length, index - 1);
 });
 
-test('a leader counts itself when its write is synced (10.2.1)', () => {
+test('a leader counts its own copy of an entry only after the write is synced (10.2.1)', () => {
   const { node, index } = leaderThatWrites();
   node.step(appendEntriesReply(n2, n1, 1, { match: index }));
   assert.equal(node.state.commitIndex, 1);
@@ -121,14 +124,14 @@ test('a leader counts itself when its write is synced (10.2.1)', () => {
   assert.equal(node.state.commitIndex, index);
 });
 
-test('a learner that holds an entry does not help to commit it (4.2.1)', () => {
+test('copies of an entry on learners do not count toward committing it (4.2.1)', () => {
   const node = new Node({ voters: [n1, n2, n3], learners: [n4, n5] });
   makeLeader(node);
   for (const learner of [n4, n5]) node.step(appendEntriesReply(learner, n1, 1, { match: 1 }));
   assert.equal(node.state.commitIndex, 0);
 });
 
-test('a cluster commits with any majority, and with nothing less (3.5)', () => {
+test('a five-node cluster commits with three connected nodes, but not with two (3.5)', () => {
   const cluster = clusterOf(5);
   cluster.elect(n1);
   cluster.isolate(n4, n5);
@@ -141,7 +144,7 @@ test('a cluster commits with any majority, and with nothing less (3.5)', () => {
   assert.equal(cluster.leader.state.commitIndex, index);
 });
 
-test('one slow follower does not slow the others (3.5)', () => {
+test('a disconnected follower does not delay commits, and catches up when it reconnects (3.5)', () => {
   const cluster = clusterOf(3);
   cluster.elect(n1);
   cluster.isolate(n3);

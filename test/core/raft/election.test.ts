@@ -31,7 +31,7 @@ test('a node starts as a follower (3.4)', () => {
   assert.deepEqual(node.run(), []);
 });
 
-test('a follower that hears from no leader for its timeout asks all others for a vote (3.4)', () => {
+test('a follower whose election timer expires becomes a candidate and sends RequestVote to all peers (3.4)', () => {
   const node = new Node({ log: [1, 1, 2], options: bare });
   node.wait(299);
   assert.equal(node.state.role, 'follower');
@@ -43,7 +43,7 @@ test('a follower that hears from no leader for its timeout asks all others for a
   assert.deepEqual(sent, [requestVote(n1, n2, 3, [3, 2]), requestVote(n1, n3, 3, [3, 2])]);
 });
 
-test('a follower that keeps hearing its leader stays a follower (3.4)', () => {
+test('a follower that keeps receiving heartbeats stays a follower (3.4)', () => {
   const node = new Node({ options: bare });
   for (let round = 1; round <= 20; round += 1) {
     node.wait(299);
@@ -53,7 +53,7 @@ test('a follower that keeps hearing its leader stays a follower (3.4)', () => {
   assert.equal(node.state.leaderId, n2);
 });
 
-test('each election timeout is drawn anew from [min, max) (3.4)', () => {
+test('each election timeout is a new random value between the minimum and the maximum (3.4)', () => {
   const node = new Node({ options: bare });
   const timeouts = new Set<number>();
   for (let round = 1; round <= 1000; round += 1) {
@@ -65,7 +65,7 @@ test('each election timeout is drawn anew from [min, max) (3.4)', () => {
   assert.ok(timeouts.size > 200, `${timeouts.size} different timeouts`);
 });
 
-test('an election ends as soon as the votes decide it (3.4)', () => {
+test('a candidate becomes leader once a majority grants its vote, and follower once it can no longer win (3.4)', () => {
   const cases: [voters: number, granted: number, refused: number, role: string][] = [
     [1, 0, 0, 'leader'],
     [3, 1, 0, 'leader'],
@@ -92,7 +92,7 @@ test('an election ends as soon as the votes decide it (3.4)', () => {
   }
 });
 
-test('a candidate without a decision starts another election in a new term (3.4)', () => {
+test('a candidate that times out starts another election in a new term (3.4)', () => {
   const node = candidate();
   const before = node.state.electionDeadlineMs - node.state.nowMs;
   node.step(requestVoteReply(n2, n1, 1, false));
@@ -103,7 +103,7 @@ test('a candidate without a decision starts another election in a new term (3.4)
   assert.notEqual(node.state.electionDeadlineMs - node.state.nowMs, before);
 });
 
-test('a split vote is resolved, as the next timeouts differ (3.4)', () => {
+test('a split vote is resolved by the random timeouts of the next election (3.4)', () => {
   for (const options of [bare, {}]) {
     const cluster = clusterOf(4, options);
     cluster.nowMs = 600;
@@ -116,14 +116,14 @@ test('a split vote is resolved, as the next timeouts differ (3.4)', () => {
   }
 });
 
-test('a new cluster elects its first leader before an election timeout (3.4)', () => {
+test('in a new cluster, the first election timer fires before the minimum election timeout (3.4)', () => {
   for (let prngSeed = 0; prngSeed < 100; prngSeed += 1) {
     const { state } = new Node({ options: { prngSeed } });
     assert.ok(state.electionDeadlineMs < state.options.electionTimeoutMsMin);
   }
 });
 
-test('followers seldom campaign at the same time (3.4)', () => {
+test('random timeouts keep the first two election timers more than a round trip apart in most elections (3.4)', () => {
   const roundTripMs = 10;
   let conflicts = 0;
   for (let prngSeed = 0; prngSeed < 1000; prngSeed += 1) {
@@ -146,7 +146,7 @@ test('a candidate that hears from the leader of its term becomes its follower (3
   }
 });
 
-test('a candidate refuses a leader of an older term, and stays candidate (3.4)', () => {
+test('a candidate rejects AppendEntries from an older term, and stays a candidate (3.4)', () => {
   const node = new Node({ currentTerm: 4, options: bare });
   node.wait(600);
   node.run();
@@ -164,7 +164,7 @@ const higherTerm: Message[] = [
   readIndex(n2, n1, 9, 1),
 ];
 
-test('a node that sees a higher term becomes follower in it, without a vote (3.3)', () => {
+test('a node that sees a higher term adopts it, becomes a follower and clears its vote (3.3)', () => {
   for (const message of higherTerm) {
     for (const role of ['follower', 'candidate', 'leader']) {
       const node = new Node({ log: [1], options: bare });
@@ -181,7 +181,7 @@ test('a node that sees a higher term becomes follower in it, without a vote (3.3
   }
 });
 
-test('a higher term is durable before anything is answered in it (3.3)', () => {
+test('a node persists a higher term before it sends any reply in that term (3.3)', () => {
   for (const message of higherTerm) {
     const node = new Node({ log: [1], options: bare });
     node.step(message);
@@ -193,7 +193,7 @@ test('a higher term is durable before anything is answered in it (3.3)', () => {
   }
 });
 
-test("a vote goes only to a log at least as up to date as the voter's (3.6.1)", () => {
+test('a node votes only for a candidate whose log is at least as up to date as its own (3.6.1)', () => {
   const cases: [own: number[], last: [number, number], granted: boolean][] = [
     [[1], [1, 1], true],
     [[1], [2, 1], true],
@@ -215,7 +215,7 @@ test("a vote goes only to a log at least as up to date as the voter's (3.6.1)", 
   }
 });
 
-test('a node gives one vote a term, to the first candidate that asks (3.4)', () => {
+test('a node grants one vote per term, to the first candidate that asks (3.4)', () => {
   const node = new Node({ options: bare });
   node.step(requestVote(n2, n1, 1, [0, 0]), requestVote(n3, n1, 1, [5, 1]));
   assert.deepEqual(node.run(), [
@@ -224,7 +224,7 @@ test('a node gives one vote a term, to the first candidate that asks (3.4)', () 
   ]);
 });
 
-test('a candidate that asks again is given the same vote again (3.4)', () => {
+test('a duplicate RequestVote from the same candidate is granted again (3.4)', () => {
   const node = new Node({ options: bare });
   const request = requestVote(n2, n1, 1, [0, 0]);
   node.step(request, request);
@@ -233,7 +233,7 @@ test('a candidate that asks again is given the same vote again (3.4)', () => {
   assert.equal(node.events.filter((event) => event.type === 'votedFor').length, 1);
 });
 
-test('a candidate of an older term is refused with the current term (3.3)', () => {
+test('a RequestVote from an older term is rejected, and the reply carries the current term (3.3)', () => {
   const node = new Node({ currentTerm: 5, options: bare });
   node.step(requestVote(n2, n1, 4, [9, 4]));
   assert.deepEqual(node.run(), [requestVoteReply(n1, n2, 5, false)]);
@@ -250,7 +250,7 @@ test('only a granted vote resets the election timer (3.4)', () => {
   assert.ok(grants.state.electionDeadlineMs >= 500);
 });
 
-test('a vote survives a crash: no other candidate gets one in its term (3.8)', () => {
+test('a vote survives a crash, so a restarted node rejects other candidates of that term (3.8)', () => {
   const node = new Node({ options: bare });
   node.step(requestVote(n2, n1, 7, [0, 0]));
   node.run();
@@ -262,7 +262,7 @@ test('a vote survives a crash: no other candidate gets one in its term (3.8)', (
   ]);
 });
 
-test('a vote that a crash loses was never sent, so another candidate may have it (3.8)', () => {
+test('a node that crashes before persisting its vote has not sent it, and may vote for another candidate (3.8)', () => {
   const node = new Node({ options: bare });
   node.step(requestVote(n2, n1, 7, [0, 0]));
   assert.deepEqual(node.take(), []);
@@ -271,14 +271,14 @@ test('a vote that a crash loses was never sent, so another candidate may have it
   assert.deepEqual(node.run(), [requestVoteReply(n1, n3, 7, true)]);
 });
 
-test('a candidate that crashes has still voted for itself (3.8)', () => {
+test('a candidate that crashes remembers its vote for itself, and rejects other candidates of that term (3.8)', () => {
   const node = candidate();
   node.restart();
   node.step(requestVote(n2, n1, 1, [9, 1]));
   assert.deepEqual(node.run(), [requestVoteReply(n1, n2, 1, false)]);
 });
 
-test('a vote of an older term does not count (3.4)', () => {
+test('a candidate does not count votes from an older term (3.4)', () => {
   const node = candidate();
   node.wait(600);
   node.run();
@@ -287,7 +287,7 @@ test('a vote of an older term does not count (3.4)', () => {
   assert.equal(node.state.role, 'candidate');
 });
 
-test('a vote that comes twice counts once (3.4)', () => {
+test('a candidate counts a duplicated vote only once (3.4)', () => {
   const node = candidate([n1, n2, n3, n4, n5]);
   node.step(requestVoteReply(n2, n1, 1, true), requestVoteReply(n2, n1, 1, true));
   assert.equal(node.state.role, 'candidate');
@@ -295,7 +295,7 @@ test('a vote that comes twice counts once (3.4)', () => {
   assert.equal(node.state.role, 'leader');
 });
 
-test('votes that come after the election change nothing (3.4)', () => {
+test('a leader ignores vote replies that arrive after it has won (3.4)', () => {
   const node = candidate();
   node.step(requestVoteReply(n2, n1, 1, true));
   const lastIndex = node.state.log.lastIndex;
@@ -304,7 +304,7 @@ test('votes that come after the election change nothing (3.4)', () => {
   assert.equal(node.state.log.lastIndex, lastIndex);
 });
 
-test('the vote of a node that is not a voter does not count (4.2.1)', () => {
+test('a candidate does not count votes from nodes that are not voters (4.2.1)', () => {
   const node = candidate();
   node.step(requestVoteReply(n4, n1, 1, true), requestVoteReply(n5, n1, 1, true));
   assert.equal(node.state.role, 'candidate');
@@ -326,7 +326,7 @@ test('delayed requests for votes do not depose a leader (4.2.3)', () => {
   assert.equal(cluster.leader.state.currentTerm, currentTerm);
 });
 
-test('delayed votes still elect a leader when no other was elected (3.4)', () => {
+test('delayed votes still elect a candidate if no other leader was elected meanwhile (3.4)', () => {
   const cluster = clusterOf(3, bare);
   cluster.campaign(n1);
   cluster.deliver();
@@ -337,13 +337,13 @@ test('delayed votes still elect a leader when no other was elected (3.4)', () =>
   assert.equal(cluster.leader.id, n1);
 });
 
-test('a new leader sends AppendEntries to all others at once (3.4)', () => {
+test('a new leader immediately sends AppendEntries to all peers (3.4)', () => {
   const node = new Node({ options: bare });
   const sent = makeLeader(node);
   assert.deepEqual(new Set(ofType(sent, 'AppendEntries').map(({ to }) => to)), new Set([n2, n3]));
 });
 
-test('a single voter is elected by its own durable vote (3.4)', () => {
+test('the only voter of a cluster becomes leader once it has persisted its own vote (3.4)', () => {
   const node = new Node({ voters: [n1], options: bare });
   node.wait(600);
   node.take();
@@ -361,7 +361,7 @@ test('a learner never campaigns, and is not asked for its vote (4.2.1)', () => {
   assert.equal(theOnly(voter.run(), 'RequestVote').to, n2);
 });
 
-test('with fastFailover a lost connection to the leader starts an election at once', () => {
+test('with fastFailover, a follower campaigns as soon as its connection to the leader breaks', () => {
   for (const fastFailover of [true, false]) {
     const node = new Node({ options: { fastFailover } });
     node.step(appendEntries(n2, n1, 1, { entries: entriesOf([1]) }));
@@ -374,12 +374,12 @@ test('with fastFailover a lost connection to the leader starts an election at on
   }
 });
 
-test('the same seed draws the same timeouts', () => {
+test('the same random seed produces the same election timeout', () => {
   const deadlines = [1, 2].map(() => new Node({ options: { prngSeed: 42 } }));
   assert.equal(deadlines[0]?.state.electionDeadlineMs, deadlines[1]?.state.electionDeadlineMs);
 });
 
-test('a late refusal does not replace the vote that followed it', () => {
+test('a delayed rejection does not cancel a vote that the same node has already granted', () => {
   const node = new Node({ voters: [n1, n2, n3, n4, n5], options: bare });
   node.raft.forceElectionTimeout();
   node.run();

@@ -1,6 +1,6 @@
 /**
- * Figure 7 of the extended paper, Figure 3.6 of the dissertation: the leader of term 8 and the six
- * logs that it repairs.
+ * Tests Figure 7 of the extended paper (Figure 3.6 of the dissertation), in which the leader of
+ * term 8 repairs the logs of six followers.
  */
 
 import assert from 'node:assert/strict';
@@ -20,7 +20,7 @@ const followers: readonly [name: string, log: readonly number[], refusals: numbe
 ];
 
 for (const [name, log, refusals] of followers) {
-  test(`follower (${name}) is brought to the leader's log after ${refusals} refusals (3.5)`, () => {
+  test(`follower (${name}) of Figure 7 matches the leader's log after ${refusals} rejected AppendEntries (3.5)`, () => {
     const leader = new Node({ log: leaderLog, currentTerm: 7 });
     const follower = new Node({ id: n2, log, currentTerm: 7 });
     let refused = 0;
@@ -37,7 +37,7 @@ for (const [name, log, refusals] of followers) {
   });
 }
 
-test('all of Figure 7 at once: the leader wins, and six logs become like its own (3.5)', () => {
+test("in a cluster with all seven logs of Figure 7, the new leader repairs every follower's log (3.5)", () => {
   const logs = [leaderLog, ...followers.map(([, log]) => log)];
   const cluster = clusterWith(logs.map((log) => ({ log, currentTerm: 7 })));
   cluster.elect(n1);
@@ -49,7 +49,7 @@ test('all of Figure 7 at once: the leader wins, and six logs become like its own
   }
 });
 
-test('a long conflict costs a round trip for each term, not for each entry (3.5)', () => {
+test('repairing a long log conflict takes at most one round trip per term, not one per entry (3.5)', () => {
   const leader = new Node({ log: [1, ...Array(500).fill(4)] });
   const follower = new Node({ id: n2, log: [1, ...Array(300).fill(2), ...Array(300).fill(3)] });
   let refused = 0;

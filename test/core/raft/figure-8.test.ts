@@ -1,4 +1,4 @@
-/** Figure 8 of the extended paper, Figure 3.7 of the dissertation. S1 to S5 are n1 to n5. */
+/** Tests Figure 8 of the extended paper (Figure 3.7 of the dissertation). S1 to S5 are n1 to n5. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -12,10 +12,11 @@ function carries(index: number) {
 }
 
 /**
- * (a) S1 led term 2 and replicated its entry to S2. (b) S5 led term 3 with another entry at the
- * same index. (c) S1 leads term 4 and replicates its old entry to S3 and S4, but not its new one.
+ * Plays the figure up to step (c). In (a), S1 led term 2 and replicated its entry to S2. In (b), S5
+ * led term 3 and appended a different entry at the same index. In (c), S1 leads term 4 and
+ * replicates its old entry to S3 and S4, but not its new one.
  */
-function untilC(): Cluster {
+function clusterAtStepC(): Cluster {
   const options = { ...bare, appendBytesMax: 1 };
   const logs = [[1, 2], [1, 2], [1], [1], [1, 3]];
   const cluster = clusterWith(logs.map((log) => ({ log, currentTerm: 3, options })));
@@ -41,15 +42,15 @@ function untilC(): Cluster {
   return cluster;
 }
 
-test('(c) an entry of term 2 on a majority is not committed in term 4 (3.6.2)', () => {
-  const cluster = untilC();
+test('Figure 8 (c): the leader of term 4 does not commit an entry of term 2, although a majority holds it (3.6.2)', () => {
+  const cluster = clusterAtStepC();
   const { progress } = cluster.leader.state.leadership ?? {};
   assert.deepEqual([progress?.get(n3)?.matchIndex, progress?.get(n4)?.matchIndex], [2, 2]);
   for (const node of cluster.members) assert.equal(node.state.commitIndex, 0);
 });
 
-test('(d) if S1 dies then, S5 may be elected and replace that entry (3.6.2)', () => {
-  const cluster = untilC();
+test('Figure 8 (d): if S1 fails, S5 can be elected and overwrite the uncommitted entry of term 2 (3.6.2)', () => {
+  const cluster = clusterAtStepC();
   cluster.drop();
   cluster.isolate(n1);
   cluster.elect(n5);
@@ -61,8 +62,8 @@ test('(d) if S1 dies then, S5 may be elected and replace that entry (3.6.2)', ()
   }
 });
 
-test('(e) once an entry of term 4 is on a majority both are committed, and S5 loses', () => {
-  const cluster = untilC();
+test('Figure 8 (e): an entry of term 4 on a majority also commits the entry of term 2, and S5 cannot be elected', () => {
+  const cluster = clusterAtStepC();
   cluster.deliver(({ to }) => to === n3 || to === n4);
   cluster.deliver(({ to }) => to === n1);
   assert.equal(cluster.leader.state.commitIndex, 3);

@@ -1,4 +1,7 @@
-/** Whether a node counts itself as healthy, whether its leader does, and whom a leader hands over to. */
+/**
+ * Tests how a node assesses its own health, how a leader assesses the health of its peers, and
+ * which peer it picks for a leadership transfer.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -11,15 +14,18 @@ import { clusterOf, clusterWith } from './cluster.js';
 import { appendEntries, installSnapshot, theOnly } from './messages.js';
 import { chunkOf, entriesOf, Node, n1, n2, n3 } from './node.js';
 
-/** Lets a heartbeat interval pass. Then n2 sends the entries up to `last`, and says that it has committed `commit`. */
-function hear(node: Node, last: number, commit: number) {
+/**
+ * Advances the clock by a heartbeat interval, and delivers the entries up to `last` from n2, with
+ * the commit index `commit`. Returns the node's health problem.
+ */
+function healthAfterAppend(node: Node, last: number, commit: number) {
   node.setClock(node.state.nowMs + 50);
   node.step(appendEntries(n2, n1, 1, { entries: entriesOf(Array(last).fill(1)), commit }));
   node.run();
   return ownHealthProblem(node.state);
 }
 
-function led() {
+function clusterWithLeader() {
   const cluster = clusterOf(3);
   cluster.elect(n1);
   cluster.advance(200);
@@ -29,41 +35,43 @@ function led() {
 test("a follower is healthy only once it has applied the leader's commit index", () => {
   const node = new Node();
   assert.equal(ownHealthProblem(node.state), 'outOfTouch');
-  assert.equal(hear(node, 25, 325), 'behind');
-  assert.equal(hear(node, 324, 325), 'behind');
-  assert.equal(hear(node, 325, 325), null);
+  assert.equal(healthAfterAppend(node, 25, 325), 'behind');
+  assert.equal(healthAfterAppend(node, 324, 325), 'behind');
+  assert.equal(healthAfterAppend(node, 325, 325), null);
 });
 
-test('the commit index of a leader that has not committed in its term proves nothing', () => {
-  assert.equal(hear(new Node({ log: [1, 1] }), 3, 0), 'behind');
+test('a follower counts as behind while its leader has not committed an entry of the current term', () => {
+  assert.equal(healthAfterAppend(new Node({ log: [1, 1] }), 3, 0), 'behind');
 });
 
-test('a follower that stays a second behind under load stays healthy', () => {
+test('a follower that constantly lags by one second under load stays healthy', () => {
   const node = new Node();
   for (let commit = 1; commit < 200; commit += 1)
-    assert.equal(hear(node, Math.max(1, commit - 20), commit), null, `at ${commit}`);
+    assert.equal(healthAfterAppend(node, Math.max(1, commit - 20), commit), null, `at ${commit}`);
 });
 
-test('a follower that is always one heartbeat behind becomes healthy', () => {
+test('a follower that lags by only one heartbeat counts as healthy', () => {
   const node = new Node();
   assert.deepEqual(
-    [hear(node, 1, 2), hear(node, 2, 3), hear(node, 3, 4)],
+    [healthAfterAppend(node, 1, 2), healthAfterAppend(node, 2, 3), healthAfterAppend(node, 3, 4)],
     ['behind', 'behind', null],
   );
 });
 
-test('a follower that has fallen far behind is healthy again once it keeps a smaller lag', () => {
+test('a follower that fell far behind becomes healthy again once its lag stays small', () => {
   const node = new Node();
   let commit = 1;
-  while (hear(node, 1, commit) === null && commit < 100) commit += 1;
+  while (healthAfterAppend(node, 1, commit) === null && commit < 100) commit += 1;
   assert.equal(commit, 50, 'after four election timeouts');
-  const problems = Array.from({ length: 100 }, () => hear(node, ++commit - 20, commit));
+  const problems = Array.from({ length: 100 }, () =>
+    healthAfterAppend(node, ++commit - 20, commit),
+  );
   const healthyAt = problems.indexOf(null);
   assert.ok(healthyAt > 40, 'one goal is not enough');
   assert.deepEqual(new Set(problems.slice(healthyAt)), new Set([null]));
 });
 
-test('after all nodes have restarted, none is healthy before it has replayed its log', () => {
+test('after a full restart, no node is healthy until it has replayed its log', () => {
   const options = { applyEntriesMax: 1 };
   const cluster = clusterWith(Array(3).fill({ log: Array(20).fill(1), options }));
   for (const node of cluster.members) {
@@ -79,9 +87,9 @@ test('after all nodes have restarted, none is healthy before it has replayed its
   for (const { state } of cluster.members) assert.equal(ownHealthProblem(state), null);
 });
 
-test('a follower is behind as soon as it receives a snapshot, until it no longer needs it', () => {
+test('a follower counts as behind while it receives a snapshot, and as healthy once the log makes the snapshot unnecessary', () => {
   const node = new Node();
-  assert.equal(hear(node, 1, 1), null);
+  assert.equal(healthAfterAppend(node, 1, 1), null);
   node.step(
     installSnapshot(n2, n1, 1, {
       last: [9, 1],
@@ -90,13 +98,13 @@ test('a follower is behind as soon as it receives a snapshot, until it no longer
     }),
   );
   assert.equal(ownHealthProblem(node.state), 'behind');
-  assert.equal(hear(node, 9, 9), null);
+  assert.equal(healthAfterAppend(node, 9, 9), null);
   assert.equal(node.raft.maySnapshot, true);
 });
 
-test('a node is unhealthy while a write takes longer than an election timeout', () => {
+test('a node is unhealthy while a disk write takes longer than an election timeout', () => {
   const node = new Node();
-  hear(node, 1, 1);
+  healthAfterAppend(node, 1, 1);
   node.step(appendEntries(n2, n1, 1, { entries: entriesOf([1, 1]), commit: 2 }));
   node.take();
   node.raft.diskWaited(550);
@@ -107,8 +115,8 @@ test('a node is unhealthy while a write takes longer than an election timeout', 
   assert.equal(ownHealthProblem(node.state), null);
 });
 
-test('only the leader notices a follower whose replies are lost', () => {
-  const cluster = led();
+test('a follower whose replies are lost is out of touch for the leader, but considers itself healthy', () => {
+  const cluster = clusterWithLeader();
   cluster.cut(n3, n1);
   cluster.advance(700);
   const { state } = cluster.leader;
@@ -122,8 +130,8 @@ test('only the leader notices a follower whose replies are lost', () => {
   );
 });
 
-test('a peer whose connection broke is not the successor until it answers again', () => {
-  const cluster = led();
+test('a peer whose connection broke is not chosen for a leadership transfer until it replies again', () => {
+  const cluster = clusterWithLeader();
   const { raft, state } = cluster.leader;
   assert.equal(bestTransferTarget(state), n2);
   raft.peerLost(n2);
@@ -132,16 +140,16 @@ test('a peer whose connection broke is not the successor until it answers again'
   assert.equal(bestTransferTarget(state), n2);
 });
 
-test('a peer that has missed a heartbeat is not the successor', () => {
-  const cluster = led();
+test('a peer that missed a heartbeat is not chosen for a leadership transfer', () => {
+  const cluster = clusterWithLeader();
   cluster.isolate(n2);
   cluster.advance(50);
   assert.equal(bestTransferTarget(cluster.leader.state), n3);
 });
 
-test('a follower says that it tests its disk until the write is synced, and writes once per test', () => {
+test('a follower asked to test its disk writes once, and reports isTestingDisk until that write is synced', () => {
   const node = new Node();
-  hear(node, 1, 1);
+  healthAfterAppend(node, 1, 1);
   const request = { ...appendEntries(n2, n1, 1, { round: 9 }), diskTest: 9 };
   node.step(request);
   assert.equal(theOnly(node.take(), 'AppendEntriesReply').isTestingDisk, true);

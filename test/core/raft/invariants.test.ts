@@ -1,4 +1,4 @@
-/** Every assertion of invariants.ts fails on a state that breaks it. */
+/** Checks that every assertion in src/core/raft/invariants.ts fails on a state that violates it. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -44,7 +44,7 @@ const impossible: readonly [
   message: RegExp,
 ][] = [
   [
-    'lastApplied behind the snapshot',
+    "lastApplied is below the snapshot's index",
     () => new Node({ base: { index: 5, term: 1 } }).state,
     (state) => {
       state.lastApplied = index(4);
@@ -52,7 +52,7 @@ const impossible: readonly [
     /lastApplied is below the snapshot/,
   ],
   [
-    'lastApplied past commitIndex',
+    'lastApplied is greater than commitIndex',
     follower,
     (state) => {
       state.lastApplied = index(3);
@@ -60,7 +60,7 @@ const impossible: readonly [
     /lastApplied is past commitIndex/,
   ],
   [
-    'commitIndex past the log',
+    'commitIndex is past the end of the log',
     follower,
     (state) => {
       state.commitIndex = index(4);
@@ -68,7 +68,7 @@ const impossible: readonly [
     /commitIndex is past the log/,
   ],
   [
-    'a log of a later term than the node',
+    'the log has a term greater than currentTerm',
     follower,
     (state) => {
       state.currentTerm = term(2);
@@ -76,7 +76,7 @@ const impossible: readonly [
     /the log has a term above currentTerm/,
   ],
   [
-    'more entries on the disk than in the log',
+    'the disk has more entries than the log in memory',
     follower,
     (state) => {
       state.durable.lastIndex = index(4);
@@ -84,7 +84,7 @@ const impossible: readonly [
     /the disk is past the log/,
   ],
   [
-    'a later term on the disk than in the node',
+    'the term on disk is greater than currentTerm',
     follower,
     (state) => {
       state.durable.hardState = hardState;
@@ -92,7 +92,7 @@ const impossible: readonly [
     /the disk has a term above currentTerm/,
   ],
   [
-    'a write past the end of the log',
+    'a disk write extends past the end of the log',
     follower,
     (state) => {
       state.durable.writing = { ...write, hardState: state.durable.hardState, lastIndex: index(4) };
@@ -100,7 +100,7 @@ const impossible: readonly [
     /a write is past the log/,
   ],
   [
-    'a write of a later term',
+    'a disk write has a term greater than currentTerm',
     follower,
     (state) => {
       state.durable.writing = { ...write, hardState, lastIndex: index(3) };
@@ -108,7 +108,7 @@ const impossible: readonly [
     /a write has a term above currentTerm/,
   ],
   [
-    'a follower with the state of a leader',
+    'a follower has leader state',
     follower,
     (state) => {
       state.leadership = leader().leadership;
@@ -116,7 +116,7 @@ const impossible: readonly [
     /leadership does not match the role/,
   ],
   [
-    'a leader without its state',
+    'a leader has no leader state',
     leader,
     (state) => {
       state.leadership = null;
@@ -124,7 +124,7 @@ const impossible: readonly [
     /leadership does not match the role/,
   ],
   [
-    'a follower that names itself as the leader',
+    'a follower names itself as the leader',
     follower,
     (state) => {
       state.leaderId = n1;
@@ -132,7 +132,7 @@ const impossible: readonly [
     /leaderId does not match the role/,
   ],
   [
-    'a leader that follows another',
+    'a leader names another node as the leader',
     leader,
     (state) => {
       state.leaderId = n3;
@@ -140,7 +140,7 @@ const impossible: readonly [
     /leaderId does not match the role/,
   ],
   [
-    'a leader that voted for another',
+    'a leader has voted for another node',
     leader,
     (state) => {
       state.votedFor = n3;
@@ -148,7 +148,7 @@ const impossible: readonly [
     /a leader did not vote for itself/,
   ],
   [
-    'a candidate that has not voted for itself',
+    'a candidate has not voted for itself',
     () => new Node().state,
     (state) => {
       state.role = 'candidate';
@@ -156,7 +156,7 @@ const impossible: readonly [
     /a candidate did not vote for itself/,
   ],
   [
-    'a follower that knows its leader but has no follower state',
+    'a follower knows its leader but has no follower state',
     follower,
     (state) => {
       state.following = null;
@@ -164,7 +164,7 @@ const impossible: readonly [
     /following does not match the role/,
   ],
   [
-    'a preCandidate that still follows',
+    'a pre-candidate still has follower state',
     follower,
     (state) => {
       state.role = 'preCandidate';
@@ -172,7 +172,7 @@ const impossible: readonly [
     /following does not match the role/,
   ],
   [
-    'nextIndex at matchIndex',
+    'nextIndex equals matchIndex',
     leader,
     (state) => {
       progress(state).nextIndex = index(4);
@@ -180,7 +180,7 @@ const impossible: readonly [
     /nextIndex is not past matchIndex/,
   ],
   [
-    'a matchIndex past the end of the log',
+    'matchIndex is past the end of the log',
     leader,
     (state) => {
       progress(state).matchIndex = index(5);
@@ -189,7 +189,7 @@ const impossible: readonly [
     /matchIndex is past the log/,
   ],
   [
-    'nextIndex past the end of the log',
+    'nextIndex is past the end of the log',
     leader,
     (state) => {
       progress(state).nextIndex = index(6);
@@ -199,7 +199,7 @@ const impossible: readonly [
 ];
 
 for (const [what, start, change, message] of impossible) {
-  test(`the node stops at an impossible state: ${what}`, () => {
+  test(`checkInvariants throws when ${what}`, () => {
     const state = start();
     checkInvariants(state);
     change(state);
@@ -207,14 +207,14 @@ for (const [what, start, change, message] of impossible) {
   });
 }
 
-test('the node stops at an impossible state: a committed entry is truncated (3.6)', () => {
+test('truncateFrom throws when it would remove a committed entry (3.6)', () => {
   assert.throws(() => truncateFrom(follower(), index(2), 9 as Term), {
     code: 'LETO_ASSERTION',
     message: /a committed entry is truncated/,
   });
 });
 
-test('the invariants are checked with every Ready', () => {
+test('drainReady checks the invariants, and throws if one is violated', () => {
   const node = new Node();
   (node.state as RaftState).commitIndex = index(9);
   assert.throws(() => node.take(), { code: 'LETO_ASSERTION' });

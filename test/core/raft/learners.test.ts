@@ -1,4 +1,4 @@
-/** Learners: servers that receive the log before they are promoted to voters (4.2.1). */
+/** Tests learners, which receive the log before they are promoted to voters (4.2.1). */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -11,7 +11,10 @@ test('a server that was never added cannot be promoted (4.2.1)', () => {
   assert.equal(refusalOf(leader(), { type: 'promote', id: n4 }), 'notMember');
 });
 
-/** The round that begins when n4 joins, so that answers to earlier ones do not count. */
+/**
+ * The number of the heartbeat round that begins when n4 joins. Its replies to earlier rounds do not
+ * count.
+ */
 const round = 2;
 
 /** Returns n1, which leads n2 and n3 in term 1 and has just added n4 as a learner. */
@@ -24,7 +27,7 @@ function withLearner(): Node {
   return node;
 }
 
-test('a new server first receives the log as a learner (4.2.1)', () => {
+test('a new server receives the log as a learner, and can then be promoted to voter (4.2.1)', () => {
   const node = withLearner();
   node.step(
     appendEntriesReply(n4, n1, 1, { round, rejection: rejection(2, { term: null, index: 1 }) }),
@@ -39,7 +42,7 @@ test('a new server first receives the log as a learner (4.2.1)', () => {
   assert.deepEqual(node.state.configuration, { voters: [n1, n2, n3, n4], learners: [] });
 });
 
-test('a server that joins again gets no credit for what it held before it was removed (4.2.1)', () => {
+test('a leader ignores a delayed reply that a re-added server sent before its removal (4.2.1)', () => {
   const node = withLearner();
   const late = appendEntriesReply(n4, n1, 1, { round, match: 2 });
   node.raft.proposeChange({ type: 'remove', id: n4 });
@@ -56,7 +59,7 @@ test('a server that joins again gets no credit for what it held before it was re
   assert.equal(refusalOf(node, { type: 'promote', id: n4 }), null);
 });
 
-test('a learner is not promoted before its log is known, nor while it lacks much (4.2.1)', () => {
+test('a learner cannot be promoted until it has replied and lags by at most promotionLagEntriesMax entries (4.2.1)', () => {
   const node = withLearner();
   assert.equal(refusalOf(node, { type: 'promote', id: n4 }), 'notCaughtUp');
   for (let write = 0; write < 8; write += 1) node.raft.propose('x');
@@ -67,7 +70,7 @@ test('a learner is not promoted before its log is known, nor while it lacks much
   assert.equal(refusalOf(node, { type: 'promote', id: n4 }), null);
 });
 
-test('a learner counts in no quorum, neither by its replies nor by its silence (4.2.1)', () => {
+test('a disconnected learner does not make the leader step down, and a connected one does not help it commit (4.2.1)', () => {
   const cluster = clusterOf(3);
   cluster.elect(n1);
   cluster.join(newcomer(n4));
@@ -82,7 +85,7 @@ test('a learner counts in no quorum, neither by its replies nor by its silence (
   assert.ok(cluster.member(n1).state.commitIndex < index, 'leader and learner are no majority');
 });
 
-test('a learner does not campaign, however long it hears nothing (4.2.1)', () => {
+test('a learner never starts an election, however long it is disconnected (4.2.1)', () => {
   const cluster = clusterOf(3);
   cluster.elect(n1);
   cluster.join(newcomer(n4));
@@ -100,7 +103,7 @@ test('a server that does not know the members does not campaign (4.2.1)', () => 
   assert.equal(node.state.currentTerm, 0);
 });
 
-test('a learner votes if it is asked: the candidate may know a later configuration (4.1)', () => {
+test('a learner grants a PreVote, because the candidate may have a newer configuration in which it is a voter (4.1)', () => {
   const node = new Node({ id: n4, voters: [n1, n2, n3], learners: [n4], currentTerm: 1 });
   node.setClock(1000);
   node.step(preVote(n1, n4, 2, [0, 0]));

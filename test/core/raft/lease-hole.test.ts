@@ -1,6 +1,6 @@
 /**
- * A follower that hears from its leader must not help to end its term, whatever late messages of an
- * election it meets: the leader's lease counts on it (4.2.3, 6.4.1).
+ * Tests that late election messages cannot make a follower help depose a leader that it still hears
+ * from. The leader's lease relies on this (4.2.3, 6.4.1).
  */
 
 import assert from 'node:assert/strict';
@@ -9,7 +9,7 @@ import type { Message, NodeId } from '../../../src/core/raft/index.js';
 import { appendEntries, preVoteReply, requestVote, requestVoteReply } from './messages.js';
 import { Node, n1, n2, n3, n4, n5 } from './node.js';
 
-/** A follower of n1 in term 1 that has just heard it. */
+/** Returns a follower that has just received a heartbeat from its leader n1 in term 1. */
 function follower(): Node {
   const node = new Node({ id: n2, voters: [n1, n2, n3] });
   node.step(appendEntries(n1, n2, 1));
@@ -17,7 +17,7 @@ function follower(): Node {
   return node;
 }
 
-test('a refused PreVoteReply of a higher term is ignored while a leader is alive (4.2.3)', () => {
+test('a follower with a live leader ignores a PreVote rejection with a higher term (4.2.3)', () => {
   const node = follower();
   node.step(preVoteReply(n3, n2, 2, false));
   assert.equal(node.state.currentTerm, 1);
@@ -31,7 +31,7 @@ test('a RequestVoteReply of a higher term is ignored while a leader is alive (4.
   assert.equal(node.state.leaderId, n1);
 });
 
-test('both are adopted once no leader has been heard for the smallest election timeout (3.3)', () => {
+test('a follower adopts the higher term of a vote reply once its leader has been silent for the minimum election timeout (3.3)', () => {
   for (const reply of [preVoteReply, requestVoteReply]) {
     const node = follower();
     node.wait(300);
@@ -41,9 +41,9 @@ test('both are adopted once no leader has been heard for the smallest election t
   }
 });
 
-test('no first vote is given while a leader is alive, in an equal term neither (4.2.3)', () => {
+test('a restarted node refuses a first vote in its current term while a leader may still be alive (4.2.3)', () => {
   const node = new Node({ id: n2, voters: [n1, n2, n3], currentTerm: 1 });
-  // It may have heard from a leader just before it restarted.
+  // The node may have heard from a leader just before it restarted.
   node.step(requestVote(n3, n2, 1, [0, 0]));
   assert.deepEqual(node.run(), [requestVoteReply(n2, n3, 1, false)]);
   assert.equal(node.state.votedFor, null);
@@ -52,13 +52,13 @@ test('no first vote is given while a leader is alive, in an equal term neither (
   assert.deepEqual(node.run(), [requestVoteReply(n2, n3, 1, true)]);
 });
 
-test('a vote once given is repeated, although a leader is alive', () => {
+test('a node repeats a vote that it has already granted, even while a leader may be alive', () => {
   const node = new Node({ id: n2, voters: [n1, n2, n3], currentTerm: 1, votedFor: n3 });
   node.step(requestVote(n3, n2, 1, [0, 0]));
   assert.deepEqual(node.run(), [requestVoteReply(n2, n3, 1, true)]);
 });
 
-test('the vote that a transfer asks for is given, although a leader is alive (3.10)', () => {
+test('a node grants its vote for a leadership transfer even though the leader is alive (3.10)', () => {
   const node = follower();
   node.step({ ...requestVote(n3, n2, 2, [0, 0]), isTransfer: true });
   assert.equal(node.state.votedFor, n3);
@@ -76,11 +76,12 @@ function electFirst(nodes: ReadonlyMap<NodeId, Node>): void {
 }
 
 /**
- * n1 leads five nodes in term 1 with the default options. n3 and n4 are cut off from it, all clocks
- * are equal, and no link reorders messages. n3 campaigns with the votes of n3 and n4, and needs
- * that of n2, which hears from its leader again, but also a late refusal of term 2.
+ * n1 leads five nodes in term 1, and n3 and n4 are cut off from it. All clocks agree, and no link
+ * reorders messages. n3 campaigns and gets the vote of n4, so it needs only the vote of n2. n2
+ * hears from n1 again, which renews the lease, and then receives a late PreVote rejection of term
+ * 2.
  */
-test('the election of another leader waits until the lease is over (6.4.1)', () => {
+test('a late PreVote rejection cannot get a second leader elected while the first leader holds a lease (6.4.1)', () => {
   const voters = [n1, n2, n3, n4, n5];
   const nodes = new Map(voters.map((id) => [id, new Node({ id, voters })]));
   const node = (id: NodeId) => nodes.get(id) as Node;
@@ -98,7 +99,7 @@ test('the election of another leader waits until the lease is over (6.4.1)', () 
   setTime(600);
   electFirst(nodes);
 
-  // Heartbeats reach n5 alone, until n3 and n2 have waited for long enough.
+  // Heartbeats reach only n5, until the election timers of n2 and n3 expire.
   const { electionDeadlineMs: deadline3 } = node(n3).state;
   const electionAtMs = Math.ceil(Math.max(deadline3, node(n2).state.electionDeadlineMs));
   for (let ms = nowMs + 50; ms <= electionAtMs; ms += 50) {
@@ -123,7 +124,8 @@ test('the election of another leader waits until the lease is over (6.4.1)', () 
   deliver(to(preVotesOf2, n4));
   const refusal = to(node(n4).run(), n2);
 
-  // The next heartbeat reaches n2 as well: with n5 and itself, the leader has a fresh lease.
+  // The next heartbeat also reaches n2. Together n1, n2 and n5 are a majority, which renews the
+  // lease.
   setTime(Math.max(node(n1).state.leadership?.heartbeatDeadlineMs ?? 0, nowMs + 2));
   node(n1).tick();
   deliver(to(node(n1).run(), n2, n5));

@@ -1,4 +1,7 @@
-/** Entries that leave the memory before a snapshot covers them, and peers that still lack them. */
+/**
+ * Tests how entries are evicted from memory before a snapshot covers them, and what happens to
+ * peers that still need them.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -9,10 +12,13 @@ import { entriesOf, makeLeader, Node, n1, n2, n3 } from './node.js';
 import { progressOf } from './snapshot-leader.js';
 
 const bytes = entryBytes(entriesOf([1])[0] as Entry);
-/** Evicts more than four entries, or more than two that all members hold, and keeps the last one. */
+/**
+ * With these options a node evicts entries once it has more than four, or more than two that all
+ * members hold. It always keeps the last entry.
+ */
 const options = { evictLogBytesMin: 4 * bytes, trailingBytesMax: bytes, shownBytesMin: bytes };
 
-test('applied entries leave the memory once there are many, and stay on the disk (5)', () => {
+test('applied entries are evicted from memory above evictLogBytesMin, but stay on disk (chapter 5)', () => {
   const node = new Node({ options });
   const follow = (index: number) => {
     const entries = entriesOf([1], index);
@@ -32,7 +38,7 @@ test('applied entries leave the memory once there are many, and stay on the disk
   assert.deepEqual(node.log, [1, 1, 1, 1, 1, 1]);
 });
 
-test('a leader keeps in memory what a peer has not acknowledged (5)', () => {
+test('a leader does not evict entries that a peer has not acknowledged (chapter 5)', () => {
   const node = new Node({ options });
   makeLeader(node);
   for (const peer of [n2, n3]) node.step(appendEntriesReply(peer, n1, 1, { match: 1 }));
@@ -46,7 +52,7 @@ test('a leader keeps in memory what a peer has not acknowledged (5)', () => {
   assert.ok(node.state.log.base.index >= 8);
 });
 
-test('followers evict early what all members hold, and keep what one lacks (5)', () => {
+test('nodes evict entries early once all members hold them, but keep entries that a member still lacks (chapter 5)', () => {
   const early = { options: { shownBytesMin: bytes, evictLogBytesMin: 20 * bytes } };
   const cluster = clusterWith([early, early, early]);
   const writeTen = () => {
@@ -69,7 +75,7 @@ test('followers evict early what all members hold, and keep what one lacks (5)',
   assert.deepEqual([state.lastApplied, restored], [42, []], 'n3 has caught up from the log');
 });
 
-test('a long log is evicted in few steps while it is applied (5)', () => {
+test('a node that applies a long log evicts it in a few large batches (chapter 5)', () => {
   const node = new Node({ options: { ...options, applyEntriesMax: 4 } });
   const entries = entriesOf(Array.from({ length: 2000 }, () => 1));
   node.step(appendEntries(n2, n1, 1, { entries }));
@@ -83,13 +89,14 @@ test('a long log is evicted in few steps while it is applied (5)', () => {
   assert.ok(bases.size > 1 && bases.size < 40, `${bases.size} steps`);
 });
 
-test('a peer that lacks an evicted entry waits for a new snapshot (5)', () => {
+test('a peer that needs an evicted entry catches up once the leader has taken a new snapshot (chapter 5)', () => {
   const cluster = clusterWith(Array.from({ length: 3 }, () => ({ options })));
   cluster.elect(n1);
   cluster.isolate(n3);
   for (let write = 0; write < 10; write += 1) cluster.leader.raft.propose('a write of some length');
   cluster.advance(100);
-  // The next leader does not know what the others lack, and has evicted most of it.
+  // n2 becomes the next leader. It does not know which entries n3 lacks, and has evicted most of
+  // them.
   cluster.heal();
   cluster.isolate(n1);
   cluster.elect(n2);

@@ -1,4 +1,7 @@
-/** RaftLog on its own: index arithmetic, searches by term, configurations and compaction (3.5, 5.1). */
+/**
+ * Unit tests of RaftLog: index arithmetic, searches by term, configurations and compaction (3.5,
+ * 5.1). The base of a log is the last entry that compaction has removed.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -30,7 +33,7 @@ function indexes(entries: readonly Entry[]): number[] {
   return entries.map((entry) => entry.index);
 }
 
-test('an empty log ends where its base does (5.1)', () => {
+test('an empty log reports the index and term of the last compacted entry as its last (5.1)', () => {
   const log = logOf([], { index: 7, term: 3 });
   assert.equal(log.firstIndex, 8);
   assert.equal(log.lastIndex, 7);
@@ -39,7 +42,7 @@ test('an empty log ends where its base does (5.1)', () => {
   assert.equal(log.entryAt(index(7)), undefined);
 });
 
-test('a log knows the terms of its base and its entries, and no others (3.5)', () => {
+test('termAt returns the terms of the stored entries and of the last compacted entry, and undefined elsewhere (3.5)', () => {
   const log = logOf([3, 4], { index: 7, term: 3 });
   const terms = [6, 7, 8, 9, 10].map((at) => log.termAt(index(at)));
   assert.deepEqual(terms, [undefined, 3, 3, 4, undefined]);
@@ -48,7 +51,7 @@ test('a log knows the terms of its base and its entries, and no others (3.5)', (
   assert.ok(!log.matches(index(10), term(4)));
 });
 
-test('an entry must follow the last one: no gap, no index twice', () => {
+test('append throws on an entry that leaves a gap or repeats an index', () => {
   const log = logOf([1, 1]);
   for (const first of [2, 4]) {
     const [entry] = entriesOf([1], first);
@@ -57,31 +60,31 @@ test('an entry must follow the last one: no gap, no index twice', () => {
   }
 });
 
-test('terms never fall in a log, nor below its base', () => {
+test('RaftLog throws on an entry whose term is lower than the previous term', () => {
   assert.throws(() => logOf([2, 1]), { code: 'LETO_ASSERTION', message: /terms fall/ });
   assert.throws(() => logOf([1], { index: 5, term: 2 }), { message: /terms fall/ });
 });
 
-test('a truncation cannot begin at or below the base', () => {
+test('truncateFrom throws on an index that is already compacted', () => {
   const log = logOf([3], { index: 5, term: 3 });
   assert.throws(() => log.truncateFrom(index(5)), { code: 'LETO_ASSERTION' });
   log.truncateFrom(index(6));
   assert.equal(log.lastIndex, 5);
 });
 
-test('a slice cannot begin at or below the base', () => {
+test('slice throws on an index that is already compacted', () => {
   const log = logOf([3], { index: 5, term: 3 });
   assert.throws(() => log.slice(index(5), index(6), 1), { code: 'LETO_ASSERTION' });
 });
 
-test('a slice beyond the end is empty', () => {
+test('slice returns no entries for a range past the end of the log', () => {
   const log = logOf([1, 1]);
   assert.deepEqual(log.slice(index(3), index(9), unbounded), []);
   assert.deepEqual(log.slice(index(9), index(9), unbounded), []);
   assert.deepEqual(log.slice(index(2), index(1), unbounded), []);
 });
 
-test('a slice holds what fits, and at least one entry', () => {
+test('slice returns the entries that fit its byte limit, but at least one', () => {
   const log = logOf([1, 1, 1]);
   const bytes = entryBytes(entriesOf([1])[0] as Entry);
   assert.deepEqual(indexes(log.slice(index(1), index(3), 2 * bytes)), [1, 2]);
@@ -89,7 +92,7 @@ test('a slice holds what fits, and at least one entry', () => {
   assert.deepEqual(indexes(log.slice(index(2), index(3), 0)), [2]);
 });
 
-test('a log finds where the term at an index begins, and where terms are low enough (3.5)', () => {
+test('firstIndexOfTermAt and lastIndexWithTermAtMost find the boundaries between terms (3.5)', () => {
   const log = logOf([1, 1, 4, 4, 4, 5]);
   assert.equal(log.firstIndexOfTermAt(index(5)), 3);
   assert.equal(log.firstIndexOfTermAt(index(2)), 1);
@@ -100,13 +103,16 @@ test('a log finds where the term at an index begins, and where terms are low eno
   assert.equal(log.lastIndexWithTermAtMost(term(9), index(4)), 4);
 });
 
-test('a search by term ends at the base', () => {
+test('a search by term stops at the compacted part of the log', () => {
   const log = logOf([4, 4, 5], { index: 7, term: 4 });
   assert.equal(log.firstIndexOfTermAt(index(9)), 8);
   assert.equal(log.lastIndexWithTermAtMost(term(2), index(10)), 7);
 });
 
-/** Applies the same steps to a log and to an array: negative ones truncate, others append. */
+/**
+ * Applies the same steps to a log and to an array. A negative step truncates, and any other step
+ * appends an entry.
+ */
 function change(log: RaftLog, model: Entry[], steps: readonly number[]): void {
   for (const step of steps) {
     if (step < 0) {
@@ -149,7 +155,7 @@ function membersEntry(at: number, voters: readonly string[]): Entry {
   return { index: index(at), term: term(1), kind: 'configuration', data };
 }
 
-test('a log knows its latest configuration and the one before, also after truncation (4.1)', () => {
+test('a log tracks its latest and previous configuration across appends and truncations (4.1)', () => {
   const log = new RaftLog(genesis, []);
   const members = () => [log.configuration.voters, log.previousConfiguration?.voters ?? null];
   assert.deepEqual(members(), [['n1'], null]);
@@ -164,7 +170,7 @@ test('a log knows its latest configuration and the one before, also after trunca
   assert.deepEqual(members(), [['n1'], null]);
 });
 
-test('the base at an index holds the configuration as of that index (5.1)', () => {
+test('baseAt returns the configuration that was current at the given index (5.1)', () => {
   const log = new RaftLog(genesis, [membersEntry(1, ['n1', 'n2']), ...entriesOf([1], 2)]);
   log.append(membersEntry(3, ['n2']));
   const votersAt = (at: number) => log.baseAt(index(at)).configuration.voters;
@@ -172,7 +178,7 @@ test('the base at an index holds the configuration as of that index (5.1)', () =
   assert.throws(() => log.baseAt(index(4)), { code: 'LETO_ASSERTION' });
 });
 
-test('a compacted log ends where it did, and its base holds the members (5.1)', () => {
+test('compactTo removes a prefix of the log, and keeps the last index and the configuration (5.1)', () => {
   const log = new RaftLog(genesis, [membersEntry(1, ['n1', 'n2']), ...entriesOf([1, 1], 2)]);
   const { bytes } = log;
   log.compactTo(log.baseAt(index(2)));
@@ -188,14 +194,14 @@ test('a compacted log ends where it did, and its base holds the members (5.1)', 
   });
 });
 
-test('a log that is replaced holds no entries and begins after its new base (5.1)', () => {
+test('replaceWith discards all entries, and the log continues after the given index (5.1)', () => {
   const log = new RaftLog(genesis, entriesOf([1, 1]));
   const base = { ...genesis, index: index(9), term: term(3) };
   log.replaceWith(base);
   assert.deepEqual([log.firstIndex, log.lastIndex, log.lastTerm, log.bytes], [10, 9, 3, 0]);
 });
 
-test('limits in bytes cut where the sizes of the entries say, also after a compaction', () => {
+test('slice and trailingBaseIndex respect their byte limits for any entry sizes, even after a compaction', () => {
   const sizes = fc.array(fc.nat(40), { minLength: 1, maxLength: 30 });
   fc.assert(
     fc.property(sizes, fc.nat(), fc.nat(), fc.nat(2000), (lengths, cut, place, bytesMax) => {
@@ -220,7 +226,7 @@ test('limits in bytes cut where the sizes of the entries say, also after a compa
   );
 });
 
-test('a compaction does not look at the entries, of which there may be a million', () => {
+test('compaction does not read the data of any entry, so it stays fast on a large log', () => {
   const log = new RaftLog(genesis, []);
   let reads = 0;
   for (let at = 1; at <= 1000; at += 1) {

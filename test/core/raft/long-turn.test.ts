@@ -1,11 +1,14 @@
-/** How long the others wait for a node that has announced a long turn, and when they wait no longer. */
+/**
+ * Tests long turns. Before a node runs a command that may outlast an election timeout, it sends a
+ * LongTurn message, and its peers extend their timeouts by the announced time.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { appendEntries, appendEntriesReply, longTurn, ofType, preVote } from './messages.js';
 import { makeLeader, Node, n1, n2, n3 } from './node.js';
 
-/** A follower whose leader n1 has just announced a turn of 2 seconds. */
+/** Returns a follower whose leader n1 has just announced that it will be busy for 2 seconds. */
 function waitingFollower(): Node {
   const node = new Node({ id: n2 });
   node.step(appendEntries(n1, n2, 1), longTurn(n1, n2, 1, 2000));
@@ -19,7 +22,7 @@ function wouldVote(node: Node): boolean {
   return ofType(node.run(), 'PreVoteReply')[0]?.voteGranted === true;
 }
 
-test('a follower waits for the announced time before it campaigns or helps others to', () => {
+test('a follower neither campaigns nor grants PreVotes during a busy period that its leader announced', () => {
   const node = waitingFollower();
   node.wait(2250);
   assert.equal(node.state.role, 'follower');
@@ -30,7 +33,7 @@ test('a follower waits for the announced time before it campaigns or helps other
   assert.equal(node.state.role, 'preCandidate');
 });
 
-test('the next heartbeat ends the wait', () => {
+test("a heartbeat cancels the extra wait that the leader's LongTurn message asked for", () => {
   const node = waitingFollower();
   node.wait(100);
   node.step(appendEntries(n1, n2, 1));
@@ -38,7 +41,7 @@ test('the next heartbeat ends the wait', () => {
   assert.equal(node.state.role, 'preCandidate');
 });
 
-test('a broken connection ends the wait, since a dead leader is not busy', () => {
+test('a follower stops waiting for a busy leader when the connection to that leader breaks', () => {
   const node = waitingFollower();
   node.raft.peerLost(n3);
   node.wait(600);
@@ -48,14 +51,14 @@ test('a broken connection ends the wait, since a dead leader is not busy', () =>
   assert.equal(node.state.role, 'preCandidate');
 });
 
-test('a new term ends the wait for the leader of the old one', () => {
+test('a follower stops waiting for a busy leader when a new term begins', () => {
   const node = waitingFollower();
   node.step(appendEntries(n3, n2, 2));
   node.wait(600);
   assert.equal(node.state.role, 'preCandidate');
 });
 
-test('only the leader of the term is waited for', () => {
+test('a follower ignores a LongTurn message that is not from the leader of its current term', () => {
   for (const message of [longTurn(n3, n2, 1, 2000), longTurn(n1, n2, 0, 2000)]) {
     const node = new Node({ id: n2 });
     node.step(appendEntries(n1, n2, 1), message);
@@ -64,7 +67,7 @@ test('only the leader of the term is waited for', () => {
   }
 });
 
-test('a leader tells all peers, for a limited time', () => {
+test('a leader announces a busy period to all peers, capped at longTurnMsMax', () => {
   const node = new Node({ options: { longTurnMsMax: 1000 } });
   makeLeader(node);
   node.raft.announceLongTurn(800.2);
@@ -76,7 +79,7 @@ test('a leader tells all peers, for a limited time', () => {
   assert.equal(ofType(node.run(), 'LongTurn')[0]?.forMs, 1000);
 });
 
-test('the announcement is the last message of its turn, since a heartbeat would end the wait', () => {
+test('LongTurn messages are sent after pending heartbeats, which would otherwise cancel them', () => {
   const node = new Node();
   makeLeader(node);
   node.raft.announceLongTurn(800);
@@ -89,7 +92,7 @@ test('the announcement is the last message of its turn, since a heartbeat would 
   assert.equal(ofType(messages, 'LongTurn')[0]?.forMs, 1000);
 });
 
-test('the time in which a leader hears nothing does not cost it the leadership (6.2)', () => {
+test("a leader's announced busy period does not count toward its CheckQuorum deadline (6.2)", () => {
   const node = new Node();
   makeLeader(node);
   node.raft.announceLongTurn(2000);
@@ -100,7 +103,7 @@ test('the time in which a leader hears nothing does not cost it the leadership (
   assert.equal(node.state.role, 'follower');
 });
 
-test('a longer turn may follow at once, before any peer has answered (6.2)', () => {
+test('a second, longer busy period extends the CheckQuorum deadline even before any peer has replied (6.2)', () => {
   const node = new Node();
   makeLeader(node);
   node.raft.announceLongTurn(400);
@@ -111,7 +114,7 @@ test('a longer turn may follow at once, before any peer has answered (6.2)', () 
   assert.equal(node.state.role, 'leader');
 });
 
-test('a leader whose peers are gone cannot stay by one long turn after the other (6.2)', () => {
+test('a leader without responsive peers steps down even if it keeps announcing busy periods (6.2)', () => {
   const node = new Node({ options: { longTurnMsMax: 2000 } });
   makeLeader(node);
   for (let turn = 0; turn < 2; turn += 1) {
@@ -122,7 +125,7 @@ test('a leader whose peers are gone cannot stay by one long turn after the other
   assert.equal(node.state.role, 'follower');
 });
 
-test('a peer that answers between two long turns of the leader is excused again', () => {
+test('a leader stays leader through repeated busy periods if a peer replies between them', () => {
   const node = new Node();
   makeLeader(node);
   for (let turn = 0; turn < 5; turn += 1) {
@@ -134,7 +137,7 @@ test('a peer that answers between two long turns of the leader is excused again'
   assert.equal(node.state.role, 'leader');
 });
 
-test('a follower tells its leader, which waits for it (6.2)', () => {
+test('a follower announces its busy period to the leader, which extends its CheckQuorum deadline (6.2)', () => {
   const follower = new Node({ id: n2 });
   follower.step(appendEntries(n1, n2, 1));
   follower.raft.announceLongTurn(2000);
@@ -147,7 +150,7 @@ test('a follower tells its leader, which waits for it (6.2)', () => {
   assert.equal(leader.state.role, 'leader');
 });
 
-test('a short turn of the leader does not shorten the long one of a follower (6.2)', () => {
+test("a leader's short busy period does not shorten its wait for a follower that announced a longer one (6.2)", () => {
   const node = new Node();
   makeLeader(node);
   node.step(longTurn(n2, n1, 1, 2000));
@@ -157,7 +160,7 @@ test('a short turn of the leader does not shorten the long one of a follower (6.
   assert.equal(node.state.role, 'leader');
 });
 
-test('a lease never lasts longer because of a long turn (6.4.1)', () => {
+test("an announced busy period does not extend the leader's lease (6.4.1)", () => {
   const node = new Node();
   makeLeader(node);
   node.step(appendEntriesReply(n2, n1, 1, { round: 1, match: 1 }));

@@ -27,7 +27,7 @@ export function configurationEntry(index: number, term: number, voters: readonly
   return { index: index as LogIndex, term: term as Term, kind: 'configuration', data };
 }
 
-/** Makes the changes one after the other, each committed before the next. */
+/** Proposes the membership changes in order, and waits for each to commit before the next. */
 export function change(cluster: Cluster, ...changes: readonly MembershipChange[]): void {
   for (const one of changes) {
     const answer = cluster.leader.raft.proposeChange(one);
@@ -36,7 +36,7 @@ export function change(cluster: Cluster, ...changes: readonly MembershipChange[]
   }
 }
 
-/** Adds a new machine as a learner, then promotes it. */
+/** Adds a new node as a learner, then promotes it. */
 export function addVoter(cluster: Cluster, id: NodeId): void {
   if (!cluster.members.some((member) => member.id === id)) cluster.join(newcomer(id));
   change(cluster, { type: 'addLearner', id }, { type: 'promote', id });

@@ -1,4 +1,4 @@
-/** Membership changes by one server at a time (4.1). Learners and removals have files of their own. */
+/** Tests single-server membership changes (4.1). See also learners.test.ts and removal.test.ts. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -8,7 +8,7 @@ import { addVoter, change, configurationEntry, leader, refusalOf } from './membe
 import { appendEntries, appendEntriesReply } from './messages.js';
 import { entriesOf, makeLeader, Node, n1, n2, n3, n4, n5 } from './node.js';
 
-test('a change of the members is an entry of the log (4.1)', () => {
+test('a membership change is appended to the log as a configuration entry (4.1)', () => {
   const node = leader();
   assert.deepEqual(node.raft.proposeChange({ type: 'remove', id: n3 }), { index: 2 });
   const entry = node.state.log.entryAt(2 as LogIndex);
@@ -39,7 +39,7 @@ test('a follower uses a configuration as soon as its entry arrives (4.1)', () =>
   });
 });
 
-test('a server falls back to the previous configuration when the entry is truncated (4.1)', () => {
+test('a server falls back to the previous configuration when a configuration entry is truncated (4.1)', () => {
   const node = new Node({ log: [1] });
   const entries = [configurationEntry(2, 1, [n1, n2]), ...entriesOf([1], 3)];
   node.step(appendEntries(n2, n1, 1, { prev: [1, 1], entries }));
@@ -55,7 +55,7 @@ test('a server falls back to the previous configuration when the entry is trunca
   });
 });
 
-test('a server falls back to the latest configuration that is left after a truncation (4.1)', () => {
+test('after a truncation, a server uses the latest configuration entry that remains in its log (4.1)', () => {
   const node = new Node({ log: [1] });
   const entries = [configurationEntry(2, 1, [n1, n2]), configurationEntry(3, 1, [n1, n2, n4])];
   node.step(appendEntries(n2, n1, 1, { prev: [1, 1], entries }));
@@ -72,7 +72,7 @@ test('a node restarts with the latest configuration in its log (4.1)', () => {
   assert.deepEqual(node.state.configuration.voters, [n1, n2]);
 });
 
-test('a majority of the new members commits the change (4.1)', () => {
+test('a membership change is committed by a majority of the new configuration (4.1)', () => {
   const grown = leader({ voters: [n1, n2, n3], learners: [n4] });
   grown.step(appendEntriesReply(n4, n1, 1, { match: 1 }));
   grown.run();
@@ -91,7 +91,7 @@ test('a majority of the new members commits the change (4.1)', () => {
   assert.equal(shrunk.state.commitIndex, 2);
 });
 
-test('one change at a time: the next is refused until the last is committed (4.1)', () => {
+test('a membership change is refused until the previous change is committed (4.1)', () => {
   const node = leader();
   node.raft.proposeChange({ type: 'addLearner', id: n4 });
   node.run();
@@ -101,7 +101,7 @@ test('one change at a time: the next is refused until the last is committed (4.1
   assert.equal(refusalOf(node, { type: 'addLearner', id: n5 }), null);
 });
 
-test('a new leader changes nothing before its no-op is committed (4.1, erratum)', () => {
+test('a new leader refuses membership changes until its no-op is committed (4.1, erratum)', () => {
   const node = new Node();
   makeLeader(node);
   assert.equal(refusalOf(node, { type: 'remove', id: n3 }), 'notReady');
@@ -109,7 +109,7 @@ test('a new leader changes nothing before its no-op is committed (4.1, erratum)'
   assert.equal(refusalOf(node, { type: 'remove', id: n3 }), null);
 });
 
-test('a new leader changes nothing before the change in its log is committed (4.1)', () => {
+test('a new leader refuses membership changes until the change that it inherited is committed (4.1)', () => {
   const node = new Node({ log: [1] });
   const entries = [configurationEntry(2, 1, [n1, n2, n3, n4])];
   node.step(appendEntries(n2, n1, 1, { prev: [1, 1], entries }));
@@ -126,9 +126,10 @@ test('a new leader changes nothing before the change in its log is committed (4.
   assert.equal(refusalOf(node, { type: 'remove', id: n3 }), null);
 });
 
-test('two leaders that change the members never commit without each other (erratum)', () => {
-  // Of four servers n1 adds n5, and only n1 has that entry. Then n2 removes n1. If n2 did not have to
-  // commit its no-op first, n2 and n3 would be a majority of three, and n1, n4 and n5 one of five.
+test('when two successive leaders change the membership during a partition, only the newer change survives (4.1, erratum)', () => {
+  // In a cluster of four, n1 adds n5, but only n1 has that entry. Then n2 is elected and removes
+  // n1. If n2 did not have to commit its no-op first, there could be two disjoint majorities: n2
+  // and n3 out of three servers, and n1, n4 and n5 out of five.
   const cluster = clusterOf(4);
   cluster.join(newcomer(n5));
   cluster.elect(n1);
@@ -145,11 +146,11 @@ test('two leaders that change the members never commit without each other (errat
   assert.equal(cluster.member(n5).state.log.lastIndex, 0);
 });
 
-test('only a leader changes the members (4.1)', () => {
+test('a follower refuses a membership change with notLeader (4.1)', () => {
   assert.equal(refusalOf(new Node(), { type: 'remove', id: n3 }), 'notLeader');
 });
 
-test('a change that is in force already appends no entry (4.1)', () => {
+test('a membership change that is already in effect appends no entry (4.1)', () => {
   const node = leader({ voters: [n1, n2, n3], learners: [n4] });
   const { lastIndex } = node.state.log;
   for (const one of [
@@ -171,7 +172,7 @@ test('the last voter cannot be removed (4.1)', () => {
   assert.equal(refusalOf(node, { type: 'remove', id: n2 }), null);
 });
 
-test('a server that is removed and added again is assumed to hold nothing', () => {
+test('a leader resets matchIndex to 0 for a server that is removed and added again', () => {
   const node = leader();
   node.raft.propose('x');
   node.run();
@@ -180,14 +181,14 @@ test('a server that is removed and added again is assumed to hold nothing', () =
   node.raft.proposeChange({ type: 'remove', id: n3 });
   node.run();
   node.step(appendEntriesReply(n2, n1, 1, { match: 3 }));
-  // This is the turn in which its removal is committed. It may come back with an empty disk.
+  // n3 is added in the same turn in which its removal commits. It may come back with an empty disk.
   node.raft.proposeChange({ type: 'addLearner', id: n3 });
   assert.equal(node.state.leadership?.progress.get(n3)?.matchIndex, 0);
   node.run();
   assert.equal(refusalOf(node, { type: 'promote', id: n3 }), 'notReady');
 });
 
-test('a server that lost its disk joins under a new id (3.8)', () => {
+test('a server that lost its disk can be replaced by one with a new id, which receives the whole log (3.8)', () => {
   const cluster = clusterOf(3);
   cluster.elect(n1);
   for (let write = 0; write < 5; write += 1) cluster.leader.raft.propose(`write ${write}`);
@@ -201,7 +202,7 @@ test('a server that lost its disk joins under a new id (3.8)', () => {
   assert.equal(cluster.member(n4).committed.length, commitIndex);
 });
 
-test('a leader that has just been removed makes no further change (4.2.2)', () => {
+test('a leader whose own removal has just committed refuses further membership changes (4.2.2)', () => {
   const node = leader();
   node.raft.proposeChange({ type: 'remove', id: n1 });
   node.run();
@@ -210,7 +211,7 @@ test('a leader that has just been removed makes no further change (4.2.2)', () =
   assert.equal(refusalOf(node, { type: 'addLearner', id: n1 }), 'notReady');
 });
 
-test('a server that joins takes no snapshot before it knows its cluster (5.1)', () => {
+test('a joining server takes no snapshot until it has received a configuration (5.1)', () => {
   const node = newcomer(n4);
   node.step(appendEntries(n1, n4, 1, { entries: entriesOf([1, 1]), commit: 2 }));
   node.run();
@@ -221,7 +222,7 @@ test('a server that joins takes no snapshot before it knows its cluster (5.1)', 
   assert.ok(node.raft.maySnapshot);
 });
 
-test('a member brings its address, keeps it when it is promoted, and may move (4.1)', () => {
+test("a member's address is stored when it joins, survives promotion, and can be changed (4.1)", () => {
   const node = leader();
   const commitAll = () => {
     node.run();
@@ -247,10 +248,10 @@ test('a member brings its address, keeps it when it is promoted, and may move (4
   assert.deepEqual(node.state.configuration.addresses, {});
 });
 
-const places = { n1: 'a:1', n2: 'a:2', n3: 'a:3' };
+const initialAddresses = { n1: 'a:1', n2: 'a:2', n3: 'a:3' };
 
-test('an address that another member has is refused, be it for a new member or for a moved one', () => {
-  const node = leader({ addresses: places });
+test("adding or moving a member to another member's address is refused with addressTaken", () => {
+  const node = leader({ addresses: initialAddresses });
   const { lastIndex } = node.state.log;
   for (const id of [n3, n4]) {
     assert.equal(refusalOf(node, { type: 'addLearner', id, address: 'a:2' }), 'addressTaken');
@@ -260,8 +261,8 @@ test('an address that another member has is refused, be it for a new member or f
   assert.equal(node.state.log.lastIndex, lastIndex);
 });
 
-test('new addresses are one entry, which changes nothing else (4.1)', () => {
-  const node = leader({ addresses: places });
+test('proposeAddresses changes several addresses in one entry, and leaves the membership unchanged (4.1)', () => {
+  const node = leader({ addresses: initialAddresses });
   assert.deepEqual(node.raft.proposeAddresses({ n2: 'a:2' }), { index: 0 }, 'in force already');
   assert.deepEqual(node.raft.proposeAddresses({ n2: 'a:3', n3: 'b:3' }), { index: 2 });
   const addresses = { n1: 'a:1', n2: 'a:3', n3: 'b:3' };
@@ -270,21 +271,21 @@ test('new addresses are one entry, which changes nothing else (4.1)', () => {
   assert.equal(refusalOf(node, { type: 'remove', id: n3 }), 'notReady', 'one at a time');
 });
 
-test('only a leader that has committed an entry of its term proposes addresses (4.1, erratum)', () => {
-  const node = new Node({ addresses: places });
+test('proposeAddresses is refused on a follower, and on a leader that has not committed in its term (4.1, erratum)', () => {
+  const node = new Node({ addresses: initialAddresses });
   assert.deepEqual(node.raft.proposeAddresses({ n2: 'b:2' }), { refusal: 'notLeader' });
   makeLeader(node);
   assert.deepEqual(node.raft.proposeAddresses({ n2: 'b:2' }), { refusal: 'notReady' });
 });
 
-test('a cluster as large as its stored form allows takes no further member', () => {
+test('adding a 65th member is refused with tooManyMembers', () => {
   const learners = Array.from({ length: 61 }, (_, at) => nodeId(`n${at + 4}`));
   const node = leader({ learners });
   assert.equal(refusalOf(node, { type: 'addLearner', id: nodeId('n65') }), 'tooManyMembers');
   assert.equal(refusalOf(node, { type: 'addLearner', id: n4 }), null, 'a member already');
 });
 
-test('a cluster of 1 becomes one of 3, of 5, and of 3 again, and loses nothing', () => {
+test('a cluster grows from 1 to 5 voters and shrinks to 3 without losing a write', () => {
   const cluster = clusterOf(1);
   cluster.elect(n1);
   const written: string[] = [];

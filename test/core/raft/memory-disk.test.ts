@@ -1,4 +1,7 @@
-/** Compares the disk in memory with MemoryStore, whose behaviour it must share. */
+/**
+ * Checks that MemoryDisk, the disk of simulations, behaves like the MemoryStore of the storage
+ * tests.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -28,7 +31,7 @@ const empty: DurableState = {
   entries: [],
 };
 
-/** Draws a write of a new term that starts anywhere after the snapshot. */
+/** Returns a random write with entries of a new term, which start anywhere after the snapshot. */
 function drawPersist(prng: Prng, { snapshot, lastIndex }: MemoryDisk, number: number): Persist {
   const term = number as Term;
   const first = prng.between(snapshot.index + 1, lastIndex + 2);
@@ -40,7 +43,7 @@ function drawPersist(prng: Prng, { snapshot, lastIndex }: MemoryDisk, number: nu
   return { hardState, entries, snapshot: null };
 }
 
-/** Draws the chunk of a snapshot that follows `before`. Sometimes it is the last. */
+/** Returns a write of the snapshot chunk that follows `before`. At random it is the last chunk. */
 function drawChunk(prng: Prng, disk: MemoryDisk, before: readonly SnapshotChunk[]): Persist {
   const number = before.length;
   const data = `chunk ${number}`;
@@ -54,7 +57,7 @@ function drawChunk(prng: Prng, disk: MemoryDisk, before: readonly SnapshotChunk[
   };
 }
 
-/** Draws the install of a snapshot within the node's own log or beyond it. */
+/** Returns a random snapshot install, at an index inside the node's log or past its end. */
 function drawInstall(prng: Prng, disk: MemoryDisk): SnapshotInstall {
   const keepsLog = prng.chance(0.7);
   const at = keepsLog
@@ -70,7 +73,7 @@ function baseAt(disk: MemoryDisk, at: number): LogBase {
   return { ...base, index: at as LogIndex, term };
 }
 
-test('the virtual disk holds what the memory store holds after the same writes', async () => {
+test('MemoryDisk and MemoryStore hold the same state after the same random writes', async () => {
   const prng = new Prng(7);
   const disk = new MemoryDisk(empty);
   const store = new MemoryStore(empty);
@@ -102,7 +105,7 @@ test('the virtual disk holds what the memory store holds after the same writes',
   assert.equal(disk.chunkOf({ ...request, snapshotIndex: beforeLog }), null);
 });
 
-test('a write in progress is not durable', () => {
+test('MemoryDisk.load does not return a write that is still in progress', () => {
   const disk = new MemoryDisk(empty);
   disk.begin(drawPersist(new Prng(1), disk, 1));
   assert.deepEqual(disk.load(), empty);

@@ -1,4 +1,7 @@
-/** A Raft with a disk in memory, which a test steps by hand, and the setups of its disk. */
+/**
+ * A Raft node with an in-memory disk, which tests drive step by step, and helpers that fill the
+ * disk.
+ */
 
 import assert from 'node:assert/strict';
 import type { ByteString } from '../../../src/core/base/bytes.js';
@@ -33,7 +36,9 @@ export const n3 = nodeId('n3');
 export const n4 = nodeId('n4');
 export const n5 = nodeId('n5');
 
-/** The disk of a node and its options. A log is a list of terms, as in Figure 3.6. */
+/**
+ * A node's initial disk contents and options. A log is given as a list of terms, as in Figure 3.6.
+ */
 export interface NodeSetup {
   readonly id?: NodeId;
   readonly voters?: readonly NodeId[];
@@ -43,7 +48,7 @@ export interface NodeSetup {
   /** The last entry that its snapshot covers, after which the log begins. */
   readonly base?: { readonly index: number; readonly term: number };
   readonly chunks?: readonly ByteString[];
-  /** The term of the last entry where none is given. */
+  /** Defaults to the term of the last entry. */
   readonly currentTerm?: number;
   readonly votedFor?: NodeId | null;
   readonly options?: Partial<RaftOptions>;
@@ -59,7 +64,7 @@ export function entriesOf(terms: readonly number[], first = 1): Entry[] {
   }));
 }
 
-/** Returns the chunks of a snapshot with these data. */
+/** Returns the chunks of a snapshot, one for each string in `data`. */
 export function chunksOf(data: readonly ByteString[]): SnapshotChunk[] {
   let checksum = 0;
   return data.map((bytes, number) => {
@@ -68,7 +73,7 @@ export function chunksOf(data: readonly ByteString[]): SnapshotChunk[] {
   });
 }
 
-/** Returns one chunk of a snapshot with these data. */
+/** Returns the chunk with this number from `chunksOf(data)`. */
 export function chunkOf(data: readonly ByteString[], number = 0): SnapshotChunk {
   const chunk = chunksOf(data)[number];
   assert.ok(chunk, `the snapshot has no chunk ${number}`);
@@ -96,7 +101,7 @@ function install(store: MemoryStore, snapshot: LogBase, data: readonly ByteStrin
   }
 }
 
-/** Returns the chunk on the disk, or null when the snapshot in force is another one. */
+/** Returns the requested chunk from the disk, or null if the disk holds a different snapshot. */
 export function chunkIn(
   store: MemoryStore,
   request: Omit<ChunkRequest, 'peer'>,
@@ -106,10 +111,10 @@ export function chunkIn(
   return store.chunks[request.number] ?? null;
 }
 
-/** Raft as in the paper, without the additions of chapters 6 and 9. */
+/** Options for Raft as in the paper, without CheckQuorum (6.2) and PreVote (9.6). */
 export const bare: Partial<RaftOptions> = { preVote: false, checkQuorum: false };
 
-/** A test takes each step by hand, or lets the node `run` until nothing is left to do. */
+/** A test either drives this node one step at a time, or calls `run` until it has no work left. */
 export class Node {
   readonly id: NodeId;
   readonly store: MemoryStore;
@@ -118,11 +123,11 @@ export class Node {
   readonly readResults: ReadResult[] = [];
   readonly events: RaftEvent[] = [];
   readonly dropped: Entry[] = [];
-  /** The requests to the disk that are not answered yet. */
+  /** The requests for snapshot chunks that the disk has not answered yet. */
   readonly chunkRequests: ChunkRequest[] = [];
-  /** The chunks so far of the snapshot that a leader sends. */
+  /** The chunks received so far of the snapshot that a leader is sending. */
   readonly received: SnapshotChunk[] = [];
-  /** The data of the snapshots that have replaced the state in this life. */
+  /** The data of each snapshot that was installed from a leader since the last restart. */
   readonly restored: ByteString[] = [];
   raft: Raft;
   #writing: Persist | null = null;
@@ -157,7 +162,7 @@ export class Node {
     this.raft.tick();
   }
 
-  /** Moves the node's clock on, and runs its timers. */
+  /** Advances the node's clock, and runs its timers. */
   wait(ms: number): void {
     this.setClock(this.state.nowMs + ms);
     this.tick();
@@ -168,7 +173,9 @@ export class Node {
     this.#receive();
   }
 
-  /** Takes one Ready: starts its write, keeps its results, and returns its messages. */
+  /**
+   * Calls `drainReady` once. Starts the disk write, records the results, and returns the messages.
+   */
   take(): readonly Message[] {
     const ready = this.raft.drainReady();
     if (ready.persist) this.#writing = ready.persist;
@@ -195,7 +202,7 @@ export class Node {
     }
   }
 
-  /** Takes a snapshot of all that is applied, with these chunks. */
+  /** Takes a snapshot at lastApplied, with `data` as its chunks. */
   snapshot(...data: readonly ByteString[]): Message[] {
     this.raft.beginSnapshot();
     return data.flatMap((bytes, at) => {
@@ -235,7 +242,10 @@ export class Node {
   }
 }
 
-/** Makes `node` win the next term by the votes of all others, and returns what it then sends. */
+/**
+ * Makes `node` win the next election with the votes of all peers. Returns the messages that it
+ * sends as the new leader.
+ */
 export function makeLeader(node: Node): Message[] {
   node.wait(node.options.electionTimeoutMsMax);
   for (let sent = node.run(); ; sent = node.run()) {

@@ -1,4 +1,7 @@
-/** The order contract of ready.ts: nothing leaves before the state it depends on is durable (3.8). */
+/**
+ * Tests the rule of src/core/raft/ready.ts that no message is sent before the state that it depends
+ * on is on disk (3.8).
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -12,7 +15,7 @@ import {
 } from './messages.js';
 import { bare, entriesOf, makeLeader, Node, n1, n2, n3 } from './node.js';
 
-test('no vote leaves before it is durable (3.8)', () => {
+test('a vote is not sent until it is persisted (3.8)', () => {
   const node = new Node({ options: bare });
   node.step(requestVote(n2, n1, 1, [0, 0]));
   assert.deepEqual(node.take(), []);
@@ -21,7 +24,7 @@ test('no vote leaves before it is durable (3.8)', () => {
   assert.deepEqual(node.take(), [requestVoteReply(n1, n2, 1, true)]);
 });
 
-test('no vote leaves before it is durable, even in a term that is durable already (3.8)', () => {
+test('a vote is not sent until it is persisted, even if its term is already on disk (3.8)', () => {
   const node = new Node({ currentTerm: 1 });
   node.wait(300);
   node.step(requestVote(n2, n1, 1, [0, 0]));
@@ -30,7 +33,7 @@ test('no vote leaves before it is durable, even in a term that is durable alread
   assert.deepEqual(node.take(), [requestVoteReply(n1, n2, 1, true)]);
 });
 
-test('a candidate asks for votes only when its own is durable (3.8)', () => {
+test('a candidate sends RequestVote only after it has persisted its own vote (3.8)', () => {
   const node = new Node({ options: bare });
   node.wait(600);
   assert.deepEqual(node.take(), []);
@@ -49,7 +52,7 @@ test("a candidate's own vote counts only when it is durable (3.8)", () => {
   assert.equal(node.state.role, 'leader');
 });
 
-test('an append is answered with what is durable, and no more (Figure 3.1)', () => {
+test('a follower acknowledges only the entries that it has persisted (Figure 3.1)', () => {
   const node = new Node({ log: [1] });
   node.step(appendEntries(n2, n1, 1, { prev: [1, 1], entries: entriesOf([1, 1], 2) }));
   assert.deepEqual(node.take(), [appendEntriesReply(n1, n2, 1, { match: 1 })]);
@@ -58,7 +61,7 @@ test('an append is answered with what is durable, and no more (Figure 3.1)', () 
   assert.deepEqual(node.take(), [appendEntriesReply(n1, n2, 1, { match: 3 })]);
 });
 
-test('an append in a new term is not answered before the term is durable (3.8)', () => {
+test('a follower does not reply to AppendEntries of a new term until it has persisted that term (3.8)', () => {
   const node = new Node({ log: [1] });
   node.step(appendEntries(n2, n1, 2, { prev: [1, 1], entries: entriesOf([2], 2) }));
   assert.deepEqual(node.take(), []);
@@ -67,7 +70,7 @@ test('an append in a new term is not answered before the term is durable (3.8)',
   assert.equal(ofType(node.take(), 'AppendEntriesReply').at(-1)?.matchIndex, 2);
 });
 
-test('term, vote and entries are one atomic write (3.8)', () => {
+test('the term, the vote and new entries are persisted in one atomic write (3.8)', () => {
   const node = new Node({ log: [1] });
   node.step(appendEntries(n2, n1, 2, { prev: [1, 1], entries: entriesOf([2], 2) }));
   const { persist } = node.raft.drainReady();
@@ -78,7 +81,7 @@ test('term, vote and entries are one atomic write (3.8)', () => {
   });
 });
 
-test('one write is in flight at a time, and what gathers meanwhile is the next (10.2.2)', () => {
+test('only one disk write is in flight, and entries proposed meanwhile are batched into the next write (10.2.2)', () => {
   const node = new Node();
   makeLeader(node);
   node.raft.propose('a');
@@ -96,14 +99,14 @@ test('one write is in flight at a time, and what gathers meanwhile is the next (
   assert.equal(persist?.hardState, null, 'it has not changed');
 });
 
-test('a large backlog is written in pieces, and acknowledged piece by piece', () => {
+test('a follower writes and acknowledges a large backlog in batches of at most persistBytesMax', () => {
   const node = new Node({ options: { persistBytesMax: 100 } });
   node.step(appendEntries(n2, n1, 1, { entries: entriesOf(Array(10).fill(1)) }));
   const acknowledged = ofType(node.run(), 'AppendEntriesReply').map((reply) => reply.matchIndex);
   assert.deepEqual(acknowledged, [0, 2, 4, 6, 8, 10]);
 });
 
-test('messages of an older term do not leave (3.3)', () => {
+test('a queued vote is dropped if the node moves to a newer term before sending it (3.3)', () => {
   const node = new Node({ options: bare });
   node.step(requestVote(n2, n1, 1, [0, 0]));
   node.take();
@@ -114,7 +117,7 @@ test('messages of an older term do not leave (3.3)', () => {
   assert.deepEqual(node.take(), [requestVoteReply(n1, n3, 2, true)]);
 });
 
-test('what is truncated while it is written does not count as durable (3.5)', () => {
+test('entries that are truncated while being written do not count as durable (3.5)', () => {
   const node = new Node({ log: [1] });
   node.step(appendEntries(n2, n1, 1, { prev: [1, 1], entries: entriesOf([1, 1], 2) }));
   node.take();
@@ -130,7 +133,7 @@ test('what is truncated while it is written does not count as durable (3.5)', ()
   );
 });
 
-test('an entry that is replaced and comes back counts from its own write on (ABA)', () => {
+test('an entry that is truncated and appended again during a write is acknowledged only after it is rewritten', () => {
   const node = new Node({ log: [1] });
   const lost = appendEntries(n2, n1, 1, { prev: [1, 1], entries: entriesOf([1], 2) });
   node.step(lost);
@@ -144,7 +147,7 @@ test('an entry that is replaced and comes back counts from its own write on (ABA
   assert.equal(ofType(node.take(), 'AppendEntriesReply').at(-1)?.matchIndex, 2);
 });
 
-test('a crash during a write leaves what was durable before (3.8)', () => {
+test('a node that crashes during a disk write restarts with its previous log and term (3.8)', () => {
   const node = new Node({ log: [1, 1] });
   node.step(appendEntries(n2, n1, 3, { prev: [1, 1], entries: entriesOf([3], 2) }));
   node.take();
@@ -167,7 +170,7 @@ test('a node restarts with its term, its vote and its log, as a follower (3.8)',
   assert.deepEqual(node.run(), []);
 });
 
-test('a log with a gap, or with falling terms, is refused at the start (3.5)', () => {
+test('the Raft constructor throws on a stored log with a gap or with decreasing terms (3.5)', () => {
   const first = entriesOf([2, 2]);
   const gap = [...first, ...entriesOf([2], 4)];
   const falling = [...first, ...entriesOf([1], 3)];
@@ -179,7 +182,7 @@ test('a log with a gap, or with falling terms, is refused at the start (3.5)', (
   }
 });
 
-test('messages that wait for the disk are bounded', () => {
+test('at most outboxMessagesMax messages are queued while they wait for a disk write', () => {
   const node = new Node({ options: { ...bare, outboxMessagesMax: 5 } });
   for (let ask = 0; ask < 20; ask += 1) node.step(requestVote(n2, n1, 1, [0, 0]));
   node.take();
@@ -188,7 +191,7 @@ test('messages that wait for the disk are bounded', () => {
   assert.equal(node.take().length, 5);
 });
 
-test('a write that is confirmed without being asked for is an assertion failure', () => {
+test('persisted() throws when no disk write is in flight', () => {
   const node = new Node();
   assert.throws(() => node.raft.persisted(), { code: 'LETO_ASSERTION' });
 });

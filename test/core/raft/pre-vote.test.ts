@@ -1,4 +1,7 @@
-/** PreVote (9.6): asking before a term is started, alone and together with CheckQuorum. */
+/**
+ * Tests PreVote (9.6), in which a node asks whether it could win before it starts a new term. Some
+ * tests combine it with CheckQuorum.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -31,7 +34,7 @@ function eventCounts(cluster: Cluster): number[] {
   return cluster.members.map((node) => node.events.length);
 }
 
-test('a node first asks whether it could win, without a change of term or vote (9.6)', () => {
+test('a node that times out sends PreVote without changing its term or vote (9.6)', () => {
   const node = preCandidate();
   assert.equal(node.state.role, 'preCandidate');
   assert.deepEqual(node.take(), [preVote(n1, n2, 2, [2, 1]), preVote(n1, n3, 2, [2, 1])]);
@@ -40,7 +43,7 @@ test('a node first asks whether it could win, without a change of term or vote (
   assert.ok(!node.isWriting);
 });
 
-test('granted PreVotes of a majority start the real election, in the next term (9.6)', () => {
+test('a pre-candidate starts a real election in the next term once a majority grants its PreVote (9.6)', () => {
   const node = preCandidate();
   node.run();
   node.step(preVoteReply(n2, n1, 2, true));
@@ -49,7 +52,7 @@ test('granted PreVotes of a majority start the real election, in the next term (
   assert.deepEqual(node.run(), [requestVote(n1, n2, 2, [2, 1]), requestVote(n1, n3, 2, [2, 1])]);
 });
 
-test('refused PreVotes of a majority make the node a follower again, in its term (9.6)', () => {
+test('a pre-candidate becomes a follower in the same term once a majority rejects its PreVote (9.6)', () => {
   const node = preCandidate();
   node.step(preVoteReply(n2, n1, 1, false), preVoteReply(n3, n1, 1, false));
   assert.equal(node.state.role, 'follower');
@@ -80,7 +83,7 @@ test('a refused PreVote with a higher term makes the node adopt that term (3.3)'
   assert.equal(node.state.currentTerm, 7);
 });
 
-test('a PreVote is granted when the vote itself would be (9.6)', () => {
+test('a PreVote is granted only for a newer term and an up-to-date log, and is not persisted (9.6)', () => {
   const cases: [own: number[], term: number, last: [number, number], granted: boolean][] = [
     [[1, 1], 2, [2, 1], true],
     [[1, 1], 5, [1, 2], true],
@@ -98,7 +101,7 @@ test('a PreVote is granted when the vote itself would be (9.6)', () => {
   }
 });
 
-test('a node may grant many PreVotes of one term (9.6)', () => {
+test('a node may grant PreVotes to several candidates for the same term (9.6)', () => {
   const node = new Node();
   node.step(preVote(n2, n1, 1, [0, 0]), preVote(n3, n1, 1, [0, 0]));
   const answers = ofType(node.take(), 'PreVoteReply');
@@ -108,7 +111,7 @@ test('a node may grant many PreVotes of one term (9.6)', () => {
   );
 });
 
-test('a follower refuses PreVotes within the smallest timeout of hearing a leader (9.6)', () => {
+test('a follower rejects PreVotes for the minimum election timeout after it has heard from a leader (9.6)', () => {
   for (const [silenceMs, granted] of [
     [299, false],
     [300, true],
@@ -122,14 +125,14 @@ test('a follower refuses PreVotes within the smallest timeout of hearing a leade
   }
 });
 
-test('a leader that has its majority refuses PreVotes (9.6)', () => {
+test('a leader in contact with a majority rejects PreVotes (9.6)', () => {
   const cluster = clusterOf(3);
   cluster.elect(n1);
   cluster.member(n1).step(preVote(n3, n1, 9, [99, 9]));
   assert.deepEqual(cluster.member(n1).run(), [preVoteReply(n1, n3, 1, false)]);
 });
 
-test('a node that was cut off for ten timeouts rejoins without a new term (9.6)', () => {
+test('a node that was isolated for ten election timeouts rejoins without causing an election (9.6)', () => {
   const cluster = clusterOf(3);
   cluster.elect(n1);
   cluster.isolate(n3);
@@ -143,7 +146,7 @@ test('a node that was cut off for ten timeouts rejoins without a new term (9.6)'
   assert.equal(electionsSince(cluster, before), 0);
 });
 
-test('without PreVote a node that rejoins disturbs the leader once, and only once (9.6)', () => {
+test('without PreVote, an isolated node that rejoins causes exactly one new leader election (9.6)', () => {
   const cluster = clusterOf(3, { preVote: false });
   cluster.elect(n1);
   cluster.isolate(n3);
@@ -172,21 +175,21 @@ test('a node with a higher term than the leader rejoins through a new election',
   }
 });
 
-test('a leader of an older term learns the higher one from a refusal (3.3)', () => {
+test('a node answers AppendEntries from an older term with its own higher term (3.3)', () => {
   const stuck = new Node({ currentTerm: 8 });
   stuck.step(appendEntries(n2, n1, 2));
   assert.deepEqual(stuck.run(), [appendEntriesReply(n1, n2, 8, { round: 0 })]);
 });
 
 test('a mixed cluster, some nodes with PreVote and some without, elects a stable leader', () => {
-  for (const lonely of [n1, n2, n3]) {
+  for (const isolated of [n1, n2, n3]) {
     const cluster = clusterWith([
       { options: { preVote: true } },
       { options: { preVote: false } },
       { options: { preVote: true, checkQuorum: false } },
     ]);
     cluster.advance(1500);
-    cluster.isolate(lonely);
+    cluster.isolate(isolated);
     cluster.advance(3000);
     cluster.heal();
     cluster.advance(3000);

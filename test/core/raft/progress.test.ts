@@ -1,4 +1,7 @@
-/** What a leader sends to each peer: probes, streaming and its window, lost and late replies (3.5). */
+/**
+ * Tests what a leader sends to each peer (3.5). It first probes, with one message at a time, for
+ * the index where the logs match. Then it pipelines entries, up to a window of messages in flight.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -22,7 +25,10 @@ function sentTo(node: Node, peer: NodeId): AppendEntries[] {
   return ofType(node.run(), 'AppendEntries').filter(({ to }) => to === peer);
 }
 
-/** Returns n1 as the leader of term 1. It streams to n2, which has the no-op; n3 is silent. */
+/**
+ * Returns n1 as the leader of term 1. It pipelines entries to n2, which has acknowledged the no-op.
+ * n3 has not replied.
+ */
 function streaming(options: NodeSetup['options'] = {}): Node {
   const node = new Node({ options });
   makeLeader(node);
@@ -32,14 +38,14 @@ function streaming(options: NodeSetup['options'] = {}): Node {
   return node;
 }
 
-test('a new leader knows nothing about its peers: nextIndex is after its own log (3.5)', () => {
+test('a new leader starts each peer with matchIndex 0 and nextIndex just past its own log (3.5)', () => {
   const node = new Node({ log: [1, 1, 1] });
   makeLeader(node);
   const { mode, nextIndex, matchIndex } = progressOf(node);
   assert.deepEqual({ mode, nextIndex, matchIndex }, { mode: 'probe', nextIndex: 4, matchIndex: 0 });
 });
 
-test('a probe is one AppendEntries, until it is answered or a heartbeat is due (10.2.2)', () => {
+test("while probing a peer's log, a leader sends at most one AppendEntries per heartbeat until the peer replies (10.2.2)", () => {
   const node = new Node();
   makeLeader(node);
   propose(node, 10);
@@ -50,7 +56,7 @@ test('a probe is one AppendEntries, until it is answered or a heartbeat is due (
   assert.deepEqual(sentTo(node, n2), []);
 });
 
-test('once it knows where the logs agree, a leader streams ahead of the replies (10.2.2)', () => {
+test("once a peer's log matches, the leader pipelines entries without waiting for replies (10.2.2)", () => {
   const node = streaming();
   for (const index of [2, 3, 4]) {
     propose(node, 1);
@@ -63,7 +69,7 @@ test('once it knows where the logs agree, a leader streams ahead of the replies 
   assert.equal(progressOf(node).matchIndex, 1);
 });
 
-test('what was proposed together leaves together, in messages of bounded size', () => {
+test('entries proposed together are batched into messages of at most appendBytesMax', () => {
   const node = streaming({ appendBytesMax: 100 });
   propose(node, 6);
   assert.deepEqual(
@@ -72,7 +78,7 @@ test('what was proposed together leaves together, in messages of bounded size', 
   );
 });
 
-test('an entry larger than a message may be goes alone', () => {
+test('an entry larger than appendBytesMax is sent in a message by itself', () => {
   const node = streaming({ appendBytesMax: 100 });
   propose(node, 1);
   propose(node, 1, 'x'.repeat(1000));
@@ -104,7 +110,7 @@ test('the bytes in flight to one peer are bounded (10.2.2)', () => {
   assert.equal(sentTo(node, n2).length, 3);
 });
 
-test('a full window holds back entries, not heartbeats (3.4)', () => {
+test('a peer at its limit of messages in flight is sent heartbeats, but no further entries (3.4)', () => {
   const node = streaming({ inflightMessagesMax: 1 });
   propose(node, 1);
   node.run();
@@ -116,7 +122,7 @@ test('a full window holds back entries, not heartbeats (3.4)', () => {
   assert.deepEqual(beat?.entries, []);
 });
 
-test('a silent peer is sent no more than its window and heartbeats', () => {
+test('an unresponsive peer is sent at most inflightMessagesMax messages with entries, and then only heartbeats', () => {
   const node = streaming({ inflightMessagesMax: 4, appendBytesMax: 1 });
   let messages = 0;
   let entries = 0;
@@ -148,7 +154,7 @@ test('entries that the network lost are sent again after the next heartbeat (3.5
   assert.equal(leader.state.commitIndex, 12);
 });
 
-test('the next heartbeat makes up for a lost reply (3.5)', () => {
+test('an entry whose acknowledgements were lost is committed after the next heartbeat (3.5)', () => {
   const cluster = clusterOf(3);
   cluster.elect(n1);
   cluster.advance(100);
@@ -161,7 +167,7 @@ test('the next heartbeat makes up for a lost reply (3.5)', () => {
   assert.equal(cluster.leader.state.commitIndex, 2);
 });
 
-test('a lost probe is sent again with the next heartbeat (3.5)', () => {
+test("a new leader's first AppendEntries is sent again with the next heartbeat if it gets no reply (3.5)", () => {
   const node = new Node({ log: [1] });
   makeLeader(node);
   node.wait(50);
@@ -170,7 +176,7 @@ test('a lost probe is sent again with the next heartbeat (3.5)', () => {
   assert.equal(probe?.entries.length, 1);
 });
 
-test('a rejection while streaming starts a probe at the index that the peer names (3.5)', () => {
+test('a rejected AppendEntries makes the leader stop pipelining and probe from the index in the rejection (3.5)', () => {
   const node = streaming();
   propose(node, 10);
   node.run();
@@ -182,7 +188,7 @@ test('a rejection while streaming starts a probe at the index that the peer name
   assert.equal(progressOf(node).inflightBytes, 0);
 });
 
-test('replies that arrive twice or out of order lower no index (3.5)', () => {
+test('duplicated or reordered replies never lower matchIndex or nextIndex (3.5)', () => {
   const node = streaming();
   propose(node, 10);
   node.run();
@@ -196,7 +202,7 @@ test('replies that arrive twice or out of order lower no index (3.5)', () => {
   assert.equal(progressOf(node).matchIndex, 9);
 });
 
-test('a reply to an earlier round does not undo a later one (6.4)', () => {
+test("a late reply to an old heartbeat does not lower the peer's acknowledged heartbeat number (6.4)", () => {
   const node = streaming();
   for (const round of [2, 3]) {
     node.wait(50);
@@ -207,7 +213,7 @@ test('a reply to an earlier round does not undo a later one (6.4)', () => {
   assert.equal(progressOf(node).ackedRound, 3);
 });
 
-test('a rejection of an index that is known to match is stale (3.5)', () => {
+test('a leader ignores a late rejection of an index that the peer has already acknowledged (3.5)', () => {
   const node = streaming();
   propose(node, 10);
   node.run();
@@ -221,7 +227,7 @@ test('a rejection of an index that is known to match is stale (3.5)', () => {
   );
 });
 
-test('a rejection of an index that is not probed is stale (3.5)', () => {
+test('a leader that is probing one index ignores a late rejection of another index (3.5)', () => {
   const node = new Node({ log: [1, 1, 1, 1] });
   makeLeader(node);
   const late = rejection(2, { term: null, index: 1 });
@@ -239,7 +245,7 @@ test('a rejection never lowers nextIndex to an index that is known to match (3.5
   assert.equal(progressOf(node).nextIndex, 7);
 });
 
-test('a reply of an older term says nothing about this one (3.5)', () => {
+test('a leader ignores an AppendEntriesReply from an older term (3.5)', () => {
   const node = new Node({ log: [1] });
   makeLeader(node);
   node.step(appendEntriesReply(n2, n1, 1, { match: 1 }));
@@ -247,7 +253,7 @@ test('a reply of an older term says nothing about this one (3.5)', () => {
   assert.equal(progressOf(node).mode, 'probe');
 });
 
-test('replies from before a crash of the peer do no harm: they report its disk', () => {
+test('a reply delivered after its sender has crashed and restarted does not overstate matchIndex', () => {
   const cluster = clusterOf(3);
   cluster.elect(n1);
   cluster.advance(100);
@@ -266,7 +272,7 @@ test('replies from before a crash of the peer do no harm: they report its disk',
   assert.deepEqual(cluster.member(n2).log, cluster.leader.log);
 });
 
-test("a matchIndex past the end of the leader's log stops the leader", () => {
+test('a leader throws on a reply whose matchIndex is past the end of its log', () => {
   const node = streaming();
   assert.throws(() => node.step(appendEntriesReply(n2, n1, 1, { match: 99 })), {
     code: 'LETO_ASSERTION',
@@ -290,7 +296,7 @@ test('a follower that restarts with a shorter log is probed and brought up to da
   assert.equal(progressOf(leader).mode, 'replicate');
 });
 
-test('replication completes when the network loses, doubles and reorders messages (3.5)', () => {
+test('replication completes when the network drops, duplicates and reorders messages (3.5)', () => {
   for (let seed = 1; seed <= 30; seed += 1) {
     const prng = new Prng(seed);
     const cluster = clusterOf(3, { appendBytesMax: 60, inflightMessagesMax: 3 });
@@ -310,7 +316,7 @@ test('replication completes when the network loses, doubles and reorders message
   }
 });
 
-test('a follower does not answer a leader twice for the same news', () => {
+test('a follower sends only one reply to a heartbeat', () => {
   const node = new Node();
   node.step(appendEntries(n2, n1, 1));
   assert.equal(node.run().length, 1);
@@ -321,7 +327,7 @@ for (const [size, bytes, copies] of [
   ['small', 10, 4],
   ['large', 50_000, 1],
 ] as const) {
-  test(`an unanswered probe with ${size} entries is sent ${copies} times in four heartbeats`, () => {
+  test(`when a new leader gets no reply, ${copies} of its next four heartbeats resend the ${size} pending entries`, () => {
     const node = new Node({ log: [1] });
     makeLeader(node);
     node.raft.propose('x'.repeat(bytes));

@@ -1,4 +1,4 @@
-/** Majorities, and who counts in them. */
+/** Tests how majorities are computed, and which members count toward them. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -7,18 +7,18 @@ import { countVotes, majority, reachedByMajority } from '../../../src/core/raft/
 import { fc } from '../../helpers/fast-check.js';
 import { n1, n2, n3, n4 } from './node.js';
 
-test('a majority of 1, 2, 3, ... is 1, 2, 2, 3, 3, 4, 4, 5, 5 (3.4)', () => {
+test('majority() returns the smallest count above half for 1 to 9 voters (3.4)', () => {
   assert.deepEqual([1, 2, 3, 4, 5, 6, 7, 8, 9].map(majority), [1, 2, 2, 3, 3, 4, 4, 5, 5]);
 });
 
-test('two majorities always share a voter, and smaller groups may not', () => {
+test('any two majorities share a voter, and majority() is the smallest size with that property', () => {
   for (let voters = 1; voters <= 99; voters += 1) {
     assert.ok(2 * majority(voters) > voters);
     assert.ok(2 * (majority(voters) - 1) <= voters);
   }
 });
 
-test('an election is won or lost as soon as no further vote can change it (3.4)', () => {
+test('countVotes reports won or lost as soon as the remaining votes cannot change the result (3.4)', () => {
   const votes = fc.array(fc.constantFrom(true, false, null), { minLength: 1, maxLength: 9 });
   fc.assert(
     fc.property(votes, (cast) => {
@@ -32,7 +32,7 @@ test('an election is won or lost as soon as no further vote can change it (3.4)'
   );
 });
 
-test('the vote of a node that is not a voter does not count (4.2.1)', () => {
+test('countVotes ignores the vote of a node that is not a voter (4.2.1)', () => {
   const votes = new Map([
     [n1, true],
     [n4, true],
@@ -40,7 +40,7 @@ test('the vote of a node that is not a voter does not count (4.2.1)', () => {
   assert.equal(countVotes([n1, n2, n3], votes), 'pending');
 });
 
-test('a majority has reached the highest value that more than half have reached (3.5)', () => {
+test('reachedByMajority returns the highest value that more than half of the voters have reached (3.5)', () => {
   fc.assert(
     fc.property(fc.array(fc.nat(20), { minLength: 1, maxLength: 9 }), (values) => {
       const reached = reachedByMajority(values);
@@ -57,18 +57,18 @@ test('reachedByMajority does not change its argument', () => {
   assert.deepEqual(values, [3, 1, 2]);
 });
 
-test('a majority of no voters is an assertion failure', () => {
+test('reachedByMajority throws on an empty list', () => {
   assert.throws(() => reachedByMajority([]), { code: 'LETO_ASSERTION' });
 });
 
-test('only voters form quorums, but learners are peers too (4.2.1)', () => {
+test('a learner counts as a peer, but not as a voter (4.2.1)', () => {
   const configuration = { voters: [n1, n2], learners: [n3] };
   assert.ok(isVoter(configuration, n2));
   assert.ok(!isVoter(configuration, n3));
   assert.deepEqual(peersOf(configuration, n1), [n2, n3]);
 });
 
-test('a configuration names each member once', () => {
+test('checkConfiguration throws on a configuration that lists a member twice', () => {
   checkConfiguration({ voters: [n1, n2], learners: [n3] });
   const twice = [
     { voters: [n1, n1], learners: [] },

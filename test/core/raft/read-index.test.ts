@@ -1,4 +1,7 @@
-/** Linearizable reads by heartbeat rounds (6.4) and by lease (6.4.1). */
+/**
+ * Tests linearizable reads, which the leader confirms either with a round of heartbeats (6.4) or
+ * with its lease (6.4.1).
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -29,7 +32,7 @@ function ledByN1(): Cluster {
   return cluster;
 }
 
-test('a read waits for a round that began after it, and is answered at commitIndex (6.4)', () => {
+test('a read waits until a majority has answered a heartbeat that was sent after the read arrived (6.4)', () => {
   const node = leader();
   node.raft.requestRead(7, 'round');
   const round = ofType(node.run(), 'AppendEntries')[0]?.round;
@@ -43,7 +46,7 @@ test('a read waits for a round that began after it, and is answered at commitInd
   assert.deepEqual(node.readResults, [{ readId: 7, index: 1 }]);
 });
 
-test('a read is answered at what was committed when its round began (6.4)', () => {
+test('the read index is the commitIndex from when the confirming heartbeats were sent (6.4)', () => {
   const node = leader();
   node.raft.propose('later');
   node.raft.requestRead(7, 'round');
@@ -54,7 +57,7 @@ test('a read is answered at what was committed when its round began (6.4)', () =
   assert.deepEqual(node.readResults, [{ readId: 7, index: 1 }]);
 });
 
-test('a read index may be ahead of lastApplied, and the read must wait for it (6.4)', () => {
+test('the read index may be ahead of lastApplied (6.4)', () => {
   const node = leader({ options: { applyEntriesMax: 1 } });
   for (const data of ['a', 'b', 'c']) node.raft.propose(data);
   node.run();
@@ -83,7 +86,7 @@ test('a new leader serves no read before its no-op is committed (6.4 step 1)', (
   assert.deepEqual(node.readResults, [{ readId: 7, index: 3 }]);
 });
 
-test('one round serves all reads that came before it (6.4)', () => {
+test('one round of heartbeats confirms all reads that arrived before it (6.4)', () => {
   const node = leader();
   for (const readId of [1, 2, 3]) node.raft.requestRead(readId, 'round');
   assert.equal(new Set(ofType(node.run(), 'AppendEntries').map(({ round }) => round)).size, 1);
@@ -95,7 +98,7 @@ test('one round serves all reads that came before it (6.4)', () => {
   );
 });
 
-test('a read that comes while a round is under way waits for the next (6.4)', () => {
+test('a read that arrives while a round of heartbeats is in flight waits for the next round (6.4)', () => {
   const node = leader();
   node.raft.requestRead(1, 'round');
   node.run();
@@ -109,7 +112,7 @@ test('a read that comes while a round is under way waits for the next (6.4)', ()
   assert.deepEqual(node.readResults.at(-1), { readId: 2, index: 1 });
 });
 
-test('the next heartbeat makes up for a round whose messages are lost (6.4)', () => {
+test('a read whose confirming heartbeats are lost is confirmed by the next regular heartbeat (6.4)', () => {
   const node = leader();
   node.raft.requestRead(1, 'round');
   node.run();
@@ -120,7 +123,7 @@ test('the next heartbeat makes up for a round whose messages are lost (6.4)', ()
   assert.deepEqual(node.readResults, [{ readId: 1, index: 1 }]);
 });
 
-test('a single-node leader answers a read at once (6.4)', () => {
+test('a single-node leader answers a read immediately (6.4)', () => {
   const node = new Node({ voters: [n1] });
   makeLeader(node);
   node.raft.requestRead(1, 'round');
@@ -128,7 +131,7 @@ test('a single-node leader answers a read at once (6.4)', () => {
   assert.deepEqual(node.readResults, [{ readId: 1, index: 1 }]);
 });
 
-test('the reply of a learner proves no leadership (4.2.1)', () => {
+test("a learner's heartbeat reply does not confirm a read (4.2.1)", () => {
   const node = leader({ learners: [n4] });
   node.raft.requestRead(1, 'round');
   node.run();
@@ -181,7 +184,7 @@ test('a leader that was paused for five timeouts gives no stale answer (6.4)', (
   }
 });
 
-test('a follower asks its leader, and is told the index to wait for (6.4)', () => {
+test('a read on a follower gets its read index from the leader (6.4)', () => {
   const cluster = ledByN1();
   const follower = cluster.member(n2);
   follower.raft.requestRead(5, 'round');
@@ -190,20 +193,20 @@ test('a follower asks its leader, and is told the index to wait for (6.4)', () =
   assert.equal(follower.state.commitIndex, 1, 'the round has told it');
 });
 
-test('a read on a node that knows no leader fails at once (6.4)', () => {
+test('a read on a node that knows no leader fails immediately (6.4)', () => {
   const node = new Node();
   node.raft.requestRead(5, 'round');
   assert.deepEqual(node.run(), []);
   assert.deepEqual(node.readResults, [{ readId: 5, index: null }]);
 });
 
-test('a node that does not lead answers a ReadIndex with null (6.4)', () => {
+test('a node that is not the leader answers a ReadIndex request with a null index (6.4)', () => {
   const node = new Node({ currentTerm: 1 });
   node.step(readIndex(n2, n1, 1, 5));
   assert.deepEqual(node.run(), [readIndexReply(n1, n2, 1, 5, null)]);
 });
 
-test('an index from before a change of leaders is dropped (6.4)', () => {
+test('a follower ignores a ReadIndexReply from the leader of an earlier term (6.4)', () => {
   const node = new Node({ log: [1] });
   node.step(appendEntries(n2, n1, 1, { prev: [1, 1] }));
   node.raft.requestRead(5, 'round');
@@ -214,7 +217,7 @@ test('an index from before a change of leaders is dropped (6.4)', () => {
   assert.deepEqual(node.readResults, []);
 });
 
-test('a late reply to a round of an earlier leadership confirms nothing (6.4)', () => {
+test('a re-elected leader does not confirm reads with a late heartbeat reply from its earlier term (6.4)', () => {
   const node = leader();
   for (let round = 2; round < 10; round += 1) {
     node.wait(50);
@@ -235,7 +238,7 @@ test('a late reply to a round of an earlier leadership confirms nothing (6.4)', 
   assert.deepEqual(node.readResults, [{ readId: 1, index: 2 }], 'the read was waiting');
 });
 
-test('reads that wait are bounded; more are refused', () => {
+test('a leader refuses further reads when readsWaitingMax reads are waiting', () => {
   const node = new Node({ options: { readsWaitingMax: 3 } });
   makeLeader(node);
   for (let readId = 1; readId <= 5; readId += 1) node.raft.requestRead(readId, 'round');
@@ -246,7 +249,7 @@ test('reads that wait are bounded; more are refused', () => {
   ]);
 });
 
-test('a leader without replies keeps a bounded number of rounds, and loses none of their reads', () => {
+test('a leader that gets no replies tracks at most 64 heartbeat rounds, without losing any waiting read', () => {
   const node = leader({ options: { checkQuorum: false } });
   for (let beat = 1; beat <= 500; beat += 1) {
     if (beat % 2 === 0) node.raft.requestRead(beat, 'round');
@@ -260,7 +263,7 @@ test('a leader without replies keeps a bounded number of rounds, and loses none 
   assert.equal(node.readResults.length, 250);
 });
 
-test('within its lease a leader answers at once (6.4.1)', () => {
+test('a leader with a valid lease answers a read without sending heartbeats (6.4.1)', () => {
   const node = leader();
   node.setClock(node.state.nowMs + 239);
   node.raft.requestRead(1, 'lease');
@@ -268,7 +271,7 @@ test('within its lease a leader answers at once (6.4.1)', () => {
   assert.deepEqual(node.readResults, [{ readId: 1, index: 1 }]);
 });
 
-test('after its lease has run out a leader needs a round (6.4.1)', () => {
+test('a leader whose lease has expired sends heartbeats before it answers a read (6.4.1)', () => {
   const node = leader();
   node.setClock(node.state.nowMs + 240);
   node.raft.requestRead(1, 'lease');
@@ -276,7 +279,7 @@ test('after its lease has run out a leader needs a round (6.4.1)', () => {
   assert.deepEqual(node.readResults, []);
 });
 
-test('a lease counts from when its round began, not from the replies (6.4.1)', () => {
+test('a lease starts when the heartbeats are sent, not when the replies arrive (6.4.1)', () => {
   const node = leader();
   node.wait(50);
   node.run();
@@ -289,7 +292,7 @@ test('a lease counts from when its round began, not from the replies (6.4.1)', (
   assert.deepEqual(node.readResults, []);
 });
 
-test('after time was disturbed there is no lease until a round that began later (6.4.1)', () => {
+test('timeDisturbed() cancels the lease until a majority answers a later heartbeat (6.4.1)', () => {
   const node = leader();
   node.wait(50);
   node.run();
@@ -307,14 +310,14 @@ test('after time was disturbed there is no lease until a round that began later 
   );
 });
 
-test('there is no lease without CheckQuorum, which keeps others from being elected (6.4.1)', () => {
+test('a leader has no lease when CheckQuorum is off (6.4.1)', () => {
   const node = leader({ options: { checkQuorum: false } });
   node.raft.requestRead(1, 'lease');
   node.run();
   assert.deepEqual(node.readResults, []);
 });
 
-test('a leader that steps down refuses also the reads that no round carries yet (6.4)', () => {
+test('a leader that steps down also fails the reads for which it has not sent heartbeats yet (6.4)', () => {
   const node = new Node({ log: [1] });
   makeLeader(node);
   node.raft.requestRead(1, 'round');
@@ -324,7 +327,7 @@ test('a leader that steps down refuses also the reads that no round carries yet 
   assert.deepEqual(node.readResults, [{ readId: 1, index: null }]);
 });
 
-test('there is no lease before the no-op is committed (6.4 step 1)', () => {
+test('a new leader has no lease until its no-op is committed (6.4 step 1)', () => {
   const node = new Node({ log: [1] });
   makeLeader(node);
   node.raft.requestRead(1, 'lease');
@@ -332,7 +335,7 @@ test('there is no lease before the no-op is committed (6.4 step 1)', () => {
   assert.deepEqual(node.readResults, []);
 });
 
-test('there is no lease before the no-op is committed, even if all before it is (6.4 step 1)', () => {
+test('a new leader has no lease until its no-op is committed, even if all earlier entries are committed (6.4 step 1)', () => {
   const node = new Node({ log: [1] });
   node.step(appendEntries(n2, n1, 1, { prev: [1, 1], commit: 1 }));
   makeLeader(node);
@@ -342,13 +345,13 @@ test('there is no lease before the no-op is committed, even if all before it is 
   assert.deepEqual(node.readResults, []);
 });
 
-test('a follower may ask with the lease of its leader (6.4.1)', () => {
+test("a leader uses its lease to answer a follower's ReadIndex request without sending heartbeats (6.4.1)", () => {
   const node = leader();
   node.step(readIndex(n2, n1, 1, 9, 'lease'));
   assert.deepEqual(node.run(), [readIndexReply(n1, n2, 1, 9, 1)]);
 });
 
-test('there is no lease where a broken connection is enough to campaign (6.4.1)', () => {
+test('a leader has no lease when fastFailover is on, because followers may then campaign early (6.4.1)', () => {
   const node = leader({ options: { fastFailover: true } });
   node.raft.requestRead(1, 'lease');
   node.run();

@@ -1,6 +1,7 @@
 /**
- * Checks src/core/raft/README.md: each rule has code and a test, and its layers are those of the code.
- * test/product/docs/code-references.test.ts checks that the files and functions exist.
+ * Checks src/core/raft/README.md: each rule must name its code and a test, and the listed layers
+ * must match the imports. test/product/docs/code-references.test.ts checks that the named files and
+ * functions exist.
  */
 
 import assert from 'node:assert/strict';

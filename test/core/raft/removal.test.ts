@@ -1,4 +1,7 @@
-/** Removals: of the leader itself (4.2.2), and of servers that do not know it (4.2.3). */
+/**
+ * Tests the removal of servers, including the leader itself (4.2.2) and servers that never learn of
+ * their removal (4.2.3).
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -15,7 +18,10 @@ import {
 } from './messages.js';
 import { makeLeader, Node, n1, n2, n3, n4, n5 } from './node.js';
 
-/** Returns n1 as the leader of three that has proposed its own removal. n2 has more than n3. */
+/**
+ * Returns n1 as the leader of three nodes, after it has proposed its own removal and one more
+ * entry.
+ */
 function removingItself(): Node {
   const node = new Node();
   makeLeader(node);
@@ -31,7 +37,7 @@ function remove(cluster: Cluster, id: NodeId): void {
   assert.ok('index' in cluster.leader.raft.proposeChange({ type: 'remove', id }));
 }
 
-test('a leader that removes itself does not count itself (4.2.2)', () => {
+test('a leader that removes itself does not count itself toward the commit majority (4.2.2)', () => {
   const node = removingItself();
   node.step(appendEntriesReply(n2, n1, 1, { match: 2 }));
   assert.equal(node.state.commitIndex, 1, 'one of two');
@@ -39,7 +45,7 @@ test('a leader that removes itself does not count itself (4.2.2)', () => {
   assert.equal(node.state.commitIndex, 2);
 });
 
-test('a leader that removes itself leads until that is committed, then steps down (4.2.2)', () => {
+test('a leader that removes itself steps down once the removal is committed (4.2.2)', () => {
   const node = removingItself();
   assert.equal(node.state.role, 'leader');
   node.step(
@@ -66,7 +72,7 @@ test('a removed leader asks the voter with the most up-to-date log to take over 
   }
 });
 
-test('a removed leader is succeeded at once, and stays out (4.2.2)', () => {
+test('a removed leader is replaced without an election timeout, and never campaigns again (4.2.2)', () => {
   const cluster = clusterOf(3);
   cluster.elect(n1);
   cluster.advance(100);
@@ -80,7 +86,7 @@ test('a removed leader is succeeded at once, and stays out (4.2.2)', () => {
   assert.deepEqual(cluster.leader.state.configuration.voters, [n2, n3]);
 });
 
-test('a server that is removed is told, and does not campaign (4.2.3)', () => {
+test('a removed follower learns that its removal is committed, and does not campaign (4.2.3)', () => {
   const cluster = clusterOf(3);
   cluster.elect(n1);
   cluster.advance(100);
@@ -107,7 +113,9 @@ test('a removed server receives messages until its removal is committed (4.2.2)'
   assert.ok(ofType(node.run(), 'AppendEntries').every(({ to }) => to === n2));
 });
 
-/** n4 was removed while it was cut off, and has been back for ten seconds. */
+/**
+ * Returns a cluster in which n4 was removed while it was isolated, and reconnected ten seconds ago.
+ */
 function withMissedRemoval(options: Partial<RaftOptions>) {
   const cluster = clusterOf(4, options);
   cluster.elect(n1);
@@ -124,7 +132,7 @@ for (const [what, options] of [
   ['with PreVote and CheckQuorum', {}],
   ['with CheckQuorum alone', { preVote: false }],
 ] as const satisfies [string, Partial<RaftOptions>][]) {
-  test(`a server that missed its removal deposes no leader, ${what} (4.2.3)`, () => {
+  test(`${what}, a server that is unaware of its removal does not depose the leader (4.2.3)`, () => {
     const cluster = withMissedRemoval(options);
     assert.ok(cluster.member(n4).state.configuration.voters.includes(n4), 'it does not know');
     assert.equal(cluster.leader.id, n1);
@@ -132,12 +140,12 @@ for (const [what, options] of [
   });
 }
 
-test('without either, a server that missed its removal deposes leaders again and again (4.2.3)', () => {
+test('without PreVote and CheckQuorum, a server that is unaware of its removal repeatedly deposes the leader (4.2.3)', () => {
   const cluster = withMissedRemoval({ preVote: false, checkQuorum: false });
   assert.ok(cluster.leader.state.currentTerm > 3);
 });
 
-test('a RequestVote within the smallest timeout of a live leader does not raise the term (4.2.3)', () => {
+test('a RequestVote does not raise the term of a node that heard from a leader within the minimum election timeout (4.2.3)', () => {
   const cluster = clusterOf(3, { preVote: false });
   cluster.elect(n1);
   cluster.advance(100);
@@ -165,7 +173,7 @@ test('a voter that is down can be removed (4.2.2)', () => {
   assert.equal(cluster.leader.state.commitIndex, index);
 });
 
-test('a server that alone holds its own removal still campaigns (Figure 4.6)', () => {
+test('a two-node cluster recovers when the leader restarts with its own removal only in its own log (Figure 4.6)', () => {
   const cluster = clusterOf(2);
   cluster.elect(n1);
   cluster.advance(100);
@@ -196,7 +204,7 @@ test('a removed server does not count its own vote (4.2.2)', () => {
   assert.equal(node.state.role, 'preCandidate', 'one of two is no majority');
 });
 
-test('a new leader completes the change that it finds in its log (4.2.2)', () => {
+test('a new leader commits the unfinished membership change in its log (4.2.2)', () => {
   const cluster = clusterOf(5);
   cluster.elect(n1);
   cluster.advance(100);
@@ -213,7 +221,7 @@ test('a new leader completes the change that it finds in its log (4.2.2)', () =>
   assert.ok(cluster.leader.state.commitIndex >= (3 as LogIndex));
 });
 
-test('a removal ends when it is committed, also if the next change begins in the same turn (4.2.2)', () => {
+test('a leader stops replicating to a removed server even if the next membership change follows immediately (4.2.2)', () => {
   const node = leader();
   node.raft.proposeChange({ type: 'remove', id: n3 });
   node.run();

@@ -1,4 +1,7 @@
-/** AppendEntries on a follower: the consistency check, conflicts and commit (3.5, Figure 3.1). */
+/**
+ * Tests how a follower handles AppendEntries: the consistency check, conflicts and commits (3.5,
+ * Figure 3.1).
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -12,14 +15,14 @@ function follower(log: readonly number[], currentTerm = 2): Node {
   return new Node({ log, currentTerm });
 }
 
-test('a new leader appends a no-op of its term at once (6.4)', () => {
+test('a new leader immediately appends a no-op entry of its term (6.4)', () => {
   const node = new Node({ log: [1, 1] });
   makeLeader(node);
   const noop = node.state.log.entryAt(node.state.log.lastIndex);
   assert.deepEqual({ ...noop }, { index: 3, term: 2, kind: 'noop', data: '' });
 });
 
-test('entries of earlier leaders are committed with the no-op of the next one (6.4)', () => {
+test("entries from earlier terms are committed together with the new leader's no-op (6.4)", () => {
   const cluster = clusterWith([{ log: [1, 1] }, { log: [1, 1] }, { log: [1] }]);
   cluster.elect(n2);
   cluster.advance(100);
@@ -29,7 +32,7 @@ test('entries of earlier leaders are committed with the no-op of the next one (6
   }
 });
 
-test('each AppendEntries names the entry before its first (3.5)', () => {
+test('AppendEntries carries the index and term of the entry that precedes its entries (3.5)', () => {
   const node = new Node({ log: [1, 1] });
   const [message] = ofType(makeLeader(node), 'AppendEntries');
   assert.equal(message?.prevLogIndex, 2);
@@ -40,7 +43,7 @@ test('each AppendEntries names the entry before its first (3.5)', () => {
   );
 });
 
-test('a follower appends what follows the entry that it shares with the leader (3.5)', () => {
+test('a follower whose log matches at prevLogIndex appends and acknowledges the new entries (3.5)', () => {
   const node = follower([1]);
   const entries = entriesOf([2, 2], 2);
   node.step(appendEntries(n2, n1, 2, { prev: [1, 1], entries }));
@@ -50,7 +53,7 @@ test('a follower appends what follows the entry that it shares with the leader (
   assert.deepEqual(sent.at(-1), appendEntriesReply(n1, n2, 2, { match: 3 }));
 });
 
-test('a follower without the previous entry rejects, and reports where its log ends (3.5)', () => {
+test('a follower without an entry at prevLogIndex rejects AppendEntries, and reports where its log ends (3.5)', () => {
   const node = follower([1, 1]);
   node.step(appendEntries(n2, n1, 2, { prev: [5, 2], entries: entriesOf([2], 6) }));
   assert.deepEqual(node.run(), [
@@ -59,7 +62,7 @@ test('a follower without the previous entry rejects, and reports where its log e
   assert.deepEqual(node.log, [1, 1]);
 });
 
-test('a follower with another previous entry reports its term and where that begins (3.5)', () => {
+test('a follower with a different term at prevLogIndex reports that term and its first index (3.5)', () => {
   const node = follower([1, 1, 2, 2, 2], 4);
   node.step(appendEntries(n2, n1, 4, { prev: [5, 3] }));
   assert.deepEqual(node.run(), [
@@ -67,7 +70,7 @@ test('a follower with another previous entry reports its term and where that beg
   ]);
 });
 
-test('a conflicting entry is removed, with all that follow it (3.5)', () => {
+test('a follower truncates a conflicting entry and all entries after it (3.5)', () => {
   const node = follower([1, 1, 1, 1], 2);
   node.step(appendEntries(n2, n1, 2, { prev: [2, 1], entries: entriesOf([2], 3) }));
   node.run();
@@ -88,7 +91,7 @@ test('a conflicting entry is removed, with all that follow it (3.5)', () => {
   assert.deepEqual(node.dropped, entriesOf([1, 1], 3));
 });
 
-test('a delayed AppendEntries with fewer entries shortens nothing (Figure 3.1, step 3)', () => {
+test("a delayed AppendEntries with fewer entries does not truncate the follower's log (Figure 3.1, step 3)", () => {
   const node = follower([1]);
   const all = appendEntries(n2, n1, 2, { prev: [1, 1], entries: entriesOf([2, 2, 2], 2) });
   const few = appendEntries(n2, n1, 2, { prev: [1, 1], entries: entriesOf([2], 2) });
@@ -111,7 +114,7 @@ test('an AppendEntries that arrives twice changes nothing the second time (3.5)'
   assert.deepEqual(node.log, [1, 2, 2]);
 });
 
-test('a follower commits no further than the last new entry (Figure 3.1)', () => {
+test('a follower does not raise commitIndex past the last entry of the AppendEntries (Figure 3.1)', () => {
   const cases: [entries: number[], leaderCommit: number, commitIndex: number][] = [
     [[], 9, 1],
     [[2], 9, 2],
@@ -127,14 +130,14 @@ test('a follower commits no further than the last new entry (Figure 3.1)', () =>
   }
 });
 
-test('commitIndex never falls (Figure 3.1)', () => {
+test('commitIndex never decreases (Figure 3.1)', () => {
   const node = follower([2, 2, 2]);
   node.step(appendEntries(n2, n1, 2, { prev: [3, 2], commit: 3 }));
   node.step(appendEntries(n2, n1, 2, { prev: [1, 2], commit: 1 }));
   assert.equal(node.state.commitIndex, 3);
 });
 
-test('entries that begin inside the snapshot are appended from its end on (5.1)', () => {
+test('a follower skips the entries that its snapshot covers, and appends the rest (5.1)', () => {
   const node = new Node({ base: { index: 5, term: 2 }, log: [2], currentTerm: 2 });
   const entries = entriesOf([1, 2, 2, 2, 2], 3);
   node.step(appendEntries(n2, n1, 2, { prev: [2, 1], entries, commit: 7 }));
@@ -144,7 +147,7 @@ test('entries that begin inside the snapshot are appended from its end on (5.1)'
   assert.deepEqual(sent.at(-1), appendEntriesReply(n1, n2, 2, { match: 7 }));
 });
 
-test('entries that end inside the snapshot change nothing (5.1)', () => {
+test("a follower's log is unchanged by an AppendEntries whose entries are all covered by its snapshot (5.1)", () => {
   const node = new Node({ base: { index: 5, term: 2 }, log: [2], currentTerm: 2 });
   node.step(appendEntries(n2, n1, 2, { prev: [1, 1], entries: entriesOf([1, 1], 2), commit: 3 }));
   assert.deepEqual(node.run(), [appendEntriesReply(n1, n2, 2, { match: 3 })]);
@@ -179,7 +182,7 @@ test('uncommitted writes of a leader that was cut off vanish when it rejoins (3.
   }
 });
 
-test('entries reach all members, learners too (4.2.1)', () => {
+test('a leader sends AppendEntries to learners as well as voters (4.2.1)', () => {
   const voter = new Node({ voters: [n1, n2], learners: [n3] });
   const sent = ofType(makeLeader(voter), 'AppendEntries');
   assert.deepEqual(
@@ -202,17 +205,17 @@ test('a leader is overloaded when its uncommitted entries reach the limit', () =
   assert.equal(node.state.leadership?.uncommittedBytes, 0);
 });
 
-test('only a leader accepts a proposal (3.5)', () => {
+test('propose throws on a node that is not the leader (3.5)', () => {
   const node = new Node();
   assert.throws(() => node.raft.propose('x'), { code: 'LETO_ASSERTION' });
 });
 
-test('a message for another node is an assertion failure', () => {
+test('step throws on a message that is addressed to another node', () => {
   const node = new Node();
   assert.throws(() => node.step(appendEntries(n2, n3, 1)), { code: 'LETO_ASSERTION' });
 });
 
-test('a second leader in one term is an assertion failure (3.4)', () => {
+test('a node throws on AppendEntries from a second leader in the same term (3.4)', () => {
   const node = new Node();
   node.step(appendEntries(n2, n1, 1));
   assert.throws(() => node.step(appendEntries(n3, n1, 1)), { code: 'LETO_ASSERTION' });
@@ -221,13 +224,13 @@ test('a second leader in one term is an assertion failure (3.4)', () => {
   assert.throws(() => leader.step(appendEntries(n3, n1, 1)), { code: 'LETO_ASSERTION' });
 });
 
-test('a clock that goes back is an assertion failure', () => {
+test('setClock throws when the time goes backwards', () => {
   const node = new Node();
   node.setClock(10);
   assert.throws(() => node.setClock(9), { code: 'LETO_ASSERTION' });
 });
 
-test('a follower answers a new round once, with all that it holds (3.5)', () => {
+test('a follower answers two queued heartbeats with one reply, which carries the newer heartbeat number (3.5)', () => {
   const node = follower([1]);
   node.step(appendEntries(n2, n1, 2, { prev: [1, 1], round: 4 }));
   node.step(appendEntries(n2, n1, 2, { prev: [1, 1], round: 5 }));

@@ -1,4 +1,4 @@
-/** The safety properties behind elections and commits (3.6). */
+/** Tests the safety restrictions on elections and commits (3.6). */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -26,7 +26,7 @@ test('an elected leader holds every committed entry (3.6.3)', () => {
   for (const crashed of ids) {
     const cluster = clusterOf(5);
     cluster.elect(crashed);
-    // Only a bare majority gets the entry, so two of the four survivors lack it.
+    // Only a bare majority gets the entry, so two of the four surviving nodes lack it.
     cluster.isolate(...ids.filter((id) => id !== crashed).slice(-2));
     const old = cluster.member(crashed);
     old.raft.propose('committed');
@@ -44,14 +44,14 @@ test('an elected leader holds every committed entry (3.6.3)', () => {
   }
 });
 
-test('an entry of an older term is not committed by counting (3.6.2)', () => {
+test('a leader does not commit an entry of an older term just because a majority holds it (3.6.2)', () => {
   const node = new Node({ log: [1, 2], voters: [n1, n2, n3, n4, n5] });
   makeLeader(node);
   for (const peer of [n2, n3, n4]) node.step(appendEntriesReply(peer, n1, 3, { match: 2 }));
   assert.equal(node.state.commitIndex, 0);
 });
 
-test('an entry of an older term is committed with the first of the current term (3.6.2)', () => {
+test('an entry of an older term is committed together with the first entry of the current term (3.6.2)', () => {
   const node = new Node({ log: [1, 2], voters: [n1, n2, n3, n4, n5] });
   makeLeader(node);
   for (const peer of [n2, n3]) node.step(appendEntriesReply(peer, n1, 3, { match: 3 }));
@@ -68,7 +68,7 @@ test('a leader only appends to its own log (3.5, Leader Append-Only)', () => {
   assert.deepEqual(leader.log, [...before, 3]);
 });
 
-test('a committed entry is never truncated: that stops the node (3.6)', () => {
+test('a follower throws instead of truncating a committed entry (3.6)', () => {
   const node = new Node({ log: [1, 1] });
   node.step(appendEntries(n2, n1, 2, { prev: [2, 1], commit: 2 }));
   const conflicting = appendEntries(n2, n1, 2, { prev: [1, 1], entries: entriesOf([2], 2) });
@@ -78,7 +78,7 @@ test('a committed entry is never truncated: that stops the node (3.6)', () => {
   });
 });
 
-test('a later last term wins a vote over a longer log (3.6.1)', () => {
+test('a voter prefers a candidate with a higher last log term to one with a longer log (3.6.1)', () => {
   const node = new Node({ log: [1, 2] });
   node.setClock(300);
   node.step(requestVote(n2, n1, 5, [100, 1]), requestVote(n3, n1, 5, [1, 3]));

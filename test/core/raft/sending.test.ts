@@ -1,11 +1,14 @@
-/** Tests how much a leader sends in one turn, and to whom. The window of a peer is in progress.test.ts. */
+/**
+ * Tests how much a leader sends in one turn, which is one call of `drainReady`. The limits per peer
+ * are tested in progress.test.ts.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { appendEntriesReply, ofType } from './messages.js';
 import { makeLeader, Node, type NodeSetup, n1, n2, n3 } from './node.js';
 
-/** Returns n1 as the leader of term 1, which streams to n2 and n3. */
+/** Returns n1 as the leader of term 1, which pipelines entries to n2 and n3. */
 function streaming(options: NodeSetup['options'] = {}): Node {
   const node = new Node({ options });
   makeLeader(node);
@@ -14,20 +17,22 @@ function streaming(options: NodeSetup['options'] = {}): Node {
   return node;
 }
 
-/** Returns whom one turn sends entries, in order. */
+/**
+ * Runs one turn, and returns the receiver and the entry indexes of each message that has entries.
+ */
 function turn(node: Node): string[] {
   const sent = ofType(node.take(), 'AppendEntries').filter(({ entries }) => entries.length > 0);
   return sent.map(({ to, entries }) => `${to} ${entries.map(({ index }) => index).join()}`);
 }
 
-test('the peers take turns, one message each', () => {
+test('a leader sends a backlog to its peers in round-robin order', () => {
   const node = streaming({ appendBytesMax: 100 });
   for (let at = 0; at < 3; at += 1) node.raft.propose('x'.repeat(80));
   assert.deepEqual(turn(node), ['n2 2', 'n3 2', 'n2 3', 'n3 3', 'n2 4', 'n3 4']);
   assert.equal(node.raft.hasMoreToSend, false);
 });
 
-test('a turn ends at its limit of bytes, and the next one goes on', () => {
+test('drainReady stops sending at sendBytesPerTurnMax, and the next call continues from there', () => {
   const node = streaming({ appendBytesMax: 100, sendBytesPerTurnMax: 200 });
   for (let at = 0; at < 3; at += 1) node.raft.propose('x'.repeat(80));
   assert.deepEqual(turn(node), ['n2 2', 'n3 2']);
@@ -37,13 +42,13 @@ test('a turn ends at its limit of bytes, and the next one goes on', () => {
   assert.equal(node.raft.hasMoreToSend, false);
 });
 
-test('every peer is sent a message in each turn, whatever the limit is', () => {
+test('drainReady sends one message to every peer, even if that exceeds sendBytesPerTurnMax', () => {
   const node = streaming({ sendBytesPerTurnMax: 1 });
   node.raft.propose('x'.repeat(500));
   assert.deepEqual(turn(node), ['n2 2', 'n3 2']);
 });
 
-test('a new round is sent in the turn in which it begins, before more of a large log', () => {
+test('a due heartbeat reaches every peer without waiting for a large backlog of entries', () => {
   const node = streaming({ appendBytesMax: 100, sendBytesPerTurnMax: 100 });
   for (let at = 0; at < 5; at += 1) node.raft.propose('x'.repeat(80));
   node.take();
@@ -55,7 +60,7 @@ test('a new round is sent in the turn in which it begins, before more of a large
   }
 });
 
-test('a leader whose windows are full has nothing more to send', () => {
+test('hasMoreToSend is false while every peer is at its limit of messages in flight', () => {
   const node = streaming({ inflightMessagesMax: 1, sendBytesPerTurnMax: 1 });
   for (let at = 0; at < 3; at += 1) node.raft.propose('x');
   node.take();
@@ -65,6 +70,6 @@ test('a leader whose windows are full has nothing more to send', () => {
   assert.equal(node.raft.hasMoreToSend, true);
 });
 
-test('a follower has nothing to send', () => {
+test('hasMoreToSend is false on a follower', () => {
   assert.equal(new Node().raft.hasMoreToSend, false);
 });

@@ -7,7 +7,7 @@ import { makeLeader, Node, type NodeSetup, n1, n2, n3 } from './node.js';
 
 /** The chunks of a short snapshot. */
 export const data = ['one,', 'two,', 'three'];
-/** The chunks of a longer one. */
+/** The chunks of a longer snapshot. */
 export const many = Array.from({ length: 12 }, (_, number) => `chunk ${number},`);
 
 export function progressOf(node: Node, peer: NodeId = n2): Progress {
@@ -16,7 +16,10 @@ export function progressOf(node: Node, peer: NodeId = n2): Progress {
   return progress;
 }
 
-/** Returns n1 as the leader of term 2 with a log after index 9. n3 has all of it, n2 nothing. */
+/**
+ * Returns n1 as the leader of term 2, with a snapshot at index 9. n3 has the whole log, and n2 has
+ * just reported that its log is empty.
+ */
 export function leader(setup: NodeSetup = {}): Node {
   const node = new Node({ base: { index: 9, term: 1 }, chunks: data, log: [1], ...setup });
   makeLeader(node);
@@ -37,7 +40,10 @@ export function numbersOf(messages: readonly Message[]): number[] {
   return chunksTo(messages).map(({ chunk }) => chunk.number);
 }
 
-/** Lets `ms` pass, a multiple of the heartbeat interval, in which n2 answers each heartbeat. Returns what is sent. */
+/**
+ * Advances the clock by `ms`, a multiple of the heartbeat interval, while n2 answers each
+ * heartbeat. Returns the messages that the leader sent.
+ */
 export function answerHeartbeats(node: Node, ms: number): Message[] {
   const sent: Message[] = [];
   for (let passedMs = 0; passedMs < ms; passedMs += 50) {

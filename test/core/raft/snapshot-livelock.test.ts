@@ -1,4 +1,7 @@
-/** A follower catches up although its leader takes the next snapshot before the last one is through. */
+/**
+ * Tests that a follower catches up even if the leader takes a new snapshot before it has finished
+ * sending the previous one.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -8,7 +11,7 @@ import { Node, n1, n2, n3 } from './node.js';
 const chunkCount = 50;
 const voters = [n1, n2, n3];
 
-test('a follower catches up although snapshots are taken while it receives one (5)', () => {
+test('a follower catches up even if the leader keeps taking new snapshots during the transfer (chapter 5)', () => {
   const nodes = voters.map((id) => new Node({ id, voters, options: { trailingBytesMax: 0 } }));
   const [leader, , third] = nodes as [Node, Node, Node];
   let nowMs = 600;
@@ -19,7 +22,9 @@ test('a follower catches up although snapshots are taken while it receives one (
     leader.tick();
   }
 
-  /** Delivers messages, but none to `lost`, and no more chunks than `chunksMax`. */
+  /**
+   * Delivers messages, except those to the node `lost` and any chunks beyond the first `chunksMax`.
+   */
   function exchange(first: readonly Message[], lost: string | null, chunksMax: number): void {
     let chunks = 0;
     for (let sent = first; sent.length > 0; sent = nodes.flatMap((node) => node.run())) {

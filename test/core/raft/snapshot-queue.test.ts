@@ -1,4 +1,6 @@
-/** The chunks of a leader's snapshot that wait at a follower while an earlier one is written. */
+/**
+ * Tests how a follower queues snapshot chunks that arrive while an earlier chunk is being written.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -6,7 +8,7 @@ import type { InstallSnapshot, Message, RaftOptions } from '../../../src/core/ra
 import { appendEntries, installSnapshot, ofType } from './messages.js';
 import { chunksOf, entriesOf, Node, n1, n2, n3 } from './node.js';
 
-/** Returns the messages by which n2 brings a snapshot up to index 9 to n1. */
+/** Returns the messages in which n2 sends n1 a snapshot at index 9. */
 function snapshotOf(...data: string[]): InstallSnapshot[] {
   const fields = { last: [9, 2] as const, voters: [n1, n2, n3] };
   return chunksOf(data).map((chunk) => installSnapshot(n2, n1, 2, { ...fields, chunk }));
@@ -17,7 +19,7 @@ function behind(options: Partial<RaftOptions> = {}): Node {
   return new Node({ log: [1, 1], currentTerm: 2, options });
 }
 
-test('chunks that arrive while one is written wait, and are written one after the other (5)', () => {
+test('snapshot chunks that arrive during a disk write are queued, and then written in order (chapter 5)', () => {
   const node = behind({ snapshotChunksPerWriteMax: 1 });
   node.step(...snapshotOf('one,', 'two,', 'three'));
   const answers: Message[] = [];
@@ -35,7 +37,7 @@ test('chunks that arrive while one is written wait, and are written one after th
   assert.deepEqual(node.restored, ['one,two,three']);
 });
 
-test('a write without a chunk does not count as one (5)', () => {
+test('a queued snapshot chunk is not counted as written when a write of log entries completes (chapter 5)', () => {
   const node = behind();
   const [first, second] = snapshotOf('one,', 'two,', 'three') as [InstallSnapshot, InstallSnapshot];
   node.step(first);
@@ -51,7 +53,7 @@ test('a write without a chunk does not count as one (5)', () => {
   assert.deepEqual(node.restored, ['one,two,three']);
 });
 
-test('a bounded number of chunks waits, and the leader sends the others again (5)', () => {
+test('a follower queues at most snapshotChunksInflightMax chunks, and accepts the rest when they are resent (chapter 5)', () => {
   const data = ['a', 'b', 'c', 'd', 'e'];
   const node = behind({ snapshotChunksInflightMax: 2 });
   node.step(...snapshotOf(...data));

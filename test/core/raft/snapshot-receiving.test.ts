@@ -1,4 +1,7 @@
-/** A follower that receives a leader's snapshot (Figure 5.3), with crashes and overlaps. */
+/**
+ * Tests how a follower receives a leader's snapshot (Figure 5.3), including crashes and overlapping
+ * snapshots.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -25,7 +28,7 @@ interface Sent {
 const three = ['one,', 'two,', 'three'];
 const voters = [n1, n2, n3];
 
-/** Returns the messages that bring a whole snapshot to n1. */
+/** Returns the messages that send a whole snapshot to n1. */
 function snapshotOf({ leader = n2, term = 2, last = [9, 2], data = three }: Sent = {}) {
   return chunksOf(data).map((chunk) => installSnapshot(leader, n1, term, { last, chunk, voters }));
 }
@@ -35,7 +38,10 @@ function behind(log: readonly number[] = [1, 1]): Node {
   return new Node({ log, currentTerm: 2 });
 }
 
-/** Delivers the messages one by one, with a full turn after each, and returns what is sent. */
+/**
+ * Delivers the messages one by one, runs the node after each, and returns the messages that it
+ * sent.
+ */
 function receive(node: Node, messages: readonly Message[]): Message[] {
   return messages.flatMap((message) => {
     node.step(message);
@@ -43,7 +49,7 @@ function receive(node: Node, messages: readonly Message[]): Message[] {
   });
 }
 
-test('a snapshot replaces log and state, chunk by chunk (Figure 5.3)', () => {
+test('a follower acknowledges each chunk of a snapshot, and then replaces its log and state (Figure 5.3)', () => {
   const node = behind();
   const answers = receive(node, snapshotOf());
   assert.deepEqual(answers, [
@@ -62,13 +68,13 @@ test('a snapshot replaces log and state, chunk by chunk (Figure 5.3)', () => {
   );
 });
 
-test('a snapshot of one chunk is first and last at once (Figure 5.3)', () => {
+test('a follower installs a snapshot that consists of a single chunk (Figure 5.3)', () => {
   const node = behind();
   receive(node, snapshotOf({ data: ['all'] }));
   assert.deepEqual(node.restored, ['all']);
 });
 
-test("entries after a leader's snapshot are appended to it (5.1)", () => {
+test('a follower appends and applies the entries that follow an installed snapshot (5.1)', () => {
   const node = behind();
   receive(node, snapshotOf());
   const entries = entriesOf([2, 2], 10);
@@ -77,7 +83,7 @@ test("entries after a leader's snapshot are appended to it (5.1)", () => {
   assert.deepEqual(node.committed, entries);
 });
 
-test('no chunk is answered before it is durable (Figure 3.1, 5)', () => {
+test('a follower does not acknowledge a snapshot chunk until it is persisted (Figure 3.1, chapter 5)', () => {
   const node = behind();
   const [first, second] = snapshotOf() as [InstallSnapshot, InstallSnapshot];
   node.step(first);
@@ -88,7 +94,7 @@ test('no chunk is answered before it is durable (Figure 3.1, 5)', () => {
   assert.deepEqual(node.take(), [installSnapshotReply(n1, n2, 2, 9, 1)]);
 });
 
-test('the state is replaced when the snapshot is durable, and not before (5)', () => {
+test('a follower replaces its state only after the whole snapshot is persisted (chapter 5)', () => {
   const node = behind();
   node.step(snapshotOf({ data: ['all'] })[0] as Message);
   assert.deepEqual(node.take(), []);
@@ -99,7 +105,7 @@ test('the state is replaced when the snapshot is durable, and not before (5)', (
   assert.deepEqual(node.restored, ['all']);
 });
 
-test('a chunk that arrives twice is written once, and answered twice (5)', () => {
+test('a duplicated snapshot chunk is written once, but acknowledged each time (chapter 5)', () => {
   const node = behind();
   const [first, second, third] = snapshotOf() as [Message, Message, Message];
   const answers = receive(node, [first, first, second, first, second, third]);
@@ -110,7 +116,7 @@ test('a chunk that arrives twice is written once, and answered twice (5)', () =>
   assert.deepEqual(node.restored, ['one,two,three']);
 });
 
-test('a chunk that arrives too early is refused, and the missing one requested (5)', () => {
+test('a follower rejects an out-of-order snapshot chunk, and requests the missing chunk (chapter 5)', () => {
   const node = behind();
   const [first, second, third] = snapshotOf() as [Message, Message, Message];
   const answers = receive(node, [first, third, second, third]);
@@ -121,14 +127,14 @@ test('a chunk that arrives too early is refused, and the missing one requested (
   assert.deepEqual(node.restored, ['one,two,three']);
 });
 
-test('a follower without the beginning of a snapshot requests its first chunk (5)', () => {
+test('a follower without the beginning of a snapshot requests its first chunk (chapter 5)', () => {
   const node = behind();
   assert.deepEqual(receive(node, snapshotOf().slice(1, 2)), [
     installSnapshotReply(n1, n2, 2, 9, 0),
   ]);
 });
 
-test('a deposed leader is refused, and no chunk of its snapshot is taken (Figure 5.3)', () => {
+test('a follower rejects InstallSnapshot from an older term, and stores none of its chunks (Figure 5.3)', () => {
   const node = new Node({ log: [1, 1], currentTerm: 3 });
   const answers = receive(node, snapshotOf({ term: 2 }));
   for (const answer of answers) {
@@ -138,7 +144,7 @@ test('a deposed leader is refused, and no chunk of its snapshot is taken (Figure
   assert.equal(node.state.leaderId, null);
 });
 
-test('a chunk is a sign of life: it resets the election timer, and a candidate gives up (3.4)', () => {
+test('a snapshot chunk resets the election timer, and turns a candidate into a follower (3.4)', () => {
   const node = new Node({ options: bare });
   node.wait(599);
   node.tick();
@@ -148,7 +154,7 @@ test('a chunk is a sign of life: it resets the election timer, and a candidate g
   assert.ok(node.state.electionDeadlineMs >= node.state.nowMs + 300);
 });
 
-test('a newer snapshot of the same leader replaces an unfinished older one (5)', () => {
+test('a newer snapshot from the same leader replaces a partly received one (chapter 5)', () => {
   const node = behind();
   receive(node, snapshotOf().slice(0, 2));
   const newer = snapshotOf({ last: [12, 2], data: ['new,', 'all of it'] });
@@ -158,7 +164,7 @@ test('a newer snapshot of the same leader replaces an unfinished older one (5)',
   assert.equal(node.store.chunks.length, 2);
 });
 
-test('chunks of two leaders are never mixed, even when the index is the same (5)', () => {
+test('a follower never mixes snapshot chunks from two leaders, even for the same snapshot index (chapter 5)', () => {
   const node = behind();
   receive(node, snapshotOf().slice(0, 2));
   const other = snapshotOf({ leader: n3, term: 3, data: ['other ', 'bytes ', 'same state'] });
@@ -167,7 +173,7 @@ test('chunks of two leaders are never mixed, even when the index is the same (5)
   assert.deepEqual(node.restored, ['other bytes same state']);
 });
 
-test('the same leader, elected again, starts again: its snapshot may be another (5)', () => {
+test('a snapshot transfer restarts from the first chunk when the same leader is re-elected in a new term (chapter 5)', () => {
   const node = behind();
   receive(node, snapshotOf().slice(0, 2));
   const again = snapshotOf({ term: 4, data: ['second ', 'life'] });
@@ -176,7 +182,7 @@ test('the same leader, elected again, starts again: its snapshot may be another 
   assert.deepEqual(node.restored, ['second life']);
 });
 
-test('a log that has the last entry of the snapshot is kept, and no byte is written (5.1)', () => {
+test("a follower whose log contains the snapshot's last entry keeps its log, and does not write the snapshot (5.1)", () => {
   const node = new Node({ log: [1, 1, 2, 2], currentTerm: 2 });
   const answers = receive(node, snapshotOf({ last: [3, 2] }).slice(0, 1));
   assert.deepEqual(answers, [appendEntriesReply(n1, n2, 2, { match: 3, round: 0 })]);
@@ -186,7 +192,7 @@ test('a log that has the last entry of the snapshot is kept, and no byte is writ
   assert.equal(node.store.state.snapshot.index, 0);
 });
 
-test("a log with another entry at the snapshot's index is discarded entirely (5.1)", () => {
+test("a follower discards its whole log if it conflicts with the snapshot's last entry (5.1)", () => {
   const node = new Node({ log: [1, 1, 1, 1, 1, 1], currentTerm: 2 });
   receive(node, snapshotOf({ last: [4, 2] }));
   assert.deepEqual(node.log, []);
@@ -195,7 +201,7 @@ test("a log with another entry at the snapshot's index is discarded entirely (5.
   assert.deepEqual(node.dropped, entriesOf([1, 1, 1, 1, 1, 1]));
 });
 
-test('a snapshot of entries that are committed here already changes nothing (5.1)', () => {
+test('a follower ignores a snapshot that covers only entries it has already committed (5.1)', () => {
   const node = new Node({ base: { index: 9, term: 2 }, log: [2, 2], currentTerm: 2 });
   for (const last of [[9, 2] as const, [5, 1] as const]) {
     const answers = receive(node, snapshotOf({ last }).slice(0, 1));
@@ -206,7 +212,7 @@ test('a snapshot of entries that are committed here already changes nothing (5.1
   }
 });
 
-test('an incoming snapshot is given up when the log overtakes it (5.1)', () => {
+test('a follower abandons a partly received snapshot once its log has caught up past it (5.1)', () => {
   const node = behind([]);
   receive(node, snapshotOf().slice(0, 2));
   const entries = entriesOf(Array(10).fill(2));
@@ -219,7 +225,7 @@ test('an incoming snapshot is given up when the log overtakes it (5.1)', () => {
   assert.deepEqual(node.restored, []);
 });
 
-test('an overtaken snapshot is given up even if its last chunk waits to be written (5.1)', () => {
+test('a follower abandons a snapshot that its log has passed, even if the last chunk is already queued (5.1)', () => {
   const node = behind([]);
   receive(node, snapshotOf().slice(0, 2));
   const entries = entriesOf(Array(10).fill(2));
@@ -230,7 +236,7 @@ test('an overtaken snapshot is given up even if its last chunk waits to be writt
   assert.deepEqual(node.restored, []);
 });
 
-test('entries that arrive while the last chunk is written stay after it (5.1)', () => {
+test('entries that arrive while the last snapshot chunk is being written are kept after the snapshot (5.1)', () => {
   const node = behind([]);
   receive(node, snapshotOf().slice(0, 2));
   node.step(...snapshotOf().slice(2));
@@ -248,7 +254,7 @@ test('entries that arrive while the last chunk is written stay after it (5.1)', 
   );
 });
 
-test('entries after an installed snapshot are not acknowledged until rewritten (3.8)', () => {
+test('entries that arrive during a snapshot install are not acknowledged before they are persisted (3.8)', () => {
   const node = behind([]);
   receive(node, snapshotOf().slice(0, 2));
   node.step(...snapshotOf().slice(2));
@@ -261,7 +267,7 @@ test('entries after an installed snapshot are not acknowledged until rewritten (
   }
 });
 
-test('the configuration becomes that of the snapshot (5.1)', () => {
+test('a follower adopts the configuration of an installed snapshot (5.1)', () => {
   const node = behind();
   const chunk = chunksOf(['all'])[0] as InstallSnapshot['chunk'];
   const fields = { last: [9, 2] as const, chunk, voters: [n1, n2], learners: [n4] };
@@ -276,13 +282,13 @@ test('the configuration becomes that of the snapshot (5.1)', () => {
   assert.deepEqual(node.state.configuration, expected);
 });
 
-test('a snapshot with the same members reports no change of the configuration (4.1)', () => {
+test('installing a snapshot with unchanged members emits no configurationChanged event (4.1)', () => {
   const node = behind();
   receive(node, snapshotOf());
   assert.ok(node.events.every(({ type }) => type !== 'configurationChanged'));
 });
 
-test('a chunk with a wrong checksum stops the node', () => {
+test('a follower throws on a snapshot chunk with a wrong checksum', () => {
   const node = behind();
   const [first] = snapshotOf() as [InstallSnapshot];
   const chunk = { ...first.chunk, data: 'ONE,' };
@@ -293,7 +299,7 @@ test('a chunk with a wrong checksum stops the node', () => {
 });
 
 for (const written of [0, 1, 2]) {
-  test(`a crash after ${written} of three chunks are written: the snapshot starts again`, () => {
+  test(`a follower that crashes with ${written} of three snapshot chunks written receives the snapshot again from the start`, () => {
     const node = behind();
     receive(node, snapshotOf().slice(0, written));
     node.step(snapshotOf()[written] as Message);
@@ -311,7 +317,7 @@ for (const written of [0, 1, 2]) {
   });
 }
 
-test('a crash after the last chunk is written: the node restarts with the snapshot', () => {
+test('a follower that crashes after writing the last chunk restarts with the snapshot installed', () => {
   const node = behind();
   receive(node, snapshotOf().slice(0, 2));
   node.step(...snapshotOf().slice(2));
@@ -325,7 +331,9 @@ test('a crash after the last chunk is written: the node restarts with the snapsh
   assert.equal(theOnly(answers, 'AppendEntriesReply').matchIndex, 9);
 });
 
-/** A follower of n2 that has begun a snapshot of its own at index 2, of which a chunk is staged. */
+/**
+ * Returns a follower of n2 that is taking its own snapshot at index 2, and has staged one chunk.
+ */
 function takingOwnSnapshot(chunk: string, isLast: boolean): Node {
   const node = behind([]);
   receive(node, [appendEntries(n2, n1, 2, { entries: entriesOf([2, 2]), commit: 2 })]);
@@ -334,7 +342,7 @@ function takingOwnSnapshot(chunk: string, isLast: boolean): Node {
   return node;
 }
 
-test("a node's own unfinished snapshot gives way to that of a leader (5)", () => {
+test('a follower abandons its own unfinished snapshot when the leader sends one (chapter 5)', () => {
   const node = takingOwnSnapshot('own,', false);
   node.run();
   receive(node, snapshotOf());
@@ -343,7 +351,7 @@ test("a node's own unfinished snapshot gives way to that of a leader (5)", () =>
   assert.equal(node.store.chunks.length, 3);
 });
 
-test("a node's own snapshot whose last chunk is being written comes first (5)", () => {
+test("a follower that is writing the last chunk of its own snapshot finishes it before installing the leader's (chapter 5)", () => {
   const node = takingOwnSnapshot('own', true);
   node.take();
   node.step(snapshotOf()[0] as Message);
@@ -354,7 +362,7 @@ test("a node's own snapshot whose last chunk is being written comes first (5)", 
   assert.equal(node.state.snapshot.index, 9);
 });
 
-test("a chunk of the node's own snapshot does not count for a leader's snapshot (5)", () => {
+test("a written chunk of the follower's own snapshot is not counted as a chunk of the leader's snapshot (chapter 5)", () => {
   const node = takingOwnSnapshot('own,', false);
   node.take();
   node.step(snapshotOf()[0] as Message);
@@ -368,7 +376,7 @@ test("a chunk of the node's own snapshot does not count for a leader's snapshot 
   assert.deepEqual(node.restored, ['one,two,three']);
 });
 
-test('a last chunk that is being written counts, even if its leader is deposed meanwhile', () => {
+test('a snapshot is still installed if the term changes while its last chunk is being written', () => {
   const node = behind();
   receive(node, snapshotOf().slice(0, 2));
   node.step(...snapshotOf().slice(2));
@@ -382,7 +390,7 @@ test('a last chunk that is being written counts, even if its leader is deposed m
   assert.equal(node.state.votedFor, n3);
 });
 
-test('an unfinished snapshot of a deposed leader is dropped', () => {
+test('a follower drops a partly received snapshot when a new leader takes over', () => {
   const node = behind();
   receive(node, snapshotOf().slice(0, 2));
   receive(node, [appendEntries(n3, n1, 3, { prev: [2, 1] })]);

@@ -1,4 +1,4 @@
-/** A leader that sends its snapshot to peers whose next entries are compacted away (Figure 5.3). */
+/** Tests how a leader sends its snapshot to a peer that needs compacted entries (Figure 5.3). */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -14,7 +14,7 @@ import {
 import { makeLeader, Node, n1, n2, n3, n4 } from './node.js';
 import { answerHeartbeats, data, leader, numbersOf, progressOf } from './snapshot-leader.js';
 
-test('a peer whose next entry is compacted away is sent the snapshot (Figure 5.3)', () => {
+test('a leader sends its snapshot to a peer whose next entry has been compacted (Figure 5.3)', () => {
   const node = leader();
   const message = theOnly(node.run(), 'InstallSnapshot');
   assert.equal(message.to, n2);
@@ -24,7 +24,7 @@ test('a peer whose next entry is compacted away is sent the snapshot (Figure 5.3
   assert.equal(progressOf(node).mode, 'snapshot');
 });
 
-test("chunks are read from the leader's disk, which may be slow", () => {
+test('a leader requests a snapshot chunk from its disk once, and sends it when the read completes', () => {
   const node = leader();
   assert.deepEqual(ofType(node.take(), 'InstallSnapshot'), []);
   assert.deepEqual(node.chunkRequests, [{ peer: n2, snapshotIndex: 9, number: 0 }]);
@@ -34,7 +34,7 @@ test("chunks are read from the leader's disk, which may be slow", () => {
   assert.deepEqual(numbersOf(node.take()), [0]);
 });
 
-test('after the last chunk the entries after the snapshot follow (5.1)', () => {
+test('once a peer has installed the snapshot, the leader sends the entries that follow it (5.1)', () => {
   const node = leader();
   node.run();
   node.raft.propose('x');
@@ -54,7 +54,7 @@ test('after the last chunk the entries after the snapshot follow (5.1)', () => {
   );
 });
 
-test('a lost chunk is sent again after an election timeout, and then less and less often (5)', () => {
+test('a lost snapshot chunk is resent after an election timeout, and then with exponential backoff (chapter 5)', () => {
   const node = leader();
   node.run();
   for (const waitMs of [350, 350, 350, 650, 650, 650, 1250, 1250, 1250, 1250]) {
@@ -66,7 +66,7 @@ test('a lost chunk is sent again after an election timeout, and then less and le
   assert.deepEqual(numbersOf(answerHeartbeats(node, 350)), [1], 'progress ends the backoff');
 });
 
-test('a chunk is not sent again while the heartbeats behind it have not arrived either (5)', () => {
+test('a snapshot chunk is not resent until the peer has answered a later heartbeat (chapter 5)', () => {
   const node = leader({ options: { checkQuorum: false } });
   node.run();
   for (let beat = 0; beat < 100; beat += 1) {
@@ -76,7 +76,7 @@ test('a chunk is not sent again while the heartbeats behind it have not arrived 
   assert.deepEqual(numbersOf(answerHeartbeats(node, 300)), [], 'the peer needs time to write it');
 });
 
-test('a reply of another term, or about another snapshot, changes nothing (5)', () => {
+test('a leader ignores an InstallSnapshotReply from another term or for another snapshot (chapter 5)', () => {
   const node = leader();
   node.run();
   node.step(installSnapshotReply(n2, n1, 1, 9, 1), installSnapshotReply(n2, n1, 2, 7, 1));
@@ -84,7 +84,7 @@ test('a reply of another term, or about another snapshot, changes nothing (5)', 
   assert.equal(progressOf(node).sending?.ackedChunks, 0);
 });
 
-test('a peer that has lost all that it had is sent the first chunk again (5)', () => {
+test('a leader resends the first chunk to a peer that has lost its partial snapshot (chapter 5)', () => {
   const node = leader();
   node.run();
   node.step(installSnapshotReply(n2, n1, 2, 9, 1));
@@ -93,7 +93,7 @@ test('a peer that has lost all that it had is sent the first chunk again (5)', (
   assert.deepEqual(numbersOf(node.run()), [0]);
 });
 
-test('a late reply from before a crash of the peer does not keep it from the chunks that it lost (5)', () => {
+test('a leader resends the chunks that a peer lost in a crash, even after a late reply acknowledged them (chapter 5)', () => {
   const chunks = Array.from({ length: 6 }, (_, number) => `chunk ${number}`);
   const node = leader({ chunks });
   node.run();
@@ -105,7 +105,7 @@ test('a late reply from before a crash of the peer does not keep it from the chu
   assert.deepEqual(numbersOf(answerHeartbeats(node, 350)), [2]);
 });
 
-test('heartbeats continue during a snapshot, and claim nothing about the log (3.4)', () => {
+test('during a snapshot transfer, the peer still receives heartbeats, with prevLogIndex 0 and no entries (3.4)', () => {
   const node = leader();
   node.run();
   for (let beat = 0; beat < 5; beat += 1) {
@@ -117,7 +117,7 @@ test('heartbeats continue during a snapshot, and claim nothing about the log (3.
   }
 });
 
-test('replies to heartbeats during a snapshot keep the leader in office (6.2)', () => {
+test('heartbeat replies from a peer that is receiving a snapshot count for CheckQuorum (6.2)', () => {
   const node = leader();
   node.run();
   for (let beat = 0; beat < 40; beat += 1) {
@@ -130,7 +130,7 @@ test('replies to heartbeats during a snapshot keep the leader in office (6.2)', 
   assert.equal(progressOf(node).mode, 'snapshot', 'they say nothing of its log');
 });
 
-test('replies to heartbeats during a snapshot confirm reads (6.4)', () => {
+test('heartbeat replies from a peer that is receiving a snapshot confirm reads (6.4)', () => {
   const node = leader();
   node.run();
   node.step(readIndex(n3, n1, 2, 70));
@@ -139,10 +139,13 @@ test('replies to heartbeats during a snapshot confirm reads (6.4)', () => {
   assert.deepEqual(node.run(), [readIndexReply(n1, n3, 2, 70, 11)]);
 });
 
-/** A leader whose log is half full replaces its snapshot, whoever is still being sent it. */
+/**
+ * A leader whose log is half full replaces its snapshot even during a transfer. These options force
+ * that case.
+ */
 const replacing = { trailingBytesMax: 0, logBytesMax: 1 };
 
-test('a snapshot that is replaced on the disk is followed by the new one from its start (5)', () => {
+test('if the leader replaces its snapshot during a transfer, it sends the new one from the first chunk (chapter 5)', () => {
   const node = leader({ options: replacing });
   node.run();
   node.snapshot('new,', 'and shorter');
@@ -154,14 +157,14 @@ test('a snapshot that is replaced on the disk is followed by the new one from it
   assert.equal(message.chunk.data, 'new,');
 });
 
-test('the new snapshot is sent also to a peer that was silent when it replaced the old (5)', () => {
+test('after replacing its snapshot, a leader sends the new one even to a peer that acknowledged no chunk (chapter 5)', () => {
   const node = leader({ options: replacing });
   node.run();
   node.snapshot('new,', 'and shorter');
   assert.equal(theOnly(answerHeartbeats(node, 350), 'InstallSnapshot').snapshot.index, 11);
 });
 
-test('a chunk that the disk returns too late is not sent (5)', () => {
+test('a leader does not send a chunk whose disk read completes after the snapshot was replaced (chapter 5)', () => {
   const node = leader({ options: replacing });
   node.take();
   const [request] = node.chunkRequests;
@@ -174,7 +177,7 @@ test('a chunk that the disk returns too late is not sent (5)', () => {
   assert.equal(message.snapshot.index, 11);
 });
 
-test('a deposed leader asks its disk for no more chunks', () => {
+test('a deposed leader does not send a snapshot chunk whose disk read completes late', () => {
   const node = leader();
   node.take();
   const [request] = node.chunkRequests;
@@ -185,7 +188,7 @@ test('a deposed leader asks its disk for no more chunks', () => {
   assert.deepEqual(ofType(node.take(), 'InstallSnapshot'), []);
 });
 
-test('a peer in replicate mode gets the snapshot when its next entries are compacted (5)', () => {
+test("a leader switches a peer from pipelining to a snapshot when the peer's next entries are compacted (chapter 5)", () => {
   const node = new Node({ options: { trailingBytesMax: 0, inflightMessagesMax: 1 } });
   makeLeader(node);
   for (const peer of [n2, n3]) node.step(appendEntriesReply(peer, n1, 1, { match: 1 }));
@@ -202,7 +205,7 @@ test('a peer in replicate mode gets the snapshot when its next entries are compa
   assert.equal(progressOf(node).mode, 'snapshot');
 });
 
-test('a peer whose compacted entries are in flight gets no snapshot: it may have them', () => {
+test('a leader sends no snapshot to a peer if the compacted entries are already in flight to it', () => {
   const node = new Node({ options: { trailingBytesMax: 0 } });
   makeLeader(node);
   for (const peer of [n2, n3]) node.step(appendEntriesReply(peer, n1, 1, { match: 1 }));
@@ -220,7 +223,7 @@ test('a peer whose compacted entries are in flight gets no snapshot: it may have
   assert.equal(progressOf(node).matchIndex, 2);
 });
 
-test('entries that a snapshot leaves in the log spare a slow peer the snapshot', () => {
+test('a slightly lagging peer catches up without a snapshot, from the entries kept after compaction', () => {
   const cluster = clusterOf(3);
   cluster.elect(n1);
   cluster.isolate(n3);
@@ -246,7 +249,7 @@ function withOneBehind(): Cluster {
   return cluster;
 }
 
-test('a follower that was cut off too long catches up by the snapshot', () => {
+test('a follower that missed compacted entries catches up from a snapshot', () => {
   const cluster = withOneBehind();
   cluster.heal();
   cluster.advance(1500);
@@ -258,12 +261,12 @@ test('a follower that was cut off too long catches up by the snapshot', () => {
   assert.equal(third.committed.at(-1)?.data, 'more');
 });
 
-test('it catches up when the network loses and doubles every second message', () => {
+test('a snapshot transfer completes when the network alternately drops and duplicates messages', () => {
   const cluster = withOneBehind();
   cluster.heal();
   const counts = new Map<string, number>();
   for (let turn = 0; turn < 600; turn += 1) {
-    // `advance` would deliver every message.
+    // This loop replaces `cluster.advance`, which would deliver every message.
     cluster.nowMs += 10;
     for (const member of cluster.members) {
       member.setClock(cluster.nowMs);
@@ -283,7 +286,7 @@ test('it catches up when the network loses and doubles every second message', ()
   assert.equal(cluster.member(n3).state.commitIndex, cluster.leader.state.commitIndex);
 });
 
-test('it catches up although it crashes after each chunk but the last', () => {
+test('a snapshot transfer completes even if the follower crashes six times during it', () => {
   const cluster = withOneBehind();
   const third = cluster.member(n3);
   cluster.heal();
@@ -306,7 +309,7 @@ test('it catches up although it crashes after each chunk but the last', () => {
   assert.deepEqual(third.restored, ['one,two,three']);
 });
 
-test('it catches up although its leader is replaced in the middle of the snapshot', () => {
+test('a follower catches up even if the leader changes in the middle of a snapshot transfer', () => {
   const cluster = withOneBehind();
   cluster.member(n2).snapshot('the same ', 'in other pieces');
   cluster.heal();
@@ -328,7 +331,7 @@ test('it catches up although its leader is replaced in the middle of the snapsho
   assert.deepEqual(third.restored, ['the same in other pieces']);
 });
 
-test('a server that joins a compacted cluster gets the snapshot and the members in it', () => {
+test('a server that joins after log compaction receives the snapshot and the current configuration', () => {
   const cluster = withOneBehind();
   cluster.heal();
   cluster.advance(1500);

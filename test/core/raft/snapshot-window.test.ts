@@ -1,4 +1,7 @@
-/** The window of chunks that a leader sends, and how long it keeps the snapshot for a peer. */
+/**
+ * Tests the window of snapshot chunks that a leader has in flight, and how long it keeps an old
+ * snapshot for a peer that is still receiving it.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -6,7 +9,7 @@ import { appendEntriesReply, installSnapshotReply, ofType } from './messages.js'
 import { n1, n2, n3 } from './node.js';
 import { answerHeartbeats, leader, many, numbersOf, progressOf } from './snapshot-leader.js';
 
-test('the first chunk goes alone, and each acknowledged one opens the window by one (5)', () => {
+test('a leader starts with one snapshot chunk in flight, and each acknowledgement widens the window by one (chapter 5)', () => {
   const node = leader({ chunks: many });
   assert.deepEqual(numbersOf(node.run()), [0]);
   assert.deepEqual(numbersOf(node.run()), []);
@@ -18,7 +21,7 @@ test('the first chunk goes alone, and each acknowledged one opens the window by 
   assert.deepEqual(numbersOf(node.run()), [5, 6, 7, 8, 9, 10]);
 });
 
-test('the window has a limit, and ends with the last chunk (5)', () => {
+test('the window of snapshot chunks is capped at snapshotChunksInflightMax, and stops at the last chunk (chapter 5)', () => {
   const node = leader({ chunks: many, options: { snapshotChunksInflightMax: 4 } });
   node.run();
   for (const next of [1, 3]) {
@@ -34,7 +37,7 @@ test('the window has a limit, and ends with the last chunk (5)', () => {
   assert.deepEqual(numbersOf(node.run()), []);
 });
 
-test('one chunk is read from the disk at a time for each peer', () => {
+test('a leader reads one snapshot chunk at a time from its disk for each peer', () => {
   const node = leader({ chunks: many });
   node.run();
   node.step(installSnapshotReply(n2, n1, 2, 9, 1));
@@ -51,7 +54,7 @@ test('one chunk is read from the disk at a time for each peer', () => {
   );
 });
 
-test('all chunks in flight are sent again after a silence, the first of them alone (5)', () => {
+test('after a timeout, a leader resends from the first unacknowledged chunk, with a window of one (chapter 5)', () => {
   const node = leader({ chunks: many });
   node.run();
   node.step(installSnapshotReply(n2, n1, 2, 9, 1));
@@ -63,7 +66,7 @@ test('all chunks in flight are sent again after a silence, the first of them alo
   assert.deepEqual(numbersOf(node.run()), [4, 5]);
 });
 
-test('late and doubled replies change nothing (5)', () => {
+test('a leader ignores late InstallSnapshotReply messages for chunks that are already acknowledged (chapter 5)', () => {
   const node = leader({ chunks: many });
   node.run();
   for (const next of [1, 2, 5]) {
@@ -76,7 +79,7 @@ test('late and doubled replies change nothing (5)', () => {
   assert.equal(progressOf(node).sending?.nextChunk, before);
 });
 
-test('a reply that repeats the last one tells of a gap, which is filled once (5)', () => {
+test('a duplicate chunk acknowledgement makes the leader resend the missing chunks once (chapter 5)', () => {
   const node = leader({ chunks: many });
   node.run();
   node.step(installSnapshotReply(n2, n1, 2, 9, 1));
@@ -90,7 +93,7 @@ test('a reply that repeats the last one tells of a gap, which is filled once (5)
   assert.deepEqual(numbersOf(node.run()), []);
 });
 
-test('acknowledged chunks are contact: they keep the leader in office (6.2)', () => {
+test('acknowledgements of snapshot chunks count for CheckQuorum, so the leader does not step down (6.2)', () => {
   const node = leader({ chunks: many });
   node.run();
   for (let next = 1; next <= many.length; next += 1) {
@@ -101,7 +104,7 @@ test('acknowledged chunks are contact: they keep the leader in office (6.2)', ()
   assert.equal(node.state.role, 'leader');
 });
 
-test('a newer snapshot waits while a peer gets on with the one in force (5)', () => {
+test('a leader keeps its old snapshot while a peer is making progress in receiving it (chapter 5)', () => {
   const node = leader({ chunks: many, options: { trailingBytesMax: 0 } });
   node.run();
   for (let next = 1; next < many.length; next += 1) {
@@ -121,7 +124,7 @@ test('a newer snapshot waits while a peer gets on with the one in force (5)', ()
   assert.equal(node.state.snapshot.index, 11);
 });
 
-test('a newer snapshot does not wait for a peer that gets on no more (5)', () => {
+test('a leader replaces its old snapshot once the peer receiving it has stalled (chapter 5)', () => {
   const node = leader({ chunks: many, options: { trailingBytesMax: 0, checkQuorum: false } });
   node.run();
   node.step(installSnapshotReply(n2, n1, 2, 9, 1));
@@ -135,7 +138,7 @@ test('a newer snapshot does not wait for a peer that gets on no more (5)', () =>
   assert.equal(node.state.snapshot.index, 11);
 });
 
-test('a newer snapshot does not wait when the log fills up (5)', () => {
+test('a leader replaces its old snapshot during a transfer when its log fills up (chapter 5)', () => {
   const options = { trailingBytesMax: 0, logBytesMax: 10_000 };
   const node = leader({ chunks: many, options });
   node.run();
@@ -149,7 +152,7 @@ test('a newer snapshot does not wait when the log fills up (5)', () => {
   assert.equal(node.raft.isOverloaded, false);
 });
 
-test('a leader that is deposed meanwhile puts its newer snapshot into force (5)', () => {
+test('a leader that is deposed during a snapshot transfer switches to its newer snapshot (chapter 5)', () => {
   const node = leader({ chunks: many, options: { trailingBytesMax: 0 } });
   node.run();
   node.step(installSnapshotReply(n2, n1, 2, 9, 1));

@@ -1,4 +1,7 @@
-/** A node's own snapshots: when they come into force, what stays in the log, crashes (5.1). */
+/**
+ * Tests the snapshots that a node takes itself: when they take effect, which entries stay in the
+ * log, and what a crash leaves behind (5.1).
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -11,7 +14,10 @@ import {
 import { appendEntries, appendEntriesReply, ofType } from './messages.js';
 import { entriesOf, makeLeader, Node, type NodeSetup, n1, n2, n3, n4 } from './node.js';
 
-/** Returns n1, a follower of n2 that has applied five entries. Snapshots leave no covered entry. */
+/**
+ * Returns n1 as a follower of n2 that has applied five entries. By default its log keeps none of
+ * the entries that a snapshot covers.
+ */
 function follower(options: NodeSetup['options'] = {}): Node {
   const node = new Node({ options: { trailingBytesMax: 0, ...options } });
   node.step(appendEntries(n2, n1, 1, { entries: entriesOf([1, 1, 1, 1, 1]), commit: 5 }));
@@ -19,7 +25,7 @@ function follower(options: NodeSetup['options'] = {}): Node {
   return node;
 }
 
-/** Returns the next write, which is in flight then. */
+/** Returns the node's next disk write. It is stored, but not yet confirmed to the node. */
 function nextWrite(node: Node): Persist | null {
   const { persist } = node.raft.drainReady();
   if (persist) node.store.write(persist);
@@ -30,13 +36,13 @@ function indexesOf(entries: readonly Entry[]): number[] {
   return entries.map(({ index }) => index);
 }
 
-test('a snapshot covers all that is applied (5.1)', () => {
+test('beginSnapshot starts a snapshot at the last applied entry (5.1)', () => {
   const node = follower();
   const { configuration } = node.state;
   assert.deepEqual(node.raft.beginSnapshot(), { index: 5, term: 1, configuration });
 });
 
-test('a snapshot comes into force with its last chunk, and the log then begins after it (5.1)', () => {
+test('a snapshot takes effect and compacts the log only when its last chunk is written (5.1)', () => {
   const node = follower();
   node.raft.beginSnapshot();
   node.raft.stageChunk('first', false);
@@ -55,7 +61,7 @@ test('a snapshot comes into force with its last chunk, and the log then begins a
   assert.deepEqual(node.events.at(-1), { type: 'snapshotTaken', index: 5 });
 });
 
-test('a snapshot is of one index, although entries continue while it is written (5.1)', () => {
+test('a snapshot keeps its index while later entries are applied during the write (5.1)', () => {
   const node = follower();
   node.raft.beginSnapshot();
   node.raft.stageChunk('all up to', false);
@@ -68,7 +74,7 @@ test('a snapshot is of one index, although entries continue while it is written 
   assert.deepEqual(indexesOf(node.store.state.entries), [6, 7]);
 });
 
-test('a write takes a single chunk while the log grows slowly, so that clients wait little (5)', () => {
+test('a node limits its snapshot to one chunk per disk write while log entries trickle in (chapter 5)', () => {
   const node = follower();
   node.raft.beginSnapshot();
   node.raft.stageChunk('first', false);
@@ -79,7 +85,7 @@ test('a write takes a single chunk while the log grows slowly, so that clients w
   assert.equal(node.raft.wantsChunk, true, 'the writes have ended');
 });
 
-test('each write carries the chunks that wait beside the entries that wait (10.2.2)', () => {
+test('one disk write batches the queued snapshot chunks together with the queued entries (10.2.2)', () => {
   const node = follower({ snapshotChunkBytesMax: 8 });
   node.raft.beginSnapshot();
   node.raft.stageChunk('first', false);
@@ -100,7 +106,7 @@ test('each write carries the chunks that wait beside the entries that wait (10.2
   );
 });
 
-test('chunks are numbered, and each carries the checksum of all so far (5)', () => {
+test('snapshot chunks are numbered, and each carries a running checksum (chapter 5)', () => {
   const node = follower();
   node.snapshot('1', '23', '456789');
   assert.deepEqual(
@@ -114,7 +120,7 @@ test('chunks are numbered, and each carries the checksum of all so far (5)', () 
   assert.equal(node.store.chunks.at(-1)?.checksum, 0xe3069283, 'that of 123456789');
 });
 
-test('the last chunk goes alone, and entries come with the next write (5)', () => {
+test('the last snapshot chunk is written without entries, which follow in the next write (chapter 5)', () => {
   const node = follower();
   node.raft.beginSnapshot();
   node.raft.stageChunk('all', true);
@@ -126,7 +132,7 @@ test('the last chunk goes alone, and entries come with the next write (5)', () =
   assert.deepEqual(indexesOf(nextWrite(node)?.entries ?? []), [6]);
 });
 
-test('covered entries stay in the log as far as they fit, for slightly slow peers', () => {
+test('up to trailingBytesMax of the entries that a snapshot covers stay in the log for lagging peers', () => {
   const bytes = entryBytes(entriesOf([1])[0] as Entry);
   for (const [trailingBytesMax, baseIndex] of [
     [0, 5],
@@ -145,7 +151,7 @@ test('covered entries stay in the log as far as they fit, for slightly slow peer
   }
 });
 
-test('the log never begins earlier than it did, however much may stay behind (5.1)', () => {
+test('a large trailingBytesMax does not move the start of the log back before an earlier compaction (5.1)', () => {
   const before = follower();
   before.snapshot('all');
   const node = new Node({ base: before.state.snapshot, options: { trailingBytesMax: 1_000_000 } });
@@ -156,7 +162,7 @@ test('the log never begins earlier than it did, however much may stay behind (5.
   assert.equal(node.state.log.base.index, 5);
 });
 
-test("a leader's snapshot waits for its own disk, where the commit is ahead of that (10.2.1)", () => {
+test('a leader completes its snapshot only after its own disk has all entries that the snapshot covers (10.2.1)', () => {
   const node = new Node({ options: { trailingBytesMax: 0, persistBytesMax: 1 } });
   makeLeader(node);
   node.raft.propose('x');
@@ -173,7 +179,7 @@ test("a leader's snapshot waits for its own disk, where the commit is ahead of t
   assert.equal(nextWrite(node)?.snapshot?.install?.snapshot.index, 3);
 });
 
-test('a snapshot holds the members as of its index, not later ones (5.1)', () => {
+test('a snapshot stores the configuration as of its index, not a later one (5.1)', () => {
   const node = new Node({ options: { trailingBytesMax: 0 } });
   makeLeader(node);
   for (const peer of [n2, n3]) node.step(appendEntriesReply(peer, n1, 1, { match: 1 }));
@@ -203,11 +209,11 @@ test('a node restarts with its snapshot applied and committed (5.1)', () => {
 });
 
 for (const [what, steps] of [
-  ['before the first chunk is written', 1],
-  ['between two chunks', 2],
-  ['while the last chunk is written', 3],
+  ['before the first snapshot chunk is written', 1],
+  ['between two snapshot chunks', 2],
+  ['while the last snapshot chunk is being written', 3],
 ] as const) {
-  test(`a crash ${what} leaves the log and the snapshot before it`, () => {
+  test(`after a crash ${what}, a node restarts with its log and its previous snapshot`, () => {
     const node = follower();
     node.snapshot('old');
     node.step(appendEntries(n2, n1, 1, { prev: [5, 1], entries: entriesOf([1, 1], 6), commit: 7 }));
@@ -232,7 +238,7 @@ for (const [what, steps] of [
   });
 }
 
-test('a crash after the last chunk is written leaves the new snapshot, and no old entry', () => {
+test('after a crash that follows the last snapshot chunk, a node restarts with the new snapshot and a compacted log', () => {
   const node = follower();
   node.raft.beginSnapshot();
   node.raft.stageChunk('all', true);
@@ -242,7 +248,7 @@ test('a crash after the last chunk is written leaves the new snapshot, and no ol
   assert.deepEqual(node.log, []);
 });
 
-test('no snapshot begins without new entries, or while another is written', () => {
+test('maySnapshot is false while a snapshot is being written, or when nothing new has been applied', () => {
   const node = follower();
   assert.ok(node.raft.maySnapshot);
   node.raft.beginSnapshot();
@@ -253,7 +259,7 @@ test('no snapshot begins without new entries, or while another is written', () =
   assert.ok(!node.raft.maySnapshot, 'nothing is new');
 });
 
-test('two snapshots in quick succession: the newer stays (5.1)', () => {
+test('a second snapshot replaces the first on disk (5.1)', () => {
   const node = follower();
   node.snapshot('old');
   node.step(appendEntries(n2, n1, 1, { prev: [5, 1], entries: entriesOf([1], 6), commit: 6 }));
@@ -266,7 +272,7 @@ test('two snapshots in quick succession: the newer stays (5.1)', () => {
   );
 });
 
-test("a new term does not end a node's own snapshot (5.1)", () => {
+test('a term change does not abort the snapshot that a node is taking (5.1)', () => {
   const node = follower();
   node.raft.beginSnapshot();
   node.raft.stageChunk('first', false);
@@ -293,7 +299,7 @@ test('entries after a snapshot may still be truncated (3.5, 5.1)', () => {
   assert.equal(node.state.durable.lastIndex, 6);
 });
 
-test('a node with an empty log votes by the last entry of its snapshot (3.6.1)', () => {
+test('a node with a fully compacted log compares candidates with the last entry of its snapshot (3.6.1)', () => {
   const node = follower();
   node.snapshot('all');
   const { log } = node.state;
@@ -303,7 +309,7 @@ test('a node with an empty log votes by the last entry of its snapshot (3.6.1)',
   assert.ok(log.isCandidateUpToDate(5 as LogIndex, log.lastTerm));
 });
 
-test('a leader goes on counting and committing while it writes a snapshot (5.1)', () => {
+test('a leader keeps replicating and committing entries while it writes a snapshot (5.1)', () => {
   const node = new Node({ options: { trailingBytesMax: 0 } });
   makeLeader(node);
   for (const peer of [n2, n3]) node.step(appendEntriesReply(peer, n1, 1, { match: 1 }));
@@ -321,7 +327,7 @@ test('a leader goes on counting and committing while it writes a snapshot (5.1)'
   assert.equal(node.state.snapshot.index, 1);
 });
 
-test('a snapshot waits for a backup that reads the one before it, but not for one that has stopped (5)', () => {
+test('a new snapshot waits while a backup reads the previous one, until that backup stalls (chapter 5)', () => {
   const node = follower();
   node.raft.beginSnapshot();
   node.raft.stageChunk('before', true);
@@ -339,7 +345,7 @@ test('a snapshot waits for a backup that reads the one before it, but not for on
 });
 
 for (const isLast of [false, true]) {
-  test(`a snapshot that the disk drops at its ${isLast ? 'last' : 'first'} chunk leaves the log whole (5.1)`, () => {
+  test(`the log stays intact when the disk drops a snapshot at its ${isLast ? 'last' : 'first'} chunk (5.1)`, () => {
     const node = follower();
     node.raft.beginSnapshot();
     node.raft.stageChunk('dropped', isLast);

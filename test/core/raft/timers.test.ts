@@ -1,4 +1,6 @@
-/** Deadlines, and the election timer that is fired early on demand. */
+/**
+ * Tests a node's next deadline, and `forceElectionTimeout`, which fires the election timer early.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -24,7 +26,7 @@ test("a follower's next deadline is the end of its election timeout (3.4)", () =
   assert.ok(node.raft.nextDeadlineMs > nextDeadlineMs);
 });
 
-test('in a new cluster one node may stand for election at once, but not after a restart', () => {
+test('with campaignsFirst, a node campaigns immediately in a new cluster, but not after a restart', () => {
   const options = { campaignsFirst: true };
   const fresh = new Node({ options });
   fresh.wait(0);
@@ -34,7 +36,7 @@ test('in a new cluster one node may stand for election at once, but not after a 
   assert.equal(restarted.state.role, 'follower');
 });
 
-test('that node tells of its first commit without waiting for a heartbeat, once all hold the entry', () => {
+test('with campaignsFirst, the leader announces its first commit as soon as all peers hold the entry', () => {
   const commitsAfterReplies = (campaignsFirst: boolean) => {
     const node = new Node({ options: { campaignsFirst } });
     makeLeader(node);
@@ -59,7 +61,7 @@ test("a leader's next deadline is its next heartbeat", () => {
   assert.equal(node.raft.nextDeadlineMs, nowMs + 100);
 });
 
-test("without a majority, a leader's next deadline is the end of its leadership (6.2)", () => {
+test("a leader's next deadline is the CheckQuorum deadline if that comes before the next heartbeat (6.2)", () => {
   const node = new Node({ options: { heartbeatIntervalMs: 10_000 } });
   makeLeader(node);
   assert.equal(node.raft.nextDeadlineMs, node.state.nowMs + 600);
@@ -68,7 +70,7 @@ test("without a majority, a leader's next deadline is the end of its leadership 
   assert.equal(node.state.role, 'follower');
 });
 
-test('a transfer has a deadline too (3.10)', () => {
+test('nextDeadlineMs includes the timeout of a leadership transfer (3.10)', () => {
   const node = new Node({ options: { ...bare, heartbeatIntervalMs: 10_000 } });
   makeLeader(node);
   node.raft.transferLeadership(n2);
@@ -77,7 +79,7 @@ test('a transfer has a deadline too (3.10)', () => {
   assert.equal(node.raft.transferTarget, null);
 });
 
-test('an election timer that is fired early starts a PreVote (3.4, 9.6)', () => {
+test('forceElectionTimeout makes a follower send PreVote (3.4, 9.6)', () => {
   const node = new Node();
   node.step(appendEntries(n2, n1, 1));
   node.run();
@@ -87,13 +89,13 @@ test('an election timer that is fired early starts a PreVote (3.4, 9.6)', () => 
   assert.deepEqual(node.run(), [preVoteReply(n1, n3, 2, true)], 'it takes no leader to be alive');
 });
 
-test('without PreVote an election timer that is fired early starts an election', () => {
+test('without PreVote, forceElectionTimeout makes a follower send RequestVote', () => {
   const node = new Node({ options: bare });
   node.raft.forceElectionTimeout();
   assert.deepEqual(node.run(), [requestVote(n1, n2, 1, [0, 0]), requestVote(n1, n3, 1, [0, 0])]);
 });
 
-test('a leader has no election timer to fire', () => {
+test('forceElectionTimeout has no effect on a leader', () => {
   const node = new Node();
   makeLeader(node);
   node.run();
@@ -102,13 +104,13 @@ test('a leader has no election timer to fire', () => {
   assert.equal(node.state.role, 'leader');
 });
 
-test('a learner whose timer is fired early does not campaign (4.2.1)', () => {
+test('forceElectionTimeout does not make a learner campaign (4.2.1)', () => {
   const node = new Node({ voters: [n2, n3], learners: [n1] });
   node.raft.forceElectionTimeout();
   assert.deepEqual(node.run(), []);
 });
 
-test('timers that fire together split the vote, and random timeouts resolve it (3.4)', () => {
+test('election timers that fire together split the vote, and random timeouts then elect a leader (3.4)', () => {
   const cluster = clusterOf(3);
   cluster.elect(n1);
   cluster.advance(100);

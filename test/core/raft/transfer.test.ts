@@ -15,7 +15,7 @@ import {
 } from './messages.js';
 import { makeLeader, Node, type NodeSetup, n1, n2, n3, n4 } from './node.js';
 
-/** Returns n1 as the leader of term 1, whose log the others hold entirely. */
+/** Returns n1 as the leader of term 1. Both followers hold its whole log. */
 function leader(setup: NodeSetup = {}): Node {
   const node = new Node(setup);
   makeLeader(node);
@@ -29,21 +29,21 @@ function acknowledge(node: Node, match: number, peers: readonly NodeId[] = [n2, 
 }
 
 /** Returns three nodes, with n1 as the leader of term 1. */
-function three(options: NodeSetup['options'] = {}): Cluster {
+function clusterOfThree(options: NodeSetup['options'] = {}): Cluster {
   const cluster = clusterOf(3, options);
   cluster.elect(n1);
   cluster.advance(100);
   return cluster;
 }
 
-test('the target has all of the log and is asked at once to campaign (3.10)', () => {
+test('a leader immediately sends TimeoutNow to a transfer target that is up to date (3.10)', () => {
   const node = leader();
   assert.ok(node.raft.transferLeadership(n2));
   assert.deepEqual(theOnly(node.run(), 'TimeoutNow'), timeoutNow(n1, n2, 1));
   assert.deepEqual(node.events.at(-1), { type: 'transferStarted', term: 1, target: n2 });
 });
 
-test('the target is asked once (3.10)', () => {
+test('a leader sends TimeoutNow only once per transfer (3.10)', () => {
   const node = leader();
   node.raft.transferLeadership(n2);
   node.run();
@@ -51,21 +51,21 @@ test('the target is asked once (3.10)', () => {
   assert.deepEqual(ofType(node.run(), 'TimeoutNow'), []);
 });
 
-test('a leader that hands over accepts no commands (3.10, step 1)', () => {
+test('transferTarget names the target during a transfer, so that callers stop proposing commands (3.10, step 1)', () => {
   const node = leader();
   assert.equal(node.raft.transferTarget, null);
   node.raft.transferLeadership(n2);
   assert.equal(node.raft.transferTarget, n2);
 });
 
-test('a leader that hands over accepts no membership changes (3.10, 4.1)', () => {
+test('a leader refuses membership changes during a leadership transfer (3.10, 4.1)', () => {
   const node = leader();
   node.raft.transferLeadership(n2);
   const answer = node.raft.proposeChange({ type: 'remove', id: n3 });
   assert.deepEqual(answer, { refusal: 'notReady' });
 });
 
-test('a target that lacks entries gets them first (3.10, step 2)', () => {
+test('a leader sends TimeoutNow only after the transfer target has acknowledged all entries (3.10, step 2)', () => {
   const node = leader();
   const index = node.raft.propose('x');
   node.run();
@@ -76,7 +76,7 @@ test('a target that lacks entries gets them first (3.10, step 2)', () => {
   assert.equal(theOnly(node.run(), 'TimeoutNow').to, n2);
 });
 
-test('all entries are committed and applied before the target is asked (3.10)', () => {
+test('a leader commits and applies all entries before it sends TimeoutNow (3.10)', () => {
   const node = leader({ voters: [n1, n2, n3, n4, 'n5' as NodeId] });
   acknowledge(node, 1, [n4]);
   const index = node.raft.propose('x');
@@ -90,7 +90,7 @@ test('all entries are committed and applied before the target is asked (3.10)', 
   assert.equal(theOnly(node.run(), 'TimeoutNow').to, n2);
 });
 
-test('the target campaigns at once, without PreVote, and marks its RequestVote (3.10, 4.2.3)', () => {
+test('a node that receives TimeoutNow skips PreVote, and sends RequestVote with isTransfer set (3.10, 4.2.3)', () => {
   const node = new Node();
   node.step(appendEntries(n2, n1, 1));
   node.run();
@@ -108,7 +108,7 @@ test('the target campaigns at once, without PreVote, and marks its RequestVote (
   );
 });
 
-test('a RequestVote of a transfer is handled although the leader is alive (4.2.3)', () => {
+test('a RequestVote with isTransfer set is granted even though the leader is alive (4.2.3)', () => {
   const node = new Node();
   node.step(appendEntries(n2, n1, 1));
   node.run();
@@ -118,13 +118,13 @@ test('a RequestVote of a transfer is handled although the leader is alive (4.2.3
   assert.deepEqual(node.run(), [requestVoteReply(n1, n3, 2, true)]);
 });
 
-test('a RequestVote of a transfer still needs an up-to-date log (3.6.1)', () => {
+test("a RequestVote with isTransfer set is still rejected if the candidate's log is behind (3.6.1)", () => {
   const node = new Node({ log: [1, 1] });
   node.step(requestVote(n3, n1, 2, [1, 1], { isTransfer: true }));
   assert.deepEqual(node.run(), [requestVoteReply(n1, n3, 2, false)]);
 });
 
-test('an election that a leader asked for and that fails is followed by one with PreVote (9.6)', () => {
+test('a transfer target whose election times out uses PreVote for its next attempt (9.6)', () => {
   const node = new Node();
   node.step(appendEntries(n2, n1, 1));
   node.run();
@@ -135,9 +135,9 @@ test('an election that a leader asked for and that fails is followed by one with
 });
 
 for (const [what, prepare] of [
-  ['of an older term', (node: Node) => node.step(appendEntries(n3, n1, 2))],
-  ['of one that does not lead', (node: Node) => node.step(appendEntries(n3, n1, 1))],
-  ['of nobody that it knows', () => {}],
+  ['from an older term', (node: Node) => node.step(appendEntries(n3, n1, 2))],
+  ['from a node that is not the leader', (node: Node) => node.step(appendEntries(n3, n1, 1))],
+  ['sent to a node that knows no leader', () => {}],
 ] as const) {
   test(`a TimeoutNow ${what} is ignored (3.10)`, () => {
     const node = new Node({ currentTerm: 1 });
@@ -151,7 +151,7 @@ for (const [what, prepare] of [
   });
 }
 
-test('a learner is never a target, and would not campaign (3.10, 4.2.1)', () => {
+test('a leader refuses to transfer leadership to a learner, and a learner ignores TimeoutNow (3.10, 4.2.1)', () => {
   const node = leader({ voters: [n1, n2], learners: [n3] });
   assert.ok(!node.raft.transferLeadership(n3));
   const learner = new Node({ id: n3, voters: [n1, n2], learners: [n3] });
@@ -161,7 +161,7 @@ test('a learner is never a target, and would not campaign (3.10, 4.2.1)', () => 
   assert.deepEqual(learner.run(), []);
 });
 
-test('only a leader hands over, and neither to itself nor to a non-member (3.10)', () => {
+test('transferLeadership returns false on a follower, or if the target is the leader itself or not a member (3.10)', () => {
   const node = leader();
   assert.ok(!node.raft.transferLeadership(n4));
   assert.ok(!node.raft.transferLeadership(n1));
@@ -169,8 +169,8 @@ test('only a leader hands over, and neither to itself nor to a non-member (3.10)
   assert.equal(node.raft.transferTarget, null);
 });
 
-test('a transfer takes no election timeout: the target leads in the next term (3.10)', () => {
-  const cluster = three();
+test('a transfer makes the target leader of the next term without waiting for an election timeout (3.10)', () => {
+  const cluster = clusterOfThree();
   cluster.leader.raft.transferLeadership(n3);
   cluster.settle();
   assert.equal(cluster.leader.id, n3);
@@ -179,10 +179,10 @@ test('a transfer takes no election timeout: the target leads in the next term (3
   assert.equal(cluster.leader.state.commitIndex, 2);
 });
 
-test('it works with every mixture of PreVote and CheckQuorum (9.6, 6.2)', () => {
+test('a leadership transfer succeeds with every combination of PreVote and CheckQuorum (9.6, 6.2)', () => {
   for (const preVote of [true, false]) {
     for (const checkQuorum of [true, false]) {
-      const cluster = three({ preVote, checkQuorum });
+      const cluster = clusterOfThree({ preVote, checkQuorum });
       cluster.leader.raft.transferLeadership(n2);
       cluster.settle();
       assert.equal(cluster.leader.id, n2, `${preVote} ${checkQuorum}`);
@@ -190,8 +190,8 @@ test('it works with every mixture of PreVote and CheckQuorum (9.6, 6.2)', () => 
   }
 });
 
-test('a target that was cut off catches up first, then leads (3.10, step 2)', () => {
-  const cluster = three();
+test('a transfer target that was disconnected catches up and then becomes leader (3.10, step 2)', () => {
+  const cluster = clusterOfThree();
   cluster.isolate(n2);
   for (let write = 0; write < 20; write += 1) cluster.leader.raft.propose('x');
   cluster.advance(100);
@@ -202,8 +202,8 @@ test('a target that was cut off catches up first, then leads (3.10, step 2)', ()
   assert.equal(cluster.leader.state.commitIndex, 22);
 });
 
-test('the leader resumes after an election timeout when the target is dead (3.10, step 3)', () => {
-  const cluster = three();
+test('a leader aborts a transfer to an unreachable target after an election timeout (3.10, step 3)', () => {
+  const cluster = clusterOfThree();
   cluster.isolate(n2);
   cluster.leader.raft.transferLeadership(n2);
   cluster.advance(590);
@@ -215,8 +215,8 @@ test('the leader resumes after an election timeout when the target is dead (3.10
   assert.deepEqual(cluster.leader.events.at(-1), { type: 'transferFailed', term: 1, target: n2 });
 });
 
-test('a failed transfer may be tried again, with the same target or another (3.10)', () => {
-  const cluster = three();
+test('after a failed transfer, a leader can transfer leadership to another target (3.10)', () => {
+  const cluster = clusterOfThree();
   cluster.isolate(n2);
   cluster.leader.raft.transferLeadership(n2);
   cluster.advance(600);
@@ -225,8 +225,8 @@ test('a failed transfer may be tried again, with the same target or another (3.1
   assert.equal(cluster.leader.id, n3);
 });
 
-test('once a target was asked there is no lease, even after the transfer failed (3.10, 6.4.1)', () => {
-  const cluster = three();
+test('a leader stops using its lease once it has sent TimeoutNow, even after the transfer fails (3.10, 6.4.1)', () => {
+  const cluster = clusterOfThree();
   const { leader: old } = cluster;
   old.raft.requestRead(1, 'lease');
   old.run();
@@ -242,7 +242,7 @@ test('once a target was asked there is no lease, even after the transfer failed 
 });
 
 test('a late TimeoutNow still elects its target, and the old leader serves no stale read (3.10)', () => {
-  const cluster = three();
+  const cluster = clusterOfThree();
   const { leader: old } = cluster;
   old.raft.transferLeadership(n2);
   cluster.collect();
@@ -260,14 +260,14 @@ test('a late TimeoutNow still elects its target, and the old leader serves no st
   assert.deepEqual(old.readResults, []);
 });
 
-test('a server whose removal is proposed is not a target (3.10, 4.1)', () => {
+test('a leader refuses to transfer leadership to a server whose removal is pending (3.10, 4.1)', () => {
   const node = leader();
   node.raft.proposeChange({ type: 'remove', id: n3 });
   assert.ok(!node.raft.transferLeadership(n3));
 });
 
 test('a leader that is deposed during a transfer drops the transfer (3.3)', () => {
-  const cluster = three();
+  const cluster = clusterOfThree();
   cluster.isolate(n2);
   const old = cluster.leader;
   old.raft.transferLeadership(n2);
