@@ -6,17 +6,23 @@ import type { AdminCommand, NodeId } from '../../../src/core/raft/index.js';
 import type { AdminAnswer, AdminRequest } from '../../../src/core/replica/index.js';
 import type { SimNode } from './node.js';
 
-/** An admin command to one life of one node, with what its operator and the checkers know of it. */
+/**
+ * An admin command sent to one incarnation of a node, with what the operator and the checkers know
+ * about it.
+ */
 export interface SimAdminRequest extends AdminRequest {
   readonly node: SimNode;
   readonly life: number;
-  /** When the node handled the command, by its own clock, and what it had applied by then. */
+  /**
+   * When the node handled the command, by its own clock. The next fields record the state at that
+   * time.
+   */
   handledAtMs: number;
   appliedIndex: number;
   term: number;
   /** The leader's latest round of heartbeats at that time. */
   round: number;
-  /** How many writes each node's disk had ended by then. */
+  /** How many writes each node's disk had finished by then. */
   writeNumbers: ReadonlyMap<NodeId, number>;
   outcome: AdminAnswer['outcome'] | null;
 }
@@ -36,9 +42,7 @@ export function newAdminRequest(node: SimNode, command: AdminCommand): SimAdminR
   };
 }
 
-/**
- * Returns the member that the command changes. Null for commands that do not change the membership.
- */
+/** Returns the member that the command affects, or null if it is not a membership change. */
 export function memberOf(command: AdminCommand): NodeId | null {
   return 'id' in command ? command.id : null;
 }

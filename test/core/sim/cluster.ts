@@ -41,7 +41,7 @@ export interface SimOptions {
   readonly createReplica: CreateReplica;
 }
 
-/** What happens in a simulation beside the events that every cluster has. */
+/** The kinds of events that the simulator adds to those of VirtualCluster. */
 type SimEventKind =
   | 'resume'
   | 'clockChanged'
@@ -57,11 +57,13 @@ export type SimQueue = Cluster['queue'];
 /** An event of a simulation. */
 type SimEvent = NonNullable<ReturnType<SimQueue['take']>>;
 
-/** How likely each peer of a crashed node notices that its connection broke. */
+/** The probability that a peer of a crashed node notices the broken connection. */
 const peerLostChance = 0.7;
 const snapshotDropChance = 0.4;
 
-/** Runs nodes on virtual disks, links and clocks that fail, and checks them after each step. */
+/**
+ * Runs nodes on faulty virtual disks, links and clocks, and checks the invariants after each step.
+ */
 export abstract class Cluster extends VirtualCluster<SimNode, SimEventKind> {
   readonly settings: Settings;
   readonly prng: Prng;
@@ -74,7 +76,10 @@ export abstract class Cluster extends VirtualCluster<SimNode, SimEventKind> {
   crashes = 0;
   wipes = 0;
   disk: DiskSettings;
-  /** Null when each node has a clock of its own, as processes have. */
+  /**
+   * The clock that all nodes share. Null when each node has a separate clock, as on separate
+   * machines.
+   */
   readonly time: SharedTime | null;
   /** True once all faults have ended. */
   protected isCalm = false;
@@ -115,7 +120,9 @@ export abstract class Cluster extends VirtualCluster<SimNode, SimEventKind> {
   /** Called when a client has received its answer. */
   abstract answered(operation: Operation): void;
 
-  /** How late a second copy of a message may be. 0 when none is sent. */
+  /**
+   * Returns the longest delay for a late duplicate of this message, or 0 if no duplicate is sent.
+   */
   lateCopyMsMax({ type }: Message): number {
     const { kinds, electionMsMax } = this.settings.faults;
     if (this.isCalm) return 0;
@@ -128,7 +135,7 @@ export abstract class Cluster extends VirtualCluster<SimNode, SimEventKind> {
     return this.settings.driver.drainsEffects;
   }
 
-  get hasWeight(): boolean {
+  get workTakesTime(): boolean {
     return this.settings.driver.msPerByte > 0;
   }
 
@@ -155,7 +162,7 @@ export abstract class Cluster extends VirtualCluster<SimNode, SimEventKind> {
       this.queue.add(this.nowMs + deadMs, 'restart', node, node.life);
     }
     for (const peer of this.nodes) {
-      if (peer !== node && this.prng.chance(peerLostChance)) this.tellPeerLost(peer, node);
+      if (peer !== node && this.prng.chance(peerLostChance)) this.notifyPeerLost(peer, node);
     }
   }
 
@@ -187,25 +194,26 @@ export abstract class Cluster extends VirtualCluster<SimNode, SimEventKind> {
   jumpClock(node: SimNode, byMs: number): void {
     if (!(node.clock instanceof PrivateClock)) return;
     node.clock.jump(byMs);
-    // No client has waited during a jump.
+    // A clock jump is not real waiting time for clients, so their deadlines move with it.
     for (const operation of node.openOperations)
       if (operation.dueAtMs !== null) operation.dueAtMs += byMs;
     if (node.replica) this.scheduleTick(node, node.replica);
   }
 
-  tellPeerLost(node: SimNode, peer: SimNode): void {
+  notifyPeerLost(node: SimNode, peer: SimNode): void {
     const delayMs = exponential(this.prng, this.settings.network.delayMsMean);
     this.queue.add(this.nowMs + delayMs, 'peerLost', node, peer.index);
   }
 
-  /** Makes the node's election timer expire, if it may. */
+  /** Fires the node's election timer, if `mayTimeOut` allows it. */
   campaign(node: SimNode): void {
     if (this.mayTimeOut(node)) this.deliver(node, { type: 'electionTimeout' });
   }
 
   /**
-   * True when the node's election timer may expire now. On a shared clock a user can force it at any time.
-   * Otherwise it never expires before the smallest election timeout, and leases rely on that (6.4.1).
+   * Returns whether the node's election timer may fire now. With a shared clock, a user can force
+   * it at any time. Otherwise it never fires before the minimum election timeout, and leases rely
+   * on that (6.4.1).
    */
   mayTimeOut(node: SimNode): boolean {
     const raft = node.replica?.raftState;
@@ -217,7 +225,8 @@ export abstract class Cluster extends VirtualCluster<SimNode, SimEventKind> {
   protected start(node: SimNode): void {
     node.clock = this.time?.begin(node) ?? this.#newPrivateClock();
     const { replica: limits, mixesPreVote } = this.settings;
-    // The order matters to V8: it gives each object that begins with a spread a shape of its own.
+    // The spread does not come first, because V8 would then give each of these objects a different
+    // shape, which is slow.
     const options = {
       id: node.id,
       prngSeed: this.prng.below(Number.MAX_SAFE_INTEGER),
@@ -244,7 +253,7 @@ export abstract class Cluster extends VirtualCluster<SimNode, SimEventKind> {
     return new PrivateClock(this.nowMs, this.prng.next() * 1000, rate);
   }
 
-  /** Ends everything that is broken or slow about the node, and starts it if it is dead. */
+  /** Ends all faults of the node, and restarts it if it is dead. */
   protected repair(node: SimNode): void {
     node.effectsUntilCrash = -1;
     node.diskSlowness = 1;
@@ -269,7 +278,7 @@ export abstract class Cluster extends VirtualCluster<SimNode, SimEventKind> {
     return this.#drawBusyMs() + turnBytes * this.settings.driver.msPerByte + longTurnMs;
   }
 
-  /** Draws how long other work keeps a node after a turn. */
+  /** Draws how long the node stays busy with other work after a turn. */
   #drawBusyMs(): number {
     const { busyChance, busyMsMax } = this.settings.driver;
     const isBusy = !this.isCalm && busyChance > 0 && this.prng.chance(busyChance);
@@ -311,12 +320,14 @@ export abstract class Cluster extends VirtualCluster<SimNode, SimEventKind> {
     if (!this.time?.maybeHold(node, message)) this.deliver(node, { type: 'message', message });
   }
 
-  /** True for a TimeoutNow of an older term than that of the leader. */
+  /** Returns whether a message is from an older term than the current leader's. */
   #isLate({ term }: Message): boolean {
     return term < (leaderOf(this.nodes)?.replica?.raftState.currentTerm ?? 0);
   }
 
-  /** Keeps the leader from hearing of a campaign that a late TimeoutNow might begin. */
+  /**
+   * Isolates the leader, so that it does not learn of an election that a late TimeoutNow may start.
+   */
   #cutOffTheLeader(): void {
     const leader = leaderOf(this.nodes);
     if (leader && this.settings.faults.kinds.includes('lateTimeoutNow'))
@@ -337,7 +348,10 @@ export abstract class Cluster extends VirtualCluster<SimNode, SimEventKind> {
     else super.continueLife(event, node);
   }
 
-  /** Tells a node that the clock runs at another speed, once it is not busy. */
+  /**
+   * Notifies a node that the speed of the shared clock has changed, as soon as the node is not
+   * busy.
+   */
   #noticeClock(node: SimNode): void {
     if (this.nowMs < node.busyUntilMs) {
       this.queue.add(node.busyUntilMs, 'clockChanged', node, node.life);
@@ -358,7 +372,8 @@ export abstract class Cluster extends VirtualCluster<SimNode, SimEventKind> {
   }
 
   /**
-   * Schedules the next tick shortly after something is due, since an idle tick would waste a step.
+   * Schedules the node's next tick for shortly after its next deadline, because an idle tick would
+   * waste a step.
    */
   protected override scheduleTick(node: SimNode, replica: Replica): void {
     const { tickMsMax } = this.settings.driver;

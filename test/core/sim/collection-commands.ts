@@ -1,18 +1,24 @@
-/** Draws the commands on values that have parts. Each type has keys of its own, and meets others at times. */
+/**
+ * Generates random commands on collections such as hashes, lists and sets. Each type has separate
+ * keys, but a command sometimes gets a key of the wrong type.
+ */
 
 import type { Prng } from '../../../src/core/base/prng.js';
 
 /** Draws the arguments of a command. `key` draws a key of any type, and `value` is unique in the run. */
 export type Draw = (prng: Prng, key: () => string, value: string) => readonly string[];
 
-/** Commands by their names. One that is listed more often is drawn more often. */
+/**
+ * Command names with their argument generators. A command that is listed more often is drawn more
+ * often.
+ */
 export type Kinds = readonly (readonly [name: string, draw: Draw])[];
 
-/** Few names, so that members meet. */
+/** There are only a few member names, so that commands often touch the same member. */
 const member = (prng: Prng) => `m${prng.below(12)}`;
 const score = (prng: Prng) => String(prng.below(40) / 4 - 3);
 
-/** Returns a key that mostly holds this type. */
+/** Returns a generator of keys that usually hold this type. */
 function keyOf(type: string): (prng: Prng, key: () => string) => string {
   return (prng, key) => (prng.chance(0.03) ? key() : `${type}${prng.below(3)}`);
 }
@@ -20,7 +26,7 @@ function keyOf(type: string): (prng: Prng, key: () => string) => string {
 const [hash, list, set, zset] = [keyOf('h'), keyOf('l'), keyOf('s'), keyOf('z')];
 const stream = keyOf('x');
 
-/** Draws keys of each type, and parts of their values. */
+/** Generators for the keys of each type, and for members and scores. */
 export const drawPart = { hash, list, set, zset, stream, member, score };
 
 export const collectionReads: Kinds = [

@@ -1,4 +1,7 @@
-/** Draws the commands of the workload, so that every command of the table is sent. */
+/**
+ * Generates the random commands of the workload. Together they cover every command in the command
+ * table.
+ */
 
 import { assertPresent } from '../../../src/core/base/assert.js';
 import type { Prng } from '../../../src/core/base/prng.js';
@@ -41,7 +44,7 @@ const stringReads: readonly Kind[] = [
 const setOptions = [['nx'], ['xx'], ['GET'], ['NX', 'GET'], ['xx', 'get']];
 const small = (prng: Prng) => String(prng.below(20) - 10);
 
-/** Draws a lifetime that mostly ends within the run, and sometimes at once. */
+/** Draws a TTL that usually expires within the run, and sometimes almost immediately. */
 const lifetimeMs = (prng: Prng) => String(prng.pick([1, 5, 20, 100, 500, 3000]) + prng.below(5));
 
 const stringWrites: readonly Kind[] = [
@@ -106,7 +109,7 @@ const rare = {
 /** The number of databases that are used. */
 const databases = 3;
 
-/** Commands that their own check refuses before the log. */
+/** Invalid commands, which are rejected before they reach the log. */
 const wrong: readonly Kind[] = [
   kind('set', (_, key, value) => [key(), value, 'never']),
   kind('incrby', (_, key) => [key(), 'much']),
@@ -115,7 +118,7 @@ const wrong: readonly Kind[] = [
   kind('transaction', (_, key, value) => ['0', '3', 'set', key(), value, '2', 'nonsense', key()]),
 ];
 
-/** Draws a command that is unique in the run, as far as its kind allows. */
+/** Draws a command. If it writes a value, that value is usually unique in the run. */
 export function drawCommand(prng: Prng, settings: WorkloadSettings, number: number): Command {
   const isRead = prng.chance(settings.readShare);
   const kinds = isRead ? usual.read : prng.chance(0.02) ? wrong : usual.write;
@@ -128,8 +131,9 @@ export function drawCommand(prng: Prng, settings: WorkloadSettings, number: numb
 }
 
 /**
- * Replaces some commands by rarer ones of the same kind, and lets some run on another database. `prng` must
- * serve nothing else, so that the rest of a run depends little on it.
+ * Sometimes replaces a read by a rarer read or a write by a rarer write, and sometimes picks
+ * another database. `prng` must not be used for anything else, so that these choices barely affect
+ * the rest of a run.
  */
 export function maybeReplace(
   command: Command,

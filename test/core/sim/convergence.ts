@@ -28,17 +28,20 @@ import { leaderOf } from './workload.js';
 /** The number of election timeouts within which a leader must exist and all must have caught up. */
 const electionsMax = 20;
 /**
- * Virtual ms allowed per entry that a node may lack, since tiny limits send one entry at a time. It is more
- * when the turns of a leader take longer.
+ * The virtual time allowed for each entry that a node may lack, because tiny limits send one entry
+ * at a time. `pieceMsOf` allows more when a leader's turns take longer.
  */
 const catchUpMs = 20;
-/** The share of runs in which a partial partition precedes the last heal. */
+/** The share of runs that pass through a partial partition before the network finally heals. */
 const partialShare = 0.2;
-/** The share of runs in which clients go on for a while after the last fault. */
+/** The share of runs in which clients keep sending for a while after the last fault. */
 const underLoadShare = 0.2;
 /** How often all members must catch up with what is committed while clients write. */
 const targetsUnderLoad = 3;
-/** After so many events a run is stuck. Sending entry by entry to slow disks stays far below. */
+/**
+ * A run counts as stuck after this many events. Even sending a log entry by entry to slow disks
+ * takes far fewer.
+ */
 const eventsMax = 2_000_000;
 
 /** Frees memory for the last write. */
@@ -51,7 +54,7 @@ const get = { spec: assertPresent(findCommand('get'), 'GET'), args: ['last'] };
 export function converge(world: DisturbedCluster): void {
   world.calm();
   if (world.prng.chance(underLoadShare)) followUnderLoad(world);
-  world.dismissClients();
+  world.stopClients();
   const limitMs = limitOf(world);
   if (world.prng.chance(partialShare)) serveInPartialPartition(world, limitMs);
   const { requestTimeoutMs, adminTimeoutMs } = world.settings.replica;
@@ -62,15 +65,21 @@ export function converge(world: DisturbedCluster): void {
   runUntil(world, adminTimeoutMs + limitMs, 'every admin command is answered', () =>
     world.nodes.every((node) => node.openAdminRequests.size === 0),
   );
-  ask(world, limitMs, () => leaderOf(world.nodes), flush, 'FLUSHALL at the leader');
-  const write = ask(world, limitMs, () => leaderOf(world.nodes), set, 'SET at the leader');
+  sendUntilDone(world, limitMs, () => leaderOf(world.nodes), flush, 'FLUSHALL at the leader');
+  const write = sendUntilDone(
+    world,
+    limitMs,
+    () => leaderOf(world.nodes),
+    set,
+    'SET at the leader',
+  );
   for (const node of membersOf(world)) {
-    const read = ask(world, limitMs, () => node, get, `GET at ${node.id}`);
+    const read = sendUntilDone(world, limitMs, () => node, get, `GET at ${node.id}`);
     const isRight = read.outcome?.type === 'bulk' && read.outcome.bytes === set.args[1];
     if (!isRight) violate('convergence', `${node.id} does not return the last write`);
   }
   runUntil(world, limitMs, 'all members have the last write', () => isConverged(world));
-  ask(world, limitMs, () => leaderOf(world.nodes), expire, 'PEXPIRE at the leader');
+  sendUntilDone(world, limitMs, () => leaderOf(world.nodes), expire, 'PEXPIRE at the leader');
   runUntil(world, limitMs, 'the key expires at all members without further writes', () =>
     membersOf(world).every(({ replica }) => replica?.machine.store.has('last') === false),
   );
@@ -82,8 +91,9 @@ export function converge(world: DisturbedCluster): void {
 }
 
 /**
- * Demands that a leader is elected while clients go on, and that every member follows it: it applies
- * within the limit what is committed now, several times in a row.
+ * Checks that a leader is elected while clients keep sending, and that every member keeps up.
+ * Several times in a row, all members must apply the currently committed entries within the time
+ * limit.
  */
 function followUnderLoad(world: DisturbedCluster): void {
   const { committed } = world.checkers;
@@ -95,7 +105,8 @@ function followUnderLoad(world: DisturbedCluster): void {
     const isCaughtUp = () =>
       leaderOf(world.nodes) !== null &&
       membersOf(world).every(({ replica }) => hasApplied(replica, lastIndex));
-    // Clients may make the state, and so the snapshot for a member, much larger than the limit foresaw.
+    // Clients may grow the state, and with it the snapshot that a member needs, far beyond what
+    // `limitMs` allowed for.
     runUntil(
       world,
       limitMs,
@@ -122,9 +133,9 @@ function hasApplied(replica: SimNode['replica'], index: number): boolean {
 }
 
 /**
- * Allows for elections, for sending the longest log and the snapshot in the smallest pieces, for large
- * writes that are not in a log yet, for what slow disks have begun, and for a long turn of each
- * entry that is still to be applied.
+ * Returns how long recovery may take. The limit allows for elections, and for sending the longest
+ * log and the snapshot in the smallest pieces. It adds time for large writes that are not logged
+ * yet, for pending operations of slow disks, and for one long turn per unapplied entry.
  */
 export function limitOf(world: DisturbedCluster): number {
   const { nowMs, nodes, settings } = world;
@@ -142,12 +153,12 @@ export function limitOf(world: DisturbedCluster): number {
 function snapshotMsMax(world: DisturbedCluster): number {
   const { nodes, settings } = world;
   const { committed } = world.checkers;
-  // A snapshot that is being written or sent may be larger than the state is by now.
+  // A snapshot that is being written or sent may be larger than the current state.
   const covered = nodes.flatMap(({ replica, disk }) => [
     disk.snapshot.index,
     replica?.raftState.staging?.snapshot.index ?? 0,
   ]);
-  // Another one may begin at each index that a node is still to apply.
+  // A new snapshot may begin at any index that a node has yet to apply.
   const indexes = new Set(covered);
   for (let at = lastAppliedMin(world); at <= committed.lastIndex; at += 1)
     indexes.add(at as LogIndex);
@@ -164,7 +175,10 @@ function pieceMsOf(settings: Settings): number {
   return Math.max(catchUpMs, timerLateMsMax(settings));
 }
 
-/** Returns more than a snapshot takes. A long string of zeros takes little memory, but is sent in full. */
+/**
+ * Returns an upper bound for the size of a snapshot. A long string of zeros takes little memory,
+ * but is sent in full.
+ */
 function snapshotBytesMax(machine: StateMachine | undefined): number {
   if (!machine) return 0;
   let bytes = machine.keyspace.usedBytes;
@@ -188,8 +202,8 @@ function membersOf({ nodes, checkers: { committed } }: DisturbedCluster): SimNod
 }
 
 /**
- * Cuts random links, in one direction or both, but none within a majority. With PreVote (9.6) and
- * CheckQuorum (6.2) the other nodes cannot keep that majority from serving.
+ * Cuts random links in one or both directions, but leaves a majority fully connected. With PreVote
+ * (9.6) and CheckQuorum (6.2), the other nodes must not keep that majority from serving clients.
  */
 function serveInPartialPartition(world: DisturbedCluster, limitMs: number): void {
   const { prng, nodes, network, settings } = world;
@@ -201,16 +215,17 @@ function serveInPartialPartition(world: DisturbedCluster, limitMs: number): void
   const core = new Set(connected.map((node) => node.index));
   network.cutWhere((from, to) => !(core.has(from) && core.has(to)) && prng.chance(0.5));
   try {
-    ask(world, limitMs, () => leaderOf(nodes), flush, 'FLUSHALL in a partial partition');
+    sendUntilDone(world, limitMs, () => leaderOf(nodes), flush, 'FLUSHALL in a partial partition');
   } catch (error) {
-    // An entry that changes the members may arrive after the cut, and leave these nodes without a majority.
+    // A membership change may arrive after the cut, and leave the connected nodes without a
+    // majority.
     const isLate = error instanceof Violation && error.invariant === 'convergence';
     if (!isLate || areStillMajority(connected)) throw error;
   }
   network.heal();
 }
 
-/** Returns whether each of the nodes has a configuration in which they together are a majority. */
+/** Returns whether these nodes form a majority in the configuration of each of them. */
 function areStillMajority(nodes: readonly SimNode[]): boolean {
   return nodes.every(({ replica }) => {
     const { voters } = replica?.raftState.configuration ?? noMembers;
@@ -231,10 +246,10 @@ function areMembersUnsettled({ nodes, checkers: { committed } }: DisturbedCluste
 }
 
 /**
- * Sends a command until it succeeds, since older messages may still depose a leader. The command
- * may take effect twice.
+ * Retries a command until it succeeds, because delayed messages may still depose a leader. The
+ * command may take effect twice.
  */
-function ask(
+function sendUntilDone(
   world: DisturbedCluster,
   limitMs: number,
   nodeOf: () => SimNode | null,
@@ -270,19 +285,29 @@ function runUntil(
       const allowedMs = Math.round(limitMs + (extensionMs ?? 0));
       violate('convergence', `not within ${allowedMs} ms after the last fault: ${what}`);
     }
-    if (events % 100 === 0) stopDisturbers(world);
+    if (events % 100 === 0) stopRemovedNodes(world);
     world.advance();
   }
 }
 
-/** Advances the world for at most so many election timeouts, and returns whether `isDone` became true. */
-export function happens(world: DisturbedCluster, timeouts: number, isDone: () => boolean): boolean {
+/**
+ * Runs the simulation for at most `timeouts` election timeouts, and returns whether `isDone` became
+ * true.
+ */
+export function happensWithin(
+  world: DisturbedCluster,
+  timeouts: number,
+  isDone: () => boolean,
+): boolean {
   const deadlineMs = world.nowMs + timeouts * world.settings.replica.electionTimeoutMsMax;
   while (!isDone() && world.nowMs < deadlineMs) world.advance();
   return isDone();
 }
 
-/** Lets the cluster converge, and stops the nodes that are not members. Returns null without three voters. */
+/**
+ * Lets the cluster converge, and stops the nodes that are not members. Returns null if there are
+ * fewer than three voters.
+ */
 export function settle(world: DisturbedCluster): { leader: SimNode; voters: SimNode[] } | null {
   runUntil(world, limitOf(world), 'all members are at the same state', () => isConverged(world));
   const leader = leaderOf(world.nodes);
@@ -295,11 +320,11 @@ export function settle(world: DisturbedCluster): { leader: SimNode; voters: SimN
 }
 
 /**
- * Stops nodes that were removed, or are being removed, and may not know it and campaign. Without PreVote and
- * CheckQuorum nothing prevents them from disrupting the cluster (4.2.3). They restart when they are added
- * again, or when another leader keeps them.
+ * Stops the nodes that are removed or being removed, because they may not know it and may campaign.
+ * Without PreVote and CheckQuorum, nothing else keeps them from disrupting the cluster (4.2.3).
+ * Such a node restarts if it is added again, or if another leader undoes its removal.
  */
-function stopDisturbers(world: DisturbedCluster): void {
+function stopRemovedNodes(world: DisturbedCluster): void {
   const { preVote, checkQuorum } = world.settings.replica;
   if (checkQuorum || (preVote && !world.settings.mixesPreVote)) return;
   const leader = newestLeader(world.nodes);

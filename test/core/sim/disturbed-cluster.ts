@@ -46,16 +46,18 @@ export class DisturbedCluster extends Cluster {
     else if (this.isCalm) return;
     else if (event.kind === 'echo') this.#letEchoRead();
     else if (event.kind === 'operator') this.#letOperatorAct();
-    else if (event.kind === 'trap') this.#faults.spring(this);
-    else this.#letFaultStrike();
+    else if (event.kind === 'trap') this.#faults.runDueSteps(this);
+    else this.#injectFault();
   }
 
   /** Ends the workload. */
-  dismissClients(): void {
+  stopClients(): void {
     this.#hasClients = false;
   }
 
-  /** Ends all faults, and repairs every node. Clients go on until `dismissClients`. */
+  /**
+   * Ends all faults, and repairs every node. Clients keep sending until `stopClients` is called.
+   */
   calm(): void {
     this.isCalm = true;
     this.network.calm();
@@ -99,11 +101,11 @@ export class DisturbedCluster extends Cluster {
     this.sendAdmin(newAdminRequest(leader, { type: 'transfer', target: target.id }));
   }
 
-  leaveAlone(untilMs: number): void {
+  suspendFaults(untilMs: number): void {
     this.#quietUntilMs = untilMs;
   }
 
-  springTrap(atMs: number): void {
+  scheduleDelayedStep(atMs: number): void {
     this.queue.add(atMs, 'trap', null);
   }
 
@@ -167,7 +169,7 @@ export class DisturbedCluster extends Cluster {
     this.queue.add(Math.max(this.nowMs, this.#quietUntilMs) + waitMs, 'fault', null);
   }
 
-  #letFaultStrike(): void {
+  #injectFault(): void {
     this.steps += 1;
     const kind = this.#faults.draw();
     this.trace?.add(this.nowMs, '--', `fault ${kind}`);

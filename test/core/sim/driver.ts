@@ -15,7 +15,7 @@ import type {
 import { adminRequestText, type SimAdminRequest } from './admin-request.js';
 import { checkNoEffects } from './checkers/announced-effects.js';
 import type { Checkers } from './checkers/checkers.js';
-import { hearingOf } from './checkers/elections.js';
+import { leaderContactOf } from './checkers/elections.js';
 import type { SimQueue } from './cluster.js';
 import { exponential, type Network } from './network.js';
 import type { SimNode } from './node.js';
@@ -31,7 +31,7 @@ import {
 } from './trace.js';
 import { bytesOfEffects, bytesOfInput, longTurnMsOf } from './turn-weight.js';
 
-/** What a turn needs from the world. */
+/** What the driver needs from the simulated cluster. */
 interface DriverContext {
   readonly nowMs: number;
   readonly prng: Prng;
@@ -42,8 +42,8 @@ interface DriverContext {
   readonly disk: DiskSettings;
   readonly settings: Settings;
   readonly drainsEffects: boolean;
-  /** True when a turn takes as long as the bytes say that it handles. */
-  readonly hasWeight: boolean;
+  /** True when a turn takes virtual time in proportion to the bytes that it handles. */
+  readonly workTakesTime: boolean;
   write(node: SimNode, persist: Persist, ms: number): void;
   read(node: SimNode, request: ChunkRequest, ms: number): void;
   nodeOf(id: NodeId): SimNode | undefined;
@@ -54,11 +54,11 @@ interface DriverContext {
   answered(operation: Operation): void;
 }
 
-/** The most times that one turn takes effects while more are ready. */
+/** The most calls of `takeEffects` in one turn. */
 const turnsMax = 10_000;
 const overdueOneIn = 16;
 
-/** Hands a node its gathered inputs, takes its effects and carries them out. */
+/** Passes a node its queued inputs, then takes its effects and carries them out. */
 export class Driver {
   readonly #world: DriverContext;
   /** A hash of everything that has happened. Equal hashes mean that two runs were equal. */
@@ -71,15 +71,15 @@ export class Driver {
   takeTurn(node: SimNode, replica: Replica): void {
     const { nowMs } = this.#world;
     const isDisturbed = node.clock.hasNews;
-    node.clock.tell(replica, nowMs);
+    node.clock.update(replica, nowMs);
     const inputs = node.takeInbox();
-    const { hasWeight } = this.#world;
+    const { workTakesTime } = this.#world;
     node.turnBytes = 0;
     node.appliedBeforeTurn = replica.raftState.lastApplied;
     for (const input of inputs) {
-      // A heartbeat that waited in the same inbox has reset the timer.
+      // A heartbeat earlier in the same inbox may have reset the election timer.
       if (input.type === 'electionTimeout' && !this.#world.mayTimeOut(node)) continue;
-      if (hasWeight) node.turnBytes += bytesOfInput(input, replica.raftState);
+      if (workTakesTime) node.turnBytes += bytesOfInput(input, replica.raftState);
       this.#handle(node, replica, input);
     }
     for (let turn = 0; turn < turnsMax; turn += 1) {
@@ -104,12 +104,16 @@ export class Driver {
     if (inputs.some(isTick)) this.#world.checkers.afterTick(node, replica);
   }
 
-  /** Takes the effects of a turn, and weighs the turn where work takes time. */
+  /**
+   * Takes the effects of a turn. In runs where work takes virtual time, also records how much work
+   * the turn did.
+   */
   #takeEffects(node: SimNode, replica: Replica): Effects {
-    const { hasWeight, settings, prng } = this.#world;
-    // A busy machine ends a turn early. The hash decides, so that this draws no number from the seed.
+    const { workTakesTime, settings, prng } = this.#world;
+    // Some turns end early, as on a busy machine. The hash chooses them, so that no random number
+    // is consumed.
     const isOverdue = () => this.hash % overdueOneIn === 0;
-    if (!hasWeight) return replica.takeEffects(isOverdue);
+    if (!workTakesTime) return replica.takeEffects(isOverdue);
     const { lastApplied } = replica.raftState;
     const longTurnMs = longTurnMsOf(replica, settings.replica);
     const effects = replica.takeEffects(isOverdue);
@@ -127,7 +131,7 @@ export class Driver {
       checkers.beforeAdminRequest(replica, input.request as SimAdminRequest);
     if (input.type !== 'request') {
       const isPreVote = input.type === 'message' && input.message.type === 'PreVote';
-      const before = isPreVote ? hearingOf(replica.raftState) : null;
+      const before = isPreVote ? leaderContactOf(replica.raftState) : null;
       replica.handle(input);
       checkers.afterInput(node, replica);
       if (before) checkers.elections.afterPreVote(node, before, replica.raftState);
@@ -152,7 +156,10 @@ export class Driver {
     this.hash = Math.imul(this.hash ^ value, 0x01000193);
   }
 
-  /** Carries the kinds of effects out in a random order, since the replica promises none. */
+  /**
+   * Carries out writes, messages and answers in a random order, because the replica must not rely
+   * on any order.
+   */
   #carryOut(node: SimNode, effects: Effects): boolean {
     switch (this.#world.prng.below(3)) {
       case 0:
@@ -230,14 +237,17 @@ export class Driver {
     this.#maybeRepeatLate(node, to, message);
     const arrivals = network.isDuplicated() ? 2 : 1;
     for (let copy = 0; copy < arrivals; copy += 1) {
-      // A long turn ends before its messages leave.
+      // Messages are sent only after a long turn has ended.
       const atMs = network.arrivalMs(node.index, to.index, nowMs + node.longTurnMs, message);
       trace?.add(nowMs, node.id, `-> ${messageText(message)}${atMs === null ? ' LOST' : ''}`);
       if (atMs !== null) queue.add(atMs, 'message', to, node.index, message);
     }
   }
 
-  /** Lets a copy of some messages arrive in a later term or life. */
+  /**
+   * Duplicates some messages with a long delay, so that the copy arrives in a later term or after a
+   * restart.
+   */
   #maybeRepeatLate(node: SimNode, to: SimNode, message: Message): void {
     const { nowMs, queue, prng } = this.#world;
     const lateMsMax = this.#world.lateCopyMsMax(message);

@@ -10,36 +10,39 @@ import type { SharedTime } from './shared-time.js';
 import { disturbTime, isTimeFault, type TimeFault } from './time-faults.js';
 import { leaderOf } from './workload.js';
 
-/** What faults can do to the world. */
+/** The operations on the simulated cluster that faults can use. */
 interface FaultTarget {
   readonly nowMs: number;
   readonly nodes: readonly SimNode[];
   readonly network: Network;
   /** Kills the node. It restarts after `deadMs`, by default a random time. */
   crash(node: SimNode, deadMs?: number): void;
-  /** Makes the node handle no input until then. */
+  /** Keeps the node from handling input until `untilMs`. */
   pause(node: SimNode, untilMs: number): void;
   jumpClock(node: SimNode, byMs: number): void;
-  tellPeerLost(node: SimNode, peer: SimNode): void;
+  notifyPeerLost(node: SimNode, peer: SimNode): void;
   /** Returns whether the node has certainly left the cluster, so that its disk may be lost. */
   mayWipe(node: SimNode): boolean;
   wipe(node: SimNode): void;
-  /** Kills the node, and removes entries that it has synced, if Raft can do without its copies. */
+  /**
+   * Kills the node and removes some synced entries from its disk, but only if enough other nodes
+   * hold them.
+   */
   loseTail(node: SimNode): void;
-  /** Prevents other faults until then. */
-  leaveAlone(untilMs: number): void;
+  /** Suppresses other faults until `untilMs`. */
+  suspendFaults(untilMs: number): void;
   /** Starts a leadership transfer, and cuts the leader off as the target is about to campaign. */
   transferAndCut(leader: SimNode, target: SimNode): void;
   /** Makes the node's election timer expire now. */
   campaign(node: SimNode): void;
-  /** Null when each node has a clock of its own. */
+  /** The clock that all nodes share. Null when each node has a separate clock. */
   readonly time: SharedTime | null;
-  /** Calls `Faults.spring` at that time. */
-  springTrap(atMs: number): void;
+  /** Schedules a call of `Faults.runDueSteps` for `atMs`. */
+  scheduleDelayedStep(atMs: number): void;
 }
 
-/** What a fault does later. */
-interface Trap {
+/** A step of a fault that is scheduled for later. */
+interface DelayedStep {
   readonly atMs: number;
   readonly act: () => void;
 }
@@ -48,7 +51,7 @@ interface Trap {
 export class Faults {
   readonly #prng: Prng;
   readonly #settings: FaultSettings;
-  #traps: Trap[] = [];
+  #delayedSteps: DelayedStep[] = [];
 
   constructor(settings: FaultSettings, prng: Prng) {
     this.#settings = settings;
@@ -89,7 +92,7 @@ export class Faults {
         world.jumpClock(victim, prng.next() * this.#settings.jumpMsMax);
         break;
       case 'peerLost':
-        world.tellPeerLost(victim, other);
+        world.notifyPeerLost(victim, other);
         break;
       case 'clog':
         world.network.clog(victim.index, other.index, world.nowMs + this.#drawLastsMs());
@@ -107,10 +110,11 @@ export class Faults {
         this.#electAtLeaseEnd(world);
         break;
       case 'lateReplies':
-        this.#restartAtOnce(world, victim);
+        this.#restartImmediately(world, victim);
         break;
       case 'lateTimeoutNow':
-        // Cluster holds back each TimeoutNow while the seed has this kind.
+        // There is nothing to do here. In a run with this fault, cluster.ts sends a late copy of
+        // each TimeoutNow.
         break;
       case 'heal':
         heal(world);
@@ -137,7 +141,7 @@ export class Faults {
     for (const node of outside) world.wipe(node);
   }
 
-  /** Takes a follower away for so long that the others compact the entries that it lacks. */
+  /** Kills or pauses a follower for long enough that the others compact entries that it lacks. */
   #leaveBehind(world: FaultTarget): void {
     const leader = leaderOf(world.nodes);
     const node = this.#prng.pick(world.nodes);
@@ -147,7 +151,7 @@ export class Faults {
     else world.pause(node, world.nowMs + untilMs);
   }
 
-  /** Cuts off the leader alone, and leaves the others enough time to elect another one. */
+  /** Isolates the leader, and gives the others enough time to elect another one. */
   #depose(world: FaultTarget): void {
     const leader = leaderOf(world.nodes)?.index;
     if (leader === undefined) return;
@@ -158,21 +162,21 @@ export class Faults {
     world.network.cutWhere(
       (from, to) => (from === leader && !isKept(to)) || (to === leader && !isKept(from)),
     );
-    world.leaveAlone(world.nowMs + this.#settings.electionMsMax * (1 + this.#prng.next()));
+    world.suspendFaults(world.nowMs + this.#settings.electionMsMax * (1 + this.#prng.next()));
   }
 
   /**
-   * Restarts a node at once, so that replies to its last life are still on the way, and then lets it
-   * either lead or fall behind.
+   * Restarts a node immediately, while replies to its previous incarnation are still in flight.
+   * Later the node either campaigns or has its incoming links delayed.
    */
-  #restartAtOnce(world: FaultTarget, node: SimNode): void {
+  #restartImmediately(world: FaultTarget, node: SimNode): void {
     const { network, nowMs, nodes } = world;
     const { electionMsMax } = this.#settings;
     network.heal();
     world.crash(node, 0);
     const leads = this.#prng.chance(0.5);
     const atMs = nowMs + electionMsMax * this.#prng.next();
-    this.#lay(world, atMs, () => {
+    this.#schedule(world, atMs, () => {
       if (leads) world.campaign(node);
       else for (const { index } of nodes) network.clog(index, node.index, atMs + electionMsMax);
     });
@@ -185,13 +189,14 @@ export class Faults {
     if (!leader || targets.length === 0) return;
     world.network.heal();
     world.transferAndCut(leader, this.#prng.pick(targets));
-    world.leaveAlone(world.nowMs + this.#settings.electionMsMax);
+    world.suspendFaults(world.nowMs + this.#settings.electionMsMax);
   }
 
   /**
-   * Tries to elect another leader while the old one still trusts its lease. One node stops hearing
-   * the leader, while a majority still hears it. Just before the election timeout of that node the
-   * leader is cut off, and other voters are made to forget that they heard from it.
+   * Tries to elect another leader while the old one still trusts its lease. One follower is cut off
+   * from the leader, while a majority still hears it. Just before that follower's election timeout,
+   * the leader is isolated. Other voters then restart or lose their connection, which could make
+   * them forget that they have heard from the leader.
    */
   #electDuringLease(world: FaultTarget): void {
     const { nodes, network, nowMs } = world;
@@ -205,27 +210,28 @@ export class Faults {
     network.cut(leader.index, candidate.index);
     network.cut(candidate.index, leader.index);
     const untilDueMs = Math.max(candidate.clock.worldMsUntil(raft.electionDeadlineMs, nowMs), 0);
-    // Time stands still, or nearly so.
+    // The shared clock is stopped or very slow, so the timeout is too far away.
     if (untilDueMs > this.#settings.electionMsMax * 2) return;
-    const springAtMs = nowMs + untilDueMs * (1 - this.#prng.next() * 0.1);
-    this.#lay(world, springAtMs, () => {
+    const strikeAtMs = nowMs + untilDueMs * (1 - this.#prng.next() * 0.1);
+    this.#schedule(world, strikeAtMs, () => {
       network.cutWhere((from, to) => from === leader.index || to === leader.index);
       const restarts = this.#prng.chance(0.5);
       for (const helper of helpers) {
         if (restarts) world.crash(helper, 0);
-        else world.tellPeerLost(helper, leader);
+        else world.notifyPeerLost(helper, leader);
       }
     });
-    world.leaveAlone(springAtMs + this.#settings.electionMsMax);
+    world.suspendFaults(strikeAtMs + this.#settings.electionMsMax);
   }
 
   /**
-   * Cuts off the leader after a heartbeat, and lets another node campaign as soon as that heartbeat protects
-   * the leader no more. Its lease must have ended by then. The answers to the heartbeat may arrive late.
+   * Cuts off the leader after a heartbeat, and lets another node campaign at the first moment when
+   * followers would vote again. The leader's lease must have ended by then. The replies to the
+   * heartbeat may be delayed.
    */
   #electAtLeaseEnd(world: FaultTarget): void {
     const { nodes, network, nowMs, time } = world;
-    // Where users change the speed of time, the time of the world does not tell when a lease ends.
+    // If users can change the speed of the clock, the simulator cannot predict when a lease ends.
     if (time) return;
     const leader = leaderOf(nodes);
     const raft = leader?.replica?.raftState;
@@ -240,19 +246,21 @@ export class Faults {
     for (const { index } of isLate ? others : []) network.clog(index, leader.index, answeredAtMs);
     const untilBeatMs = Math.max(leader.clock.worldMsUntil(heartbeatDeadlineMs, nowMs), 0);
     const cutAtMs = nowMs + untilBeatMs + heartbeatIntervalMs * this.#prng.next() * 0.5;
-    this.#lay(world, cutAtMs, () => {
+    this.#schedule(world, cutAtMs, () => {
       network.cutWhere((from) => from === leader.index);
       this.#electSoonest(world, others, majority(voters.length));
     });
-    // The answers to that heartbeat arrive before.
+    // The leader's incoming links are cut later, so that the replies to that heartbeat still
+    // arrive.
     const deafAtMs = cutAtMs + electionTimeoutMsMin / 4;
-    if (!isLate) this.#lay(world, deafAtMs, () => network.cutWhere((_, to) => to === leader.index));
-    world.leaveAlone(cutAtMs + this.#settings.electionMsMax * 2);
+    if (!isLate)
+      this.#schedule(world, deafAtMs, () => network.cutWhere((_, to) => to === leader.index));
+    world.suspendFaults(cutAtMs + this.#settings.electionMsMax * 2);
   }
 
   /**
-   * Lets a follower campaign at the first moment when nothing protects the leader any more (4.2.3): a majority,
-   * the candidate included, has not heard from it for the smallest election timeout.
+   * Lets a follower campaign at the first moment when it can win (4.2.3). That is when a majority,
+   * including the candidate, has not heard from the leader for the minimum election timeout.
    */
   #electSoonest(world: FaultTarget, followers: readonly SimNode[], votes: number): void {
     const { nowMs } = world;
@@ -265,25 +273,25 @@ export class Faults {
     free.sort((a, b) => a.atMs - b.atMs);
     const candidate = free[votes - 1];
     if (!candidate) return;
-    this.#lay(world, Math.max(candidate.atMs, nowMs), () => world.campaign(candidate.node));
+    this.#schedule(world, Math.max(candidate.atMs, nowMs), () => world.campaign(candidate.node));
   }
 
   #disturbTime(kind: TimeFault, world: FaultTarget): void {
     if (!world.time) return;
     disturbTime(kind, world.time, this.#prng, (act) =>
-      this.#lay(world, world.nowMs + this.#prng.next() * this.#settings.electionMsMax, act),
+      this.#schedule(world, world.nowMs + this.#prng.next() * this.#settings.electionMsMax, act),
     );
   }
 
-  #lay(world: FaultTarget, atMs: number, act: () => void): void {
-    this.#traps.push({ atMs, act });
-    world.springTrap(atMs);
+  #schedule(world: FaultTarget, atMs: number, act: () => void): void {
+    this.#delayedSteps.push({ atMs, act });
+    world.scheduleDelayedStep(atMs);
   }
 
-  /** Carries out what is due. */
-  spring(world: FaultTarget): void {
-    const due = this.#traps.filter(({ atMs }) => atMs <= world.nowMs);
-    this.#traps = this.#traps.filter(({ atMs }) => atMs > world.nowMs);
+  /** Runs the scheduled fault steps that are due. */
+  runDueSteps(world: FaultTarget): void {
+    const due = this.#delayedSteps.filter(({ atMs }) => atMs <= world.nowMs);
+    this.#delayedSteps = this.#delayedSteps.filter(({ atMs }) => atMs > world.nowMs);
     for (const { act } of due) act();
   }
 

@@ -1,8 +1,11 @@
-/** The last part of some runs: a follower of a cluster that has converged dies, and returns far behind. */
+/**
+ * The last phase of some runs, which checks member health. After the cluster has converged, a
+ * follower dies, and may return far behind.
+ */
 
 import { bestTransferTarget, ownHealthProblem } from '../../../src/core/raft/index.js';
 import { newAdminRequest } from './admin-request.js';
-import { flush, happens, limitOf, set, settle } from './convergence.js';
+import { flush, happensWithin, limitOf, set, settle } from './convergence.js';
 import type { DisturbedCluster } from './disturbed-cluster.js';
 import type { SimNode } from './node.js';
 import { violate } from './violation.js';
@@ -16,7 +19,7 @@ const chunkTimeouts = 2.5;
 const slowChunksMax = 40;
 
 /** @throws {Violation} of `health` or `slow-links` */
-export function judgeHealth(world: DisturbedCluster): void {
+export function checkHealth(world: DisturbedCluster): void {
   const settled = world.prng.chance(share) ? settle(world) : null;
   if (!settled) return;
   const { leader, voters } = settled;
@@ -25,30 +28,39 @@ export function judgeHealth(world: DisturbedCluster): void {
   world.checkers.checkWhole(world.nodes);
 }
 
-/** A dead follower is not the leader's choice, although in an idle cluster its log is as long as any. */
+/**
+ * Checks that a leader would not hand over to a dead follower, although in an idle cluster its log
+ * is up to date.
+ */
 function avoidDeadSuccessor(world: DisturbedCluster, leader: SimNode, follower: SimNode): void {
   world.stop(follower);
-  happens(world, 2, () => false);
+  happensWithin(world, 2, () => false);
   if (leader.replica && bestTransferTarget(leader.replica.raftState) === follower.id)
     violate('health', `${leader.id} would hand over to the dead ${follower.id}`);
 }
 
-/** A restarted follower becomes healthy, but only once it has applied what it missed. */
+/**
+ * Checks that a restarted follower becomes healthy, but only after it has applied what it missed.
+ */
 function catchUp(world: DisturbedCluster, leader: SimNode, follower: SimNode): void {
   if (!leaveBehind(world, leader, [follower])) return;
   const missedIndex = leader.disk.snapshot.index;
   world.revive(follower);
   const raft = follower.replica?.raftState;
-  if (!raft || !happens(world, timeoutsOfLimit(world), () => ownHealthProblem(raft) === null))
+  if (!raft || !happensWithin(world, timeoutsOfLimit(world), () => ownHealthProblem(raft) === null))
     violate('health', `${follower.id} does not become healthy`);
   if (raft.lastApplied < missedIndex)
     violate('health', `${follower.id} is healthy at ${raft.lastApplied} of ${missedIndex}`);
 }
 
-/** A snapshot crosses a slow link with fewer repeated chunks than it has. */
+/**
+ * Checks that sending a snapshot over a slow link takes at most twice as many messages as it has
+ * chunks.
+ */
 function crossSlowLink(world: DisturbedCluster, leader: SimNode, follower: SimNode): void {
   const { network, settings } = world;
-  // The follower's election timer expires between two chunks, which must not depose the leader.
+  // The follower's election timer expires between two chunks. Without PreVote that would depose the
+  // leader.
   if (!settings.replica.preVote || settings.mixesPreVote) return;
   if (!leaveBehind(world, leader, [follower])) return;
   const { chunks, snapshot } = leader.disk;
@@ -57,7 +69,11 @@ function crossSlowLink(world: DisturbedCluster, leader: SimNode, follower: SimNo
   network.chunkCount = 0;
   world.revive(follower);
   const timeouts = 2 * chunks.length * chunkTimeouts + timeoutsOfLimit(world);
-  const hasArrived = happens(world, timeouts, () => follower.disk.snapshot.index >= snapshot.index);
+  const hasArrived = happensWithin(
+    world,
+    timeouts,
+    () => follower.disk.snapshot.index >= snapshot.index,
+  );
   if (leader.disk.snapshot.index !== snapshot.index) return;
   if (!hasArrived || network.chunkCount > 2 * chunks.length)
     violate(
@@ -79,14 +95,15 @@ export function leaveBehind(
   for (const node of followers) world.stop(node);
   for (const command of [flush, ...Array(missedWrites).fill(set)]) {
     const write = world.send(leader, command, 'linearizable');
-    happens(world, timeoutsOfLimit(world), () => write.status !== 'open');
+    happensWithin(world, timeoutsOfLimit(world), () => write.status !== 'open');
   }
   const request = newAdminRequest(leader, { type: 'snapshot' });
   world.sendAdmin(request);
-  happens(world, timeoutsOfLimit(world), () => request.outcome !== null);
-  // A heartbeat that is still on its way would tell a follower an old commit index.
+  happensWithin(world, timeoutsOfLimit(world), () => request.outcome !== null);
+  // Waits for heartbeats that are still in flight, because they would give a follower an old commit
+  // index.
   const { network, replica } = world.settings;
-  happens(world, 1 + network.lateMsMax / replica.electionTimeoutMsMax, () => false);
+  happensWithin(world, 1 + network.lateMsMax / replica.electionTimeoutMsMax, () => false);
   const raft = leader.replica?.raftState;
   if (!raft?.leadership || raft.leadership !== leadership) return false;
   return followers.every(({ disk }) => disk.lastIndex < raft.log.base.index);

@@ -1,6 +1,7 @@
 /**
- * Draws the seeds in which work takes time: entries have weight, values are large, and the limits
- * have the proportions of the shipped ones. For all other settings see settings.ts.
+ * Adds special settings to some seeds. The main one is load: work takes virtual time, values are
+ * large, and the limits are in the same proportions as the defaults. The basic settings are in
+ * settings.ts.
  */
 
 import type { Prng } from '../../../src/core/base/prng.js';
@@ -16,7 +17,10 @@ const manyVotersShare = 0.08;
 /** The share of the seeds in which sessions are forgotten because there are too many. */
 const fewSessionsShare = 0.1;
 
-/** The share of the seeds with packed keys. Such a seed takes many times as long. */
+/**
+ * The share of the seeds that use the packed key layout of large databases. Such a seed runs many
+ * times as long.
+ */
 const packedKeysShare = 0.01;
 
 /** The share of the seeds in which replies come late. */
@@ -31,7 +35,7 @@ const lostTailsShare = 0.15;
  */
 const turnBytesMax = 1500;
 
-/** The limits of the shipped options, all smaller by about the same factor. */
+/** The default limits, all scaled down by about the same factor. */
 const limits = {
   commandBytesPerEntryMax: 50,
   appendBytesMax: 100,
@@ -50,7 +54,7 @@ const limits = {
   snapshotLogEntriesMin: 500_000,
 };
 
-/** Begins with 6 to 9 voters in a share of the seeds. */
+/** Starts some seeds with 6 to 9 voters. */
 export function withManyVoters(settings: Settings, prng: Prng): Settings {
   if (!prng.chance(manyVotersShare)) return settings;
   const voterCount = 6 + prng.below(4);
@@ -67,28 +71,31 @@ export function withFewSessions(settings: Settings, prng: Prng): Settings {
   return { ...settings, workload: { ...settings.workload, ...sessions } };
 }
 
-/** Sends all commands of the table in most seeds. */
+/** Adds the rarely used commands to the workload in most seeds. */
 export function withRareCommands(settings: Settings, prng: Prng): Settings {
   const rareShare = prng.pick([0, 0.2, 0.6]);
   const rareSeed = prng.below(2 ** 32);
   return { ...settings, workload: { ...settings.workload, rareShare, rareSeed } };
 }
 
-/** Adds replies that come late, in another term or another life of their receiver. */
+/** Adds replies that arrive late, when their receiver is in another term or has restarted. */
 export function withLateReplies(settings: Settings, prng: Prng): Settings {
   if (!prng.chance(lateRepliesShare)) return settings;
   const { faults } = settings;
   return { ...settings, faults: { ...faults, kinds: [...faults.kinds, 'lateReplies'] } };
 }
 
-/** Lets followers return with less than they had acknowledged. */
+/** Lets followers restart without some entries that they had acknowledged. */
 export function withLostTails(settings: Settings, prng: Prng): Settings {
   if (!prng.chance(lostTailsShare)) return settings;
   const { faults } = settings;
   return { ...settings, faults: { ...faults, kinds: [...faults.kinds, 'loseTail'] } };
 }
 
-/** The snapshot of such a store has a field for each of its 1,024 maps, so it needs larger chunks. */
+/**
+ * Uses the packed key layout in some seeds. Its snapshot has a field for each of 1,024 hash maps,
+ * so it needs larger chunks.
+ */
 export function withPackedKeys(settings: Settings, prng: Prng): Settings {
   const { replica, workload, driver } = settings;
   if (!prng.chance(packedKeysShare) || driver.msPerByte > 0) return settings;
@@ -100,16 +107,19 @@ export function withPackedKeys(settings: Settings, prng: Prng): Settings {
 }
 
 /**
- * Gives entries weight in a share of the seeds. A turn within its limits takes at most a quarter of
- * the smallest election timeout; a large value that is handled at once takes longer than all of it.
+ * Makes work take virtual time in some seeds. A turn that respects its limits takes at most a
+ * quarter of the minimum election timeout. Handling a large value in a single turn would take
+ * longer than the whole timeout.
  */
 export function withLoad(settings: Settings, prng: Prng): Settings {
-  // At a high speed of time a node cannot do its work between two heartbeats.
+  // Runs with a shared clock get no load, because at high speed a node could not finish its work
+  // between two heartbeats.
   if (!prng.chance(loadShare) || sharesTime(settings.faults.kinds)) return settings;
   const { replica, driver, workload } = settings;
   const { electionTimeoutMsMin } = replica;
   const heartbeatIntervalMs = electionTimeoutMsMin / 8;
-  // A command that looks at one member may take a third of an election timeout here.
+  // With these options, even a command that visits a single element may take a third of an election
+  // timeout.
   const longTurns = { foreseenUsMax: 0, slownessMax: (1000 * electionTimeoutMsMin) / 3 };
   return {
     ...settings,
@@ -117,7 +127,7 @@ export function withLoad(settings: Settings, prng: Prng): Settings {
     driver: {
       ...driver,
       msPerByte: electionTimeoutMsMin / 4 / turnBytesMax,
-      // The shipped driver looks at its other inputs between two turns.
+      // The real driver also handles other inputs between two turns.
       drainsEffects: false,
       tickMsMax: heartbeatIntervalMs * 0.1,
       busyMsMax: heartbeatIntervalMs * 0.1,

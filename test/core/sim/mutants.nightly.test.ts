@@ -1,4 +1,6 @@
-/** Checks that every planted bug is caught, and prints after how many seeds. */
+/**
+ * Checks that the simulator catches every planted bug (mutant), and prints the seed that caught it.
+ */
 
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
@@ -17,7 +19,7 @@ after(() => {
 });
 
 for (const { name, invariants: expected, firstSeed = 1, ...planted } of mutants) {
-  test(`a node that ${name} is caught`, () => {
+  test(`the simulator catches a node that ${name}`, () => {
     for (let seed = firstSeed; seed <= firstSeed + seedsMax; seed += 1) {
       const { failure } = simulate({ seed, steps: 1000, ...planted });
       if (!failure) continue;
@@ -31,7 +33,7 @@ for (const { name, invariants: expected, firstSeed = 1, ...planted } of mutants)
   });
 }
 
-test('every invariant is broken by some mutant', () => {
+test('every invariant except core-assertion catches at least one planted bug', () => {
   const unseen = invariants.filter((name) => name !== 'core-assertion' && !seen.has(name));
   assert.deepEqual(unseen, []);
 });

@@ -4,7 +4,7 @@ import type { Prng } from '../../../src/core/base/prng.js';
 import type { Message } from '../../../src/core/raft/index.js';
 import type { NetworkSettings } from './settings.js';
 
-/** The most messages in flight in the whole world. Further ones are lost. */
+/** The most messages in flight in the whole cluster. Further messages are dropped. */
 const inFlightMax = 600;
 
 /** Decides for each message whether and when it arrives. */

@@ -1,4 +1,4 @@
-/** The clocks that nodes read. What changes the time of a whole cluster is in shared-time.ts. */
+/** The clocks that nodes read. shared-time.ts changes the time of a whole cluster. */
 
 import type { ClusterClock } from '../../../src/core/control/index.js';
 import type { Replica } from '../../../src/core/replica/index.js';
@@ -7,16 +7,16 @@ import { ClockReader } from '../../../src/node/runtime/clock-reader.js';
 /** The date at the beginning of a simulation, in ms since 1970. */
 export const startDateMs = Date.UTC(2026, 0, 1);
 
-/** The monotonic clock of one life of a node, in milliseconds. */
+/** A node's monotonic clock, in milliseconds. Each restart gets a new one. */
 export interface NodeClock {
-  /** Returns what the clock shows at the time `worldMs` of the world, which is now. */
+  /** Returns the clock's reading at the simulator's current time, `worldMs`. */
   at(worldMs: number): number;
-  /** Returns how long it takes, in time of the world, until the clock shows `clockMs`. */
+  /** Returns how much simulator time passes until the clock reads `clockMs`. */
   worldMsUntil(clockMs: number, worldMs: number): number;
-  /** Tells the replica the time, at the begin of a turn. */
-  tell(replica: Replica, worldMs: number): void;
-  /** The date that the replica was told last, in ms since 1970. */
-  readonly toldDateMs: number;
+  /** Passes the time to the replica at the start of a turn. */
+  update(replica: Replica, worldMs: number): void;
+  /** The last date that was passed to the replica, in ms since 1970. */
+  readonly lastDateMs: number;
   /** True when the replica will learn at its next turn that time was disturbed. */
   readonly hasNews: boolean;
   /** Called when the node's election timer is forced. */
@@ -24,16 +24,16 @@ export interface NodeClock {
 }
 
 /**
- * A clock as each machine has one. It starts anywhere and runs slightly fast or slow. A pause of
- * the node does not stop it, so the node sees it jump afterwards. The date is wrong by as much as the
- * clock is ahead.
+ * The clock of a separate machine. It starts at a random value, and runs slightly fast or slow. It
+ * keeps running while the node is paused, so the node sees it jump afterwards. The date is off by
+ * the clock's starting offset.
  */
 export class PrivateClock implements NodeClock {
   readonly hasNews = false;
-  toldDateMs = startDateMs;
+  lastDateMs = startDateMs;
   readonly #bornAtMs: number;
   #startMs: number;
-  /** By how much the date was set, apart from the monotonic clock. */
+  /** How far the date has been adjusted relative to the monotonic clock. */
   #dateSetMs = 0;
   readonly #rate: number;
 
@@ -43,10 +43,10 @@ export class PrivateClock implements NodeClock {
     this.#rate = rate;
   }
 
-  /** Others have clocks of their own, so they do not hear of it. */
+  /** Does nothing, because other nodes have separate clocks and are not notified. */
   countChange(): void {}
 
-  /** Moves the clock forward. It never goes back within a life, but the date may stay, go back or run ahead. */
+  /** Moves the monotonic clock forward. The date may stay the same, go back or move forward. */
   jump(byMs: number): void {
     this.#startMs += byMs;
     this.#dateSetMs += ((Math.floor(byMs) % 4) - 2) * byMs;
@@ -60,24 +60,24 @@ export class PrivateClock implements NodeClock {
     return (clockMs - this.at(worldMs)) / this.#rate;
   }
 
-  tell(replica: Replica, worldMs: number): void {
-    this.toldDateMs = startDateMs + Math.floor(worldMs + this.#startMs + this.#dateSetMs);
-    replica.handle({ type: 'clock', nowMs: this.at(worldMs), dateMs: this.toldDateMs });
+  update(replica: Replica, worldMs: number): void {
+    this.lastDateMs = startDateMs + Math.floor(worldMs + this.#startMs + this.#dateSetMs);
+    replica.handle({ type: 'clock', nowMs: this.at(worldMs), dateMs: this.lastDateMs });
   }
 }
 
-/** The one clock of a cluster of threads, read by the code that ships. */
+/** The clock that all node threads of one process share. It is read through the production code. */
 export class SharedClock implements NodeClock {
-  toldDateMs = startDateMs;
+  lastDateMs = startDateMs;
   readonly #clock: ClusterClock;
   readonly #reader: ClockReader;
 
-  /** `worldMs` returns the time of the world, which the speed of the clock does not change. */
+  /** `worldMs` returns the simulator's time, which does not depend on the speed of this clock. */
   constructor(clock: ClusterClock, worldMs: () => number) {
     this.#clock = clock;
     this.#reader = new ClockReader(clock, () => {
-      this.toldDateMs = startDateMs + Math.floor(worldMs());
-      return this.toldDateMs;
+      this.lastDateMs = startDateMs + Math.floor(worldMs());
+      return this.lastDateMs;
     });
   }
 
@@ -98,7 +98,7 @@ export class SharedClock implements NodeClock {
     return this.#clock.isStopped ? Number.POSITIVE_INFINITY : leftMs / this.#clock.speed;
   }
 
-  tell(replica: Replica): void {
+  update(replica: Replica): void {
     this.#reader.update(replica);
   }
 }

@@ -11,7 +11,8 @@ export class SimNode extends VirtualNode {
   /** Counts the disks that the node has had. A new disk is not bound by earlier votes. */
   diskNumber = 0;
   /**
-   * The sequence number at the wipe. Earlier messages are lost: a new server has new connections.
+   * The event sequence number when the disk was wiped. Earlier messages are dropped, because a new
+   * server has new connections.
    */
   wipedAtSequence = 0;
   /** How often its disk has lost synced entries, and the highest index among them. */
@@ -19,11 +20,14 @@ export class SimNode extends VirtualNode {
   clock: NodeClock = new PrivateClock(0, 0, 1);
   /** The end of its latest pause. */
   pausedUntilMs = 0;
-  /** The number of bytes that the last turn handled. Counted only when they have weight. */
+  /**
+   * The number of bytes that the last turn handled. Counted only in runs where work takes virtual
+   * time.
+   */
   turnBytes = 0;
   /** `lastApplied` when the last turn began. */
   appliedBeforeTurn = 0;
-  /** How long the last turn took because of a command that looks at much. */
+  /** How long the last turn took because of an expensive command. */
   longTurnMs = 0;
   /** How many effects the node still carries out before it crashes. -1 when no crash is planned. */
   effectsUntilCrash = -1;
@@ -42,9 +46,10 @@ export class SimNode extends VirtualNode {
   readonly openOperations = new Set<Operation>();
   readonly openAdminRequests = new Set<SimAdminRequest>();
 
-  /** Replaces the disk with an empty one, as of a new server that knows of no cluster. */
+  /** Replaces the disk with an empty one, which makes the node a new server without a cluster. */
   wipe(sequence: number): void {
-    // A write that the old disk had begun must not be taken for one of the new disk.
+    // The write counter carries over, so that a write begun on the old disk is not mistaken for one
+    // on the new disk.
     const { writeNumber } = this.disk;
     this.disk = newMemoryDisk(noMembers);
     this.disk.writeNumber = writeNumber;

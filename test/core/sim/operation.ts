@@ -17,11 +17,13 @@ export interface Operation extends Request {
   /** The highest log index whose effect any client had seen before this was sent. */
   readonly observedIndex: number;
   /**
-   * When its node handled it, or later logged it or what it was held behind, by the node's clock.
+   * When the request's timeout started, by the node's clock. The timeout restarts when the node
+   * logs this request, or an earlier request that it was queued behind.
    */
   handledAtMs: number;
   /**
-   * By when it must be answered, by the node's clock, if it may take longer than its timeout. Null before that timeout.
+   * The extended deadline of a request that may outlast its timeout, by the node's clock. Null
+   * until that timeout has passed.
    */
   dueAtMs: number | null;
   /** The index at which its node logged it, or 0. */
@@ -33,7 +35,10 @@ export interface Operation extends Request {
   answeredAtIndex: number;
 }
 
-/** A connection as its node sees it. It notes each index at which the node logs a write for it. */
+/**
+ * A client connection as the node sees it. It records each index at which the node logs one of its
+ * writes.
+ */
 export class SimClient implements RequestClient {
   readonly readMode: ReadMode;
   /** The indexes that no checker has seen yet. */
@@ -54,7 +59,7 @@ export class SimClient implements RequestClient {
   }
 }
 
-/** A client's connection to one life of one node. Its requests are pipelined. */
+/** A client's connection to one incarnation of a node. Its requests are pipelined. */
 export interface Connection {
   readonly node: SimNode;
   readonly life: number;

@@ -12,10 +12,10 @@ import type { SimNode } from './node.js';
 import type { OperatorSettings } from './settings.js';
 import { leaderOf } from './workload.js';
 
-/** The most unanswered admin commands in the world; no more are sent meanwhile. */
+/** While this many admin commands are unanswered in the cluster, no more are sent. */
 const openRequestsMax = 20;
 
-/** The id of no node. */
+/** An id that no node has. */
 const unknownId = nodeId('n99');
 
 type ChangeType = 'addVoter' | 'addLearner' | 'promote' | 'remove';
@@ -32,7 +32,7 @@ const changeTypes: readonly ChangeType[] = [
   'remove',
 ];
 
-/** Draws sensible commands, repeated ones, and ones that cannot be carried out. */
+/** Generates random admin commands, including duplicates and commands that cannot succeed. */
 export class Operators {
   readonly #prng: Prng;
   readonly #settings: OperatorSettings;

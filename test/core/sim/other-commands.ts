@@ -1,6 +1,6 @@
 /**
- * Draws the commands that commands.ts and collection-commands.ts leave out, so that together they send every
- * command of the table. Scripts, functions and users are in script-commands.ts.
+ * Generates the commands that commands.ts and collection-commands.ts leave out, so that the
+ * workload covers the whole command table. Scripts, functions and users are in script-commands.ts.
  */
 
 import type { Prng } from '../../../src/core/base/prng.js';
@@ -9,13 +9,16 @@ import { startDateMs } from './node-clock.js';
 
 const { hash, list, set, zset, stream, member, score } = drawPart;
 
-/** Of a log time at which an entry may have been added. */
+/** Draws a stream id from the range of log times at which entries may have been added. */
 const streamId = (prng: Prng) => String(prng.below(3000));
 const position = (prng: Prng) => String(prng.below(6) - 2);
 const hyperLogLog = (prng: Prng) => `pf${prng.below(2)}`;
 const dateMs = (prng: Prng) => startDateMs + prng.below(5000);
 
-/** Commands that wait mostly find something, or else reply what they wait for. */
+/**
+ * The timeout of blocking commands. They usually find data, and otherwise return what they would
+ * wait for.
+ */
 const waitSeconds = '0.1';
 
 const scores = ['-inf', '(5'] as const;

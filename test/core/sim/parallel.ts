@@ -8,7 +8,7 @@ import { type SimulationResult, type Statistics, simulate } from './simulation.j
 /** The sums of the results of several seeds. */
 export interface Totals {
   readonly seeds: number;
-  /** The number of seeds in which enough happened to prove something. */
+  /** The number of seeds in which enough happened for the run to be a meaningful test. */
   readonly counted: number;
   readonly steps: number;
   readonly statistics: Partial<Statistics>;
@@ -16,7 +16,7 @@ export interface Totals {
 
 export const noTotals: Totals = { seeds: 0, counted: 0, steps: 0, statistics: {} };
 
-/** Consecutive seeds that one thread runs without a report. */
+/** Consecutive seeds that one thread runs before it reports back. */
 interface Batch {
   readonly first: number;
   readonly count: number;

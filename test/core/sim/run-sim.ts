@@ -11,7 +11,10 @@ import { Trace } from './trace.js';
 const traceLinesMax = 60;
 const batchSeeds = 20;
 const saveMs = 1000;
-/** The time between progress reports: rare unless a terminal can overwrite the line. */
+/**
+ * The time between progress reports. It is long unless a terminal can overwrite the previous
+ * report.
+ */
 const progressMs = process.stdout.isTTY ? 200 : 10_000;
 
 const { values } = parseArgs({

@@ -9,7 +9,7 @@ export interface RunState {
   readonly steps: number;
   readonly nextSeed: number;
   readonly totals: Totals;
-  /** The sum over all invocations. */
+  /** The total over all invocations that used this file. */
   readonly elapsedMs: number;
 }
 

@@ -1,10 +1,13 @@
-/** Draws scripts, functions and users, all of which belong to the replicated state. */
+/**
+ * Generates commands for scripts, functions and users, all of which are part of the replicated
+ * state.
+ */
 
 import type { Prng } from '../../../src/core/base/prng.js';
 import { sha1 } from '../../../src/core/lua/index.js';
 import type { Draw, Kinds } from './collection-commands.js';
 
-/** Each gets one key and one argument. Some draw random numbers, and some read the date. */
+/** Each script gets one key and one argument. Some use random numbers, and some read the date. */
 const writingScripts = [
   "return redis.call('set', KEYS[1], ARGV[1])",
   "redis.call('append', KEYS[1], ARGV[1]) return redis.call('strlen', KEYS[1])",
@@ -12,9 +15,10 @@ const writingScripts = [
   "return redis.call('set', KEYS[1], math.random(1000))",
   "return redis.call('time')",
   "return redis.call('nonsense')",
-  // It would store what a read-only script has left in the engine of one node.
+  // This script would store any state that a read-only script had leaked into one node's Lua
+  // engine.
   "return redis.call('set', KEYS[1], cjson.encode(1 / 3) .. tostring({}) .. math.random(1000))",
-  // A limit ends it, so its writes are undone.
+  // This script exceeds a limit and is aborted, so its writes are undone.
   "redis.call('del', KEYS[1], 'h') redis.call('rpush', 'l', ARGV[1]) return ('x'):rep(1e9)",
 ];
 
@@ -40,7 +44,10 @@ redis.register_function{
 const libraryName = (prng: Prng) => `lib${prng.below(2)}`;
 const userName = (prng: Prng) => prng.pick(['ann', 'bob', 'default']);
 
-/** The secret by which nodes forward commands, and the rule for the first password. */
+/**
+ * The first arguments of `user_set`: the secret with which nodes forward commands, and the initial
+ * password rule.
+ */
 const firstArgs = ['secret', 'nopass'];
 
 const userRules = [

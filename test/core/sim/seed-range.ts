@@ -1,17 +1,17 @@
-/** The test of a range of seeds. `npm run sim` runs any range. */
+/** Defines a test that runs a range of seeds. To run any other range, use `npm run sim`. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { noTotals, runBatch, simulateAll, sumOf } from './parallel.js';
 import { simulate } from './simulation.js';
 
-/** `npm test` runs the seeds up to this one, and `npm run test:all` goes on from there. */
+/** `npm test` runs the seeds up to this one, and `npm run test:all` continues from there. */
 export const quickSeeds = 100;
 export const steps = 1000;
 
 export function testSeeds(first: number, last: number): void {
   const seeds = last - first + 1;
-  test(`no invariant breaks in seeds ${first} to ${last}, most of which prove something`, async () => {
+  test(`seeds ${first} to ${last} violate no invariant, and most runs include elections, writes and reads`, async () => {
     const { totals, failedSeed } = await run(first, seeds);
     const { invariant, message } = failedSeed
       ? (simulate({ seed: failedSeed, steps }).failure ?? {})
@@ -27,7 +27,8 @@ export function testSeeds(first: number, last: number): void {
 }
 
 async function run(first: number, count: number) {
-  // A new thread needs as long to optimize the code as these few seeds take.
+  // A few seeds run in this thread, because a new thread would take as long to warm up as they take
+  // to run.
   if (count <= quickSeeds) return runBatch({ first, count, steps });
   let totals = noTotals;
   const failedSeed = await simulateAll({ first, count, steps, batchSeeds: 20 }, (batch) => {

@@ -1,15 +1,15 @@
-/** Clients with sessions, which repeat writes. The other clients are in workload.ts. */
+/** Clients with sessions, which retry their writes. The other clients are in workload.ts. */
 
 import type { Prng } from '../../../src/core/base/prng.js';
 import type { Command, SessionSerial } from '../../../src/core/kv/index.js';
 import type { Operation } from './operation.js';
 
-/** How likely a client repeats a write although the answer may still come. */
+/** The probability that a client retries a write while its answer may still come. */
 const resendChance = 0.3;
-/** How likely a client gives up on a write whose outcome it does not know. */
+/** The probability that a client gives up on a write whose outcome it does not know. */
 const giveUpChance = 0.1;
 
-/** A write and its serial. */
+/** A write and its serial number in the session. */
 interface Attempt {
   readonly command: Command;
   readonly session: SessionSerial;
@@ -32,7 +32,7 @@ export class SessionClient {
     this.#prng = prng;
   }
 
-  /** Returns the write to repeat. Null when it is done, so that the next may follow. */
+  /** Returns the write to retry, or null if the client can start its next write. */
   unfinished(): Attempt | null {
     const isDone = this.#operations.some(({ status }) => status === 'done');
     const isOpen = this.#operations.some(({ status }) => status === 'open');

@@ -13,7 +13,10 @@ export interface Settings {
   readonly voterCount: number;
   /** The number of nodes including those that start outside the cluster. */
   readonly nodeCount: number;
-  /** True when every second node has the opposite `preVote`, as during a change of the options. */
+  /**
+   * True when every second node has the opposite `preVote` setting, as during a rolling
+   * configuration change.
+   */
   readonly mixesPreVote: boolean;
   readonly replica: Omit<ReplicaOptions, 'id' | 'prngSeed'>;
   readonly driver: DriverSettings;
@@ -24,19 +27,21 @@ export interface Settings {
   readonly faults: FaultSettings;
 }
 
-/** How inputs gather before a node handles them, as in the queue of a real driver. */
+/** Controls how inputs queue up before a node handles them, as they do in the real driver. */
 export interface DriverSettings {
-  /** How likely a node is busy for a while after a step, so that inputs gather. */
+  /** The probability that a node stays busy for a while after a step, so that inputs queue up. */
   readonly busyChance: number;
   readonly busyMsMax: number;
   /** True when a turn takes all effects that are ready; false when inputs may come in between. */
   readonly drainsEffects: boolean;
   readonly tickMsMax: number;
-  /** How long a node takes for a byte of an entry or of a snapshot. 0 when only events take time. */
+  /**
+   * The virtual time that a node needs per byte of an entry or snapshot. 0 when work takes no time.
+   */
   readonly msPerByte: number;
   /** Clocks are fast or slow by up to this share. */
   readonly clockDriftMax: number;
-  /** True when each clock is as fast or as slow as it may be. */
+  /** True when every clock drifts by the maximum, in one direction or the other. */
   readonly driftsMost: boolean;
 }
 
@@ -47,7 +52,7 @@ export interface NetworkSettings {
   readonly duplicateChance: number;
   /** True when messages on a link keep their order, as on a connection. */
   readonly keepsOrder: boolean;
-  /** How likely a message arrives long after the others. */
+  /** The probability that a message arrives long after the others. */
   readonly lateChance: number;
   readonly lateMsMax: number;
 }
@@ -63,23 +68,28 @@ export interface WorkloadSettings {
   readonly thinkMsMean: number;
   readonly pipelineMax: number;
   readonly readShare: number;
-  /** How likely a client connects to a leader. */
+  /** The probability that a client connects to a leader. */
   readonly findsLeaderChance: number;
   readonly leaseShare: number;
   readonly localShare: number;
   readonly largeValueChance: number;
   readonly largeValueBytesMax: number;
-  /** How likely a command is one of the rare kinds, and half as likely runs on any database. */
+  /**
+   * The probability that a command is a rarely used one. With half this probability it runs on a
+   * random database.
+   */
   readonly rareShare: number;
   /** The seed of the generator that draws the rare commands. */
   readonly rareSeed: number;
-  /** How likely an acknowledged write is read at another node at once. */
+  /**
+   * The probability that another client immediately reads an acknowledged write at another node.
+   */
   readonly echoChance: number;
   /** The number of clients with a session, which repeat a write until they know the outcome. */
   readonly sessionCount: number;
   /** The number of sessions that the state machine keeps. */
   readonly sessionsKeptMax: number;
-  /** True when a store spreads and packs its keys from the first one on, as large ones do. */
+  /** True when databases use the packed key layout of large databases from their first key on. */
   readonly packsKeys: boolean;
 }
 
@@ -149,17 +159,17 @@ const faultKinds: readonly FaultKind[] = [
 
 const adminKinds: readonly AdminKind[] = ['snapshot', 'transfer', 'membership'];
 
-/** The most nodes, inside and outside the cluster. */
+/** The most nodes in a run, including those that are not members. */
 export const nodesMax = 10;
 
 /** The most nodes in the usual seeds. See load-settings.ts for larger clusters. */
 const usualNodesMax = 7;
 
-/** Calm seeds test the paths of a busy cluster, brutal ones those of a failing cluster. */
-type Weather = 'calm' | 'rough' | 'brutal';
+/** How hostile a run is. Calm seeds exercise a busy cluster, and brutal seeds a failing one. */
+type Severity = 'calm' | 'rough' | 'brutal';
 
 export function drawSettings(prng: Prng): Settings {
-  const weather = prng.pick<Weather>(['calm', 'rough', 'rough', 'rough', 'brutal']);
+  const severity = prng.pick<Severity>(['calm', 'rough', 'rough', 'rough', 'brutal']);
   const electionMsMin = prng.pick([40, 80, 150]);
   const heartbeatMs = Math.round(electionMsMin / prng.pick([3, 5, 8]));
   const replica = drawReplica(prng, electionMsMin, heartbeatMs);
@@ -169,7 +179,7 @@ export function drawSettings(prng: Prng): Settings {
   const nodeCount = changesMembers
     ? Math.min(voterCount + prng.below(4), usualNodesMax)
     : voterCount;
-  const faults = drawFaults(prng, weather, changesMembers, replica.electionTimeoutMsMax);
+  const faults = drawFaults(prng, severity, changesMembers, replica.electionTimeoutMsMax);
   return {
     voterCount,
     nodeCount,
@@ -184,7 +194,7 @@ export function drawSettings(prng: Prng): Settings {
       clockDriftMax: prng.pick([0, 0.01, 0.03]),
       driftsMost: false,
     },
-    network: drawNetwork(prng, weather, heartbeatMs, replica.electionTimeoutMsMax),
+    network: drawNetwork(prng, severity, heartbeatMs, replica.electionTimeoutMsMax),
     disk: {
       writeMsMin: heartbeatMs * 0.01,
       writeMsMean: heartbeatMs * prng.pick([0.02, 0.1, 0.3, 0.8]),
@@ -196,8 +206,8 @@ export function drawSettings(prng: Prng): Settings {
 }
 
 /**
- * Draws how commands are cut into entries, and how much is sent at a time. The draws have a generator of
- * their own, so that older seeds keep the rest of their settings.
+ * Draws how commands are split into entries, and how much is sent at a time. It uses a separate
+ * random generator, so that a seed's other settings do not depend on these draws.
  */
 export function withParts(settings: Settings, prng: Prng): Settings {
   const rarely = rareDraw(prng, 0.25);
@@ -214,24 +224,30 @@ export function withParts(settings: Settings, prng: Prng): Settings {
   return { ...settings, replica: { ...settings.replica, ...drawn } };
 }
 
-/** Evicts entries from memory between two snapshots, in most seeds after every few of them. */
+/**
+ * Makes nodes evict entries from memory between snapshots. In most seeds they do so every few
+ * entries.
+ */
 export function withEviction(settings: Settings, prng: Prng): Settings {
   const evictLogBytesMin = prng.pick([0, 100, 2000, settings.replica.evictLogBytesMin]);
   const shownBytesMin = Math.floor(evictLogBytesMin / 8);
   return { ...settings, replica: { ...settings.replica, evictLogBytesMin, shownBytesMin } };
 }
 
-/** Adds faults that are aimed at leases and transfers. They too have a generator of their own. */
+/**
+ * Adds faults that target leases and leadership transfers. These also use a separate random
+ * generator.
+ */
 export function withAimedFaults(settings: Settings, prng: Prng): Settings {
   const aimed: FaultKind[] = ['electAtLeaseEnd', 'lateTimeoutNow'];
   const kinds = [...settings.faults.kinds, ...aimed.filter(() => prng.chance(0.2))];
   return { ...settings, faults: { ...settings.faults, kinds } };
 }
 
-/** At this drift the margin of a lease is nearly used up. */
+/** This much clock drift nearly uses up the safety margin of a lease. */
 const leaseDrift = { clockDriftMax: 0.09, driftsMost: true };
 
-/** Lets clocks drift as far as leases allow, while a fault is aimed at their end. */
+/** In runs whose faults target the end of a lease, lets clocks drift as far as leases allow. */
 export function withDrift(settings: Settings): Settings {
   if (!settings.faults.kinds.includes('electAtLeaseEnd')) return settings;
   return { ...settings, driver: { ...settings.driver, ...leaseDrift } };
@@ -242,7 +258,10 @@ function rareDraw(prng: Prng, otherChance: number): <T>(usual: T, others: readon
   return (usual, others) => (prng.chance(1 - otherChance) ? usual : prng.pick(others));
 }
 
-/** Draws options. Each is its usual value or a tiny one, since tiny limits cause rare events. */
+/**
+ * Draws the replica's options. Many limits are sometimes tiny, because that makes rare events
+ * common.
+ */
 function drawReplica(
   prng: Prng,
   electionTimeoutMsMin: number,
@@ -300,12 +319,12 @@ interface Timing {
 
 function drawNetwork(
   prng: Prng,
-  weather: Weather,
+  severity: Severity,
   heartbeatMs: number,
   electionMsMax: number,
 ): NetworkSettings {
-  const isCalm = weather === 'calm';
-  const isBrutal = weather === 'brutal';
+  const isCalm = severity === 'calm';
+  const isBrutal = severity === 'brutal';
   return {
     delayMsMin: heartbeatMs * 0.01,
     delayMsMean: heartbeatMs * prng.pick(isBrutal ? [0.05, 0.2, 0.6] : [0.02, 0.1, 0.3]),
@@ -347,12 +366,12 @@ function drawOperators(prng: Prng, electionMsMax: number): OperatorSettings {
 
 function drawFaults(
   prng: Prng,
-  weather: Weather,
+  severity: Severity,
   changesMembers: boolean,
   electionMsMax: number,
 ): FaultSettings {
   return {
-    kinds: drawFaultKinds(prng, weather, changesMembers),
+    kinds: drawFaultKinds(prng, severity, changesMembers),
     everyMsMean: electionMsMax * prng.pick([0.15, 0.5, 1.5]),
     electionMsMax,
     lastsMsMax: electionMsMax * prng.pick([0.1, 0.5, 1.5, 4]),
@@ -361,8 +380,8 @@ function drawFaults(
 }
 
 /** Leaves some kinds out of each seed (swarm testing), so that the others also occur alone. */
-function drawFaultKinds(prng: Prng, weather: Weather, changesMembers: boolean): FaultKind[] {
-  const share = { calm: 0.2, rough: 0.4, brutal: 0.7 }[weather];
+function drawFaultKinds(prng: Prng, severity: Severity, changesMembers: boolean): FaultKind[] {
+  const share = { calm: 0.2, rough: 0.4, brutal: 0.7 }[severity];
   if (prng.chance(0.25)) return [prng.pick(faultKinds), 'heal'];
   const kinds = faultKinds.filter(() => prng.chance(share));
   if (kinds.length === 0) kinds.push(prng.pick(faultKinds));

@@ -1,7 +1,8 @@
 /**
- * The time of a cluster of threads, which a user slows down, stops and steps. The clock and the held
- * messages are those that ship; the rest does what the supervisor and the drivers do with them
- * (src/engines/cluster/time/time.ts, src/node/runtime/driver.ts). What is done when is in time-faults.ts.
+ * The clock of a cluster that runs in one process, which a user can slow down, stop and step. The
+ * clock and the held messages use the production code. The rest imitates the supervisor and the
+ * drivers (src/engines/cluster/time/time.ts, src/node/runtime/driver.ts). time-faults.ts decides
+ * when the clock changes.
  */
 
 import type { Prng } from '../../../src/core/base/prng.js';
@@ -14,7 +15,7 @@ import { exponential } from './network.js';
 import type { SimNode } from './node.js';
 import { type NodeClock, SharedClock } from './node-clock.js';
 
-/** What the time of a cluster needs from the world. */
+/** What SharedTime needs from the simulated cluster. */
 interface TimeContext {
   readonly nowMs: number;
   readonly nodes: readonly SimNode[];
@@ -25,7 +26,7 @@ interface TimeContext {
 
 export class SharedTime {
   readonly #world: TimeContext;
-  /** How long a node takes on average to learn of another speed. */
+  /** How long a node takes on average to notice a change of speed. */
   readonly #noticeMsMean: number;
   readonly #clock: ClusterClock;
   /** The messages that arrived at each node while time stood still. */
@@ -47,14 +48,19 @@ export class SharedTime {
     return this.#clock.isStopped;
   }
 
-  /** Returns the clock for a new life of a node, and drops what the earlier life has held. */
+  /**
+   * Returns the clock for a node that is starting, and drops the messages held before its crash.
+   */
   begin(node: SimNode): NodeClock {
     this.#held[node.index] = this.#noMessages();
     const worldMs = () => this.#world.nowMs;
     return new SharedClock(new ClusterClock(this.#clock.memory, worldMs), worldMs);
   }
 
-  /** The clock changes for all nodes at once, but their timers only when they hear of it. */
+  /**
+   * The speed changes for all nodes at the same moment, but each node adjusts its timers only when
+   * it is notified.
+   */
   setSpeed(speed: number): void {
     const { nodes, queue, prng, nowMs } = this.#world;
     this.#clock.setSpeed(speed);
@@ -64,12 +70,15 @@ export class SharedTime {
     }
   }
 
-  /** Must be called when a node is paused, and when it goes on. */
+  /** Must be called when a node is paused, and when it resumes. */
   countChange(): void {
     this.#clock.countChange();
   }
 
-  /** Returns whether the node keeps the message until time runs again. */
+  /**
+   * Holds the message if time is stopped or earlier messages are still held. Returns whether it
+   * did.
+   */
   maybeHold(node: SimNode, message: Message): boolean {
     const held = this.#heldAt(node);
     if (!this.isStopped && held.count === 0) return false;
@@ -77,7 +86,7 @@ export class SharedTime {
     return true;
   }
 
-  /** Delivers what a node has held, now that it knows that time runs. */
+  /** Delivers a node's held messages, once it has been notified that time runs again. */
   release(node: SimNode): void {
     for (const message of this.#heldAt(node).takeAll()) {
       this.#world.deliver(node, { type: 'message', message });

@@ -1,11 +1,11 @@
-/** Runs one seed: a world from its first election to its convergence. */
+/** Runs one seed, from the cluster's first election until it has recovered from all faults. */
 
 import { LetoError } from '../../../src/core/base/errors.js';
 import { Prng } from '../../../src/core/base/prng.js';
 import { type CreateReplica, createRealReplica } from './cluster.js';
 import { converge } from './convergence.js';
 import { DisturbedCluster } from './disturbed-cluster.js';
-import { judgeHealth } from './health.js';
+import { checkHealth } from './health.js';
 import {
   withFewSessions,
   withLateReplies,
@@ -24,14 +24,14 @@ import {
   withEviction,
   withParts,
 } from './settings.js';
-import { surviveSlowDisks } from './slow-disks.js';
+import { checkSlowDisks } from './slow-disks.js';
 import { withTimeFaults } from './time-faults.js';
 import type { Trace } from './trace.js';
 import { type Invariant, Violation } from './violation.js';
 
 interface SimulationOptions {
   readonly seed: number;
-  /** The least number of steps with faults. The convergence comes after them. */
+  /** The minimum number of steps with faults. The recovery phase comes after them. */
   readonly steps: number;
   readonly trace?: Trace;
   readonly createReplica?: CreateReplica;
@@ -42,7 +42,7 @@ interface SimulationOptions {
 export interface SimulationResult {
   readonly seed: number;
   readonly steps: number;
-  /** True when enough happened for the run to prove something. */
+  /** True when enough happened for the run to be a meaningful test. */
   readonly counts: boolean;
   readonly statistics: Statistics;
   readonly hash: number;
@@ -73,7 +73,7 @@ export interface Failure {
 /** A run in which too little has happened continues for up to this many times its steps. */
 const stepsFactorMax = 3;
 
-/** Tell the other generators of a seed from the first one. */
+/** These constants derive the seeds of a run's additional random generators from its main seed. */
 const partsSeed = 0x5eed_9a47;
 const timeSeed = 0x5eed_714e;
 const loadSeed = 0x5eed_10ad;
@@ -125,8 +125,8 @@ function run(world: DisturbedCluster, steps: number): void {
     world.checkers.checkWhole(world.nodes);
   }
   converge(world);
-  if (world.reportsDiskWaits) surviveSlowDisks(world);
-  else judgeHealth(world);
+  if (world.reportsDiskWaits) checkSlowDisks(world);
+  else checkHealth(world);
 }
 
 function failureOf(settings: Settings, body: () => void): Failure | null {
@@ -160,7 +160,10 @@ function statisticsOf({ checkers, crashes, wipes }: DisturbedCluster): Statistic
   };
 }
 
-/** Returns whether enough happened: a run in which almost nothing was decided proves nothing. */
+/**
+ * Returns whether enough happened. A run with almost no elections, writes or reads tests very
+ * little.
+ */
 function isMeaningful({ committed, elections, writes, reads }: Statistics): boolean {
   return committed >= 10 && elections >= 2 && writes >= 5 && reads >= 5;
 }

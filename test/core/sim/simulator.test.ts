@@ -18,7 +18,7 @@ function tracedRun(seed: number) {
 
 testSeeds(1, quickSeeds);
 
-test('the same seed gives the same run, byte for byte', () => {
+test('the same seed produces the same trace, byte for byte', () => {
   for (const seed of [1, 2, 3]) {
     const first = tracedRun(seed);
     assert.ok(first.text.length > 10_000);
@@ -32,7 +32,7 @@ test('different seeds give different runs', () => {
   assert.equal(new Set(hashes).size, hashes.length);
 });
 
-test('the workload sends every command of the table', () => {
+test('the simulated workload sends every supported data command', () => {
   const prng = new Prng(1);
   const workload = { ...drawSettings(prng).workload, rareShare: 0.5 };
   const unsent = new Set([...allCommands()].map(({ name }) => name));
@@ -43,7 +43,7 @@ test('the workload sends every command of the table', () => {
   assert.deepEqual([...unsent], []);
 });
 
-test('disks drop snapshots within the first seeds', () => {
+test('at least one of the quick seeds makes a slow disk drop a snapshot', () => {
   const seeds = Array.from({ length: quickSeeds }, (_, at) => at + 1);
   assert.ok(seeds.some((seed) => tracedRun(seed).text.includes('snapshot dropped')));
 });

@@ -1,7 +1,10 @@
-/** The last part of some runs: disks of a cluster that has converged become slower than an election timeout. */
+/**
+ * The last phase of some runs. After the cluster has converged, disk writes start to take longer
+ * than an election timeout.
+ */
 
 import { majority } from '../../../src/core/raft/index.js';
-import { flush, happens, settle } from './convergence.js';
+import { flush, happensWithin, settle } from './convergence.js';
 import type { DisturbedCluster } from './disturbed-cluster.js';
 import { leaveBehind } from './health.js';
 import type { SimNode } from './node.js';
@@ -9,13 +12,18 @@ import { violate } from './violation.js';
 import { leaderOf } from './workload.js';
 
 const slowShare = 0.3;
-/** An election may take this many of the slowest writes, each with an election timeout. */
+/**
+ * The time allowed for an election, as a multiple of the slowest write plus one election timeout.
+ */
 const writesMax = 30;
-/** A leader must leave a hung disk within this many election timeouts, which allows for failed transfers. */
+/**
+ * A leader whose disk hangs must be replaced within this many election timeouts, which allows for
+ * failed transfers.
+ */
 const handoverTimeoutsMax = 80;
 
 /** @throws {Violation} of `slow-disks`, when no leader is elected or leadership moves wrongly */
-export function surviveSlowDisks(world: DisturbedCluster): void {
+export function checkSlowDisks(world: DisturbedCluster): void {
   const settled = world.prng.chance(slowShare) ? settle(world) : null;
   if (!settled) return;
   const endings = [elect, elect, handOver, handOverWithoutSnapshot, stay];
@@ -23,7 +31,7 @@ export function surviveSlowDisks(world: DisturbedCluster): void {
   world.checkers.checkWhole(world.nodes);
 }
 
-/** Any majority elects a leader that commits, however slow its disks are. */
+/** Checks that any majority elects a leader that commits, however slow its disks are. */
 function elect(world: DisturbedCluster, leader: SimNode, voters: readonly SimNode[]): void {
   const { prng, checkers } = world;
   const others = prng.shuffle(voters.filter((node) => node !== leader));
@@ -32,22 +40,31 @@ function elect(world: DisturbedCluster, leader: SimNode, voters: readonly SimNod
   const timeouts = prng.pick([0.3, 1.2, 4, 15]);
   for (const node of others) slowDown(world, node, timeouts * prng.pick([0, 0.4, 1, 1]));
   const { lastIndex } = checkers.committed;
-  if (!happens(world, writesMax * (timeouts + 1), () => checkers.committed.lastIndex > lastIndex))
+  if (
+    !happensWithin(
+      world,
+      writesMax * (timeouts + 1),
+      () => checkers.committed.lastIndex > lastIndex,
+    )
+  )
     violate('slow-disks', `no leader commits with writes of up to ${timeouts} election timeouts`);
 }
 
-/** A leader whose disk hangs is replaced. */
+/** Checks that a leader whose disk hangs is replaced. */
 function handOver(world: DisturbedCluster, leader: SimNode): void {
   slowDown(world, leader, 2 * handoverTimeoutsMax);
   const isReplaced = () => (leaderOf(world.nodes) ?? leader) !== leader;
   for (let timeouts = 0; timeouts < handoverTimeoutsMax; timeouts += 4) {
     world.send(leader, flush, 'linearizable');
-    if (happens(world, 4, isReplaced)) return;
+    if (happensWithin(world, 4, isReplaced)) return;
   }
   violate('slow-disks', `${leader.id} still leads although its disk hangs`);
 }
 
-/** A leader whose disk hangs is replaced although it cannot commit, because half of the voters wait for its snapshot. */
+/**
+ * Checks that a leader whose disk hangs is replaced even if it cannot commit, because too many
+ * voters wait for its snapshot.
+ */
 function handOverWithoutSnapshot(
   world: DisturbedCluster,
   leader: SimNode,
@@ -61,11 +78,14 @@ function handOverWithoutSnapshot(
   handOver(world, leader);
 }
 
-/** A leader does not hand over to disks that hang too, even if they finish first. */
+/**
+ * Checks that a leader does not hand over to peers whose disks hang too, even if their writes
+ * finish first.
+ */
 function stay(world: DisturbedCluster, leader: SimNode, voters: readonly SimNode[]): void {
   for (const node of voters) slowDown(world, node, node === leader ? 16 : 12);
   world.send(leader, flush, 'linearizable');
-  if (happens(world, 16, () => Boolean(leader.replica?.raftState.leadership?.transfer)))
+  if (happensWithin(world, 16, () => Boolean(leader.replica?.raftState.leadership?.transfer)))
     violate('slow-disks', `${leader.id} hands over although all disks are slow`);
 }
 

@@ -1,6 +1,7 @@
 /**
- * What users do to the time of a cluster: they change its speed, stop it and let it go on step by
- * step, and align the election timers. How that is done is in shared-time.ts.
+ * Faults that imitate a user who controls the cluster's clock. The user changes its speed, stops
+ * it, steps through events, and aligns the election timers. shared-time.ts carries these actions
+ * out.
  */
 
 import type { Prng } from '../../../src/core/base/prng.js';
@@ -34,8 +35,8 @@ export function isTimeFault(kind: FaultKind): kind is TimeFault {
 }
 
 /**
- * Carries out one change of time. `later` calls back after some time of the world, which goes on
- * while the time of the cluster stands still.
+ * Applies one fault to the shared clock. `later` schedules a callback in the simulator's time,
+ * which keeps running while the cluster's clock is stopped.
  */
 export function disturbTime(
   kind: TimeFault,

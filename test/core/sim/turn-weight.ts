@@ -10,8 +10,8 @@ import {
 import type { Effects, Input, Replica, ReplicaOptions } from '../../../src/core/replica/index.js';
 
 /**
- * Returns the size of the entries or the chunk that an input brings. A message of an earlier term than
- * that of its receiver is refused unread, so it weighs nothing.
+ * Returns the size of the entries or the chunk in an input. A message from an older term is
+ * rejected without being read, so it counts as 0 bytes.
  */
 export function bytesOfInput(input: Input, { currentTerm }: Readonly<RaftState>): number {
   if (input.type === 'chunk') return input.chunk?.data.length ?? 0;
@@ -42,8 +42,8 @@ export function bytesOfEffects(
 type ReplicaLimits = Pick<ReplicaOptions, 'foreseenUsMax' | 'slownessMax' | 'longTurnMsMax'>;
 
 /**
- * Returns for how long a turn may keep the node silent in which it applies its next entry, in ms. 0 when the others need
- * not be told.
+ * Returns how long applying the next entry may keep the node silent, in ms. Returns 0 if the entry
+ * is too cheap to be announced as a long turn.
  */
 export function longTurnMsOf(
   { machine, raftState }: Replica,

@@ -12,7 +12,7 @@ import type { WorkloadSettings } from './settings.js';
 /** The most requests on one connection, after which its client opens another. */
 const connectionOperationsMax = 30;
 
-/** The most unanswered requests in the world; no more are sent meanwhile. */
+/** While this many requests are unanswered in the cluster, no more are sent. */
 const openOperationsMax = 100;
 
 /** The factor by which a client waits longer after a refusal. */
@@ -91,7 +91,9 @@ export class Workload {
     return last === undefined || last.status === 'failed' ? refusedDelayFactor : 1;
   }
 
-  /** Decides whether another client is to read an acknowledged write at another node at once. */
+  /**
+   * Decides whether another client will immediately read this acknowledged write at another node.
+   */
   willEcho(operation: Operation): boolean {
     const isWritten = operation.status === 'done' && operation.command.spec.kind === 'write';
     if (!isWritten || !this.#prng.chance(this.#settings.echoChance)) return false;
@@ -131,7 +133,8 @@ export class Workload {
   #connectTo(alive: readonly SimNode[]): Connection | null {
     const prng = this.#prng;
     if (alive.length === 0) return null;
-    // A deposed leader that does not know it counts too, since stale reads come from there.
+    // Clients also pick deposed leaders that still believe they lead, because those are the source
+    // of stale reads.
     const leaders = alive.filter(({ replica }) => replica?.raftState.leadership);
     const isFound = leaders.length > 0 && prng.chance(this.#settings.findsLeaderChance);
     const node = prng.pick(isFound ? leaders : alive);

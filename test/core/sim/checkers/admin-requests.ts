@@ -45,7 +45,10 @@ export class AdminRequests {
     request.round = raft.leadership?.rounds.latest ?? 0;
   }
 
-  /** Checks that a leader changes the voters only by force, or after most of them have answered and written since the request. */
+  /**
+   * Checks that a leader changes the voters only if the change is forced, or after a majority of
+   * the new voters has replied and completed a disk write since the request.
+   */
   afterEffects(node: SimNode, raft: Readonly<RaftState>, lastIndexBefore: number): void {
     const { log, leadership } = raft;
     if (!leadership || log.configurationIndex <= lastIndexBefore) return;
@@ -105,7 +108,7 @@ export class AdminRequests {
     }
   }
 
-  /** Looks at all committed configurations, as another command may have undone the change since. */
+  /** Searches all committed configurations, because a later command may have undone the change. */
   #wasInEffect(command: Extract<AdminCommand, { id: NodeId }>): boolean {
     for (let index = this.#committed.lastIndex; index >= 0; index -= 1) {
       if (isInEffect(this.#committed.membersAt(index).configuration, command)) return true;

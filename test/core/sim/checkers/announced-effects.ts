@@ -1,10 +1,16 @@
-/** Checks `Replica.hasEffects`. A real node does not take the effects when it is false, and the simulator always does. */
+/**
+ * Checks `Replica.hasEffects`. A real node skips `takeEffects` when it is false. The simulator
+ * always calls `takeEffects`, so it can check that nothing would have been missed.
+ */
 
 import type { Effects } from '../../../../src/core/replica/index.js';
 import type { SimNode } from '../node.js';
 import { violate } from '../violation.js';
 
-/** `hasMore` may be set: a snapshot that has become due may as well begin with the next heartbeat. */
+/**
+ * Checks that there are no effects. `hasMore` is allowed, because a snapshot that has become due
+ * can wait for the next heartbeat.
+ */
 export function checkNoEffects(node: SimNode, effects: Effects, appliedCount: number): void {
   const found = Object.entries(effects).find(([name, value]) =>
     Array.isArray(value) ? value.length > 0 : name !== 'hasMore' && value !== null,

@@ -21,7 +21,7 @@ type Limits = Omit<ReplicaOptions, 'id' | 'prngSeed'>;
 /** The largest entry that the workload creates. */
 const entryBytesMax = 1200;
 
-/** Checks that nothing exceeds its limit, with a quorum or without. */
+/** Checks that nothing exceeds its limit, even while the cluster has no quorum. */
 export class Bounds {
   readonly #limits: Limits;
 
@@ -50,17 +50,18 @@ export class Bounds {
   }
 
   /**
-   * Checks that no client waits beyond the timeout, with a quorum or without. A read may take two
-   * timeouts: one for its index, and one until that index is applied. A large write, and requests
-   * behind it, may wait for as long as the large writes of a leader get on.
+   * Checks that no client waits beyond the request timeout, even without a quorum. A read may take
+   * two timeouts: one to get its read index, and one until that index is applied. A large write,
+   * and the requests queued behind it, may wait as long as the leader is still appending large
+   * writes.
    */
   afterTick(
     node: SimNode,
     { nowMs, leadership, commitIndex, configuration }: Readonly<RaftState>,
   ): void {
     const { requestTimeoutMs } = this.#limits;
-    // Writes do not time out while committed ones wait to be applied. A leader that has removed itself steps down at
-    // the end of a turn, and answers them in the next.
+    // Writes do not time out while committed writes wait to be applied. A leader that has removed
+    // itself steps down at the end of a turn, and answers its writes in the next turn.
     const hasLed = leadership !== null || !configuration.voters.includes(node.id);
     const wasApplying = hasLed && node.appliedBeforeTurn < commitIndex;
     const mayTimeOut = ({ command }: Operation) => !wasApplying || command.spec.kind === 'read';
@@ -76,7 +77,10 @@ export class Bounds {
     }
   }
 
-  /** Returns how long all reads may take that look at much, each with an entry that does so in the turn before. */
+  /**
+   * Returns the extra time allowed for long turns. Each open request may be an expensive read, and
+   * may have to wait for an expensive entry first.
+   */
   #longTurnsMs({ openOperations }: SimNode): number {
     return 2 * longTurnMsMaxOf(this.#limits) * openOperations.size;
   }

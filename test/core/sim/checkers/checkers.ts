@@ -30,19 +30,23 @@ import { SnapshotProgressChecker } from './snapshot-progress.js';
 import { Snapshots } from './snapshots.js';
 import { StateMachines } from './state-machine.js';
 
-/** What the clocks of the nodes are like. */
+/** Describes how the nodes' clocks behave in this run. */
 export interface Clocks {
   /** True when clocks may jump forward. */
   readonly jump: boolean;
-  /** The share by which they are faster or slower than that of the world. */
+  /** The largest fraction by which a clock runs faster or slower than the simulator's time. */
   readonly driftMax: number;
   /** How late a node may handle a timer that is due. */
   readonly timerLateMsMax: number;
-  /** Returns the time by the clock that all nodes share, or else by that of the world. */
+  /**
+   * Returns the time on the clock that all nodes share, or the simulator's time if they share none.
+   */
   readonly nowMs: () => number;
 }
 
-/** All checkers of a world. What they know lives outside the nodes, so no crash erases it. */
+/**
+ * All checkers of one run. They keep their records outside the nodes, so a crash cannot erase them.
+ */
 export class Checkers {
   readonly elections: Elections;
   readonly committed: Committed;
@@ -60,9 +64,9 @@ export class Checkers {
   readonly #snapshotProgress = new SnapshotProgressChecker();
   readonly #logTimes = new LogTimes();
   readonly #dates = new Dates();
-  /** Null when clocks jump, since leases rely on clocks that do not (6.4.1). */
+  /** Null when clocks may jump, because leases assume that they do not (6.4.1). */
   readonly #leases: Leases | null;
-  /** Null when clocks jump. */
+  /** Null when clocks may jump, because keys then do not expire on time. */
   readonly #lifetimes: Lifetimes | null;
 
   /** `first` is the configuration at the start. */
@@ -165,7 +169,7 @@ export class Checkers {
     this.adminRequests.afterTick(node, raft);
   }
 
-  /** `isDisturbed` says whether the node has learned in this turn that time was disturbed. */
+  /** `isDisturbed` is true if the node learned in this turn that the shared clock was disturbed. */
   afterTurn(node: SimNode, replica: Replica, isDisturbed: boolean): void {
     this.#leases?.afterTurn(node, replica.raftState, isDisturbed);
     this.#logTimes.afterTurn(node, replica);

@@ -21,23 +21,24 @@ import type { Committed } from './committed.js';
 import { isSameAnswer, isSameReply, isWaiting, replyText } from './replies.js';
 import { isRightReply } from './right-replies.js';
 
-/** What a client was answered for the latest write of its session. */
+/** The answer that a client received for the latest write of its session. */
 interface SessionAnswer {
   readonly serial: number;
   readonly reply: Reply;
   readonly index: number;
 }
 
-/** The large writes of one leader. */
+/** The large writes that one leader has split into several entries. */
 interface LargeWritesOfTerm {
   readonly term: number;
   readonly parts: CommandParts;
 }
 
 /**
- * The committed log is the order of writes. So a history is linearizable if each read matches the
- * state at an index that is no lower than any index that a client had seen before it was sent.
- * Placing each read at the lowest such index demands the least of later reads.
+ * The committed log defines the order of writes. A history is therefore linearizable if each read
+ * matches the state at an index at least as high as any index that a client had seen before the
+ * read was sent. The checker places each read at the lowest such index, which constrains later
+ * reads least.
  */
 export class Clients {
   readonly #committed: Committed;
@@ -72,8 +73,8 @@ export class Clients {
   }
 
   /**
-   * Called when a node has handled a request. A new entry in its log must be the request's. Returns
-   * the request when it is logged.
+   * Called when a node has handled a request. Any new entry in its log must belong to that request.
+   * Returns the request if it was logged.
    */
   afterRequest(
     node: SimNode,
@@ -110,7 +111,7 @@ export class Clients {
       const operation = loggedAt(open, entry, parts.join(''));
       if (!operation) violateOrigin(node, entry);
       logged.push(recordLogged(operation, entry, raft));
-      releaseBehind(operation, raft.nowMs);
+      restartLaterTimeouts(operation, raft.nowMs);
     }
     for (const { connection } of open) connection.client.newWriteIndexes = [];
     return logged;
@@ -141,7 +142,7 @@ export class Clients {
         if (operation.index > 0) {
           violate('failed-not-logged', `${operation.number} failed, but is in the log`);
         }
-        releaseBehind(operation, node.replica?.raftState.nowMs ?? 0);
+        restartLaterTimeouts(operation, node.replica?.raftState.nowMs ?? 0);
         break;
       case 'uncertain':
         operation.status = 'unknown';
@@ -188,7 +189,10 @@ export class Clients {
     violate('exactly-once', `${id} ${serial} gets a different answer, ${replyText(reply)}`);
   }
 
-  /** Returns whether the session was forgotten between two indexes, for lack of room. */
+  /**
+   * Returns whether the session was evicted between two indexes because there were too many
+   * sessions.
+   */
   #wasForgotten(id: string, a: number, b: number): boolean {
     for (let index = Math.min(a, b); index < Math.max(a, b); index += 1) {
       if (!this.#committed.machineAt(index)?.sessions.has(id)) return true;
@@ -196,7 +200,10 @@ export class Clients {
     return false;
   }
 
-  /** Returns whether the session had a later serial by then: a late copy of an earlier one is refused. */
+  /**
+   * Returns whether the session had reached a higher serial number by `index`. A late retry of an
+   * earlier write is then refused.
+   */
   #wasOvertaken({ id, serial }: SessionSerial, index: number): boolean {
     const sessions = this.#committed.machineAt(index)?.sessions.values() ?? [];
     return [...sessions].some((session) => session.id === id && session.serial > serial);
@@ -247,8 +254,8 @@ export class Clients {
 }
 
 /**
- * Returns the commands and parts of commands that a leader has appended. It may have stepped down
- * since.
+ * Returns the commands and command parts that a leader has appended, even if it has stepped down in
+ * the meantime.
  */
 function appendedCommands({ log }: Readonly<RaftState>, lastIndexBefore: number): Entry[] {
   if (log.lastIndex <= lastIndexBefore) return [];
@@ -257,7 +264,7 @@ function appendedCommands({ log }: Readonly<RaftState>, lastIndexBefore: number)
   return entries.filter(({ kind, data }) => kind === 'command' && decodeTime(data) === null);
 }
 
-/** Returns the request that a new entry holds, on the connection for which the node logged it. */
+/** Finds the open request that a new entry was logged for. */
 function loggedAt(
   open: readonly Operation[],
   { index }: Entry,
@@ -282,8 +289,11 @@ function recordLogged(
   return operation;
 }
 
-/** Counts the waiting time of later requests anew, since they may have been held behind this one. */
-function releaseBehind({ connection, position }: Operation, nowMs: number): void {
+/**
+ * Restarts the timeouts of the connection's later requests, which may have been queued behind this
+ * one.
+ */
+function restartLaterTimeouts({ connection, position }: Operation, nowMs: number): void {
   for (const later of connection.operations.slice(position + 1)) {
     later.handledAtMs = nowMs;
     later.dueAtMs = null;

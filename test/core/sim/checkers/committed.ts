@@ -1,6 +1,6 @@
 /**
- * The ghost: the log that the cluster has committed, with the state at each index, kept outside the
- * nodes. Checks what nodes commit against it. Whole logs are checked in logs.ts.
+ * A reference model of the committed log and the state at each index, kept outside the nodes. Every
+ * commit of a node is checked against it. Uncommitted entries are checked in logs.ts.
  */
 
 import type { Reply } from '../../../../src/core/base/index.js';
@@ -27,13 +27,13 @@ interface CommittedEntry {
   /** The term of the leader that committed it. */
   readonly commitTerm: number;
   readonly reply: Reply | null;
-  /** The configuration in force from this entry on. */
+  /** The configuration that applies from this entry on. */
   readonly members: IndexedConfiguration;
 }
 
 /**
- * Records an entry when the first node knows that it is committed; from then on it must not change.
- * Records the state machine after each entry too.
+ * Records each entry as soon as any node knows that it is committed, after which it must never
+ * change. Also records the state machine after each entry.
  */
 export class Committed {
   readonly #nodes: readonly SimNode[];
@@ -85,7 +85,7 @@ export class Committed {
     return index === 0 ? 0 : this.at(index)?.entry.term;
   }
 
-  /** Returns the configuration in force at an index, and its own index. */
+  /** Returns the configuration that applies at an index, together with the index of its entry. */
   membersAt(index: number): IndexedConfiguration {
     return this.at(index)?.members ?? this.#first;
   }
@@ -95,7 +95,10 @@ export class Committed {
     return this.membersAt(this.lastIndex).configuration;
   }
 
-  /** Returns whether no configuration that is in force, or may come into force, names the node. */
+  /**
+   * Returns whether the node is in neither the committed configuration nor one that may still
+   * commit.
+   */
   isOutside({ id }: SimNode): boolean {
     if (isMember(this.configuration, id)) return false;
     const { index } = this.membersAt(this.lastIndex);
@@ -106,9 +109,9 @@ export class Committed {
   }
 
   /**
-   * Returns whether in addition no remaining log says that the node ever was a member. Only then
-   * may it return with an empty disk: under an old configuration it could vote or be elected
-   * without the entries and the vote that it has lost.
+   * Returns whether the node has left the cluster, and no remaining log mentions it as a member.
+   * Only then may it return with an empty disk. Otherwise an old configuration could let it vote or
+   * be elected without the entries and the vote that it has lost.
    */
   isForgotten(node: SimNode): boolean {
     if (!this.isOutside(node)) return false;
@@ -117,13 +120,14 @@ export class Committed {
     );
     const isNamedAtFirst = isMember(this.#first.configuration, node.id);
     const goneBy = removedAt < 0 && !isNamedAtFirst ? 0 : removedAt + 2;
-    return this.#nodes.every((other) => other === node || beginsBehind(other, goneBy));
+    return this.#nodes.every((other) => other === node || beginsAtOrAfter(other, goneBy));
   }
 
   /**
-   * Returns how many entries a dead node can lose from the end of its disk without harm. A majority of the voters must
-   * hold them besides it. They must be committed, or a leader could yet count the lost copies. And they must follow the
-   * latest configuration, by which that majority is counted.
+   * Returns how many entries a dead node can safely lose from the end of its log. A majority of the
+   * voters must still hold them without this node. They must be committed, or a leader could still
+   * count the lost copies. They must also come after the latest configuration entry, which defines
+   * that majority.
    */
   countSpareEntries({ id, disk }: SimNode): number {
     const { lastIndex, lastTerm } = disk;
@@ -269,7 +273,7 @@ function isMember({ voters, learners }: Configuration, id: SimNode['id']): boole
 }
 
 /** Returns whether a node's log begins at or after an index. An empty node qualifies. */
-function beginsBehind({ replica, disk }: SimNode, index: number): boolean {
+function beginsAtOrAfter({ replica, disk }: SimNode, index: number): boolean {
   const log = replica?.raftState.log ?? disk;
   if (disk.lastIndex === 0 && log.lastIndex === 0) return disk.members.configuration === noMembers;
   return disk.base.index >= index && log.base.index >= index;
@@ -288,16 +292,14 @@ function firstRemoved({ entries, snapshot }: Persist): number {
   return install && !install.keepsLog ? Math.min(first, install.snapshot.index + 1) : first;
 }
 
-/**
- * Returns whether a log holds an entry. Entries below its base are committed, so it counts as held.
- */
+/** Returns whether a log holds an entry. A compacted entry is committed, so it counts as held. */
 function logHolds(log: RaftState['log'], index: number, term: number | undefined): boolean {
   return index < log.base.index || log.termAt(index as LogIndex) === term;
 }
 
 /**
- * Returns whether a node would have an entry in an election now: in its log, or on its disk if
- * dead.
+ * Returns whether a node would hold an entry if an election happened now. For a dead node, its disk
+ * counts.
  */
 function holdsNow({ replica, disk }: SimNode, index: number, term: number): boolean {
   return replica ? logHolds(replica.raftState.log, index, term) : disk.holds(index, term);

@@ -1,4 +1,7 @@
-/** Checks the times that leaders write into their entries. How long keys then live is checked in lifetimes.ts. */
+/**
+ * Checks the timestamps that leaders write into their entries. Key expiry is checked in
+ * lifetimes.ts.
+ */
 
 import {
   decodeCommand,
@@ -11,24 +14,28 @@ import type { Replica } from '../../../../src/core/replica/index.js';
 import type { SimNode } from '../node.js';
 import { violate } from '../violation.js';
 
-/** How far the date of an entry may be ahead of its leader's calendar, and behind it. */
+/** How far the date of an entry may be ahead of and behind its leader's wall clock. */
 const earlyMsMax = 1;
 const lateMsMax = 50;
 
-/** How far the log of a leader is checked, and the latest log time up to there. */
+/**
+ * The index up to which a leader's log has been checked, and the highest log time up to that index.
+ */
 interface Checked {
   index: number;
   logTimeMs: number;
 }
 
 /**
- * An entry runs at the latest log time of the log up to it, and its dates are converted by the difference between its
- * own date and log time. So they are right if log time does not fall and the date is that of the leader's machine.
+ * Each entry carries a log time (the cluster's clock) and a wall-clock date. Commands such as
+ * EXPIREAT convert dates to log time by the difference between the two. That conversion is correct
+ * if log time never decreases and the date matches the leader's wall clock, so this class checks
+ * both.
  */
 export class Dates {
   readonly #checked = new WeakMap<NonNullable<RaftState['leadership']>, Checked>();
 
-  /** Checks the entries that a leader has made since the last call. */
+  /** Checks the entries that a leader has appended since the last call. */
   afterInput(node: SimNode, { raftState, machine }: Replica): void {
     const { leadership, log, lastApplied, currentTerm } = raftState;
     if (!leadership) return;
@@ -59,7 +66,7 @@ function checkEntry(
   if (decodeTime(data) !== null || decodePart(data) !== null) return;
   const { dateMs } = decodeCommand(data);
   if (dateMs === undefined) return;
-  const earlyMs = dateMs - clock.toldDateMs;
+  const earlyMs = dateMs - clock.lastDateMs;
   if (earlyMs > earlyMsMax || earlyMs < -lateMsMax)
     violate('dates', `the date of ${index} is ${earlyMs} ms ahead of the calendar of ${id}`);
 }

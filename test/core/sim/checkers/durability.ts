@@ -1,4 +1,4 @@
-/** Checks that messages leave only after the state that they speak of is on disk. */
+/** Checks that a message is sent only after the state that it reports is on disk. */
 
 import {
   type AppendEntriesReply,
@@ -16,7 +16,10 @@ import {
 import type { SimNode } from '../node.js';
 import { violate } from '../violation.js';
 
-/** Checks messages against the disk of their sender, and that the disk never goes back. */
+/**
+ * Checks messages against their sender's disk, and checks that a stored term or vote is never
+ * undone.
+ */
 export class Durability {
   readonly #nodes: ReadonlyMap<NodeId, SimNode>;
 
@@ -24,7 +27,10 @@ export class Durability {
     this.#nodes = new Map(nodes.map((node) => [node.id, node]));
   }
 
-  /** Checks the order contract (src/core/raft/ready.ts) from outside, when a message leaves. */
+  /**
+   * Checks that the state a message depends on is on disk when it is sent, as
+   * src/core/raft/ready.ts promises.
+   */
   beforeMessage(node: SimNode, message: Message): void {
     const { currentTerm, votedFor } = node.disk.hardState;
     if (message.from !== node.id)
@@ -108,7 +114,7 @@ export class Durability {
   }
 }
 
-/** Checks that a later life can start from the log that the write leaves. */
+/** Checks that a write leaves a valid log, from which the node could restart. */
 function checkLog(
   { id, disk }: SimNode,
   { currentTerm }: HardState,
@@ -153,7 +159,7 @@ function checkEntries({ id }: SimNode, prevLogIndex: LogIndex, entries: readonly
   }
 }
 
-/** Returns whether entries keep to a limit. A single entry may exceed it. */
+/** Returns whether the entries fit in a byte limit. A single entry may exceed the limit. */
 export function isWithinBytes(entries: readonly Entry[], bytesMax: number): boolean {
   if (entries.length <= 1) return true;
   let bytes = 0;

@@ -7,14 +7,14 @@ import { nodesMax } from '../settings.js';
 import { violate } from '../violation.js';
 
 /** What a node knew before it handled a PreVote. */
-interface Hearing {
+interface LeaderContact {
   readonly hearsLeader: boolean;
   /** The number of messages in its outbox. */
   readonly sent: number;
 }
 
-/** Returns whether a follower has heard its leader within the smallest election timeout. */
-export function hearingOf(raft: Readonly<RaftState>): Hearing {
+/** Records whether a follower has heard from its leader within the minimum election timeout. */
+export function leaderContactOf(raft: Readonly<RaftState>): LeaderContact {
   const { options, leaderId, leadership, nowMs, leaderHeardAtMs, outbox } = raft;
   const isFresh = nowMs - leaderHeardAtMs < options.electionTimeoutMsMin;
   const hearsLeader = options.checkQuorum && !leadership && leaderId !== null && isFresh;
@@ -26,7 +26,7 @@ export class Elections {
   /** The node that has led each term. */
   readonly #leaderOfTerm: (number | undefined)[] = [];
   readonly #leadership: (RaftState['leadership'] | undefined)[] = [];
-  /** The candidate that each node has granted its vote, by term and node. */
+  /** The candidate that each node voted for, keyed by term and node. */
   readonly #votes = new Map<number, NodeId>();
   readonly #nodes: readonly SimNode[];
   #elections = 0;
@@ -80,7 +80,7 @@ export class Elections {
   }
 
   /** Checks that a node that hears a live leader grants no PreVote (4.2.3, 9.6). */
-  afterPreVote({ id }: SimNode, before: Hearing, { outbox }: Readonly<RaftState>): void {
+  afterPreVote({ id }: SimNode, before: LeaderContact, { outbox }: Readonly<RaftState>): void {
     const reply = outbox.length > before.sent ? outbox.at(-1)?.message : undefined;
     if (!before.hearsLeader || reply?.type !== 'PreVoteReply' || !reply.voteGranted) return;
     violate('undisturbed-leader', `${id} grants ${reply.to} a PreVote, but hears its leader`);
@@ -110,7 +110,10 @@ export class Elections {
   }
 }
 
-/** Distinguishes disks, since a wiped server is a new one that has not voted. */
+/**
+ * The key includes the disk's number, because a wiped server counts as a new one that has not
+ * voted.
+ */
 function keyOf({ index, diskNumber: disks }: SimNode, term: number): number {
   return (term * 64 + disks) * nodesMax + index;
 }

@@ -9,7 +9,10 @@ interface Seen {
   votedFor: NodeId | null;
 }
 
-/** Checks that in one life the term never falls and the vote changes only with it (3.3, 3.4). */
+/**
+ * Checks that while a node runs, its term never decreases and its vote changes only with the term
+ * (3.3, 3.4).
+ */
 export class HardStates {
   readonly #seen: Seen[];
 

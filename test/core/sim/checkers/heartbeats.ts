@@ -9,26 +9,26 @@ import { type Settings, timerLateMsMax } from '../settings.js';
 import { sharesTime } from '../time-faults.js';
 import { violate } from '../violation.js';
 
-/** What a leader has told a peer. */
-interface Told {
-  /** When it last sent an AppendEntries. */
+/** When a leader last sent a heartbeat to a peer, and how much silence it has announced since. */
+interface LastSent {
+  /** When the leader last sent the peer an AppendEntries. */
   readonly sentAtMs: number;
-  /** For how long it has announced to be silent since. */
+  /** The total length of the long turns that the leader has announced since then. */
   readonly silentMs: number;
 }
 
 export class Heartbeats {
   readonly #gapMsMax: number;
-  /** By object, since a peer may be added again. */
-  readonly #told = new WeakMap<Progress, Told>();
+  /** Keyed by Progress object instead of id, because a peer may be removed and added again. */
+  readonly #lastSent = new WeakMap<Progress, LastSent>();
 
   constructor(settings: Settings) {
     this.#gapMsMax = heartbeatGapMsMax(settings);
   }
 
   /**
-   * Called with what a node sends in a turn. The time of a pause does not count, nor that of a long turn that the node
-   * has announced.
+   * Called with the messages that a node sends in a turn. Time spent in a pause or in an announced
+   * long turn does not count toward the gap between heartbeats.
    */
   afterEffects(
     node: SimNode,
@@ -37,21 +37,21 @@ export class Heartbeats {
     nowMs: number,
   ): void {
     if (leadership === null) return;
-    // The messages leave when the command has run.
+    // The messages are sent only after the long-running command has finished.
     const leavesAtMs = nowMs + node.longTurnMs;
-    const toldNow: Told = { sentAtMs: leavesAtMs, silentMs: 0 };
+    const sentNow: LastSent = { sentAtMs: leavesAtMs, silentMs: 0 };
     for (const [peer, progress] of leadership.progress) {
-      const { sentAtMs, silentMs } = this.#told.get(progress) ?? toldNow;
-      this.#told.set(progress, { sentAtMs, silentMs });
+      const { sentAtMs, silentMs } = this.#lastSent.get(progress) ?? sentNow;
+      this.#lastSent.set(progress, { sentAtMs, silentMs });
       this.#check(node, peer, leavesAtMs - Math.max(sentAtMs, node.pausedUntilMs) - silentMs);
     }
     for (const message of messages) {
       const progress = leadership.progress.get(message.to);
       if (!progress) continue;
-      if (message.type === 'AppendEntries') this.#told.set(progress, toldNow);
+      if (message.type === 'AppendEntries') this.#lastSent.set(progress, sentNow);
       if (message.type !== 'LongTurn') continue;
-      const { sentAtMs, silentMs } = this.#told.get(progress) ?? toldNow;
-      this.#told.set(progress, { sentAtMs, silentMs: silentMs + message.forMs });
+      const { sentAtMs, silentMs } = this.#lastSent.get(progress) ?? sentNow;
+      this.#lastSent.set(progress, { sentAtMs, silentMs: silentMs + message.forMs });
     }
   }
 
@@ -62,12 +62,12 @@ export class Heartbeats {
 }
 
 /**
- * Returns the longest time between two heartbeats of a leader that is not paused: the interval, by a
- * clock that may be slow, and the delay of its timer.
+ * Returns the longest allowed gap between two heartbeats of a leader that is not paused. It is the
+ * heartbeat interval on the slowest possible clock, plus the delay of the timer.
  */
 function heartbeatGapMsMax(settings: Settings): number {
   const { replica, driver, faults, nodeCount } = settings;
-  // Users who slow down or stop time decide when the next heartbeat is due.
+  // When a simulated user can slow down or stop time, the gap has no upper bound.
   if (sharesTime(faults.kinds)) return Number.POSITIVE_INFINITY;
   // An outbox that is too small for the messages of one turn drops heartbeats.
   const isOutboxSmall = replica.outboxMessagesMax < replica.inflightMessagesMax * nodeCount;

@@ -1,6 +1,6 @@
 /**
- * Checks leases at every moment, not only when a client reads: the reads of a run would hit a wrong
- * lease too rarely. What clients read is checked in clients.ts.
+ * Checks leases after every step, and not only when a client reads, because reads would rarely hit
+ * the moment in which a lease is wrong. The results of reads are checked in clients.ts.
  */
 
 import { hasLease } from '../../../../src/core/raft/extensions/read-index.js';
@@ -9,10 +9,10 @@ import type { SimNode } from '../node.js';
 import { violate } from '../violation.js';
 import type { Committed } from './committed.js';
 
-/** What is known of the rounds of one leader. */
+/** The heartbeat rounds that the checker has seen from one leader. */
 interface SeenRounds {
   readonly leadership: Leadership;
-  /** The latest round at the end of its last turn. */
+  /** The leader's latest round at the end of its last turn. */
   latest: number;
   /** The rounds up to this one began before time was disturbed. */
   voidThrough: number;
@@ -29,16 +29,17 @@ export class Leases {
   }
 
   /**
-   * Checks that no leader would serve a read by its lease now, once a leader of a later term has
-   * committed (6.4.1). A node that is busy or paused is asked too: it reads its clock before it
-   * serves anything.
+   * Checks that no leader still holds a lease once a leader of a later term has committed (6.4.1).
+   * Busy and paused nodes are checked against the current time too, because they read their clock
+   * before they serve anything.
    */
   afterStep(nodes: readonly SimNode[], nowMs: number): void {
     const term = this.#committed.commitTerm;
     for (const node of nodes) {
       const raft = node.replica?.raftState;
       if (!raft?.leadership || raft.currentTerm >= term) continue;
-      // It will hear first that time was disturbed.
+      // This node will learn that the clock was disturbed, and drop its lease, before it serves a
+      // read.
       if (node.clock.hasNews) continue;
       if (!hasLease(raft, node.clock.at(nowMs))) continue;
       violate(
@@ -49,8 +50,8 @@ export class Leases {
   }
 
   /**
-   * Called after each turn. `isDisturbed` says that time was disturbed since the last one. Then a
-   * leader has no lease until a round is confirmed that began later.
+   * Called after each turn. If the shared clock was disturbed since the previous turn, a leader
+   * must have no lease until a majority confirms a round that began after the disturbance.
    */
   afterTurn({ id, index }: SimNode, raft: Readonly<RaftState>, isDisturbed: boolean): void {
     const { leadership } = raft;

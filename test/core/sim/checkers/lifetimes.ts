@@ -1,6 +1,6 @@
 /**
- * Judges the lifetimes of keys by the time of the world. The nodes know log time alone, which
- * log-times.ts checks.
+ * Checks that keys expire on time, measured by the simulator's time. The nodes themselves know only
+ * log time, which log-times.ts checks.
  */
 
 import { assertPresent } from '../../../../src/core/base/index.js';
@@ -13,21 +13,27 @@ import type { Committed } from './committed.js';
 /** How long a key may outlive its deadline, in addition to the time without a leader. */
 const lateMsMax = 1000;
 
-/** How long before its deadline a key may be gone, in addition to the drift of clocks: log time is in whole ms. */
+/**
+ * How early a key may expire, in addition to clock drift. Log time is rounded to whole
+ * milliseconds.
+ */
 const earlyMsMax = 2;
 
-/** A deadline, with all times but the first by the clock of the world. */
+/** The expiry of one key. All times except `deadlineMs` are in the simulator's time. */
 interface Lifetime {
-  /** In log time. */
+  /** The deadline, in log time. */
   readonly deadlineMs: number;
-  /** When it began to run for sure: a leader that cannot commit yet may stop log time. */
+  /**
+   * When the countdown had certainly started. A leader that cannot commit yet may hold log time
+   * still.
+   */
   readonly runsFromMs: number;
   readonly lifetimeMs: number;
-  /** The time without a leader until then. */
+  /** The total time without a leader before the countdown started. */
   readonly leaderlessMs: number;
 }
 
-/** Returns the deadlines of all keys, by the number of the database and the key. */
+/** Returns the deadlines of all keys, keyed by database number and key. */
 function deadlinesIn(keyspace: Keyspace): ReadonlyMap<string, number> {
   const deadlines = new Map<string, number>();
   for (const store of keyspace.filled()) {
@@ -47,9 +53,12 @@ export class Lifetimes {
   readonly #appends: { readonly firstIndex: number; readonly atMs: number[] }[] = [];
   readonly #lifetimes = new Map<string, Lifetime>();
   #checked = 0;
-  /** The entry whose log time was the least ahead of the fastest clock that a node may have. */
+  /** The entry whose log time was least ahead of the fastest possible node clock. */
   #leastLead = { index: 0, leadMs: Number.POSITIVE_INFINITY };
-  /** The sum of the times between the last entry of a leader and the first that the next one applied. */
+  /**
+   * The total time without a working leader. Each gap runs from one leader's last entry until the
+   * next leader has applied its first.
+   */
   #leaderlessMs = 0;
   #lastAppendMs = 0;
   /** When the first entry of the latest leader was committed. */
@@ -64,7 +73,8 @@ export class Lifetimes {
   /** Notes when a leader appends its entries, and checks what was committed since the last call. */
   afterInput({ leadership, currentTerm, log, lastApplied }: Readonly<RaftState>): void {
     if (leadership) this.#appends[currentTerm] ??= { firstIndex: leadership.noopIndex, atMs: [] };
-    // The node need not lead any more: one that removes itself may append and step down in one step.
+    // The node may no longer be leader, because a leader that removes itself can append and step
+    // down in one step.
     const appends = this.#appends[log.lastTerm];
     while (appends && appends.firstIndex + appends.atMs.length <= log.lastIndex)
       appends.atMs.push(this.#clocks.nowMs());
@@ -75,7 +85,10 @@ export class Lifetimes {
     if (leadership && lastApplied >= leadership.noopIndex) this.#beginService(currentTerm);
   }
 
-  /** A leader serves nobody, and does not know the log time, before it has applied the old entries. */
+  /**
+   * Ends the time without a leader. A new leader serves no client, and does not know the log time,
+   * until it has applied the older entries.
+   */
   #beginService(term: number): void {
     if (term <= this.#latestServedTerm) return;
     this.#latestServedTerm = term;
@@ -91,7 +104,8 @@ export class Lifetimes {
     if (kind === 'noop') this.#beginTerm();
     if (kind !== 'command') return;
     const atMs = this.#appendedAtMs(committed.entry);
-    // The last part of a large command runs at the time of the part before it, so its own time is used.
+    // The last part of a large command runs at the log time of the previous part, so the check uses
+    // the timestamp in the entry instead.
     this.#checkNotEarly(index, Math.max(machine.logTimeMs, decodeLogTime(data) ?? 0), atMs);
     if (decodePart(data) !== null) return;
     const isServed = committed.entry.term <= this.#latestServedTerm;
@@ -135,8 +149,9 @@ export class Lifetimes {
   }
 
   /**
-   * Checks that no lifetime which an earlier entry could have begun, of a key or of a session, ends early at this one.
-   * It counts from when the leader made that entry, which is after the client sent its command.
+   * Checks that log time has not run faster than real time since any earlier entry, because a key
+   * or session that was created there would expire early. Real time counts from when the leader
+   * appended that entry, which is after the client sent its command.
    */
   #checkNotEarly(index: number, logTimeMs: number, atMs: number): void {
     const leadMs = logTimeMs - atMs * (1 + this.#clocks.driftMax);

@@ -1,6 +1,6 @@
 /**
- * Checks the log time that each node shows between the entries. Whether keys live as long as they
- * should by the time of the world is checked in lifetimes.ts.
+ * Checks the log time that each node reports between entries. Log time is the cluster's clock, by
+ * which keys expire. Whether they expire on time is checked in lifetimes.ts.
  */
 
 import type { AppendEntries, Message, RaftState } from '../../../../src/core/raft/index.js';
@@ -9,32 +9,43 @@ import { logTimeLagMsMax } from '../../../../src/core/replica/replica-options.js
 import type { SimNode } from '../node.js';
 import { violate } from '../violation.js';
 
-/** The error of a sum of fractions. */
+/** The tolerance for floating-point rounding. */
 const roundingMs = 0.001;
 
-/** The latest log time that the leader of `term` has told a node, and when, by the clock of that node. */
-interface Told {
+/**
+ * The latest log time that a node received from the leader of `term`, and when it arrived by the
+ * node's clock.
+ */
+interface LeaderTime {
   readonly term: number;
   readonly logTimeMs: number;
   readonly nowMs: number;
 }
 
 export class LogTimes {
-  /** What each node showed at the end of its latest turn, or when it last followed its leader. */
+  /**
+   * Each node's log time at the end of its latest turn, or when it last adopted its leader's time.
+   */
   readonly #shownMs: number[] = [];
   readonly #machines: Replica['machine'][] = [];
-  readonly #told: (Told | undefined)[] = [];
-  /** The last index after a leader's last tick, if the log was idle and a time entry was due. */
+  readonly #received: (LeaderTime | undefined)[] = [];
+  /**
+   * For each idle leader that should have appended a time entry at its last tick, its last index at
+   * that tick.
+   */
   readonly #overdue: (number | undefined)[] = [];
 
   afterStart({ index }: SimNode, { machine }: Replica): void {
     this.#shownMs[index] = 0;
     this.#machines[index] = machine;
-    this.#told[index] = undefined;
+    this.#received[index] = undefined;
     this.#overdue[index] = undefined;
   }
 
-  /** Checks that log time never falls, whoever leads, unless the node follows a message or a snapshot of its leader. */
+  /**
+   * Checks that a node's log time never decreases, except when it adopts the time in a message or
+   * snapshot from its leader.
+   */
   afterTurn({ id, index }: SimNode, { logTimeMs }: Replica): void {
     const beforeMs = this.#shownMs[index] ?? 0;
     this.#shownMs[index] = logTimeMs;
@@ -42,28 +53,31 @@ export class LogTimes {
     violate('log-time', `log time falls from ${beforeMs} to ${logTimeMs} at ${id}`);
   }
 
-  /** A snapshot that a leader has sent tells the time as a message does. */
+  /** A snapshot from the leader sets the node's log time, just as AppendEntries does. */
   afterInput({ index }: SimNode, { logTimeMs, machine, raftState }: Replica): void {
     if (machine === this.#machines[index]) return;
     this.#machines[index] = machine;
     this.#shownMs[index] = logTimeMs;
-    this.#recordTold(index, machine.logTimeMs, raftState);
+    this.#recordLeaderTime(index, machine.logTimeMs, raftState);
   }
 
-  /** Returns the log time of the leader by now, as far as the node can know it. */
-  #recordTold(
+  /**
+   * Records a log time received from the leader. Returns the node's best estimate of the leader's
+   * current log time.
+   */
+  #recordLeaderTime(
     index: number,
     logTimeMs: number,
     { currentTerm: term, nowMs }: Readonly<RaftState>,
   ): number {
-    const before = this.#told[index];
+    const before = this.#received[index];
     const isOld = before?.term === term && logTimeMs <= before.logTimeMs;
-    const told = isOld ? before : { term, logTimeMs, nowMs };
-    this.#told[index] = told;
-    return told.logTimeMs + nowMs - told.nowMs;
+    const received = isOld ? before : { term, logTimeMs, nowMs };
+    this.#received[index] = received;
+    return received.logTimeMs + nowMs - received.nowMs;
   }
 
-  /** Checks that a leader tells its followers the log time that it shows. */
+  /** Checks that a leader never sends a log time lower than one that it has already reported. */
   beforeMessage({ id, index }: SimNode, message: Message): void {
     if (message.type !== 'AppendEntries') return;
     const shownMs = this.#shownMs[index] ?? 0;
@@ -72,8 +86,8 @@ export class LogTimes {
   }
 
   /**
-   * Checks that a follower keeps no lead over its leader, and is not behind what it was told. Only one that may have
-   * entries which the leader lacks stays behind.
+   * Checks that a follower's log time is neither ahead of its leader's nor behind the time in the
+   * message. It may stay behind only if the follower might have entries that the leader lacks.
    */
   afterAppendEntries(
     { id, index }: SimNode,
@@ -83,7 +97,7 @@ export class LogTimes {
     const { currentTerm, leaderId, log, following } = raftState;
     if (message.term !== currentTerm || message.from !== leaderId) return;
     this.#shownMs[index] = logTimeMs;
-    const leaderMs = this.#recordTold(index, message.logTimeMs, raftState);
+    const leaderMs = this.#recordLeaderTime(index, message.logTimeMs, raftState);
     const isAhead = logTimeMs > Math.max(leaderMs + roundingMs, machine.logTimeMs);
     const isBehind = logTimeMs < message.logTimeMs && following?.matchIndex === log.lastIndex;
     if (isAhead || isBehind)
@@ -91,8 +105,9 @@ export class LogTimes {
   }
 
   /**
-   * Checks that an idle leader logs the time when a key is due, and before its last entry is too old.
-   * What is due after a tick must be logged by the next one, unless something else was logged.
+   * Checks that an idle leader appends a time entry when a key is due to expire, or when its last
+   * entry is too old. A time entry that is due after one tick must be appended by the next tick,
+   * unless another entry was appended.
    */
   afterTick({ id, index }: SimNode, { machine, logTimeMs, raftState }: Replica): void {
     const dueMs = isIdleLeader(raftState) ? machine.keyspace.nextDeadlineMs : null;

@@ -20,21 +20,21 @@ interface TermEntries {
 }
 
 /**
- * Checks where each entry came from. If each index and term stand for one entry with one
- * predecessor in all logs, then two logs that share an entry share all entries before it (log
- * matching, 3.5).
+ * Checks where each entry came from. If an index and a term identify the same entry with the same
+ * predecessor in all logs, then two logs that share an entry share all entries before it (Log
+ * Matching, 3.5).
  */
 export class Logs {
   readonly #elections: Elections;
   readonly #committed: Committed;
   readonly #memberships: Memberships;
   readonly #terms: (TermEntries | undefined)[] = [];
-  /** Whole logs from index 1. The part that a snapshot covers comes from the committed log. */
+  /** A copy of each node's log from index 1. The compacted part is taken from the committed log. */
   readonly #copies: Entry[][];
   readonly #bases: number[];
   readonly #leadership: RaftState['leadership'][];
 
-  constructor(nodeCount: number, { elections, committed, memberships }: Ghosts) {
+  constructor(nodeCount: number, { elections, committed, memberships }: ReferenceModels) {
     this.#elections = elections;
     this.#committed = committed;
     this.#memberships = memberships;
@@ -64,7 +64,7 @@ export class Logs {
       copy.push(entry);
     }
     if ([...removed, ...copy.slice(common)].some(isConfiguration)) {
-      this.#memberships.checkInForce(node, raft, copy);
+      this.#memberships.checkCurrentConfiguration(node, raft, copy);
     }
   }
 
@@ -82,10 +82,10 @@ export class Logs {
     if (copy[base.index - 1]?.term === base.term) return;
     const committed = this.#committed.entriesTo(base.index);
     this.#copies[node.index] = committed;
-    this.#memberships.checkInForce(node, raft, committed);
+    this.#memberships.checkCurrentConfiguration(node, raft, committed);
   }
 
-  /** Checks that a new life starts with the log on the disk. */
+  /** Checks that a node starts with the log that is on its disk. */
   afterStart(node: SimNode, raft: Readonly<RaftState>): void {
     const { log } = raft;
     const { entries, lastIndex, base } = node.disk;
@@ -99,7 +99,7 @@ export class Logs {
     const copy = [...this.#committed.entriesTo(base.index), ...entries];
     this.#copies[node.index] = copy;
     this.#bases[node.index] = base.index;
-    this.#memberships.checkInForce(node, raft, copy);
+    this.#memberships.checkCurrentConfiguration(node, raft, copy);
   }
 
   /** Checks every entry again; `afterInput` only checks new ones. */
@@ -149,7 +149,10 @@ export class Logs {
     }
   }
 
-  /** Checks that a leader logs the time only when a key is due, the last time is old, or it needs an entry to leave a hung disk. */
+  /**
+   * Checks that a leader appends a time entry only when a key is due, when the last logged time is
+   * old, or when it needs a new entry to hand over because its disk hangs.
+   */
   #checkTime({ id }: SimNode, raft: Readonly<RaftState>, entry: Entry): void {
     if (isDiskBlockingCommits(raft)) return;
     const machine = this.#committed.machineAt(raft.lastApplied);
@@ -162,7 +165,7 @@ export class Logs {
 }
 
 /** The checkers that the logs are compared with. */
-interface Ghosts {
+interface ReferenceModels {
   readonly elections: Elections;
   readonly committed: Committed;
   readonly memberships: Memberships;
@@ -184,8 +187,9 @@ function isConfiguration({ kind }: Entry): boolean {
 }
 
 /**
- * Checks that a term begins with a no-op (6.4), and that each command is a request. A part of a
- * command runs nothing before the last one.
+ * Checks that a term begins with a no-op (6.4), and that each command entry belongs to a client's
+ * request. For a command that is split into parts, only the last part is checked, because only that
+ * part runs it.
  */
 function checkOrigin(
   { id }: SimNode,

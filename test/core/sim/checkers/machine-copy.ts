@@ -29,7 +29,7 @@ export function copyOf(
   return new StateMachine(copy, sameSessions, new CommandParts(parts.unfinished));
 }
 
-/** The users themselves never change; rules make new ones. */
+/** The copy shares the user objects, which are immutable: an ACL change creates a new one. */
 function copyOfUsers(users: Users): Users {
   const copy = new Users(users.births);
   for (const user of users.all()) copy.set(user);

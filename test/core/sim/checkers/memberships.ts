@@ -12,7 +12,10 @@ import type { SimNode } from '../node.js';
 import { violate } from '../violation.js';
 import type { Committed } from './committed.js';
 
-/** A new configuration entry of a leader, the log before it, and the index of its term's no-op. */
+/**
+ * A configuration entry that a leader has appended, the log before it, and the index of the
+ * leader's no-op.
+ */
 interface Change {
   readonly entry: Entry;
   readonly copy: readonly Entry[];
@@ -28,7 +31,11 @@ export class Memberships {
   }
 
   /** Checks that a node uses the latest configuration of its log. `copy` is the whole log. */
-  checkInForce({ id }: SimNode, raft: Readonly<RaftState>, copy: readonly Entry[]): void {
+  checkCurrentConfiguration(
+    { id }: SimNode,
+    raft: Readonly<RaftState>,
+    copy: readonly Entry[],
+  ): void {
     const latest = copy.findLast(({ kind }) => kind === 'configuration');
     const { base } = raft.log;
     const isKept = latest !== undefined && latest.index > base.index;
@@ -67,7 +74,9 @@ export class Memberships {
     violate('one-change-at-a-time', `${id} changes ${[...changed]}, which no operator requested`);
   }
 
-  /** Checks that a leader outside its configuration leads only until that is committed (4.2.2). */
+  /**
+   * Checks that a leader that is removing itself leads only until its removal is committed (4.2.2).
+   */
   afterEffects({ id }: SimNode, raft: Readonly<RaftState>): void {
     const { leadership, configuration, log, commitIndex } = raft;
     if (leadership === null || configuration.voters.includes(id)) return;

@@ -4,12 +4,21 @@ import type { NodeId, Progress, RaftState } from '../../../../src/core/raft/inde
 import type { SimNode } from '../node.js';
 import { violate } from '../violation.js';
 
-/** Checks that matchIndex is on the peer's disk, and falls during a leadership only once for each loss of that disk. */
+/**
+ * Checks that a peer's disk holds the entry at its matchIndex. Within a term, matchIndex may
+ * decrease only once for each time that the peer has lost entries.
+ */
 export class ProgressChecker {
   readonly #nodes: ReadonlyMap<NodeId, SimNode>;
-  /** By object, since a peer that is added again after its removal starts over with a new one. */
+  /**
+   * Keyed by Progress object instead of id, because a peer that is removed and added again gets a
+   * new one.
+   */
   readonly #matchIndexes = new WeakMap<Progress, number>();
-  /** How often the peer had lost entries when its matchIndex last fell, or else when it was first seen. */
+  /**
+   * How often the peer had lost entries when its matchIndex last decreased, or when the checker
+   * first saw it.
+   */
   readonly #knownLosses = new WeakMap<Progress, number>();
 
   constructor(nodes: readonly SimNode[]) {
@@ -47,7 +56,7 @@ function isMatched(
   { log, currentTerm }: Readonly<RaftState>,
   index: number,
 ) {
-  // The acknowledgement may have been on its way.
+  // The peer may have lost the entry while its acknowledgement was in flight.
   if (index <= lostTails.lastIndex) return true;
   if (disk.hardState.currentTerm > currentTerm || index <= disk.snapshot.index) return true;
   if (index < log.base.index) return index <= disk.lastIndex;

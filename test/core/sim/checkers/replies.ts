@@ -39,8 +39,8 @@ function isSameWait(a: Wait | undefined, b: Wait | undefined): boolean {
 }
 
 /**
- * Returns whether two answers to one write of a session agree. A long reply is not kept, so that the write
- * gets an error instead when it is sent again.
+ * Returns whether two answers to the same write of a session agree. Sessions do not store long
+ * replies, so a retry of such a write gets an error instead.
  */
 export function isSameAnswer(a: Reply, b: Reply): boolean {
   const isTooLong = (reply: Reply) =>

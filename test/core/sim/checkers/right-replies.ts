@@ -1,4 +1,7 @@
-/** Judges the replies of reads by a state. Most must be the same; some depend on the time, the date or chance. */
+/**
+ * Checks the reply to a read against a given state. Most replies must match exactly, but some
+ * depend on the time or are random.
+ */
 
 import type { Reply } from '../../../../src/core/base/index.js';
 import { type Command, findCommand, type StateMachine } from '../../../../src/core/kv/index.js';
@@ -6,12 +9,12 @@ import { startDateMs } from '../node-clock.js';
 import { isSameReply } from './replies.js';
 
 /**
- * By how much a date may differ from the log time since the start. Clocks that jump by hours move both, and
- * not alike.
+ * How far a date may differ from the start date plus log time. The tolerance is large because a
+ * clock jump of several hours moves the two by different amounts.
  */
 const dateErrorMsMax = 365 * 24 * 60 * 60 * 1000;
 
-/** The commands that reply with all of which another draws one. */
+/** For each command that returns a random element, the command that returns all the candidates. */
 const drawnFrom: Readonly<Record<string, readonly string[]>> = {
   randomkey: ['keys', '*'],
   srandmember: ['smembers'],
@@ -19,7 +22,7 @@ const drawnFrom: Readonly<Record<string, readonly string[]>> = {
   zrandmember: ['zrange', '0', '-1'],
 };
 
-/** Returns whether a read may reply so on this state. */
+/** Returns whether `reply` is a correct answer to the read on this state. */
 export function isRightReply(machine: StateMachine, command: Command, reply: Reply): boolean {
   const { name } = command.spec;
   const expected = machine.read(command, machine.logTimeMs, startDateMs);
@@ -28,7 +31,7 @@ export function isRightReply(machine: StateMachine, command: Command, reply: Rep
     return isSameReply(expected, reply);
   const [right, shown] = [Number(expected.value), Number(reply.value)];
   switch (name) {
-    // They count down between the entries, so that they may say less than the state alone tells.
+    // A TTL counts down between entries, so it may be lower than the state alone implies.
     case 'ttl':
     case 'pttl':
       return shown >= 0 && shown <= right;

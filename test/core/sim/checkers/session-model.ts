@@ -21,7 +21,10 @@ interface Latest {
   readonly usedMs: number;
 }
 
-/** Repeats the rules of src/core/kv/machine/sessions.ts in their simplest form, without limits of memory. */
+/**
+ * Reimplements the rules of src/core/kv/machine/sessions.ts in their simplest form, without memory
+ * limits.
+ */
 export class SessionModel {
   readonly #latest = new Map<string, Latest>();
   readonly #parts = new CommandParts();
@@ -47,7 +50,8 @@ export class SessionModel {
     const { logTimeMs } = after;
     const { id, serial } = session;
     const alone = copyOf(before, logTimeMs);
-    // The entry may be the one that starts a rule set.
+    // This entry may be the one that switches to a new rule set, so the model uses the rules after
+    // it.
     alone.keyspace.rules = after.keyspace.rules;
     if (dateMs !== undefined) alone.keyspace.dateAheadMs = dateMs - command.logTimeMs;
     const latest = this.#latest.get(id);
@@ -66,7 +70,8 @@ export class SessionModel {
     if (!isSameReply(expected, reply)) {
       violate('exactly-once', `${id} ${serial} gets the wrong answer, ${replyText(reply)}`);
     }
-    // It has changed nothing, and is to run when it is sent again.
+    // A blocking command that found nothing has changed nothing, and must run again when it is
+    // resent.
     if (isWaiting(reply)) return;
     this.#use(id, { serial, reply, usedMs: logTimeMs });
   }

@@ -1,6 +1,7 @@
 /**
- * Checks that a peer which receives a snapshot is not started over by newer ones: it might never catch
- * up with a busy leader. That members keep up at all is checked in convergence.ts.
+ * Checks that a leader does not restart a snapshot transfer with a newer snapshot while the peer is
+ * making progress. Otherwise the peer might never catch up with a busy leader. convergence.ts
+ * checks that members do catch up.
  */
 
 import type { Persist, Progress, RaftState } from '../../../../src/core/raft/index.js';
@@ -8,31 +9,34 @@ import type { SimNode } from '../node.js';
 import { violate } from '../violation.js';
 
 /**
- * A peer gets on while it acknowledges a chunk within so many smallest election timeouts. It has as long
- * for the first one.
+ * A peer counts as making progress while it acknowledges a chunk within this many minimum election
+ * timeouts. The same limit applies to the first chunk.
  */
-const getsOnTimeouts = 2;
+const progressTimeouts = 2;
 
 /** The chunks of a snapshot that a peer has acknowledged. */
 interface Acknowledged {
   readonly snapshotIndex: number;
   readonly chunks: number;
-  /** By the leader's clock. */
+  /** When the latest acknowledgement arrived, by the leader's clock. */
   readonly atMs: number;
 }
 
 export class SnapshotProgressChecker {
-  /** By object, since a peer that is added again after its removal starts over with a new one. */
+  /**
+   * Keyed by Progress object instead of id, because a peer that is removed and added again gets a
+   * new one.
+   */
   readonly #acknowledged = new WeakMap<Progress, Acknowledged>();
 
-  /** Called with what a node writes next. */
+  /** Called with the node's next disk write. */
   afterEffects({ id }: SimNode, raft: Readonly<RaftState>, persist: Persist | null): void {
     if (raft.leadership === null) return;
     const next = persist?.snapshot?.install?.snapshot.index;
     for (const [peer, progress] of raft.leadership.progress) {
       if (!progress.sending) continue;
       this.#observe(progress, progress.sending, raft.nowMs);
-      if (next === undefined || !this.#getsOn(progress, raft)) continue;
+      if (next === undefined || !this.#isMakingProgress(progress, raft)) continue;
       violate('snapshot-progress', `${id} takes a snapshot of ${next}, and ${peer} starts over`);
     }
   }
@@ -44,12 +48,18 @@ export class SnapshotProgressChecker {
     if (chunks > before) this.#acknowledged.set(progress, { snapshotIndex, chunks, atMs: nowMs });
   }
 
-  /** A leader whose log is half full has to compact it, whoever needs the snapshot in force. */
-  #getsOn(progress: Progress, { snapshot, log, options, nowMs }: Readonly<RaftState>): boolean {
+  /**
+   * Returns whether the leader must keep its snapshot for this peer. A leader whose log is half
+   * full has to compact it, even during a transfer.
+   */
+  #isMakingProgress(
+    progress: Progress,
+    { snapshot, log, options, nowMs }: Readonly<RaftState>,
+  ): boolean {
     const known = this.#acknowledged.get(progress);
     if (known?.snapshotIndex !== snapshot.index || log.bytes >= options.logBytesMax / 2) {
       return false;
     }
-    return nowMs - known.atMs < options.electionTimeoutMsMin * getsOnTimeouts;
+    return nowMs - known.atMs < options.electionTimeoutMsMin * progressTimeouts;
   }
 }

@@ -44,18 +44,18 @@ export class Snapshots {
     else this.#installed += 1;
     this.#checkInstall(node, install);
     const { index } = install.snapshot;
-    const ghost = this.#committed.machineAt(index);
+    const expected = this.#committed.machineAt(index);
     const machine = machineOf(node.disk.chunksWith(chunks));
-    if (ghost && machine && isSameState(machine, ghost)) return;
+    if (expected && machine && isSameState(machine, expected)) return;
     violate('snapshot-consistent', `${node.id} has a wrong state in its snapshot of ${index}`);
   }
 
-  /** Checks that a new life starts with the state of its snapshot. */
+  /** Checks that a node starts with the state in its snapshot. */
   afterStart({ id, disk }: SimNode, { raftState: raft, machine }: Replica): void {
     const { index } = disk.snapshot;
-    const ghost = this.#committed.machineAt(index);
+    const expected = this.#committed.machineAt(index);
     const isRight = raft.snapshot === disk.snapshot && raft.lastApplied === index;
-    if (isRight && ghost && isSameState(machine, ghost)) return;
+    if (isRight && expected && isSameState(machine, expected)) return;
     violate('snapshot-consistent', `${id} does not start with its snapshot of ${index}`);
   }
 
@@ -69,7 +69,8 @@ export class Snapshots {
       violate('snapshot-consistent', `${name} goes beyond its log`);
     }
     this.#checkBase(name, snapshot);
-    // The base may date from before the node knew its cluster; then only its index and term count.
+    // The log's base may predate the node's first configuration. In that case only its index and
+    // term are checked.
     const isFromOutside = isSameConfiguration(base.configuration, noMembers);
     this.#checkBase(name, isFromOutside ? { ...base, configuration: this.#membersAt(base) } : base);
   }

@@ -40,14 +40,14 @@ export class StateMachines {
   }
 
   check(node: SimNode, { raftState: raft, machine }: Replica): void {
-    const ghost = this.#committed.machineAt(raft.lastApplied);
-    if (!ghost)
+    const expected = this.#committed.machineAt(raft.lastApplied);
+    if (!expected)
       violate('state-machine-safety', `${node.id} applies an entry that is not committed`);
-    if (!isSameState(machine, ghost)) {
+    if (!isSameState(machine, expected)) {
       violate('state-machine-safety', `${node.id} differs at index ${raft.lastApplied}`);
     }
-    // A node with another digest would be stopped although its state is right.
-    if (machine.digest() !== ghost.digest()) {
+    // A real node whose digest differs is stopped, even if its state is correct.
+    if (machine.digest() !== expected.digest()) {
       violate('state-digest', `${node.id} has another digest at index ${raft.lastApplied}`);
     }
   }

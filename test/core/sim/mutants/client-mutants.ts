@@ -10,10 +10,10 @@ import type {
   Outcome,
   Request,
 } from '../../../../src/core/replica/index.js';
-import { type Mutant, OpenReplica, plant, plantAtStart, under } from './mutant.js';
+import { HookedReplica, type Mutant, plant, plantAtStart, under } from './mutant.js';
 
 /** Serves every read locally, without confirming its leadership. */
-class ReadsLocally extends OpenReplica {
+class ReadsLocally extends HookedReplica {
   protected override handleRequest(request: Request): void {
     const { client } = request;
     const { readMode } = client;
@@ -23,8 +23,8 @@ class ReadsLocally extends OpenReplica {
   }
 }
 
-/** Does not wait for a majority to answer a round (6.4). */
-class NeedsNoRound extends OpenReplica {
+/** Serves a read without waiting for a majority to answer a round of heartbeats (6.4). */
+class ReadsWithoutHeartbeats extends HookedReplica {
   override takeEffects(): Effects {
     const { leadership, readResults } = this.state;
     for (const { readIndex, reads } of leadership?.rounds.unconfirmed ?? []) {
@@ -37,7 +37,7 @@ class NeedsNoRound extends OpenReplica {
 }
 
 /** Reads before the no-op of its term is committed (6.4 step 1). */
-class NeedsNoNoop extends OpenReplica {
+class ReadsBeforeNoop extends HookedReplica {
   override handle(input: Input): void {
     super.handle(input);
     const { leadership } = this.state;
@@ -46,7 +46,7 @@ class NeedsNoNoop extends OpenReplica {
 }
 
 /** Behaves as if its lease never ended (6.4.1). */
-class KeepsItsLease extends OpenReplica {
+class KeepsItsLease extends HookedReplica {
   override takeEffects(): Effects {
     const { leadership, nowMs } = this.state;
     if (!leadership) return super.takeEffects();
@@ -59,7 +59,7 @@ class KeepsItsLease extends OpenReplica {
 }
 
 /** Forgets which writes a connection has sent. */
-class ForgetsOwnWrites extends OpenReplica {
+class ForgetsOwnWrites extends HookedReplica {
   protected override handleRequest(request: Request): void {
     if (request.command.spec.kind === 'read') request.client.lastWriteIndex = beforeLog;
     super.handleRequest(request);
@@ -67,7 +67,7 @@ class ForgetsOwnWrites extends OpenReplica {
 }
 
 /** Applies a command a second time. */
-class AppliesTwice extends OpenReplica {
+class AppliesTwice extends HookedReplica {
   override takeEffects(): Effects {
     const before = this.raftState.lastApplied;
     const effects = super.takeEffects();
@@ -78,8 +78,8 @@ class AppliesTwice extends OpenReplica {
   }
 }
 
-/** Changes its own state by a command that is in no log. */
-class AppliesItsOwn extends OpenReplica {
+/** Changes its state with a command that is not in the log. */
+class AppliesUnloggedCommand extends HookedReplica {
   override handle(input: Input): void {
     super.handle(input);
     const flush = findCommand('flushall');
@@ -90,7 +90,7 @@ class AppliesItsOwn extends OpenReplica {
 }
 
 /** Expires keys by its own clock instead of log time. */
-class TrustsItsClock extends OpenReplica {
+class TrustsItsClock extends HookedReplica {
   override handle(input: Input): void {
     super.handle(input);
     const { keyspace } = this.machine;
@@ -99,7 +99,7 @@ class TrustsItsClock extends OpenReplica {
   }
 }
 
-class ChangesAnswers extends OpenReplica {
+class ChangesAnswers extends HookedReplica {
   override takeEffects(): Effects {
     const effects = super.takeEffects();
     return { ...effects, answers: this.changed(effects.answers) };
@@ -176,8 +176,8 @@ function isReply({ type }: Outcome): boolean {
   return type === 'integer' || type === 'null' || type === 'bulk';
 }
 
-/** Runs a write as often as it is in the log. */
-class IgnoresSessions extends OpenReplica {
+/** Ignores sessions, so a retried write runs once for each copy in the log. */
+class IgnoresSessions extends HookedReplica {
   override get machine(): StateMachine {
     const { machine } = { machine: super.machine };
     machine.sessions.runOnce = (_session, _logTimeMs, run) => run();
@@ -186,7 +186,7 @@ class IgnoresSessions extends OpenReplica {
 }
 
 /** Proposes each write twice. */
-class ProposesTwice extends OpenReplica {
+class ProposesTwice extends HookedReplica {
   protected override handleRequest(request: Request): void {
     const { lastIndex } = this.raftState.log;
     super.handleRequest(request);
@@ -195,7 +195,7 @@ class ProposesTwice extends OpenReplica {
 }
 
 /** Ignores every twentieth request. */
-class ForgetsRequests extends OpenReplica {
+class ForgetsRequests extends HookedReplica {
   #count = 0;
 
   protected override handleRequest(request: Request): void {
@@ -204,8 +204,8 @@ class ForgetsRequests extends OpenReplica {
   }
 }
 
-/** Takes every reply of a follower for one that the majority did not need. */
-class HidesEffects extends OpenReplica {
+/** Reports no effects after any AppendEntriesReply, even one that commits an entry. */
+class HidesEffects extends HookedReplica {
   #isAfterReply = false;
 
   override handle(input: Input): void {
@@ -219,21 +219,35 @@ class HidesEffects extends OpenReplica {
 }
 
 export const clientMutants: readonly Mutant[] = [
-  plant('answers reads locally', ReadsLocally, 'linearizable-reads', 'lease-reads'),
-  plant('reads without a round', NeedsNoRound, 'linearizable-reads', 'lease-reads'),
   plant(
-    'reads before its no-op',
-    NeedsNoNoop,
+    'serves reads without confirming its leadership',
+    ReadsLocally,
+    'linearizable-reads',
+    'lease-reads',
+  ),
+  plant(
+    'serves a read before a majority has answered its heartbeats',
+    ReadsWithoutHeartbeats,
+    'linearizable-reads',
+    'lease-reads',
+  ),
+  plant(
+    'serves reads before its no-op is committed',
+    ReadsBeforeNoop,
     'linearizable-reads',
     'lease-reads',
     'one-change-at-a-time',
   ),
   under(['depose', 'heal'], plant('keeps its lease forever', KeepsItsLease, 'lease-reads')),
-  plant('forgets the writes of a connection', ForgetsOwnWrites, 'read-your-writes'),
+  plant(
+    'lets a read overtake earlier writes of the same connection',
+    ForgetsOwnWrites,
+    'read-your-writes',
+  ),
   plant('applies an entry twice', AppliesTwice, 'state-machine-safety', 'core-assertion'),
   plant(
     'changes its state without the log',
-    AppliesItsOwn,
+    AppliesUnloggedCommand,
     'state-machine-safety',
     'snapshot-consistent',
     'linearizable-reads',
@@ -246,20 +260,32 @@ export const clientMutants: readonly Mutant[] = [
     'linearizable-reads',
   ),
   plant(
-    'swaps two answers',
+    'swaps the replies to two requests',
     SwapsAnswers,
     'state-machine-safety',
     'acknowledged-once',
     'linearizable-reads',
     'failed-not-logged',
   ),
-  plant('hides the effects of a reply', HidesEffects, 'announced-effects'),
-  plant('answers twice', AnswersTwice, 'answered-once'),
-  plant('answers an uncertain write as failed', AnswersFailed, 'failed-not-logged'),
-  plant('acknowledges before the commit', AnswersEarly, 'acknowledged-once'),
+  plant(
+    'reports hasEffects as false after every AppendEntriesReply',
+    HidesEffects,
+    'announced-effects',
+  ),
+  plant('answers a request twice', AnswersTwice, 'answered-once'),
+  plant(
+    'reports a write as failed although it may still commit',
+    AnswersFailed,
+    'failed-not-logged',
+  ),
+  plant('acknowledges a write before it is committed', AnswersEarly, 'acknowledged-once'),
   plant('proposes a write twice', ProposesTwice, 'acknowledged-once'),
-  plant('forgets the replies of sessions', ForgetsReplies, 'exactly-once'),
-  plant('ignores sessions', IgnoresSessions, 'state-machine-safety'),
+  plant(
+    'gives a different reply when a client retries a write of a session',
+    ForgetsReplies,
+    'exactly-once',
+  ),
+  plant('runs a retried write of a session twice', IgnoresSessions, 'state-machine-safety'),
   plant('leaves requests unanswered', ForgetsRequests, 'bounds', 'convergence'),
   plantAtStart(
     'ignores its limit of inflight messages',

@@ -1,12 +1,12 @@
-/** Planted bugs in writes to the disk and in what is claimed to be written. */
+/** Planted bugs in disk writes, and in what a node reports as written. */
 
 import type { LogIndex, Message } from '../../../../src/core/raft/index.js';
 import { maxIndex } from '../../../../src/core/raft/types.js';
 import type { Effects, Input } from '../../../../src/core/replica/index.js';
-import { type Mutant, OpenReplica, plant, plantAtStart, under } from './mutant.js';
+import { HookedReplica, type Mutant, plant, plantAtStart, under } from './mutant.js';
 
 /** Confirms writes without writing anything. */
-class WritesNothing extends OpenReplica {
+class WritesNothing extends HookedReplica {
   override takeEffects(): Effects {
     const effects = super.takeEffects();
     if (effects.persist === null) return effects;
@@ -16,7 +16,7 @@ class WritesNothing extends OpenReplica {
 }
 
 /** Writes, but does not wait for the disk. */
-class AwaitsNoWrite extends OpenReplica {
+class AwaitsNoWrite extends HookedReplica {
   override handle(input: Input): void {
     if (input.type !== 'persisted') super.handle(input);
   }
@@ -29,7 +29,7 @@ class AwaitsNoWrite extends OpenReplica {
 }
 
 /** Counts an entry as stored as soon as it is received. */
-class ClaimsTheUnwritten extends OpenReplica {
+class AcknowledgesBeforeWriting extends HookedReplica {
   protected override sent(message: Message): Message[] {
     if (message.type !== 'AppendEntriesReply' || message.rejection !== null) return [message];
     const matchIndex = this.raftState.following?.matchIndex ?? message.matchIndex;
@@ -38,7 +38,7 @@ class ClaimsTheUnwritten extends OpenReplica {
 }
 
 /** Writes the term and vote without the entries. */
-class WritesInPart extends OpenReplica {
+class WritesInPart extends HookedReplica {
   override takeEffects(): Effects {
     const effects = super.takeEffects();
     if (effects.persist === null) return effects;
@@ -47,7 +47,7 @@ class WritesInPart extends OpenReplica {
 }
 
 /** Assumes that a peer has everything that is committed. */
-class CountsTooMuch extends OpenReplica {
+class OverstatesMatchIndex extends HookedReplica {
   protected override handleMessage(message: Message): void {
     const isAnswer = message.type === 'AppendEntriesReply' && message.rejection === null;
     const isLeader =
@@ -62,7 +62,7 @@ class CountsTooMuch extends OpenReplica {
 }
 
 /** Writes an old entry again, which removes everything after it from the disk. */
-class RewritesCommitted extends OpenReplica {
+class RewritesCommitted extends HookedReplica {
   override takeEffects(): Effects {
     const effects = super.takeEffects();
     const { commitIndex, log } = this.raftState;
@@ -72,8 +72,8 @@ class RewritesCommitted extends OpenReplica {
   }
 }
 
-/** Has a wrong idea of how old the acknowledgements of its peers are. */
-abstract class MisdatesMatches extends OpenReplica {
+/** Records the wrong heartbeat round for its peers' acknowledgements. */
+abstract class MisdatesMatches extends HookedReplica {
   protected abstract readonly matchRound: number;
 
   protected override handleMessage(message: Message): void {
@@ -83,8 +83,8 @@ abstract class MisdatesMatches extends OpenReplica {
   }
 }
 
-/** Takes every rejection of an acknowledged entry for a late one. */
-class RepairsNoLoss extends MisdatesMatches {
+/** Treats every rejection of an acknowledged entry as a delayed message. */
+class IgnoresLostEntries extends MisdatesMatches {
   protected readonly matchRound = Number.POSITIVE_INFINITY;
 }
 
@@ -93,27 +93,35 @@ class BelievesLateRejections extends MisdatesMatches {
 }
 
 export const durabilityMutants: readonly Mutant[] = [
-  plant('confirms a write that it never makes', WritesNothing, 'durable-before-sent'),
+  plant('reports a disk write as complete without making it', WritesNothing, 'durable-before-sent'),
   plant(
-    'does not wait for its writes',
+    'does not wait for its disk writes to complete',
     AwaitsNoWrite,
     'durable-before-sent',
     'true-admin-answers',
     'bounds',
   ),
-  plant('acknowledges entries that are not written yet', ClaimsTheUnwritten, 'durable-before-sent'),
   plant(
-    'writes the term without the entries',
+    'acknowledges entries that are not written yet',
+    AcknowledgesBeforeWriting,
+    'durable-before-sent',
+  ),
+  plant(
+    'persists its term but not its log entries',
     WritesInPart,
     'durable-before-sent',
     'quorum-durable',
   ),
-  plant('counts committed entries as matched by every peer', CountsTooMuch, 'match-index'),
+  plant('assumes that every peer holds all committed entries', OverstatesMatchIndex, 'match-index'),
   under(
     ['loseTail', 'heal'],
-    plant('never sends entries again that a follower has lost', RepairsNoLoss, 'convergence'),
+    plant('never resends entries that a follower has lost', IgnoresLostEntries, 'convergence'),
   ),
-  plant('takes a late rejection for a loss of entries', BelievesLateRejections, 'match-index'),
+  plant(
+    'mistakes a delayed rejection for proof that a follower lost entries',
+    BelievesLateRejections,
+    'match-index',
+  ),
   plant(
     'removes committed entries from its disk',
     RewritesCommitted,

@@ -3,10 +3,10 @@
 import { type Message, nodeId, noTerm, type Term } from '../../../../src/core/raft/index.js';
 import type { OutgoingMessage } from '../../../../src/core/raft/state.js';
 import type { Effects, Input } from '../../../../src/core/replica/index.js';
-import { type Mutant, OpenReplica, plant } from './mutant.js';
+import { HookedReplica, type Mutant, plant } from './mutant.js';
 
 /** Forgets its vote in the middle of a term. */
-class VotesAgain extends OpenReplica {
+class VotesAgain extends HookedReplica {
   protected override handleMessage(message: Message): void {
     if (message.type === 'RequestVote' && this.raftState.role === 'follower')
       this.state.votedFor = null;
@@ -15,14 +15,14 @@ class VotesAgain extends OpenReplica {
 }
 
 /** Grants its vote to every candidate that asks. */
-class PromisesTwice extends OpenReplica {
+class GrantsEveryVote extends HookedReplica {
   protected override sent(message: Message): Message[] {
     return [message.type === 'RequestVoteReply' ? { ...message, voteGranted: true } : message];
   }
 }
 
 /** Votes without comparing logs (3.6.1). */
-class VotesForAnyLog extends OpenReplica {
+class VotesForAnyLog extends HookedReplica {
   protected override handleMessage(message: Message): void {
     const asks = message.type === 'RequestVote' || message.type === 'PreVote';
     super.handleMessage(asks ? { ...message, lastLogTerm: 1e6 as Term } : message);
@@ -30,7 +30,7 @@ class VotesForAnyLog extends OpenReplica {
 }
 
 /** Becomes leader once its own vote is stored, whatever the others answer. */
-class NeedsNoVotes extends OpenReplica {
+class NeedsNoVotes extends HookedReplica {
   override handle(input: Input): void {
     super.handle(input);
     const { role, id: to, currentTerm: term, configuration } = this.raftState;
@@ -43,7 +43,7 @@ class NeedsNoVotes extends OpenReplica {
 }
 
 /** Lowers its term at each tick. */
-class LowersItsTerm extends OpenReplica {
+class LowersItsTerm extends HookedReplica {
   override handle(input: Input): void {
     super.handle(input);
     const { state } = this;
@@ -54,21 +54,21 @@ class LowersItsTerm extends OpenReplica {
 }
 
 /** Campaigns without sending RequestVote. */
-class AsksForNoVotes extends OpenReplica {
+class AsksForNoVotes extends HookedReplica {
   protected override sent(message: Message): Message[] {
     return message.type === 'RequestVote' ? [] : [message];
   }
 }
 
 /** Sends a term that it has not reached. */
-class HurriesAhead extends OpenReplica {
+class SendsUnstoredTerm extends HookedReplica {
   protected override sent(message: Message): Message[] {
     return [{ ...message, term: (message.term + 1) as Term }];
   }
 }
 
 /** Sends messages in the name of another node. */
-class LiesAboutItsName extends OpenReplica {
+class LiesAboutItsName extends HookedReplica {
   override takeEffects(): Effects {
     const effects = super.takeEffects();
     const messages = effects.messages.map((message) => ({ ...message, from: nodeId('n99') }));
@@ -77,7 +77,7 @@ class LiesAboutItsName extends OpenReplica {
 }
 
 /** Sends a vote before it is written: after a crash it could vote again (3.8). */
-class VotesBeforeWriting extends OpenReplica {
+class VotesBeforeWriting extends HookedReplica {
   override takeEffects(): Effects {
     const isVote = ({ message }: OutgoingMessage) =>
       message.type === 'RequestVoteReply' && message.voteGranted;
@@ -90,7 +90,7 @@ class VotesBeforeWriting extends OpenReplica {
 }
 
 /** Counts the votes of an earlier campaign (3.4). */
-class CountsOldVotes extends OpenReplica {
+class CountsOldVotes extends HookedReplica {
   protected override handleMessage(message: Message): void {
     const isVote = message.type === 'RequestVoteReply' && message.voteGranted;
     const { currentTerm } = this.state;
@@ -100,18 +100,22 @@ class CountsOldVotes extends OpenReplica {
 
 export const electionMutants: readonly Mutant[] = [
   plant('votes twice in a term', VotesAgain, 'one-vote-per-term'),
-  plant('grants every vote', PromisesTwice, 'durable-before-sent'),
-  plant('votes for any log', VotesForAnyLog, 'leader-completeness'),
+  plant('grants every vote', GrantsEveryVote, 'durable-before-sent'),
+  plant(
+    "votes without checking that the candidate's log is up to date",
+    VotesForAnyLog,
+    'leader-completeness',
+  ),
   plant(
     'leads without a majority of votes',
     NeedsNoVotes,
     'election-safety',
     'leader-completeness',
   ),
-  plant('sends a vote before it is written', VotesBeforeWriting, 'durable-before-sent'),
+  plant('sends a vote before persisting it', VotesBeforeWriting, 'durable-before-sent'),
   plant('counts the votes of an earlier term', CountsOldVotes, 'election-safety'),
   plant('lowers its term', LowersItsTerm, 'monotonic'),
   plant('campaigns without requesting votes', AsksForNoVotes, 'convergence'),
-  plant('sends a term that it has not stored', HurriesAhead, 'durable-before-sent'),
+  plant('sends a term that it has not stored', SendsUnstoredTerm, 'durable-before-sent'),
   plant('sends messages in the name of another node', LiesAboutItsName, 'valid-messages'),
 ];

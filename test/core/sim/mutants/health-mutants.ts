@@ -1,16 +1,16 @@
-/** Planted bugs in how nodes judge the health of members, and in how they repeat messages. */
+/** Planted bugs in how nodes assess the health of members, and in how they resend messages. */
 
 import type { Effects, Input } from '../../../../src/core/replica/index.js';
-import { type Mutant, OpenReplica, plant } from './mutant.js';
+import { HookedReplica, type Mutant, plant } from './mutant.js';
 
-class IsAlwaysCaughtUp extends OpenReplica {
+class IsAlwaysCaughtUp extends HookedReplica {
   override handle(input: Input): void {
     super.handle(input);
     this.state.catchUp.isCaughtUp = true;
   }
 }
 
-class RepeatsChunksInFlight extends OpenReplica {
+class RepeatsChunksInFlight extends HookedReplica {
   override takeEffects(): Effects {
     for (const { sending } of this.state.leadership?.progress.values() ?? [])
       if (sending) Object.assign(sending, { sentRound: -1, timeoutCount: 0 });
@@ -18,8 +18,8 @@ class RepeatsChunksInFlight extends OpenReplica {
   }
 }
 
-/** Makes the decisions of release 0.3.0 while `isLegacy` is set. */
-class SometimesLegacy extends OpenReplica {
+/** Behaves like release 0.3.0, which did not track member health, while `isLegacy` is set. */
+class SometimesLegacy extends HookedReplica {
   protected set isLegacy(isLegacy: boolean) {
     Object.assign(this.state, { options: { ...this.state.options, isLegacy } });
   }
@@ -46,7 +46,7 @@ class ChoosesByMatchIndex extends SometimesLegacy {
   }
 }
 
-class StarvesItsPeers extends SometimesLegacy {
+class BlocksSnapshotsWithHungDisk extends SometimesLegacy {
   override handle(input: Input): void {
     this.isLegacy = input.type === 'diskWaited';
     super.handle(input);
@@ -56,12 +56,20 @@ class StarvesItsPeers extends SometimesLegacy {
 
 export const healthMutants: readonly Mutant[] = [
   plant('calls itself healthy before it has caught up', IsAlwaysCaughtUp, 'health'),
-  plant('chooses its successor by matchIndex alone', ChoosesByMatchIndex, 'health'),
   plant(
-    'changes the voters without a test of their disks',
+    'chooses a transfer target by matchIndex alone, even if that peer is dead',
+    ChoosesByMatchIndex,
+    'health',
+  ),
+  plant(
+    'changes the voters without first checking that their disks work',
     IgnoresDisksInChanges,
     'reachable-majority',
   ),
-  plant('keeps leading while peers wait for its hung disk', StarvesItsPeers, 'slow-disks'),
-  plant('repeats chunks that are still on their way', RepeatsChunksInFlight, 'slow-links'),
+  plant(
+    'keeps leading while peers wait for a snapshot from its hung disk',
+    BlocksSnapshotsWithHungDisk,
+    'slow-disks',
+  ),
+  plant('resends snapshot chunks that are still in flight', RepeatsChunksInFlight, 'slow-links'),
 ];

@@ -2,10 +2,10 @@
 
 import type { Message, NodeId, Progress, RaftState } from '../../../../src/core/raft/index.js';
 import type { Effects, Input } from '../../../../src/core/replica/index.js';
-import { type Mutant, OpenReplica, plant, startingAt, under } from './mutant.js';
+import { HookedReplica, type Mutant, plant, startingAt, under } from './mutant.js';
 
-/** Moves the start of each confirmed round, from which a lease counts. */
-class MovesLeases extends OpenReplica {
+/** A base class for mutants that shift the time at which a lease starts. */
+class ShiftsLeaseStart extends HookedReplica {
   #leadership: RaftState['leadership'] = null;
   #confirmed = 0;
 
@@ -26,21 +26,21 @@ class MovesLeases extends OpenReplica {
 }
 
 /** Counts a lease from when a majority has answered, not from when the round began. */
-class CountsFromAnswers extends MovesLeases {
+class CountsFromAnswers extends ShiftsLeaseStart {
   protected override leaseStartMs(): number {
     return this.state.nowMs;
   }
 }
 
-/** Lets a lease last the whole smallest election timeout, without a margin for clock drift. */
-class AllowsNoDrift extends MovesLeases {
+/** Lets a lease last the whole minimum election timeout, with no margin for clock drift. */
+class AllowsNoDrift extends ShiftsLeaseStart {
   protected override leaseStartMs(startMs: number): number {
     return startMs + this.state.options.electionTimeoutMsMin * 0.2;
   }
 }
 
 /** Obeys a TimeoutNow of an older term (3.10). */
-class ObeysOldTransfers extends OpenReplica {
+class ObeysOldTransfers extends HookedReplica {
   protected override handleMessage(message: Message): void {
     const { currentTerm } = this.state;
     const isOld = message.type === 'TimeoutNow' && message.term < currentTerm;
@@ -49,7 +49,7 @@ class ObeysOldTransfers extends OpenReplica {
 }
 
 /** Grants a PreVote although it hears a live leader (4.2.3, 9.6). */
-class GrantsEveryPreVote extends OpenReplica {
+class GrantsEveryPreVote extends HookedReplica {
   protected override handleMessage(message: Message): void {
     const { state } = this;
     const { leaderHeardAtMs } = state;
@@ -60,7 +60,7 @@ class GrantsEveryPreVote extends OpenReplica {
 }
 
 /** Gives a server that is added again the progress that it had before it was removed (4.1). */
-class KeepsOldProgress extends OpenReplica {
+class KeepsOldProgress extends HookedReplica {
   readonly #known = new Map<NodeId, Progress>();
 
   override takeEffects(): Effects {
@@ -78,7 +78,7 @@ class KeepsOldProgress extends OpenReplica {
 }
 
 /** Forgets at a restart that it may have heard from a leader, whose lease relies on it (6.4.1). */
-class ForgetsItsLeader extends OpenReplica {
+class ForgetsItsLeader extends HookedReplica {
   #isNew = true;
 
   override handle(input: Input): void {
@@ -93,14 +93,18 @@ export const leaseMutants: readonly Mutant[] = [
     71,
     under(
       ['electAtLeaseEnd', 'heal'],
-      plant('counts a lease from the answers', CountsFromAnswers, 'lease-reads'),
+      plant(
+        'starts its lease when heartbeat replies arrive, not when the heartbeats were sent',
+        CountsFromAnswers,
+        'lease-reads',
+      ),
     ),
   ),
   startingAt(
     147,
     under(
       ['electAtLeaseEnd'],
-      plant('allows no clock drift in a lease', AllowsNoDrift, 'lease-reads'),
+      plant('leaves no margin for clock drift in its lease', AllowsNoDrift, 'lease-reads'),
     ),
   ),
   startingAt(
@@ -112,11 +116,23 @@ export const leaseMutants: readonly Mutant[] = [
   ),
   under(
     ['electDuringLease', 'heal'],
-    plant('votes against a lease after a restart', ForgetsItsLeader, 'lease-reads'),
+    plant(
+      "votes right after a restart, while a leader's lease may still be valid",
+      ForgetsItsLeader,
+      'lease-reads',
+    ),
   ),
-  plant('grants a PreVote beside a live leader', GrantsEveryPreVote, 'undisturbed-leader'),
+  plant(
+    'grants a PreVote while it hears from a live leader',
+    GrantsEveryPreVote,
+    'undisturbed-leader',
+  ),
   under(
     ['wipe', 'heal'],
-    plant('keeps the progress of a removed server', KeepsOldProgress, 'match-index'),
+    plant(
+      'reuses the old matchIndex of a server that was removed and added again',
+      KeepsOldProgress,
+      'match-index',
+    ),
   ),
 ];

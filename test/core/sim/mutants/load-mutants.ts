@@ -1,12 +1,12 @@
-/** Planted bugs that show under load: work without a bound, and heartbeats that wait behind it. */
+/** Planted bugs that appear under load, such as unbounded work per turn and delayed heartbeats. */
 
 import type { Message } from '../../../../src/core/raft/index.js';
 import { isWindowFull } from '../../../../src/core/raft/progress.js';
 import type { Request } from '../../../../src/core/replica/index.js';
-import { type Mutant, OpenReplica, plant, plantAtStart, under } from './mutant.js';
+import { HookedReplica, type Mutant, plant, plantAtStart, under } from './mutant.js';
 
 /** Sends no heartbeat to a peer that has not answered the entries in flight to it. */
-class AwaitsTheWindow extends OpenReplica {
+class SkipsHeartbeatsWhenWindowIsFull extends HookedReplica {
   protected override sent(message: Message): Message[] {
     const progress = this.raftState.leadership?.progress.get(message.to);
     const isHeartbeat = message.type === 'AppendEntries' && message.entries.length === 0;
@@ -15,8 +15,8 @@ class AwaitsTheWindow extends OpenReplica {
   }
 }
 
-/** Leaves one peer behind for as long as clients write. */
-class NeglectsAPeer extends OpenReplica {
+/** Sends one peer no entries for as long as clients keep writing. */
+class NeglectsAPeer extends HookedReplica {
   #writtenAtMs = Number.NEGATIVE_INFINITY;
 
   protected override handleRequest(request: Request): void {
@@ -35,39 +35,49 @@ class NeglectsAPeer extends OpenReplica {
   }
 }
 
-/** Says nothing before a command that takes long. */
-class FallsSilent extends OpenReplica {
+/** Does not warn its peers before it runs a long command. */
+class SkipsLongTurnMessage extends HookedReplica {
   protected override sent(message: Message): Message[] {
     return message.type === 'LongTurn' ? [] : [message];
   }
 }
 
 export const loadMutants: readonly Mutant[] = [
-  plant('does not announce a long command', FallsSilent, 'heartbeats-in-time', 'convergence'),
-  // Once a reply is lost, the window stays full, so that the peer never hears of its leader again.
+  plant(
+    'does not warn its peers before a long-running command',
+    SkipsLongTurnMessage,
+    'heartbeats-in-time',
+    'convergence',
+  ),
+  // Once a reply is lost, the window stays full, so the peer never hears from its leader again.
   plant(
     'sends no heartbeat while entries are in flight',
-    AwaitsTheWindow,
+    SkipsHeartbeatsWhenWindowIsFull,
     'heartbeats-in-time',
     'convergence',
   ),
   under(
     ['heal'],
-    plant('leaves a peer behind while clients write', NeglectsAPeer, 'convergence', 'slow-disks'),
+    plant(
+      'sends one peer no entries while clients keep writing',
+      NeglectsAPeer,
+      'convergence',
+      'slow-disks',
+    ),
   ),
   plantAtStart(
-    'appends a large write as one entry',
+    'appends a large write as one entry instead of splitting it',
     (options, ...rest) => [{ ...options, commandBytesPerEntryMax: 1e9 }, ...rest],
     'heartbeats-in-time',
     'bounds',
   ),
   plantAtStart(
-    'sends all that the peers lack in one turn',
+    "sends its peers' whole backlog at once, delaying its heartbeats",
     (options, ...rest) => [{ ...options, sendBytesPerTurnMax: 1e9 }, ...rest],
     'heartbeats-in-time',
   ),
   plantAtStart(
-    'applies all that is committed in one turn',
+    'applies all committed entries at once, delaying its heartbeats',
     (options, ...rest) => [{ ...options, applyEntriesMax: 1e9 }, ...rest],
     'heartbeats-in-time',
   ),

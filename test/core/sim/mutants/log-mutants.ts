@@ -13,10 +13,10 @@ import {
 import { truncateFrom } from '../../../../src/core/raft/log-changes.js';
 import { predecessor } from '../../../../src/core/raft/types.js';
 import type { Effects, Input } from '../../../../src/core/replica/index.js';
-import { type Mutant, OpenReplica, plant, under } from './mutant.js';
+import { HookedReplica, type Mutant, plant, under } from './mutant.js';
 
-/** Removes, as a leader, an entry that it has neither stored nor sent. */
-class RemovesItsOwn extends OpenReplica {
+/** As leader, removes an entry that it has neither stored nor sent. */
+class TruncatesAsLeader extends HookedReplica {
   override handle(input: Input): void {
     super.handle(input);
     const { log, durable, leadership, commitIndex } = this.state;
@@ -33,7 +33,7 @@ class RemovesItsOwn extends OpenReplica {
 }
 
 /** Appends an entry as a follower. */
-class AddsItsOwn extends OpenReplica {
+class AppendsAsFollower extends HookedReplica {
   override handle(input: Input): void {
     super.handle(input);
     const { log, role, leaderId, currentTerm: term } = this.state;
@@ -43,7 +43,7 @@ class AddsItsOwn extends OpenReplica {
 }
 
 /** Does not compare prevLogTerm (3.5). */
-class SkipsTheCheck extends OpenReplica {
+class SkipsConsistencyCheck extends HookedReplica {
   protected override handleMessage(message: Message): void {
     if (message.type !== 'AppendEntries') {
       super.handleMessage(message);
@@ -55,13 +55,13 @@ class SkipsTheCheck extends OpenReplica {
 }
 
 /** Changes the commands that it receives. */
-class SpoilsEntries extends OpenReplica {
+class CorruptsEntries extends HookedReplica {
   protected override handleMessage(message: Message): void {
-    super.handleMessage(message.type === 'AppendEntries' ? spoilt(message) : message);
+    super.handleMessage(message.type === 'AppendEntries' ? corrupted(message) : message);
   }
 }
 
-function spoilt(message: AppendEntries): AppendEntries {
+function corrupted(message: AppendEntries): AppendEntries {
   const flush = findCommand('flushall');
   const data = flush
     ? encodeCommand({ spec: flush, args: [] }, { logTimeMs: 0, session: null })
@@ -73,7 +73,7 @@ function spoilt(message: AppendEntries): AppendEntries {
 }
 
 /** Treats everything that it has received as committed. */
-class BelievesAll extends OpenReplica {
+class CommitsEverythingReceived extends HookedReplica {
   protected override handleMessage(message: Message): void {
     const leaderCommit = 1e6 as LogIndex;
     super.handleMessage(message.type === 'AppendEntries' ? { ...message, leaderCommit } : message);
@@ -81,7 +81,7 @@ class BelievesAll extends OpenReplica {
 }
 
 /** Commits up to the end of its log instead of the last new entry (3.5, Figure 3.1). */
-class CommitsItsTail extends OpenReplica {
+class CommitsItsTail extends HookedReplica {
   protected override handleMessage(message: Message): void {
     super.handleMessage(message);
     const { state } = this;
@@ -93,7 +93,7 @@ class CommitsItsTail extends OpenReplica {
 }
 
 /** Commits entries of older terms by counting copies (3.6.2, Figure 3.7). */
-class CommitsOlderTerms extends OpenReplica {
+class CommitsOlderTerms extends HookedReplica {
   protected override handleMessage(message: Message): void {
     super.handleMessage(message);
     const { leadership, configuration, durable, commitIndex } = this.state;
@@ -107,7 +107,7 @@ class CommitsOlderTerms extends OpenReplica {
 }
 
 /** Lowers commitIndex to lastApplied. */
-class ForgetsCommits extends OpenReplica {
+class ForgetsCommits extends HookedReplica {
   override takeEffects(): Effects {
     const { state } = this;
     if (state.commitIndex > state.lastApplied) state.commitIndex = state.lastApplied;
@@ -116,7 +116,7 @@ class ForgetsCommits extends OpenReplica {
 }
 
 /** Begins its term with a command instead of a no-op. */
-class SkipsTheNoop extends OpenReplica {
+class SkipsTheNoop extends HookedReplica {
   #leadership: unknown = null;
 
   override handle(input: Input): void {
@@ -132,7 +132,7 @@ class SkipsTheNoop extends OpenReplica {
 }
 
 /** Leaves out the first of the entries that it sends. */
-class SkipsAnEntry extends OpenReplica {
+class SkipsAnEntry extends HookedReplica {
   protected override sent(message: Message): Message[] {
     if (message.type !== 'AppendEntries') return [message];
     return [{ ...message, entries: message.entries.filter((_, at) => at !== 0) }];
@@ -140,7 +140,7 @@ class SkipsAnEntry extends OpenReplica {
 }
 
 /** Counts an acknowledgement of an earlier term, whose entry may have been replaced (3.4, 3.5). */
-class CountsOldReplies extends OpenReplica {
+class CountsOldReplies extends HookedReplica {
   protected override handleMessage(message: Message): void {
     const { currentTerm, leadership, log } = this.state;
     const isOld = message.type === 'AppendEntriesReply' && message.term < currentTerm;
@@ -149,8 +149,8 @@ class CountsOldReplies extends OpenReplica {
   }
 }
 
-/** Removes what follows the last entry of a message, although it does not conflict (3.5). */
-class EndsWithTheMessage extends OpenReplica {
+/** Truncates its log after the last entry of an AppendEntries, although nothing conflicts (3.5). */
+class TruncatesAfterMessage extends HookedReplica {
   protected override handleMessage(message: Message): void {
     super.handleMessage(message);
     const { state } = this;
@@ -170,23 +170,41 @@ class EndsWithTheMessage extends OpenReplica {
 }
 
 export const logMutants: readonly Mutant[] = [
-  plant('removes entries of its own term', RemovesItsOwn, 'leader-append-only'),
+  plant(
+    'removes entries from its own log while it is leader',
+    TruncatesAsLeader,
+    'leader-append-only',
+  ),
   under(
     ['depose', 'heal'],
-    plant('adds entries as a follower', AddsItsOwn, 'entries-from-leader', 'log-matching'),
+    plant(
+      'creates log entries while it is a follower',
+      AppendsAsFollower,
+      'entries-from-leader',
+      'log-matching',
+    ),
   ),
   plant(
     'does not check prevLogTerm',
-    SkipsTheCheck,
+    SkipsConsistencyCheck,
     'log-matching',
     'leader-completeness',
     'committed-prefix',
     'core-assertion',
   ),
-  plant('changes entries that it receives', SpoilsEntries, 'log-matching'),
-  plant('treats received entries as committed', BelievesAll, 'quorum-durable'),
-  plant('commits to the end of its log', CommitsItsTail, 'committed-prefix', 'quorum-durable'),
-  plant('commits entries of older terms by counting', CommitsOlderTerms, 'commit-rule'),
+  plant('changes entries that it receives', CorruptsEntries, 'log-matching'),
+  plant('treats received entries as committed', CommitsEverythingReceived, 'quorum-durable'),
+  plant(
+    'commits its whole log instead of stopping at the last entry of an AppendEntries',
+    CommitsItsTail,
+    'committed-prefix',
+    'quorum-durable',
+  ),
+  plant(
+    'commits an entry of an older term just because a majority holds it',
+    CommitsOlderTerms,
+    'commit-rule',
+  ),
   under(
     ['lateReplies', 'depose', 'heal'],
     plant(
@@ -200,8 +218,8 @@ export const logMutants: readonly Mutant[] = [
     ),
   ),
   plant(
-    'removes entries behind a late message',
-    EndsWithTheMessage,
+    'truncates its log when a delayed AppendEntries arrives',
+    TruncatesAfterMessage,
     'match-index',
     'quorum-durable',
     'leader-completeness',

@@ -18,10 +18,10 @@ import { majority } from '../../../../src/core/raft/quorum.js';
 import { appendToOwnLog } from '../../../../src/core/raft/replication.js';
 import type { Effects, Input } from '../../../../src/core/replica/index.js';
 import { memberOf } from '../admin-request.js';
-import { type Mutant, OpenReplica, plant, under } from './mutant.js';
+import { HookedReplica, type Mutant, plant, under } from './mutant.js';
 
-/** Uses a configuration other than the latest in its log. */
-class GoesBy extends OpenReplica {
+/** A base class for mutants that use a configuration other than the latest in their log. */
+class UsesOtherConfiguration extends HookedReplica {
   override handle(input: Input): void {
     const { state } = this;
     if (!Object.getOwnPropertyDescriptor(state, 'configuration')?.set) {
@@ -37,7 +37,7 @@ class GoesBy extends OpenReplica {
 }
 
 /** Uses a configuration once it is committed rather than once it is in the log (4.1). */
-class AwaitsTheCommit extends GoesBy {
+class UsesCommittedConfiguration extends UsesOtherConfiguration {
   protected override members(): Configuration {
     const { log, commitIndex } = this.raftState;
     return log.baseAt(commitIndex).configuration;
@@ -45,7 +45,7 @@ class AwaitsTheCommit extends GoesBy {
 }
 
 /** Keeps a configuration whose entry was removed from the log (4.1). */
-class KeepsTheConfiguration extends GoesBy {
+class KeepsTheConfiguration extends UsesOtherConfiguration {
   #latest: Configuration | null = null;
   #index = 0;
 
@@ -60,15 +60,15 @@ class KeepsTheConfiguration extends GoesBy {
 }
 
 /** Treats learners as voters (4.2.1). */
-class TakesLearnersForVoters extends GoesBy {
+class TreatsLearnersAsVoters extends UsesOtherConfiguration {
   protected override members(): Configuration {
     const { voters, learners } = this.raftState.log.configuration;
     return { voters: [...voters, ...learners], learners: [] };
   }
 }
 
-/** Changes the membership in its own way as soon as it gets the command. */
-class ChangesAtOnce extends OpenReplica {
+/** A base class for mutants that change the membership as soon as the admin command arrives. */
+class ChangesMembersImmediately extends HookedReplica {
   override handle(input: Input): void {
     super.handle(input);
     const { leadership } = this.state;
@@ -87,7 +87,7 @@ function changeOf(command: AdminCommand): MembershipChange | null {
 }
 
 /** Changes the membership before its no-op is committed (the erratum to 4.1). */
-class ChangesBeforeItsNoop extends ChangesAtOnce {
+class ChangesBeforeItsNoop extends ChangesMembersImmediately {
   protected override change(change: MembershipChange): void {
     const { leadership } = this.state;
     if (!leadership) return;
@@ -99,7 +99,7 @@ class ChangesBeforeItsNoop extends ChangesAtOnce {
 }
 
 /** Changes the membership before the previous change is committed (4.1). */
-class ChangesTwice extends ChangesAtOnce {
+class ChangesTwice extends ChangesMembersImmediately {
   protected override change(change: MembershipChange): void {
     const { state } = this;
     const { commitIndex, log, leadership } = state;
@@ -111,7 +111,7 @@ class ChangesTwice extends ChangesAtOnce {
 }
 
 /** Removes two voters or more with one entry. */
-class RemovesTwo extends ChangesAtOnce {
+class RemovesTwo extends ChangesMembersImmediately {
   protected override change({ type, id }: MembershipChange): void {
     const { leadership, log, commitIndex, configuration } = this.state;
     const isReady = commitIndex >= log.configurationIndex && leadership;
@@ -122,8 +122,10 @@ class RemovesTwo extends ChangesAtOnce {
   }
 }
 
-/** Commits an entry once `enough` of the `counted` nodes hold it. */
-class CountsItsOwnWay extends OpenReplica {
+/**
+ * A base class for mutants that commit an entry once `enough()` of the `counted()` nodes hold it.
+ */
+class UsesWrongQuorum extends HookedReplica {
   protected override handleMessage(message: Message): void {
     super.handleMessage(message);
     if (message.type === 'AppendEntriesReply') this.#commit();
@@ -149,7 +151,7 @@ class CountsItsOwnWay extends OpenReplica {
   }
 }
 
-class CountsLearners extends CountsItsOwnWay {
+class CountsLearners extends UsesWrongQuorum {
   protected override counted(): readonly NodeId[] {
     const { voters, learners } = this.raftState.configuration;
     return [...voters, ...learners];
@@ -157,7 +159,7 @@ class CountsLearners extends CountsItsOwnWay {
 }
 
 /** Counts its own disk although it is removing itself (4.2.2). */
-class CountsItself extends CountsItsOwnWay {
+class CountsItself extends UsesWrongQuorum {
   protected override counted(): readonly NodeId[] {
     const { configuration, id } = this.raftState;
     return isVoter(configuration, id) ? [] : [...configuration.voters, id];
@@ -165,7 +167,7 @@ class CountsItself extends CountsItsOwnWay {
 }
 
 /** Counts the voters of the previous configuration. */
-class CountsTheOldVoters extends CountsItsOwnWay {
+class CountsTheOldVoters extends UsesWrongQuorum {
   protected override counted(): readonly NodeId[] {
     return this.raftState.log.previousConfiguration?.voters ?? [];
   }
@@ -176,7 +178,7 @@ class CountsTheOldVoters extends CountsItsOwnWay {
 }
 
 /** Keeps leading after its removal is committed (4.2.2). */
-class StaysLeader extends OpenReplica {
+class StaysLeader extends HookedReplica {
   override takeEffects(): Effects {
     const { leadership, log, configuration, id } = this.state;
     if (leadership && !isVoter(configuration, id)) {
@@ -187,7 +189,7 @@ class StaysLeader extends OpenReplica {
 }
 
 /** Sends TimeoutNow before the target has the whole log (3.10). */
-class HandsOverEarly extends OpenReplica {
+class HandsOverEarly extends HookedReplica {
   override takeEffects(): Effects {
     const transfer = this.state.leadership?.transfer;
     if (transfer && !transfer.timeoutNowIsSent) {
@@ -199,7 +201,7 @@ class HandsOverEarly extends OpenReplica {
 }
 
 /** Trusts its lease after it has sent TimeoutNow (3.10, 6.4.1). */
-class KeepsTheLease extends OpenReplica {
+class KeepsTheLease extends HookedReplica {
   override takeEffects(): Effects {
     const { leadership } = this.state;
     if (leadership) leadership.mayBeDeposed = false;
@@ -208,7 +210,7 @@ class KeepsTheLease extends OpenReplica {
 }
 
 /** Changes the voters without asking which of them are reachable. */
-class ForcesEveryChange extends OpenReplica {
+class ForcesEveryChange extends HookedReplica {
   override handle(input: Input): void {
     const request = input.type === 'admin' ? input.request : { command: {} };
     const { command } = request;
@@ -218,14 +220,14 @@ class ForcesEveryChange extends OpenReplica {
   }
 }
 
-class ForgetsAdminAnswers extends OpenReplica {
+class ForgetsAdminAnswers extends HookedReplica {
   override takeEffects(): Effects {
     return { ...super.takeEffects(), adminAnswers: [] };
   }
 }
 
 /** Answers every admin command as done. */
-class AnswersDone extends OpenReplica {
+class AnswersDone extends HookedReplica {
   override takeEffects(): Effects {
     const effects = super.takeEffects();
     const adminAnswers = effects.adminAnswers.map(({ request }) => {
@@ -238,7 +240,7 @@ class AnswersDone extends OpenReplica {
 export const membershipMutants: readonly Mutant[] = [
   plant(
     'uses the committed configuration instead of the latest',
-    AwaitsTheCommit,
+    UsesCommittedConfiguration,
     'configuration-in-force',
   ),
   plant(
@@ -246,15 +248,31 @@ export const membershipMutants: readonly Mutant[] = [
     KeepsTheConfiguration,
     'configuration-in-force',
   ),
-  plant('treats learners as voters', TakesLearnersForVoters, 'configuration-in-force'),
-  plant('changes members before its no-op', ChangesBeforeItsNoop, 'one-change-at-a-time'),
-  plant('makes two changes at once', ChangesTwice, 'one-change-at-a-time'),
-  plant('removes two voters at once', RemovesTwo, 'one-change-at-a-time'),
-  plant('counts the copies of learners', CountsLearners, 'quorum-durable'),
-  plant('counts itself while it removes itself', CountsItself, 'quorum-durable'),
+  plant('treats learners as voters', TreatsLearnersAsVoters, 'configuration-in-force'),
+  plant(
+    'changes the membership before its no-op is committed',
+    ChangesBeforeItsNoop,
+    'one-change-at-a-time',
+  ),
+  plant(
+    'starts a membership change before the previous one is committed',
+    ChangesTwice,
+    'one-change-at-a-time',
+  ),
+  plant('removes two voters in one change', RemovesTwo, 'one-change-at-a-time'),
+  plant('counts learners toward the commit majority', CountsLearners, 'quorum-durable'),
+  plant(
+    'counts itself toward the commit majority while it removes itself',
+    CountsItself,
+    'quorum-durable',
+  ),
   under(
     ['depose', 'heal'],
-    plant('counts the voters of the old configuration', CountsTheOldVoters, 'quorum-durable'),
+    plant(
+      'commits with a majority of the previous configuration',
+      CountsTheOldVoters,
+      'quorum-durable',
+    ),
   ),
   plant('keeps leading after it is removed', StaysLeader, 'configuration-in-force'),
   plant('transfers leadership to a node that lacks entries', HandsOverEarly, 'valid-messages'),
@@ -262,7 +280,11 @@ export const membershipMutants: readonly Mutant[] = [
     ['transferAndCut', 'heal'],
     plant('keeps its lease during a transfer', KeepsTheLease, 'lease-reads'),
   ),
-  plant('forces every change of members', ForcesEveryChange, 'reachable-majority'),
+  plant(
+    'changes the voters without checking that a majority is reachable',
+    ForcesEveryChange,
+    'reachable-majority',
+  ),
   plant('never answers an admin command', ForgetsAdminAnswers, 'bounds'),
-  plant('answers every admin command as done', AnswersDone, 'true-admin-answers'),
+  plant('reports success for every admin command', AnswersDone, 'true-admin-answers'),
 ];

@@ -14,28 +14,30 @@ import { type CreateReplica, createRealReplica } from '../cluster.js';
 import type { FaultKind } from '../settings.js';
 import type { Invariant } from '../violation.js';
 
-/** A bug that is planted from outside, by changing inputs, effects or the state in between. */
+/** A planted bug. It wraps the real Replica, and alters its inputs, effects or state. */
 export interface Mutant {
   /** What the node does wrong. It completes the phrase "a node that ...". */
   readonly name: string;
   readonly createReplica: CreateReplica;
-  /** The invariants of which one must be the first to break. */
+  /** The first invariant that the mutant violates must be one of these. */
   readonly invariants: readonly Invariant[];
-  /** The faults under which to look for it, when the usual mixture would show it too rarely. */
+  /** The faults to run it with, if the usual mix would expose the bug too rarely. */
   readonly faultKinds?: readonly FaultKind[];
-  /** The seed to begin with, when the first ones take long and find nothing. */
+  /**
+   * The seed at which the search starts, if the earlier seeds are slow and do not expose the bug.
+   */
   readonly firstSeed?: number;
 }
 
 /** A Replica with hooks that mutants override. By default the hooks change nothing. */
-export class OpenReplica extends Replica {
+export class HookedReplica extends Replica {
   override handle(input: Input): void {
     if (input.type === 'message') this.handleMessage(input.message);
     else if (input.type === 'request') this.handleRequest(input.request);
     else super.handle(input);
   }
 
-  /** Mutants may add effects while they are taken. */
+  /** Always true, because a mutant may add effects inside `takeEffects`. */
   override get hasEffects(): boolean {
     return true;
   }
@@ -73,12 +75,12 @@ export function under(faultKinds: readonly FaultKind[], mutant: Mutant): Mutant 
   return { ...mutant, faultKinds };
 }
 
-/** Begins the search where it ends soon, when the bug shows rarely. */
+/** Starts the search for a rare bug at a seed that exposes it quickly. */
 export function startingAt(firstSeed: number, mutant: Mutant): Mutant {
   return { ...mutant, firstSeed };
 }
 
-/** Creates a mutant that starts each life with modified options or state. */
+/** Creates a mutant that starts and restarts with modified options or state. */
 export function plantAtStart(
   name: string,
   tamper: (...start: Parameters<CreateReplica>) => Parameters<CreateReplica>,

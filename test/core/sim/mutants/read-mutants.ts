@@ -4,10 +4,13 @@ import { confirmRounds } from '../../../../src/core/raft/extensions/read-index.j
 import type { Message, NodeId } from '../../../../src/core/raft/index.js';
 import { majority } from '../../../../src/core/raft/quorum.js';
 import type { Effects } from '../../../../src/core/replica/index.js';
-import { type Mutant, OpenReplica, plant, plantAtStart, startingAt, under } from './mutant.js';
+import { HookedReplica, type Mutant, plant, plantAtStart, startingAt, under } from './mutant.js';
 
-/** Lets a read join a round that began before it, whose answers prove nothing about it. */
-class JoinsARunningRound extends OpenReplica {
+/**
+ * Lets a read join a heartbeat round that began before the read arrived. Replies to that round do
+ * not prove that the node still leads.
+ */
+class JoinsARunningRound extends HookedReplica {
   override takeEffects(): Effects {
     const { leadership, commitIndex } = this.state;
     const round = leadership?.rounds.unconfirmed.at(-1);
@@ -18,8 +21,8 @@ class JoinsARunningRound extends OpenReplica {
   }
 }
 
-/** Confirms a round by the answers of any members, learners included (4.2.1, 6.4). */
-class ConfirmsByLearners extends OpenReplica {
+/** Counts the replies of learners when it confirms a heartbeat round (4.2.1, 6.4). */
+class ConfirmsByLearners extends HookedReplica {
   protected override handleMessage(message: Message): void {
     super.handleMessage(message);
     const { leadership, configuration, id } = this.state;
@@ -50,7 +53,7 @@ export const readMutants: readonly Mutant[] = [
     under(
       ['lateReplies'],
       plantAtStart(
-        'uses the read ids of its earlier lives',
+        'reuses its ReadIndex request ids after a restart',
         (options, ...rest) => [{ ...options, prngSeed: options.id.charCodeAt(1) }, ...rest],
         'linearizable-reads',
         'lease-reads',
@@ -58,7 +61,7 @@ export const readMutants: readonly Mutant[] = [
     ),
   ),
   plant(
-    'lets a read join an earlier round',
+    'confirms a read with heartbeats that were sent before the read arrived',
     JoinsARunningRound,
     'linearizable-reads',
     'lease-reads',
@@ -68,7 +71,7 @@ export const readMutants: readonly Mutant[] = [
     under(
       ['depose', 'heal'],
       plant(
-        'confirms a round by the answers of learners',
+        'counts the replies of learners when it confirms a read',
         ConfirmsByLearners,
         'linearizable-reads',
         'lease-reads',

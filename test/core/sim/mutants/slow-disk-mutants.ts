@@ -2,41 +2,41 @@
 
 import type { Message } from '../../../../src/core/raft/index.js';
 import type { Input } from '../../../../src/core/replica/index.js';
-import { type Mutant, OpenReplica, plant } from './mutant.js';
+import { HookedReplica, type Mutant, plant } from './mutant.js';
 
-class VotesInHaste extends OpenReplica {
+class IgnoresOwnDelayedVote extends HookedReplica {
   override handle(input: Input): void {
     if (input.type !== 'diskWaited' || this.state.leadership) super.handle(input);
   }
 }
 
-class HidesItsDelay extends OpenReplica {
+class HidesItsDelay extends HookedReplica {
   protected override sent(message: Message): Message[] {
     return message.type === 'LongTurn' && message.forMs === 0 ? [] : [message];
   }
 }
 
-class DropsLateVotes extends OpenReplica {
+class DropsLateVotes extends HookedReplica {
   protected override handleMessage(message: Message): void {
     this.state.termVotes = null;
     super.handleMessage(message);
   }
 }
 
-class CountsPreVotesAsLateVotes extends OpenReplica {
+class CountsPreVotesAsLateVotes extends HookedReplica {
   protected override handleMessage(message: Message): void {
     if (message.type === 'PreVoteReply') this.state.termVotes?.set(message.from, true);
     super.handleMessage(message);
   }
 }
 
-class ClingsToLeadership extends OpenReplica {
+class LeadsWithHungDisk extends HookedReplica {
   override handle(input: Input): void {
     if (input.type !== 'diskWaited' || !this.state.leadership) super.handle(input);
   }
 }
 
-class TrustsAllDisks extends OpenReplica {
+class TrustsAllDisks extends HookedReplica {
   override handle(input: Input): void {
     const { leadership } = this.state;
     if (leadership) leadership.peerDisks.quick = [...leadership.progress.values()];
@@ -45,10 +45,22 @@ class TrustsAllDisks extends OpenReplica {
 }
 
 export const slowDiskMutants: readonly Mutant[] = [
-  plant('does not wait for its own vote to be written', VotesInHaste, 'slow-disks'),
-  plant('does not say that its vote is late', HidesItsDelay, 'slow-disks'),
-  plant('drops late votes', DropsLateVotes, 'slow-disks'),
-  plant('counts PreVote replies as late votes', CountsPreVotesAsLateVotes, 'election-safety'),
-  plant('keeps leading with a hung disk', ClingsToLeadership, 'slow-disks'),
-  plant('hands over to a disk that hangs too', TrustsAllDisks, 'slow-disks'),
+  plant(
+    'joins new elections while a slow disk is still writing its previous vote',
+    IgnoresOwnDelayedVote,
+    'slow-disks',
+  ),
+  plant('does not tell its peers that a slow disk delayed its vote', HidesItsDelay, 'slow-disks'),
+  plant(
+    'ignores votes that a slow disk delayed past its election timeout',
+    DropsLateVotes,
+    'slow-disks',
+  ),
+  plant(
+    'counts PreVote replies as delayed real votes',
+    CountsPreVotesAsLateVotes,
+    'election-safety',
+  ),
+  plant('keeps leading with a hung disk', LeadsWithHungDisk, 'slow-disks'),
+  plant('transfers leadership to a peer whose disk hangs too', TrustsAllDisks, 'slow-disks'),
 ];

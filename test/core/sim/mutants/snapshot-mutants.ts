@@ -14,7 +14,7 @@ import type { Effects, Input } from '../../../../src/core/replica/index.js';
 import { noMembers } from '../../../../src/engines/world/virtual-node.js';
 import { entriesOf } from '../../kv/content.js';
 import { copyOf } from '../checkers/machine-copy.js';
-import { type Mutant, OpenReplica, plant, plantAtStart, startingAt } from './mutant.js';
+import { HookedReplica, type Mutant, plant, plantAtStart, startingAt } from './mutant.js';
 
 function withoutSessions(machine: StateMachine): StateMachine {
   return new StateMachine(copyOf(machine).keyspace, new Sessions());
@@ -40,7 +40,7 @@ function withoutDeadlines(machine: StateMachine): StateMachine {
 }
 
 /** Leaves the sessions out of snapshots (5.1). */
-class SnapshotsNoSessions extends OpenReplica {
+class SnapshotsNoSessions extends HookedReplica {
   override get machine(): StateMachine {
     const { machine } = { machine: super.machine };
     machine.beginSnapshot = () => withoutSessions(machine).beginSnapshot();
@@ -59,7 +59,7 @@ function withKeysAlone(machine: StateMachine): StateMachine {
 }
 
 /** Leaves the deadlines out of snapshots, so that keys never expire. */
-class SnapshotsNoDeadlines extends OpenReplica {
+class SnapshotsNoDeadlines extends HookedReplica {
   override get machine(): StateMachine {
     const { machine } = { machine: super.machine };
     machine.beginSnapshot = () => withoutDeadlines(machine).beginSnapshot();
@@ -67,7 +67,7 @@ class SnapshotsNoDeadlines extends OpenReplica {
   }
 }
 
-class SnapshotsKeysAlone extends OpenReplica {
+class SnapshotsKeysAlone extends HookedReplica {
   override get machine(): StateMachine {
     const { machine } = { machine: super.machine };
     machine.beginSnapshot = () => withKeysAlone(machine).beginSnapshot();
@@ -75,8 +75,11 @@ class SnapshotsKeysAlone extends OpenReplica {
   }
 }
 
-/** Joins the parts of two commands, since it keeps those of a leader that has lost its term. */
-class JoinsTwoCommands extends OpenReplica {
+/**
+ * Keeps the parts of a large command that a deposed leader never finished, and joins them with the
+ * next command.
+ */
+class JoinsTwoCommands extends HookedReplica {
   override get machine(): StateMachine {
     const { machine } = { machine: super.machine };
     machine.termBegins = () => {};
@@ -84,8 +87,11 @@ class JoinsTwoCommands extends OpenReplica {
   }
 }
 
-/** Treats a snapshot as news although its log has all that it covers, and drops the rest (5.1). */
-class DropsTheLogBehind extends OpenReplica {
+/**
+ * Installs a snapshot although its log already has the snapshot's last entry, and drops the entries
+ * after it (5.1).
+ */
+class InstallsRedundantSnapshot extends HookedReplica {
   override handle(input: Input): void {
     const { log } = this.state;
     log.matches = (index, term) => {
@@ -98,7 +104,7 @@ class DropsTheLogBehind extends OpenReplica {
 }
 
 /** Labels its own snapshot with the wrong index. */
-class MisnamesSnapshots extends OpenReplica {
+class MisnamesSnapshots extends HookedReplica {
   override takeEffects(): Effects {
     const before = this.raftState.staging;
     const effects = super.takeEffects();
@@ -121,7 +127,7 @@ class SnapshotsTheUncommitted extends MisnamesSnapshots {
 }
 
 /** Keeps its old keys when it installs a leader's snapshot. */
-class KeepsOldKeys extends OpenReplica {
+class KeepsOldKeys extends HookedReplica {
   override handle(input: Input): void {
     const before = this.machine;
     super.handle(input);
@@ -132,7 +138,7 @@ class KeepsOldKeys extends OpenReplica {
   }
 }
 
-class ChangesInstalls extends OpenReplica {
+class ChangesInstalls extends HookedReplica {
   protected override handleMessage(message: Message): void {
     super.handleMessage(message.type === 'InstallSnapshot' ? this.changed(message) : message);
   }
@@ -161,7 +167,7 @@ class TakesAnyChunk extends ChangesInstalls {
   }
 }
 
-class ChangesWrites extends OpenReplica {
+class ChangesWrites extends HookedReplica {
   override takeEffects(): Effects {
     const effects = super.takeEffects();
     const install = effects.persist?.snapshot?.install;
@@ -184,8 +190,8 @@ class CutsBeyondTheSnapshot extends ChangesWrites {
   }
 }
 
-/** Evicts entries from memory that are committed, but that the state machine has not taken yet. */
-class EvictsTheUnapplied extends OpenReplica {
+/** Evicts entries from memory that are committed but not yet applied. */
+class EvictsTheUnapplied extends HookedReplica {
   override takeEffects(): Effects {
     const { log, commitIndex, durable, staging } = this.state;
     const last = Math.min(commitIndex, durable.lastIndex) as LogIndex;
@@ -195,14 +201,14 @@ class EvictsTheUnapplied extends OpenReplica {
 }
 
 /** Keeps a log that conflicts with the installed snapshot (5.1). */
-class KeepsAForeignLog extends ChangesWrites {
+class KeepsConflictingLog extends ChangesWrites {
   protected override changed(install: SnapshotInstall): SnapshotInstall {
     return { ...install, keepsLog: true };
   }
 }
 
 /** Acknowledges a snapshot once the last chunk has arrived, whether or not it is written. */
-class ClaimsTheSnapshot extends OpenReplica {
+class AcknowledgesUnwrittenSnapshot extends HookedReplica {
   protected override sent(message: Message): Message[] {
     const { snapshot, waiting } = this.raftState.staging ?? {};
     const hasLast = waiting?.some(({ isLast }) => isLast);
@@ -212,8 +218,11 @@ class ClaimsTheSnapshot extends OpenReplica {
   }
 }
 
-/** Puts newer snapshots into force while a peer receives the last one, which starts it over. */
-class StartsPeersOver extends OpenReplica {
+/**
+ * Switches to a newer snapshot while a peer is still receiving the previous one, which restarts the
+ * transfer.
+ */
+class RestartsSnapshotTransfers extends HookedReplica {
   override takeEffects(): Effects {
     for (const { sending } of this.state.leadership?.progress.values() ?? []) {
       if (sending) sending.ackedAtMs = Number.NEGATIVE_INFINITY;
@@ -230,19 +239,23 @@ export const snapshotMutants: readonly Mutant[] = [
     SnapshotsKeysAlone,
     'snapshot-consistent',
   ),
-  plant('joins the parts of two commands', JoinsTwoCommands, 'state-machine-safety'),
+  plant(
+    'joins the parts of two different large commands across a leader change',
+    JoinsTwoCommands,
+    'state-machine-safety',
+  ),
   startingAt(
     999,
     plant(
-      'drops the log behind a snapshot that it does not need',
-      DropsTheLogBehind,
+      'installs a snapshot that it does not need, and drops the entries after it',
+      InstallsRedundantSnapshot,
       'quorum-durable',
       'convergence',
       'core-assertion',
     ),
   ),
   plant('labels a snapshot with an older index', MisnamesSnapshots, 'snapshot-consistent'),
-  // In the first seed an assertion of the core stops the node before the checker sees the snapshot.
+  // With seed 1, an assertion in the core stops the node before the checker sees the snapshot.
   startingAt(
     2,
     plant(
@@ -254,23 +267,31 @@ export const snapshotMutants: readonly Mutant[] = [
   plant('keeps keys that an installed snapshot lacks', KeepsOldKeys, 'state-machine-safety'),
   plant('drops the configuration of a snapshot', ForgetsMembers, 'snapshot-consistent'),
   plant(
-    'ignores the order of chunks',
+    'accepts snapshot chunks out of order',
     TakesAnyChunk,
     'snapshot-consistent',
     'core-assertion',
     'convergence',
   ),
-  plant('removes entries beyond the snapshot', CutsBeyondTheSnapshot, 'snapshot-consistent'),
+  plant(
+    'compacts entries that its snapshot does not cover',
+    CutsBeyondTheSnapshot,
+    'snapshot-consistent',
+  ),
   plant('evicts entries that are not applied yet', EvictsTheUnapplied, 'core-assertion'),
-  plant('keeps a log that ends before the snapshot', KeepsAForeignLog, 'snapshot-consistent'),
+  plant(
+    "keeps its outdated log when it installs a leader's snapshot",
+    KeepsConflictingLog,
+    'snapshot-consistent',
+  ),
   plant(
     'acknowledges a snapshot that is not written yet',
-    ClaimsTheSnapshot,
+    AcknowledgesUnwrittenSnapshot,
     'durable-before-sent',
   ),
   plant(
-    'starts a peer over with each snapshot that it takes',
-    StartsPeersOver,
+    "restarts a peer's snapshot transfer whenever it takes a new snapshot",
+    RestartsSnapshotTransfers,
     'snapshot-progress',
   ),
   plantAtStart(
@@ -279,7 +300,7 @@ export const snapshotMutants: readonly Mutant[] = [
     'snapshot-consistent',
   ),
   plantAtStart(
-    'forgets fewer sessions than the others',
+    'keeps more client sessions than the other nodes',
     (options, durable, nowMs, machine) => {
       const isOdd = options.id.charCodeAt(1) % 2 === 1;
       return [options, durable, nowMs, isOdd ? withMoreSessions(machine) : machine];
@@ -287,7 +308,7 @@ export const snapshotMutants: readonly Mutant[] = [
     'state-machine-safety',
   ),
   plantAtStart(
-    'forgets the parts of an unfinished command when it restarts',
+    'loses the first parts of an unfinished large command when it restarts',
     (options, durable, nowMs, machine) => [options, durable, nowMs, withoutParts(machine)],
     'snapshot-consistent',
   ),

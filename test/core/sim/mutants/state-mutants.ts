@@ -1,16 +1,18 @@
-/** Planted bugs by which a state, or its digest, depends on what only one node has done. */
+/**
+ * Planted bugs that make a node's state or digest depend on something that only this node has done.
+ */
 
 import type { Request } from '../../../../src/core/replica/index.js';
-import { type Mutant, OpenReplica, plant, plantAtStart, startingAt } from './mutant.js';
+import { HookedReplica, type Mutant, plant, plantAtStart, startingAt } from './mutant.js';
 
-class RemembersReadOnlyScripts extends OpenReplica {
+class RemembersReadOnlyScripts extends HookedReplica {
   protected override handleRequest(request: Request): void {
     if (request.command.spec.name === 'eval_ro') this.machine.keyspace.scripts.runCount += 1;
     super.handleRequest(request);
   }
 }
 
-class UnpacksWrongly extends OpenReplica {
+class UnpacksWrongly extends HookedReplica {
   protected override handleRequest(request: Request): void {
     const { store } = this.machine;
     if (store.isSpread && typeof store.value('k0') === 'string') store.set('k0', '?');
@@ -19,16 +21,24 @@ class UnpacksWrongly extends OpenReplica {
 }
 
 export const stateMutants: readonly Mutant[] = [
-  // The count of runs is part of a snapshot, so a snapshot may be the first to show the wrong count.
+  // Snapshots include the count of script runs, so a snapshot may be the first place where the
+  // wrong count shows.
   plant(
-    'keeps something of a read-only script',
+    'lets a read-only script change its replicated state',
     RemembersReadOnlyScripts,
     'state-machine-safety',
     'snapshot-consistent',
   ),
-  startingAt(584, plant('changes a packed key', UnpacksWrongly, 'state-machine-safety')),
+  startingAt(
+    584,
+    plant(
+      'corrupts a key in the packed layout that large databases use',
+      UnpacksWrongly,
+      'state-machine-safety',
+    ),
+  ),
   plantAtStart(
-    'keeps the writes of a script that a limit has ended',
+    'keeps the writes of a script that was aborted for exceeding a limit',
     (options, durable, nowMs, machine) => {
       const { keyspace } = machine;
       const endUndo = keyspace.endUndo.bind(keyspace);
@@ -38,7 +48,7 @@ export const stateMutants: readonly Mutant[] = [
     'state-machine-safety',
   ),
   plantAtStart(
-    'leaves the keys of its snapshot out of its digest',
+    'leaves the keys restored from a snapshot out of its state digest',
     (options, durable, nowMs, machine) => {
       const digest = machine.digest.bind(machine);
       const restored = machine.store.digest;

@@ -1,18 +1,18 @@
-/** Planted bugs in what a node makes of time: of disturbed clocks, log time and deadlines. */
+/** Planted bugs in how a node handles time: disturbed clocks, log time and key expiry. */
 
 import type { Message, RaftState } from '../../../../src/core/raft/index.js';
 import type { Input } from '../../../../src/core/replica/index.js';
-import { type Mutant, OpenReplica, plant, under } from './mutant.js';
+import { HookedReplica, type Mutant, plant, under } from './mutant.js';
 
 /** Keeps its lease when time was disturbed (6.4.1). */
-class KeepsLeases extends OpenReplica {
+class KeepsLeases extends HookedReplica {
   override handle(input: Input): void {
     if (input.type !== 'timeDisturbed') super.handle(input);
   }
 }
 
-/** Keeps its lease when it goes on after a pause, which it takes for a long turn. */
-class KeepsLeasesInPauses extends OpenReplica {
+/** Keeps its lease when it resumes after a pause, because it mistakes the pause for a long turn. */
+class KeepsLeasesInPauses extends HookedReplica {
   #isLate = false;
 
   override handle(input: Input): void {
@@ -22,8 +22,11 @@ class KeepsLeasesInPauses extends OpenReplica {
   }
 }
 
-/** Counts log time on its own while it leads, instead of going on from what it has heard. */
-abstract class CountsOnItsOwn extends OpenReplica {
+/**
+ * As leader, keeps a separate count of log time instead of continuing from the time that it has
+ * received.
+ */
+abstract class KeepsSeparateLogTime extends HookedReplica {
   #leadership: RaftState['leadership'] = null;
   #begunAtMs = 0;
   #beginMs = 0;
@@ -48,7 +51,7 @@ abstract class CountsOnItsOwn extends OpenReplica {
   }
 }
 
-class BeginsAtAppliedTime extends CountsOnItsOwn {
+class BeginsAtAppliedTime extends KeepsSeparateLogTime {
   protected readonly speed = 1;
 
   protected logTimeAtBegin(): number {
@@ -56,9 +59,12 @@ class BeginsAtAppliedTime extends CountsOnItsOwn {
   }
 }
 
-class CountsFast extends CountsOnItsOwn {
+class CountsFast extends KeepsSeparateLogTime {
   protected readonly speed: number = 2;
-  /** What it showed last as a leader. Null once it has heard another one. */
+  /**
+   * The last log time that this node reported as leader. Null once it has heard from another
+   * leader.
+   */
   #ledMs: number | null = null;
 
   override get logTimeMs(): number {
@@ -85,8 +91,8 @@ class CountsSlowly extends CountsFast {
   protected override readonly speed = 0.3;
 }
 
-/** Does not log the time while nobody writes, so that no key expires then. */
-class LogsNoTime extends OpenReplica {
+/** Appends no time entries while no client writes, so keys do not expire in an idle cluster. */
+class LogsNoTime extends HookedReplica {
   #isTick = false;
 
   override handle(input: Input): void {
@@ -100,23 +106,23 @@ class LogsNoTime extends OpenReplica {
   }
 }
 
-/** Sends heartbeats that say nothing about log time. */
-class TellsNoTime extends OpenReplica {
+/** Sends heartbeats without the log time. */
+class SendsNoLogTime extends HookedReplica {
   protected override sent(message: Message): Message[] {
     const isHeartbeat = message.type === 'AppendEntries' && message.entries.length === 0;
     return [isHeartbeat ? { ...message, logTimeMs: 0 } : message];
   }
 }
 
-/** Ignores the log time that its leader tells. */
-class HearsNoTime extends OpenReplica {
+/** Ignores the log time that its leader sends. */
+class IgnoresLeaderLogTime extends HookedReplica {
   protected override handleMessage(message: Message): void {
     super.handleMessage(message.type === 'AppendEntries' ? { ...message, logTimeMs: 0 } : message);
   }
 }
 
 /** Does not turn its clock back for a leader that is less than half a second behind. */
-class KeepsItsLead extends OpenReplica {
+class StaysAheadOfLeader extends HookedReplica {
   protected override handleMessage(message: Message): void {
     const { logTimeMs } = this;
     const leadMs = message.type === 'AppendEntries' ? logTimeMs - message.logTimeMs : 0;
@@ -125,9 +131,9 @@ class KeepsItsLead extends OpenReplica {
   }
 }
 
-/** Has a clock of its own beside the right one, until it hears a leader. */
-abstract class HasSecondClock extends OpenReplica {
-  /** How far that clock is ahead of the node's. Null while it is not used. */
+/** A base class for mutants that use a second, wrong clock until they hear from a leader. */
+abstract class HasSecondClock extends HookedReplica {
+  /** How far the second clock is ahead of the node's clock. Null while it is not used. */
   protected offsetMs: number | null = null;
 
   protected get secondMs(): number | null {
@@ -153,7 +159,10 @@ class SkipsTime extends HasSecondClock {
   }
 }
 
-/** Counts on from its snapshot after a start, and knows the times in its log only once it has applied them. */
+/**
+ * After a restart, continues log time from its snapshot, and ignores the times in its log until it
+ * has applied those entries.
+ */
 class StartsAtItsSnapshot extends HasSecondClock {
   protected override offsetMs: number | null = this.machine.logTimeMs - this.state.nowMs;
 
@@ -162,8 +171,8 @@ class StartsAtItsSnapshot extends HasSecondClock {
   }
 }
 
-/** Goes by a date that is a little ahead of its machine's. */
-class DatesAhead extends OpenReplica {
+/** Uses a date that is 5 ms ahead of its wall clock. */
+class DatesAhead extends HookedReplica {
   override handle(input: Input): void {
     const isDated = input.type === 'clock' && input.dateMs !== undefined;
     super.handle(isDated ? { ...input, dateMs: (input.dateMs ?? 0) + 5 } : input);
@@ -177,28 +186,43 @@ function isOfLeader({ type, term }: Message, { currentTerm }: RaftState): boolea
 export const timeMutants: readonly Mutant[] = [
   under(
     ['changeSpeed', 'alignTimers', 'heal'],
-    plant('keeps its lease when time was disturbed', KeepsLeases, 'lease-reads'),
+    plant(
+      "keeps its lease after a user has changed the cluster's clock",
+      KeepsLeases,
+      'lease-reads',
+    ),
   ),
   under(
     ['changeSpeed', 'pause', 'heal'],
-    plant('keeps its lease when it goes on after a pause', KeepsLeasesInPauses, 'lease-reads'),
+    plant('keeps its lease when it resumes after a pause', KeepsLeasesInPauses, 'lease-reads'),
   ),
   plant(
-    'begins to lead at the log time that it has applied',
+    "sets the cluster's clock back to its last applied entry when it is elected",
     BeginsAtAppliedTime,
     'log-time',
     'dates',
   ),
-  plant('keeps a lead over its leader', KeepsItsLead, 'log-time'),
-  plant('skips 5 ms when it is elected', SkipsTime, 'lifetimes'),
+  plant(
+    "lets its copy of the cluster's clock stay ahead of its leader's",
+    StaysAheadOfLeader,
+    'log-time',
+  ),
+  plant("moves the cluster's clock 5 ms forward when it is elected", SkipsTime, 'lifetimes'),
   under(
     ['crashAll', 'heal'],
-    plant('makes entries at the time of its snapshot after a start', StartsAtItsSnapshot, 'dates'),
+    plant(
+      'stamps new entries with the time of its snapshot after a restart',
+      StartsAtItsSnapshot,
+      'dates',
+    ),
   ),
-  plant('writes dates that are 5 ms ahead', DatesAhead, 'dates'),
-  plant('tells no log time in its heartbeats', TellsNoTime, 'log-time'),
-  plant('ignores the log time that its leader tells', HearsNoTime, 'log-time'),
-  plant('logs no time while nobody writes', LogsNoTime, 'log-time'),
-  plant('counts log time too fast while it leads', CountsFast, 'lifetimes', 'convergence'),
-  under(['heal'], plant('counts log time too slowly while it leads', CountsSlowly, 'lifetimes')),
+  plant('stamps entries with a date 5 ms ahead of its wall clock', DatesAhead, 'dates'),
+  plant("leaves the cluster's clock out of its heartbeats", SendsNoLogTime, 'log-time'),
+  plant('ignores the clock value that its leader sends', IgnoresLeaderLogTime, 'log-time'),
+  plant('never expires keys while no client writes', LogsNoTime, 'log-time'),
+  plant("runs the cluster's clock too fast while it leads", CountsFast, 'lifetimes', 'convergence'),
+  under(
+    ['heal'],
+    plant("runs the cluster's clock too slowly while it leads", CountsSlowly, 'lifetimes'),
+  ),
 ];
