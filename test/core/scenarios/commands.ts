@@ -1,6 +1,6 @@
 /**
- * The commands of a scenario, by their first word. README.md lists them for those who write
- * scenarios; stage.ts does the work.
+ * The commands of a scenario, keyed by their first word. README.md documents them, and stage.ts
+ * carries them out.
  */
 
 import assert from 'node:assert/strict';
@@ -32,10 +32,10 @@ function optionsOf(words: Words): Partial<RaftOptions> {
 }
 
 /**
- * Returns a filter of messages. `n1>n2`, `n1>` and `>n2` select links, and another word a type of
- * message. Without words it selects all.
+ * Returns a message filter. `n1>n2`, `n1>` and `>n2` select links, and any other word selects a
+ * message type. Without words, the filter selects every message.
  */
-function whichOf(words: Words): (message: Message) => boolean {
+function messageFilterOf(words: Words): (message: Message) => boolean {
   return ({ from, to, type }) =>
     words.every((word) => {
       const [source, target] = word.split('>');
@@ -69,7 +69,7 @@ function change(
   assert.equal(by, 'by', `${type} lacks "by <leader>"`);
   if (type === 'addLearner') stage.join(nodeId(id));
   const answer = stage.node(nodeId(leader)).raft.proposeChange({ type, id: nodeId(id) });
-  if ('refusal' in answer) stage.tell(`${leader} refuses: ${refusals[answer.refusal]}`);
+  if ('refusal' in answer) stage.report(`${leader} refuses: ${refusals[answer.refusal]}`);
 }
 
 function propose(stage: Stage, [id = '', ...words]: Words): void {
@@ -77,7 +77,7 @@ function propose(stage: Stage, [id = '', ...words]: Words): void {
   if (state.leadership && raft.transferTarget === null) raft.propose(words.join(' '));
   else {
     const leader = raft.transferTarget ?? state.leaderId;
-    stage.tell(`${id} refuses: ${leader === null ? 'no leader is known' : `ask ${leader}`}`);
+    stage.report(`${id} refuses: ${leader === null ? 'no leader is known' : `ask ${leader}`}`);
   }
 }
 
@@ -94,10 +94,12 @@ function elect(stage: Stage, [id = '']: Words): void {
 function show(stage: Stage, ids: Words): void {
   const nodes = stage.cluster.members.filter(({ id }) => ids.length === 0 || ids.includes(id));
   for (const node of nodes)
-    stage.tell(stage.isDown(node.id) ? `${node.id} is down` : stateOf(stage, node));
+    stage.report(stage.isDown(node.id) ? `${node.id} is down` : stateOf(stage, node));
 }
 
-/** Describes a node. Members are mentioned when they differ from those at the beginning. */
+/**
+ * Describes a node's state. Its members are listed only if they differ from the initial members.
+ */
 function stateOf(stage: Stage, node: ScenarioNode): string {
   const { role, currentTerm, leaderId, configuration } = node.state;
   const whom = role === 'follower' && leaderId !== null ? ` of ${leaderId}` : '';
@@ -128,7 +130,7 @@ function partition(stage: Stage, words: Words): void {
   }
 }
 
-/** `cut n1 n2` both ways, `cut n1>n2` one way. */
+/** `cut n1 n2` cuts a link in both directions, and `cut n1>n2` in one direction. */
 function cut(stage: Stage, [a = '', b]: Words): void {
   if (b !== undefined) stage.cluster.cutBothWays(nodeId(a), nodeId(b));
   else stage.cluster.cut(...(a.split('>').map(nodeId) as [never, never]));
@@ -136,7 +138,7 @@ function cut(stage: Stage, [a = '', b]: Words): void {
 
 function transfer(stage: Stage, [id = '', target = '']: Words): void {
   const begins = stage.node(nodeId(id)).raft.transferLeadership(nodeId(target));
-  if (!begins) stage.tell(`${id} refuses: ${id} does not lead, or ${target} is not a voter`);
+  if (!begins) stage.report(`${id} refuses: ${id} does not lead, or ${target} is not a voter`);
 }
 
 const commands: Readonly<Record<string, (stage: Stage, words: Words) => void>> = {
@@ -154,16 +156,16 @@ const commands: Readonly<Record<string, (stage: Stage, words: Words) => void>> =
   promote: (stage, words) => change(stage, 'promote', words),
   remove: (stage, words) => change(stage, 'remove', words),
   deliver: (stage, words) =>
-    words[0] === 'all' ? stage.deliverAll() : void stage.deliver(whichOf(words)),
+    words[0] === 'all' ? stage.deliverAll() : void stage.deliver(messageFilterOf(words)),
   settle: (stage) => stage.settle(),
   wait: (stage, [time]) => stage.wait(millisecondsOf(time)),
   advance: (stage, [time]) => stage.advance(millisecondsOf(time)),
-  drop: (stage, words) => stage.cluster.drop(whichOf(words)),
+  drop: (stage, words) => stage.cluster.drop(messageFilterOf(words)),
   double: (stage, words) => {
-    stage.cluster.network.push(...stage.cluster.network.filter(whichOf(words)));
+    stage.cluster.network.push(...stage.cluster.network.filter(messageFilterOf(words)));
   },
-  hold: (stage, words) => stage.hold(whichOf(words)),
-  release: (stage, words) => stage.release(whichOf(words)),
+  hold: (stage, words) => stage.hold(messageFilterOf(words)),
+  release: (stage, words) => stage.release(messageFilterOf(words)),
   cut,
   partition,
   isolate: (stage, ids) => stage.cluster.isolate(...ids.map(nodeId)),
@@ -186,7 +188,7 @@ const commands: Readonly<Record<string, (stage: Stage, words: Words) => void>> =
   },
 };
 
-/** Plays one line, and returns the lines that tell what each node did. */
+/** Runs one command line, and returns the output lines that describe what each node did. */
 export function play(stage: Stage, line: string): string[] {
   const [first = '', ...words] = line.split(/ +/);
   const command = commands[first];

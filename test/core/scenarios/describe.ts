@@ -1,4 +1,4 @@
-/** Raft's logs, events and messages in the words of a transcript. */
+/** Formats Raft's logs, events and messages as the lines of a transcript. */
 
 import type {
   AppendEntries,
@@ -10,7 +10,10 @@ import type {
   Rejection,
 } from '../../../src/core/raft/index.js';
 
-/** Describes a log: `..5/1` stands for all that the snapshot covers, `6/2` is index 6, term 2. */
+/**
+ * Describes a log. `6/2` is the entry with index 6 and term 2, and `..5/1` stands for a snapshot
+ * that ends at entry 5/1.
+ */
 export function describeLog({ log, commitIndex }: Readonly<RaftState>): string {
   const { base, firstIndex, lastIndex } = log;
   const entries = log.slice(firstIndex, lastIndex, Number.POSITIVE_INFINITY);

@@ -1,6 +1,6 @@
 /**
- * A node of a scenario: Raft and its disk around a small state machine of keys and values, which
- * reports each line of the transcript.
+ * A node in a scenario: Raft, its disk and a small key-value state machine. It reports what it does
+ * as lines of the transcript.
  */
 
 import type { LeadershipProof, Message } from '../../../src/core/raft/index.js';
@@ -13,19 +13,21 @@ interface PendingRead {
 }
 
 export class ScenarioNode extends Node {
-  /** True while a write waits for `sync`. */
+  /** While this is true, each disk write waits for the scenario's `sync` command. */
   isDiskSlow = false;
-  readonly #tell: (line: string) => void;
+  readonly #report: (line: string) => void;
   #values = new Map<string, string>();
   #reads: PendingRead[] = [];
   #lastReadId = 0;
-  /** How much of what the node has done is in the transcript already. */
-  #told = { events: 0, committed: 0, restored: 0, log: '', term: 0, isWriting: false };
+  /**
+   * Records what the node has already reported, so that nothing appears twice in the transcript.
+   */
+  #reported = { events: 0, committed: 0, restored: 0, log: '', term: 0, isWriting: false };
 
-  constructor(setup: NodeSetup, tell: (line: string) => void) {
+  constructor(setup: NodeSetup, report: (line: string) => void) {
     super(setup);
-    this.#tell = tell;
-    this.#beginLife();
+    this.#report = report;
+    this.#resetAfterStart();
   }
 
   /** The state machine's contents, such as `x=1 y=2`. */
@@ -40,7 +42,7 @@ export class ScenarioNode extends Node {
 
   override step(...messages: readonly Message[]): void {
     for (const message of messages) {
-      this.#tell(`${this.id} <- ${describeMessage(message)}`);
+      this.#report(`${this.id} <- ${describeMessage(message)}`);
       super.step(message);
     }
   }
@@ -48,7 +50,7 @@ export class ScenarioNode extends Node {
   override run(): Message[] {
     const sent = this.isDiskSlow ? this.#runWithoutDisk() : super.run();
     this.#apply();
-    this.#tellEvents();
+    this.#reportEvents();
     this.#answerReads();
     return sent;
   }
@@ -56,21 +58,21 @@ export class ScenarioNode extends Node {
   #runWithoutDisk(): Message[] {
     const sent = [...this.take()];
     while (this.state.lastApplied < this.state.commitIndex) sent.push(...this.take());
-    if (this.isWriting && !this.#told.isWriting) this.#tell(`${this.id} starts a disk write`);
-    this.#told.isWriting = this.isWriting;
+    if (this.isWriting && !this.#reported.isWriting) this.#report(`${this.id} starts a disk write`);
+    this.#reported.isWriting = this.isWriting;
     return sent;
   }
 
   override sync(): void {
     super.sync();
-    if (this.isDiskSlow) this.#tell(`${this.id} completes the disk write`);
-    this.#told.isWriting = false;
+    if (this.isDiskSlow) this.#report(`${this.id} completes the disk write`);
+    this.#reported.isWriting = false;
   }
 
   /** Crashes and restarts the node: what is not on the disk is lost. */
   override restart(): void {
     super.restart();
-    this.#beginLife();
+    this.#resetAfterStart();
   }
 
   read(key: string, proof: LeadershipProof): void {
@@ -80,17 +82,24 @@ export class ScenarioNode extends Node {
   }
 
   /** Reports the log and commitIndex if they have changed since the last report. */
-  tellLog(): void {
+  reportLog(): void {
     const log = describeLog(this.state);
-    if (log !== this.#told.log) this.#tell(`${this.id} ${log}`);
-    this.#told.log = log;
+    if (log !== this.#reported.log) this.#report(`${this.id} ${log}`);
+    this.#reported.log = log;
   }
 
-  #beginLife(): void {
+  #resetAfterStart(): void {
     const { events, state } = this;
     const log = describeLog(state);
     const term = state.currentTerm;
-    this.#told = { events: events.length, committed: 0, restored: 0, log, term, isWriting: false };
+    this.#reported = {
+      events: events.length,
+      committed: 0,
+      restored: 0,
+      log,
+      term,
+      isWriting: false,
+    };
     this.#reads = [];
     this.#restore(this.store.chunks.map(({ data }) => data).join(''));
   }
@@ -100,31 +109,34 @@ export class ScenarioNode extends Node {
     this.#values = new Map(pairs.map((pair) => pair.split('=') as [string, string]));
   }
 
-  /** Applies a leader's snapshot first, since it covers what was committed before it. */
+  /**
+   * Updates the state machine. A leader's snapshot comes first, because it replaces the entries
+   * that it covers.
+   */
   #apply(): void {
     const { restored, committed } = this;
-    const data = restored[this.#told.restored];
+    const data = restored[this.#reported.restored];
     const hasRestored = data !== undefined;
     if (hasRestored) this.#restore(data);
-    for (const entry of committed.slice(this.#told.committed)) {
+    for (const entry of committed.slice(this.#reported.committed)) {
       if (hasRestored && entry.index <= this.state.snapshot.index) continue;
       const [word, key = '', value = ''] = entry.data.split(' ');
       if (entry.kind === 'command' && word === 'set') this.#values.set(key, value);
     }
-    this.#told.restored = restored.length;
-    this.#told.committed = committed.length;
+    this.#reported.restored = restored.length;
+    this.#reported.committed = committed.length;
   }
 
-  #tellEvents(): void {
+  #reportEvents(): void {
     const { currentTerm } = this.state;
-    const news = this.events.slice(this.#told.events);
+    const news = this.events.slice(this.#reported.events);
     const saysTerm = news.some((event) => 'term' in event && event.term === currentTerm);
-    if (currentTerm !== this.#told.term && !saysTerm) {
-      this.#tell(`${this.id} enters term ${currentTerm}`);
+    if (currentTerm !== this.#reported.term && !saysTerm) {
+      this.#report(`${this.id} enters term ${currentTerm}`);
     }
-    for (const event of news) this.#tell(`${this.id} ${describeEvent(event)}`);
-    this.#told.term = currentTerm;
-    this.#told.events = this.events.length;
+    for (const event of news) this.#report(`${this.id} ${describeEvent(event)}`);
+    this.#reported.term = currentTerm;
+    this.#reported.events = this.events.length;
   }
 
   #answerReads(): void {
@@ -132,12 +144,12 @@ export class ScenarioNode extends Node {
       const result = this.readResults.find((candidate) => candidate.readId === readId);
       if (!result) return true;
       if (result.index === null) {
-        this.#tell(`${this.id} cannot read ${key}: no leader is known`);
+        this.#report(`${this.id} cannot read ${key}: no leader is known`);
         return false;
       }
       if (this.state.lastApplied < result.index) return true;
       const value = this.#values.get(key) ?? 'nothing';
-      this.#tell(`${this.id} reads ${key}: ${value} (as of index ${result.index})`);
+      this.#report(`${this.id} reads ${key}: ${value} (as of index ${result.index})`);
       return false;
     });
   }

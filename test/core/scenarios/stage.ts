@@ -1,6 +1,6 @@
 /**
- * The stage of a scenario: a cluster, its network and clock, and the lines that tell what happens.
- * Which words call which method is in commands.ts.
+ * The environment in which a scenario runs: a cluster, its network and clock, and the output lines.
+ * commands.ts maps the commands of a transcript to these methods.
  */
 
 import assert from 'node:assert/strict';
@@ -15,12 +15,12 @@ import type { NodeSetup } from '../raft/node.js';
 import { describeMembers } from './describe.js';
 import { ScenarioNode } from './scenario-node.js';
 
-type Which = (message: Message) => boolean;
+type MessageFilter = (message: Message) => boolean;
 
 /** Marks a line about a message. */
 export const arrow = ' <- ';
 
-/** How long, in virtual time, a node may take to time out. */
+/** The longest virtual time that the command `times out` waits for a node's election timer. */
 const timeoutMsMax = 5000;
 const stepMs = 10;
 
@@ -31,7 +31,7 @@ export class Stage {
   #held: Message[] = [];
   #cluster = new Cluster<ScenarioNode>([]);
   #options: Partial<RaftOptions> = {};
-  /** True when the transcript shows messages, not only their consequences. */
+  /** True when the transcript shows each message, and not only the state changes that it causes. */
   #isDetailed = true;
 
   get cluster(): Cluster<ScenarioNode> {
@@ -42,7 +42,7 @@ export class Stage {
     return this.#lines.splice(0);
   }
 
-  readonly tell = (line: string): void => {
+  readonly report = (line: string): void => {
     if (this.#isDetailed || !line.includes(arrow)) this.#lines.push(line);
   };
 
@@ -53,7 +53,7 @@ export class Stage {
     this.#build();
   }
 
-  /** Sets a node's disk at the beginning, or its options. */
+  /** Sets a node's initial disk contents or options, and rebuilds the cluster. */
   setUp(id: NodeId, setup: Pick<NodeSetup, 'log' | 'currentTerm' | 'options'>): void {
     this.#setups.set(id, { ...this.#setups.get(id), ...setup });
     this.#build();
@@ -66,7 +66,7 @@ export class Stage {
 
   #build(): void {
     const setups = [...this.#setups.values()];
-    this.#cluster = new Cluster(setups.map((setup) => new ScenarioNode(setup, this.tell)));
+    this.#cluster = new Cluster(setups.map((setup) => new ScenarioNode(setup, this.report)));
   }
 
   node(id: NodeId): ScenarioNode {
@@ -78,11 +78,11 @@ export class Stage {
     return this.#down.has(id);
   }
 
-  /** Adds a new machine, unless there is one with this id. */
+  /** Adds a new node, unless a node with this id exists. */
   join(id: NodeId): void {
     if (this.#cluster.members.some((member) => member.id === id)) return;
     const setup = { id, voters: [], options: this.#options };
-    this.#cluster.join(new ScenarioNode(setup, this.tell));
+    this.#cluster.join(new ScenarioNode(setup, this.report));
   }
 
   /** Restarts a node with an empty disk. */
@@ -104,26 +104,26 @@ export class Stage {
     this.#cluster.resume(id);
   }
 
-  /** Lets every node do what is ready, and report its log if that has changed. */
+  /** Lets every node do its pending work, and report its log if the log has changed. */
   proceed(): void {
     this.#cluster.collect();
     this.#cluster.drop(({ to }) => this.#down.has(to));
-    for (const node of this.#cluster.members) if (!this.#down.has(node.id)) node.tellLog();
+    for (const node of this.#cluster.members) if (!this.#down.has(node.id)) node.reportLog();
   }
 
   /** Delivers the selected messages in flight one by one, and returns how many there were. */
-  deliver(which: Which): number {
+  deliver(which: MessageFilter): number {
     const due = this.#cluster.network.filter(which);
     for (const message of due) this.#deliverOne(message);
     return due.length;
   }
 
   #deliverOne(message: Message): void {
-    const told = this.#lines.length;
+    const lineCount = this.#lines.length;
     this.#cluster.deliver((candidate) => candidate === message);
-    const isLost = !this.#lines.slice(told).some((line) => line.includes(arrow));
+    const isLost = !this.#lines.slice(lineCount).some((line) => line.includes(arrow));
     if (isLost)
-      this.tell(`${message.to}${arrow}nothing: ${message.type} from ${message.from} is lost`);
+      this.report(`${message.to}${arrow}nothing: ${message.type} from ${message.from} is lost`);
     this.proceed();
   }
 
@@ -134,12 +134,12 @@ export class Stage {
   }
 
   /** Takes messages out of the network, to be delivered late. */
-  hold(which: Which): void {
+  hold(which: MessageFilter): void {
     this.#held.push(...this.#cluster.network.filter(which));
     this.#cluster.drop(which);
   }
 
-  release(which: Which): void {
+  release(which: MessageFilter): void {
     const late = this.#held.filter(which);
     this.#held = this.#held.filter((message) => !which(message));
     for (const message of late) {
@@ -148,7 +148,7 @@ export class Stage {
     }
   }
 
-  /** Lets time pass and all messages arrive, and reports only their consequences. */
+  /** Advances the clock and delivers all messages. Reports state changes, but not the messages. */
   advance(ms: number): void {
     this.#quietly(() => this.#cluster.advance(ms, stepMs));
   }
@@ -179,22 +179,25 @@ export class Stage {
     this.#isDetailed = true;
   }
 
-  /** Lets the node time out and win, and all nodes learn the commitIndex, without a report. */
+  /**
+   * Makes the node win an election, and waits until all nodes know the commitIndex. Reports
+   * nothing.
+   */
   elect(node: ScenarioNode): void {
-    const told = this.#lines.length;
+    const lineCount = this.#lines.length;
     this.timeOut(node);
     this.settle();
     this.advance(2 * node.options.heartbeatIntervalMs);
-    this.#lines.length = told;
+    this.#lines.length = lineCount;
     assert.ok(node.state.leadership, `${node.id} was not elected`);
   }
 
   /** Lets time pass until this node's election timer fires. No other follower's timer fires. */
   timeOut(node: ScenarioNode): void {
-    const underWay = this.#cluster.network;
+    const inFlight = this.#cluster.network;
     this.#cluster.network = [];
     this.#quietly(() => this.#untilTimeout(node));
-    this.#cluster.network = [...underWay, ...this.#cluster.network];
+    this.#cluster.network = [...inFlight, ...this.#cluster.network];
   }
 
   #untilTimeout(node: ScenarioNode): void {

@@ -1,4 +1,4 @@
-/** Reads a transcript, plays its commands, and returns it with what the nodes did. */
+/** Runs the commands of a transcript, and regenerates the output below each command. */
 
 import { play } from './commands.js';
 import { arrow, Stage } from './stage.js';
@@ -6,8 +6,8 @@ import { arrow, Stage } from './stage.js';
 const indent = '  ';
 
 /**
- * Plays a transcript on a new stage, and returns it with what the nodes did below each command.
- * Prose and blank lines stay as they are.
+ * Runs a transcript on a new cluster, and returns it with fresh output below each command. Comments
+ * and blank lines stay as they are.
  */
 export function replay(transcript: string): string {
   const stage = new Stage();
@@ -16,7 +16,7 @@ export function replay(transcript: string): string {
     if (line.startsWith(indent)) continue;
     lines.push(line);
     if (line === '' || line.startsWith('#')) continue;
-    for (const told of gather(playAt(stage, line))) lines.push(indent + told);
+    for (const output of mergeRepeatedLines(playAt(stage, line))) lines.push(indent + output);
   }
   return lines.join('\n');
 }
@@ -32,16 +32,16 @@ function playAt(stage: Stage, line: string): string[] {
 }
 
 /**
- * Merges equal lines that follow each other into one with a count. Without lines about messages,
- * when much time may have passed, it merges all equal lines.
+ * Merges consecutive equal lines into one line with a count. If the output shows no messages, as
+ * after `advance`, it also merges equal lines that are not adjacent.
  */
-function gather(lines: readonly string[]): string[] {
+function mergeRepeatedLines(lines: readonly string[]): string[] {
   const isDetailed = lines.some((line) => line.includes(arrow));
-  const told: { readonly line: string; count: number }[] = [];
+  const merged: { readonly line: string; count: number }[] = [];
   for (const line of lines) {
-    const before = isDetailed ? told.at(-1) : told.find((earlier) => earlier.line === line);
+    const before = isDetailed ? merged.at(-1) : merged.find((earlier) => earlier.line === line);
     if (before?.line === line) before.count += 1;
-    else told.push({ line, count: 1 });
+    else merged.push({ line, count: 1 });
   }
-  return told.map(({ line, count }) => (count === 1 ? line : `${line} (${count} times)`));
+  return merged.map(({ line, count }) => (count === 1 ? line : `${line} (${count} times)`));
 }
