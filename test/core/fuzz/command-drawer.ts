@@ -1,4 +1,7 @@
-/** Draws calls of every command by its form, for the fuzzer and for the test that restores whatever was accepted. */
+/**
+ * Generates random calls of every command from its grammar in command-forms.ts, for the fuzzer and
+ * for kv/any-commands.test.ts.
+ */
 
 import { assertPresent, type Prng } from '../../../src/core/base/index.js';
 import { findCommand } from '../../../src/core/kv/index.js';
@@ -8,20 +11,20 @@ import type { Words } from './fuzz-target.js';
 
 /** How large the calls may be. */
 export interface Scale {
-  /** The length of the longest word, and how often a repeated part comes at most. */
+  /** The length of the longest word, and the maximum number of repetitions of a repeated part. */
   readonly wordBytes: number;
   readonly repeats: number;
 }
 
 const smallScale: Scale = { wordBytes: 0, repeats: 3 };
 
-/** A word or a kind of words, or a bracket with its alternatives. */
+/** A literal word, a placeholder such as `<key>`, or a bracket with its alternatives. */
 type Part = string | { readonly bracket: string; readonly choices: readonly Part[][] };
 
 const awkwardShare = 0.12;
 const longShare = 0.08;
 const manyShare = 0.3;
-/** How often a word is dropped or replaced, whatever the form says. */
+/** The probability that one word of a call is dropped or replaced, in violation of the grammar. */
 const mutatedShare = 0.05;
 /** A call stays within the limits of a request. */
 const callWordsMax = 60_000;
@@ -47,7 +50,7 @@ const innerNames = names.filter((name) => !name.startsWith('transaction'));
 const readNames = innerNames.filter((name) => findCommand(name)?.kind === 'read');
 const calledNames = innerNames.filter((name) => findCommand(name)?.group !== 'scripting');
 
-/** Calls the command in ARGV as often as KEYS[1] says. */
+/** A script that calls the command in ARGV, KEYS[1] times. */
 const callingScript =
   'local reply for i = 1, tonumber(KEYS[1]) do reply = redis.pcall(unpack(ARGV)) end return reply';
 
@@ -62,7 +65,7 @@ export function inTransaction(commands: readonly Words[]): Words {
 export class CommandDrawer {
   readonly #prng: Prng;
   readonly #scale: Scale;
-  /** What the call that is being drawn may still take. */
+  /** The words and bytes that the current call may still use. */
   #wordsLeft = 0;
   #bytesLeft = 0;
 
@@ -133,7 +136,10 @@ export class CommandDrawer {
     return word;
   }
 
-  /** Long words begin and end alike, so that they have one hash, and nearly match what parsers look for. */
+  /**
+   * Long words share a prefix and a suffix, so that their hashes collide and parsers nearly match
+   * them.
+   */
   #longWord(kind: string, short: string): string {
     const prng = this.#prng;
     if (kind === 'index' || kind === 'count') return prng.pick(['-1048576', '-100000', '1000000']);
@@ -145,7 +151,7 @@ export class CommandDrawer {
   }
 }
 
-/** Commands that give each usual key a value, so that most drawn commands find something. */
+/** Returns commands that fill the common keys, so that most generated commands find data. */
 export function firstCommands(prng: Prng): Words[] {
   return [
     ...[

@@ -1,6 +1,7 @@
 /**
- * The forms of all commands of the state machine, from which command-drawer.ts draws calls. `<name>` is a word of some
- * kind, `[ ]` is optional, `{ }` is repeated, `( | )` is a choice, and `<n:name>` is a count with that many such words.
+ * The grammar of every state machine command, from which calls are generated. `<name>` is a word of
+ * some kind, `[ ]` is optional, `{ }` is repeated, `( | )` is a choice, and `<n:name>` is a count
+ * followed by that many such words.
  */
 
 const expiry = 'ex <lifetime> | px <lifetime> | exat <date> | pxat <date>';
@@ -20,7 +21,7 @@ const sorting = `( <list> | <set> | <zset> ) [ by <lookup> ] ${limit} [ { get <l
 const call = '<n:key> [ { <value> } ]';
 const group = '<stream> <group>';
 
-/** By the names of the commands that have the form. */
+/** Each key lists the commands that share a grammar, separated by spaces. */
 const forms: Readonly<Record<string, string>> = {
   set: `<string> <value> [ ( nx | xx ) ] [ get ] [ ( ${expiry} | keepttl ) ]`,
   'mset msetnx': '{ <string> <value> }',

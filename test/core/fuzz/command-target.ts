@@ -1,4 +1,7 @@
-/** The fuzzer's cases for the command table: some large keys, then commands alone, in transactions and in loops of scripts. */
+/**
+ * Generates fuzz cases for Redis commands. A case creates some large keys, and then runs commands
+ * directly, in transactions and in script loops.
+ */
 
 import { Prng } from '../../../src/core/base/index.js';
 import { transactionWordsMax } from '../../../src/core/kv/index.js';
@@ -13,14 +16,14 @@ import { formsByName } from './command-forms.js';
 import type { FuzzTarget, Words } from './fuzz-target.js';
 
 interface Sizes extends Scale {
-  /** The elements of a large collection, and how often a loop or a transaction repeats its commands. */
+  /** The size of a large collection, and how often a loop or a transaction repeats its commands. */
   readonly elements: number;
   readonly loops: number;
 }
 
 const commandsPerCase = 12;
 const transactionBytesMax = 32 * 1024 * 1024;
-/** `unpack` takes no more. */
+/** Lua's `unpack` cannot return many more values than this. */
 const calledWordsMax = 7000;
 
 function numbers(count: number): string[] {
@@ -32,7 +35,7 @@ function loop(count: number, args: string, ...words: Words): Words {
   return ['eval', `for i = 1, ${count} do redis.call(${args}) end`, '0', ...words];
 }
 
-/** Ways to make a key large, each with the kind of words by which forms name it. */
+/** Returns ways to create a large key, each with the placeholder kind that refers to that key. */
 function largeKeys({ elements, wordBytes }: Sizes): (readonly [kind: string, ...Words[]])[] {
   const many = numbers(elements);
   const half = 'x'.repeat(wordBytes / 40);
@@ -106,7 +109,10 @@ export const commandTarget: FuzzTarget = {
   scriptStepsMax: () => 5_000_000,
 };
 
-/** The same with sizes that the first rule set, which counts no bytes, gets through quickly. */
+/**
+ * Like `commandTarget`, but small enough to run quickly under rule set 1, which does not charge for
+ * bytes.
+ */
 export const quickCommandTarget: FuzzTarget = {
   name: 'small-commands',
   draw: (seed) => drawCase(seed, [quickSizes]),

@@ -1,4 +1,6 @@
-/** The words of each kind that command-forms.ts names: first those that are usual, then the awkward ones. */
+/**
+ * The words for each placeholder in command-forms.ts: common values, and edge cases (`awkward`).
+ */
 
 import { sha1 } from '../../../src/core/lua/index.js';
 
@@ -52,7 +54,7 @@ const oddFloats = [
 
 const idPartMax = '18446744073709551615';
 
-/** Dense HyperLogLogs that no elements can make: all registers are 63, or 48. */
+/** Dense HyperLogLogs that PFADD could not produce: all registers are 63, or all are 48. */
 export const forgedCounters = ['\u00ff\u00ff\u00ff', '0\u000c\u00c3'].map(
   (registers) => `HYLL${'\0'.repeat(12)}${registers.repeat(4096)}`,
 );
@@ -177,7 +179,7 @@ export const wordKinds: Readonly<Record<string, WordKind>> = {
   rule: { usual: rules, awkward: oddRules },
 };
 
-/** The second and the third lie opposite each other, where rounding is at its worst. */
+/** The second and third places are antipodes, where rounding errors are largest. */
 export const places: readonly (readonly [longitude: string, latitude: string])[] = [
   ['13.36', '38.11'],
   ['155', '56'],

@@ -1,7 +1,7 @@
 import { test } from 'node:test';
 import { quickCommandTarget } from './command-target.js';
-import { runSeeds } from './fuzz-judge.js';
+import { runSeeds } from './fuzz-runner.js';
 
-test('no command that the fuzzer draws makes the state machine throw', () => {
+test('no randomly generated command makes the state machine throw', () => {
   runSeeds(quickCommandTarget, Number(process.env.SEED ?? 1), 40);
 });

@@ -1,4 +1,4 @@
-/** What the fuzzer tries. A target only draws commands; fuzz-judge.ts runs them. */
+/** The interface of a fuzz target. A target only generates commands; fuzz-runner.ts runs them. */
 
 import { type ByteString, printable } from '../../../src/core/base/index.js';
 
@@ -6,11 +6,14 @@ import { type ByteString, printable } from '../../../src/core/base/index.js';
 export type Words = readonly ByteString[];
 
 export interface FuzzTarget {
-  /** What `--target` calls it. */
+  /** The name that `--target` selects. */
   readonly name: string;
-  /** Returns the commands of one case, which begins on an empty state machine. The seed alone decides them. */
+  /**
+   * Returns the commands of one case, which starts on an empty state machine. They depend only on
+   * the seed.
+   */
   draw(seed: number): readonly Words[];
-  /** Returns a lower limit of steps for the scripts of a case, so that endless ones end sooner. */
+  /** Returns a reduced step limit for the scripts of a case, so that infinite loops stop sooner. */
   scriptStepsMax?(seed: number): number;
 }
 

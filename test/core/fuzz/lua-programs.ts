@@ -1,4 +1,6 @@
-/** Draws programs from Lua's grammar, spoils their text, and nests whatever can be nested. */
+/**
+ * Generates random programs from Lua's grammar, mutates their text, and builds deeply nested code.
+ */
 
 import type { Prng } from '../../../src/core/base/index.js';
 
@@ -75,12 +77,12 @@ export function drawProgram(prng: Prng, functionNames: readonly string[]): strin
   };
   const expand = (rule: string, depth: number): string =>
     rule.replace(/\b[EBVG]\b/g, (symbol) => expandSymbol(symbol, depth));
-  // Most statements fail, so each is tried by itself.
+  // Most random statements raise an error, so each one runs in its own pcall.
   const tried = Array.from({ length: 12 }, () => expand('pcall(function(...) B end, E);', 4));
   return `${preamble}${tried.join('\n')} return a, b, s, t`;
 }
 
-const splinters = [
+const syntaxFragments = [
   ...'()[]{}"\'\\\n\r\0\xff=.-,;#',
   '[[',
   ']]',
@@ -97,14 +99,14 @@ export function mutate(prng: Prng, text: string, size: number): string {
   for (let count = prng.between(1, 4); count > 0; count -= 1) {
     const at = prng.below(mutated.length);
     const end = at + prng.below(12);
-    const piece = prng.chance(0.5) ? prng.pick(splinters) : mutated.slice(at, end);
+    const piece = prng.chance(0.5) ? prng.pick(syntaxFragments) : mutated.slice(at, end);
     const copies = prng.pick([0, 1, 1, 2, 199, size]);
     mutated = mutated.slice(0, at) + piece.repeat(copies) + mutated.slice(prng.pick([at, end]));
   }
   return mutated;
 }
 
-/** What opens and what closes one level of an expression. */
+/** Pairs of text that open and close one nesting level of an expression. */
 export const brackets: readonly (readonly [string, string])[] = [
   ['(', ')'],
   ['(', ' + 1)'],
@@ -131,7 +133,7 @@ export function nest(
 
 const withEvent = (event: string) => `setmetatable({}, {__${event} = function() return f() end})`;
 
-/** Expressions that call `f` from native code, which takes the host's stack. */
+/** Expressions that call `f` from native code, which uses the JavaScript stack. */
 export const callbacks: readonly string[] = [
   'pcall(f)',
   'xpcall(error, f)',
@@ -150,7 +152,7 @@ export const callbacks: readonly string[] = [
   '(function(m) table.sort({setmetatable({}, m), setmetatable({}, m)}) end)({__lt = function() f() end})',
 ];
 
-/** Expressions that take much of the host's stack without calling back. */
+/** Expressions that use a lot of the JavaScript stack without calling back into Lua. */
 export const deepCalls: readonly string[] = [
   "('a'):rep(300):find(('a?'):rep(300))",
   "('a'):rep(300):match(('(a*)'):rep(32) .. ('.-'):rep(200))",

@@ -4,10 +4,13 @@ import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 
-/** Main threads of Node and Chrome have 984 KiB, and the threads of nodes 4 MiB. */
+/**
+ * The main threads of Node and Chrome have a stack of 984 KiB; our nodes' worker threads have 4
+ * MiB.
+ */
 const halfStackKiB = 492;
 
-test('the deepest scripts end by a count within half of the smallest stack, in unoptimized code', async () => {
+test('deeply nested scripts hit the Lua depth limit before overflowing a half-size JavaScript stack, without the JIT', async () => {
   const program = fileURLToPath(new URL('run-deepest-scripts.js', import.meta.url));
   const flags = ['--jitless', `--stack-size=${halfStackKiB}`];
   const { stdout } = await promisify(execFile)(process.execPath, [...flags, program]);

@@ -1,4 +1,7 @@
-/** The fuzzer's cases for Lua: programs of lua-programs.ts, and loops around hostile calls with lua-values.ts. */
+/**
+ * Generates fuzz cases for Lua: programs from lua-programs.ts, and loops that call library
+ * functions with the values of lua-values.ts.
+ */
 
 import assert from 'node:assert/strict';
 import { Prng } from '../../../src/core/base/index.js';
@@ -16,7 +19,9 @@ import {
 } from './lua-programs.js';
 import { operations, signatures, valuesByKind } from './lua-values.js';
 
-/** The engine itself is asked, so that a new function is tried as well. */
+/**
+ * Lists the global functions by running a script, so that new functions are fuzzed automatically.
+ */
 function findFunctionNames(): string[] {
   const script = `local names = {}
     for name, value in pairs(_G) do
@@ -35,7 +40,10 @@ const functionNames = findFunctionNames();
 const namesWithSignature = functionNames.filter((name) => name in signatures);
 const allValues = Object.values(valuesByKind).flat();
 
-/** Runs a statement on hostile values until the script's steps are used up. What it makes may be kept. */
+/**
+ * Generates a script that repeats one statement on hostile values until its steps run out. Some
+ * scripts retain the results, to use up memory.
+ */
 function drawLoop(prng: Prng, size: number): string {
   const name = prng.pick(prng.chance(0.7) ? namesWithSignature : functionNames);
   const kinds = prng.pick(signatures[name] ?? ['n', 'nn']);
@@ -54,7 +62,9 @@ function drawLoop(prng: Prng, size: number): string {
     while true do pcall(try, unpack(list)) end`;
 }
 
-/** Returns or throws a hostile value, which becomes a reply. */
+/**
+ * Generates a script that returns or throws a hostile value, which must be converted to a reply.
+ */
 function drawResult(prng: Prng, size: number): string {
   const value = prng.pick(valuesByKind[prng.pick(['t', 't', 's'])] ?? []);
   const form = prng.pick([
@@ -83,7 +93,7 @@ function drawScript(prng: Prng, sizeMax: number): string {
   return kind === 7 ? mutate(prng, program, size) : program;
 }
 
-/** Returns commands that run a script in one of the ways that there are. */
+/** Returns commands that run a random script through EVAL, EVAL_RO or FUNCTION LOAD and FCALL. */
 export function drawCase(prng: Prng, sizeMax: number): Words[] {
   const script = drawScript(prng, sizeMax);
   const header = '#!lua name=fuzz\n';
@@ -102,7 +112,7 @@ export function drawCase(prng: Prng, sizeMax: number): Words[] {
   }
 }
 
-/** One case in so many has the real limits and the largest values. The others end sooner. */
+/** One case in this many uses the real limits and the largest values. The others finish sooner. */
 const largeCasePeriod = 64;
 const isLarge = (seed: number) => seed % largeCasePeriod === 0;
 

@@ -1,6 +1,6 @@
 /** Hostile values for Lua's operators and libraries, as source text. `N` is the size of the case. */
 
-/** Returns a table that `fill` has filled for each `i` up to N. */
+/** Returns Lua source that builds a table by running `fill` for each `i` up to N. */
 const filled = (fill: string, after = '') =>
   `(function() local t = {} for i = 1, N do ${fill} end ${after} return t end)()`;
 
@@ -72,7 +72,7 @@ const tables = [
   ],
   ...['i', '-i', 'i / 7', '{}', "'v' .. i", '1', 'type'].map((value) => filled(`t[i] = ${value}`)),
   ...["'k' .. i", 'i / 7', '{}', '-i', 'i * 2 ^ 20'].map((key) => filled(`t[${key}] = i`)),
-  // These keys have one hash in Lua.
+  // These keys all have the same hash in Lua.
   filled("t[('%08d'):format(i):gsub('.', '%0xxxxxxx') .. ('x'):rep(193)] = i"),
   filled('t[2 ^ 52 + i * (2 ^ 32 - 1)] = i'),
   filled('t[i] = i', 'for i = 1, N - 1 do t[i] = nil end'),
@@ -119,7 +119,10 @@ export const valuesByKind: Readonly<Record<string, readonly string[]>> = {
   v: [...texts, ...numbers],
 };
 
-/** The arguments with which functions do real work. The others get numbers. `*` is a long list. */
+/**
+ * The argument kinds that make each function do real work. Unlisted functions get numbers. `*`
+ * stands for a long argument list.
+ */
 export const signatures: Readonly<Record<string, readonly string[]>> = Object.fromEntries(
   (
     [
@@ -146,7 +149,7 @@ export const signatures: Readonly<Record<string, readonly string[]>> = Object.fr
   ).flatMap(([names, all]) => names.split(' ').map((name) => [name, all.split(' ')])),
 );
 
-/** Statements on the values `a`, `b` and `c`, each after its signature. */
+/** Statements that use the values `a`, `b` and `c`, each paired with the kinds of those values. */
 export const operations: readonly (readonly [signature: string, statement: string])[] = [
   ...['+', '%', '^', '..', '==', '<', '<='].map((sign) => ['vv', `r = a ${sign} b`] as const),
   ['s', 'b = b or a:sub(1, -2) .. a:sub(-1) r = a == b or a < b'],

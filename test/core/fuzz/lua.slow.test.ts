@@ -1,7 +1,7 @@
 import { test } from 'node:test';
-import { runSeeds } from './fuzz-judge.js';
+import { runSeeds } from './fuzz-runner.js';
 import { quickLuaTarget } from './lua-target.js';
 
-test('no script that the fuzzer draws makes the state machine throw', () => {
+test('no randomly generated Lua script makes the state machine throw', () => {
   runSeeds(quickLuaTarget, Number(process.env.SEED ?? 1), 100);
 });

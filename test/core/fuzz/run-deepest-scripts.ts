@@ -1,11 +1,14 @@
-/** Prints the replies of the scripts that take most of the host's stack. lua-stack.slow.test.ts runs it with a small one. */
+/**
+ * Prints the replies of the scripts that use the most JavaScript stack. lua-stack.slow.test.ts runs
+ * this file with a small stack.
+ */
 
 import { StateMachine } from '../../../src/core/kv/index.js';
 import { run, show } from '../kv/transcript.js';
 import { brackets, callbacks, deepCalls, nest, recursion } from './lua-programs.js';
 
 const closures = deepCalls.map((call) => `function() return ${call} end`);
-/** A level takes one or two of the 200 native calls. */
+/** Each recursion level uses one or two of the 200 nested native calls that Lua allows. */
 const atLastLevels = `depth % 100 > 95 and depth % 100 < 99 and
   table.foreach({${closures}}, function(_, call) pcall(call) end)`;
 

@@ -14,7 +14,7 @@ import {
   remeasure,
   repeatCommand,
   runCase,
-} from './fuzz-judge.js';
+} from './fuzz-runner.js';
 import { describeWords, type FuzzTarget } from './fuzz-target.js';
 import { luaTarget } from './lua-target.js';
 
@@ -26,9 +26,12 @@ const ratioMax = 10;
 const suspectRatio = 4;
 const repeatsMax = 3;
 const shownWorstMax = 5;
-/** A case that takes longer hangs. */
+/** A case that runs longer than this counts as hung. */
 const caseMsMax = 120_000;
-/** Released rule sets cannot charge more, so they get only the cases that are quick under the latest one. */
+/**
+ * The costs of released rule sets are frozen, so they run only the cases that are fast under the
+ * latest one.
+ */
 const earlierRulesUsMax = 50_000;
 
 const { values } = parseArgs({
@@ -60,7 +63,7 @@ function worstOf(costs: readonly Cost[]): Cost | undefined {
   return [...costs].sort((a, b) => ratioOf(b, stepUs) - ratioOf(a, stepUs))[0];
 }
 
-function judge(target: FuzzTarget, seed: number): void {
+function checkCase(target: FuzzTarget, seed: number): void {
   const commands = target.draw(seed);
   const stepsMax = target.scriptStepsMax?.(seed);
   let costs = runCase(commands, latestRuleSet, stepsMax);
@@ -70,7 +73,7 @@ function judge(target: FuzzTarget, seed: number): void {
   const isAbove = (ratio: number) => costs.some((cost) => ratioOf(cost, stepUs) > ratio);
   for (let repeat = 0; repeat < repeatsMax && isAbove(suspectRatio); repeat += 1)
     costs = remeasure(costs, stepsMax);
-  // The machine may have become slower.
+  // Calibrate again, because the machine may have become slower.
   if (isAbove(ratioMax)) stepUs = calibrate();
   const cost = worstOf(costs);
   if (!cost) return;
@@ -95,7 +98,7 @@ for (const endMs = performance.now() + minutes * 60_000; performance.now() < end
   if (!tally) break;
   const [seed, startMs] = [firstSeed + tally.cases, performance.now()];
   try {
-    runInNewContext('run()', { run: () => judge(tally.target, seed) }, { timeout: caseMsMax });
+    runInNewContext('run()', { run: () => checkCase(tally.target, seed) }, { timeout: caseMsMax });
   } catch (error) {
     report(`an exception; ${repeatCommand(tally.target, seed)}\n${inspect(error)}`);
   }

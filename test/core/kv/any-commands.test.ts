@@ -1,4 +1,7 @@
-/** Whatever commands are accepted, a snapshot restores the same state, which then behaves as the original does. */
+/**
+ * Tests that after any sequence of commands, a snapshot restores a state that behaves like the
+ * original.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -24,7 +27,7 @@ const casesEach = Number(process.env.CASES ?? 12);
 const commandsPerPhase = 150;
 const names = [...allCommands()].map(({ name }) => name);
 
-/** With so few keys in one map, a store is spread and packs its short strings. */
+/** Values for `keysInOneMapMax`. With 2, the store is sharded early and packs its short strings. */
 const stores = { 'one map': 4096, 'packed keys': 2 };
 
 interface Call {
@@ -41,10 +44,10 @@ function* callsOf(seed: number, ruleSet: number): Generator<Call, never> {
   for (let [serial, logTimeMs] = [1, 0]; ; serial += 1) {
     logTimeMs += prng.below(5);
     const id = prng.pick(['a', ' ', '\0\u00ff']) + prng.below(20);
-    // A low serial repeats a command, and gets the reply that its session has kept.
+    // A low serial number looks like a retry, and gets the reply that the session has cached.
     const session = prng.chance(0.5) ? { id, serial: prng.chance(0.9) ? serial : 1 } : null;
     const name = prng.pick(names);
-    // Most of a case would otherwise find no keys.
+    // Skip most flushes and swaps, or most commands of a case would find no keys.
     if (/^(flush|swapdb)/.test(name) && prng.chance(0.7)) continue;
     const words = drawer.draw(name);
     const isWrapped = !name.startsWith('transaction') && prng.chance(0.3);
@@ -56,7 +59,9 @@ function* callsOf(seed: number, ruleSet: number): Generator<Call, never> {
   }
 }
 
-/** Returns what a client receives, which a follower must be able to read when it forwards the command. */
+/**
+ * Encodes a reply, and checks that it decodes: a follower must parse it when it forwards a command.
+ */
 function sent(reply: Reply): string {
   const text = encodeReply(reply, 3);
   assert.equal(new ReplyDecoder().decode(Buffer.from(text, 'latin1')).length, 1);
@@ -68,7 +73,10 @@ function outcomeOf(machine: StateMachine, { words, metadata, database }: Call) {
   return { command: describeWords(words), reply, steps: machine.takeSteps() };
 }
 
-/** A kept reply is compared as it is sent: that of a BLPOP in a transaction also says what it would wait for. */
+/**
+ * Cached replies are compared in their wire form, because the reply of a BLPOP in a transaction
+ * also holds the keys that it would wait for.
+ */
 function comparable(machine: StateMachine) {
   const state = stateOf(machine);
   return {
@@ -82,7 +90,8 @@ function runCase(seed: number, ruleSet: number, keysInOneMapMax: number, accepte
   const calls = callsOf(seed, ruleSet);
   const take = () => Array.from({ length: commandsPerPhase }, () => calls.next().value);
   const original = new StateMachine(new Keyspace(keysInOneMapMax));
-  // Each machine counts its own reads, to draw random elements for them.
+  // Run only writes here: random reads depend on a per-machine read counter, which is not in
+  // snapshots.
   for (const call of take())
     if (findCommand(call.words[0] ?? '')?.kind === 'write') outcomeOf(original, call);
   const saved = comparable(original);
@@ -103,15 +112,15 @@ function runCase(seed: number, ruleSet: number, keysInOneMapMax: number, accepte
   assert.deepEqual(comparable(restored), comparable(original));
 }
 
-test('every command has a form from which its calls are drawn', () => {
+test('the fuzzer has a grammar for every command', () => {
   assert.deepEqual([...formsByName.keys()].sort(), names.toSorted());
 });
 
 for (const { number } of allRuleSets)
-  test(`under rule set ${number} any commands leave a state that a snapshot restores`, () => {
+  test(`under rule set ${number}, a snapshot taken after random commands restores an equivalent state`, () => {
     const accepted = new Set<string>();
     let seed = firstSeed;
-    // Some commands are seldom accepted, so it goes on until all were, but not forever.
+    // Some commands rarely succeed, so continue until each has succeeded once, up to a limit.
     for (let round = 0; round < 10 * casesEach; round += 1) {
       if (round >= casesEach && accepted.size === names.length) break;
       for (const [store, keysInOneMapMax] of Object.entries(stores)) {

@@ -55,7 +55,7 @@ test('SETBIT, GETBIT, BITCOUNT and BITPOS work on the bits of a string', () => {
   `);
 });
 
-test('BITOP combines strings, and BITFIELD reads and writes integers in one', () => {
+test('BITOP combines strings, and BITFIELD reads and writes integers inside a string', () => {
   play(`
     > mset a abc b AB
     OK
@@ -86,7 +86,7 @@ test('BITOP combines strings, and BITFIELD reads and writes integers in one', ()
   `);
 });
 
-test('a long string changes in parts, and is the same string to all other commands', () => {
+test('a long string modified by SETBIT reads like a normal string, and a snapshot keeps its old bits', () => {
   const machine = new StateMachine();
   const bits = [8 * 1_000_000, 3, 8 * 5000 + 1];
   for (const bit of bits) run(machine, ['setbit', 'b', String(bit), '1']);

@@ -1,4 +1,4 @@
-/** Compares collections that are made or emptied at once with those to which the same was done part by part. */
+/** Compares bulk construction and bulk removal with doing the same one element at a time. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -13,7 +13,10 @@ import { sortByNumber } from '../../../src/core/kv/values/sorting.js';
 import { fc } from '../../helpers/fast-check.js';
 import { contentOf } from './content.js';
 
-/** Numbers of parts around those at which collections change their form, and some that are sorted in another way. */
+/**
+ * Sizes around the thresholds at which collections change encoding, and large ones that use another
+ * sort algorithm.
+ */
 const size = fc.oneof(fc.nat(20), fc.integer({ min: 120, max: 140 }), fc.constantFrom(600, 6000));
 const score = fc.oneof(
   fc.constantFrom(0, -0, 1, -1, 0.5, 5e-324, -5e-324, Infinity, -Infinity),
@@ -21,7 +24,10 @@ const score = fc.oneof(
   fc.double({ noNaN: true }),
 );
 
-/** Different members, of which few come often, many are integers, and some are too long for a compact form. */
+/**
+ * Returns a pseudo-random member. Some repeat, many are integers, and a few are too long for a
+ * compact encoding.
+ */
 function memberOf(seed: number, range: number): string {
   const number = (Math.imul(seed, 0x9e3779b1) >>> 0) % range;
   if (seed % 997 === 996) return `${number}`.padStart(70, 'x');
@@ -45,8 +51,8 @@ function assertSame(one: Collection, other: Collection): void {
   assert.equal(one.size, other.size);
 }
 
-/** Returns the set as it grows member by member, as one that is as large from the outset. */
-function grownOf(pairs: readonly Pair[]): SortedSet {
+/** Builds a sorted set one member at a time, starting in the encoding that its final size needs. */
+function builtOneByOne(pairs: readonly Pair[]): SortedSet {
   const set = new SortedSet();
   if (pairs.length > 128 || pairs.some(([member]) => member.length > 64)) set.expand();
   for (const [member, value] of pairs) set.set(member, value);
@@ -59,11 +65,11 @@ function memberSetOf(members: readonly string[]): MemberSet {
   return set;
 }
 
-function madeOf(pairs: readonly Pair[]): SortedSet {
-  return SortedSet.of(grownOf(pairs).slice());
+function builtInBulk(pairs: readonly Pair[]): SortedSet {
+  return SortedSet.of(builtOneByOne(pairs).slice());
 }
 
-/** Returns what a command that stores a combination of some collections makes of them. */
+/** Runs a command such as SUNIONSTORE on the given collections, and returns the stored result. */
 function stored<C extends Collection>(name: string, sources: readonly C[], type: new () => C): C {
   const machine = new StateMachine();
   for (const [at, source] of sources.entries()) machine.store.put(`${at}`, source.fork());
@@ -84,7 +90,7 @@ function sumsOf(sets: readonly SortedSet[]): Pair[] {
   return [...sums];
 }
 
-test('items are sorted by their numbers, and by their keys where those are equal', () => {
+test('sortByNumber sorts items by their number, and breaks ties by key', () => {
   const numbers = fc.array(score, { minLength: 1, maxLength: 200 });
   fc.assert(
     fc.property(numbers, fc.constantFrom(10, 5000), (some, length) => {
@@ -102,7 +108,7 @@ test('items are sorted by their numbers, and by their keys where those are equal
   );
 });
 
-test('a dictionary of entries has the order of one that grew, also where hashes are equal', () => {
+test('a bulk-built dictionary has the same order as one built key by key, even with hash collisions', () => {
   const grown = new Dictionary<number>();
   for (let at = 0; at < 100_000; at += 1) grown.set(`${at}`, at);
   const entries = joinParts(grown.parts());
@@ -114,7 +120,7 @@ test('a dictionary of entries has the order of one that grew, also where hashes 
   for (const entry of entries) assert.equal(find(entry), entry);
 });
 
-test('stored combinations of sets are those of their members one by one', () => {
+test('SUNIONSTORE, SINTERSTORE and SDIFFSTORE store the same set as adding the members one by one', () => {
   fc.assert(
     fc.property(fc.array(members, { minLength: 1, maxLength: 5 }), (lists) => {
       const sets = lists.map(memberSetOf);
@@ -131,35 +137,35 @@ test('stored combinations of sets are those of their members one by one', () => 
   );
 });
 
-test('stored combinations of sorted sets add scores in the order of the sizes of the sets', () => {
+test('ZUNIONSTORE and ZINTERSTORE sum scores from the smallest set to the largest', () => {
   fc.assert(
     fc.property(fc.array(scored, { minLength: 1, maxLength: 5 }), (lists) => {
-      const sets = lists.map(grownOf);
+      const sets = lists.map(builtOneByOne);
       const sums = sumsOf(sets.toSorted((a, b) => a.size - b.size));
       const isInAll = ([member]: Pair) => sets.every((set) => set.scoreOf(member) !== undefined);
-      assertSame(stored('zunionstore', sets, SortedSet), grownOf(sums));
-      assertSame(stored('zinterstore', sets, SortedSet), grownOf(sums.filter(isInAll)));
+      assertSame(stored('zunionstore', sets, SortedSet), builtOneByOne(sums));
+      assertSame(stored('zinterstore', sets, SortedSet), builtOneByOne(sums.filter(isInAll)));
     }),
     { numRuns: 50 },
   );
 });
 
-test('the scores of several sets are added from the first set on, since the order decides the sum', () => {
-  const sets = [1e17, -1e17, 1].map((value) => grownOf([['a', value]]));
+test('ZUNIONSTORE sums the scores of equally large sets in argument order, which affects rounding', () => {
+  const sets = [1e17, -1e17, 1].map((value) => builtOneByOne([['a', value]]));
   assert.equal(stored('zunionstore', sets, SortedSet).scoreOf('a'), 1);
 });
 
-test('a sorted set that is made at once is that to which its members were added', () => {
+test('a bulk-built sorted set equals one built member by member', () => {
   fc.assert(
     fc.property(scored, (pairs) => {
-      const [grown, made] = [grownOf(pairs), madeOf(pairs)];
+      const [grown, made] = [builtOneByOne(pairs), builtInBulk(pairs)];
       assertSame(made, grown);
       assert.deepEqual(made.scan(0, 1e9), grown.scan(0, 1e9));
     }),
   );
 });
 
-test('a list that is made at once is that to which its elements were pushed', () => {
+test('a bulk-built list equals one built by pushing each element', () => {
   fc.assert(
     fc.property(members, (all) => {
       const list = new List();
@@ -169,11 +175,11 @@ test('a list that is made at once is that to which its elements were pushed', ()
   );
 });
 
-test('members that are removed at once are gone as if one by one, and a copy keeps them', () => {
+test('removing a range from a sorted set equals deleting its members one by one, and leaves a copy intact', () => {
   const share = fc.double({ min: 0, max: 1, noNaN: true });
   fc.assert(
     fc.property(scored, share, share, (pairs, from, length) => {
-      const original = madeOf(pairs);
+      const original = builtInBulk(pairs);
       const rank = Math.floor(from * pairs.length);
       const removed = original.slice(rank, rank + Math.floor(length * pairs.length));
       const [atOnce, oneByOne] = [original.fork(), original.fork()];
@@ -181,7 +187,7 @@ test('members that are removed at once are gone as if one by one, and a copy kee
       for (const { key } of removed) oneByOne.delete(key);
       assertSame(atOnce, oneByOne);
       assert.deepEqual(atOnce.scan(0, 1e9), oneByOne.scan(0, 1e9));
-      assertSame(original, grownOf(pairs));
+      assertSame(original, builtOneByOne(pairs));
     }),
   );
 });

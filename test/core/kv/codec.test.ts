@@ -40,7 +40,7 @@ const envelope: fc.Arbitrary<CommandMetadata> = fc.record(
   { ...plainObject, requiredKeys: ['logTimeMs', 'session'] },
 );
 
-test('a command is decoded as it was encoded, whatever its bytes', () => {
+test('a command with arbitrary bytes round-trips through encodeCommand and decodeCommand', () => {
   fc.assert(
     fc.property(command, envelope, (given, around) => {
       const data = encodeCommand(given, around);
@@ -52,14 +52,14 @@ test('a command is decoded as it was encoded, whatever its bytes', () => {
   );
 });
 
-test('a command of many arguments is decoded as it was encoded', () => {
+test('a command with 1,000 arguments round-trips through encodeCommand and decodeCommand', () => {
   const [spec] = specs;
   assert.ok(spec);
   const args = Array.from({ length: 1000 }, (_, at) => `${at}`);
   assert.deepEqual(decodeCommand(encodeCommand({ spec, args }, plain)).args, args);
 });
 
-test('an encoded command holds only chars below 256', () => {
+test('an encoded command contains only character codes below 256', () => {
   fc.assert(
     fc.property(command, envelope, (given, around) => {
       for (const char of encodeCommand(given, around)) assert.ok(char <= '\u00ff');
@@ -67,7 +67,7 @@ test('an encoded command holds only chars below 256', () => {
   );
 });
 
-test('the format in the log never changes', () => {
+test('the log encoding of a command matches fixed reference bytes', () => {
   const spec = specs.find(({ name }) => name === 'set');
   assert.ok(spec);
   const command = { spec, args: ['key', 'v'.repeat(200)] };
@@ -82,7 +82,7 @@ test('the format in the log never changes', () => {
   );
 });
 
-test('a memory limit comes before the rule set and the command', () => {
+test('the memory limit is encoded before the rule set number and the command', () => {
   const command = { spec: assertPresent(findCommand('copy'), 'copy'), args: ['a', 'b'] };
   const metadata = { ...plain, ruleSet: 2, usedBytesMax: 300 };
   const data = encodeCommand(command, metadata);
@@ -90,7 +90,7 @@ test('a memory limit comes before the rule set and the command', () => {
   assert.deepEqual(decodeCommand(data), { ...command, ...metadata, database: 0, argCount: 2 });
 });
 
-test('a command that is cut short anywhere stops the node', () => {
+test('decodeCommand throws an assertion error for a command truncated at any position', () => {
   fc.assert(
     fc.property(command, envelope, fc.nat(), (given, around, at) => {
       const data = encodeCommand(given, around);
@@ -100,7 +100,7 @@ test('a command that is cut short anywhere stops the node', () => {
   );
 });
 
-test('bytes after the end of a command stop the node', () => {
+test('decodeCommand throws an assertion error for trailing bytes after a command', () => {
   fc.assert(
     fc.property(command, envelope, fc.nat(255), (given, around, extra) => {
       const data = encodeCommand(given, around) + String.fromCharCode(extra);
@@ -109,7 +109,7 @@ test('bytes after the end of a command stop the node', () => {
   );
 });
 
-test('an entry of a newer version stops the node, which says how it goes on', () => {
+test('decoding a log entry from a newer version throws LETO_DATA_FOREIGN with recovery advice', () => {
   const newer: readonly (readonly [data: string, message: RegExp])[] = [
     [
       '\u0009\u0000\u0000\u0000\u0006dbsize',
@@ -126,7 +126,7 @@ test('an entry of a newer version stops the node, which says how it goes on', ()
   assert.throws(() => decodeCommand(''), { code: 'LETO_ASSERTION' });
 });
 
-test('a log time or a session that could not be decoded is not encoded', () => {
+test('encodeCommand rejects an invalid log time or session', () => {
   const [spec] = specs;
   assert.ok(spec);
   const id = 'i'.repeat(sessionIdBytesMax + 1);

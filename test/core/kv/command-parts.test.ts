@@ -1,4 +1,4 @@
-/** Tests large commands that the log holds in parts. */
+/** Tests large commands that are split across several log entries (parts). */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -35,7 +35,7 @@ function entriesOf(key: string, value: string, partBytesMax: number): string[] {
   return entries;
 }
 
-test('a command that is split is the same when its parts are joined', () => {
+test('a command split across log entries has its full effect once all parts are applied', () => {
   fc.assert(
     fc.property(
       fc.string({ unit: 'binary-ascii', maxLength: 200 }),
@@ -50,7 +50,7 @@ test('a command that is split is the same when its parts are joined', () => {
   );
 });
 
-test('pieces of a command are its encoding', () => {
+test('the pieces from encodeInPieces concatenate to the output of encodeCommand', () => {
   for (const args of [[], ['k'], ['k', 'v'.repeat(300), '', 'x']]) {
     const command = { spec, args };
     for (const session of [null, { id: 'me', serial: 300 }]) {
@@ -60,12 +60,12 @@ test('pieces of a command are its encoding', () => {
   }
 });
 
-test('all parts but the last have the same size', () => {
+test('a split command has parts of equal size, except the last', () => {
   const sizes = entriesOf('k', 'v'.repeat(100), 40).map((entry) => decodePart(entry)?.bytes.length);
   assert.deepEqual(sizes.slice(0, -1), [40, 40]);
 });
 
-test('a part is distinguished from a command and from a time, and holds what was encoded', () => {
+test('a command part round-trips, and is not mistaken for a command entry or a time entry', () => {
   const part = { logTimeMs: 300, number: 2, count: 4, bytes: '\u0001\u00ff' };
   assert.deepEqual(decodePart(encodePart(part)), part);
   assert.equal(decodeTime(encodePart(part)), null);
@@ -74,7 +74,7 @@ test('a part is distinguished from a command and from a time, and holds what was
   assert.throws(() => decodeCommand(encodePart(part)), { code: 'LETO_ASSERTION' });
 });
 
-test('parts run nothing before the last one, but each advances the log time', () => {
+test('a split command runs only at its last part, but each part advances the log time', () => {
   const machine = new StateMachine();
   const entries = entriesOf('k', 'v'.repeat(100), 40);
   assert.ok(entries.length > 2);
@@ -87,7 +87,7 @@ test('parts run nothing before the last one, but each advances the log time', ()
   assert.equal(machine.store.get('k'), 'v'.repeat(100));
 });
 
-test('other commands may stand between the parts', () => {
+test('other commands may be applied between the parts of a split command', () => {
   const machine = new StateMachine();
   for (const entry of entriesOf('k', 'v'.repeat(100), 40)) {
     machine.apply(entry);
@@ -96,14 +96,14 @@ test('other commands may stand between the parts', () => {
   assert.equal(machine.store.get('k'), 'v'.repeat(100));
 });
 
-test('a command whose last part never comes has no effect: the next one begins anew', () => {
+test('an unfinished split command is discarded when the next split command begins', () => {
   const machine = new StateMachine();
   for (const entry of entriesOf('k', 'a'.repeat(100), 40).slice(0, -1)) machine.apply(entry);
   for (const entry of entriesOf('k', 'b'.repeat(100), 40)) machine.apply(entry);
   assert.equal(machine.store.get('k'), 'b'.repeat(100));
 });
 
-test('a new term ends the command that the last leader had begun', () => {
+test("a new term discards the previous leader's unfinished split command", () => {
   const machine = new StateMachine();
   machine.apply(entriesOf('k', 'a'.repeat(100), 40)[0] as string);
   assert.equal(machine.parts.unfinished.length, 1);
@@ -111,7 +111,7 @@ test('a new term ends the command that the last leader had begun', () => {
   assert.deepEqual(machine.parts.unfinished, []);
 });
 
-test('a part whose predecessor is missing stops the node', () => {
+test('applying a command part without its predecessor throws an assertion error', () => {
   const entries = entriesOf('k', 'a'.repeat(100), 40);
   const machine = new StateMachine();
   assert.throws(() => machine.apply(entries[1] as string), { code: 'LETO_ASSERTION' });
@@ -119,7 +119,7 @@ test('a part whose predecessor is missing stops the node', () => {
   assert.throws(() => machine.apply(entries[2] as string), { code: 'LETO_ASSERTION' });
 });
 
-test('a snapshot between two parts holds the command so far', () => {
+test('a snapshot taken in the middle of a split command includes the parts applied so far', () => {
   const entries = entriesOf('k', 'a'.repeat(100), 40);
   for (let at = 1; at < entries.length; at += 1) {
     for (const sliceBytes of [1, 7, 4096]) {

@@ -1,4 +1,4 @@
-/** Compares the values of keys, also those that have parts. */
+/** Helpers that compare stored values, including collections. */
 
 import type { Store } from '../../../src/core/kv/store/store.js';
 import type { Value } from '../../../src/core/kv/store/store-snapshot.js';
@@ -11,12 +11,14 @@ export function entriesOf(store: Store): [string, Value][] {
     .keys.map((key) => [key, store.value(key) as Value]);
 }
 
-/** Returns a string as it is, and everything on which the replies about a collection depend. */
+/**
+ * Returns a string unchanged. For a collection, returns everything that affects replies about it.
+ */
 export function contentOf(value: string | Collection): string | readonly unknown[] {
   if (typeof value === 'string') return value;
   const { type, encoding, version, usedBytes } = value;
   const content: unknown[] = [type, encoding, version, usedBytes];
-  // The simulator calls this all the time, and `flat` is slow.
+  // The simulator calls this very often, and `flat` is slow.
   for (const parts of value.save()) for (const part of parts) content.push(part);
   return content;
 }
@@ -27,7 +29,7 @@ interface KeptContent {
   readonly content: readonly unknown[];
 }
 
-/** The content of collections that were compared before. Most of them have not changed since. */
+/** Caches the content of collections, because most do not change between comparisons. */
 const keptContents = new WeakMap<Collection, KeptContent>();
 
 export function isSameContent(a: string | Collection | undefined, b: string | Collection): boolean {

@@ -1,4 +1,7 @@
-/** The results that rule set 4 corrects to those of Redis 7.2.11. Rule set 3 keeps the old ones, for old logs. */
+/**
+ * Tests the results that rule set 4 corrects to match Redis 7.2.11. Rule set 3 keeps the old
+ * results, so that old logs replay unchanged.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -27,7 +30,7 @@ for (const move of [
   'blmove k k right left 0',
   'brpoplpush k k 0',
 ])
-  test(`${move} keeps the TTL of a list of one element`, () => {
+  test(`from rule set 4, "${move}" keeps the TTL of a one-element list`, () => {
     assert.deepEqual(repliesAfter(`rpush k a, expire k 600, ${move}`, 'ttl k'), [
       '(integer) -1',
       '(integer) 600',
@@ -42,7 +45,7 @@ test('LMOVE to the same list rotates it', () => {
   ]);
 });
 
-test('RENAME to the same name is no change for WATCH', () => {
+test('from rule set 4, RENAME of a key to itself does not count as a change for WATCH', () => {
   const isChanged = (ruleSet: number) => {
     const client = clientAfter(ruleSet, 'rpush k a');
     const before = client.machine.digest();
@@ -69,14 +72,14 @@ for (const [what, commands, before, after] of [
   ['an entry larger than a node', additions(9, `a ${'x'.repeat(5000)}`, 'maxlen ~ 2 '), 9, 2],
   ['small entries', additions(250, 'a 1', 'maxlen ~ 20 '), 50, 50],
 ] as const)
-  test(`trimming removes nodes of 100 entries or 4 KiB: ${what}`, () => {
+  test(`from rule set 4, approximate trimming removes stream blocks of 100 entries or 4 KiB: ${what}`, () => {
     assert.deepEqual(repliesAfter(commands, 'xlen s'), [
       `(integer) ${before}`,
       `(integer) ${after}`,
     ]);
   });
 
-test('a restored stream is trimmed like one that was never saved', () => {
+test('a stream restored from a snapshot is trimmed exactly like the original', () => {
   const small = fc.nat(40).map(String);
   const value = fc.constantFrom(0, 300, 1500, 5000).map((length) => 'x'.repeat(length));
   const command = fc.oneof(
@@ -104,7 +107,7 @@ for (const command of [
   'xclaim s g c 0 1-1',
   'xautoclaim s g c 0 0',
 ])
-  test(`${command} creates its consumer although it gets no entry`, () => {
+  test(`from rule set 4, "${command}" creates the consumer even if it delivers no entry`, () => {
     const commands = `xgroup create s g 0 mkstream, ${command}`;
     assert.deepEqual(repliesAfter(commands, 'xgroup createconsumer s g c'), [
       '(integer) 1',
@@ -115,7 +118,7 @@ for (const command of [
     assert.deepEqual(eventsOf(client, [words, words]), ['t xgroup-createconsumer s']);
   });
 
-test('XSETID refuses an ID below one that was deleted', () => {
+test('from rule set 4, XSETID rejects an ID below the highest deleted ID', () => {
   assert.deepEqual(repliesAfter('xadd s 5 a 1, xdel s 5', 'xsetid s 4'), [
     'OK',
     '(error) ERR The ID specified in XSETID is smaller than current max_deleted_entry_id',

@@ -10,7 +10,7 @@ import { play, run, show } from './transcript.js';
 const int64Max = 2n ** 63n - 1n;
 const int64Min = -(2n ** 63n);
 
-test('counters begin at 0 and are kept as text', () => {
+test('counters start at 0 and are stored as strings', () => {
   play(`
     > incr n
     (integer) 1
@@ -33,7 +33,7 @@ test('counters begin at 0 and are kept as text', () => {
   `);
 });
 
-test('INCR and INCRBY stop at the largest 64-bit integer', () => {
+test('INCR and INCRBY return an overflow error above the largest 64-bit integer', () => {
   play(`
     > set n 9223372036854775806
     OK
@@ -54,7 +54,7 @@ test('INCR and INCRBY stop at the largest 64-bit integer', () => {
   `);
 });
 
-test('DECR and DECRBY stop at the smallest 64-bit integer', () => {
+test('DECR and DECRBY return an overflow error below the smallest 64-bit integer', () => {
   play(`
     > set n -9223372036854775807
     OK
@@ -73,7 +73,7 @@ test('DECR and DECRBY stop at the smallest 64-bit integer', () => {
   `);
 });
 
-test('DECRBY refuses the smallest integer, which has no negative, whatever the key holds', () => {
+test('DECRBY always rejects the smallest 64-bit integer, because it cannot be negated', () => {
   play(`
     > decrby n -9223372036854775808
     (error) ERR decrement would overflow
@@ -112,7 +112,7 @@ const noIntegers = [
 ];
 const refusal = '(error) ERR value is not an integer or out of range';
 
-test('a value that is not a strict 64-bit integer is refused and kept', () => {
+test('INCR and DECR reject a stored value that is not a strict 64-bit integer, and leave it unchanged', () => {
   for (const value of noIntegers) {
     const machine = new StateMachine();
     machine.store.set('k', value);
@@ -128,7 +128,7 @@ test('a value that is not a strict 64-bit integer is refused and kept', () => {
   }
 });
 
-test('an amount that is not a strict 64-bit integer is refused and creates no key', () => {
+test('INCRBY and DECRBY reject an amount that is not a strict 64-bit integer, and create no key', () => {
   for (const amount of noIntegers) {
     const machine = new StateMachine();
     for (const name of ['incrby', 'decrby']) {
@@ -138,7 +138,7 @@ test('an amount that is not a strict 64-bit integer is refused and creates no ke
   }
 });
 
-test('every 64-bit integer is accepted in its canonical form, and no other number', () => {
+test('parseInt64 accepts every 64-bit integer, and rejects numbers outside that range', () => {
   for (const edge of [0n, 1n, -1n, int64Max, int64Min]) {
     assert.equal(parseInt64(edge.toString()), edge);
   }
@@ -149,7 +149,7 @@ test('every 64-bit integer is accepted in its canonical form, and no other numbe
   );
 });
 
-test('counting is exact over the whole range', () => {
+test('INCRBY is exact over the whole 64-bit range', () => {
   const int64 = fc.bigInt({ min: int64Min, max: int64Max });
   fc.assert(
     fc.property(int64, int64, (start, delta) => {
@@ -163,7 +163,7 @@ test('counting is exact over the whole range', () => {
   );
 });
 
-test('counters demand one key and their amount', () => {
+test('INCR, DECR, INCRBY and DECRBY reject a wrong number of arguments', () => {
   play(`
     > incr
     (error) ERR wrong number of arguments for 'incr' command

@@ -11,7 +11,7 @@ import {
 import { restore, slicesOf, stateOf } from './machine-state.js';
 import { MachineClient, plain, play, run, show } from './transcript.js';
 
-test('each database has keys of its own', () => {
+test('each database has separate keys', () => {
   play(`
     > set k zero
     OK
@@ -32,7 +32,7 @@ test('each database has keys of its own', () => {
   `);
 });
 
-test('keys move between databases with their deadlines', () => {
+test('MOVE and COPY to another database keep the TTL of the key', () => {
   play(`
     > rpush l a b
     (integer) 2
@@ -62,7 +62,7 @@ test('keys move between databases with their deadlines', () => {
   `);
 });
 
-test('SWAPDB exchanges two databases, and scripts and transactions follow', () => {
+test('SWAPDB exchanges two databases, and later commands in the same transaction see the swap', () => {
   play(`
     > set k zero
     OK
@@ -81,7 +81,7 @@ test('SWAPDB exchanges two databases, and scripts and transactions follow', () =
   `);
 });
 
-test('a script selects a database for itself alone', () => {
+test("SELECT inside a script does not change the client's database", () => {
   const client = new MachineClient();
   const body =
     "redis.call('select', 2) redis.call('set', KEYS[1], 'two') return redis.call('dbsize')";
@@ -93,7 +93,7 @@ test('a script selects a database for itself alone', () => {
   assert.equal(ask('get', 'k'), '"two"');
 });
 
-test('a watched key counts in the database in which it was watched', () => {
+test('a watched key is checked in the database where it was watched, even after SELECT', () => {
   const client = new MachineClient();
   const ask = (...words: string[]) => show(client.run(words));
   ask('select', '4');
@@ -107,7 +107,7 @@ test('a watched key counts in the database in which it was watched', () => {
   assert.equal(ask('transaction', '1', 'k', '@99', '1', 'dbsize'), '(nil)');
 });
 
-test('a snapshot holds all databases, also while two of them change places', () => {
+test('a snapshot captures all databases, even if SWAPDB runs while it is being taken', () => {
   const client = new MachineClient();
   const { machine } = client;
   for (let at = 0; at < 5000; at += 1) run(machine, ['set', `key ${at}`, 'x'], plain, 7);
@@ -124,7 +124,7 @@ test('a snapshot holds all databases, also while two of them change places', () 
   assert.deepEqual(stateOf(restore(slicesOf(machine.beginSnapshot(), 1000))), stateOf(machine));
 });
 
-test('an entry names its database, and one of database 0 is written as ever', () => {
+test('a log entry records its database number, and omits it for database 0', () => {
   const spec = findCommand('del');
   assert.ok(spec);
   const inFirst = encodeCommand({ spec, args: ['k'], database: 0 }, plain);

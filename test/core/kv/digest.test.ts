@@ -1,4 +1,7 @@
-/** The digest of a state: which states it distinguishes. That equal states have equal digests is part of `stateOf`. */
+/**
+ * Tests that different states have different digests. Every test that uses `stateOf` also checks
+ * that equal states have equal digests.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -18,7 +21,10 @@ function machineAfter(commands: string): StateMachine {
 const group = 'xadd x 1 f v; xadd x 2 f v; xgroup create x g 0';
 const markedAt = (length: number, at: number) => `${'v'.repeat(at)}?`.padEnd(length, 'v');
 
-/** In each, `?` stands for 1 on one node and for 2 on the other. So both have as many keys, bytes and changes. */
+/**
+ * In each line, `?` is 1 on one node and 2 on the other, so both nodes have the same number of
+ * keys, bytes and changes.
+ */
 const differences = [
   'set k ?',
   'set ? v',
@@ -46,14 +52,14 @@ const differences = [
 ];
 
 for (const commands of differences) {
-  test(`the digest distinguishes two states: ${commands.slice(0, 90)}`, () => {
+  test(`the state digest differs when ? is 1 or 2 in: ${commands.slice(0, 90)}`, () => {
     const digestWith = (digit: string) => machineAfter(commands.replace('?', digit)).digest();
     assert.equal(digestWith('1'), digestWith('1'));
     assert.notEqual(digestWith('1'), digestWith('2'));
   });
 }
 
-test('the digest of a database depends on its keys, and not on how they came about', () => {
+test('the digest of a database depends on its contents, not on the commands that produced them', () => {
   const direct = machineAfter('set a 1; hset h f v; zadd z 2 m');
   const roundabout = machineAfter(
     'zadd z 1 m 5 n; hset g f w e u; set a 0 px 50; rpush l x; hset g f v; hdel g e; rename g h; ' +
@@ -64,7 +70,7 @@ test('the digest of a database depends on its keys, and not on how they came abo
   assert.equal(roundabout.store.digest, 0);
 });
 
-test('packed keys count like all others, also when they are overwritten or restored', () => {
+test('the digest of a store with 80,000 keys tracks overwrites and survives a snapshot', () => {
   const machine = new StateMachine();
   const setAll = (value: string) => {
     for (let number = 0; number < 80_000; number += 1) machine.store.set(`k${number}`, value);

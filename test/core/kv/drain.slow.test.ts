@@ -1,4 +1,7 @@
-/** Tests by a count of steps that BullMQ can drain a long queue, which it does in a single script. */
+/**
+ * Tests that BullMQ's drain script, which empties a queue in one call, fits within the step limit
+ * for a long queue.
+ */
 
 import assert from 'node:assert/strict';
 import { createRequire } from 'node:module';
@@ -15,7 +18,7 @@ const prefix = 'bull:welcome-emails:';
 const keys = ['wait', 'paused', 'delayed', 'prioritized', 'repeat'].map((name) => prefix + name);
 
 for (const state of ['wait', 'delayed', 'prioritized'])
-  test(`the steps of a script suffice to drain ${promisedJobCount} jobs: ${state}`, () => {
+  test(`BullMQ can drain ${promisedJobCount} jobs in state "${state}" within the script step limit`, () => {
     const machine = new StateMachine();
     const ask = (...words: string[]) => show(run(machine, words, { ...plain, ruleSet: 2 }));
     for (let id = promisedJobCount; id > promisedJobCount - jobCount; id -= 1) {

@@ -1,4 +1,7 @@
-/** Tests how much a command is foreseen to look at, since heartbeats, and the limit for one command, depend on it. */
+/**
+ * Tests the estimate of how many elements a command will visit. Heartbeats and the per-command work
+ * limit depend on it.
+ */
 
 import assert from 'node:assert/strict';
 import { before, test } from 'node:test';
@@ -26,12 +29,12 @@ before(() => {
   client.run(['xreadgroup', 'group', 'read', 'c', 'streams', 'x', '>']);
 });
 
-function foresee(line: string): number {
+function estimate(line: string): number {
   const [name = '', ...args] = line.split(' ');
   return estimatedVisits(assertPresent(findCommand(name), name), store, args);
 }
 
-test('no arguments make it fail, since nobody would catch that', () => {
+test("estimatedVisits never throws, whatever the command's arguments", () => {
   const specs = [...allCommands()];
   const keys = ['l', 's', 'h', 'z', 'x', 'g'];
   const words = ['0', '-1', '2', 'foo', '(', '-', '+', '>', '$', 'c', 'read', '1e999'].concat(
@@ -49,15 +52,15 @@ test('no arguments make it fail, since nobody would catch that', () => {
   );
 });
 
-test('SORT is foreseen to look up a value for each pattern and each part within its limit', () => {
+test('the cost estimate of SORT includes one lookup per GET pattern and returned element', () => {
   const patterns = ' get k*'.repeat(100);
-  assert.equal(foresee('sort_ro s alpha'), size);
-  assert.equal(foresee(`sort_ro s alpha${patterns}`), size + 100 * size);
-  assert.equal(foresee(`sort s limit 0 10${patterns} store d`), size + 100 * 10);
-  assert.equal(foresee(`sort s limit 0 1 limit 4990 -1${patterns}`), size + 100 * 10);
+  assert.equal(estimate('sort_ro s alpha'), size);
+  assert.equal(estimate(`sort_ro s alpha${patterns}`), size + 100 * size);
+  assert.equal(estimate(`sort s limit 0 10${patterns} store d`), size + 100 * 10);
+  assert.equal(estimate(`sort s limit 0 1 limit 4990 -1${patterns}`), size + 100 * 10);
 });
 
-test('a field may have the name of an option', () => {
+test('XADD accepts a field that has the name of an option, such as MINID', () => {
   assert.match(show(client.run(['xadd', 'x', '*', 'minid', 'none'])), /^"\d+-0"$/);
 });
 
@@ -86,8 +89,8 @@ for (const line of [
   'xinfo stream x',
   'xinfo stream x full',
 ])
-  test(`little is foreseen for a command that looks at few parts of a large key: ${line}`, () => {
-    const visits = foresee(line);
+  test(`the cost estimate is low for a command that touches few elements of a large key: ${line}`, () => {
+    const visits = estimate(line);
     assert.ok(visits <= 100, String(visits));
   });
 
@@ -110,7 +113,7 @@ for (const line of [
   'xgroup delconsumer x read c',
   'xinfo stream x full count 0',
 ])
-  test(`much is foreseen for a command that looks at many parts: ${line}`, () => {
-    const visits = foresee(line);
+  test(`the cost estimate is high for a command that touches many elements: ${line}`, () => {
+    const visits = estimate(line);
     assert.ok(visits >= size - 10, String(visits));
   });

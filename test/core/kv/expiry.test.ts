@@ -1,4 +1,4 @@
-/** Tests deadlines of keys: the commands, and when keys expire in log time. */
+/** Tests key expiry: the commands that set TTLs, and when keys expire in log time. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -7,7 +7,7 @@ import { fc } from '../../helpers/fast-check.js';
 import { restore, slicesOf, stateOf } from './machine-state.js';
 import { dated, passTime, play, run, show } from './transcript.js';
 
-test('a key expires at its deadline, given in seconds or milliseconds', () => {
+test('a key expires exactly when its TTL, in seconds or milliseconds, has elapsed', () => {
   play(`
     > set a 1 EX 2
     OK
@@ -71,7 +71,7 @@ test('an expired key counts as absent, for writes too', () => {
   `);
 });
 
-test('TTL and PTTL distinguish a key without a deadline from a missing one', () => {
+test('TTL and PTTL distinguish a key without an expiry from a missing key', () => {
   play(`
     > set k v
     OK
@@ -94,7 +94,7 @@ test('TTL and PTTL distinguish a key without a deadline from a missing one', () 
   `);
 });
 
-test('EXPIRE moves a deadline, PERSIST removes it, and a lifetime of zero or less deletes the key', () => {
+test('EXPIRE changes a TTL, PERSIST removes it, and a TTL of zero or less deletes the key', () => {
   play(`
     > set k v
     OK
@@ -128,7 +128,7 @@ test('EXPIRE moves a deadline, PERSIST removes it, and a lifetime of zero or les
   `);
 });
 
-test('SET and MSET remove the deadline; KEEPTTL, counters and APPEND keep it', () => {
+test('SET and MSET remove the TTL, while KEEPTTL, INCR and APPEND keep it', () => {
   play(`
     > set k 1 px 100
     OK
@@ -161,8 +161,8 @@ test('SET and MSET remove the deadline; KEEPTTL, counters and APPEND keep it', (
   `);
 });
 
-/** Log time 0 is the second 1,700,000,000 of the calendar. */
-test('dates set the same deadlines as lifetimes, and show them', () => {
+/** In these transcripts, log time 0 is Unix time 1,700,000,000. */
+test('absolute expiry times (EXAT, PXAT, PEXPIREAT) agree with PTTL and EXPIRETIME', () => {
   play(`
     > set k v exat 1700000010
     OK
@@ -197,7 +197,7 @@ test('dates set the same deadlines as lifetimes, and show them', () => {
   `);
 });
 
-test('a date may be any that 64 bits hold', () => {
+test('an absolute expiry time may be any 64-bit number of milliseconds', () => {
   play(`
     > set k v pxat 9223372036854775807
     OK
@@ -212,7 +212,7 @@ test('a date may be any that 64 bits hold', () => {
   `);
 });
 
-test('a date that has passed deletes the key', () => {
+test('an absolute expiry time in the past deletes the key', () => {
   play(`
     > set k v exat 1
     OK
@@ -241,7 +241,7 @@ test('a date that has passed deletes the key', () => {
   `);
 });
 
-test('a script knows the date, and sets deadlines by it', () => {
+test('a script can read TIME and use it to set an absolute expiry time', () => {
   const machine = new StateMachine();
   const script = `
     local seconds = redis.call('time')[1]
@@ -252,7 +252,7 @@ test('a script knows the date, and sets deadlines by it', () => {
   assert.match(show(run(machine, ['eval', script, '0'])), /has no date/);
 });
 
-test('a wrong lifetime changes nothing', () => {
+test('an invalid expiry argument is rejected and leaves the key unchanged', () => {
   const notAnInteger = '(error) ERR value is not an integer or out of range';
   const syntaxError = '(error) ERR syntax error';
   const invalid = (name: string) => `(error) ERR invalid expire time in '${name}' command`;
@@ -284,7 +284,7 @@ test('a wrong lifetime changes nothing', () => {
   assert.deepEqual([machine.store.get('k'), machine.store.deadlineMs('k')], ['before', null]);
 });
 
-test('keys that expire together are absent at once, and their memory is freed entry by entry', () => {
+test('keys that expire together disappear immediately, and their memory is freed over several log entries', () => {
   const machine = new StateMachine();
   const keys = Array.from({ length: 1000 }, (_, at) => `key ${at}`);
   for (const key of keys) run(machine, ['set', key, 'v', 'px', '10']);
@@ -305,7 +305,7 @@ test('keys that expire together are absent at once, and their memory is freed en
   }
 });
 
-test('FLUSHALL removes the deadlines too', () => {
+test('FLUSHALL also removes the TTLs of the flushed keys', () => {
   const machine = new StateMachine();
   run(machine, ['set', 'k', 'v', 'px', '10']);
   run(machine, ['flushall']);
@@ -337,7 +337,7 @@ const action = fc.oneof(
   { weight: 1, arbitrary: fc.record({ passedMs: fc.nat(100) }) },
 );
 
-test('at each moment exactly the keys whose deadline has not passed exist', () => {
+test('after random PEXPIRE calls and time steps, exactly the unexpired keys exist', () => {
   fc.assert(
     fc.property(fc.array(action, { size: 'max', maxLength: 400 }), (actions) => {
       const machine = new StateMachine();

@@ -1,4 +1,7 @@
-/** Tests what functions of libraries are here beyond Redis's replies, which test/product/redis compares. */
+/**
+ * Tests how Redis functions behave in a replicated state machine. test/product/redis compares their
+ * replies with those of Redis.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -25,7 +28,7 @@ redis.register_function{
   callback = function(keys) return redis.call('get', keys[1]) end,
 }`;
 
-test('a library begins anew with each call, so that all nodes get the same result', () => {
+test("a library's Lua variables are reset on each FCALL, so all nodes get the same result", () => {
   const { machine } = new MachineClient();
   const ask = (...words: string[]) => run(machine, words);
   assert.equal(show(ask('function', 'load', library)), '"counting"');
@@ -38,7 +41,7 @@ test('a library begins anew with each call, so that all nodes get the same resul
   assert.equal(show(run(restored, ['fcall_ro', 'READ', '1', 'n'])), '"2"');
 });
 
-test('a library that never ends is refused, and so is one that calls commands while it loads', () => {
+test('FUNCTION LOAD rejects a library that loops forever or calls Redis commands while loading', () => {
   const { machine } = new MachineClient();
   const load = (body: string) =>
     show(run(machine, ['function', 'load', 'replace', `#!lua name=bad\n${body}`]));
@@ -51,13 +54,13 @@ test('a library that never ends is refused, and so is one that calls commands wh
   assert.equal(machine.store.size, 0);
 });
 
-/** Returns a library with `count` functions whose names begin with its own. */
+/** Returns a library with `count` functions, whose names start with the library's name. */
 function libraryOf(name: string, count: number): string {
   const register = `redis.register_function('${name}' .. at, function() return ${count} end)`;
   return `#!lua name=${name}\nfor at = 1, ${count} do ${register} end`;
 }
 
-test('functions have a limit over all libraries, and a library that is replaced counts once', () => {
+test('the limit of 10,000 functions applies across libraries, and a replaced library is not counted twice', () => {
   const { machine } = new MachineClient();
   const ask = (...words: string[]) => show(run(machine, words));
   assert.equal(ask('function', 'load', libraryOf('large', functionsMax)), '"large"');
@@ -72,7 +75,7 @@ test('functions have a limit over all libraries, and a library that is replaced 
   assert.equal(ask('fcall', 'large1', '0'), '(error) ERR Function not found');
 });
 
-test('what a description adds to a library counts as its text does', () => {
+test('function descriptions count toward the total size limit of libraries', () => {
   const { machine } = new MachineClient();
   const load = (name: string) => {
     const described = `description = ('x'):rep(${libraryBytesMax / 2})`;
@@ -83,7 +86,7 @@ test('what a description adds to a library counts as its text does', () => {
   assert.match(load('second'), /cannot be larger than 16777216 bytes; delete some/);
 });
 
-test('texts are kept compiled up to a number and a size, the least recently used go first', () => {
+test('the cache of compiled scripts is limited by count and size, and evicts the least recently used', () => {
   const texts = new CompiledTexts();
   let compiled = 0;
   const use = (sha: string, text = sha) =>

@@ -1,4 +1,4 @@
-/** Transcripts of the commands on places; the replies are those of Redis 7.0. */
+/** Transcripts of the geo commands; the replies are those of Redis 7.0. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -7,7 +7,7 @@ import { StateMachine } from '../../../src/core/kv/index.js';
 import { encodeReply } from '../../../src/node/resp/index.js';
 import { play, run } from './transcript.js';
 
-test('places are members with coordinates, distances and geohashes', () => {
+test('GEOADD stores places that GEOPOS, GEODIST and GEOHASH report as Redis does', () => {
   play(`
     > geoadd s 13.361389 38.115556 Palermo 15.087269 37.502669 Catania
     (integer) 2
@@ -71,7 +71,7 @@ test('GEOSEARCH and GEORADIUS find members in an area', () => {
   `);
 });
 
-test('the own trigonometry errs by no more than the last bits', () => {
+test('the built-in sine, cosine and arcsine match Math to within 5e-16', () => {
   for (let angle = -6; angle < 6; angle += 0.0137) {
     assert.ok(Math.abs(sine(angle) - Math.sin(angle)) < 3e-16);
     assert.ok(Math.abs(cosine(angle) - Math.cos(angle)) < 3e-16);
@@ -80,7 +80,7 @@ test('the own trigonometry errs by no more than the last bits', () => {
     assert.ok(Math.abs(arcsine(x) - Math.asin(x)) < 5e-16, String(x));
 });
 
-test('any score that ZADD stores gives a reply, though it names no place', () => {
+test('geo commands handle members whose ZADD score is not a valid geohash', () => {
   const machine = new StateMachine();
   const scores = ['inf', '-inf', '-1', '1.5', '1e300', '1e18', '18446744073709551616'];
   for (const score of scores) run(machine, ['zadd', 'z', score, `m${score}`]);

@@ -1,10 +1,10 @@
-/** The limit on the work for a pattern, which takes seconds to reach. */
+/** Tests the work limit of glob matching, which takes seconds to reach. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { MachineClient, show } from './transcript.js';
 
-test('KEYS and SCAN refuse a pattern that almost matches thousands of keys', () => {
+test('KEYS and SCAN return an error for a pattern that is too expensive to match against thousands of keys', () => {
   const client = new MachineClient();
   const keys = Array.from({ length: 2000 }, (_, at) => 'a'.repeat(300) + at);
   client.run(['mset', ...keys.flatMap((key) => [key, 'v'])]);

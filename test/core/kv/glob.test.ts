@@ -1,24 +1,26 @@
-/** Tests what patterns cost. Which texts they match is compared with Redis in test/product/redis. */
+/**
+ * Tests the cost of glob patterns. test/product/redis compares their matches with those of Redis.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { matchesGlob, patternFinder } from '../../../src/core/kv/index.js';
 
-test('a long pattern that almost matches everywhere ends soon', () => {
+test('matchesGlob finishes on a megabyte of text with a pattern that almost matches everywhere', () => {
   const text = 'a'.repeat(1_000_000);
   assert.equal(matchesGlob(`*${'a'.repeat(500_000)}b`, text), false);
   assert.equal(matchesGlob('*a*a*a*a?', text), true);
   assert.equal(matchesGlob(`*${'ab'.repeat(20)}*`, `${text}${'ab'.repeat(20)}`), true);
 });
 
-test('others still match behind patterns that are retried often', () => {
+test('simple patterns still match after several patterns that need heavy backtracking', () => {
   const isMatch = patternFinder('a'.repeat(1000));
   for (let at = 0; at < 5; at += 1) assert.equal(isMatch(`*${'a'.repeat(500)}b${at}`), false);
   for (const pattern of ['*', 'a*', '*a', '*a*a*', '?*', '[a-c]*'])
     assert.ok(isMatch(pattern), pattern);
 });
 
-test('many patterns that almost match cost little more than one', () => {
+test('matching 1,000 near-miss patterns against one channel takes a bounded number of character reads', () => {
   const channel = 'a'.repeat(1000);
   let looks = 0;
   const counted = {

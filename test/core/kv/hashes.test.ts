@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { StateMachine } from '../../../src/core/kv/index.js';
 import { play, run } from './transcript.js';
 
-test('HSET creates fields in their order, and HGETALL returns them', () => {
+test('HSET adds fields, and HGETALL returns them in insertion order', () => {
   play(`
     > hset h b 1 a 2
     (integer) 2
@@ -58,7 +58,7 @@ test('HSET creates fields in their order, and HGETALL returns them', () => {
   `);
 });
 
-test('HDEL removes fields, and the hash with the last one', () => {
+test('HDEL removes fields, and deletes the key with its last field', () => {
   play(`
     > hset h a 1 b 2
     (integer) 2
@@ -73,7 +73,7 @@ test('HDEL removes fields, and the hash with the last one', () => {
   `);
 });
 
-test('HINCRBY and HINCRBYFLOAT count in a field', () => {
+test('HINCRBY and HINCRBYFLOAT increment a field', () => {
   play(`
     > hincrby h n 5
     (integer) 5
@@ -100,7 +100,7 @@ test('HINCRBY and HINCRBYFLOAT count in a field', () => {
   `);
 });
 
-test('HRANDFIELD returns all fields when there are no more, and HSCAN a small hash at once', () => {
+test('HRANDFIELD with a large count returns every field, and HSCAN returns a small hash in one call', () => {
   play(`
     > hset h a 1 b 2
     (integer) 2
@@ -133,7 +133,7 @@ test('HRANDFIELD returns all fields when there are no more, and HSCAN a small ha
   `);
 });
 
-test('a key of another type is refused, and stays as it is', () => {
+test('mixing hash and string commands on one key returns WRONGTYPE and leaves the key unchanged', () => {
   play(`
     > set s 1
     OK
@@ -174,7 +174,7 @@ test('a key of another type is refused, and stays as it is', () => {
   `);
 });
 
-test('HSCAN returns each field that stays, whatever comes and goes', () => {
+test('HSCAN returns every field that exists throughout the scan, while others are added and removed', () => {
   const machine = new StateMachine();
   for (let at = 0; at < 2000; at += 1) run(machine, ['hset', 'h', `stays${at}`, 'x']);
   const seen = new Set<string>();

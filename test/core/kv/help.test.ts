@@ -1,4 +1,6 @@
-/** A log entry can ask for HELP, so each rule set keeps the text that it was released with. */
+/**
+ * HELP can run inside a log entry, so each rule set must keep the text that it was released with.
+ */
 
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
@@ -23,13 +25,15 @@ function textOf(reply: Reply): string {
 
 const sha1 = (text: string) => createHash('sha1').update(text).digest('hex');
 
-/** Applies a transaction that writes, and so goes through the log, and returns the text of its HELP. */
+/**
+ * Runs HELP in a writing transaction, which goes through the log, and returns the text of the HELP.
+ */
 function loggedHelp(name: string, ruleSet: number): string {
   const words = `transaction 0 2 ${name} help 3 set k v`.split(' ');
   return textOf(run(new StateMachine(), words, { ...dated, ruleSet })).replace(/\nOK$/, '');
 }
 
-test('entries under rule sets 1 to 3 get the HELP of their release', () => {
+test('HELP in a log entry under rule sets 1 to 3 returns the text of release 0.3.0', () => {
   const names = [...allCommands()].filter(({ help }) => help).map(({ name }) => name);
   for (const ruleSet of [1, 2, 3])
     assert.deepEqual(
@@ -38,18 +42,18 @@ test('entries under rule sets 1 to 3 get the HELP of their release', () => {
     );
 });
 
-test('entries under rule set 4 get the HELP that is built from the subcommands', () => {
+test('HELP in a log entry under rule set 4 returns the current help text', () => {
   for (const name of Object.keys(released))
     assert.equal(loggedHelp(name, 4), findCommand(name)?.help?.join('\n'));
 });
 
 // Once rule set 4 is released, keep its text in released-help.ts, and give the changed text a new rule set.
-test('the HELP of rule set 4 does not change unnoticed', () => {
+test('the HELP text of rule set 4 matches its pinned hash', () => {
   const texts = Object.keys(released).map((name) => loggedHelp(name, 4));
   assert.equal(sha1(texts.join('\n')), 'dc4c51d63cc896843a4be29ea1d3ede7e1b6e323');
 });
 
-test('a script stores the HELP of its rule set, while a read gets the latest', () => {
+test("HELP in a script returns the text of the entry's rule set, while a plain HELP returns the latest", () => {
   const machine = new StateMachine();
   const script = `local lines = redis.call('object', 'help')
     for at, line in ipairs(lines) do lines[at] = line.ok end

@@ -1,4 +1,7 @@
-/** What a state machine keeps, in memory and in snapshots, stays close to what it counts. */
+/**
+ * Tests that the real size of a state machine, in memory and in snapshots, stays close to
+ * `usedBytes`.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -28,25 +31,25 @@ const transaction = (commands: readonly Words[]): Words => [
 ];
 
 const keeping = {
-  'parts of values that have changed since': `for i = 1, 20 do
+  'substrings of large values that were later overwritten': `for i = 1, 20 do
     redis.call('set', 'large', ('x'):rep(2^21) .. i)
     redis.call('set', i, redis.call('getrange', 'large', 0, 9000))
   end`,
-  'bitmaps that were long strings of zeros': `for i = 1, 20 do
+  'bitmaps converted from long strings of zeros': `for i = 1, 20 do
     redis.call('set', i, ('x'):rep(9000) .. ('\\0'):rep(2^21))
     redis.call('setbit', i, 1, 1)
   end`,
 };
 
 for (const [what, body] of Object.entries(keeping)) {
-  test(`${what} take no more memory than is counted`, () => {
+  test(`${what} use little more heap than usedBytes reports`, () => {
     const before = usedHeapBytes();
     const machine = machineWith([script(body)]);
     assert.ok(usedHeapBytes() - before < machine.keyspace.usedBytes + 16 * mebibyte);
   });
 }
 
-test('a transaction keeps no more replies than a client can be sent, and runs to its end', () => {
+test('a transaction discards replies beyond the reply size limit, but still runs all its commands', () => {
   for (const ruleSet of [1, 2]) {
     const machine = machineWith([script("redis.call('set', 'k', ('x'):rep(2^25))")], ruleSet);
     const round = [
@@ -61,7 +64,7 @@ test('a transaction keeps no more replies than a client can be sent, and runs to
   }
 });
 
-test('a snapshot leaves out the zeros of a bitmap, unless an earlier version must read it', () => {
+test('a snapshot omits the zeros of a sparse bitmap, except under rule set 1', () => {
   const commands = [
     ['setbit', 'sparse', '70000', '1'],
     ['setbit', 'sparse', `${8 * mebibyte + 9}`, '1'],
@@ -82,7 +85,7 @@ const stream = [
   ['xreadgroup', 'group', 'g', 'first', 'count', '1', 'streams', 's', '>'],
 ];
 
-test('no group or consumer gets a long name, which a snapshot would repeat for each pending entry', () => {
+test('stream group and consumer names longer than 1,024 bytes are rejected, unless they already exist', () => {
   const naming = (name: string) => [
     ['xgroup', 'create', 's', name, '0'],
     ['xgroup', 'createconsumer', 's', 'g', name],
@@ -102,7 +105,7 @@ test('no group or consumer gets a long name, which a snapshot would repeat for e
     assert.notEqual(run(upgraded, words, { ...dated, ruleSet: 2 }).type, 'error');
 });
 
-test('consumers read on when the memory is full, but not without end', () => {
+test('XREADGROUP still works over the memory limit, but returns OOM far above it', () => {
   const read = ['xreadgroup', 'group', 'g', 'c', 'streams', 's', '>'];
   const machine = machineWith(stream);
   const replyTo = (words: Words) => show(run(machine, words, { ...dated, usedBytesMax: 1 }));
@@ -113,8 +116,8 @@ test('consumers read on when the memory is full, but not without end', () => {
   assert.equal(replyTo(['xack', 's', 'g', '1-1']), '(integer) 1');
 });
 
-// Each script copies the groups that it changes.
-test('the copy of a group shares the consumers that neither changes', () => {
+// Sharing matters because each script copies the groups that it changes.
+test('a forked consumer group shares unmodified consumers with the original', () => {
   const group = new ConsumerGroup(0n, null);
   const deliver = (to: ConsumerGroup, id: bigint) =>
     to.deliver({ id, consumer: 'busy', deliveredMs: 0, deliveries: 1 });
@@ -128,7 +131,7 @@ test('the copy of a group shares the consumers that neither changes', () => {
   assert.deepEqual(group.consumer('busy')?.ids.slice(), [1n, 3n]);
 });
 
-test('when the memory is full a script runs unless its first write needs memory, but not without end', () => {
+test('over the memory limit a script runs unless its first write allocates, and far above it returns OOM', () => {
   const machine = machineWith([
     ['mset', 'lock', 'me', 'job', ''],
     ['user_set', 'secret', 'nopass', 'app', 'on', '~*', '+@all'],

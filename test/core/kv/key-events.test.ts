@@ -7,7 +7,7 @@ import { eventCases } from './event-cases.js';
 import { eventsOf } from './heard-events.js';
 import { MachineClient, passTime } from './transcript.js';
 
-test('each write sends the events of Redis, in its classes and its order', () => {
+test('each write command emits the same keyspace events as Redis, in the same order', () => {
   const client = new MachineClient(allRuleSets);
   assert.deepEqual(
     eventCases.map(({ words }) => ({ words, events: eventsOf(client, [words]) })),
@@ -15,7 +15,7 @@ test('each write sends the events of Redis, in its classes and its order', () =>
   );
 });
 
-test('every command of Redis that writes keys has a case', () => {
+test('every Redis command that writes keys has a keyspace event test case', () => {
   const tried = new Set(eventCases.map(({ words }) => words[0]));
   const untried = [...allCommands()].filter(
     ({ name, kind, since, group }) =>
@@ -27,9 +27,9 @@ test('every command of Redis that writes keys has a case', () => {
   );
 });
 
-test('a key that is overwritten before its expiry was carried out still sends `expired`', () => {
+test('overwriting an expired key that has not been removed yet still emits `expired`', () => {
   const client = new MachineClient(allRuleSets);
-  // An entry removes only 100 expired keys, the earliest first.
+  // Each log entry removes at most 100 expired keys, oldest first.
   for (let at = 0; at < 300; at += 1) client.run(['set', `k${at}`, '', 'px', '1']);
   client.run(['set', 'late', '', 'px', '2']);
   passTime(client.machine, 5);
@@ -39,10 +39,10 @@ test('a key that is overwritten before its expiry was carried out still sends `e
   );
 });
 
-/** With a search for each key, this many would take minutes. */
+/** If the event name were looked up for each key, this many keys would take minutes. */
 const keyCount = 100_000;
 
-test('a command that changes many keys finds the name of its event once', () => {
+test('MSET and DEL of 100,000 keys emit each of their events once per key', () => {
   const client = new MachineClient();
   const names = new Map<string, number>();
   client.machine.keyspace.events = new KeyEvents(({ name }) =>

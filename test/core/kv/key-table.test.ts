@@ -7,13 +7,13 @@ import { placeHash } from '../../../src/core/kv/hashing/shards.js';
 import { KeyTable } from '../../../src/core/kv/store/key-table.js';
 
 const hashes: Readonly<Record<string, (key: string) => number>> = {
-  'different hashes': placeHash,
-  'eight hashes': (key) => placeHash(key) & 7,
-  'the same hash': () => -1,
+  'well-distributed hashes': placeHash,
+  'only eight distinct hashes': (key) => placeHash(key) & 7,
+  'one hash for all keys': () => -1,
 };
 
 for (const [name, hashOf] of Object.entries(hashes)) {
-  test(`a table of keys with ${name} holds what a Map does, while it grows and shrinks`, () => {
+  test(`a KeyTable with ${name} behaves like a Map while it grows and shrinks`, () => {
     const prng = new Prng(1);
     const table = new KeyTable<number>();
     const map = new Map<string, number>();
@@ -33,7 +33,7 @@ for (const [name, hashOf] of Object.entries(hashes)) {
   });
 }
 
-test('a table that grows while it is read returns each earlier key once', () => {
+test('iterating a KeyTable while it grows yields each original key exactly once', () => {
   const table = new KeyTable<number>();
   const keys = Array.from({ length: 100 }, (_, at) => `key${at}`);
   for (const key of keys) table.set(key, 0, placeHash(key));

@@ -1,4 +1,6 @@
-/** Transcripts of the commands that name, copy and find keys; the replies are those of Redis 7. */
+/**
+ * Transcripts of the commands that rename, copy and find keys; the replies are those of Redis 7.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -6,7 +8,7 @@ import { matchesGlob, StateMachine } from '../../../src/core/kv/index.js';
 import { Keyspace } from '../../../src/core/kv/store/keyspace.js';
 import { play, run } from './transcript.js';
 
-test('RENAME and RENAMENX take the deadline along', () => {
+test('RENAME keeps the TTL, and RENAMENX does not overwrite an existing key', () => {
   play(`
     > set a 1 px 500
     OK
@@ -31,7 +33,7 @@ test('RENAME and RENAMENX take the deadline along', () => {
   `);
 });
 
-test('COPY needs REPLACE for a key that exists', () => {
+test('COPY overwrites an existing key only with REPLACE', () => {
   play(`
     > set a 1 px 500
     OK
@@ -91,7 +93,7 @@ test('KEYS, SCAN, TYPE, TOUCH and UNLINK find keys', () => {
   `);
 });
 
-test('SCAN returns every key that stays, while others come and go and the store grows', () => {
+test('SCAN returns every key that exists throughout the scan, while others are added and removed', () => {
   const machine = new StateMachine(new Keyspace(50));
   for (let at = 0; at < 40; at += 1) run(machine, ['set', `stays${at}`, 'x']);
   const seen = new Set<string>();
@@ -110,7 +112,7 @@ test('SCAN returns every key that stays, while others come and go and the store 
   for (let at = 0; at < 40; at += 1) assert.ok(seen.has(`stays${at}`), String(at));
 });
 
-test('a key is picked in the same way whatever the order in which the store holds the keys', () => {
+test('pickKey returns the same key for a seed regardless of insertion order', () => {
   const names = Array.from({ length: 100 }, (_, at) => `key${at}`);
   const [one, other] = [new Keyspace().database(0), new Keyspace().database(0)];
   for (const name of names) one.set(name, '');

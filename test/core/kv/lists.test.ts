@@ -107,7 +107,7 @@ test('LINDEX, LSET, LINSERT, LREM and LTRIM work inside a list', () => {
   `);
 });
 
-test('a long list is searched from either end', () => {
+test('LPOS and LREM search a long list from either end', () => {
   const marked = [0, 255, 256, 343, 344, 599];
   const elements = Array.from({ length: 600 }, (_, at) => (marked.includes(at) ? 'a' : 'b'));
   const positions = (found: number[]) => `[${found.map((at) => `(integer) ${at}`).join(', ')}]`;

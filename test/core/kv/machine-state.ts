@@ -51,7 +51,9 @@ const value = fc.oneof(
   fc.integer({ min: 100, max: 3000 }).map((length) => 'v'.repeat(length)),
 );
 const lifetimeMs = fc.constantFrom('1', '10', '30', '2000000');
-/** Few names of their own, so that collections grow and are changed; and many members at once. */
+/**
+ * Collections use a few fixed keys, so that they grow and change. Some commands add many members.
+ */
 const collection = fc.constantFrom('h', 'l', 's', 'z', 'x');
 const member = fc.oneof(fc.constantFrom('a', 'b', '1', '2'), value);
 const many = fc

@@ -1,4 +1,4 @@
-/** Tests the texts of floating point numbers; they were printed by Redis 7.0. */
+/** Tests the parsing and formatting of floating-point numbers against the output of Redis 7.0. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -56,7 +56,7 @@ const sums: readonly (readonly [a: string, b: string, sum: string])[] = [
 ];
 
 for (const [a, b, sum] of sums) {
-  test(`${a} and ${b} are ${sum}, with a mantissa of 64 bits`, () => {
+  test(`${a} + ${b} is ${sum} in long double arithmetic`, () => {
     const [one, other] = [parseLongDouble(a), parseLongDouble(b)];
     assert.ok(one && other);
     const added = addLongDoubles(one, other);

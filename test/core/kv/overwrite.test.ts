@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { StateMachine } from '../../../src/core/kv/index.js';
 
-test('overwriting the values of a large store leaves the digest and size of a store written once', () => {
+test('overwriting every value of a large store gives the same digest and size as writing it once', () => {
   const written = (...patterns: string[]) => {
     const { store } = new StateMachine();
     for (const pattern of patterns)

@@ -1,4 +1,7 @@
-/** Tests the short keys that a large store packs: their table, their snapshots and their memory. */
+/**
+ * Tests the short keys that a large store packs into byte buffers: their table, snapshots and
+ * memory use.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -16,7 +19,7 @@ import { run } from './transcript.js';
 
 const steps = fc.array(step, { maxLength: 30 });
 
-/** Returns a machine whose store has spread over many maps, with the effects of some writes. */
+/** Returns a machine whose store is sharded over many maps, after applying the given writes. */
 function largeMachine(writes: readonly Parameters<typeof apply>[1][]): StateMachine {
   const machine = new StateMachine(new Keyspace(0));
   machine.store.set('first', 'of many');
@@ -28,7 +31,7 @@ function restored(machine: StateMachine): StateMachine {
   return restore(slicesOf(machine.beginSnapshot(), 1000));
 }
 
-test('a restored store behaves like the original', () => {
+test('a large store restored from a snapshot behaves like the original', () => {
   fc.assert(
     fc.property(steps, steps, (before, after) => {
       const machine = largeMachine(before);
@@ -41,7 +44,7 @@ test('a restored store behaves like the original', () => {
   );
 });
 
-test('a snapshot of a large store holds the state at its beginning', () => {
+test('a snapshot of a large store is unaffected by writes made while it is being taken', () => {
   const sliceBytes = fc.integer({ min: 1, max: 60 });
   const meanwhile = fc.array(fc.oneof(step, sliceBytes), { maxLength: 60 });
   fc.assert(
@@ -66,7 +69,7 @@ test('a snapshot of a large store holds the state at its beginning', () => {
   );
 });
 
-test('a large store behaves like a small one', () => {
+test('a large, sharded store behaves like a small one', () => {
   fc.assert(
     fc.property(steps, (writes) => {
       const [large, small] = [largeMachine([]), new StateMachine()];
@@ -79,11 +82,11 @@ test('a large store behaves like a small one', () => {
 
 const hashes = {
   'good hashes': placeHash,
-  'few hashes': (key: string) => Number(key) % 7,
+  'colliding hashes': (key: string) => Number(key) % 7,
 };
 
 for (const [name, hashOf] of Object.entries(hashes)) {
-  test(`packed keys with ${name} behave like a Map, and frozen ones stay as they were`, () => {
+  test(`PackedKeys with ${name} behaves like a Map, and later writes do not change a frozen copy`, () => {
     const change = fc.record({
       keys: fc.tuple(fc.nat(400), fc.nat(200)),
       value: fc.option(fc.constantFrom('', 'a', 'b', '\u0000\u00ff', 'v'.repeat(127)), { freq: 2 }),
@@ -127,7 +130,7 @@ function entriesOf({ bytes, positions }: FrozenKeys): string[][] {
     .sort();
 }
 
-test('records that are cut, too long, repeated or of another map are not restored', () => {
+test('PackedKeys.restore rejects records that are truncated, too long, duplicated or in the wrong shard', () => {
   const record = '\u0001a\u00011';
   const shard = shardOf(placeHash('a'));
   assert.equal(new PackedKeys().restore(shard, record), 1);
@@ -137,7 +140,7 @@ test('records that are cut, too long, repeated or of another map are not restore
   assert.throws(() => new PackedKeys().restore(shard + 1, record), { code: 'LETO_ASSERTION' });
 });
 
-test('a table that loses its keys gives their memory back', () => {
+test('PackedKeys releases its memory when its keys are removed', () => {
   const packed = new PackedKeys();
   const keys = Array.from({ length: 5000 }, (_, at) => `key:${at}`);
   for (const key of keys) assert.ok(packed.maybeAdd(key, key, placeHash(key)));
@@ -145,7 +148,7 @@ test('a table that loses its keys gives their memory back', () => {
   assert.ok(packed.freeze().bytes.length <= 1024);
 });
 
-test('many short keys take little of the heap, also after a restore, and each is found', () => {
+test('400,000 short keys use under 40 bytes of heap each, and all survive a restore', () => {
   const count = 400_000;
   const beforeBytes = usedHeapBytes();
   const machine = new StateMachine();
@@ -160,7 +163,7 @@ test('many short keys take little of the heap, also after a restore, and each is
   assert.equal(store.get(`key:${count}`), undefined);
 });
 
-test('a large database that was emptied is scanned alike after a restore', () => {
+test('a large database that was emptied gives the same scan cursors after a restore', () => {
   const machine = new StateMachine();
   const store = machine.keyspace.database(1);
   const keys = Array.from({ length: 5000 }, (_, at) => `key:${at}`);
@@ -172,7 +175,7 @@ test('a large database that was emptied is scanned alike after a restore', () =>
   assert.equal(copy.pickKey(7), store.pickKey(7));
 });
 
-test('keys with one hash are restored, although they take more than the largest value', () => {
+test('keys with the same hash are restored even if together they exceed the maximum value size', () => {
   const [end, value] = ['k'.repeat(64), 'v'.repeat(3900)];
   const count = Math.ceil(valueBytesMax / value.length);
   const machine = largeMachine([]);
@@ -187,7 +190,7 @@ function olderSnapshot(groups: readonly string[]): string[] {
   return ['3', '0', '0', '0', '0', `${groups.length}`, ...groups, ...emptyMaps].map(encodeBytes);
 }
 
-test('the groups of an older snapshot are read, and damaged ones refused', () => {
+test('key groups in a version 3 snapshot are restored, and corrupt ones are rejected', () => {
   const group = '\u0002\u0005\u0001a\u00011\u0001b\u000222';
   const { store } = restore(olderSnapshot(['', group]));
   assert.deepEqual([store.size, store.get('a'), store.get('b')], [2, '1', '22']);

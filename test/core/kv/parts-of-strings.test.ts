@@ -1,11 +1,14 @@
-/** Transcripts of the commands that read and write a string at once, or a part of it, as Redis 7. */
+/**
+ * Transcripts of the commands that both read and write a string, or work on part of one; the
+ * replies are those of Redis 7.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { StateMachine } from '../../../src/core/kv/index.js';
 import { play, run, show } from './transcript.js';
 
-test('GETSET, GETDEL and SETNX', () => {
+test('GETSET and GETDEL return the old value, and SETNX sets only a missing key', () => {
   play(`
     > getset a 1
     (nil)
@@ -28,7 +31,7 @@ test('GETSET, GETDEL and SETNX', () => {
   `);
 });
 
-test('GETEX changes the deadline', () => {
+test('GETEX sets or removes the TTL', () => {
   play(`
     > set a 1
     OK
@@ -55,7 +58,7 @@ test('GETEX changes the deadline', () => {
   `);
 });
 
-test('SETEX and PSETEX', () => {
+test('SETEX and PSETEX set a value with a TTL', () => {
   play(`
     > setex a 5 1
     OK
@@ -89,7 +92,7 @@ test('MSETNX sets all keys or none', () => {
   `);
 });
 
-test('GETRANGE counts from both ends', () => {
+test('GETRANGE accepts positive and negative offsets', () => {
   play(`
     > set a abcde
     OK
@@ -146,7 +149,7 @@ test('SETRANGE overwrites, and pads with zeros', () => {
   assert.equal(machine.store.get('k'), '\0\0x');
 });
 
-test('EXPIRE takes conditions', () => {
+test('EXPIRE supports the conditions NX, XX, GT and LT', () => {
   play(`
     > set a 1
     OK
@@ -173,7 +176,7 @@ test('EXPIRE takes conditions', () => {
   `);
 });
 
-test('INCRBYFLOAT counts with 64 bits of precision, as Redis does', () => {
+test('INCRBYFLOAT uses long double precision, as Redis does', () => {
   play(`
     > incrbyfloat a 0.1
     "0.1"
@@ -194,7 +197,7 @@ test('INCRBYFLOAT counts with 64 bits of precision, as Redis does', () => {
   `);
 });
 
-test('LCS finds what two strings have in common', () => {
+test('LCS returns the longest common subsequence of two strings', () => {
   play(`
     > mset a ohmytext b mynewtext
     OK

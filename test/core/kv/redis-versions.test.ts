@@ -1,11 +1,14 @@
-/** What rule set 3 takes from Redis 7.2, and that the earlier ones stay as they were. The replies are those of 7.2.11. */
+/**
+ * Tests the Redis 7.2 behavior that rule set 3 adds, and that earlier rule sets are unchanged. The
+ * replies are those of Redis 7.2.11.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { encodeCommand, findCommand, StateMachine } from '../../../src/core/kv/index.js';
 import { dated, play, run, show } from './transcript.js';
 
-test('ZRANK and ZREVRANK return the score too', () => {
+test('ZRANK and ZREVRANK with WITHSCORE also return the score', () => {
   play(`
     > zadd z 1.5 a 2 b
     (integer) 2
@@ -48,7 +51,7 @@ function script(text: string): readonly string[] {
   return ['eval', text, '0'];
 }
 
-test('an entry replies as Redis 7.0 until the log starts rule set 3', () => {
+test('logged commands reply like Redis 7.0 under rule set 2, and like Redis 7.2 under rule set 3', () => {
   const machine = new StateMachine();
   const library =
     "#!lua name=l\nlocal v = redis.REDIS_VERSION redis.register_function('version', function() return v end)";
@@ -67,7 +70,7 @@ test('an entry replies as Redis 7.0 until the log starts rule set 3', () => {
       );
 });
 
-test('under rule set 2 a transaction with WITHSCORE is malformed in full memory too, as on an older node', () => {
+test('under rule set 2, a transaction with ZRANK WITHSCORE is rejected as malformed before the OOM check', () => {
   const spec = findCommand('transaction') ?? assert.fail();
   const args = '0 2 incr n 4 zrank z a withscore'.split(' ');
   const replyUnder = (ruleSet: number) =>

@@ -1,4 +1,4 @@
-/** Tests that snapshots are restored however they are cut, and that damaged ones are refused. */
+/** Tests that a snapshot is restored however it is sliced, and that a corrupt one is rejected. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -18,7 +18,7 @@ const whole = fc.array(step, { maxLength: 30 }).map((steps) => {
 
 const damaged = { code: 'LETO_DATA_DAMAGED' };
 
-test('a snapshot may be cut into slices anywhere', () => {
+test('a snapshot restores the same state wherever it is split into slices', () => {
   fc.assert(
     fc.property(whole, fc.array(fc.nat()), (data, places) => {
       const cuts = places.map((at) => at % data.length).sort((a, b) => a - b);
@@ -29,7 +29,7 @@ test('a snapshot may be cut into slices anywhere', () => {
   );
 });
 
-test('a snapshot that is cut short anywhere is refused', () => {
+test('a snapshot truncated at any position is rejected', () => {
   fc.assert(
     fc.property(whole, fc.nat(), (data, at) => {
       assert.throws(() => restore([data.slice(0, at % data.length)]), damaged);
@@ -37,7 +37,7 @@ test('a snapshot that is cut short anywhere is refused', () => {
   );
 });
 
-test('bytes after the end are refused', () => {
+test('a snapshot with trailing bytes is rejected', () => {
   fc.assert(
     fc.property(whole, fc.nat(255), (data, extra) => {
       assert.throws(() => restore([data, String.fromCharCode(extra)]), damaged);
@@ -46,7 +46,7 @@ test('bytes after the end are refused', () => {
   );
 });
 
-test('a snapshot with flipped bits is refused or restores another state', () => {
+test('a snapshot with flipped bits is either rejected or restores a different state', () => {
   fc.assert(
     fc.property(whole, fc.nat(), fc.integer({ min: 1, max: 255 }), (data, place, bits) => {
       const at = place % data.length;
@@ -55,7 +55,7 @@ test('a snapshot with flipped bits is refused or restores another state', () => 
         const machine = restore([data.slice(0, at) + flipped + data.slice(at + 1)]);
         assert.notDeepEqual(stateOf(machine), stateOf(restore([data])));
       } catch (error) {
-        // A flipped version looks like a newer one.
+        // A corrupt version number looks like a snapshot from a newer version.
         const isRefusal =
           error instanceof LetoError && /^LETO_DATA_(DAMAGED|FOREIGN)$/.test(error.code);
         assert.ok(isRefusal, `${error}`);
@@ -65,13 +65,13 @@ test('a snapshot with flipped bits is refused or restores another state', () => 
   );
 });
 
-test('a snapshot that wrongly claims to have groups of keys is refused', () => {
+test('a snapshot whose header announces key groups that it does not contain is rejected', () => {
   restore([fields(6, 10, 0, 0, 0, 0, 0, 0, 0, 1, 1, 0, 1, 'd', '', '', '')]);
   const claiming = fields(6, 10, 0, 1, 0, 0, 0, 0, 0, 1, 1, 0, 1, 'd', '', '', '');
   assert.throws(() => restore([claiming]), damaged);
 });
 
-test('any other bytes are refused', () => {
+test('random bytes are rejected as a snapshot', () => {
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 40 }), (bytes) => {
       assert.throws(() => restore([String.fromCharCode(...bytes)]), { code: /^LETO_DATA_/ });
@@ -79,12 +79,12 @@ test('any other bytes are refused', () => {
   );
 });
 
-/** Returns byte strings after their lengths, as a snapshot holds them. */
+/** Encodes values as length-prefixed fields, as in a snapshot. */
 function fields(...texts: readonly (string | number)[]): string {
   return texts.map((text) => String.fromCharCode(`${text}`.length) + text).join('');
 }
 
-test('fields that no state machine writes are refused', () => {
+test('a snapshot with malformed or inconsistent fields is rejected', () => {
   const wrong = [
     '\u0080'.repeat(20),
     '\u00ff\u00ff\u00ff\u00ff\u00ff',
@@ -110,7 +110,7 @@ test('fields that no state machine writes are refused', () => {
   for (const data of wrong) assert.throws(() => restore([data]), damaged, JSON.stringify(data));
 });
 
-test('replies of sessions are restored as they were, whatever their type', () => {
+test('cached session replies of every type survive a snapshot', () => {
   const machine = new StateMachine();
   machine.store.set('word', 'w\u0000\u00ff');
   const commands = ['set a 1', 'incr a', 'del a', 'incr word', 'set word x get', 'set b 1 xx'];
@@ -126,7 +126,7 @@ test('replies of sessions are restored as they were, whatever their type', () =>
   assert.deepEqual(send(restore(slicesOf(machine.beginSnapshot(), 7))), replies);
 });
 
-test('the restored state does not keep the slices in memory', () => {
+test("a restored state machine does not retain the snapshot's slices in memory", () => {
   const source = new StateMachine();
   const large = 'x'.repeat(1_000_000);
   for (let at = 0; at < 40; at += 1) {

@@ -9,7 +9,7 @@ import { run, show } from './transcript.js';
 const ask = (machine: StateMachine, ...words: string[]) => show(run(machine, words));
 const noScript = '(error) NOSCRIPT No matching script. Please use EVAL.';
 
-test('EVALSHA finds what EVAL ran and SCRIPT LOAD brought, in any case', () => {
+test('EVALSHA runs scripts cached by EVAL or SCRIPT LOAD, and ignores the letter case of the hash', () => {
   const machine = new StateMachine();
   const [one, two] = ['return 1', 'return 2'].map(sha1) as [string, string];
   assert.equal(ask(machine, 'evalsha', one, '0'), noScript);
@@ -25,7 +25,7 @@ test('EVALSHA finds what EVAL ran and SCRIPT LOAD brought, in any case', () => {
   assert.equal(ask(machine, 'evalsha', two, '0'), noScript);
 });
 
-test('SCRIPT refuses what it does not know', () => {
+test('SCRIPT returns errors for bad arguments and unknown subcommands', () => {
   const machine = new StateMachine();
   assert.match(ask(machine, 'script', 'load'), /wrong number of arguments for 'script\|load'/);
   assert.match(ask(machine, 'script', 'load', 'return ='), /Error compiling script/);
@@ -34,14 +34,14 @@ test('SCRIPT refuses what it does not know', () => {
   assert.match(ask(machine, 'script', 'nonsense'), /unknown subcommand 'nonsense'/);
 });
 
-test('the number of keys is checked before anything runs', () => {
+test('EVAL rejects an invalid number of keys', () => {
   const machine = new StateMachine();
   assert.match(ask(machine, 'eval', 'return 1', '1'), /can't be greater/);
   assert.match(ask(machine, 'eval', 'return 1', '-1'), /can't be negative/);
   assert.match(ask(machine, 'eval_ro', 'return 1', 'x'), /not an integer/);
 });
 
-test('the script that was used least recently is forgotten first', () => {
+test('the script cache evicts the least recently used script first', () => {
   const machine = new StateMachine();
   for (let count = 0; count < scriptsMax; count += 1) {
     run(machine, ['script', 'load', `return ${count}`]);
@@ -52,7 +52,7 @@ test('the script that was used least recently is forgotten first', () => {
   assert.equal(ask(machine, 'evalsha', sha1('return 1'), '0'), noScript);
 });
 
-test('a script that only reads cannot write', () => {
+test('a read-only script (EVAL_RO or the no-writes flag) cannot write', () => {
   const machine = new StateMachine();
   const write = "return redis.call('set', 'a', 1)";
   assert.match(ask(machine, 'eval_ro', write, '0'), /Write commands are not allowed/);
@@ -61,7 +61,7 @@ test('a script that only reads cannot write', () => {
   assert.deepEqual(stateOf(machine).scripts.length, 1, 'a read changes no state');
 });
 
-test('what a script wrote stays when it fails or passes a limit', () => {
+test("a script's earlier writes persist when it raises an error or exceeds the step limit", () => {
   const machine = new StateMachine();
   const write = "redis.call('incr', 'n') ";
   assert.match(ask(machine, 'eval', `${write} error('no')`, '0'), /no script: [0-9a-f]{40}, on/);
@@ -69,7 +69,7 @@ test('what a script wrote stays when it fails or passes a limit', () => {
   assert.equal(ask(machine, 'get', 'n'), '"2"');
 });
 
-test('a script cannot make the store much larger', () => {
+test('a script fails when it stores more than 128 MiB', () => {
   const machine = new StateMachine();
   const script = "local v = ('x'):rep(1e6) for i = 1, 1e4 do redis.call('set', i, v) end";
   assert.match(ask(machine, 'eval', script, '0'), /stored more than 134217728 bytes/);
@@ -93,7 +93,7 @@ test('a restored state machine runs scripts as the original does', () => {
   assert.deepEqual(stateOf(restored), stateOf(original));
 });
 
-test('a transaction may hold scripts, and a session keeps what one returned', () => {
+test("scripts run inside transactions, and a session caches a script's reply", () => {
   const machine = new StateMachine();
   const spec = findCommand('eval');
   assert.ok(spec);
@@ -108,14 +108,14 @@ test('a transaction may hold scripts, and a session keeps what one returned', ()
   assert.deepEqual(restore(slicesOf(machine.beginSnapshot(), 99)).sessions.size, 1);
 });
 
-test('a script with a million flags is refused like any other', () => {
+test('a shebang with a million flags is rejected with the normal unknown-flag error', () => {
   const machine = new StateMachine();
   const header = `#!lua flags=no-writes${',x'.repeat(1_000_000)}`;
   const reply = show(run(machine, ['eval', `${header}\nreturn 1`, '0']));
   assert.equal(reply, '(error) ERR Unexpected flag in script shebang: x');
 });
 
-test('a script is ended before it has read or built large collections for seconds', () => {
+test('a script that repeatedly reads or builds large collections hits the step limit', () => {
   const machine = new StateMachine();
   const members = Array.from({ length: 10_000 }, (_, at) => `${at}`);
   ask(machine, 'sadd', 's', ...members);
@@ -130,7 +130,7 @@ test('a script is ended before it has read or built large collections for second
   }
 });
 
-test('a script may spell a command in more ways than are remembered', () => {
+test('a script can call one command in 2,048 different letter-case spellings', () => {
   const spellings = Array.from({ length: 2048 }, (_, variant) =>
     'zrangebyscore'.replace(/./g, (char, at) => ((variant >> at) & 1 ? char.toUpperCase() : char)),
   );

@@ -1,4 +1,6 @@
-/** Tests the structures of which collections are made against plain arrays and maps. */
+/**
+ * Tests `Sequence` and `Dictionary`, the building blocks of collections, against arrays and maps.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -6,7 +8,7 @@ import { Dictionary } from '../../../src/core/kv/values/dictionary.js';
 import { Sequence } from '../../../src/core/kv/values/sequence.js';
 import { fc } from '../../helpers/fast-check.js';
 
-/** How a sequence is changed; the position is a share of its length. */
+/** A change to a sequence. The position `at` is a fraction of its length. */
 const change = fc.record({
   type: fc.constantFrom('insert', 'append', 'prepend', 'replace', 'remove', 'fork'),
   at: fc.double({ min: 0, max: 1, noNaN: true }),
@@ -14,18 +16,18 @@ const change = fc.record({
 });
 
 /** A sequence, and an array with the same items. */
-class Twins {
+class ModelPair {
   constructor(
     readonly sequence = new Sequence<number>(),
     readonly array: number[] = [],
   ) {}
 
-  static of(items: readonly number[]): Twins {
-    return new Twins(new Sequence(items), [...items]);
+  static of(items: readonly number[]): ModelPair {
+    return new ModelPair(new Sequence(items), [...items]);
   }
 
-  fork(): Twins {
-    return new Twins(this.sequence.fork(), [...this.array]);
+  fork(): ModelPair {
+    return new ModelPair(this.sequence.fork(), [...this.array]);
   }
 
   insert(position: number, items: readonly number[]): void {
@@ -71,22 +73,22 @@ class Twins {
   }
 }
 
-test('a sequence does what an array does, and so does each of its copies', () => {
+test('a Sequence and each of its forks behave like independent arrays', () => {
   fc.assert(
     fc.property(fc.array(change, { maxLength: 60 }), fc.nat(9000), (changes, size) => {
-      const copies = [Twins.of(Array.from({ length: size }, (_, at) => -at)), new Twins()];
+      const copies = [ModelPair.of(Array.from({ length: size }, (_, at) => -at)), new ModelPair()];
       for (const [number, each] of changes.entries()) {
-        const twins = copies[number % copies.length] as Twins;
-        if (each.type === 'fork') copies.push(twins.fork());
-        else twins.apply(each, number);
+        const pair = copies[number % copies.length] as ModelPair;
+        if (each.type === 'fork') copies.push(pair.fork());
+        else pair.apply(each, number);
       }
-      for (const twins of copies) twins.check();
+      for (const pair of copies) pair.check();
     }),
     { numRuns: 500 },
   );
 });
 
-test('a sorted sequence finds the place of an item', () => {
+test('countBefore and find locate an item in a sorted Sequence', () => {
   const sequence = new Sequence<number>();
   for (let at = 0; at < 5000; at += 1) {
     const item = (at * 7919) % 5000;
@@ -113,7 +115,7 @@ test('a sorted sequence finds the place of an item', () => {
   );
 });
 
-test('the order of a dictionary depends on its keys alone, and a scan returns what stays', () => {
+test("a Dictionary's order depends only on its keys, and a scan returns every original key despite changes", () => {
   const [one, other] = [new Dictionary<number>(), new Dictionary<number>()];
   for (let at = 0; at < 1000; at += 1) one.set(`${at}`, at);
   for (let at = 2000; at >= 0; at -= 1) other.set(`${at}`, at);

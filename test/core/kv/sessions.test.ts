@@ -23,7 +23,7 @@ function send(
   return show(run(machine, line.split(' '), { logTimeMs, session: { id, serial } }));
 }
 
-test('a repeated serial gets the first reply again and changes nothing', () => {
+test('a retry with the same serial number returns the cached reply without running again', () => {
   const machine = new StateMachine();
   assert.equal(send(machine, 'incr n', 1), '(integer) 1');
   assert.equal(send(machine, 'incr n', 1), '(integer) 1');
@@ -34,7 +34,7 @@ test('a repeated serial gets the first reply again and changes nothing', () => {
   assert.equal(machine.store.get('n'), 'x');
 });
 
-test('an error is kept as the reply too', () => {
+test('an error reply is cached for retries too', () => {
   const machine = new StateMachine();
   machine.store.set('n', 'word');
   const answer = send(machine, 'incr n', 1);
@@ -43,7 +43,7 @@ test('an error is kept as the reply too', () => {
   assert.equal(machine.store.get('n'), '1');
 });
 
-test('a lower serial is refused, and a gap is fine', () => {
+test('a serial number below the latest is rejected as stale, and gaps are allowed', () => {
   const machine = new StateMachine();
   assert.equal(send(machine, 'incr n', 7), '(integer) 1');
   assert.equal(send(machine, 'incr n', 9), '(integer) 2');
@@ -52,7 +52,7 @@ test('a lower serial is refused, and a gap is fine', () => {
   assert.equal(machine.store.get('n'), '2');
 });
 
-test('each session has its own serials, and a command without a session runs each time', () => {
+test('each session has its own serial numbers, and a command without a session runs each time', () => {
   const machine = new StateMachine();
   assert.equal(send(machine, 'incr n', 1, 'me'), '(integer) 1');
   assert.equal(send(machine, 'incr n', 1, 'you'), '(integer) 2');
@@ -61,7 +61,7 @@ test('each session has its own serials, and a command without a session runs eac
   assert.equal(machine.sessions.size, 2);
 });
 
-test('a session is known until sessionTtlMs of log time after its last use', () => {
+test('a session expires sessionTtlMs of log time after its last use', () => {
   const machine = new StateMachine();
   send(machine, 'incr n', 1, 'me', 1000);
   const retriedMs = 1000 + sessionTtlMs - 1;
@@ -74,7 +74,7 @@ test('a session is known until sessionTtlMs of log time after its last use', () 
   assert.equal(machine.sessions.size, 0);
 });
 
-test('log time never falls, so the highest one counts for a session', () => {
+test("a session's last-use time is the highest log time so far, even if its entry has an earlier one", () => {
   const machine = new StateMachine();
   run(machine, ['set', 'k', 'v'], { logTimeMs: 5000, session: null });
   send(machine, 'incr n', 1, 'me', 10);
@@ -85,7 +85,7 @@ test('log time never falls, so the highest one counts for a session', () => {
   );
 });
 
-test('beyond sessionsMax the least recently used session is forgotten', () => {
+test('beyond sessionsMax, the least recently used session is evicted', () => {
   const sessions = new Sessions();
   const reply = { type: 'null' } as const;
   for (let at = 0; at < sessionsMax; at += 1) {
@@ -97,7 +97,7 @@ test('beyond sessionsMax the least recently used session is forgotten', () => {
   assert.ok(sessions.has('0') && !sessions.has('1') && sessions.has('2'));
 });
 
-test('a long reply is not kept, and its command does not run again', () => {
+test('a retry of a command whose reply was too long to cache gets an error and does not run again', () => {
   const machine = new StateMachine();
   for (const [length, isKept] of [
     [keptReplyBytesMax, true],
@@ -118,7 +118,7 @@ test('a long reply is not kept, and its command does not run again', () => {
   }
 });
 
-test('a reply may be longer than any string', () => {
+test('a session returns a reply larger than the maximum string length without caching it', () => {
   const sessions = new Sessions();
   const large = bulkReply('v'.repeat(valueBytesMax));
   const reply = arrayReply(Array.from({ length: 10 }, () => large));

@@ -96,7 +96,7 @@ test('SET XX GET returns the old value and replaces it', () => {
   `);
 });
 
-test('a repeated option counts once', () => {
+test('SET accepts a repeated option', () => {
   play(`
     > set k v NX NX
     OK
@@ -105,7 +105,7 @@ test('a repeated option counts once', () => {
   `);
 });
 
-test('NX and XX exclude each other, and an unknown option changes nothing', () => {
+test('SET rejects NX combined with XX, and unknown options', () => {
   play(`
     > set k v NX XX
     (error) ERR syntax error
@@ -120,7 +120,7 @@ test('NX and XX exclude each other, and an unknown option changes nothing', () =
   `);
 });
 
-test('SET demands a key and a value', () => {
+test('SET and GET reject a wrong number of arguments', () => {
   play(`
     > set
     (error) ERR wrong number of arguments for 'set' command

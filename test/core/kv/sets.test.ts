@@ -6,7 +6,7 @@ import type { Reply } from '../../../src/core/base/index.js';
 import { StateMachine } from '../../../src/core/kv/index.js';
 import { play, run } from './transcript.js';
 
-test('a set holds each member once, and integers come in their order', () => {
+test('a set holds each member once, and returns integer members in numeric order', () => {
   play(`
     > sadd s 10 9 -1 9
     (integer) 3
@@ -127,7 +127,7 @@ test('SINTER, SUNION and SDIFF combine sets, and store the result', () => {
   `);
 });
 
-test('SPOP and SRANDMEMBER with a count', () => {
+test("SPOP and SRANDMEMBER validate their count, and return all members when it exceeds the set's size", () => {
   play(`
     > sadd s 1 2 3
     (integer) 3
@@ -165,7 +165,7 @@ function membersIn(reply: Reply): string[] {
   return reply.items.map((item) => (item.type === 'bulk' ? item.bytes : ''));
 }
 
-test('SPOP and SRANDMEMBER draw other members each time, and SPOP the same ones on all nodes', () => {
+test('SRANDMEMBER varies between calls, and SPOP picks the same random members on all nodes', () => {
   const machines = [new StateMachine(), new StateMachine()] as const;
   const members = Array.from({ length: 1000 }, (_, at) => `m${at}`);
   for (const machine of machines) run(machine, ['sadd', 's', ...members]);

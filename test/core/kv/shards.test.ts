@@ -1,4 +1,4 @@
-/** Tests how keys are spread over the maps of the store. */
+/** Tests how keys are distributed over the store's shards, each of which is one map. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -17,7 +17,7 @@ function largestShard(keyOf: (at: number) => string): number {
   return Math.max(...counts);
 }
 
-test('no map gets far more keys than the others, whatever part of the keys differs', () => {
+test('keys are spread evenly over the shards, whichever part of the key varies', () => {
   const kinds: ((at: number) => string)[] = [
     (at) => `${at}`,
     (at) => `bench:${at}`,
@@ -33,12 +33,12 @@ test('no map gets far more keys than the others, whatever part of the keys diffe
   }
 });
 
-/** Returns the size of the map that V8 allocates for so many keys. */
+/** Returns the capacity of the map that V8 allocates for this many keys. */
 function capacityOf(keys: number): number {
   return keys === 0 ? 0 : 2 ** Math.ceil(Math.log2(keys));
 }
 
-test('maps grow one after the other, so that few keys are copied in one turn', () => {
+test('shards reach their resize points at different times, so few keys are rehashed together', () => {
   const stepKeys = 10_000;
   const counts = new Array<number>(shardCount).fill(0);
   let capacities = counts;

@@ -1,4 +1,7 @@
-/** The sizes of arguments and values count, so that no short command holds a node for long or fills its memory. */
+/**
+ * Tests that costs include the sizes of arguments and values, so that a short command cannot block
+ * a node or exhaust its memory.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -45,25 +48,35 @@ const consumers = [
 ];
 const longKey = (name: string) => 'k'.repeat(20_000) + name.padStart(3);
 
-/** What is stored, a command, and the least number of steps that its work is worth. */
+/**
+ * Each case has setup commands, the command to measure, and the minimum steps it must be charged.
+ */
 const charges: Record<string, readonly [readonly Words[], Words, number]> = {
   'a long element of PFADD': [[], ['pfadd', 'h', megabyte], 150_000],
-  'a long member': [[], ['zadd', 'z', '1', megabyte], 500_000],
-  'a long value': [[], ['set', 'k', megabyte], 50_000],
+  'a long member in ZADD': [[], ['zadd', 'z', '1', megabyte], 500_000],
+  'a long value in SET': [[], ['set', 'k', megabyte], 50_000],
   'the registers of many HyperLogLogs': [[['pfadd', 'h']], ['pfcount', ...times(50, 'h')], 100_000],
-  'the cells of LCS': [[['set', 'k', 'x'.repeat(1000)]], ['lcs', 'k', 'k', 'len'], 100_000],
-  'the chunks up to a high bit': [[], ['setbit', 'b', '100000000', '1'], 100_000],
-  'the digits of a huge decimal': [[], ['incrbyfloat', 'k', '1e4900'], 2000],
+  'the size of the table that LCS computes': [
+    [['set', 'k', 'x'.repeat(1000)]],
+    ['lcs', 'k', 'k', 'len'],
+    100_000,
+  ],
+  'a high offset in SETBIT': [[], ['setbit', 'b', '100000000', '1'], 100_000],
+  'the digits of a huge number in INCRBYFLOAT': [[], ['incrbyfloat', 'k', '1e4900'], 2000],
   'long members in a union': [[['sadd', 's', megabyte]], ['sunion', 's'], 60_000],
   'the consumers of a renamed stream': [consumers, ['rename', 'x', 'y'], 50_000],
-  'the consumers of a described stream': [consumers, ['xinfo', 'groups', 'x'], 50_000],
-  'drawn members': [[['sadd', 's', 'a']], ['srandmember', 's', '-10000'], 150_000],
-  'a pattern that nearly matches': [
+  'the consumers that XINFO GROUPS counts': [consumers, ['xinfo', 'groups', 'x'], 50_000],
+  'the members that SRANDMEMBER returns': [
+    [['sadd', 's', 'a']],
+    ['srandmember', 's', '-10000'],
+    150_000,
+  ],
+  'an SSCAN pattern that nearly matches': [
     [['sadd', 's', 'x'.repeat(5000)]],
     ['sscan', 's', '0', 'match', `*${'x'.repeat(30)}y`],
     30_000,
   ],
-  'the weights of SORT': [
+  'long weights in SORT BY': [
     [
       ['set', 'w1', megabyte],
       ['rpush', 'l', '1', '1'],
@@ -76,7 +89,7 @@ const charges: Record<string, readonly [readonly Words[], Words, number]> = {
     ['randomkey'],
     500_000,
   ],
-  'keys that are too long to be hashed': [
+  'looking up a key among very long keys': [
     [['mset', ...numbers(200).flatMap((name) => [longKey(name), ''])]],
     ['exists', longKey('a')],
     8000,
@@ -84,14 +97,14 @@ const charges: Record<string, readonly [readonly Words[], Words, number]> = {
 };
 
 for (const [what, [stored, words, stepsMin]] of Object.entries(charges))
-  test(`a script pays for ${what}`, () => {
+  test(`a script is charged steps for ${what}`, () => {
     const steps = stepsOf(machineWith(stored), inScript(words));
     // The script's own arguments are charged too.
     const passing = stepsOf(machineWith([]), ['eval', '', '1', '1', ...words]);
     assert.ok(steps - passing >= stepsMin, `${steps - passing} steps`);
   });
 
-test('short commands on small keys pay nothing for sizes', () => {
+test('short commands on small keys have no size-based cost', () => {
   const lines = [
     'hset h a 1',
     'expire h 5',
@@ -106,7 +119,7 @@ test('short commands on small keys pay nothing for sizes', () => {
     assert.equal(sizeVisits(assertPresent(findCommand(name), name).cost, store, args), 0, name);
 });
 
-test('a script of a restricted user pays for its patterns and keys, but not for its values', () => {
+test('a script run by an ACL-restricted user is charged for matching key patterns, but not for values', () => {
   const patterns = numbers(1000).map((number) => `~*${number}`);
   const machine = machineWith([['user_set', '', 'nopass', 'u', '+@all', ...patterns]]);
   const stepsAsUser = (...words: Words) => stepsOf(machine, ['for_user', 'u', ...inScript(words)]);
@@ -120,7 +133,7 @@ const refusals: Record<string, readonly [readonly Words[], Words]> = {
     [['set', 'k', megabyte]],
     ['bitop', 'or', 'd', 'k', ...numbers(2000)],
   ],
-  'a difference with thousands of sets': [
+  'SDIFFSTORE with thousands of sets': [
     [['sadd', 's', ...numbers(5000)]],
     ['sdiffstore', 'd', 's', ...numbers(20_000)],
   ],
@@ -128,23 +141,23 @@ const refusals: Record<string, readonly [readonly Words[], Words]> = {
     [['set', 'k', megabyte]],
     inTransaction(times<Words>(5000, ['setrange', 'k', '5', 'y'])),
   ],
-  'a transaction that hides the length of its searches behind a repeated option': [
+  'a transaction of LPOS calls whose second MAXLEN lifts the first': [
     [['rpush', 'l', ...numbers(5000)]],
     inTransaction(times<Words>(1000, 'lpos l a maxlen 1 maxlen 0'.split(' '))),
   ],
-  'a selector with a million rules': [
+  'an ACL selector with a million rules': [
     [],
     ['user_set', '', 'nopass', 'u', `(${'+a '.repeat(1e6)})`],
   ],
 };
 
 for (const [what, [stored, words]] of Object.entries(refusals))
-  test(`${what} is refused`, () => {
+  test(`${what} is rejected as too expensive`, () => {
     assert.match(show(run(machineWith(stored), words, dated)), tooMany);
   });
 
 for (const { number } of allRuleSets)
-  test(`under rule set ${number} no command returns a wide entry tens of thousands of times`, () => {
+  test(`under rule set ${number}, returning a stream entry with 10,000 fields 20,000 times is rejected`, () => {
     const machine = machineWith(wideEntry, number);
     const keys = times(20_000, 'x');
     for (const words of [
@@ -155,7 +168,7 @@ for (const { number } of allRuleSets)
       assert.match(show(run(machine, words, dated)), tooMany);
   });
 
-test('reads and the warnings of long turns go by the latest rules while the log has the first', () => {
+test('read limits and cost estimates use the latest rule set even while the log uses rule set 1', () => {
   const machine = machineWith([['pfadd', 'h']], 1);
   assert.match(show(run(machine, ['pfcount', ...times(40_000, 'h')])), tooMany);
   const spec = findCommand('pfadd');
@@ -163,7 +176,7 @@ test('reads and the warnings of long turns go by the latest rules while the log 
   assert.equal(machine.keyspace.rules.number, 1);
 });
 
-test('SORT does not store one large value thousands of times', () => {
+test('SORT STORE rejects a result that repeats a 1 MiB value 1,000 times', () => {
   const machine = machineWith([
     ['set', 'v1', megabyte],
     ['rpush', 'l', ...times(1000, '1')],
@@ -173,7 +186,7 @@ test('SORT does not store one large value thousands of times', () => {
   assert.equal(machine.store.has('d'), false);
 });
 
-test('a transaction stops copying when it has stored too much, and its plain writes still run', () => {
+test('after a transaction has stored 128 MiB, its COPY commands fail but a plain SET still runs', () => {
   const machine = machineWith([['set', 'k', megabyte]]);
   const copies = numbers(1000).map((name) => ['copy', 'k', name]);
   const reply = show(run(machine, inTransaction([...copies, ['set', 'last', '1']]), dated));
@@ -181,7 +194,7 @@ test('a transaction stops copying when it has stored too much, and its plain wri
   assert.ok(machine.keyspace.usedBytes < 131 * megabyte.length);
 });
 
-test('bitmaps with few bits take little memory, also after they were read whole', () => {
+test('sparse bitmaps use little memory, even after STRLEN, GETRANGE and BITCOUNT', () => {
   const machine = machineWith(numbers(20).map((key) => ['setbit', key, `${2 ** 26}`, '1']));
   const before = usedHeapBytes();
   for (const key of numbers(20)) {
@@ -193,15 +206,15 @@ test('bitmaps with few bits take little memory, also after they were read whole'
   assert.equal(machine.store.size, 20);
 });
 
-// These took hours when their expressions or sums needed quadratic time.
-test('long words that are nearly numbers or IDs are refused', () => {
+// A parser that needs quadratic time would take hours on these arguments.
+test('a malformed score or stream ID with two million digits is rejected', () => {
   const machine = new StateMachine();
   const digits = '1'.repeat(2_000_000);
   assert.match(show(run(machine, ['zadd', 'z', `${digits}x`, 'a'])), /not a valid float/);
   assert.match(show(run(machine, ['xadd', 'x', digits, 'a', 'b'])), /Invalid stream ID/);
 });
 
-test('a restored stream is charged for its consumers and wide entries as the original is', () => {
+test('commands on a restored stream cost the same steps as on the original', () => {
   const original = machineWith([
     ...consumers,
     wideEntry[0] ?? [],
@@ -216,7 +229,7 @@ test('a restored stream is charged for its consumers and wide entries as the ori
     assert.equal(stepsOf(restored, words), stepsOf(original, words));
 });
 
-test('a Bloom filter on a bitmap of 16 MiB is a short script, and its bits can be counted', () => {
+test('a Bloom filter script on a 16 MiB bitmap is cheap, and BITCOUNT stays within the step limit', () => {
   const machine = machineWith([['setbit', 'bloom', `${2 ** 27}`, '1']]);
   const add = `for i = 1, 14 do
     if redis.call('getbit', 'bloom', i * 9e6) == 0 then redis.call('setbit', 'bloom', i * 9e6, 1) end
@@ -226,7 +239,7 @@ test('a Bloom filter on a bitmap of 16 MiB is a short script, and its bits can b
   assert.equal(show(run(machine, count, dated)), '(integer) 15');
 });
 
-test('a script that a limit ends pays for its undo, which may gather thousands of keys', () => {
+test('a script aborted by a limit is charged for its rollback, which may move thousands of keys', () => {
   const machine = machineWith([['mset', ...numbers(4096).flatMap((key) => [key, ''])]]);
   const ended = "redis.call('set', 'one more', '') redis.call('setrange', 'a', 2^21, 'x')";
   assert.ok(stepsOf(machine, ['eval', ended, '0']) > 100_000);

@@ -15,10 +15,10 @@ import { run } from './transcript.js';
 
 const steps = fc.array(step, { maxLength: 40 });
 const sliceBytes = fc.oneof(fc.integer({ min: 1, max: 60 }), fc.constant(4096));
-/** One step of a property: a write, or a slice of at most so many bytes. */
+/** The actions during a snapshot: a write, or taking a slice of at most this many bytes. */
 const meanwhile = fc.array(fc.oneof(step, sliceBytes), { maxLength: 60 });
 
-test('a snapshot holds the state at its beginning, whatever is applied meanwhile', () => {
+test('a snapshot is unaffected by writes applied while it is being taken', () => {
   fc.assert(
     fc.property(steps, meanwhile, sliceBytes, (before, actions, restBytes) => {
       const machine = new StateMachine();
@@ -46,7 +46,7 @@ test('a snapshot holds the state at its beginning, whatever is applied meanwhile
   );
 });
 
-test('a restored machine behaves like the original', () => {
+test('a state machine restored from a snapshot behaves like the original', () => {
   fc.assert(
     fc.property(steps, steps, (before, after) => {
       const machine = new StateMachine();
@@ -58,7 +58,7 @@ test('a restored machine behaves like the original', () => {
   );
 });
 
-test('consecutive snapshots, finished or cancelled, each hold the state at their own beginning', () => {
+test('a snapshot taken after a cancelled one holds the state at its own start', () => {
   fc.assert(
     fc.property(fc.array(fc.tuple(steps, fc.nat(20)), { maxLength: 5 }), (rounds) => {
       const machine = new StateMachine();
@@ -84,7 +84,7 @@ test('an empty machine can be snapshotted', () => {
   assert.deepEqual(stateOf(restore(slices)), stateOf(new StateMachine()));
 });
 
-test('only one snapshot may exist at a time, and none continues past its end', () => {
+test('starting a second snapshot, or reading a finished or cancelled one, throws', () => {
   const machine = new StateMachine();
   const snapshot = machine.beginSnapshot();
   assert.throws(() => machine.beginSnapshot(), { code: 'LETO_ASSERTION' });
@@ -108,7 +108,7 @@ test('FLUSHALL in the middle of a snapshot empties the machine but not the snaps
   assert.deepEqual(stateOf(restore([first, ...slicesOf(snapshot, 1000)])), expected);
 });
 
-test('the largest value goes through slices of 128 KiB', () => {
+test('a value of the maximum size round-trips through snapshot slices of 128 KiB', () => {
   const machine = new StateMachine();
   const largest = 'abcdefgh'.repeat(valueBytesMax / 8);
   run(machine, ['set', 'small', 'value']);
@@ -123,7 +123,7 @@ test('the largest value goes through slices of 128 KiB', () => {
   assert.deepEqual([store.size, store.get('small'), store.get('last')], [3, 'value', '']);
 });
 
-test('a key that changes repeatedly is kept once, until the snapshot has returned it', () => {
+test('a snapshot retains only one old value per overwritten key, and frees it once it is serialized', () => {
   const machine = new StateMachine();
   const keys = Array.from({ length: 100 }, (_, at) => `key ${at}`);
   const writeAll = (round: number) => {
@@ -142,8 +142,8 @@ test('a key that changes repeatedly is kept once, until the snapshot has returne
   assert.ok(usedHeapBytes() - beforeBytes < 5_000_000);
 });
 
-/** Returns the 100 keys of a snapshot in its order, each of them changed after its start. */
-function keysGiven(oneMapMax: number, change: (store: Store, at: number) => void): number[] {
+/** Changes 100 keys during a snapshot, and returns the sorted keys that the snapshot contains. */
+function keysInSnapshot(oneMapMax: number, change: (store: Store, at: number) => void): number[] {
   const store = new Keyspace(oneMapMax).database(0);
   for (let at = 0; at < 100; at += 1) store.set(`${at}`, 'before');
   const snapshot = store.beginSnapshot();
@@ -165,7 +165,7 @@ function unpacked({ packed }: ShardContent) {
     .map((at) => ({ key: keysAt(bytes, [at])[0], value: valueAt(bytes, at) }));
 }
 
-test('each key comes once, whether it is changed, removed or recreated meanwhile', () => {
+test('a snapshot contains each key exactly once, even if it is changed, deleted or recreated meanwhile', () => {
   const changes: ((store: Store, at: number) => void)[] = [
     () => {},
     (store, at) => store.set(`${at}`, 'after'),
@@ -179,7 +179,7 @@ test('each key comes once, whether it is changed, removed or recreated meanwhile
     (store, at) => at < 99 && store.set(`${at}`, 'after'),
   ];
   const expected = Array.from({ length: 100 }, (_, at) => at);
-  // One map, many maps, and a store that spreads its keys during the snapshot.
+  // These limits give one map, many maps, and a store that becomes sharded during the snapshot.
   for (const oneMapMax of [1000, 10, 100])
-    for (const change of changes) assert.deepEqual(keysGiven(oneMapMax, change), expected);
+    for (const change of changes) assert.deepEqual(keysInSnapshot(oneMapMax, change), expected);
 });

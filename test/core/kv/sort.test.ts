@@ -3,7 +3,7 @@
 import { test } from 'node:test';
 import { play } from './transcript.js';
 
-test('SORT orders numbers, texts and weights in other keys', () => {
+test('SORT orders numerically, alphabetically or by weights in other keys', () => {
   play(`
     > rpush l 3 10 2
     (integer) 3
@@ -62,7 +62,7 @@ test('SORT orders numbers, texts and weights in other keys', () => {
   `);
 });
 
-test('OBJECT names the encoding of a value', () => {
+test('OBJECT ENCODING returns the encoding names of Redis', () => {
   play(`
     > set s 12
     OK
@@ -101,7 +101,7 @@ test('OBJECT names the encoding of a value', () => {
   `);
 });
 
-test('OBJECT REFCOUNT is that of Redis, which shares small integers', () => {
+test('OBJECT REFCOUNT reports small integers as shared, as Redis does', () => {
   play(`
     > mset small 9999 large 10000 text a
     OK

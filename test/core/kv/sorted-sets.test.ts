@@ -66,7 +66,7 @@ test('ZADD keeps members in the order of their scores', () => {
   `);
 });
 
-test('ZRANGE and its relatives return ranges by rank, score and member', () => {
+test('ZRANGE and related commands return ranges by rank, score and lexical order', () => {
   play(`
     > zadd z 1 a 2 b 3 c 4 d
     (integer) 4
@@ -156,7 +156,7 @@ test('ZPOPMIN, ZPOPMAX and ZMPOP take members from the ends', () => {
   `);
 });
 
-test('sorted sets are combined by weights and aggregates, also with sets', () => {
+test('ZUNION, ZINTER and ZDIFF combine sorted and plain sets, with WEIGHTS and AGGREGATE', () => {
   play(`
     > zadd a 1 x 2 y
     (integer) 2
@@ -201,7 +201,7 @@ test('sorted sets are combined by weights and aggregates, also with sets', () =>
   `);
 });
 
-test('ZRANDMEMBER returns all members when there are no more, and ZSCAN a small set at once', () => {
+test('ZRANDMEMBER with a large count returns every member, and ZSCAN returns a small set in one call', () => {
   play(`
     > zadd z 1 a 2.5 b
     (integer) 2

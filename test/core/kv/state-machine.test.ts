@@ -44,7 +44,7 @@ test('machines that apply the same entries have equal states and replies', () =>
   );
 });
 
-test('a read changes nothing', () => {
+test('a read command leaves the store unchanged', () => {
   fc.assert(
     fc.property(entries, fc.constantFrom('get', 'mget', 'exists', 'strlen'), (log, name) => {
       const machine = new StateMachine();
@@ -58,7 +58,7 @@ test('a read changes nothing', () => {
   );
 });
 
-test('a read in the log, or a write that is passed as a read, stops the node', () => {
+test('applying a read as a log entry, or running a write as a read, throws an assertion error', () => {
   const machine = new StateMachine();
   const get = findCommand('get');
   const set = findCommand('set');

@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { findCommand } from '../../../src/core/kv/index.js';
 import { dated, MachineClient, play, run, show } from './transcript.js';
 
-test('XADD appends entries with rising IDs, and ranges return them', () => {
+test('XADD appends entries with increasing IDs, and XRANGE returns them', () => {
   play(`
     > xadd s 1-1 a 1
     "1-1"
@@ -60,7 +60,7 @@ test('XADD appends entries with rising IDs, and ranges return them', () => {
   `);
 });
 
-test('XREAD returns what follows an ID in several streams', () => {
+test('XREAD returns the entries after a given ID from several streams', () => {
   play(`
     > xadd s 1 a 1
     "1-0"
@@ -83,7 +83,7 @@ test('XREAD returns what follows an ID in several streams', () => {
   `);
 });
 
-test('a group delivers each entry to one consumer, until it is acknowledged or claimed', () => {
+test('a consumer group delivers each entry to one consumer, and tracks it until it is acknowledged', () => {
   play(`
     > xgroup create s g 0
     (error) ERR The XGROUP subcommand requires the key to exist. Note that for CREATE you may want to use the MKSTREAM option to create an empty stream automatically.
@@ -152,7 +152,7 @@ test('pending entries report how long they have been idle', () => {
   `);
 });
 
-test('XADD takes its IDs from the date of the entry, and from log time when there is none', () => {
+test("XADD * builds IDs from the log entry's wall-clock time, or from log time if it has none", () => {
   const { machine } = new MachineClient();
   const add = (...options: Parameters<typeof run>[2][]) =>
     show(run(machine, ['xadd', 's', 'maxlen', '5', '*', 'f', 'v'], ...options));
@@ -166,7 +166,7 @@ test('XADD takes its IDs from the date of the entry, and from log time when ther
   );
 });
 
-test('XCLAIM takes the date at which an entry was delivered', () => {
+test('XCLAIM TIME sets the delivery time of a pending entry', () => {
   const { machine } = new MachineClient();
   const ask = (line: string, metadata = dated) => show(run(machine, line.split(' '), metadata));
   for (const line of [

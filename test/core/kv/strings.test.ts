@@ -6,7 +6,7 @@ import { valueBytesMax } from '../../../src/core/base/limits.js';
 import { StateMachine } from '../../../src/core/kv/index.js';
 import { play, run, show } from './transcript.js';
 
-test('MSET stores pairs of which the last for a key wins, and MGET replies for each key', () => {
+test('MSET keeps the last value of a repeated key, and MGET returns one reply per key', () => {
   play(`
     > mset a 1 b 2 a 3
     OK
@@ -17,7 +17,7 @@ test('MSET stores pairs of which the last for a key wins, and MGET replies for e
   `);
 });
 
-test('MSET demands whole pairs, and stores nothing otherwise', () => {
+test('MSET rejects an incomplete key-value pair and stores nothing', () => {
   play(`
     > mset a
     (error) ERR wrong number of arguments for 'mset' command
@@ -49,7 +49,7 @@ test('APPEND creates a key or extends it, and returns its length', () => {
   `);
 });
 
-test('APPEND refuses to exceed the largest value, and keeps the old one', () => {
+test('APPEND beyond the maximum value size is rejected and keeps the old value', () => {
   const machine = new StateMachine();
   machine.store.set('k', 'x'.repeat(valueBytesMax - 1));
   assert.equal(show(run(machine, ['append', 'k', 'x'])), `(integer) ${valueBytesMax}`);
@@ -122,7 +122,7 @@ test('FLUSHALL and FLUSHDB remove everything, SYNC or ASYNC', () => {
   }
 });
 
-test('FLUSHALL and FLUSHDB with any other word remove nothing', () => {
+test('FLUSHALL and FLUSHDB reject invalid options and remove nothing', () => {
   for (const name of ['flushall', 'flushdb']) {
     for (const words of ['now', '""', 'SYNC ASYNC', 'SYNC SYNC', 'ASYNC now']) {
       play(`

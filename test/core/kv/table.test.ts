@@ -12,21 +12,21 @@ import {
 } from '../../../src/core/kv/index.js';
 import { run, show } from './transcript.js';
 
-test('a command is found by its name, in any case', () => {
+test('findCommand ignores letter case, and returns undefined for unknown names', () => {
   assert.equal(findCommand('GET')?.name, 'get');
   assert.equal(findCommand('gEt'), findCommand('get'));
   assert.equal(findCommand('nonsense'), undefined);
   assert.equal(findCommand('constructor'), undefined);
 });
 
-test('arity counts the name, and a negative one means at least', () => {
+test("a command's arity includes its name, and a negative arity is a minimum", () => {
   assert.ok(hasRightArity(2, 1));
   assert.ok(!hasRightArity(2, 0) && !hasRightArity(2, 2));
   assert.ok(hasRightArity(-3, 2) && hasRightArity(-3, 9));
   assert.ok(!hasRightArity(-3, 1));
 });
 
-test('every command has a name in lower case, a summary, and an arity that its keys fit', () => {
+test('every command has a unique lower-case name, a summary, and an arity that covers its first key', () => {
   const names = [...allCommands()].map((spec) => spec.name);
   assert.equal(new Set(names).size, names.length);
   for (const { name, summary, arity, keys } of allCommands()) {
@@ -38,7 +38,7 @@ test('every command has a name in lower case, a summary, and an arity that its k
   }
 });
 
-test('commands that remove something, now or later, are allowed when memory is full', () => {
+test('only commands that remove, move, expire or consume data, or manage users, are exempt from the memory limit', () => {
   const removals = [...allCommands()].filter(
     ({ kind, growsMemory }) => kind === 'write' && !growsMemory,
   );
@@ -56,24 +56,24 @@ test('commands that remove something, now or later, are allowed when memory is f
   assert.deepEqual(removals.map(({ name }) => name).sort(), expected.sort());
 });
 
-test('no read grows memory', () => {
+test('no read command is flagged as growing memory', () => {
   for (const { name, kind, growsMemory } of allCommands()) {
     if (kind === 'read') assert.ok(!growsMemory, name);
   }
 });
 
-test('a command has a version of Redis, unless it is internal or DELETE', () => {
+test('every command lists the Redis version that introduced it, except internal commands and DELETE', () => {
   for (const { name, since, internalTo } of allCommands())
     assert.equal(since === undefined, internalTo !== undefined || name === 'delete', name);
 });
 
-test('a spec that a user of the library wrote runs without a cost', () => {
+test('a user-defined CommandSpec without a cost field still runs', () => {
   const { cost: _, ...published } = findCommand('strlen') ?? assert.fail();
   const command = { spec: published as CommandSpec, args: ['k'] };
   assert.deepEqual(new StateMachine().run(command), { type: 'integer', value: 0 });
 });
 
-test('scripts know GETRANGE from the second rule set on', () => {
+test('scripts can call GETRANGE from rule set 2 on', () => {
   const [first, second] = allRuleSets.map((rules) => {
     const machine = new StateMachine();
     machine.keyspace.rules = rules;

@@ -26,7 +26,7 @@ function command(line: string) {
 const transactionOf = (...lines: string[]) =>
   joinCommands({ watched: [], commands: lines.map(command) });
 
-test('the commands of a transaction run in their order', () => {
+test('the commands of a transaction run in order', () => {
   play(`
     > transaction 0 3 set a 5 2 incr a 2 get a
     [OK, (integer) 6, "6"]
@@ -35,7 +35,7 @@ test('the commands of a transaction run in their order', () => {
   `);
 });
 
-test('a command that fails does not undo the others, as in Redis', () => {
+test('a failing command in a transaction does not roll back the others, as in Redis', () => {
   play(`
     > transaction 0 3 set a x 2 incr a 3 set b 1 4 set b 2 never
     [OK, (error) ERR value is not an integer or out of range, OK, (error) ERR syntax error]
@@ -62,14 +62,14 @@ const malformed = [
 ];
 
 for (const line of malformed) {
-  test(`${line} is refused and changes nothing`, () => {
+  test(`the malformed transaction "${line}" is rejected and changes nothing`, () => {
     const machine = new StateMachine();
     assert.match(show(run(machine, line.split(' '))), /^\(error\) ERR a transaction is the number/);
     assert.equal(machine.store.size, 0);
   });
 }
 
-test('a transaction runs only while its watched keys are as they were', () => {
+test('a transaction is aborted if a watched key has changed', () => {
   const machine = new StateMachine();
   const ask = (line: string) => show(run(machine, line.split(' ')));
   const watched = (key: string) => JSON.parse(ask(`fingerprint ${key}`))[0];
@@ -87,7 +87,7 @@ test('a transaction runs only while its watched keys are as they were', () => {
   assert.equal(attempt('k', absent), '[(integer) 2]');
 });
 
-test('the values of watched keys have a limited size', () => {
+test('watching a key whose value exceeds watchedBytesMax is rejected', () => {
   const machine = new StateMachine();
   run(machine, ['set', 'k', 'x'.repeat(watchedBytesMax + 1)]);
   assert.match(show(run(machine, ['fingerprint', 'k'])), /too large to watch/);
@@ -98,18 +98,18 @@ test('the values of watched keys have a limited size', () => {
   );
 });
 
-test('a transaction has a limited number of words', () => {
+test('a transaction with too many arguments is rejected', () => {
   const words = Array.from({ length: transactionWordsMax / 2 + 1 }, () => ['1', 'dbsize']).flat();
   assert.match(show(run(new StateMachine(), ['transaction', '0', ...words])), /too long/);
   assert.match(show(run(new StateMachine(), ['transaction_ro', '0', ...words])), /too long/);
 });
 
-test('commands that only read become a transaction that needs no entry in the log', () => {
+test('a transaction of only reads becomes transaction_ro, which needs no log entry', () => {
   assert.equal(transactionOf('get a', 'dbsize').spec.name, 'transaction_ro');
   assert.equal(transactionOf('get a', 'del a').spec.name, 'transaction');
 });
 
-test('a transaction grows memory when one of its commands may', () => {
+test('mayGrowMemory is true for a transaction only if one of its commands may grow memory', () => {
   assert.equal(mayGrowMemory(transactionOf('del a', 'get b')), false);
   assert.equal(mayGrowMemory(transactionOf('del a', 'append b 1')), true);
 });
@@ -120,7 +120,7 @@ test('a transaction is encoded in one entry', () => {
   assert.deepEqual([decoded.spec.name, decoded.args], [spec.name, args]);
 });
 
-test('the reply of a transaction is kept for a session, with all its types', () => {
+test("a session caches a transaction's reply with all its nested reply types", () => {
   const machine = new StateMachine();
   const words = 'transaction 0 3 set a 7 2 get a 2 get b 2 mget a 3 set c never!'.split(' ');
   const session = { logTimeMs: 0, session: { id: 'one', serial: 1 } };

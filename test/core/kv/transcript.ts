@@ -15,10 +15,12 @@ import { assertGolden } from '../../helpers/golden.js';
 /** Log time 0 and no session. */
 export const plain: CommandMetadata = { logTimeMs: 0, session: null };
 
-/** The same at a date on which log time 0 is. */
+/** Like `plain`, with a wall-clock date for log time 0. */
 export const dated = { ...plain, dateMs: 1_700_000_000_000 } satisfies CommandMetadata;
 
-/** Runs one command as a cluster would: wrong arguments are refused before the log. */
+/**
+ * Runs one command as a cluster would: invalid arguments are rejected before they reach the log.
+ */
 export function run(
   machine: StateMachine,
   [name = '', ...args]: readonly string[],
@@ -37,12 +39,15 @@ export function run(
   return spec.check?.(args) ?? machine.apply(encodeCommand(command, envelope));
 }
 
-/** A client that selects databases on a machine of its own. */
+/** A client with its own state machine, which supports SELECT. */
 export class MachineClient {
   readonly machine: StateMachine;
   #database = 0;
 
-  /** With `ruleSets` the machine starts under the last of them, and otherwise as a new log does. */
+  /**
+   * With `ruleSets`, the machine starts under the last of them. Otherwise it starts under the first
+   * rule set, like a new log.
+   */
   constructor(ruleSets?: StateMachine['ruleSets']) {
     this.machine = new StateMachine(undefined, undefined, undefined, ruleSets);
     this.machine.keyspace.rules = ruleSets?.at(-1) ?? this.machine.keyspace.rules;

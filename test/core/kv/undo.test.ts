@@ -1,4 +1,7 @@
-/** Tests that a script which a limit ends leaves nothing behind, and that the means to undo it change nothing else. */
+/**
+ * Tests that a script aborted by a limit is rolled back completely, and that rollback support
+ * changes nothing else.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -28,7 +31,7 @@ import { run, show } from './transcript.js';
 
 type Words = readonly string[];
 
-/** Rule set 2 with limits that are soon reached. */
+/** Rule set 2 with much lower limits, so that tests reach them quickly. */
 const second = allRuleSets[1] as RuleSet;
 const undoing: RuleSet = {
   ...second,
@@ -37,12 +40,12 @@ const undoing: RuleSet = {
   publishedBytesMax: 10_000,
 };
 
-/** A state machine, and all that its node would hear of it. */
+/** A state machine, with the events, messages and wake-ups that it would pass to its node. */
 class Node {
   readonly machine: StateMachine;
   readonly #events: KeyEvent[] = [];
 
-  /** With a small `keysInOneMapMax` a store soon spreads its keys, and packs them. */
+  /** With a small `keysInOneMapMax`, a store shards and packs its keys early. */
   constructor(keysInOneMapMax?: number, rules = undoing) {
     const keyspace = new Keyspace(keysInOneMapMax);
     this.machine = new StateMachine(keyspace, undefined, undefined, [firstRuleSet, rules]);
@@ -67,7 +70,7 @@ class Node {
     );
   }
 
-  /** Returns the state, and what was heard since the last call. */
+  /** Returns the state, and the events and messages since the last call. */
   observe() {
     const { keyspace, parts } = this.machine;
     const stores = [0, 1, 2].map((number) => keyspace.database(number));
@@ -96,7 +99,7 @@ const others = fc.constantFrom<Words>(
   ['publish', 'news', 'hello'],
 );
 
-/** Commands of one kind meet the same keys. */
+/** A scenario uses commands of one group, so that they touch the same keys. */
 const scenario = fc.constantFrom(...groups).chain((calls) => {
   const drawn = fc.oneof(
     fc.oneof(...calls).map(({ words }): Words => words),
@@ -120,7 +123,10 @@ const scenario = fc.constantFrom(...groups).chain((calls) => {
 
 type Step = typeof step extends fc.Arbitrary<infer T> ? T : never;
 
-/** Runs the commands among its arguments, each after its number of words. The first argument says how it ends. */
+/**
+ * A script that runs the commands in its arguments, each preceded by its word count. The first
+ * argument selects how the script ends.
+ */
 const body = `
 local replies, at = {}, 2
 while ARGV[at] do
@@ -164,7 +170,7 @@ const forms = {
 };
 const form = fc.constantFrom(...Object.values(forms));
 
-/** Drawn commands seldom build these by themselves. */
+/** Setup commands for data that random commands rarely create. */
 const filled = [
   'xadd stream1 1-1 a b',
   'xadd stream1 2-1 a b',
@@ -188,7 +194,7 @@ function prepared(keysInOneMapMax: number, before: readonly Step[], rules = undo
 
 const numRuns = 30;
 
-test('any writes and then a limit leave the state, and what subscribers hear, as if there had been none', () => {
+test('a script aborted by a limit has its writes, keyspace events and published messages rolled back', () => {
   const ending = fc.constantFrom(...limits);
   const slices = fc.constantFrom(null, 0, 1, 30);
   fc.assert(
@@ -218,7 +224,7 @@ test('any writes and then a limit leave the state, and what subscribers hear, as
   );
 });
 
-test('a script that returns or raises an error does what it would do if nothing could be undone', () => {
+test('a script that returns or raises an error behaves the same with and without rollback support', () => {
   fc.assert(
     fc.property(scenario, form, fc.constantFrom('return', 'error'), (drawn, wordsOf, ending) => {
       const { keysInOneMapMax, before, calls, after } = drawn;
@@ -233,7 +239,7 @@ test('a script that returns or raises an error does what it would do if nothing 
   );
 });
 
-test('a trial that ends changes nothing, and the entry then does what it does without a trial', () => {
+test('an entry that exceeds the step budget of applyIfShort changes nothing, and applies normally when retried', () => {
   const entry = fc.record({
     ending: fc.constantFrom('return', 'error', 'steps', 'memory'),
     stepsMax: fc.constantFrom(0, 300, 1000, 100_000),
@@ -276,7 +282,7 @@ test('a trial that ends changes nothing, and the entry then does what it does wi
   assert.ok(endedCount > numRuns / 2 && endedCount < numRuns, `${endedCount}`);
 });
 
-test('a payment that a limit ends halfway is undone under rule set 2, and stays half done under rule set 1', () => {
+test('a payment script aborted halfway is rolled back under rule set 2, but not under rule set 1', () => {
   const payment =
     "redis.call('decrby', 'a', 70) while true do redis.call('get', 'a') end redis.call('incrby', 'b', 70)";
   for (const [ruleSet, balances] of [
@@ -292,7 +298,7 @@ test('a payment that a limit ends halfway is undone under rule set 2, and stays 
   }
 });
 
-test('a transaction that watches keys runs after a script whose writes to them were undone', () => {
+test('a rolled-back script does not change the WATCH fingerprints of the keys that it wrote', () => {
   const node = new Node();
   node.run(['set', 'text', 'a', 'px', '100']);
   node.run(['sadd', 'set', 'a']);
@@ -302,7 +308,7 @@ test('a transaction that watches keys runs after a script whose writes to them w
   assert.equal(node.run(['fingerprint', 'text', 'set', 'absent']), fingerprints);
 });
 
-test('each change of a consumer group is undone', () => {
+test('each kind of consumer group change is rolled back when its script is aborted', () => {
   const lines = [
     'xreadgroup group g1 bob streams stream1 >',
     'xack stream1 g1 1-1',
@@ -329,7 +335,7 @@ test('each change of a consumer group is undone', () => {
   }
 });
 
-test('pcall cannot swallow the error of a limit that Redis does not have', () => {
+test('pcall cannot catch the error of a limit that only leto-cluster has, but can catch those of Redis', () => {
   const ours = [
     "redis.pcall('setrange', 'a', 2^21, 'x')",
     "redis.pcall('setrange', 'a', 2^27, 'x')",

@@ -7,7 +7,7 @@ import { plain, run } from './transcript.js';
 
 const hash = 'a'.repeat(64);
 
-test('users are in snapshots, and a restored machine judges as the original does', () => {
+test('ACL users, with their passwords and rules, survive a snapshot', () => {
   const machine = new StateMachine();
   run(machine, [
     'user_set',
@@ -30,7 +30,7 @@ test('users are in snapshots, and a restored machine judges as the original does
   assert.equal(users.get('default')?.passwords[0], hash);
 });
 
-test('a refused rule changes no user', () => {
+test('an invalid ACL rule is rejected without creating or changing the user', () => {
   const machine = new StateMachine();
   const reply = run(machine, ['user_set', 'secret', 'nopass', 'ann', 'on', 'nonsense']);
   assert.equal(reply.type, 'error');
@@ -50,8 +50,11 @@ function machineWith(name: string, rules: readonly string[], ruleSet = 1): State
   return machine;
 }
 
-/** Returns the users after a snapshot in which they are lines, as earlier versions wrote for any user. */
-function afterLines({ keyspace: { users } }: StateMachine) {
+/**
+ * Returns the users after a round trip through ACL text lines, the snapshot format of older
+ * versions.
+ */
+function roundTripAsLines({ keyspace: { users } }: StateMachine) {
   return usersOfLines(users.toTexts()).all();
 }
 
@@ -71,32 +74,32 @@ const awkwardUsers: readonly (readonly [name: string, ...rules: string[]])[] = [
 ];
 
 for (const [name, ...rules] of awkwardUsers)
-  test(`the user ${JSON.stringify([name, ...rules])} is restored, also from its line`, () => {
+  test(`the ACL user ${JSON.stringify([name, ...rules])} round-trips through a snapshot and through its text line`, () => {
     for (const ruleSet of [1, 2]) {
       const machine = machineWith(name, rules, ruleSet);
       const slices = slicesOf(machine.beginSnapshot(), 100);
       assert.ok(slices[0]?.startsWith('\u000210'));
       assert.deepEqual(stateOf(restore(slices)), stateOf(machine));
-      assert.deepEqual(afterLines(machine), machine.keyspace.users.all());
+      assert.deepEqual(roundTripAsLines(machine), machine.keyspace.users.all());
     }
   });
 
-test('under the first rule set a user whom a line can hold is written for earlier versions', () => {
+test('under rule set 1, an ordinary ACL user is saved in the snapshot format that older versions read', () => {
   const machine = machineWith('ann', ['on', '~a(b)', '+config|get', '(~( +set)']);
   const slices = slicesOf(machine.beginSnapshot(), 100);
   assert.ok(slices[0]?.startsWith('\u00018'));
   assert.deepEqual(stateOf(restore(slices)), stateOf(machine));
 });
 
-test('what follows a rule with blanks in a line may be a part of it, and so grants nothing', () => {
-  const [user] = afterLines(
+test('when an ACL line has a rule with spaces, the ambiguous rules after it grant no permissions', () => {
+  const [user] = roundTripAsLines(
     machineWith('ann', ['+del', '+get|a b', '+set', '-keys', '(~* +@all)']),
   );
   assert.deepEqual(user?.commands, ['-@all', '+del', '+get|a b', '-keys']);
   assert.deepEqual(user?.selectors, []);
 });
 
-test('what a script may call does not depend on what a node has judged before', () => {
+test('an earlier ACL check on a node does not affect which commands a script may call', () => {
   const machine = machineWith('ann', ['on', '+@connection']);
   const user = machine.keyspace.users.get('ann');
   assert.ok(user && denialOf(user, { name: 'time', kind: null, group: 'server', keys: null }, []));

@@ -1,4 +1,6 @@
-/** Tests that no single entry of the log can hold all nodes for hours, now and after each restart. */
+/**
+ * Tests that no single log entry can block all nodes for hours, which would recur at each restart.
+ */
 
 import assert from 'node:assert/strict';
 import { before, test } from 'node:test';
@@ -31,12 +33,12 @@ for (const words of [
   ['xread', 'streams', ...times(repeated, ['x']), ...times(repeated, ['0'])],
   ['sort', 's', 'by', 'nosort', ...times(repeated, ['get', '#'])],
 ])
-  test(`${words[0]} refuses to visit a large key thousands of times`, () => {
+  test(`${words[0]} is rejected when it would scan a large key hundreds of times`, () => {
     const reply = show(client.run(words));
     assert.match(reply, /looks at more than \d+ elements/);
   });
 
-test('a script pays for the values that SORT looks up', () => {
+test('a script is charged steps for the values that SORT GET looks up', () => {
   const script = "return #redis.call('sort', 's', 'by', 'nosort', unpack(ARGV))";
   const sortWith = (patterns: number) =>
     show(client.run(['eval', script, '0', ...times(patterns, ['get', '#'])]));
@@ -54,13 +56,13 @@ function exec(lines: readonly string[]): Reply {
   return run(client.machine, [spec.name, ...args], dated);
 }
 
-test('a transaction that would look at too much runs nothing', () => {
+test('a transaction estimated to visit too many elements is rejected before any command runs', () => {
   const reply = exec(['set k 1', ...times(repeated, ['sintercard 1 s'])]);
   assert.match(show(reply), /^\(error\) ERR the transaction is too long.* nothing of it has run/);
   assert.equal(client.machine.store.has('k'), false);
 });
 
-test('what a transaction makes and returns is limited, and its plain writes run nevertheless', () => {
+test('when a transaction exceeds its work limit midway, expensive commands fail but cheap writes still run', () => {
   const reply = exec(['set k 1', 'sunionstore d s', ...times(repeated, ['smembers d']), 'del k']);
   assert.ok(reply.type === 'array');
   assert.equal(reply.items[2]?.type, 'array');

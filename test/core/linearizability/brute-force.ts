@@ -1,13 +1,14 @@
 /**
- * A second judge, against which that of src/programs/check is tested: it tries all orders, without pruning
- * and with its own model of Redis, so it suits only a handful of operations.
+ * A reference linearizability checker, against which the one in src/programs/check is tested. It
+ * tries every order, without pruning and with a separate model of Redis, so it suits only a handful
+ * of operations.
  */
 
 import type { Operation } from '../../../src/core/linearizability/index.js';
 
 type State = string | null;
 
-/** The order so far. */
+/** The result of the operations that have been ordered so far. */
 interface Prefix {
   readonly state: State;
   /** The latest start of an answered operation. */
@@ -15,10 +16,10 @@ interface Prefix {
 }
 
 /**
- * True when the operations have an order. Those in `optional` may have happened at their time or
- * not, with any answer.
+ * Returns true if the operations can be linearized. An operation in `optional` may or may not have
+ * happened, with any reply.
  */
-export function hasOrder(
+export function isLinearizable(
   operations: readonly Operation[],
   optional: ReadonlySet<Operation> = new Set(),
   { state, latestNs }: Prefix = { state: null, latestNs: 0 },
@@ -33,7 +34,10 @@ export function hasOrder(
     const [after, result] = run(first, state);
     if (isAnswered(first) && result !== first.result) return false;
     const startNs = isAnswered(first) ? first.startNs : 0;
-    return hasOrder(others, optional, { state: after, latestNs: Math.max(latestNs, startNs) });
+    return isLinearizable(others, optional, {
+      state: after,
+      latestNs: Math.max(latestNs, startNs),
+    });
   });
 }
 

@@ -1,4 +1,7 @@
-/** Tests of the judge on written histories; test/core/linearizability/random-histories.slow.test.ts has random ones. */
+/**
+ * Tests the linearizability checker on fixed histories. random-histories.slow.test.ts has random
+ * ones.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -9,34 +12,43 @@ const bounds = { configurationsMax: 100_000, isOverdue: () => false };
 const notAnInteger = 'ERR value is not an integer or out of range';
 
 const good: readonly (readonly [name: string, history: readonly Operation[]])[] = [
-  ['nothing at all', []],
-  ['an absent key', [get(null, 1, 2)]],
+  ['an empty history', []],
+  ['a read of an absent key', [get(null, 1, 2)]],
   ['a read of the last write', [set('a', 1, 2), set('b', 3, 4), get('b', 5, 6)]],
-  ['a read of either of two writes at once', [set('a', 1, 9), set('b', 1, 9), get('a', 10, 11)]],
-  ['the same, in the other order', [set('a', 1, 9), set('b', 1, 9), get('b', 10, 11)]],
   [
-    'reads that see two writes at once one after the other',
+    'a read of the first of two concurrent writes',
+    [set('a', 1, 9), set('b', 1, 9), get('a', 10, 11)],
+  ],
+  [
+    'a read of the second of two concurrent writes',
+    [set('a', 1, 9), set('b', 1, 9), get('b', 10, 11)],
+  ],
+  [
+    'reads that see two concurrent writes in a consistent order',
     [set('a', 1, 9), set('b', 1, 9), get('b', 2, 3), get('a', 4, 5), get('a', 10, 11)],
   ],
-  ['a read of a write that has not ended', [set('a', 1, 9), get('a', 2, 3)]],
-  ['a read that began before the write and ended after it', [set('a', 2, 3), get(null, 1, 9)]],
-  ['two operations that meet at one instant', [set('a', 1, 2), get(null, 2, 3)]],
-  ['an unknown write that is seen', [unknown(set('a', 1, 2)), get('a', 3, 4)]],
-  ['an unknown write that never happens', [unknown(set('a', 1, 2)), get(null, 3, 4)]],
+  ['a read of a write that is still in flight', [set('a', 1, 9), get('a', 2, 3)]],
+  ['a read that overlaps a write and returns the old value', [set('a', 2, 3), get(null, 1, 9)]],
   [
-    'an unknown write that takes effect late',
+    'a read that misses a write that ends at the instant the read starts',
+    [set('a', 1, 2), get(null, 2, 3)],
+  ],
+  ['an unacknowledged write that a later read sees', [unknown(set('a', 1, 2)), get('a', 3, 4)]],
+  ['an unacknowledged write that never takes effect', [unknown(set('a', 1, 2)), get(null, 3, 4)]],
+  [
+    'an unacknowledged write that takes effect late',
     [unknown(set('a', 1, 2)), set('b', 3, 4), get('b', 5, 6), get('a', 7, 8)],
   ],
   [
-    'an unknown del that takes effect late',
+    'an unacknowledged DEL that takes effect late',
     [set('a', 1, 2), unknown(del('1', 3, 4)), get('a', 5, 6), get(null, 7, 8)],
   ],
   [
-    'as many unknown increments as are seen',
+    'two unacknowledged increments that both take effect',
     [unknown(incr('', 1, 2)), unknown(incr('', 3, 4)), incr('2', 5, 6), incr('4', 7, 8)],
   ],
   [
-    'an unknown append in the middle',
+    'an unacknowledged APPEND between two acknowledged ones',
     [
       append('a', '1', 1, 2),
       unknown(append('b', '', 3, 4)),
@@ -44,20 +56,23 @@ const good: readonly (readonly [name: string, history: readonly Operation[]])[] 
       get('abc', 7, 8),
     ],
   ],
-  ['an unknown read', [set('a', 1, 2), unknown(get('b', 3, 4)), get('a', 5, 6)]],
+  ['a read that got no reply', [set('a', 1, 2), unknown(get('b', 3, 4)), get('a', 5, 6)]],
   ['a failed write that is not seen', [failed(set('a', 1, 2)), get(null, 3, 4)]],
-  ['del of what was there and what was not', [set('a', 1, 2), del('1', 3, 4), del('0', 5, 6)]],
-  ['incr of an absent key, then of a number', [incr('1', 1, 2), incr('2', 3, 4)]],
   [
-    'incr of the least number',
+    'DEL of an existing key, then of a missing key',
+    [set('a', 1, 2), del('1', 3, 4), del('0', 5, 6)],
+  ],
+  ['INCR of an absent key, then of a number', [incr('1', 1, 2), incr('2', 3, 4)]],
+  [
+    'INCR of the smallest 64-bit integer',
     [set('-9223372036854775808', 1, 2), incr('-9223372036854775807', 3, 4)],
   ],
   [
-    'incr of a value that is not a number changes nothing',
+    'INCR of a non-number fails and changes nothing',
     [set('x', 1, 2), incr(notAnInteger, 3, 4), get('x', 5, 6)],
   ],
   [
-    'incr of the greatest number changes nothing',
+    'INCR of the largest 64-bit integer fails and changes nothing',
     [
       set('9223372036854775807', 1, 2),
       incr('ERR increment or decrement would overflow', 3, 4),
@@ -65,7 +80,7 @@ const good: readonly (readonly [name: string, history: readonly Operation[]])[] 
     ],
   ],
   [
-    'cas that finds what it expects, and one that does not',
+    'compare-and-set succeeds on the expected value and fails on another',
     [
       cas(null, 'a', 'OK', 1, 2),
       cas('a', 'b', 'OK', 3, 4),
@@ -74,12 +89,12 @@ const good: readonly (readonly [name: string, history: readonly Operation[]])[] 
     ],
   ],
   [
-    'a write of the present value, which is needed later',
+    'a write of the current value that must be ordered after a concurrent DEL',
     [set('a', 1, 10), del('1', 3, 12), set('a', 5, 21), get('a', 7, 11), del('1', 8, 19)],
   ],
   ['two keys with separate histories', [set('a', 1, 2), on('other', get(null, 3, 4))]],
   [
-    'a key that is there until its deadline, and gone afterwards',
+    'a key that exists until it expires, and is missing afterwards',
     [expiring(set('a', 1, 2), 10, 20), get('a', 8, 9), get('a', 12, 13), get(null, 14, 15)],
   ],
   [
@@ -91,16 +106,19 @@ const good: readonly (readonly [name: string, history: readonly Operation[]])[] 
     ],
   ],
   [
-    'a deadline that went with its value',
+    'a key that no longer expires after it is overwritten',
     [expiring(set('a', 1, 2), 10, 20), set('b', 3, 4), get('b', 21, 22)],
   ],
   [
-    'a write with a lifetime that is answered after its deadline',
+    'a write with a TTL that is acknowledged after the key has expired',
     [expiring(set('a', 1, 30), 10, 20), get('a', 5, 6), get(null, 15, 16), get(null, 31, 32)],
   ],
-  ['a key that outlives the history', [expiring(set('a', 1, 2), 10, null), get('a', 50, 51)]],
   [
-    'an unknown write with a lifetime, which takes effect late and expires later still',
+    'a key whose TTL lasts beyond the end of the history',
+    [expiring(set('a', 1, 2), 10, null), get('a', 50, 51)],
+  ],
+  [
+    'an unacknowledged write with a TTL that takes effect late and then expires',
     [unknown(expiring(set('a', 1, 2), 10, 20)), get('a', 30, 31), get(null, 32, 33)],
   ],
 ];
@@ -114,8 +132,11 @@ const bad: readonly (readonly [
   ['a read of an absent key after a write', [set('a', 1, 2), get(null, 3, 4)]],
   ['a read of a value that was never written', [set('a', 1, 2), get('z', 3, 4)], [get('z', 3, 4)]],
   ['a read of a write that begins later', [get('a', 1, 2), set('a', 3, 4)]],
-  ['an aborted read', [failed(set('a', 1, 2)), get('a', 3, 4)], [get('a', 3, 4)]],
-  ['reads that go back', [set('a', 1, 2), set('b', 3, 20), get('b', 5, 6), get('a', 7, 8)]],
+  ['a read of a write that failed', [failed(set('a', 1, 2)), get('a', 3, 4)], [get('a', 3, 4)]],
+  [
+    'a read of the old value after a read of the new one',
+    [set('a', 1, 2), set('b', 3, 20), get('b', 5, 6), get('a', 7, 8)],
+  ],
   [
     'two readers who see two writes in different orders',
     [set('a', 1, 2), set('b', 1, 2), get('a', 3, 4), get('b', 5, 6)],
@@ -124,7 +145,7 @@ const bad: readonly (readonly [
   ['a lost increment', [incr('1', 1, 2), incr('1', 3, 4)], [incr('1', 1, 2), incr('1', 3, 4)]],
   ['an increment that happened twice', [incr('1', 1, 2), get('2', 3, 4)]],
   [
-    'a lost increment among increments at once',
+    'a lost increment among concurrent increments',
     [incr('1', 1, 9), incr('2', 1, 9), incr('2', 1, 9)],
   ],
   ['an append that happened twice', [append('a', '1', 1, 2), get('aa', 3, 4)]],
@@ -133,19 +154,28 @@ const bad: readonly (readonly [
     'appends that are seen in different orders',
     [append('a', '1', 1, 9), append('b', '2', 1, 9), get('ba', 10, 11)],
   ],
-  ['two winners of one cas', [cas(null, 'a', 'OK', 1, 9), cas(null, 'b', 'OK', 1, 9)]],
-  ['a cas that fails on what it expects', [set('a', 1, 2), cas('a', 'b', null, 3, 4)]],
-  ['an unknown write seen before it begins', [get('a', 1, 2), unknown(set('a', 3, 4))]],
   [
-    'an unknown write that happens twice',
+    'two competing compare-and-set calls that both succeed',
+    [cas(null, 'a', 'OK', 1, 9), cas(null, 'b', 'OK', 1, 9)],
+  ],
+  [
+    'a compare-and-set that fails although the value is as expected',
+    [set('a', 1, 2), cas('a', 'b', null, 3, 4)],
+  ],
+  [
+    'an unacknowledged write that is read before it begins',
+    [get('a', 1, 2), unknown(set('a', 3, 4))],
+  ],
+  [
+    'an unacknowledged write that takes effect twice',
     [unknown(set('a', 1, 2)), get('a', 3, 4), set('b', 5, 6), get('b', 7, 8), get('a', 9, 10)],
   ],
   [
-    'more increments than were tried',
+    'a counter that is higher than the number of attempted increments',
     [unknown(incr('', 1, 2)), unknown(incr('', 1, 2)), incr('4', 3, 4)],
   ],
   [
-    'an unknown write that goes away again',
+    'an unacknowledged write that is read and then disappears',
     [unknown(set('a', 1, 2)), get('a', 3, 4), get(null, 5, 6)],
   ],
   [
@@ -163,7 +193,7 @@ const bad: readonly (readonly [
     [expiring(cas(null, 'a', 'OK', 1, 2), 10, 20), cas(null, 'b', 'OK', 8, 9)],
   ],
   [
-    'a lock that is never free again',
+    'a lock that cannot be taken after it has expired',
     [expiring(cas(null, 'a', 'OK', 1, 2), 10, 20), cas(null, 'b', null, 21, 22)],
     [expiring(cas(null, 'a', 'OK', 1, 2), 10, 20), cas(null, 'b', null, 21, 22)],
   ],
@@ -172,7 +202,7 @@ const bad: readonly (readonly [
     [expiring(set('a', 1, 2), 10, 20), get(null, 12, 13), get('a', 14, 15)],
   ],
   [
-    'a deadline that outlived its value',
+    'a key that expires although an overwrite removed its TTL',
     [expiring(set('a', 1, 2), 10, 20), set('b', 3, 4), get(null, 21, 22)],
     [set('b', 3, 4), get(null, 21, 22)],
   ],
@@ -206,7 +236,7 @@ test('a violation on one key is found among other keys, and only that key is sho
   });
 });
 
-test('operations that have nothing to do with a violation are not shown', () => {
+test('a violation report leaves out unrelated operations', () => {
   const unrelated = Array.from({ length: 50 }, (_, at) => [
     set(`v${at}`, 10 * at, 10 * at + 2),
     get(`v${at}`, 10 * at + 3, 10 * at + 4),
@@ -217,7 +247,7 @@ test('operations that have nothing to do with a violation are not shown', () => 
   assert.deepEqual(verdict, { type: 'NOT linearizable', key: 'k', operations: stale });
 });
 
-test('a counter that falls back is shown by two increments, among many other operations', () => {
+test('the report for a counter that goes backwards is reduced to two increments', () => {
   const before = Array.from({ length: 40 }, (_, at) => incr(String(at + 1), 4 * at, 4 * at + 3));
   const unknowns = Array.from({ length: 8 }, (_, at) => unknown(incr('', 40 * at, 40 * at + 9)));
   const fallen = [incr('1', 200, 202), incr('2', 203, 205), get('2', 206, 207)];
@@ -228,19 +258,19 @@ test('a counter that falls back is shown by two increments, among many other ope
   assert.ok(Number(high?.result) > Number(low?.result));
 });
 
-test('reads are left out of a violation before writes', () => {
+test('minimizing a violation report drops redundant reads before writes', () => {
   const stale = [set('a', 1, 2), set('b', 5, 6), get('a', 7, 8)];
   const verdict = judge([...stale, get('a', 3, 4), get('a', 9, 10)], bounds);
   assert.deepEqual(verdict, { type: 'NOT linearizable', key: 'k', operations: stale });
 });
 
-test('an unknown write is shown when a shown read saw it', () => {
+test('a violation report includes an unacknowledged write if a reported read saw its value', () => {
   const history = [set('a', 1, 2), unknown(set('b', 3, 4)), get('b', 5, 6), get('a', 7, 8)];
   const verdict = judge(history, bounds);
   assert.deepEqual(verdict, { type: 'NOT linearizable', key: 'k', operations: history });
 });
 
-test('a search that exceeds its bounds is unknown, and names the keys', () => {
+test('the verdict is unknown, with the affected keys, when the search exceeds its size or time limit', () => {
   const history = Array.from({ length: 9 }, (_, at) => set(`v${at}`, 1, 100));
   const impossible = [...history, get('z', 1, 100)];
   const few = { configurationsMax: 100, isOverdue: () => false };
@@ -252,7 +282,7 @@ test('a search that exceeds its bounds is unknown, and names the keys', () => {
   assert.deepEqual(judge(elsewhere, few).type, 'NOT linearizable');
 });
 
-test('many unknown writes do not make the search slow', () => {
+test('a history with 200 unacknowledged writes is decided within the search limit', () => {
   const unknowns = Array.from({ length: 200 }, (_, at) => unknown(set(`u${at}`, at, at)));
   const known = Array.from({ length: 200 }, (_, at) => [
     set(`v${at}`, 1000 + 10 * at, 1002 + 10 * at),

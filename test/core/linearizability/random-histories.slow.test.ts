@@ -1,4 +1,6 @@
-/** Tests of the judge on random histories, against the brute-force judge of test/core/linearizability/brute-force.ts. */
+/**
+ * Tests the linearizability checker on random histories, against the reference in brute-force.ts.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -6,7 +8,7 @@ import { Prng } from '../../../src/core/base/prng.js';
 import { expiriesOf } from '../../../src/core/linearizability/expiries.js';
 import { judge, type Operation } from '../../../src/core/linearizability/index.js';
 import { search } from '../../../src/core/linearizability/search.js';
-import { hasOrder } from './brute-force.js';
+import { isLinearizable } from './brute-force.js';
 import {
   drawExpiringHistory,
   drawHistory,
@@ -17,14 +19,14 @@ import {
 const bounds = { configurationsMax: 1_000_000, isOverdue: () => false };
 const all = ['get', 'get', 'set', 'cas', 'del', 'incr', 'append'] as const;
 
-function isJudgedLinearizable(history: readonly Operation[]): boolean {
+function checkerAccepts(history: readonly Operation[]): boolean {
   const verdict = judge(history, bounds);
   assert.notEqual(verdict.type, 'unknown');
   return verdict.type === 'linearizable';
 }
 
 const large: readonly (readonly [name: string, settings: HistorySettings])[] = [
-  ['all kinds', { operations: 400, processes: 8, unknownChance: 0.02, kinds: all }],
+  ['all operation types', { operations: 400, processes: 8, unknownChance: 0.02, kinds: all }],
   [
     'a register',
     { operations: 400, processes: 8, unknownChance: 0.1, kinds: ['get', 'set', 'del'] },
@@ -33,19 +35,19 @@ const large: readonly (readonly [name: string, settings: HistorySettings])[] = [
     'a counter',
     { operations: 400, processes: 8, unknownChance: 0.1, kinds: ['get', 'incr', 'del'] },
   ],
-  ['one process', { operations: 400, processes: 1, unknownChance: 0.05, kinds: all }],
+  ['a single client', { operations: 400, processes: 1, unknownChance: 0.05, kinds: all }],
 ];
 
 for (const [name, settings] of large) {
-  test(`histories that were generated from an order are linearizable: ${name}`, () => {
+  test(`the checker accepts histories that are linearizable by construction: ${name}`, () => {
     for (let seed = 1; seed <= 25; seed += 1) {
       const history = drawHistory(new Prng(seed), settings);
-      assert.ok(isJudgedLinearizable(history), `seed ${seed}`);
+      assert.ok(checkerAccepts(history), `seed ${seed}`);
     }
   });
 }
 
-test('the judge agrees with a brute-force search on thousands of small histories', () => {
+test('the checker agrees with a brute-force search on thousands of small histories', () => {
   const tally = { linearizable: 0, violated: 0 };
   for (let seed = 1; seed <= 6000; seed += 1) {
     const prng = new Prng(seed);
@@ -57,8 +59,8 @@ test('the judge agrees with a brute-force search on thousands of small histories
     };
     let history = drawHistory(prng, settings);
     for (let changes = prng.below(3); changes > 0; changes -= 1) history = mutate(prng, history);
-    const expected = hasOrder(history);
-    assert.equal(isJudgedLinearizable(history), expected, `seed ${seed}`);
+    const expected = isLinearizable(history);
+    assert.equal(checkerAccepts(history), expected, `seed ${seed}`);
     if (expected) tally.linearizable += 1;
     else tally.violated += 1;
   }
@@ -66,7 +68,7 @@ test('the judge agrees with a brute-force search on thousands of small histories
   assert.ok(tally.linearizable > 1500 && tally.violated > 1500, JSON.stringify(tally));
 });
 
-test('the search agrees with brute force when some operations are optional', () => {
+test('the search agrees with brute force when some operations may or may not have happened', () => {
   const tally = { linearizable: 0, violated: 0 };
   for (let seed = 1; seed <= 4000; seed += 1) {
     const prng = new Prng(seed);
@@ -79,7 +81,9 @@ test('the search agrees with brute force when some operations are optional', () 
     const history = mutate(prng, drawHistory(prng, settings));
     const optional = history.filter(({ ok }) => ok === true && prng.chance(0.4));
     const others = history.filter((operation) => !optional.includes(operation));
-    const expected = hasOrder(history, new Set(optional)) ? 'linearizable' : 'NOT linearizable';
+    const expected = isLinearizable(history, new Set(optional))
+      ? 'linearizable'
+      : 'NOT linearizable';
     const { verdict } = search(others, bounds, optional);
     assert.equal(verdict, expected, `seed ${seed}`);
     tally[expected === 'linearizable' ? 'linearizable' : 'violated'] += 1;
@@ -87,28 +91,28 @@ test('the search agrees with brute force when some operations are optional', () 
   assert.ok(tally.linearizable > 1000 && tally.violated > 500, JSON.stringify(tally));
 });
 
-test('the judge agrees with brute force about keys that expire', () => {
+test('the checker agrees with brute force on histories with expiring keys', () => {
   const tally = { linearizable: 0, violated: 0 };
   for (let seed = 1; seed <= 4000; seed += 1) {
     const prng = new Prng(seed);
     const drawn = drawExpiringHistory(prng, prng.between(2, 5));
     const history = prng.chance(0.5) ? drawn : mutate(prng, drawn);
-    const expected = hasOrder([...history, ...expiriesOf(history)]);
-    assert.equal(isJudgedLinearizable(history), expected, `seed ${seed}`);
+    const expected = isLinearizable([...history, ...expiriesOf(history)]);
+    assert.equal(checkerAccepts(history), expected, `seed ${seed}`);
     if (history === drawn) assert.ok(expected, `seed ${seed}`);
     tally[expected ? 'linearizable' : 'violated'] += 1;
   }
   assert.ok(tally.violated > 500, JSON.stringify(tally));
 });
 
-test('long histories of keys that expire are judged in time', () => {
+test('histories of 1,000 operations on an expiring key are decided within the search limit', () => {
   for (let seed = 1; seed <= 25; seed += 1) {
     const history = drawExpiringHistory(new Prng(seed), 1000);
-    assert.ok(isJudgedLinearizable(history), `seed ${seed}`);
+    assert.ok(checkerAccepts(history), `seed ${seed}`);
   }
 });
 
-test('the smallest set is a part of the history that has no order by itself', () => {
+test('the reported counterexample is a subset of the history, and is itself not linearizable', () => {
   let violations = 0;
   for (let seed = 1; seed <= 200; seed += 1) {
     const prng = new Prng(seed);

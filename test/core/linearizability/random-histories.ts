@@ -18,8 +18,8 @@ interface PlannedEffect {
 }
 
 /**
- * Draws a history that has an order, since each operation takes effect at a drawn instant between
- * its start and its end; an unknown one at any time after its start, or never.
+ * Generates a linearizable history: each operation takes effect at a random instant between its
+ * start and its end. An unacknowledged one takes effect at any time after its start, or never.
  */
 export function drawHistory(prng: Prng, settings: HistorySettings): Operation[] {
   const planned = Array.from({ length: settings.operations }, () => plan(prng, settings));
@@ -34,7 +34,7 @@ export function drawHistory(prng: Prng, settings: HistorySettings): Operation[] 
 }
 
 /**
- * Draws a history on a key that expires, which has an order. As in a run, no value is written twice.
+ * Generates a linearizable history on an expiring key. As in a real run, no value is written twice.
  */
 export function drawExpiringHistory(prng: Prng, operations: number): Operation[] {
   const planned = Array.from({ length: operations }, (_, at): PlannedEffect => {
@@ -104,7 +104,7 @@ function plan(prng: Prng, settings: HistorySettings): PlannedEffect {
 }
 
 /**
- * Draws from few values, so that operations are easily mistaken for one another; some are numbers.
+ * Picks from only a few values, so that operations are easily confused. Some values are numbers.
  */
 function drawValue(prng: Prng): string {
   return prng.pick(['1', '2', 'a', 'b']);

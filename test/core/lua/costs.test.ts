@@ -1,4 +1,7 @@
-/** Under the latest rule set a script pays for all that takes time, and cannot hide memory from its limit. */
+/**
+ * Tests that under the latest rule set a script is charged for all slow work, and cannot hide
+ * memory from its limit.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -25,7 +28,10 @@ const sumOf = (depth: number): string =>
 const long = "local s = ('a'):rep(64000)";
 const filled = (key: string) => `local t = {} for i = 1, 2000 do t[${key}] = type end`;
 
-/** Each statement was nearly free once. It follows its preparation, with the steps that it must cost at least. */
+/**
+ * Statements that look cheap but are slow. Each case has setup code, the statement, and the minimum
+ * steps that it must cost.
+ */
 const statements: Readonly<Record<string, readonly [string, string, number]>> = {
   'operators in parentheses': ['local a = 1', `a = ${sumOf(10)}`, 500],
   'a chain of __index': [
@@ -67,7 +73,7 @@ const statements: Readonly<Record<string, readonly [string, string, number]>> = 
   'the exponent of a tiny number': ['', 'math.frexp(5e-324)', 100],
 };
 
-test('a statement costs steps for all that it does', () => {
+test('a Lua statement is charged steps for hidden work, such as __index chains and hash collisions', () => {
   for (const [what, [preparation, statement, stepsMin]] of Object.entries(statements)) {
     const steps =
       stepsOf(`${preparation}; do ${statement} end`.replace(/^;/, '')) - stepsOf(preparation);
@@ -89,7 +95,7 @@ const hiding: Readonly<Record<string, string>> = {
   'in what MessagePack becomes': "cmsgpack.unpack('\\220\\255\\255' .. ('\\144'):rep(65535))",
 };
 
-function endOf(text: string): string {
+function abortMessageOf(text: string): string {
   try {
     runStrictly(text);
     return 'it was not ended';
@@ -99,12 +105,15 @@ function endOf(text: string): string {
   }
 }
 
-test('memory counts wherever a script keeps it', () => {
+test('the memory limit also counts memory held in iterators, coroutines, stack frames and decoded data', () => {
   for (const [where, text] of Object.entries(hiding))
-    assert.match(endOf(text), /used more than 1048576 bytes/, where);
-  assert.match(endOf(`for i = 1, 100 do loadstring('', ${large}) end`), /allocated 16777216 bytes/);
+    assert.match(abortMessageOf(text), /used more than 1048576 bytes/, where);
+  assert.match(
+    abortMessageOf(`for i = 1, 100 do loadstring('', ${large}) end`),
+    /allocated 16777216 bytes/,
+  );
   const nan = "struct.unpack('dc0s', struct.pack('d', 0/0) .. '\\0')";
-  assert.match(endOf(nan), /data string too short/);
+  assert.match(abortMessageOf(nan), /data string too short/);
 });
 
 function latestMachine(): StateMachine {
@@ -119,7 +128,7 @@ function stepsOfCommand(machine: StateMachine, ...words: string[]): number {
   return machine.takeSteps();
 }
 
-test('compiling counts for a script that is new, or was not used for long', () => {
+test('EVAL is charged for compiling a script that is new or has not been used recently', () => {
   const machine = latestMachine();
   const script = (at: number) => `return ${at} --${'x'.repeat(warmBytesMax / 4)}`;
   const isCharged = (at: number) =>
@@ -136,7 +145,7 @@ test('compiling counts for a script that is new, or was not used for long', () =
   ]);
 });
 
-test('FUNCTION LOAD counts what the library does, and FCALL the compiling of large libraries', () => {
+test('FUNCTION LOAD is charged for running the library, and FCALL for recompiling a large one', () => {
   const machine = latestMachine();
   const load = (name: string, code: string) =>
     stepsOfCommand(

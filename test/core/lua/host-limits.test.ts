@@ -1,4 +1,7 @@
-/** Scripts that would pass a limit of the host get an error by a count instead, under every rule set. */
+/**
+ * Tests that under every rule set, a script hits a deterministic limit before it can exceed a limit
+ * of the JavaScript engine.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -12,7 +15,7 @@ function ask(ruleSet: number, ...words: string[]): string {
   return show(run(machine, words, dated));
 }
 
-/** 600 references to one megabyte are more than the host's longest string. */
+/** 600 references to one megabyte add up to more than the longest JavaScript string. */
 const references = "local s, t = ('x'):rep(1e6), {} for i = 1, 600 do t[i] = s end";
 
 const tooLong = [
@@ -28,21 +31,21 @@ const tooLong = [
 ];
 
 for (const { number } of allRuleSets) {
-  test(`no function makes a string that is too long for the host under rule set ${number}`, () => {
+  test(`under rule set ${number}, a script is aborted before it exceeds JavaScript's maximum string length`, () => {
     for (const call of tooLong) {
       const reply = ask(number, 'eval', `${references} return #${call}`, '0');
       assert.match(reply, /the script was ended/, call);
     }
   });
 
-  test(`a first line that is too long is not taken apart under rule set ${number}`, () => {
+  test(`under rule set ${number}, an overlong shebang line is rejected`, () => {
     const header = `#!lua name=l${' '.repeat(shebangBytesMax)}\n`;
     assert.match(ask(number, 'eval', header, '0'), /Invalid script shebang/);
     assert.match(ask(number, 'function', 'load', header), /Invalid library metadata/);
   });
 }
 
-test('references to one string count as bytes in a command and in a reply', () => {
+test('repeated references to one string count in full toward the size limits of commands and replies', () => {
   const reply = (code: string) => ask(allRuleSets.length, 'eval', `${references} ${code}`, '0');
   assert.match(
     reply("redis.pcall('del', unpack(t))"),
@@ -54,7 +57,7 @@ test('references to one string count as bytes in a command and in a reply', () =
   assert.ok(reply("error(('\\n'):rep(1e6))").length < 70_000, 'an error is cut');
 });
 
-test('a long part is found where the host would search too long', () => {
+test('plain string.find returns the right position for a long needle with many near matches', () => {
   const script = `local a = ('a'):rep(100) local s = a .. 'c' .. a .. 'b' .. a
     return {s:find(a .. 'b' .. a, 1, true), s:find(a .. 'b' .. a .. 'a', 1, true) or 0, s:find(a, 2, true)}`;
   assert.equal(
@@ -63,7 +66,7 @@ test('a long part is found where the host would search too long', () => {
   );
 });
 
-test('parentheses count across the metamethods that wait in them', () => {
+test('the nesting limit for parentheses counts across recursive metamethod calls', () => {
   const script = `local m = setmetatable({}, {__add = function(m, depth)
       if depth == 0 then return 0 end
       depth = depth - 1

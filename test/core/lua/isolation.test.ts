@@ -1,4 +1,7 @@
-/** What a script does depends on the state and the command alone, never on what its node ran before. */
+/**
+ * Tests that a script's result depends only on the state and the command, never on what its node
+ * ran before.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -10,7 +13,7 @@ import { drawCase } from '../fuzz/lua-target.js';
 import { restore, slicesOf, stateOf } from '../kv/machine-state.js';
 import { dated, run, show } from '../kv/transcript.js';
 
-/** So low that most scripts have their memory counted, and many are ended. */
+/** Lowers the limits so far that most scripts have their memory measured, and many are aborted. */
 function withLowLimits(rules: RuleSet): RuleSet {
   return { ...rules, scriptLimits: { ...rules.scriptLimits, steps: 30_000, bytes: 100_000 } };
 }
@@ -20,9 +23,11 @@ function outcomeOf(machine: StateMachine, words: Words) {
   return { words, reply, steps: machine.takeSteps(), state: stateOf(machine) };
 }
 
-/** Runs commands on a machine, and each also on a copy of it whose engines are new. */
+/**
+ * Runs each command on a machine and on a restored copy with fresh Lua engines, and compares them.
+ */
 function compareWithNewEngines(rules: RuleSet, commands: readonly Words[]): void {
-  // Reads run by the latest rule set that a machine supports.
+  // Reads use the latest rule set that a machine supports, so give it only this one.
   const withRules = ({ keyspace, sessions, parts }: StateMachine) =>
     new StateMachine(Object.assign(keyspace, { rules }), sessions, parts, [rules]);
   const machine = withRules(new StateMachine());
@@ -32,7 +37,7 @@ function compareWithNewEngines(rules: RuleSet, commands: readonly Words[]): void
   }
 }
 
-const leavingScripts = [
+const pollutingScripts = [
   'local t = {} for i = 1, 300 do t[i] = {i} end return t',
   "return 1, {('y'):rep(60000)}",
   "error({('y'):rep(60000)})",
@@ -55,13 +60,13 @@ const library = (body: string) =>
   `#!lua name=l\nlocal calls = 0 redis.register_function('f', function(KEYS, ARGV) calls = calls + 1 ${body} end)`;
 
 for (const rules of allRuleSets.map(withLowLimits)) {
-  test(`what a script leaves behind changes no other under rule set ${rules.number}`, () => {
-    const pairs = leavingScripts.flatMap((left) => sensitiveScripts.map((next) => [left, next]));
+  test(`under rule set ${rules.number}, Lua state left by one script does not affect the next`, () => {
+    const pairs = pollutingScripts.flatMap((left) => sensitiveScripts.map((next) => [left, next]));
     const scripts = pairs.flatMap(([left = '', next = ''], at) => [
       ['eval_ro', left, '1', `left ${at}`, 'a'],
       ['eval', next, '1', `next ${at}`, 'b'],
     ]);
-    const functions = [...leavingScripts, ...sensitiveScripts, 'return calls'].flatMap((body) => [
+    const functions = [...pollutingScripts, ...sensitiveScripts, 'return calls'].flatMap((body) => [
       ['function', 'load', 'replace', library(body)],
       ['fcall', 'f', '1', 'first'],
       ['fcall', 'f', '1', 'second'],
@@ -69,19 +74,19 @@ for (const rules of allRuleSets.map(withLowLimits)) {
     compareWithNewEngines(rules, [...scripts, ...functions]);
   });
 
-  test(`drawn scripts do the same on a used engine as on a new one under rule set ${rules.number}`, () => {
+  test(`under rule set ${rules.number}, random scripts behave the same on a reused Lua engine as on a fresh one`, () => {
     const prng = new Prng(Number(process.env.SEED ?? 1));
     compareWithNewEngines(rules, Array.from({ length: 50 }, () => drawCase(prng, 300)).flat());
   });
 }
 
-test('_G.KEYS are the keys of the running script', () => {
+test('_G.KEYS holds the keys of the current script, not of an earlier one', () => {
   const machine = new StateMachine();
   for (const key of ['first', 'second'])
     assert.equal(show(run(machine, ['eval', 'return _G.KEYS[1]', '1', key])), `"${key}"`);
 });
 
-test('every NaN is packed to the same bytes, since the host changes its sign when it optimizes', () => {
+test('struct.pack and cmsgpack.pack encode every NaN as the same bytes, whatever its sign or payload', () => {
   for (const nan of ['0/0', '-(0/0)', "struct.unpack('>d', '\\127\\249abcdef')"]) {
     const script = `local n = ${nan} return struct.pack('>d', n) .. cmsgpack.pack(n)`;
     assert.deepEqual(run(new StateMachine(), ['eval', script, '0']), {

@@ -1,4 +1,7 @@
-/** Hostile programs, each of which must end by a count, whatever the machine. */
+/**
+ * Tests hostile programs, each of which must hit a step or memory limit, however fast the machine
+ * is.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -46,14 +49,14 @@ const greedy: Readonly<Record<string, string>> = {
     "local s, t = ('x'):rep(5e5), {} for i = 1, 100 do t[i] = s .. i end",
 };
 
-test('a program that does not end is ended', () => {
+test('a non-terminating Lua program is aborted at the step limit', () => {
   const engine = new Engine();
   for (const [what, text] of Object.entries(endless)) {
     assert.match(String(outcome(engine, text)), tooLong, what);
   }
 });
 
-test('a program that keeps too much is ended', () => {
+test('a Lua program that retains too much memory is aborted', () => {
   const engine = new Engine();
   for (const [what, text] of Object.entries(greedy)) {
     assert.match(
@@ -65,17 +68,17 @@ test('a program that keeps too much is ended', () => {
   assert.match(String(outcome(engine, greedy['a repeated string'] ?? '')), tooLarge);
 });
 
-test('memory that a program gives up does not count', () => {
+test('memory that a Lua program no longer references does not count toward its limit', () => {
   const text = "local s for i = 1, 30 do s = ('x'):rep(1e5) .. i end return #s";
   assert.equal(outcome(new Engine(), text), 100_002);
 });
 
-test('no program catches the error that ends it', () => {
+test('pcall cannot catch the error of the step limit', () => {
   const text = 'pcall(function() while true do end end) return "caught"';
   assert.match(String(outcome(new Engine(), text)), tooLong);
 });
 
-test('a run leaves no trace in the next one', () => {
+test('running one Lua program does not affect the result of the next on the same engine', () => {
   const engine = new Engine();
   const probe =
     'local t = {} for k in pairs({[{}] = 1, [{}] = 2, [pcall] = 3}) do t[#t + 1] = tostring(k) end ' +

@@ -4,7 +4,7 @@ import { MachinePeer } from '../../product/redis/peers.js';
 import { probeFiles, readProbes, showTree } from './probes.js';
 
 for (const file of probeFiles) {
-  test(`scripts give the replies of Redis: ${file}`, () => {
+  test(`the scripts in ${file} return the same replies as Redis`, () => {
     const machine = new MachinePeer();
     for (const { words, reply } of readProbes(file)) {
       machine.reset('7.0.15');

@@ -1,6 +1,7 @@
 /**
- * Runs the cases of the fuzzer on state machines. No command may throw, under any rule set. Under the latest one, none
- * may take far more CPU time than it was charged; only run-fuzz.ts asks that, because tests assert no speed.
+ * Runs fuzz cases on state machines. No command may throw, under any rule set. Under the latest
+ * rule set, no command may use far more CPU time than it was charged for. Only run-fuzz.ts checks
+ * that, because tests do not assert on speed.
  */
 
 import { allRuleSets, findCommand, StateMachine } from '../../../src/core/kv/index.js';
@@ -8,20 +9,20 @@ import { findRuleSet } from '../../../src/core/kv/rule-sets.js';
 import { dated, run } from '../kv/transcript.js';
 import { describeWords, type FuzzTarget, type Words } from './fuzz-target.js';
 
-/** What one command took, and what it may take. */
+/** The CPU time that one command used, and the steps that it is allowed. */
 export interface Cost {
   readonly words: Words;
   readonly cpuUs: number;
-  /** The steps that the state machine counted, and those that the size of the command itself explains. */
+  /** The steps that the state machine charged, plus an allowance for the size of the command. */
   readonly steps: number;
 }
 
 export const latestRuleSet = allRuleSets.length;
 
-/** Reading a command takes time in proportion to its size, which the limits of requests bound. */
+/** Parsing a command takes time in proportion to its size, which the request limits bound. */
 const stepsPerWord = 40;
 const stepsPerByte = 1;
-/** Any command may take so long. It covers a first call of code, and a collection of garbage. */
+/** Every command gets this allowance, which covers cold code and one garbage collection. */
 const baseSteps = 100_000;
 
 /**
@@ -74,7 +75,7 @@ export function repeatCommand({ name }: FuzzTarget, seed: number): string {
   return `npm run tool -- fuzz --target ${name} --seed ${seed} --cases 1`;
 }
 
-/** An ordinary script: it calls functions and commands, and makes tables and strings. */
+/** A typical script: it calls functions and commands, and creates tables and strings. */
 const calibrationScript = `
   local function name(i) return 'job:' .. i % 500 end
   for i = 1, 20000 do
