@@ -21,7 +21,7 @@ test('the check value of CRC-32C is 0xE3069283', () => {
   assert.equal(crc32c(ascii('123456789')), 0xe3069283);
 });
 
-test('known checksums (RFC 3720, B.4)', () => {
+test('crc32c matches the test vectors of RFC 3720, B.4', () => {
   const ascending = Uint8Array.from({ length: 32 }, (_, at) => at);
   assert.equal(crc32c(new Uint8Array(0)), 0);
   assert.equal(crc32c(new Uint8Array(32)), 0x8a9136aa);
@@ -38,7 +38,7 @@ test('the fast checksum equals the bitwise one', () => {
   );
 });
 
-test('a range of the bytes has the checksum of its copy', () => {
+test('the checksum of a byte range equals the checksum of a copy of that range', () => {
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 60 }), fc.nat(60), fc.nat(60), (bytes, a, b) => {
       const [from, to] = [a % (bytes.length + 1), b % (bytes.length + 1)].sort((x, y) => x - y);
@@ -68,7 +68,7 @@ test('one changed bit changes the checksum', () => {
   );
 });
 
-test('bytes in a string have the same checksum as in an array, in parts too', () => {
+test('crc32cOfString matches crc32c on the same bytes, also when computed in two parts', () => {
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 100 }), fc.nat(100), (bytes, cut) => {
       const text = String.fromCharCode(...bytes);

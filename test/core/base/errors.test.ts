@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { assertPresent, assert as insist } from '../../../src/core/base/assert.js';
 import { fromErrorData, LetoError, toErrorData } from '../../../src/core/base/errors.js';
 
-test('an error keeps its code and its message across a thread', () => {
+test('an error keeps its code and message when it is sent to another thread', () => {
   const error = new LetoError('LETO_DISK_FAILED', 'the disk is full; make room');
   const back = fromErrorData(structuredClone(toErrorData(error)));
   assert.ok(back instanceof LetoError);
@@ -14,14 +14,14 @@ test('an error keeps its code and its message across a thread', () => {
   assert.equal(back.name, 'LetoError');
 });
 
-test('an unexpected error gets a code too', () => {
+test('a thrown value that is not a LetoError gets the code LETO_UNEXPECTED', () => {
   const unexpected = (message: string) => ({ code: 'LETO_UNEXPECTED', message });
   assert.deepEqual(toErrorData(new TypeError('no')), unexpected('TypeError: no'));
   assert.deepEqual(toErrorData('a word'), unexpected('a word'));
   assert.deepEqual(toErrorData(undefined), unexpected('undefined'));
 });
 
-test('an assertion that holds does nothing, and one that fails shows the values', () => {
+test('insist does nothing for a true condition, and throws with the given values for a false one', () => {
   insist(true, 'fine', 1);
   assert.throws(() => insist(false, 'broken'), { code: 'LETO_ASSERTION', message: 'broken' });
   assert.throws(() => insist(0, 'broken', 1, 'b', null), {
@@ -30,7 +30,7 @@ test('an assertion that holds does nothing, and one that fails shows the values'
   });
 });
 
-test('assertPresent returns the value, even a falsy one', () => {
+test('assertPresent returns falsy values, and throws only for null and undefined', () => {
   for (const value of [0, '', false, Number.NaN]) assert.equal(assertPresent(value, 'gone'), value);
   for (const nothing of [null, undefined]) {
     assert.throws(() => assertPresent(nothing, 'gone'), {
@@ -40,7 +40,7 @@ test('assertPresent returns the value, even a falsy one', () => {
   }
 });
 
-test('a thrown object that is no Error is named by its message or its class', () => {
+test('a thrown object that is not an Error is described by its message or its class name', () => {
   class Refusal {}
   assert.equal(toErrorData({ message: 'too far' }).message, 'too far');
   assert.match(toErrorData(new Refusal()).message, /^an unexpected Refusal was thrown/);

@@ -1,14 +1,14 @@
-/** The queue of the hot path behaves as an array with `push` and `shift`. */
+/** Tests that `Fifo`, the queue on the hot path, behaves like an array with `push` and `shift`. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Fifo, Prng } from '../../../src/core/base/index.js';
 
-test('a Fifo gives its items back in order, however many wait', () => {
+test('a Fifo returns its items in insertion order while it grows and shrinks', () => {
   const prng = new Prng(1);
   const fifo = new Fifo<{ readonly number: number }>();
   const model: { readonly number: number }[] = [];
-  // It grows first, so that it has to give space back while items wait, and then runs empty.
+  // The queue grows first and then drains, so it has to release space while it still holds items.
   for (let number = 0; number < 20_000; number += 1) {
     const isGrowing = number < 6000;
     if (prng.chance(isGrowing ? 0.8 : 0.4)) {

@@ -27,7 +27,7 @@ test('seeds that differ by one, or only above 32 bits, give unrelated numbers', 
   for (const [at, number] of sorted.entries()) assert.ok(number - (sorted[at - 1] ?? -1) > 1e-4);
 });
 
-test('next is in [0, 1), below in [0, limit), between in [min, max), and whole', () => {
+test('next() is in [0, 1), below() is an integer in [0, limit), and between() an integer in [min, max)', () => {
   fc.assert(
     fc.property(fc.maxSafeNat(), fc.integer({ min: 1, max: 2 ** 32 }), (seed, limit) => {
       const prng = new Prng(seed);
@@ -43,7 +43,7 @@ test('next is in [0, 1), below in [0, limit), between in [min, max), and whole',
   );
 });
 
-test('a range of one number has that number', () => {
+test('below() and between() return the only possible value for a range of one number', () => {
   const prng = new Prng(1);
   assert.equal(prng.below(1), 0);
   assert.equal(prng.between(7, 8), 7);
@@ -76,7 +76,7 @@ test('consecutive numbers are not correlated', () => {
   assert.ok(Math.abs(product / square) < 0.02);
 });
 
-test('chance is true as often as it says', () => {
+test('chance(p) returns true with probability p', () => {
   const prng = new Prng(5);
   for (const probability of [0, 0.1, 0.5, 1]) {
     const hits = Array.from({ length: 20_000 }, () => prng.chance(probability)).filter(Boolean);
@@ -85,7 +85,7 @@ test('chance is true as often as it says', () => {
   }
 });
 
-test('pick returns every item at times, and throws for an empty list', () => {
+test('pick() can return each item of a list, and throws for an empty list', () => {
   const prng = new Prng(5);
   const picked = new Set(Array.from({ length: 200 }, () => prng.pick(['a', 'b', 'c'])));
   assert.deepEqual([...picked].sort(), ['a', 'b', 'c']);

@@ -10,18 +10,18 @@ import {
   withVisibleControls,
 } from '../../../src/core/base/index.js';
 
-test('a text that fits stays whole, and a longer one keeps both ends', () => {
+test('shortened leaves short text unchanged, and replaces the middle of long text with an ellipsis', () => {
   assert.equal(shortened('abcdefghi', 9), 'abcdefghi');
   assert.equal(shortened('abcdefghijkl', 9), 'abc...jkl');
   assert.equal(shortened('😀'.repeat(20), 9), '😀...😀');
 });
 
-test('an error keeps a long path whole', () => {
+test('a long path in an error message is not shortened', () => {
   const message = `can't read ${'p'.repeat(shownLimits.wordLengthMax)} (ENOENT); check the path`;
   assert.equal(badOption(message).message, message);
 });
 
-test('an error that quotes a megabyte is short, and keeps its advice', () => {
+test('an error message that quotes a megabyte of input is shortened and keeps its closing advice', () => {
   for (const unit of ['x', 'x ', ' ', '\n']) {
     const { message } = badOption(`unknown verb "${unit.repeat(2 ** 20)}"; try kill`);
     assert.match(message, /^unknown verb ".*\.\.\..*"; try kill$/s);
@@ -31,14 +31,14 @@ test('an error that quotes a megabyte is short, and keeps its advice', () => {
 
 const text = 'a\x00\x07\x1b[2J\x7f\x9b\r\n\u2028\u202e\u2066\u200fé日👩‍💻';
 
-test('control characters are spelled out, and other characters stay', () => {
+test('withVisibleControls escapes control characters and leaves other characters unchanged', () => {
   assert.equal(
     withVisibleControls(text, '\n'),
     'a\\x00\\x07\\x1b[2J\\x7f\\x9b\\x0d\n\\u2028\\u202e\\u2066\u200fé日👩‍💻',
   );
 });
 
-test('JSON with escaped control characters keeps its value', () => {
+test('JSON still parses to the same value after its control characters are escaped', () => {
   const json = withEscapedControls(JSON.stringify({ text }, null, 2));
   assert.equal(withVisibleControls(json, '\n'), json);
   assert.deepEqual(JSON.parse(json), { text });

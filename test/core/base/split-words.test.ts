@@ -17,13 +17,13 @@ for (const [line, words] of [
   ['', []],
   ['set a"b c"', ['set', 'ab c']],
 ] as const) {
-  test(`${JSON.stringify(line)} is ${words.length} words`, () => {
+  test(`${JSON.stringify(line)} is split into ${words.length} words`, () => {
     assert.deepEqual(splitWords(Buffer.from(line).toString('latin1')), words);
   });
 }
 
 for (const line of ['set a "b', "set a 'b", 'set a "b"c', '"']) {
-  test(`${line} has unbalanced quotes`, () => {
+  test(`${line} is rejected for its unbalanced quotes`, () => {
     assert.equal(splitWords(Buffer.from(line).toString('latin1')), null);
   });
 }

@@ -11,7 +11,7 @@ const good: readonly [text: string, host: string, port: number][] = [
 ];
 
 for (const [text, host, port] of good) {
-  test(`${text} is port ${port} of ${host}, and survives formatting and parsing`, () => {
+  test(`${text} parses as host ${host} and port ${port}, and round-trips through formatAddress`, () => {
     const address = parseAddress(text);
     assert.deepEqual(address, { host, port });
     assert.deepEqual(parseAddress(formatAddress(address)), address);

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { ClusterClock } from '../../../src/core/control/index.js';
 
-/** A clock of the given speed, on a real time that the test sets. */
+/** Returns a clock of the given speed, driven by a fake real time that the test controls. */
 function clockAt(speed: number) {
   const real = { ms: 12_345 };
   return { real, clock: ClusterClock.create(speed, () => real.ms) };
@@ -34,7 +34,7 @@ test('the clock never goes back', () => {
   }
 });
 
-test('a clock changes its speed without a jump', () => {
+test('changing the speed of the clock does not make its time jump', () => {
   const { real, clock } = clockAt(1);
   real.ms += 1000;
   clock.setSpeed(0.1);
@@ -62,7 +62,7 @@ test('a stopped clock can be moved forward but not back', () => {
   assert.equal(clock.nowMs, 601.1);
 });
 
-test('all threads see a change at the same instant, and count it', () => {
+test('clocks that share memory see speed changes and jumps immediately, and count each change', () => {
   const { real, clock } = clockAt(1);
   const other = new ClusterClock(clock.memory, () => real.ms);
   real.ms += 100;
@@ -77,7 +77,7 @@ test('all threads see a change at the same instant, and count it', () => {
   assert.equal(other.changeCount, known + 3);
 });
 
-test('a thread that sees real time a little earlier does not turn its time back', () => {
+test('a speed change does not move time backwards on a thread whose real clock lags slightly', () => {
   const { real, clock } = clockAt(1);
   const late = new ClusterClock(clock.memory, () => real.ms - 1);
   real.ms += 100;

@@ -17,7 +17,9 @@ import { clusterView, leaderReport, nodeView, report } from './fixtures.js';
 
 const [n1, n2] = [nodeId('n1'), nodeId('n2')];
 
-/** Returns only the row of a report. */
+/**
+ * Returns a node's row: the numeric part of its report, which threads exchange in shared memory.
+ */
 function rowOf(change: Partial<NodeRow>): NodeRow {
   return decodeRow(encodeRow(report(change)));
 }
@@ -26,14 +28,14 @@ for (const [name, row] of Object.entries({
   'a follower': rowOf({}),
   'a leader': rowOf({ role: 'leader', termStartIndex: 5 as LogIndex }),
   'a candidate': rowOf({ role: 'candidate', leader: null, votes: { granted: 1, needed: 2 } }),
-  'a node without vote and log': rowOf({
+  'a node with no vote and an empty log': rowOf({
     votedFor: null,
     lastLogIndex: 0 as LogIndex,
     logTerms: [],
   }),
-  'indexes beyond 32 bits': rowOf({ lastLogIndex: (2 ** 40) as LogIndex }),
+  'a node with indexes beyond 32 bits': rowOf({ lastLogIndex: (2 ** 40) as LogIndex }),
 })) {
-  test(`${name} is the same row after a way through numbers`, () => {
+  test(`the status row of ${name} round-trips through encodeRow and decodeRow`, () => {
     const { role, votes, termStartIndex, logTerms, lastLogIndex } = row;
     const again = decodeRow([...encodeRow(row), 9, 9, 9]);
     assert.deepEqual(again, row);
@@ -45,13 +47,13 @@ for (const [name, row] of Object.entries({
   });
 }
 
-test('a row from a damaged recording never has more runs than a row can hold', () => {
+test('decodeRow caps the number of log term ranges when a recording is corrupt', () => {
   const numbers = encodeRow(rowOf({}));
   numbers[13] = 4e9;
   assert.equal(decodeRow(numbers).logTerms.length, termRunsMax);
 });
 
-test('the rows that have changed are returned once, with their nodes', () => {
+test('takeChanges returns each changed status row once, with the id of its node', () => {
   const rows = new ClusterRows();
   const others = new ClusterRows(rows.memory);
   assert.deepEqual(rows.takeChanges(), []);
@@ -63,7 +65,7 @@ test('the rows that have changed are returned once, with their nodes', () => {
   assert.equal(rows.latest(n1), null);
 });
 
-test('a row replaces the numbers of a report, and what it contradicts', () => {
+test("a status row overrides the node's last report, and clears the peers of a former leader", () => {
   const row = rowOf({ term: 3 as Term, lastLogIndex: 12 as LogIndex });
   const rows = [{ id: n1, numbers: encodeRow(row) }];
   const { nodes } = foldTelemetry(clusterView(), { type: 'rows', rows });
@@ -71,14 +73,14 @@ test('a row replaces the numbers of a report, and what it contradicts', () => {
   assert.deepEqual(nodes.slice(1), clusterView().nodes.slice(1));
 });
 
-test('a leader keeps the progress of its peers when its row changes', () => {
+test("a leader's report keeps its peers' progress when a new status row arrives", () => {
   const row = rowOf({ ...leaderReport(), lastLogIndex: 12 as LogIndex });
   const rows = [{ id: n1, numbers: encodeRow(row) }];
   const { nodes } = foldTelemetry(clusterView(), { type: 'rows', rows });
   assert.deepEqual(nodes[0]?.report?.peers, leaderReport().peers);
 });
 
-test('a node that has not reported in this life stays without a report', () => {
+test('a status row is ignored for a node that has not sent a full report since it started', () => {
   const view = clusterView(nodeView('n1', { report: null }));
   const rows = [{ id: n1, numbers: encodeRow(rowOf({})) }];
   assert.deepEqual(foldTelemetry(view, { type: 'rows', rows }), view);

@@ -9,14 +9,14 @@ test('every disk fault is accepted', () => {
   for (const delayMs of [0, 0.5, 60_000]) check({ type: 'slow', delayMs });
 });
 
-test('a delay below 0, above 60 s or that is not a number is refused', () => {
+test('a slow-disk delay that is negative, above 60 s or NaN is rejected', () => {
   for (const delayMs of [-1, 60_001, Number.NaN]) {
     const expected = { code: 'LETO_BAD_OPTION', message: /the delay is .*; it must be from 0 to/ };
     assert.throws(() => check({ type: 'slow', delayMs }), expected);
   }
 });
 
-test('an unknown fault, as from a program of another version, is refused', () => {
+test('an unknown disk fault type is rejected', () => {
   for (const type of ['burning', 'toString']) {
     const expected = {
       code: 'LETO_BAD_OPTION',

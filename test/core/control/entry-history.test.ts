@@ -1,4 +1,4 @@
-/** Entry histories, merged from the ledgers of all nodes. */
+/** Tests entry histories (what happened at one log index), merged from the ledgers of all nodes. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -23,7 +23,7 @@ class Scene {
   readonly n1 = new Ledger();
   readonly n2 = new Ledger();
   readonly n3 = new Ledger();
-  /** What the logs of running nodes hold at the index. */
+  /** The entry that each running node's log holds at the index under test. */
   readonly logs: Partial<Record<'n1' | 'n2' | 'n3', readonly [term: number, command: string]>> = {};
 
   history(index: number, ids: readonly ('n1' | 'n2' | 'n3')[] = ['n1', 'n2', 'n3']): Biography {
@@ -42,7 +42,7 @@ function entryView(index: number, term: number, command: string): LogEntryView {
 }
 
 /** n1 appends an entry of term 1 at index 5 that no other node gets, and n2 commits another one. */
-function sceneOfDrop(): Scene {
+function sceneWithDroppedEntry(): Scene {
   const scene = new Scene();
   scene.n1.mark('proposed', 5, 5, 10, 1, voters);
   scene.n1.setClient(5, 50_000);
@@ -56,8 +56,8 @@ function sceneOfDrop(): Scene {
   return scene;
 }
 
-test('an entry that only its leader held was dropped, and the history says for what and why', () => {
-  const scene = sceneOfDrop();
+test('the history of an entry that only its leader held shows its replacement and why it was dropped', () => {
+  const scene = sceneWithDroppedEntry();
   scene.n1.mark('deposed', 5, 5, 29);
   scene.n1.mark('dropped', 5, 5, 40, 1);
   scene.n1.keepDropped(5, 1, 'SET k v');
@@ -84,15 +84,15 @@ test('an entry that only its leader held was dropped, and the history says for w
   assert.deepEqual(kept?.committedBy, ['n2', 'n3']);
 });
 
-test('an entry that its node still holds is dropped already when another one is committed', () => {
-  const { entries } = sceneOfDrop().history(5);
+test('an entry counts as dropped once another is committed at its index, even if a node still holds it', () => {
+  const { entries } = sceneWithDroppedEntry().history(5);
   assert.deepEqual(
     entries.map(({ fate }) => fate),
     ['dropped', 'committed'],
   );
 });
 
-test('an entry on a majority may still be replaced: only its own leader could count it (3.6.2)', () => {
+test('the history explains why an entry stored on a majority could still be replaced (3.6.2)', () => {
   const scene = new Scene();
   for (const [id, at] of [
     ['n1', 10],
@@ -112,7 +112,7 @@ test('an entry on a majority may still be replaced: only its own leader could co
   );
 });
 
-test('an entry of an older term is committed together with one of the next leader (3.6.2)', () => {
+test('the history explains that an entry of an older term was committed indirectly (3.6.2)', () => {
   const scene = new Scene();
   scene.n1.mark('proposed', 5, 5, 10, 1, voters);
   scene.n2.mark('received', 5, 5, 11, 1, voters);
@@ -127,8 +127,8 @@ test('an entry of an older term is committed together with one of the next leade
   );
 });
 
-test("a committed entry is safe by two premises: the leader's own term, and the vote restriction", () => {
-  const scene = sceneOfDrop();
+test('the history explains that a committed entry is safe, citing the own-term and election restrictions', () => {
+  const scene = sceneWithDroppedEntry();
   // The next leader had not heard of the commit.
   scene.n1.mark('received', 5, 6, 40, 2, voters);
   scene.n1.mark('committed', 5, 7, 90, 3, n1 | n3);
@@ -145,7 +145,7 @@ test("a committed entry is safe by two premises: the leader's own term, and the 
   );
 });
 
-test('an entry that waits says how many nodes hold it and how many it needs', () => {
+test('the history of a pending entry says how many nodes hold it and how many are needed', () => {
   const scene = new Scene();
   scene.n1.mark('proposed', 5, 5, 10, 1, voters);
   scene.n1.mark('synced', 5, 5, 11);
@@ -154,7 +154,7 @@ test('an entry that waits says how many nodes hold it and how many it needs', ()
   assert.match(entry?.because ?? '', /only n1 held it, 1 of 3 voters, and 2 are needed/);
 });
 
-test('an entry that a majority holds waits for a leader that knows it, not for a majority', () => {
+test('the history of a pending entry on a majority explains that storage alone does not commit it', () => {
   const scene = new Scene();
   scene.n1.mark('proposed', 5, 5, 10, 1, voters);
   scene.n2.mark('received', 5, 5, 11, 1, voters);
@@ -168,7 +168,7 @@ test('an entry that a majority holds waits for a leader that knows it, not for a
   );
 });
 
-test('an entry dies with a node whose disk did not hold it, and its client learns nothing', () => {
+test('an unsynced entry is reported as lost after its only node crashes and restarts', () => {
   const scene = new Scene();
   scene.n1.mark('proposed', 5, 5, 10, 1, voters);
   scene.n1.setClient(5, 50_000);
@@ -188,7 +188,7 @@ test('an entry dies with a node whose disk did not hold it, and its client learn
   assert.match(entry?.because ?? '', /No disk held it/);
 });
 
-test('a disk that lied is named when a committed entry is gone', () => {
+test('the history blames the disk when a synced, committed entry is missing after a restart', () => {
   const scene = new Scene();
   scene.n1.mark('proposed', 5, 5, 10, 1, n1);
   scene.n1.mark('synced', 5, 5, 11);
@@ -201,7 +201,7 @@ test('a disk that lied is named when a committed entry is gone', () => {
   assert.match(entry?.steps.at(-1)?.text ?? '', /although the disk had confirmed it/);
 });
 
-test('a committed entry in whose place another one stands is gone, and no snapshot has its effect', () => {
+test('a committed entry that is replaced after a disk lost it is reported as dropped, blaming the disk', () => {
   const scene = new Scene();
   scene.n1.mark('proposed', 5, 5, 10, 1, voters);
   scene.n2.mark('received', 5, 5, 11, 1, voters);
@@ -221,7 +221,7 @@ test('a committed entry in whose place another one stands is gone, and no snapsh
   assert.equal(kept?.fate, 'committed');
 });
 
-test('an entry that survives a restart is the same entry, with its history', () => {
+test('an entry recovered after a restart keeps its history and is listed only once', () => {
   const scene = new Scene();
   scene.n1.mark('proposed', 5, 5, 10, 1, voters);
   scene.n1.mark('synced', 5, 5, 11);
@@ -235,7 +235,7 @@ test('an entry that survives a restart is the same entry, with its history', () 
   );
 });
 
-test('a snapshot that covers the entry is part of its history, and a later one is not', () => {
+test("the history lists only each node's first snapshot that covers the entry", () => {
   const scene = new Scene();
   scene.n1.mark('proposed', 5, 5, 10, 1, voters);
   scene.n1.mark('committed', 5, 5, 12, 1, n1 | n2);
@@ -249,15 +249,15 @@ test('a snapshot that covers the entry is part of its history, and a later one i
   ]);
 });
 
-test('the knowledge of one node is reported alone, and without the others it may be less', () => {
-  const { entries } = sceneOfDrop().history(5, ['n1']);
+test('a history built from one node alone shows as pending an entry that the others have replaced', () => {
+  const { entries } = sceneWithDroppedEntry().history(5, ['n1']);
   assert.deepEqual(
     entries.map(({ fate, term }) => [fate, term]),
     [['pending', 1]],
   );
 });
 
-test('the history says where the knowledge ends', () => {
+test('the history has an explanatory note for an index that is beyond the log or too old', () => {
   const scene = new Scene();
   scene.n1.mark('proposed', 3, 9, 10, 1, voters);
   assert.match(scene.history(10).note ?? '', /there is no entry 10 yet: the logs end at 9/);
@@ -274,7 +274,7 @@ test('the history says where the knowledge ends', () => {
   assert.match(before.history(5).note ?? '', /before the cluster started is not known/);
 });
 
-test('a recording shows dropped entries whole, and of others who had them at that moment', () => {
+test('a replayed recording has the full history of dropped entries, and only the holders of other entries', () => {
   const recorded = droppedHistory(7, 'SET k v', '2026-01-02T03:04:05.000Z');
   const view = foldTelemetry(clusterView(), { type: 'dropped', biography: recorded });
   assert.equal(entryHistoryInView(view, 7), recorded);

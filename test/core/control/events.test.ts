@@ -22,7 +22,10 @@ const emptyEnds = {
 
 type Case = readonly [details: object, text: string];
 
-/** The cases by type, as changes of the example: a type of event without a case does not compile. */
+/**
+ * The cases for each event type, as overrides of its example event. A missing type is a compile
+ * error.
+ */
 const cases: { readonly [T in RawEvent['type']]: readonly Case[] } = {
   started: [[{}, 'n1 started']],
   ready: [[{}, "cluster ready: every node has applied the leader's first entry"]],
@@ -244,7 +247,7 @@ for (const [type, examples] of Object.entries(cases)) {
   }
 }
 
-test('an event has the JSON form of the outer contract: one flat object', () => {
+test('an event serializes to one flat JSON object with its fields in a fixed order', () => {
   const event = exampleEvent('becameLeader');
   const { text } = toClusterEvent(place, event);
   const { term, reason } = event;
@@ -254,7 +257,7 @@ test('an event has the JSON form of the outer contract: one flat object', () => 
   );
 });
 
-test('an event of the whole cluster has no node', () => {
+test('a cluster-wide event has null as its node', () => {
   const event = toClusterEvent({ ...place, node: null }, { type: 'stopped' });
   const [reason, text] = [{ type: 'requested' }, 'cluster stopped'];
   assert.deepEqual(event, { at, node: null, event: 'stopped', reason, order: 5, text });

@@ -1,4 +1,4 @@
-/** An example of each event, for tests that need an event of some type, whole and with its text. */
+/** An example of each event type, for tests that need a complete event with its text. */
 
 import { noFault } from '../../../src/core/control/events/link-fault.js';
 import {
@@ -121,7 +121,10 @@ export function exampleEvent<Type extends RawEvent['type']>(
   return { ...examples[type], ...details } as never;
 }
 
-/** Returns the example of a type as `events --json` shows it. It happens at `atMs` of the epoch. */
+/**
+ * Returns the example of a type as `events --json` shows it. `atMs` is its Unix time in
+ * milliseconds.
+ */
 export function exampleClusterEvent(
   atMs: number,
   node: string | null,

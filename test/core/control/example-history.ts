@@ -8,7 +8,7 @@ import {
 } from '../../../src/core/control/index.js';
 import { nodeView } from './fixtures.js';
 
-/** Its steps begin at `startedAt`, an ISO time, and are a second apart. */
+/** The steps of the history begin at `startedAt`, an ISO time, and are a second apart. */
 export function droppedHistory(index: number, command: string, startedAt: string): Biography {
   const [own, others] = [new Ledger(), new Ledger()];
   own.mark('proposed', index, index, 0, 1, 0b111);

@@ -15,7 +15,7 @@ import {
 import { nodeId } from '../../../src/core/raft/index.js';
 import { clusterView } from './fixtures.js';
 
-/** A cluster that only has faults, which it can take back. */
+/** A fake cluster that only tracks injected faults and can undo them. */
 class FaultBoard {
   view: ClusterView = clusterView();
   readonly planner = new Planner(this);
@@ -30,7 +30,7 @@ class FaultBoard {
     this.view = foldTelemetry(this.view, change);
   }
 
-  /** Makes a fault, and returns a function that undoes it. */
+  /** Injects a fault, and returns a function that undoes it. */
   make(intent: Intent): () => void {
     const { fault } = this.#execute(this.planner.plan(intent));
     assert.ok(fault);
@@ -59,7 +59,7 @@ class FaultBoard {
   }
 }
 
-test('of two faults that overlap, the one that stays keeps all that it has set', () => {
+test('undoing one of two overlapping isolations keeps the links that the other one cut', () => {
   const board = new FaultBoard();
   const connectFirst = board.make({ type: 'isolate', target: 'n1' });
   const connectSecond = board.make({ type: 'isolate', target: 'n2' });
@@ -69,7 +69,7 @@ test('of two faults that overlap, the one that stays keeps all that it has set',
   assert.deepEqual(board.view.links, []);
 });
 
-test('nothing is left of faults that end in the order in which they began', () => {
+test('undoing overlapping faults oldest first leaves no faulty link or disk', () => {
   const board = new FaultBoard();
   const ends = [
     board.make({ type: 'isolate', target: 'n1' }),
@@ -83,7 +83,7 @@ test('nothing is left of faults that end in the order in which they began', () =
   assert.deepEqual(board.view.faults.disks, []);
 });
 
-test('a cut that ends leaves the link as slow as somebody has made it since', () => {
+test('undoing a cut keeps a delay that was added to the link after the cut', () => {
   const board = new FaultBoard();
   const between = { from: 'n1', to: 'n2', oneWay: true };
   const slow = { drop: 0, delayMs: 100, jitterMs: 20 };

@@ -15,7 +15,7 @@ const view: ClusterView = {
   },
 };
 
-test('every fault that stays has a few words, and a link counts once for both directions', () => {
+test('armedFaultTexts summarizes each active fault, counting both directions of a link as one', () => {
   assert.deepEqual(armedFaultTexts(clusterView(), 0), []);
   assert.deepEqual(armedFaultTexts(view, 218_000), [
     ...['2 links cut', 'disk n2 lying', 'votes will split', 'REC 3:37'],

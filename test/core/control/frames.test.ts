@@ -1,4 +1,4 @@
-/** The checker of frames finds what it is for. */
+/** Tests that the frame checker detects views (frames) that no Raft cluster could be in. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -8,7 +8,9 @@ import { findImpossible, findImpossibleInGrid } from '../../helpers/frames.js';
 import { exampleClusterEvent } from './example-events.js';
 import { clusterView, leaderReport, nodeView, report } from './fixtures.js';
 
-/** A view in which the follower n2 shows these numbers, given as plain ones. */
+/**
+ * Returns a view in which the report of follower n2 has the given fields, passed as plain numbers.
+ */
 function followerShows(change: object): ClusterView {
   return clusterView(nodeView('n2', { report: report(change as Partial<NodeReport>) }));
 }
@@ -25,14 +27,14 @@ const campaigned = ['n1', 'becameCandidate' as never] as const;
 const won = ['n1', 'becameLeader' as never] as const;
 
 const possible: Readonly<Record<string, ClusterView>> = {
-  'all is equal': clusterView(),
+  'all logs are equal': clusterView(),
   'a follower is behind': followerShows({ lastLogIndex: 7, commitIndex: 6, lastApplied: 5 }),
   'a follower has entries of an older term that its leader lacks': followerShows({
     lastLogIndex: 12,
     lastLogTerm: 1,
     logTerms: [{ from: 1, term: 1 }],
   }),
-  'a cause comes first': withEvents([...campaigned], [...voted], [...won]),
+  'candidacy, vote and win appear in that order': withEvents([...campaigned], [...voted], [...won]),
 };
 
 const impossible: Readonly<Record<string, ClusterView>> = {
@@ -60,25 +62,27 @@ const impossible: Readonly<Record<string, ClusterView>> = {
 };
 
 for (const [name, view] of Object.entries(possible)) {
-  test(`a frame is possible: ${name}`, () => {
+  test(`findImpossible accepts a cluster view in which ${name}`, () => {
     assert.equal(findImpossible(view), null);
   });
 }
 
 for (const [found, view] of Object.entries(impossible)) {
-  test(`a frame is impossible: ${found}`, () => {
+  test(`findImpossible reports an inconsistent cluster view: ${found}`, () => {
     assert.equal(findImpossible(view), found);
   });
 }
 
-test('a frame is impossible: its events are out of order', () => {
+test('findImpossible reports a cluster view whose events are out of order', () => {
   const view = withEvents([...campaigned], [...won]);
   const events = [...view.events].reverse();
   assert.equal(findImpossible({ ...view, events }), 'event 1 stands after 2');
 });
 
-/** Checks a right picture of equal logs, in which some cells of n2 are drawn as `cell`. */
-function findInRedrawn(from: number, to: number, cell: LogCell): string | null {
+/**
+ * Builds a correct grid of equal logs, replaces some cells of n2 with `cell`, and checks the grid.
+ */
+function checkAlteredGrid(from: number, to: number, cell: LogCell): string | null {
   const grid = logGrid(clusterView(), { narrow: 10, wide: 10 }, null);
   const rows = grid.rows.map((row) =>
     row.node.id === 'n2'
@@ -91,9 +95,9 @@ function findInRedrawn(from: number, to: number, cell: LogCell): string | null {
   return findImpossibleInGrid({ ...grid, rows });
 }
 
-test('a picture is impossible: it shows a drop in place of the entries that have replaced it', () => {
-  assert.equal(findInRedrawn(5, 6, { type: 'missing' }), 'n2 is drawn with a hole before 7');
-  assert.equal(findInRedrawn(8, 9, { type: 'missing' }), 'n2 is drawn without entry 8');
+test('findImpossibleInGrid reports a drawn log with a gap, a stale entry or a commit out of order', () => {
+  assert.equal(checkAlteredGrid(5, 6, { type: 'missing' }), 'n2 is drawn with a hole before 7');
+  assert.equal(checkAlteredGrid(8, 9, { type: 'missing' }), 'n2 is drawn without entry 8');
   const old = {
     type: 'held',
     lastIndex: 5,
@@ -101,10 +105,10 @@ test('a picture is impossible: it shows a drop in place of the entries that have
     isCommitted: true,
     isInSnapshot: false,
   } as const;
-  assert.equal(findInRedrawn(5, 5, old), 'n1 and n2 are drawn different at 5 and equal at 6');
+  assert.equal(checkAlteredGrid(5, 5, old), 'n1 and n2 are drawn different at 5 and equal at 6');
   const waiting = { ...old, term: 2, isCommitted: false };
   assert.equal(
-    findInRedrawn(5, 5, waiting),
+    checkAlteredGrid(5, 5, waiting),
     'n2 is drawn with 6 committed after uncommitted entries',
   );
 });

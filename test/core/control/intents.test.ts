@@ -16,19 +16,19 @@ const resume = (target: string): NodeIntent => ({ type: 'resume', target });
 const disk = (fault: DiskFault, target = 'n2') => ({ type: 'disk', target, fault }) as const;
 const isolate = (target: string) => ({ type: 'isolate', target }) as const;
 
-test('an id names one node', () => {
+test('a node id as the target resolves to that node', () => {
   assert.deepEqual(resolveTarget(clusterView(), kill('n2')), ['n2']);
   assert.deepEqual(resolveTarget(clusterView(), restart('n3')), ['n3']);
 });
 
-test('`all` names every node, running or dead', () => {
+test('the target `all` resolves to every node, running or dead', () => {
   const view = clusterView(nodeView('n2', { state: 'dead' }));
   assert.deepEqual(resolveTarget(view, kill('all')), ['n1', 'n2', 'n3']);
   assert.deepEqual(resolveTarget(view, restart('all')), ['n1', 'n2', 'n3']);
   assert.deepEqual(resolveTarget(view, resume('all')), ['n1', 'n2', 'n3']);
 });
 
-test('`leader` names the current leader', () => {
+test('the target `leader` resolves to the current leader', () => {
   for (const verb of [kill, pause, isolate]) {
     assert.deepEqual(resolveTarget(clusterView(), verb('leader')), ['n1']);
   }
@@ -51,31 +51,31 @@ const refusals = [
     message: 'there is no node N7; the nodes are n1, n2, n3',
   },
   {
-    what: 'an empty name',
+    what: 'an empty node name',
     view,
     intent: kill(''),
     message: "there is no node ''; the nodes are n1, n2, n3",
   },
   {
-    what: '`leader` while there is none',
+    what: 'the target `leader` in a cluster without a leader',
     view: leaderless,
     intent: kill('leader'),
     message: 'there is no leader now; name a node, or try again',
   },
   {
-    what: '`restart leader`, since a leader is not dead,',
+    what: '`restart leader`, because a leader is not dead,',
     view,
     intent: restart('leader'),
     message: 'there is no node leader; the nodes are n1, n2, n3',
   },
   {
-    what: '`resume leader`, since a paused node is not the leader,',
+    what: '`resume leader`, because a paused node is not the leader,',
     view,
     intent: resume('leader'),
     message: 'there is no node leader; the nodes are n1, n2, n3',
   },
   {
-    what: '`disk leader ok`, since a disk belongs to a node and not to a role,',
+    what: '`disk leader ok`, because a disk belongs to a node and not to a role,',
     view,
     intent: disk({ type: 'ok' }, 'leader'),
     message: 'there is no node leader; the nodes are n1, n2, n3',
@@ -89,7 +89,7 @@ const refusals = [
 ];
 
 for (const { what, view: current, intent, message } of refusals) {
-  test(`${what} is refused`, () => {
+  test(`${what} is rejected with LETO_NO_SUCH_NODE`, () => {
     assert.throws(() => resolveTarget(current, intent), {
       name: 'LetoError',
       code: 'LETO_NO_SUCH_NODE',
@@ -122,7 +122,7 @@ const commandLines: readonly (readonly [Intent, string])[] = [
 ];
 
 for (const [intent, line] of commandLines) {
-  test(`the command line of an intent names the same action and cluster: ${line}`, () => {
+  test(`commandLineOf formats "${line}", adding --name for a non-default cluster`, () => {
     assert.equal(commandLineOf(intent, 'default'), `leto-cluster ${line}`);
     assert.equal(commandLineOf(intent, 'blue'), `leto-cluster --name blue ${line}`);
   });

@@ -1,21 +1,21 @@
-/** The ledger of a node: what it keeps, for how long, and what another thread reads of it. */
+/** Tests the ledger, a node's shared-memory record of what happened to its latest log entries. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Ledger, ledgerEntriesMin, ringEntriesMax } from '../../../src/core/control/index.js';
 
-/** Keeps an entry as a leader does that has written, committed and applied it. */
-function keepWhole(ledger: Ledger, index: number): void {
+/** Records the steps of an entry that a leader has proposed, synced, committed and applied. */
+function markAllSteps(ledger: Ledger, index: number): void {
   for (const kind of ['proposed', 'synced', 'committed', 'applied'] as const) {
     ledger.mark(kind, index, index, index, 1, 0b111);
   }
 }
 
-test('a ledger knows at least the latest 10,000 entries, and says from where on', () => {
+test('a ledger retains at least the latest 10,000 entries, and reports the first index it still has', () => {
   const ledger = new Ledger();
   assert.equal(ledger.read(1).firstIndex, Number.POSITIVE_INFINITY);
   const last = 3 * ledgerEntriesMin;
-  for (let index = 1; index <= last; index += 1) keepWhole(ledger, index);
+  for (let index = 1; index <= last; index += 1) markAllSteps(ledger, index);
   const { firstIndex } = ledger.read(last);
   assert.ok(firstIndex > 1 && firstIndex <= last - ledgerEntriesMin + 1);
   for (const index of [firstIndex + 1, last]) {
@@ -25,7 +25,7 @@ test('a ledger knows at least the latest 10,000 entries, and says from where on'
   assert.deepEqual(ledger.read(1).marks, []);
 });
 
-test('one mark is about all entries that share their fate', () => {
+test('a mark on a range of log indexes is returned for each index in that range only', () => {
   const ledger = new Ledger();
   ledger.mark('received', 5, 900, 12.5, 3);
   const mark = { kind: 'received', from: 5, to: 900, atMs: 12.5, term: 3, nodes: 0 };
@@ -34,7 +34,7 @@ test('one mark is about all entries that share their fate', () => {
   assert.deepEqual(ledger.read(901).marks, []);
 });
 
-test('another thread sees the same ledger, also after the first one is gone', () => {
+test('two ledgers that share memory see the same clients and replies', () => {
   const ledger = new Ledger();
   const other = new Ledger(ledger.memory);
   other.mark('proposed', 1, 2, 1, 1);
@@ -45,7 +45,7 @@ test('another thread sees the same ledger, also after the first one is gone', ()
   assert.equal(ledger.read(1).client, null);
 });
 
-test('later entries take the places of clients, and have none of their own at first', () => {
+test('the client slots form a ring buffer, and a reused slot never returns the client of another entry', () => {
   const ledger = new Ledger();
   const places = 2 ** 14;
   ledger.setClient(places - 1, 1);
@@ -63,7 +63,7 @@ test('later entries take the places of clients, and have none of their own at fi
   assert.equal(ledger.read(5).client, null);
 });
 
-test('a dropped entry keeps its command and its client, whatever takes its place', () => {
+test('a dropped entry keeps its command and client after another entry replaces it', () => {
   const ledger = new Ledger();
   ledger.setClient(7, 50_000);
   ledger.keepDropped(7, 1, 'SET k v');
@@ -77,7 +77,7 @@ test('a dropped entry keeps its command and its client, whatever takes its place
   assert.deepEqual(ledger.read(7).dropped, []);
 });
 
-test('a life that lacks entries keeps them with their commands and clients, each once', () => {
+test('an entry lost in a restart is recorded as dropped exactly once, with its command and client', () => {
   const ledger = new Ledger();
   for (const index of [5, 6]) {
     ledger.setClient(index, 50_000 + index);

@@ -33,18 +33,30 @@ function cutsOf({ links }: ClusterView): string {
 }
 
 const cuts: readonly (readonly [what: string, LinkIntent, cuts: string])[] = [
-  ['a cut goes both ways', { type: 'cut', ...between }, '1-2 2-1'],
+  ['a cut applies to both directions of a link', { type: 'cut', ...between }, '1-2 2-1'],
   ['a one-way cut leaves the way back open', { type: 'cut', ...between, oneWay: true }, '1-2'],
-  ['a node is isolated from all others', { type: 'isolate', target: 'n2' }, '1-2 2-1 2-3 3-2'],
-  ['the leader is isolated', { type: 'isolate', target: 'leader' }, '1-2 1-3 2-1 3-1'],
+  [
+    'isolating a node cuts its links to all other nodes',
+    { type: 'isolate', target: 'n2' },
+    '1-2 2-1 2-3 3-2',
+  ],
+  [
+    'isolating `leader` cuts all links of the current leader',
+    { type: 'isolate', target: 'leader' },
+    '1-2 1-3 2-1 3-1',
+  ],
   [
     'a partition cuts the links between groups',
     { type: 'partition', groups: [['n2', 'n3'], ['n1']] },
     '1-2 1-3 2-1 3-1',
   ],
-  ['unlisted nodes form a group', { type: 'partition', groups: [['n3']] }, '1-3 2-3 3-1 3-2'],
   [
-    'a group may be a single node',
+    'the nodes that a partition does not list form one more group',
+    { type: 'partition', groups: [['n3']] },
+    '1-3 2-3 3-1 3-2',
+  ],
+  [
+    'a group of a partition may be a single node',
     { type: 'partition', groups: [['n1'], ['n2']] },
     '1-2 1-3 2-1 2-3 3-1 3-2',
   ],
@@ -80,12 +92,12 @@ test('a partition replaces earlier cuts, and leaves slow links slow', () => {
   assert.deepEqual(link, { from: 'n1', to: 'n2', cut: false, ...slow });
 });
 
-test('cuts accumulate', () => {
+test('isolating a second node keeps the links of the first one cut', () => {
   const isolate = (target: string): LinkIntent => ({ type: 'isolate', target });
   assert.equal(after(clusterView(), isolate('n1'), isolate('n2')).links.length, 6);
 });
 
-test('a link that is cut stays cut when it becomes slow, and slow when it is cut', () => {
+test('a cut and a delay on the same link both apply, in either order', () => {
   const cut: LinkIntent = { type: 'cut', ...between };
   const link: LinkIntent = { type: 'link', ...between, ...slow };
   const expected = [
@@ -96,7 +108,7 @@ test('a link that is cut stays cut when it becomes slow, and slow when it is cut
   assert.deepEqual(after(clusterView(), link, cut).links, expected);
 });
 
-test('a link without drop, delay and jitter is healthy again, and not listed', () => {
+test('setting drop, delay and jitter to 0 removes a link from the faulty links', () => {
   const healthy = { drop: 0, delayMs: 0, jitterMs: 0 };
   const view = after(
     clusterView(),
@@ -113,7 +125,12 @@ const refusals: readonly (readonly [what: string, LinkIntent, code: string, mess
     'NO_SUCH_NODE',
     /no node n9; the nodes are/,
   ],
-  ['leader as an end', { type: 'cut', ...between, to: 'leader' }, 'NO_SUCH_NODE', /no node leader/],
+  [
+    '`leader` as one end of a link',
+    { type: 'cut', ...between, to: 'leader' },
+    'NO_SUCH_NODE',
+    /no node leader/,
+  ],
   [
     'a link from a node to itself',
     { type: 'heal', between: ['n1', 'n1'] },
@@ -132,10 +149,15 @@ const refusals: readonly (readonly [what: string, LinkIntent, code: string, mess
     'NO_SUCH_NODE',
     /n7/,
   ],
-  ['no group', { type: 'partition', groups: [] }, 'BAD_OPTION', /one node or more/],
+  [
+    'a partition without groups',
+    { type: 'partition', groups: [] },
+    'BAD_OPTION',
+    /one node or more/,
+  ],
   ['an empty group', { type: 'partition', groups: [['n1'], []] }, 'BAD_OPTION', /one node or more/],
   [
-    'a group with no name',
+    'an empty node name in a group',
     { type: 'partition', groups: [['n1', '']] },
     'BAD_OPTION',
     /one node or more/,
@@ -152,16 +174,26 @@ const refusals: readonly (readonly [what: string, LinkIntent, code: string, mess
     'BAD_OPTION',
     /n1 is listed twice/,
   ],
-  ['all in one group', { type: 'partition', groups: [['n1', 'n2', 'n3']] }, 'BAD_OPTION', /`heal`/],
-  ['a drop above 1', { type: 'link', ...between, ...slow, drop: 30 }, 'BAD_OPTION', /drop is 30/],
   [
-    'a drop below 0',
+    'all nodes in one group',
+    { type: 'partition', groups: [['n1', 'n2', 'n3']] },
+    'BAD_OPTION',
+    /`heal`/,
+  ],
+  [
+    'a drop rate above 1',
+    { type: 'link', ...between, ...slow, drop: 30 },
+    'BAD_OPTION',
+    /drop is 30/,
+  ],
+  [
+    'a drop rate below 0',
     { type: 'link', ...between, ...slow, drop: -0.1 },
     'BAD_OPTION',
     /from 0 to 1/,
   ],
   [
-    'a drop that is not a number',
+    'a drop rate that is not a number',
     { type: 'link', ...between, ...slow, drop: Number.NaN },
     'BAD_OPTION',
     /NaN/,
@@ -187,7 +219,7 @@ const refusals: readonly (readonly [what: string, LinkIntent, code: string, mess
 ];
 
 for (const [what, intent, code, message] of refusals) {
-  test(`refused: ${what}`, () => {
+  test(`a link change is rejected for ${what}`, () => {
     const expected = { name: 'LetoError', code: `LETO_${code}`, message };
     assert.throws(() => faultyLinksAfter(clusterView(), intent), expected);
   });
@@ -200,13 +232,13 @@ function changesOf(before: readonly FaultyLink[], view: ClusterView): string {
     .join(', ');
 }
 
-test('a change that is the same in both directions is listed once', () => {
+test('diffLinks lists a change that is the same in both directions once', () => {
   const isolated = after(clusterView(), { type: 'isolate', target: 'n2' });
   assert.equal(changesOf([], isolated), 'n1=n2 cut, n2=n3 cut');
   assert.equal(changesOf(isolated.links, after(isolated, { type: 'heal' })), 'n1=n2, n2=n3');
 });
 
-test('only changed links are listed', () => {
+test('diffLinks lists only the links that changed', () => {
   const oneWay = after(clusterView(), { type: 'cut', ...between, oneWay: true });
   assert.equal(changesOf([], oneWay), 'n1-n2 cut');
   const isolated = after(oneWay, { type: 'isolate', target: 'n1' });
@@ -214,7 +246,7 @@ test('only changed links are listed', () => {
   assert.equal(changesOf(isolated.links, isolated), '');
 });
 
-test('directions that change differently are listed separately', () => {
+test('diffLinks lists the two directions of a link separately if they change differently', () => {
   const lossy = after(clusterView(), { type: 'link', ...between, ...slow, oneWay: true });
   assert.equal(
     changesOf(lossy.links, after(lossy, { type: 'cut', ...between })),

@@ -6,14 +6,14 @@ import { defaultRaftOptions } from '../../../src/core/raft/index.js';
 
 const gibibyte = 1024 ** 3;
 
-test('the parts of the budget add up to all of it', () => {
+test('the value, log and client budgets add up to the total memory budget', () => {
   const { valueBytes, logBytes, clientBytes, totalBytes } = memoryBudget(gibibyte / 2);
   assert.deepEqual([valueBytes, logBytes, clientBytes], [gibibyte / 2, gibibyte, gibibyte / 2]);
   assert.equal(totalBytes, 2 * gibibyte);
 });
 
-test('the log has room until the next snapshot is due, so that it never refuses writes for good', () => {
-  // The limit of the values is checked before what is on the way has arrived.
+test('the log budget exceeds the size at which a snapshot is due, so a full log cannot block writes forever', () => {
+  // The limit on values is checked before in-flight writes are applied, so they can exceed it.
   const onTheWay = defaultRaftOptions.uncommittedBytesMax + valueBytesMax;
   for (const maxMemoryBytes of [1, gibibyte / 8, gibibyte / 4, gibibyte, 64 * gibibyte]) {
     const dueBytes = maxMemoryBytes + onTheWay + defaultRaftOptions.trailingBytesMax;

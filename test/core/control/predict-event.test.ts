@@ -18,7 +18,7 @@ const turningPoints: readonly RawEvent['type'][] = [
   'entryCommitted',
 ];
 
-test('a turning point is predicted with its reason, and other events are not', () => {
+test('predictEvent describes an upcoming Raft event with its reason, and returns null for minor events', () => {
   for (const type of turningPoints) {
     assert.match(predictEvent(exampleClusterEvent(1, 'n1', type)) ?? type, /^n1 will [^:]+: ./);
   }

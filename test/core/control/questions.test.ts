@@ -12,7 +12,8 @@ for (const question of [
   { type: 'lines', node: 'n1' },
   { ...keys, max: keysAskedMax },
 ] satisfies Question[]) {
-  test(`${JSON.stringify(question)} is accepted`, () => checkQuestion(question));
+  test(`checkQuestion accepts the query ${JSON.stringify(question)}`, () =>
+    checkQuestion(question));
 }
 
 for (const question of [
@@ -22,7 +23,7 @@ for (const question of [
   { ...keys, max: 0 },
   { ...keys, max: keysAskedMax + 1 },
 ] satisfies Question[]) {
-  test(`${JSON.stringify(question)} is refused`, () => {
+  test(`checkQuestion rejects the query ${JSON.stringify(question)}`, () => {
     assert.throws(() => checkQuestion(question), { code: 'LETO_BAD_OPTION' });
   });
 }

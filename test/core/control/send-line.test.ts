@@ -4,7 +4,7 @@ import { toUtf8 } from '../../../src/core/base/index.js';
 import { readSendLine, writeSendLine } from '../../../src/core/control/verbs/send-line.js';
 import { fc } from '../../helpers/fast-check.js';
 
-test('a line has commands, quoted words and values of a size', () => {
+test('readSendLine parses semicolon-separated commands, quoted words and <N bytes> placeholders', () => {
   assert.deepEqual(readSendLine(`set a 'b; c';get "a" ; set z <3 bytes>;`), [
     ['set', 'a', 'b; c'],
     ['get', 'a'],
@@ -15,14 +15,14 @@ test('a line has commands, quoted words and values of a size', () => {
   assert.throws(() => readSendLine('set a <99999999 bytes>'), /at most 10000000 bytes/);
 });
 
-test('quoted words have the escapes of redis-cli', () => {
+test('quoted words support the escape sequences of redis-cli', () => {
   assert.deepEqual(readSendLine(String.raw`mset "a \"b\"; c" "\n\xffé" 'it\'s' '\n'`), [
     ['mset', 'a "b"; c', '\n\xff\xc3\xa9', "it's", '\\n'],
   ]);
   assert.throws(() => readSendLine(String.raw`set a "b\"`), /a quote is not closed/);
 });
 
-test('a written line reads back, and has nothing that a shell expands between double quotes', () => {
+test('the output of writeSendLine parses back, and has no character that a shell expands in double quotes', () => {
   const unit = fc.oneof(fc.constantFrom(...'$`"\'\\%!;&|<>^u0“'), fc.string({ unit: 'binary' }));
   const word = fc.string({ unit, minLength: 1 }).filter((text) => text !== '');
   const commands = fc.array(fc.array(word, { minLength: 1, maxLength: 3 }), { minLength: 1 });

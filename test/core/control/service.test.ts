@@ -12,7 +12,7 @@ import { clusterView, faultyLinksAfter, leaderReport, nodeView, report } from '.
 const leaderIn = (view: ClusterView) => describeLeader(toStatus(view, 0));
 const serviceIn = (view: ClusterView) => serviceOf(toStatus(view, 0)).text;
 
-test('each term stands beside the node that is in it', () => {
+test('describeLeader shows the leader and a higher-term candidate, each with its own term', () => {
   assert.equal(leaderIn(clusterView()), 'leader n1 in term 2');
   const candidate = report({ role: 'candidate', term: 4 as Term, leader: null });
   const view = clusterView(nodeView('n3', { report: candidate }));
@@ -20,19 +20,19 @@ test('each term stands beside the node that is in it', () => {
   assert.equal(toStatus(view, 0).term, 2);
 });
 
-test('a deposed leader that has not noticed is named after the new one', () => {
+test('describeLeader lists a stale leader after the new leader', () => {
   const next = leaderReport({ term: 3 as Term });
   const view = clusterView(nodeView('n2', { report: next }));
   assert.equal(leaderIn(view), 'leader n2 in term 3; n1 still leads in term 2');
 });
 
-test('without a leader the highest term is shown', () => {
+test('without a leader, the status line shows the highest term and says that writes fail', () => {
   const view = clusterView(nodeView('n1', { state: 'dead' }));
   assert.equal(leaderIn(view), 'no leader in term 2');
   assert.equal(serviceIn(view), 'writes fail');
 });
 
-test('the cluster serves as long as the leader reaches a majority', () => {
+test('the cluster is shown as serving as long as the leader can reach a majority', () => {
   const view = clusterView();
   const cut = (from: string, to: string) => ({ type: 'cut', from, to, oneWay: true }) as const;
   assert.equal(serviceIn(view), 'serving, 3 of 3 nodes');
@@ -48,7 +48,7 @@ test('the cluster serves as long as the leader reaches a majority', () => {
   assert.equal(serviceIn(others), 'serving, 3 of 3 nodes');
 });
 
-test('writes wait while time is stopped, and fail while too few nodes run', () => {
+test('the service text says that writes wait while time is stopped, and fail without a running majority', () => {
   assert.equal(serviceIn({ ...clusterView(), speed: 0 }), 'time is stopped: writes wait');
   const dead = (id: string) => nodeView(id, { state: 'dead' });
   assert.equal(serviceIn(clusterView(dead('n1'), dead('n2'))), 'no quorum: writes fail');

@@ -9,7 +9,7 @@ function numbersOf(count: number) {
   return { memory, numbers: new SharedNumbers(memory, 8, count), into: new Float64Array(count) };
 }
 
-test('numbers are read as they were written, and each write has another version', () => {
+test('numbers are read back as written, and each write changes the version', () => {
   const { numbers, into } = numbersOf(3);
   const versions = [[1, 2, 3], [0.5, -2, 2 ** 53 - 1], [7]].map((written) => {
     numbers.write(written);
@@ -29,11 +29,11 @@ const writerCode = `
   });
 `;
 
-test('a reader never sees half a write, not even of a thread that is killed in the middle', async (t) => {
+test('a reader never sees a partial write, even if the writing thread is terminated mid-write', async (t) => {
   const count = 50;
   const { memory, numbers, into } = numbersOf(count);
   const url = new URL('../../../src/core/control/shared/shared-numbers.js', import.meta.url).href;
-  for (let life = 0; life < 3; life += 1) {
+  for (let round = 0; round < 3; round += 1) {
     const before = numbers.version;
     const workerData = { url, memory, count };
     const writer = endWithTest(t, new Worker(writerCode, { eval: true, workerData }));

@@ -6,8 +6,8 @@ import { clusterView, faultyLinksAfter, leaderReport, nodeView } from './fixture
 
 const nowMs = 6120;
 
-/** The document must match section 4 of the outer contract exactly. */
-test('status has the fields of the contract, in its order', () => {
+/** The status document is a public format, so its fields and their order must match exactly. */
+test('the status JSON has exactly the documented fields, in a fixed order', () => {
   const n2 = nodeView('n2', { raftPort: 15380, httpPort: 8080 });
   const follower = {
     ...{ role: 'follower', term: 2, votedFor: 'n1', leader: 'n1' },
@@ -61,7 +61,7 @@ test('a dead node has no role, leader, peers or uptime, and shows its last known
   assert.equal(ready, false);
 });
 
-test('a paused node shows its last report, and is not the leader', () => {
+test("a paused node shows its last report, but does not count as the cluster's leader", () => {
   const { node, leader, ready } = statusOf('paused');
   const { role, leader: its, peers, uptimeMs, lastLogIndex } = node;
   assert.deepEqual(
@@ -72,7 +72,7 @@ test('a paused node shows its last report, and is not the leader', () => {
   assert.equal(ready, false);
 });
 
-test('status lists the faulty links, with their fields in the order of the contract', () => {
+test('status lists the faulty links, with their fields in a fixed order', () => {
   const intent = { type: 'link', from: 'n1', to: 'n2', oneWay: true } as const;
   const links = faultyLinksAfter(clusterView(), {
     ...intent,
@@ -84,7 +84,7 @@ test('status lists the faulty links, with their fields in the order of the contr
   assert.equal(JSON.stringify(toStatus({ ...clusterView(), links }, nowMs).links), expected);
 });
 
-test('a dead node says why, whether it crashed or was killed', () => {
+test('the error field of a dead node says whether it crashed or was killed', () => {
   assert.equal(statusOf('dead', { error: 'out of memory' }).node.error, 'out of memory');
   assert.equal(statusOf('dead').node.error, 'killed or stopped on request; restart it');
 });
@@ -111,7 +111,7 @@ test('uptime is whole milliseconds, and never negative', () => {
   assert.equal(statusOf('running', { startedAtMs: nowMs + 5 }).node.uptimeMs, 0);
 });
 
-test('status shows faults that stay, with the age of a recording', () => {
+test('status lists the active faults and the duration of the current recording', () => {
   const disk = { node: nodeId('n2'), type: 'lying' } as const;
   const recording = { file: '/run.jsonl', startedAtMs: 1000 };
   const faults = { disks: [disk], alignArmed: true, recording };

@@ -1,4 +1,4 @@
-/** Sizes, durations, shares, ranges and names, as people write them. */
+/** Tests the parsing of sizes, durations, fractions, ranges and names in options. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -8,7 +8,7 @@ import * as kinds from '../../../src/core/control/values/quantities.js';
 import { refusalOf, type ValueKind } from '../../../src/core/control/values/value-kind.js';
 import { fc } from '../../helpers/fast-check.js';
 
-/** Each word gives its value, or a refusal that matches the pattern. */
+/** Asserts that each word parses to the expected value, or is rejected with a matching message. */
 function check<T>(kind: ValueKind<T>, rows: readonly [words: string, expected: T | RegExp][]) {
   for (const [words, expected] of rows) {
     for (const word of words.split('|')) {
@@ -18,7 +18,7 @@ function check<T>(kind: ValueKind<T>, rows: readonly [words: string, expected: T
   }
 }
 
-test('a size has the units of redis.conf, or binary ones', () => {
+test('a size accepts the units of redis.conf and binary units such as MiB', () => {
   check(kinds.size, [
     ['512|512b|512 bytes', 512],
     ['2k|2K', 2000],
@@ -38,7 +38,7 @@ test('a size has the units of redis.conf, or binary ones', () => {
   ]);
 });
 
-test('only a small size without a unit causes a warning', () => {
+test('a small size without a unit, such as 512, warns that it means bytes', () => {
   assert.equal(
     kinds.sizeWarning('--max-memory', '512'),
     '--max-memory 512 means 512 bytes; write 512mb for megabytes, or 512b if you mean bytes',
@@ -46,7 +46,7 @@ test('only a small size without a unit causes a warning', () => {
   for (const word of ['512b', '1kb', '1048576']) assert.equal(kinds.sizeWarning('-', word), null);
 });
 
-test('a duration may have units, and a plain number has the unit of its option', () => {
+test("a duration accepts units, and a plain number uses the option's default unit", () => {
   check(kinds.durationInMs, [
     ['100|1e2|100ms|100 MS|0.1s', 100],
     ['0.5|0.5ms', 0.5],
@@ -72,7 +72,7 @@ test('a duration may have units, and a plain number has the unit of its option',
   ]);
 });
 
-test('a range has a hyphen, a dash or dots between its ends', () => {
+test('a duration range accepts a hyphen, a dash or dots as its separator', () => {
   check(kinds.durationRange, [
     ['300-600|300..600|300...600|300–600|300…600|300 - 600', [300, 600]],
     ['300ms..600ms|300-600ms|300-600 ms|0.3..0.6s|300ms-0.6s', [300, 600]],
@@ -83,7 +83,7 @@ test('a range has a hyphen, a dash or dots between its ends', () => {
   ]);
 });
 
-test('a share is a number up to 1, or a percentage', () => {
+test('a fraction is given as a number from 0 to 1 or as a percentage', () => {
   check(kinds.share, [
     ['0.3|.3|30%|30 %', 0.3],
     ['1|100%', 1],
@@ -95,7 +95,7 @@ test('a share is a number up to 1, or a percentage', () => {
   ]);
 });
 
-test('a value that is written in any unit, spacing and letter case reads back the same', () => {
+test('a value parses to the same number regardless of unit, spacing and letter case', () => {
   const style = fc.tuple(fc.constantFrom('', ' ', '\u202f'), fc.boolean());
   const thousandths = fc.nat(9_999_999);
   fc.assert(
@@ -114,7 +114,7 @@ test('a value that is written in any unit, spacing and letter case reads back th
   );
 });
 
-test('a very long word is refused without being repeated', () => {
+test('a very long value is rejected without being quoted in the error message', () => {
   const word = '1,1'.repeat(100_000);
   for (const kind of [kinds.size, kinds.durationInMs, kinds.durationRange, kinds.share]) {
     assert.equal(kind.read(word), null);
@@ -122,7 +122,7 @@ test('a very long word is refused without being repeated', () => {
   }
 });
 
-test('a name matches in any letter case, unless another matches exactly or equally well', () => {
+test('matchName ignores letter case, prefers an exact match, and leaves an ambiguous name unchanged', () => {
   assert.equal(matchName('N1', ['n1', 'n2']), 'n1');
   assert.equal(matchName('N1', ['n1', 'N1']), 'N1');
   assert.equal(matchName('AB', ['ab', 'Ab']), 'AB');

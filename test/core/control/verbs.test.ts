@@ -1,4 +1,7 @@
-/** The table of verbs, and what is derived from it. test/programs/cli/verb-words.test.ts has the syntax of lines. */
+/**
+ * Tests the table of verbs (CLI subcommands) and everything derived from it. Their syntax is tested
+ * in test/programs/cli/verb-words.test.ts.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -16,13 +19,13 @@ import {
 import { didYouMean } from '../../../src/core/control/verbs/did-you-mean.js';
 import { fc } from '../../helpers/fast-check.js';
 
-test('names are unique, and the table is in the order of its groups', () => {
+test('verb names are unique, and the table of verbs is sorted by group', () => {
   assert.equal(new Set(verbs.map(({ name }) => name)).size, verbs.length);
   const groups = verbs.map(({ group }) => group).filter((group, at, all) => group !== all[at - 1]);
   assert.deepEqual(groups, Object.keys(verbGroups));
 });
 
-test('an example is read as an intent that is written as a line with the same words', () => {
+test("each verb's examples parse and format back to the same words", () => {
   for (const { name, examples } of intentVerbs) {
     assert.ok(examples.length > 0, name);
     for (const example of examples) {
@@ -33,7 +36,7 @@ test('an example is read as an intent that is written as a line with the same wo
   }
 });
 
-test('the line of an intent is read back as that intent, whatever characters its words have', () => {
+test('verbLineOf and parseVerbLine round-trip arguments that contain quotes and special characters', () => {
   const text = fc.string({ unit: fc.constantFrom(...`a1 -'"\\$;=é\n`), minLength: 1 });
   fc.assert(
     fc.property(text, fc.boolean(), (word, oneWay) => {
@@ -49,7 +52,7 @@ test('the line of an intent is read back as that intent, whatever characters its
   assert.equal(verbLineOf({ type: 'record', isOn: true, file }), `record '${file}'`);
 });
 
-test('a usage shows arguments, fixed values and options', () => {
+test("a verb's usage line shows its arguments, choices and options", () => {
   const usages = intentVerbs.map(usageOfVerb);
   for (const usage of [
     'kill <node|leader|all>',
@@ -62,7 +65,7 @@ test('a usage shows arguments, fixed values and options', () => {
   }
 });
 
-test('names are replaced only where a verb takes nodes, with one intent for each node', () => {
+test('withNodesReplaced expands aliases such as `followers` only in arguments that name nodes', () => {
   const nodes: Record<string, string[]> = { leader: ['n1'], followers: ['n2', 'n3'], slow: ['n2'] };
   for (const [line, names, lines] of [
     ['kill leader', ['leader'], ['kill leader']],
@@ -86,7 +89,7 @@ test('names are replaced only where a verb takes nodes, with one intent for each
   }
 });
 
-test('a guess is made for a near word only, and lists the nearest ones', () => {
+test('didYouMean suggests the closest words, and nothing if no word is close', () => {
   const words = ['kill', 'log', 'logs', 'restart', '--one-way'];
   for (const [typed, guess] of [
     ['kil', ' (Did you mean kill?)'],

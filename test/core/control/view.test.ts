@@ -16,7 +16,7 @@ import { clusterView, leaderReport, nodeView, report } from './fixtures.js';
 const n2 = nodeId('n2');
 const term3 = 3 as Term;
 
-test('a change of one node leaves everything else unchanged', () => {
+test('an update to one node leaves the rest of the view unchanged', () => {
   const view = clusterView();
   const change = { state: 'dead', error: 'why' } as const;
   const next = foldTelemetry(view, { type: 'node', id: n2, change });
@@ -24,7 +24,7 @@ test('a change of one node leaves everything else unchanged', () => {
   assert.deepEqual(view, clusterView(), 'the given view is not modified');
 });
 
-test('a change of an unknown node changes nothing', () => {
+test('an update to an unknown node is ignored', () => {
   const next = foldTelemetry(clusterView(), {
     type: 'node',
     id: nodeId('n9'),
@@ -47,7 +47,7 @@ test('events are kept in order, up to a limit; the oldest are dropped', () => {
   assert.deepEqual(view.events.at(-1), eventAt(eventsKeptMax + 4));
 });
 
-test('the events of a node that repeats itself do not push out those of others', () => {
+test('a flood of events from one node does not evict the events of other nodes', () => {
   let view = clusterView();
   const others = Array.from({ length: 10 }, (_, at) => exampleClusterEvent(at, 'n1', 'killed'));
   const repeats = Array.from({ length: 3 * eventsKeptMax }, (_, at) => eventAt(10 + at));
@@ -76,7 +76,7 @@ test('the leader is the running node that reports the role leader', () => {
   assert.equal(leaderOf(clusterView())?.id, 'n1');
 });
 
-test('of two leaders the one of the higher term counts: the other was deposed', () => {
+test('if two nodes claim to be leader, leaderOf returns the one with the higher term', () => {
   const next = leaderReport({ term: term3 });
   const view = clusterView(nodeView('n3', { report: next }));
   assert.equal(leaderOf(view)?.id, 'n3');
@@ -84,20 +84,20 @@ test('of two leaders the one of the higher term counts: the other was deposed', 
   assert.equal(leaderOf(reversed)?.id, 'n3');
 });
 
-test('a node that does not run is not the leader', () => {
+test('a starting, paused or dead node does not count as the leader', () => {
   for (const state of ['starting', 'paused', 'dead'] satisfies NodeState[]) {
     const view = clusterView(nodeView('n1', { state, report: leaderReport() }));
     assert.equal(leaderOf(view), null);
   }
 });
 
-test('a paused leader does not hide a running leader of a lower term', () => {
+test('leaderOf prefers a running leader to a paused leader with a higher term', () => {
   const paused = nodeView('n1', { state: 'paused', report: leaderReport({ term: term3 }) });
   const view = clusterView(paused, nodeView('n3', { report: leaderReport() }));
   assert.equal(leaderOf(view)?.id, 'n3');
 });
 
-test('a node that has not reported is not the leader', () => {
+test('a node that has not sent a report does not count as the leader', () => {
   assert.equal(leaderOf(clusterView(nodeView('n1', { report: null }))), null);
 });
 
@@ -125,20 +125,23 @@ const reasons = [
     node: leaderIs({ commitIndex: 4 as LogIndex, lastApplied: 4 as LogIndex }),
   },
   {
-    why: 'the leader does not say where its term begins',
+    why: 'the leader has not reported the first index of its term',
     node: leaderIs({ termStartIndex: null }),
   },
   {
-    why: 'the leader itself has not applied it',
+    why: 'the leader has not applied the first entry of its term',
     node: leaderIs({ lastApplied: 4 as LogIndex }),
   },
-  { why: 'a node has not applied it', node: followerIs({ lastApplied: 4 as LogIndex }) },
+  {
+    why: "a follower has not applied the first entry of the leader's term",
+    node: followerIs({ lastApplied: 4 as LogIndex }),
+  },
   { why: 'a node is in an older term', node: followerIs({ term: 1 as Term }) },
   { why: 'a node is in a newer term', node: followerIs({ term: term3 }) },
   { why: 'a node is starting', node: nodeView('n2', { state: 'starting' }) },
   { why: 'a node is paused', node: nodeView('n2', { state: 'paused' }) },
   { why: 'a node is dead', node: nodeView('n2', { state: 'dead' }) },
-  { why: 'a node has not reported', node: nodeView('n2', { report: null }) },
+  { why: 'a node has not sent a report', node: nodeView('n2', { report: null }) },
 ];
 
 for (const { why, node } of reasons) {

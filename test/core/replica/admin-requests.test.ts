@@ -18,7 +18,7 @@ import {
 
 const done: AdminOutcome = { type: 'done' };
 
-/** Gives the leader an admin command and all the time that it may take. */
+/** Sends an admin command to the leader, waits for the admin timeout, and returns the outcome. */
 function outcomeOf(cluster: Cluster<ReplicaNode>, command: AdminCommand): AdminOutcome | undefined {
   const { leader } = cluster;
   const request = leader.sendAdmin(command);
@@ -62,14 +62,14 @@ test('a member can be removed (4.2)', () => {
   assert.deepEqual(votersOf(cluster), [n1, n2]);
 });
 
-test('a leader that removes itself answers although it no longer leads (4.2.2)', () => {
+test('a leader that removes itself still answers the request after stepping down (4.2.2)', () => {
   const cluster = threeReplicas();
   assert.deepEqual(outcomeOf(cluster, { type: 'remove', id: n1 }), done);
   assert.notEqual(cluster.leader.id, n1);
   assert.deepEqual(votersOf(cluster), [n2, n3]);
 });
 
-test('a change that is already in effect is answered as done (M6)', () => {
+test('an admin command that is already in effect succeeds without appending an entry', () => {
   const cluster = threeReplicas();
   const { lastIndex } = cluster.leader.state.log;
   assert.deepEqual(outcomeOf(cluster, { type: 'addVoter', id: n2 }), done);
@@ -78,7 +78,7 @@ test('a change that is already in effect is answered as done (M6)', () => {
   assert.equal(cluster.leader.state.log.lastIndex, lastIndex);
 });
 
-test('admin commands that arrive together are done one after the other (4.1)', () => {
+test('concurrent membership changes are carried out one at a time (4.1)', () => {
   const cluster = threeReplicas();
   for (const id of [n4, n5]) join(cluster, id);
   const { leader } = cluster;
@@ -106,7 +106,7 @@ test('a node that is not a member can neither be promoted nor receive leadership
   assert.deepEqual(outcomeOf(cluster, { type: 'transfer', target: n4 }), refused);
 });
 
-test('a follower answers every admin command except snapshot by naming the leader', () => {
+test('a follower redirects membership and transfer commands to the leader', () => {
   const cluster = threeReplicas();
   const follower = cluster.member(n2);
   const commands: AdminCommand[] = [
@@ -123,14 +123,14 @@ test('a follower answers every admin command except snapshot by naming the leade
   }
 });
 
-test('a node that knows no leader answers without one', () => {
+test('a node that knows no leader answers an admin command with notLeader and no leader hint', () => {
   const node = new ReplicaNode();
   const request = node.sendAdmin({ type: 'remove', id: n3 });
   node.run();
   assert.deepEqual(node.adminOutcome(request), notLeader(null));
 });
 
-test('when a new member never catches up the command times out and it stays a learner (4.2.1)', () => {
+test('addVoter times out, and the new member stays a learner, if it never catches up (4.2.1)', () => {
   const cluster = threeReplicas();
   const request = cluster.leader.sendAdmin({ type: 'addVoter', id: n4 });
   cluster.advance(9990);
@@ -140,7 +140,7 @@ test('when a new member never catches up the command times out and it stays a le
   assert.deepEqual(cluster.leader.state.configuration, { voters: [n1, n2, n3], learners: [n4] });
 });
 
-test('a forced change without a quorum times out, and may still take effect (4.1)', () => {
+test('a forced membership change without a quorum times out (4.1)', () => {
   const cluster = threeReplicas({ checkQuorum: false });
   cluster.isolate(n2, n3);
   const request = cluster.member(n1).sendAdmin({ type: 'addLearner', id: n4, force: true });
@@ -148,7 +148,7 @@ test('a forced change without a quorum times out, and may still take effect (4.1
   assert.deepEqual(cluster.member(n1).adminOutcome(request), { type: 'timedOut' });
 });
 
-test('a leader that is deposed during a change cannot tell its outcome (4.1)', () => {
+test('a leader that is deposed during a membership change answers notLeader (4.1)', () => {
   const cluster = threeReplicas();
   const old = cluster.leader;
   cluster.isolate(n1);
@@ -157,7 +157,7 @@ test('a leader that is deposed during a change cannot tell its outcome (4.1)', (
   assert.deepEqual(old.adminOutcome(request), notLeader(null));
 });
 
-test('another entry that is committed at its index does not count as the change (4.1)', () => {
+test('a membership change is not reported as done when a different entry commits at its index (4.1)', () => {
   const cluster = threeReplicas({ checkQuorum: false });
   const old = cluster.leader;
   cluster.isolate(n1);
@@ -176,7 +176,7 @@ test('another entry that is committed at its index does not count as the change 
   assert.deepEqual(old.state.configuration.voters, [n1, n2, n3]);
 });
 
-test('a transfer is answered as done once the target leads (3.10)', () => {
+test('a leadership transfer is reported as done once the target is leader (3.10)', () => {
   const cluster = threeReplicas();
   const old = cluster.leader;
   const request = old.sendAdmin({ type: 'transfer', target: n3 });
@@ -220,7 +220,7 @@ test('a transfer fails when the old leader has stepped down and nobody takes ove
   assert.deepEqual(old.adminOutcome(request), { type: 'failed' });
 });
 
-test('during a transfer the leader refuses writes, and names nobody before there is a next leader (3.10, step 1)', () => {
+test('during a transfer the leader rejects writes without a leader hint, and accepts them again if it fails (3.10, step 1)', () => {
   const cluster = threeReplicas();
   cluster.isolate(n3);
   const { leader } = cluster;
@@ -247,7 +247,7 @@ test('writes sent before a transfer are answered before leadership moves, none a
   assert.equal(cluster.leader.value('n'), '100');
 });
 
-test('admin commands beyond the limit are refused as busy', () => {
+test('admin commands are rejected as busy when 64 are already pending', () => {
   const cluster = threeReplicas();
   const { leader } = cluster;
   cluster.isolate(n1);
@@ -258,7 +258,7 @@ test('admin commands beyond the limit are refused as busy', () => {
   assert.ok(outcomes.slice(0, -1).every((outcome) => outcome === undefined));
 });
 
-test('a snapshot is taken on the node that gets the command, leader or not (5)', () => {
+test('a snapshot command takes a snapshot only on the node that receives it, even a follower (5)', () => {
   const cluster = threeReplicas();
   cluster.leader.send(connection(), 'set k v');
   cluster.advance(100);
@@ -270,7 +270,7 @@ test('a snapshot is taken on the node that gets the command, leader or not (5)',
   assert.equal(cluster.leader.store.state.snapshot.index, 0);
 });
 
-test('a snapshot is refused when nothing was applied since the last one (5)', () => {
+test('a snapshot command answers nothingNew when nothing was applied since the last one (5)', () => {
   const node = oneReplica();
   node.sendAdmin({ type: 'snapshot' });
   node.run();
@@ -279,7 +279,7 @@ test('a snapshot is refused when nothing was applied since the last one (5)', ()
   assert.deepEqual(node.adminOutcome(again), { type: 'nothingNew' });
 });
 
-test('a snapshot command during another snapshot waits for one that covers what was applied (5)', () => {
+test('a snapshot command sent during another snapshot waits for a new one that covers the latest write (5)', () => {
   const node = oneReplica({ snapshotChunkBytesMax: 10 });
   const client = connection();
   node.send(client, `set a ${'x'.repeat(100)}`);
@@ -297,7 +297,7 @@ test('a snapshot command during another snapshot waits for one that covers what 
   assert.equal(node.store.state.snapshot.index, write.client.lastWriteIndex);
 });
 
-test('a removal that needs a voter that has just gone silent is refused, and names it', () => {
+test('a removal is rejected, naming the unreachable voter, if the new majority would depend on that voter', () => {
   const cluster = threeReplicas();
   cluster.isolate(n3);
   const refused = { type: 'refused', reason: 'noQuorum', silent: [n3] };
@@ -306,7 +306,7 @@ test('a removal that needs a voter that has just gone silent is refused, and nam
   assert.deepEqual(outcomeOf(cluster, { type: 'remove', id: n3 }), done);
 });
 
-test('a silent learner is not promoted if the majority would need it', () => {
+test('an unreachable learner is not promoted if the new majority would depend on it', () => {
   const cluster = threeReplicas();
   join(cluster, n4);
   outcomeOf(cluster, { type: 'addLearner', id: n4 });
@@ -316,7 +316,7 @@ test('a silent learner is not promoted if the majority would need it', () => {
   assert.deepEqual(outcomeOf(cluster, { type: 'addVoter', id: n4 }), refused);
 });
 
-test('a change does not overtake one that waits for the voters to answer', () => {
+test('membership changes keep their order while an earlier one waits for the voters to respond', () => {
   const cluster = threeReplicas();
   cluster.leader.sendAdmin({ type: 'remove', id: n3 });
   assert.deepEqual(outcomeOf(cluster, { type: 'addVoter', id: n3 }), done);

@@ -1,4 +1,7 @@
-/** Tests commands with dates on nodes whose calendars differ. What they do to a store is in test/core/kv/expiry.test.ts. */
+/**
+ * Tests absolute expiry times on nodes whose wall clocks differ. test/core/kv/expiry.test.ts tests
+ * their effect on one store.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -8,7 +11,7 @@ import { connection, ok, type ReplicaNode, threeReplicas } from './replica-node.
 
 const startMs = 1_700_000_000_000;
 
-/** The calendars of the three machines are a minute apart. */
+/** Returns three replicas whose wall clocks are a minute apart. */
 function clusterWithDates(options = {}) {
   const cluster = threeReplicas(options);
   cluster.members.forEach((node, at) => {
@@ -28,7 +31,7 @@ function integer(value: number) {
   return { type: 'integer', value };
 }
 
-test('nodes with other calendars agree on the deadline, which is the date by that of the leader', () => {
+test("nodes with different wall clocks agree on an absolute expiry time, which follows the leader's clock", () => {
   const cluster = clusterWithDates();
   const { leader } = cluster;
   const dueMs = startMs + leader.state.nowMs + 5000;
@@ -51,7 +54,7 @@ test('nodes with other calendars agree on the deadline, which is the date by tha
   for (const node of cluster.members) assert.equal(node.replica.machine.store.size, 0);
 });
 
-test('a date is shown as it was set while the clocks drift by some ms', () => {
+test('PEXPIRETIME returns the exact time that was set, despite small drifts of the wall clock', () => {
   const cluster = clusterWithDates();
   const { leader } = cluster;
   const dueMs = startMs + 1_000_000;
@@ -66,7 +69,7 @@ test('a date is shown as it was set while the clocks drift by some ms', () => {
   assert.deepEqual(ask(leader, 'pexpiretime a'), integer(dueMs + 60_000));
 });
 
-test('all nodes show the same date while their clocks agree roughly, also after a change of leaders', () => {
+test('after a leader change, all nodes return the same PEXPIRETIME if their wall clocks roughly agree', () => {
   const cluster = clusterWithDates();
   cluster.members.forEach((node, at) => {
     node.dateAheadMs = startMs + 10 * at;
@@ -82,7 +85,7 @@ test('all nodes show the same date while their clocks agree roughly, also after 
     assert.deepEqual(ask(node, 'pexpiretime a'), integer(dueMs), node.id);
 });
 
-test('a large value gets its date too', () => {
+test('PXAT works on a write that is split across several log entries', () => {
   const cluster = clusterWithDates({ commandBytesPerEntryMax: 1000 });
   const { leader } = cluster;
   const dueMs = startMs + leader.state.nowMs + 5000;

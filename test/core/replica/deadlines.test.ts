@@ -1,4 +1,4 @@
-/** Tests when a replica wants its next tick. */
+/** Tests `nextDeadlineMs`, the time at which a replica needs its next tick. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -12,12 +12,12 @@ function waitForNextDeadline(node: ReplicaNode): void {
   node.tick();
 }
 
-test('a node without pending requests has the deadline of Raft', () => {
+test("without pending requests, a replica's next deadline is its election timeout", () => {
   const node = new ReplicaNode();
   assert.equal(node.replica.nextDeadlineMs, node.state.electionDeadlineMs);
 });
 
-test('an uncommitted write is answered at its deadline', () => {
+test('an uncommitted write is answered as uncertain when it times out', () => {
   const { leader } = threeReplicas({ requestTimeoutMs: 20 });
   const write = leader.send(connection(), 'set a b');
   assert.equal(leader.replica.nextDeadlineMs, leader.state.nowMs + 20);
@@ -28,7 +28,7 @@ test('an uncommitted write is answered at its deadline', () => {
   assert.deepEqual(leader.uncertain, [{ from: 2, to: 2, reason }]);
 });
 
-test('a read index request is repeated at its deadline, and the read then answered', () => {
+test('an unanswered ReadIndex is resent at its deadline, and the read fails at the request timeout', () => {
   const options = { requestTimeoutMs: 150, electionTimeoutMsMin: 1000, electionTimeoutMsMax: 2000 };
   const node = new ReplicaNode({ options });
   node.step(appendEntries(n2, n1, 1));
@@ -44,7 +44,7 @@ test('a read index request is repeated at its deadline, and the read then answer
   assert.deepEqual(node.outcome(read), notLeader(null));
 });
 
-test('a read that waits for an index has a deadline until it is answered', () => {
+test('a read that waits for its read index to be applied keeps a deadline until it times out', () => {
   const options = { requestTimeoutMs: 150, electionTimeoutMsMin: 1000, electionTimeoutMsMax: 2000 };
   const node = new ReplicaNode({ options });
   node.step(appendEntries(n2, n1, 1));
@@ -58,7 +58,7 @@ test('a read that waits for an index has a deadline until it is answered', () =>
   assert.ok(node.replica.nextDeadlineMs > 150);
 });
 
-test('an admin command that is not done is answered at its deadline', () => {
+test('a pending admin command is answered by its deadline', () => {
   const { leader } = threeReplicas({ adminTimeoutMs: 20 });
   const request = leader.sendAdmin({ type: 'addLearner', id: n1 });
   const other = leader.sendAdmin({ type: 'addLearner', id: n2 });
@@ -69,7 +69,7 @@ test('an admin command that is not done is answered at its deadline', () => {
   for (const each of [request, other]) assert.ok(leader.adminOutcome(each));
 });
 
-test('the next key to expire is a deadline of an idle leader', () => {
+test('an idle leader schedules a tick for the next key expiry', () => {
   const leader = oneReplica();
   leader.send(connection(), 'set a b px 20');
   leader.run();

@@ -9,14 +9,17 @@ import type { Cluster } from '../raft/cluster.js';
 import { n1, n2, n3 } from '../raft/node.js';
 import { connection, notLeader, ok, type ReplicaNode, threeReplicas } from './replica-node.js';
 
-/** A part has 100 bytes, so that this value has about 20 of them. */
+/** Parts are 100 bytes in these tests, so this value is split into about 20 of them. */
 const large = 'x'.repeat(2000);
 
 function clusterWithParts(options: Partial<ReplicaOptions> = {}): Cluster<ReplicaNode> {
   return threeReplicas({ commandBytesPerEntryMax: 100, ...options });
 }
 
-/** Returns what each entry after the first no-op is: the number of a part, or -1 for another one. */
+/**
+ * Returns the part number of each entry after the first no-op, or -1 for an entry that is not a
+ * part.
+ */
 function partNumbers({ state: { log } }: ReplicaNode): number[] {
   const entries = log.slice(2 as LogIndex, log.lastIndex, Number.POSITIVE_INFINITY);
   return entries.map(({ data }) => decodePart(data)?.number ?? -1);
@@ -38,7 +41,7 @@ test('a large write is stored on all nodes, and answered once its last part is c
   );
 });
 
-test('a command of exactly the size of an entry is not split', () => {
+test('a command is split only if it exceeds the maximum entry size', () => {
   const cluster = clusterWithParts();
   const { leader } = cluster;
   leader.send(connection(), `set k ${'x'.repeat(99)}`);
@@ -49,7 +52,7 @@ test('a command of exactly the size of an entry is not split', () => {
   assert.deepEqual(partNumbers(leader), [-1, 0, 1]);
 });
 
-test('the writes of other clients are committed between the parts', () => {
+test('writes of other clients are committed between the parts of a large write', () => {
   const cluster = clusterWithParts();
   const { leader } = cluster;
   const first = leader.send(connection(), `set k ${large}`);
@@ -63,7 +66,7 @@ test('the writes of other clients are committed between the parts', () => {
   assert.ok(parts.indexOf(-1) > 0 && parts.indexOf(-1) < parts.length - 1, String(parts));
 });
 
-test('a bounded number of parts waits for a quorum', () => {
+test('a leader without a quorum appends at most four parts of a large write', () => {
   const cluster = clusterWithParts();
   const { leader } = cluster;
   cluster.isolate(n1);
@@ -72,7 +75,7 @@ test('a bounded number of parts waits for a quorum', () => {
   assert.equal(partNumbers(leader).length, 4);
 });
 
-test("a connection's later requests stay behind its large write", () => {
+test("a connection's later requests run after its large write", () => {
   const cluster = clusterWithParts();
   const { leader } = cluster;
   const client = connection();
@@ -105,7 +108,7 @@ test('the large writes of several clients are appended one after the other', () 
   for (const key of ['a', 'b', 'c']) assert.equal(leader.value(key), large);
 });
 
-test('a leader that loses its term refuses an unfinished write, which never takes effect', () => {
+test('a leader deposed midway through a large write rejects the write, and it never takes effect', () => {
   const cluster = clusterWithParts();
   const old = cluster.leader;
   const client = connection();
@@ -130,7 +133,7 @@ test('a leader that loses its term refuses an unfinished write, which never take
   assert.deepEqual(cluster.member(n2).outcome(next), ok);
 });
 
-test('a write whose last part is in the log is uncertain when the leader loses its term', () => {
+test('a large write is answered as uncertain if the leader is deposed after appending its last part', () => {
   const cluster = clusterWithParts();
   const old = cluster.leader;
   cluster.isolate(n1);
@@ -142,7 +145,7 @@ test('a write whose last part is in the log is uncertain when the leader loses i
   assert.equal(old.outcome(request)?.type, 'uncertain');
 });
 
-test('a large write that does not get on is refused after the timeout, with what is behind it', () => {
+test('a stalled large write is rejected after the timeout, along with the writes queued behind it', () => {
   const cluster = clusterWithParts({ checkQuorum: false, requestTimeoutMs: 2000 });
   const { leader } = cluster;
   const client = connection();
@@ -165,14 +168,15 @@ test('a large write that does not get on is refused after the timeout, with what
   assert.equal(leader.value('k'), undefined);
 });
 
-test('no write overtakes a large one that was refused and comes again', () => {
+test('when a large write times out, the next write of an order-preserving client is rejected too', () => {
   const cluster = clusterWithParts({ checkQuorum: false, requestTimeoutMs: 2000 });
   const { leader } = cluster;
   const client: RequestClient = { ...connection(), writeOrder: 'kept' };
   cluster.isolate(n1);
   const request = leader.send(client, `set k ${large}`);
   cluster.advance(1990);
-  // The timeout and the next write come in one turn, so nobody can have seen the refusal.
+  // The timeout and the next write arrive in one turn, so the client cannot have seen the
+  // rejection.
   leader.setClock(leader.state.nowMs + 10);
   leader.tick();
   const [next, other] = [leader.send(client, 'set k 1'), leader.send(connection(), 'set k 2')];
@@ -181,7 +185,7 @@ test('no write overtakes a large one that was refused and comes again', () => {
   assert.equal(leader.outcome(other), undefined, 'it is in the log');
 });
 
-test('a large write may take longer than the timeout, as long as it gets on', () => {
+test('a large write does not time out as long as it makes progress', () => {
   const cluster = clusterWithParts({ requestTimeoutMs: 100 });
   const { leader } = cluster;
   const request = leader.send(connection(), `set k ${large.repeat(10)}`);
@@ -199,7 +203,7 @@ test('a large write may take longer than the timeout, as long as it gets on', ()
   assert.deepEqual(leader.outcome(request), ok);
 });
 
-test('no part is appended during a transfer, and a transfer that fails lets the write go on', () => {
+test('a large write pauses during a leadership transfer, and resumes when the transfer fails', () => {
   const cluster = clusterWithParts();
   const { leader } = cluster;
   const request = leader.send(connection(), `set k ${large}`);
@@ -215,7 +219,7 @@ test('no part is appended during a transfer, and a transfer that fails lets the 
   assert.deepEqual(leader.outcome(request), ok);
 });
 
-test('a bounded size of large writes waits, and the next one is refused', () => {
+test('a large write is rejected as overloaded when 128 MiB of large writes are already queued', () => {
   const cluster = clusterWithParts();
   const { leader } = cluster;
   cluster.isolate(n1);

@@ -1,4 +1,7 @@
-/** Tests reads that are refused by a node which leads no more (6.4). reads.test.ts has all others. */
+/**
+ * Tests reads whose ReadIndex is rejected by a former leader (6.4). reads.test.ts tests all other
+ * reads.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -6,7 +9,7 @@ import { readIndexReply, requestVoteReply, theOnly, timeoutNow } from '../raft/m
 import { n1, n2 } from '../raft/node.js';
 import { connection, missing, threeReplicas } from './replica-node.js';
 
-test('a read that reaches a former leader late is answered by the node that asked, if it leads by then', () => {
+test('a follower whose ReadIndex is rejected by the old leader serves the read itself if it has just been elected', () => {
   const cluster = threeReplicas();
   const next = cluster.member(n2);
   const read = next.send(connection(), 'get k');

@@ -1,4 +1,7 @@
-/** Tests that log time never runs ahead: no key expires early, and no date is converted by a clock that is behind. */
+/**
+ * Tests that log time never runs ahead, so that no key expires early, and that absolute times are
+ * never converted with a clock that lags.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -14,7 +17,10 @@ type Replicas = Cluster<ReplicaNode>;
 
 const startMs = 1_700_000_000_000;
 
-/** Redlock allows for this much drift. */
+/**
+ * Asserts that the key `lock` expires, and not early. The tolerance is the drift that Redlock
+ * allows.
+ */
 function assertLifetime(cluster: Replicas, sentAtMs: number, lifetimeMs: number): void {
   const isThere = () => cluster.leader.value('lock') !== undefined;
   assert.ok(isThere());
@@ -37,7 +43,9 @@ function withDates(options: Partial<ReplicaOptions> = {}): Replicas {
   return cluster;
 }
 
-/** Stops as soon as the node has won, before it has committed or applied anything. */
+/**
+ * Runs an election, and stops as soon as the node has won, before it commits or applies anything.
+ */
 function win(cluster: Replicas, id: NodeId): ReplicaNode {
   cluster.campaign(id);
   const node = cluster.member(id);
@@ -45,7 +53,9 @@ function win(cluster: Replicas, id: NodeId): ReplicaNode {
   return node;
 }
 
-/** Sends commands with dates to a leader that has just won, and checks what they make of the date. */
+/**
+ * Sends commands that use wall-clock time to a new leader, and checks their timestamps and TTLs.
+ */
 function assertDatesAreRight(cluster: Replicas, leader: ReplicaNode): void {
   const sentAtMs = cluster.nowMs;
   const dateMs = startMs + sentAtMs;
@@ -73,14 +83,14 @@ function writeFor(cluster: Replicas, ms: number, line = 'incr n'): void {
 }
 
 const logs: Record<string, [Partial<ReplicaOptions>, string]> = {
-  'a log': [{}, 'incr n'],
-  'a log that left the memory': [{ evictLogBytesMin: 0, shownBytesMin: 0 }, 'incr n'],
-  'a log behind a snapshot': [{ snapshotLogEntriesMin: 18 }, 'incr n'],
+  'a plain log': [{}, 'incr n'],
+  'a log that was evicted from memory': [{ evictLogBytesMin: 0, shownBytesMin: 0 }, 'incr n'],
+  'a snapshot and a log': [{ snapshotLogEntriesMin: 18 }, 'incr n'],
   'a log of large commands': [{ commandBytesPerEntryMax: 20 }, `set k ${'v'.repeat(50)}`],
 };
 
 for (const [name, [options, line]] of Object.entries(logs)) {
-  test(`dates are right in the first writes after all nodes restart with ${name}`, () => {
+  test(`timestamps and TTLs are correct in the first writes after all nodes restart with ${name}`, () => {
     const cluster = withDates(options);
     writeFor(cluster, 30_000, line);
     for (const node of cluster.members) node.restart();
@@ -88,7 +98,7 @@ for (const [name, [options, line]] of Object.entries(logs)) {
   });
 }
 
-test('a leader whose clock is behind the entries that it inherits continues from them', () => {
+test('a new leader whose log time is behind its inherited entries continues from their time', () => {
   const node = new ReplicaNode({ id: n2, voters: [n1, n2, n3] });
   // Version 0.1.0 could send and log an earlier time than its log held.
   node.step(appendEntries(1, 200, [timeEntry(1, 30_000), timeEntry(2, 200)]));
@@ -99,7 +109,7 @@ test('a leader whose clock is behind the entries that it inherits continues from
   assertDatesAreRight(cluster, win(cluster, n2));
 });
 
-test('the time of an entry that a node started with counts no more once a leader has replaced it', () => {
+test('the log time of an entry recovered at restart is discarded once a leader overwrites that entry', () => {
   const node = new ReplicaNode({ id: n2, voters: [n1, n2, n3] });
   node.step(appendEntries(1, 60_000, [timeEntry(1, 60_000)]));
   node.run();
@@ -112,7 +122,7 @@ test('the time of an entry that a node started with counts no more once a leader
   assert.equal(win(cluster, n2).replica.logTimeMs, 1000 + cluster.nowMs);
 });
 
-test('a follower that started before its leader does not end a lock early when it takes over', () => {
+test('a follower that started before its leader does not expire a lock early when it takes over', () => {
   const cluster = threeReplicas();
   for (const node of cluster.members) node.restart();
   cluster.isolate(n1, n2, n3);
@@ -126,7 +136,7 @@ test('a follower that started before its leader does not end a lock early when i
   assertLifetime(cluster, sentAtMs, 4000);
 });
 
-test('a follower whose clock runs fast keeps no lead', () => {
+test('a follower with a fast clock does not expire a lock early when it takes over', () => {
   const cluster = threeReplicas();
   const fast = cluster.member(n2);
   const setClock = fast.setClock.bind(fast);
@@ -138,8 +148,11 @@ test('a follower whose clock runs fast keeps no lead', () => {
   assertLifetime(cluster, sentAtMs, 1000);
 });
 
-/** n3 is cut off and counts on, while the others restart and so lose this much log time. */
-function withLeadAtN3(lostMs: number, options: Partial<ReplicaOptions> = {}): Replicas {
+/**
+ * Returns a cluster in which n3's log time is ahead: it keeps counting while isolated, and the
+ * others restart and so lose `lostMs` of log time.
+ */
+function withN3Ahead(lostMs: number, options: Partial<ReplicaOptions> = {}): Replicas {
   const cluster = threeReplicas(options);
   cluster.isolate(n3);
   cluster.advance(lostMs, lostMs / 10);
@@ -148,8 +161,8 @@ function withLeadAtN3(lostMs: number, options: Partial<ReplicaOptions> = {}): Re
   return cluster;
 }
 
-test('a follower that has heard nothing but a snapshot gives up its lead', () => {
-  const cluster = withLeadAtN3(60_000, { trailingBytesMax: 0 });
+test('a follower whose log time is ahead resets it from a snapshot alone, so a lock does not expire early', () => {
+  const cluster = withN3Ahead(60_000, { trailingBytesMax: 0 });
   const { leader } = cluster;
   const sentAtMs = cluster.nowMs;
   leader.send(connection(), 'set lock a px 4000');
@@ -169,7 +182,7 @@ test('a follower that has heard nothing but a snapshot gives up its lead', () =>
   assertLifetime(cluster, sentAtMs, 4000);
 });
 
-test('a follower does not take the time of a leader that lacks its entries, which it may yet commit', () => {
+test("a follower adopts a new leader's log time only after its own conflicting entries are replaced", () => {
   const node = new ReplicaNode({ id: n2, voters: [n1, n2, n3] });
   node.step(appendEntries(1, 1000, [timeEntry(1, 1000)]));
   node.step({ ...appendEntries(2, 60_000), from: n3 });
@@ -179,8 +192,8 @@ test('a follower does not take the time of a leader that lacks its entries, whic
   assert.equal(node.replica.logTimeMs, 60_000);
 });
 
-test('a session outlives the takeover of a node that had counted on for longer than its lifetime', () => {
-  const cluster = withLeadAtN3(2 * sessionTtlMs);
+test('a session survives a takeover by a node whose log time had run ahead by more than the session TTL', () => {
+  const cluster = withN3Ahead(2 * sessionTtlMs);
   const session = { id: 'client', serial: 1 };
   cluster.leader.send(connection(), 'incr n', session);
   cluster.heal();
@@ -191,7 +204,7 @@ test('a session outlives the takeover of a node that had counted on for longer t
   assert.equal(cluster.leader.value('n'), '1');
 });
 
-test('a message that is repeated or overtaken does not turn the clock back', () => {
+test("a duplicate or reordered AppendEntries does not move a follower's log time backwards", () => {
   const node = new ReplicaNode({ id: n2, voters: [n1, n2, n3] });
   node.step(appendEntries(1, 1000));
   node.setClock(100);
@@ -205,7 +218,7 @@ test('a message that is repeated or overtaken does not turn the clock back', () 
   );
 });
 
-test('a leader whose calendar is a little behind that of the last one ends no key before its date', () => {
+test("a new leader whose wall clock is slightly behind the old leader's does not expire keys early", () => {
   const cluster = withDates();
   cluster.member(n1).dateAheadMs = startMs + 45;
   cluster.advance(10);
@@ -214,7 +227,7 @@ test('a leader whose calendar is a little behind that of the last one ends no ke
   assertDatesAreRight(cluster, cluster.leader);
 });
 
-test('a follower shows a date as it was set again once its clocks agree roughly', () => {
+test("a follower's PEXPIRETIME returns the exact time again once its wall clock is close to the leader's", () => {
   const cluster = withDates();
   const dueMs = startMs + 1_000_000;
   cluster.leader.send(connection(), `set a 1 pxat ${dueMs}`);
@@ -240,7 +253,7 @@ function timeEntry(index: number, logTimeMs: number): Entry {
   };
 }
 
-/** Returns a message of n1 to n2 that begins at the start of the log. */
+/** Returns an AppendEntries from n1 to n2 that begins at the start of the log. */
 function appendEntries(term: number, logTimeMs: number, entries: Entry[] = []): Message {
   const none = 0 as LogIndex;
   return {

@@ -14,7 +14,7 @@ test('in an idle cluster a key expires on every node when it is due', () => {
   for (const node of cluster.members) assert.equal(node.replica.machine.store.size, 0);
 });
 
-test('while a key has a deadline the log time of the last entry lags by half a second at most', () => {
+test('an idle leader appends a time entry every 500 ms, but only while some key has a TTL', () => {
   const cluster = threeReplicas();
   cluster.leader.send(connection(), 'set a b px 100000');
   cluster.advance(100);
@@ -28,7 +28,7 @@ test('while a key has a deadline the log time of the last entry lags by half a s
   assert.equal(cluster.leader.state.log.lastIndex, idle, 'no key has a deadline any more');
 });
 
-test('the time is logged once, however many keys are due', () => {
+test('one time entry expires all keys that are due together', () => {
   const cluster = threeReplicas();
   for (const key of ['a', 'b', 'c']) cluster.leader.send(connection(), `set ${key} 1 px 200`);
   cluster.advance(100);
@@ -38,7 +38,7 @@ test('the time is logged once, however many keys are due', () => {
   assert.equal(cluster.leader.replica.machine.store.size, 0);
 });
 
-/** Returns what `PTTL k` says at a node, which answers from what it has applied. */
+/** Returns the result of `PTTL k` as a local read on a node. */
 function lifetimeMs(node: ReplicaNode): number {
   const request = node.send(connection('local'), 'pttl k');
   node.run();
@@ -60,7 +60,7 @@ test('PTTL counts down on every node while nobody writes', () => {
   }
 });
 
-test('no change of leaders gives a deadline back', () => {
+test('leader changes do not extend the TTL of a key', () => {
   const cluster = threeReplicas();
   cluster.leader.send(connection(), 'set k v px 20000');
   for (let passedMs = 0; passedMs < 18_000; passedMs += 6000) {
@@ -78,7 +78,7 @@ test('no change of leaders gives a deadline back', () => {
   for (const node of cluster.members) assert.equal(node.value('k'), undefined);
 });
 
-test('a restart of all nodes gives a deadline back by a second at most', () => {
+test('a restart of all nodes extends the TTL of a key by at most one second', () => {
   const cluster = threeReplicas();
   cluster.leader.send(connection(), 'set k v px 20000');
   cluster.advance(15_000);
@@ -87,7 +87,7 @@ test('a restart of all nodes gives a deadline back by a second at most', () => {
   for (const node of cluster.members) assert.equal(node.value('k'), undefined);
 });
 
-test('a leader without a quorum logs the time at most once, and waits', () => {
+test('a leader without a quorum appends at most one time entry', () => {
   const cluster = threeReplicas();
   const { leader } = cluster;
   leader.send(connection(), 'set a b px 200');
@@ -98,7 +98,7 @@ test('a leader without a quorum logs the time at most once, and waits', () => {
   assert.ok(leader.state.log.lastIndex <= lastIndex + 1);
 });
 
-test('the log time of a new leader continues from the log and never falls', () => {
+test('log time does not go backwards under a new leader', () => {
   const cluster = threeReplicas();
   const old = cluster.leader;
   old.send(connection(), 'set a b px 1000');

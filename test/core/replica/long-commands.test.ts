@@ -1,4 +1,7 @@
-/** Tests that a turn ends after long commands, so that heartbeats leave between many of them. */
+/**
+ * Tests that a turn (one pass of the event loop) ends after a few slow commands, so that heartbeats
+ * are sent between them.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -12,7 +15,7 @@ for (const line of [
   'sunionstore d s s s',
   'zrangestore d z 0 -1',
 ])
-  test(`each turn runs few long commands: ${line}`, () => {
+  test(`a replica yields after at most three slow commands, so that heartbeats can be sent: ${line}`, () => {
     const node = oneReplica({ maxMemoryBytes: 1_000_000_000 });
     const client = connection();
     node.send(client, `sadd s ${members}`);

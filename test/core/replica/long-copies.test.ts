@@ -1,4 +1,7 @@
-/** Tests that a replica announces each copy of a long value, and nothing else that touches one. */
+/**
+ * Tests that a replica warns its peers (announces a long turn) before it copies a large value, and
+ * not for other commands on that value.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -20,11 +23,11 @@ function announcementsFor(node: ReplicaNode, line: string): number {
   return node.state.announcementCount - before;
 }
 
-test('the shortest long copy is slow enough to be announced', () => {
+test('the smallest copy that counts as long is estimated above the threshold for warning peers', () => {
   assert.ok(longCopyUs(longCopyBytesMin) > defaultReplicaOptions.foreseenUsMax);
 });
 
-test('only the first command that looks into a long string after a write is announced', () => {
+test('only the first command that reads inside a large string after a write warns peers of a pause', () => {
   const node = oneReplica(options);
   assert.equal(announcementsFor(node, `set a ${value}`), 1);
   for (const line of ['getrange a 1 2', 'getbit a 1', 'transaction_ro 0 4 getrange a 1 2']) {
@@ -37,7 +40,7 @@ test('only the first command that looks into a long string after a write is anno
   assert.equal(announcementsFor(node, 'setrange a 1 z'), 1);
 });
 
-test('a large command of short arguments is announced before it is decoded', () => {
+test('a large MSET of short arguments warns peers of a pause once', () => {
   const node = oneReplica(options);
   const pairs = Array.from(
     { length: 30_000 },
@@ -46,7 +49,7 @@ test('a large command of short arguments is announced before it is decoded', () 
   assert.equal(announcementsFor(node, `mset ${pairs.join(' ')}`), 1);
 });
 
-test('a snapshot announces each long value in the turn before it reads it', () => {
+test('taking a snapshot warns peers of a pause just before it reads each large value', () => {
   const node = oneReplica(options);
   for (const line of [`set a ${value}`, 'set b 1', `rpush c ${value.replaceAll('x', 'y')}`])
     announcementsFor(node, line);
@@ -65,7 +68,7 @@ test('a snapshot announces each long value in the turn before it reads it', () =
   assert.ok(node.value('a') === value);
 });
 
-test('telemetry shows the size of a long value instead of reading it', () => {
+test('telemetry shows the size of a large value instead of its contents', () => {
   const node = oneReplica(options);
   announcementsFor(node, `set a ${value}`);
   const size = `(${value.length} bytes)`;

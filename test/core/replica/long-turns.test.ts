@@ -1,4 +1,4 @@
-/** Tests that each slow command is announced to the peers right before it runs, whatever else the node does. */
+/** Tests that a node warns its peers with a LongTurn message right before each slow command. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -9,7 +9,7 @@ import { connection, oneReplica, type ReplicaNode, threeReplicas } from './repli
 
 const members = Array.from({ length: 2000 }, (_, at) => `m${at}`).join(' ');
 
-/** Lets the leader take one turn in which a heartbeat is due, and the others answer it. */
+/** Runs one turn of the leader with a heartbeat due, and delivers the followers' replies. */
 function turnOfLeader(cluster: Cluster<ReplicaNode>, isOverdue?: () => boolean) {
   const { leader } = cluster;
   cluster.nowMs += leader.options.heartbeatIntervalMs;
@@ -27,7 +27,7 @@ for (const lines of [
   ['sunionstore d s', 'sunionstore e s', 'sunionstore f s'],
   ['smembers s', 'sunionstore d s', 'smembers s', 'sunionstore e s'],
 ])
-  test(`no heartbeat comes between an announcement and its command: ${lines.join(', ')}`, () => {
+  test(`the leader's last message before each slow command is a LongTurn warning: ${lines.join(', ')}`, () => {
     const cluster = threeReplicas({ foreseenUsMax: 1000 });
     const { leader } = cluster;
     leader.send(connection(), `sadd s ${members}`);
@@ -42,7 +42,7 @@ for (const lines of [
     }
   });
 
-test('a follower tells its leader before it applies a long entry, which it may do later or slower', () => {
+test('a follower sends its leader a LongTurn warning before it applies a slow entry', () => {
   const cluster = threeReplicas({ foreseenUsMax: 1000 });
   const { leader } = cluster;
   const follower = cluster.member(n2);
@@ -64,7 +64,9 @@ test('a follower tells its leader before it applies a long entry, which it may d
   }
 });
 
-/** Takes more steps than a trial has. Words are separated by spaces, so it has tabs. */
+/**
+ * A loop that exceeds the step budget of a trial run. It uses tabs because `send` splits on spaces.
+ */
 const loop = 'for\ti=1,6e5\tdo\tend\t';
 const counting = `local\tn=redis.call('incr','n')\t${loop}return\tn`;
 
@@ -74,13 +76,13 @@ for (const [title, line, isAnnounced] of [
   ['a long script', `eval ${counting} 0`, true],
   ['a long script in a transaction', `transaction 0 2 incr n 3 eval ${loop} 0`, true],
   [
-    'a script beside what cannot be undone',
+    'a script in a transaction that cannot be rolled back',
     'transaction 0 3 swapdb 1 2 2 incr n 3 eval return 0',
     true,
   ],
   ['a long script that only reads', `eval_ro ${loop} 0`, true],
 ] as const)
-  test(`${title} runs once, ${isAnnounced ? 'right after an' : 'without any'} announcement`, () => {
+  test(`${title} takes effect once, ${isAnnounced ? 'right after a' : 'without a'} LongTurn warning`, () => {
     const cluster = threeReplicas();
     cluster.leader.send(connection(), line);
     let before: string | undefined;
@@ -97,7 +99,7 @@ for (const [title, line, isAnnounced] of [
   });
 
 for (const line of ['eval TEXT 0', 'script load TEXT'])
-  test(`a long text is announced before it is compiled: ${line}`, (t) => {
+  test(`a node warns its peers of a pause before it compiles a large script: ${line}`, (t) => {
     const node = oneReplica();
     const compile = t.mock.method(Engine.prototype, 'compile');
     const request = node.send(connection(), line.replace('TEXT', `--${'x'.repeat(20_000)}`));
@@ -123,7 +125,7 @@ test('a leader that is slow to apply scripts warns its peers, and no committed w
   for (const request of requests) assert.equal(leader.outcome(request)?.type, 'integer');
 });
 
-test('a few plain SETs do not ask for the time', () => {
+test('applying 100 plain SETs never calls the isOverdue clock check', () => {
   const cluster = threeReplicas();
   for (let at = 0; at < 100; at += 1) cluster.leader.send(connection(), 'set a 1');
   while (cluster.leader.answers.length < 100) turnOfLeader(cluster, () => assert.fail('asked'));

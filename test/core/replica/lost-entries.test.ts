@@ -48,7 +48,7 @@ function repliesDuring(cluster: Replicas, act: () => void): AppendEntriesReply[]
   return replies;
 }
 
-test('a follower that lost its tail gets it again in an idle cluster, and an event says so', () => {
+test('a follower that lost acknowledged entries is repaired in an idle cluster, with a followerLostEntries event', () => {
   const cluster = threeReplicas();
   write(cluster, 20);
   lose(cluster, n2, 5);
@@ -64,7 +64,7 @@ test('a follower that lost its tail gets it again in an idle cluster, and an eve
   assert.deepEqual(cluster.leader.outcome(request), ok, 'n2 counts for a majority again');
 });
 
-test('a follower that lost its tail gets it again while writes go on', () => {
+test('a follower that lost acknowledged entries is repaired while writes continue', () => {
   const cluster = threeReplicas();
   write(cluster, 20);
   lose(cluster, n2, 20);
@@ -73,7 +73,7 @@ test('a follower that lost its tail gets it again while writes go on', () => {
   assert.equal(losses(cluster).length, 1);
 });
 
-test('a follower that lost all since its snapshot gets a snapshot when the entries have left the memory', () => {
+test('a follower that lost its log is sent a snapshot if the leader has evicted those entries', () => {
   const cluster = threeReplicas({ evictLogBytesMin: 0, shownBytesMin: 0 });
   write(cluster, 5);
   const follower = cluster.member(n2);
@@ -86,7 +86,7 @@ test('a follower that lost all since its snapshot gets a snapshot when the entri
   assert.equal(losses(cluster).length, 1);
 });
 
-test('a learner that lost its whole log gets it again', () => {
+test('a learner that lost its whole log is repaired', () => {
   const cluster = threeReplicas();
   const learner = join(cluster, n4);
   cluster.leader.sendAdmin({ type: 'addLearner', id: n4 });
@@ -98,7 +98,7 @@ test('a learner that lost its whole log gets it again', () => {
   assert.equal(losses(cluster).length, 1);
 });
 
-test('a follower whose disk has an older entry again in the place of an acknowledged one is repaired', () => {
+test('a follower whose acknowledged entry reverted to an older one on disk is repaired', () => {
   const cluster = threeReplicas();
   cluster.leader.sendAdmin({ type: 'transfer', target: n3 });
   cluster.advance(100);
@@ -112,7 +112,7 @@ test('a follower whose disk has an older entry again in the place of an acknowle
   assert.equal(losses(cluster).length, 1);
 });
 
-test('rejections that arrive late, twice or out of order are not taken for a loss', () => {
+test('late, duplicate or reordered rejections are not mistaken for lost entries', () => {
   const cluster = threeReplicas();
   cluster.isolate(n2);
   write(cluster, 2);
@@ -124,7 +124,7 @@ test('rejections that arrive late, twice or out of order are not taken for a los
   assert.deepEqual(losses(cluster), []);
 });
 
-test('after a loss commitIndex stays, and late acknowledgements of the lost entries do not count', () => {
+test('after a follower loses entries, commitIndex does not fall and its delayed acknowledgements are ignored', () => {
   const cluster = threeReplicas();
   const { leader } = cluster;
   const acknowledgements = repliesDuring(cluster, () => write(cluster, 5));

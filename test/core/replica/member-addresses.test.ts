@@ -26,7 +26,7 @@ function addressesOf(node: ReplicaNode) {
   return node.state.configuration.addresses;
 }
 
-test('a leader logs the address that a member tells, and every node keeps it (4.1)', () => {
+test('a leader logs the new address that a member announces, and all nodes keep it across restarts (4.1)', () => {
   const cluster = threeAtAddresses();
   announce(cluster.leader, n3, 'b:3');
   cluster.advance(200);
@@ -38,7 +38,7 @@ test('a leader logs the address that a member tells, and every node keeps it (4.
   }
 });
 
-test('a leader logs an address once, and none that the configuration has', () => {
+test('a leader appends a configuration entry only when an announced address has changed', () => {
   const cluster = threeAtAddresses();
   const { lastIndex } = cluster.leader.state.log;
   for (const [id, address] of Object.entries(addresses))
@@ -52,7 +52,7 @@ test('a leader logs an address once, and none that the configuration has', () =>
   assert.equal(cluster.leader.state.log.lastIndex, lastIndex + 1);
 });
 
-test('a follower logs nothing; once it leads it logs what it was told, its own address too', () => {
+test('a follower logs the announced addresses, including its own, only once it becomes leader', () => {
   const cluster = threeAtAddresses();
   const follower = cluster.member(n2);
   announce(follower, n2, 'b:2');
@@ -64,7 +64,7 @@ test('a follower logs nothing; once it leads it logs what it was told, its own a
   assert.deepEqual(addressesOf(cluster.member(n1)), { n1: 'a:1', n2: 'b:2', n3: 'b:3' });
 });
 
-test('a new address waits until the change before it is committed (4.1)', () => {
+test('an address change waits until the previous configuration change is committed (4.1)', () => {
   const cluster = threeAtAddresses();
   const { leader } = cluster;
   cluster.isolate(n1);
@@ -79,7 +79,7 @@ test('a new address waits until the change before it is committed (4.1)', () => 
   assert.deepEqual(addressesOf(cluster.member(n2)), { ...addresses, n3: 'c:3' });
 });
 
-test('a new leader logs no address before its no-op is committed (4.1, erratum)', () => {
+test('an isolated follower does not log an announced address', () => {
   const cluster = threeAtAddresses();
   const next = cluster.member(n2);
   cluster.isolate(n2);
@@ -88,7 +88,7 @@ test('a new leader logs no address before its no-op is committed (4.1, erratum)'
   assert.deepEqual(addressesOf(next), addresses);
 });
 
-test('what a peer told is forgotten when its connection ends', () => {
+test("an announced address is forgotten when the peer's connection closes", () => {
   const cluster = threeAtAddresses();
   const follower = cluster.member(n2);
   announce(follower, n3, 'b:3');
@@ -100,7 +100,7 @@ test('what a peer told is forgotten when its connection ends', () => {
   assert.deepEqual(addressesOf(cluster.leader), { ...addresses, n3: 'c:3' });
 });
 
-test('two members that swap their addresses move together', () => {
+test('an address swap between two members is logged only once both have announced it', () => {
   const cluster = threeAtAddresses();
   announce(cluster.leader, n2, 'a:3');
   cluster.advance(200);
@@ -110,7 +110,7 @@ test('two members that swap their addresses move together', () => {
   assert.deepEqual(addressesOf(cluster.leader), { n1: 'a:1', n2: 'a:3', n3: 'a:2' });
 });
 
-test('the mistaken address of one member does not keep the others back', () => {
+test('one member announcing an address that is taken does not block other address changes', () => {
   const cluster = threeAtAddresses();
   announce(cluster.leader, n2, 'a:1');
   announce(cluster.leader, n3, 'b:3');
@@ -119,7 +119,7 @@ test('the mistaken address of one member does not keep the others back', () => {
   assert.deepEqual(addressesOf(cluster.leader), { ...addresses, n3: 'b:3' }, 'n4 is no member');
 });
 
-test('a cluster whose nodes a supervisor connects logs no addresses', () => {
+test('a cluster whose configuration has no addresses ignores announced ones', () => {
   const cluster = threeReplicas();
   const { lastIndex } = cluster.leader.state.log;
   announce(cluster.leader, n3, 'b:3');

@@ -27,7 +27,7 @@ function five() {
   return { writes, requests, entries: entriesOf([1, 1, 1, 1, 1]) };
 }
 
-test('a write is taken by its entry only once, and in the order of the log', () => {
+test('take() returns each pending write once, and only in log order', () => {
   const { writes, requests, entries } = five();
   const [first, second] = entries as [Entry, Entry];
   assert.equal(writes.take(second), null);
@@ -37,7 +37,7 @@ test('a write is taken by its entry only once, and in the order of the log', () 
   assert.equal(writes.size, 3);
 });
 
-test('entries without a request are passed over, however many writes have finished', () => {
+test('take() returns null for entries without a pending write, across 30,000 entries', () => {
   const writes = new PendingWrites();
   const entries = entriesOf(Array.from({ length: 30_000 }, () => 1));
   for (const [at, entry] of entries.entries()) {
@@ -50,14 +50,14 @@ test('entries without a request are passed over, however many writes have finish
   assert.equal(writes.nextDeadlineMs, Number.POSITIVE_INFINITY);
 });
 
-test('an entry of another term at its index does not take a write', () => {
+test('take() does not match a pending write to an entry of another term', () => {
   const { writes } = five();
   const [other] = entriesOf([2], 3);
   assert.equal(writes.take(other as Entry), null);
   assert.equal(writes.size, 5);
 });
 
-test('the writes from an index on are visited, the newest first, and no finished one', () => {
+test('visit() yields the unfinished writes from a given index on, newest first', () => {
   const { writes, entries } = five();
   writes.take(entries[0] as Entry);
   const visited = (from: number) => {

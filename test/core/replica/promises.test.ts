@@ -1,6 +1,6 @@
 /**
- * Checks what answers promise on whole clusters under random faults. The simulator (test/core/sim) does
- * the same with far more faults; this is the quick version.
+ * Checks the guarantee behind each kind of reply, on whole clusters under random faults. This is a
+ * quick version of the simulator in test/core/sim, which injects far more faults.
  */
 
 import assert from 'node:assert/strict';
@@ -49,7 +49,7 @@ function timesIn(text: string, word: string): number {
   return text.split(word).length - 1;
 }
 
-/** How often a write may be in the final state, by its answer. */
+/** How many times a write may appear in the final state, for each kind of reply. */
 const allowed: Partial<Record<Outcome['type'], readonly number[]>> = {
   integer: [1],
   notLeader: [0],
@@ -57,7 +57,7 @@ const allowed: Partial<Record<Outcome['type'], readonly number[]>> = {
   uncertain: [0, 1],
 };
 
-test('an acknowledged write is in the state once, a refused one never, others at most once', () => {
+test('under network faults, an acknowledged write applies once, a rejected one never, and an uncertain one at most once', () => {
   const seen = new Set<string>();
   for (let seed = 1; seed <= 10; seed += 1) {
     const { cluster, sent } = disturbedRun(seed);

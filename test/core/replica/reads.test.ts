@@ -69,7 +69,7 @@ test('a follower answers a read only after it has applied the read index (6.4)',
   assert.deepEqual(follower.outcome(read), bulk('v'));
 });
 
-test('a read and the commit that it waits for may arrive in one batch (6.4)', () => {
+test("a follower's read sees a write whose commit arrives in the same batch as the ReadIndex reply (6.4)", () => {
   const cluster = threeReplicas();
   cluster.leader.send(connection(), 'set k old');
   cluster.advance(100);
@@ -115,7 +115,7 @@ test('a read sees the earlier write of its connection when both come in one batc
   assert.deepEqual(answers.find((answer) => answer.request === read)?.outcome, bulk('v'));
 });
 
-test('a write that was lost with an earlier leadership does not block reads', () => {
+test("a connection's writes that were lost in a leader change do not block its later reads", () => {
   for (const mode of ['linearizable', 'local'] as const) {
     const cluster = threeReplicas();
     const old = cluster.leader;
@@ -168,7 +168,7 @@ test('a read whose ReadIndex is sent and answered twice is answered once (6.4)',
   assert.deepEqual(follower.outcome(read), missing);
 });
 
-test('a follower without a leader refuses reads without naming one (6.4)', () => {
+test('a follower that knows no leader rejects reads without a leader hint (6.4)', () => {
   const cluster = threeReplicas();
   cluster.isolate(n2);
   const follower = cluster.member(n2);
@@ -214,7 +214,7 @@ test('a leader that was paused does not answer reads with stale values (6.4)', (
   }
 });
 
-test('an answer from before a change of leaders does not serve a later read (6.4)', () => {
+test('a delayed ReadIndex reply from the previous leader does not cause a stale read (6.4)', () => {
   const cluster = threeReplicas();
   const follower = cluster.member(n2);
   const read = follower.send(connection(), 'get k');
@@ -229,7 +229,7 @@ test('an answer from before a change of leaders does not serve a later read (6.4
   assert.deepEqual(follower.outcome(read), bulk('new'));
 });
 
-test('a node that is elected while its ReadIndex is pending asks itself (6.4)', () => {
+test('a node that is elected while its ReadIndex is pending serves the read itself (6.4)', () => {
   const cluster = threeReplicas();
   const node = cluster.member(n2);
   cluster.isolate(n1);
@@ -244,7 +244,7 @@ test('a node that is elected while its ReadIndex is pending asks itself (6.4)', 
   assert.deepEqual(node.outcome(read), missing);
 });
 
-test('an answer to a ReadIndex of an earlier life is ignored (6.4)', () => {
+test('a reply to a ReadIndex that was sent before a restart is ignored (6.4)', () => {
   const cluster = threeReplicas();
   const follower = cluster.member(n2);
   follower.send(connection(), 'get k');
@@ -262,7 +262,7 @@ test('an answer to a ReadIndex of an earlier life is ignored (6.4)', () => {
   assert.equal(follower.outcome(read), undefined);
 });
 
-test('a leader whose follower restarted serves no stale read by its lease (6.4.1)', () => {
+test("no new leader is elected during the old leader's lease, even if a follower restarts (6.4.1)", () => {
   const cluster = threeReplicas();
   const third = cluster.member(n3);
   cluster.isolate(n3);
@@ -279,7 +279,7 @@ test('a leader whose follower restarted serves no stale read by its lease (6.4.1
   assert.deepEqual(leaders, [n1], 'no other node may lead');
 });
 
-test('a leader with too many pending reads answers overloaded and does not name itself', () => {
+test('a leader with too many pending reads answers overloaded instead of redirecting to itself', () => {
   const cluster = threeReplicas({ readsWaitingMax: 2 });
   cluster.isolate(n1);
   const reads = [1, 2, 3, 4].map(() => {
@@ -327,7 +327,7 @@ test('a local read needs no other node and may be stale (6.4)', () => {
   assert.deepEqual(follower.outcome(read), bulk('old'));
 });
 
-test('a leader with a lease answers reads without a round (6.4.1)', () => {
+test('a leader with a lease answers reads without a heartbeat round (6.4.1)', () => {
   const cluster = threeReplicas();
   const { leader } = cluster;
   const read = leader.send(connection('lease'), 'get k');
@@ -335,7 +335,7 @@ test('a leader with a lease answers reads without a round (6.4.1)', () => {
   assert.deepEqual(leader.outcome(read), missing);
 });
 
-test('a leader without a lease or without CheckQuorum needs a round (6.4.1)', () => {
+test('a lease read needs a heartbeat round if the lease has expired or CheckQuorum is off (6.4.1)', () => {
   for (const checkQuorum of [true, false]) {
     const cluster = threeReplicas({ checkQuorum });
     const { leader } = cluster;
@@ -346,7 +346,7 @@ test('a leader without a lease or without CheckQuorum needs a round (6.4.1)', ()
   }
 });
 
-test('a follower can read by the lease of its leader (6.4.1)', () => {
+test("a follower serves lease reads using its leader's lease (6.4.1)", () => {
   const cluster = threeReplicas();
   cluster.leader.send(connection(), 'set k v');
   cluster.settle();
@@ -375,7 +375,7 @@ test('a node that has just started refuses reads because it knows no leader', ()
   assert.deepEqual(node.outcome(read), notLeader(null));
 });
 
-test('reads that look up many keys are spread over turns, each of which requests another', () => {
+test('reads that look up many keys are spread over several turns of the event loop', () => {
   const node = oneReplica();
   const keysPerRead = readKeysPerTurnMax / 4;
   const line = `exists${' k'.repeat(keysPerRead)}`;

@@ -62,7 +62,7 @@ export function connection(readMode: ReadMode = 'linearizable'): RequestClient {
   return { lastWriteIndex: beforeLog, readMode };
 }
 
-/** A Replica, its disk, whose writes complete at once, and the answers that it has given. */
+/** A Replica with a disk whose writes complete immediately, and a record of its answers. */
 export class ReplicaNode implements Member {
   readonly id: NodeId;
   readonly options: ReplicaOptions;
@@ -72,9 +72,13 @@ export class ReplicaNode implements Member {
   readonly events: RaftEvent[] = [];
   readonly uncertain: UncertainWrites[] = [];
   replica: Replica;
-  /** What its next life supports; a test changes it to upgrade the node. */
+  /**
+   * The rule sets that it supports after its next restart. A test changes them to upgrade the node.
+   */
   ruleSets: StateMachine['ruleSets'];
-  /** How far the calendar of this machine is ahead of the node's clock. Null when it has none. */
+  /**
+   * How far the wall clock is ahead of the node's monotonic clock. Null if it has no wall clock.
+   */
   dateAheadMs: number | null = null;
   /** Makes its disk drop optional snapshots. */
   snapshotDrop: SnapshotDrop | null = null;
@@ -173,7 +177,7 @@ export class ReplicaNode implements Member {
     return this.replica.machine.store.get(key);
   }
 
-  /** Restarts the node as after a crash: its memory is lost, and its next life has another seed. */
+  /** Restarts the node as after a crash: its memory is lost, and it gets a new random seed. */
   restart(): void {
     const options = { ...this.options, prngSeed: this.options.prngSeed + 1000 };
     const { nowMs } = this.state;
@@ -181,7 +185,7 @@ export class ReplicaNode implements Member {
   }
 }
 
-/** Returns the state of the snapshot in force. */
+/** Restores the state machine from the node's current snapshot. */
 function restore({ store: { chunks }, ruleSets }: ReplicaNode): StateMachine {
   if (chunks.length === 0) return new StateMachine(undefined, undefined, undefined, ruleSets);
   const restorer = new StateMachineRestorer(undefined, ruleSets);

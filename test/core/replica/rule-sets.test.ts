@@ -1,4 +1,7 @@
-/** How a cluster moves on to a newer rule set. The second one here differs by a far lower limit for scripts. */
+/**
+ * Tests how a cluster upgrades to a newer rule set. Here, rule set 2 differs only in a much lower
+ * step limit for scripts.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -12,7 +15,7 @@ import { connection, join, ReplicaNode } from './replica-node.js';
 const scriptLimits = { ...firstRuleSet.scriptLimits, steps: 1000 };
 const ruleSets = [firstRuleSet, { ...firstRuleSet, number: 2, scriptLimits }];
 
-/** Sets its key under the first rules, and is ended before that under the second. */
+/** Sets its key under rule set 1, and is aborted before that under rule set 2. */
 const script = "for\ti=1,5000\tdo\tend\tredis.call('set',KEYS[1],'done')";
 
 type Replicas = Cluster<ReplicaNode>;
@@ -46,7 +49,7 @@ function snapshot(cluster: Replicas, node: ReplicaNode): void {
   cluster.advance(200);
 }
 
-test('new rules start with the first write after every member has announced them', () => {
+test('a new rule set takes effect with the first write after every member has announced support for it', () => {
   const cluster = threeUpgraded();
   announce(cluster, 2, n2);
   write(cluster);
@@ -65,7 +68,7 @@ test('new rules start with the first write after every member has announced them
   );
 });
 
-test('a member whose connection has ended holds new rules back, and so does a learner', () => {
+test('a disconnected member or an older learner blocks the upgrade to a new rule set', () => {
   const cluster = threeUpgraded();
   announce(cluster, 2, n2, n3);
   announce(cluster, null, n3);
@@ -80,21 +83,21 @@ test('a member whose connection has ended holds new rules back, and so does a le
   assert.equal(cluster.member(n4).value('k'), 'v');
 });
 
-test('a leader starts no later rules than its own', () => {
+test('a leader never activates a rule set newer than it supports itself', () => {
   const cluster = threeUpgraded();
   announce(cluster, 3, n2, n3);
   write(cluster);
   assert.deepEqual(cluster.members.map(ruleSetOf), [2, 2, 2]);
 });
 
-test('nodes of one process need no announcement, and a write in parts starts new rules too', () => {
+test('with peersRunSameVersion, the first write activates the new rule set, even if it is split into parts', () => {
   const cluster = threeUpgraded({ peersRunSameVersion: true, commandBytesPerEntryMax: 40 });
   write(cluster, `set k ${'v'.repeat(200)}`);
   assert.deepEqual(cluster.members.map(ruleSetOf), [2, 2, 2]);
   assert.equal(cluster.member(n3).value('k'), 'v'.repeat(200));
 });
 
-test('each entry replays by the rules under which it was written', () => {
+test('after a restart, each entry replays under the rule set with which it was written', () => {
   const cluster = threeUpgraded();
   write(cluster, `eval ${script} 1 before`);
   announce(cluster, 2, n2, n3);
@@ -109,7 +112,7 @@ test('each entry replays by the rules under which it was written', () => {
   }
 });
 
-test('the rules stay through snapshots, and under a leader that has heard no announcement', () => {
+test('the active rule set survives snapshots, restarts and leader changes', () => {
   const cluster = threeUpgraded({ trailingBytesMax: 0 });
   announce(cluster, 2, n2, n3);
   write(cluster);
@@ -127,7 +130,7 @@ test('the rules stay through snapshots, and under a leader that has heard no ann
   for (const node of cluster.members) assert.equal(node.value('later'), undefined);
 });
 
-test('an older version reports a log or snapshot with newer rules as newer', () => {
+test('an older version rejects a log or snapshot that uses a newer rule set with LETO_DATA_FOREIGN', () => {
   const cluster = threeUpgraded({ peersRunSameVersion: true });
   write(cluster);
   snapshot(cluster, cluster.leader);

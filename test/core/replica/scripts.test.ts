@@ -4,7 +4,7 @@ import { findCommand } from '../../../src/core/kv/index.js';
 import type { Request } from '../../../src/core/replica/index.js';
 import { connection, oneReplica, type ReplicaNode } from './replica-node.js';
 
-/** Takes more than the steps of one turn. */
+/** A script that exceeds the step budget of one turn. */
 const long = 'for i = 1, 1.5e6 do end return 1';
 
 function evaluate(node: ReplicaNode, name: 'eval' | 'eval_ro'): Request {
@@ -16,7 +16,7 @@ function evaluate(node: ReplicaNode, name: 'eval' | 'eval_ro'): Request {
 }
 
 for (const name of ['eval', 'eval_ro'] as const) {
-  test(`a turn ends after a long script, so that heartbeats leave between many: ${name}`, () => {
+  test(`a replica yields after each slow ${name} script, so that heartbeats can be sent`, () => {
     const node = oneReplica();
     const requests = [1, 2, 3].map(() => evaluate(node, name));
     const read = node.send(connection(), 'dbsize');

@@ -29,7 +29,7 @@ test('a command without a session takes effect as often as it is sent', () => {
   assert.equal(node.value('n'), '3');
 });
 
-test('the serials of different sessions are independent (6.3)', () => {
+test('the serial numbers of different sessions are independent (6.3)', () => {
   const node = oneReplica();
   for (const id of ['a', 'b', 'c']) node.send(connection(), 'incr n', session(1, id));
   node.run();
@@ -68,7 +68,7 @@ test('a retried write whose first entry was lost with its leader takes effect on
   for (const node of cluster.members) assert.equal(node.value('n'), '1');
 });
 
-test('when one log holds two uncommitted copies the second changes nothing (6.3)', () => {
+test('a write that is appended twice with the same session serial number takes effect once (6.3)', () => {
   const cluster = threeReplicas();
   const { leader } = cluster;
   const both = [1, 1].map((serial) => leader.send(connection(), 'incr n', session(serial)));
@@ -78,7 +78,7 @@ test('when one log holds two uncommitted copies the second changes nothing (6.3)
   for (const node of cluster.members) assert.equal(node.value('n'), '1');
 });
 
-test('a restarted node knows the sessions from its log (6.3)', () => {
+test('a restarted node recovers its sessions from its log (6.3)', () => {
   const node = oneReplica();
   node.send(connection(), 'incr n', session(1));
   node.run();
@@ -91,7 +91,7 @@ test('a restarted node knows the sessions from its log (6.3)', () => {
   assert.deepEqual(node.outcome(again), integer(1n));
 });
 
-test('a restarted node knows the sessions from its snapshot (6.3, 5.1)', () => {
+test('a restarted node recovers its sessions from its snapshot (6.3, 5.1)', () => {
   const node = oneReplica({ trailingBytesMax: 0 });
   node.send(connection(), 'incr n', session(1));
   node.run();
@@ -121,7 +121,7 @@ test('sessions are the same on all nodes (6.3)', () => {
   for (const other of others) assert.deepEqual(other, first);
 });
 
-test('a read ignores its session, so it can be repeated', () => {
+test('a read is not deduplicated by its session serial number', () => {
   const node = oneReplica();
   node.send(connection(), 'set k old', session(1));
   node.run();
@@ -133,7 +133,7 @@ test('a read ignores its session, so it can be repeated', () => {
   assert.deepEqual(node.outcome(read), bulk('new'));
 });
 
-test('log time is that of the leader; it advances with its clock, without a calendar', () => {
+test("log time advances with the leader's monotonic clock, and needs no wall clock", () => {
   const node = oneReplica();
   const sinceMs = node.state.nowMs;
   for (const ms of [0, 10, 250, 5000]) {
@@ -169,7 +169,7 @@ test('the next leader continues from the highest log time that it has applied', 
   assert.ok(next >= logTimeMs && next < logTimeMs + 1000, `${next} after ${logTimeMs}`);
 });
 
-test('log time never falls, even when a leader is elected that has applied little', () => {
+test('log time never goes backwards, even under a new leader that has not yet applied its log', () => {
   const cluster = threeReplicas();
   cluster.advance(3000);
   cluster.leader.send(connection(), 'set k v');
@@ -190,7 +190,7 @@ test('log time never falls, even when a leader is elected that has applied littl
   assert.ok(next.replica.machine.logTimeMs >= before);
 });
 
-test('a key expires by log time on every node even without writes (C8)', () => {
+test('a key expires by log time on every node, even without further writes', () => {
   const cluster = threeReplicas();
   const set = cluster.leader.send(connection(), 'set k v px 1000');
   cluster.settle();

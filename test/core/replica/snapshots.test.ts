@@ -24,7 +24,10 @@ function snapshotOf(...lines: readonly string[]): readonly string[] {
   return node.store.chunks.map(({ data }) => data);
 }
 
-/** n1 follows n2 in term 1, and has all but the last chunk of a snapshot of index 9. */
+/**
+ * Sends n1, a follower of n2 in term 1, all but the last chunk of a snapshot at index 9. Returns
+ * the message with the last chunk.
+ */
 function receiving(node: ReplicaNode, data: readonly string[]) {
   const messages = chunksOf(data).map((chunk) =>
     installSnapshot(n2, n1, 1, { last: [9, 1], chunk, voters: [n1, n2, n3] }),
@@ -54,7 +57,7 @@ for (const [snapshotLogEntriesPerKey, writes] of [
   [undefined, 100],
   [5, 500],
 ] as const) {
-  test(`with new keys and ${snapshotLogEntriesPerKey ?? 'no minimum of'} entries per key, the first snapshot is at index ${writes}`, () => {
+  test(`when each write adds a key and snapshotLogEntriesPerKey is ${snapshotLogEntriesPerKey ?? 'unset'}, the first snapshot is at index ${writes}`, () => {
     const node = oneReplica({
       snapshotLogEntriesMin: 100,
       ...(snapshotLogEntriesPerKey && { snapshotLogEntriesPerKey }),
@@ -68,7 +71,7 @@ for (const [snapshotLogEntriesPerKey, writes] of [
   });
 }
 
-test('a large store waits for more entries before it is written again (5.1)', () => {
+test('a store with many keys waits for more entries between snapshots (5.1)', () => {
   const node = oneReplica({ snapshotLogEntriesMin: 10 });
   const client = connection();
   node.send(client, `mset${Array.from({ length: 100 }, (_, at) => ` key${at} x`).join('')}`);
@@ -81,7 +84,7 @@ test('a large store waits for more entries before it is written again (5.1)', ()
   assert.deepEqual([...indexes], [0, 50, 100]);
 });
 
-test('a store with few but large keys waits for more entries too (5.1)', () => {
+test('a store with a few large values waits for more entries between snapshots (5.1)', () => {
   const node = oneReplica({ snapshotLogEntriesMin: 10, maxMemoryBytes: 2 ** 24 });
   const client = connection();
   node.send(client, `set large ${'x'.repeat(2 ** 20 + 25_000)}`);
@@ -94,7 +97,7 @@ test('a store with few but large keys waits for more entries too (5.1)', () => {
   assert.deepEqual([...indexes], [0, 50, 100]);
 });
 
-test('a stop wants a snapshot only after a long log, and none once it is taken', () => {
+test('wantsSnapshotAtStop is true only while the log since the last snapshot is long', () => {
   const node = oneReplica({ snapshotLogBytesMin: 64 * 2000 });
   writeValues(node, 3);
   assert.equal(node.replica.wantsSnapshotAtStop, false);
@@ -127,7 +130,7 @@ test('a snapshot is not taken before the log is as large as the state (5.1)', ()
   assert.ok(node.store.state.snapshot.index > index);
 });
 
-test('a snapshot is taken early once many writes have ended, so that the next start is short (5.1)', () => {
+test('a snapshot is taken early when a burst of writes ends, to keep the next startup short (5.1)', () => {
   const cluster = threeReplicas({ snapshotLogBytesMin: 16_000 });
   const leader = cluster.member(n1);
   const hasSnapshot = () => cluster.members.map(({ store }) => store.state.snapshot.index > 0);
@@ -140,7 +143,7 @@ test('a snapshot is taken early once many writes have ended, so that the next st
   assert.deepEqual(hasSnapshot(), [true, true, true]);
 });
 
-test('no snapshot is taken in a calm time after a few writes', () => {
+test('an idle cluster takes no snapshot after only one small write', () => {
   const cluster = threeReplicas({ snapshotLogBytesMin: 16_000 });
   writeValues(cluster.member(n1), 1);
   cluster.advance(60_000);
@@ -163,7 +166,7 @@ test('without enough entries or bytes no snapshot is taken', () => {
   assert.equal(node.store.state.entries.length, 501);
 });
 
-test('a snapshot is written chunk by chunk, and turns are requested until the last (S7)', () => {
+test('a snapshot is written in numbered chunks, and the replica asks for more turns until it is complete', () => {
   const node = oneReplica({ snapshotChunkBytesMax: 16 });
   node.send(connection(), `set k ${'x'.repeat(100)}`);
   node.run();
@@ -182,7 +185,7 @@ test('a snapshot is written chunk by chunk, and turns are requested until the la
   assert.ok(node.store.chunks.every(({ data }) => data.length <= 16));
 });
 
-test('while the disk writes, one chunk a turn is cut, and no more than the next write takes (S7)', () => {
+test('during a disk write, one snapshot chunk is prepared per turn, up to snapshotChunksPerWriteMax', () => {
   const node = oneReplica({ snapshotChunkBytesMax: 8, snapshotChunksPerWriteMax: 3 });
   node.send(connection(), `set k ${'x'.repeat(100)}`);
   node.run();
@@ -241,7 +244,7 @@ test('a restarted node starts from its snapshot and applies later entries once (
   assert.equal(node.value('n'), '25');
 });
 
-test('a follower that was away too long gets the state of the leader by snapshot (5.1)', () => {
+test("a follower that is too far behind catches up from the leader's snapshot (5.1)", () => {
   const cluster = threeReplicas({ trailingBytesMax: 0, snapshotLogEntriesMin: 5 });
   const third = cluster.member(n3);
   cluster.leader.send(connection(), 'set gone 1');
@@ -262,7 +265,7 @@ test('a follower that was away too long gets the state of the leader by snapshot
   assert.equal(third.value('n'), '21');
 });
 
-test('the state changes when a snapshot comes into force, not chunk by chunk (5)', () => {
+test('a received snapshot changes the state only once its last chunk is on disk (5)', () => {
   const node = new ReplicaNode();
   const last = receiving(node, snapshotOf('set a 1', 'set b 2'));
   assert.equal(node.value('a'), undefined);
@@ -276,7 +279,7 @@ test('the state changes when a snapshot comes into force, not chunk by chunk (5)
   assert.equal(node.value('b'), '2');
 });
 
-test('reads that wait for an index that a snapshot covers are answered from it (6.4)', () => {
+test('reads that wait for an index are answered when an installed snapshot covers that index (6.4)', () => {
   const node = new ReplicaNode();
   node.step(appendEntries(n2, n1, 1));
   node.run();
@@ -313,7 +316,8 @@ test('a node abandons its own snapshot when the leader sends one (5)', () => {
   node.run();
   assert.equal(node.value('a'), '1');
   assert.equal(node.state.snapshot.index, 9);
-  // A machine has one snapshot at a time, so the next would fail if the first had not ended.
+  // A state machine allows one snapshot at a time, so the next would fail if the first were still
+  // open.
   node.step(
     appendEntries(n2, n1, 1, { prev: [9, 1], entries: oneEntry(10), commit: 10, round: 2 }),
   );
@@ -333,7 +337,7 @@ function oneEntry(index = 1) {
   return [{ ...entry, index: index as typeof entry.index }];
 }
 
-test('the memory of a snapshot is counted as the state that it holds (5.1)', () => {
+test('usedBytes after installing a snapshot equals usedBytes after running the same writes (5.1)', () => {
   const node = new ReplicaNode();
   node.step(receiving(node, snapshotOf('set a 1', 'set b 2')));
   node.run();
@@ -343,7 +347,7 @@ test('the memory of a snapshot is counted as the state that it holds (5.1)', () 
   assert.equal(node.replica.machine.store.usedBytes, twin.replica.machine.store.usedBytes);
 });
 
-test('a snapshot that cannot be restored stops the node and keeps its state', () => {
+test('installing a corrupt snapshot throws LETO_DATA_DAMAGED', () => {
   const node = new ReplicaNode();
   const [message] = chunksOf(['nonsense']).map((chunk) =>
     installSnapshot(n2, n1, 1, { last: [9, 1], chunk, voters: [n1, n2, n3] }),
@@ -358,7 +362,7 @@ test('a snapshot that cannot be restored stops the node and keeps its state', ()
   );
 });
 
-test('a follower that receives a snapshot still names its leader when it refuses writes', () => {
+test('a follower that has installed a snapshot still redirects writes to its leader', () => {
   const node = new ReplicaNode();
   node.step(receiving(node, snapshotOf('set a 1')));
   node.run();
@@ -367,7 +371,7 @@ test('a follower that receives a snapshot still names its leader when it refuses
   assert.deepEqual(node.outcome(write), notLeader(n2));
 });
 
-test('all nodes have the same state, whatever the order of snapshots and crashes', () => {
+test('all nodes converge to the same state after a mix of snapshots, partitions and restarts', () => {
   const cluster = threeReplicas({
     trailingBytesMax: 200,
     snapshotLogEntriesMin: 7,
@@ -404,7 +408,7 @@ for (const [drop, outcome] of [
   ['failed', { type: 'refused', reason: 'diskFailed' }],
   ['busy', { type: 'done' }],
 ] as const) {
-  test(`a snapshot that a ${drop} disk drops is taken after a pause, and its request is ${outcome.type}`, () => {
+  test(`when a ${drop} disk drops a snapshot, writes continue and the snapshot request ends as "${outcome.type}"`, () => {
     const cluster = threeReplicas({ snapshotChunkBytesMax: 12, snapshotLogEntriesMin: 3 });
     const node = cluster.member(n1);
     node.snapshotDrop = drop;
@@ -425,7 +429,7 @@ for (const [drop, outcome] of [
   });
 }
 
-test('the snapshot of a leader is not optional', () => {
+test('a snapshot from the leader is installed even while the disk drops optional snapshots', () => {
   const node = new ReplicaNode();
   node.snapshotDrop = 'failed';
   node.step(receiving(node, snapshotOf('set a 1')));
@@ -433,7 +437,7 @@ test('the snapshot of a leader is not optional', () => {
   assert.equal(node.value('a'), '1');
 });
 
-test('a log that filled up while snapshots were dropped takes writes again once the disk recovers', () => {
+test('a log that filled up while snapshots were dropped accepts writes again once the disk recovers', () => {
   const cluster = threeReplicas({
     snapshotLogBytesMin: 2000,
     logBytesMax: 8000,

@@ -52,7 +52,7 @@ test('a read is answered once its index is applied (6.4)', () => {
   assert.deepEqual(outcomes(), [missing, missing, missing]);
 });
 
-test('a read whose index is already applied is answered at once (6.4)', () => {
+test('a read whose index is already applied is answered immediately (6.4)', () => {
   const node = follower();
   applyThrough(node, 5);
   assert.deepEqual(node.outcome(readAt(node, 4)), missing);
@@ -79,7 +79,7 @@ test('each read that waits for its index expires at its own deadline', () => {
   assert.deepEqual(node.outcome(other), notLeader(null));
 });
 
-test('any number of reads may expire at the same time', () => {
+test('300,000 waiting reads can time out in the same tick', () => {
   const node = follower();
   const client = connection();
   const reads = Array.from({ length: 300_000 }, () => node.send(client, 'get k'));
@@ -92,7 +92,7 @@ test('any number of reads may expire at the same time', () => {
   assert.deepEqual(node.outcome(reads.at(-1) as Request), notLeader(null));
 });
 
-test('a follower that stays behind refuses reads after four election timeouts, and names the leader', () => {
+test('a follower that stays behind for four election timeouts redirects reads to the leader', () => {
   const node = follower();
   const heartbeat = appendEntries(n2, n1, 1, { commit: 300 });
   node.step(heartbeat);
@@ -106,7 +106,7 @@ test('a follower that stays behind refuses reads after four election timeouts, a
   assert.deepEqual([node.outcome(waiting), node.outcome(later)], [notLeader(n2), notLeader(n2)]);
 });
 
-test('an unanswered ReadIndex is repeated less and less often', () => {
+test('an unanswered ReadIndex is resent with exponential backoff', () => {
   const node = follower();
   node.send(connection(), 'get k');
   const sentAtMs = [];

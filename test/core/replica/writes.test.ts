@@ -42,7 +42,7 @@ test('each write is answered once, in the order of the log', () => {
   );
 });
 
-test('a follower refuses a write and names the leader', () => {
+test('a follower rejects a write and redirects to the leader', () => {
   const cluster = threeReplicas();
   const follower = cluster.member(n2);
   const request = follower.send(connection(), 'set k v');
@@ -51,7 +51,7 @@ test('a follower refuses a write and names the leader', () => {
   for (const node of cluster.members) assert.equal(node.state.log.lastIndex, 1);
 });
 
-test('a node without a leader refuses a write and names none', () => {
+test('a node that knows no leader rejects a write without a leader hint', () => {
   const node = new ReplicaNode();
   const request = node.send(connection(), 'set k v');
   node.run();
@@ -59,7 +59,7 @@ test('a node without a leader refuses a write and names none', () => {
   assert.equal(node.state.log.lastIndex, 0);
 });
 
-test('a write of a leader that loses its quorum is uncertain rather than refused', () => {
+test('a leader that loses its quorum answers pending writes as uncertain, not as rejected', () => {
   const cluster = threeReplicas();
   const old = cluster.leader;
   cluster.isolate(n1);
@@ -71,7 +71,7 @@ test('a write of a leader that loses its quorum is uncertain rather than refused
   assert.deepEqual(old.uncertain, [{ from: 2, to: 3, reason: { type: 'leadershipLost' } }]);
 });
 
-test('a leader that sees a higher term answers its writes as uncertain at once', () => {
+test('a leader that sees a higher term immediately answers its pending writes as uncertain', () => {
   const cluster = threeReplicas();
   cluster.isolate(n1);
   const request = cluster.member(n1).send(connection(), 'set k v');
@@ -84,7 +84,7 @@ test('a leader that sees a higher term answers its writes as uncertain at once',
   });
 });
 
-test('a write without a quorum is uncertain after the timeout', () => {
+test('a write that reaches no quorum is answered as uncertain after the timeout', () => {
   const cluster = threeReplicas({ checkQuorum: false, requestTimeoutMs: 2000 });
   cluster.isolate(n1);
   const old = cluster.member(n1);
@@ -98,7 +98,7 @@ test('a write without a quorum is uncertain after the timeout', () => {
   });
 });
 
-test('each write expires at its own deadline', () => {
+test('each pending write times out at its own deadline', () => {
   const cluster = threeReplicas({ checkQuorum: false, requestTimeoutMs: 2000 });
   cluster.isolate(n1);
   const old = cluster.member(n1);
@@ -162,7 +162,7 @@ test('uncommitted writes of a leader that was cut off vanish from its log and st
   }
 });
 
-test('an entry of another leader at the same index answers no request', () => {
+test("a write is answered as uncertain when another leader's entry replaces it at the same index", () => {
   const cluster = threeReplicas();
   const old = cluster.leader;
   cluster.isolate(n1);
@@ -196,7 +196,7 @@ test('replies are computed when entries are applied, not when they are proposed'
   );
 });
 
-test('a write with wrong arguments is answered at once and not logged', () => {
+test('a write with invalid arguments is rejected without being logged', () => {
   const node = oneReplica();
   const before = node.state.log.lastIndex;
   const request = node.send(connection(), 'set k v nonsense');
@@ -205,7 +205,7 @@ test('a write with wrong arguments is answered at once and not logged', () => {
   assert.equal(node.state.log.lastIndex, before);
 });
 
-test('with full memory writes that grow it are refused and others are not', () => {
+test('over the memory limit, writes that need memory are rejected, while reads and DEL still work', () => {
   const node = oneReplica({ maxMemoryBytes: 500 });
   const client = connection();
   node.send(client, `set a ${'x'.repeat(500)}`);
@@ -225,7 +225,7 @@ test('with full memory writes that grow it are refused and others are not', () =
   assert.deepEqual(node.outcome(again), ok);
 });
 
-test('copies that are sent without waiting stop when the memory is full', () => {
+test('pipelined COPY commands fail with OOM once the memory limit is reached', () => {
   const node = oneReplica({ maxMemoryBytes: 10_000 });
   const client = connection();
   node.send(client, `set a ${'x'.repeat(4000)}`);
@@ -241,7 +241,7 @@ test('copies that are sent without waiting stop when the memory is full', () => 
 
 for (const commandBytesPerEntryMax of [1000, 100]) {
   const form = commandBytesPerEntryMax < 400 ? 'large writes' : 'writes';
-  test(`${form} that are sent without waiting count for the memory before they are applied`, () => {
+  test(`pipelined ${form} count toward the memory limit before they are applied`, () => {
     const node = oneReplica({ maxMemoryBytes: 1000, commandBytesPerEntryMax });
     const client = connection();
     const requests = ['a', 'b', 'c', 'd', 'e'].map((key) =>
@@ -269,7 +269,7 @@ test('a leader without a quorum accepts a bounded backlog and answers overloaded
   for (const request of proposed) assert.deepEqual(old.outcome(request), ok);
 });
 
-test('a long backlog is applied in slices, each of which requests another turn', () => {
+test('a long backlog of committed entries is applied in batches of applyEntriesMax', () => {
   const node = oneReplica({ applyEntriesMax: 10 });
   const client = connection();
   for (let at = 0; at < 25; at += 1) node.send(client, 'incr n');

@@ -17,7 +17,7 @@ function newCluster() {
   return { cluster, leader, sampler, commit };
 }
 
-test('a commit names the entry and the voters that store it', () => {
+test('the sampled entryCommitted event names the entry and the voters that store it', () => {
   const { cluster, commit } = newCluster();
   cluster.isolate(n3);
   assert.deepEqual(commit(0), [
@@ -30,14 +30,14 @@ test('a commit names the entry and the voters that store it', () => {
   ]);
 });
 
-test('without a new commit there is no event, and a follower reports none', () => {
+test('the sampler emits no event without a new commit, or on a follower', () => {
   const { cluster, leader, sampler, commit } = newCluster();
   commit(0);
   assert.deepEqual(sampler.take(leader.state, assert.fail), []);
   assert.deepEqual(new CommitSampler().take(cluster.member(n2).state, assert.fail), []);
 });
 
-test('of many commits five are reported, and then one a second', () => {
+test('commit events are rate-limited to a burst of five, then one per second', () => {
   const { commit } = newCluster();
   const countAt = (nowMs: number) => Array.from({ length: 9 }, () => commit(nowMs)).flat().length;
   assert.deepEqual([0, 10, 1000, 2000, 60_000].map(countAt), [5, 0, 1, 1, 5]);

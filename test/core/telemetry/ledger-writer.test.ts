@@ -1,4 +1,4 @@
-/** What the ledger of a node holds after its turns, in the order in which they leave the node. */
+/** Tests what a node records in its ledger (its per-entry history) after each turn. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -11,7 +11,7 @@ import { appendEntries } from '../raft/messages.js';
 import { entriesOf, type NodeSetup, n1, n2, storeOf } from '../raft/node.js';
 import { connection, replicaDefaults } from '../replica/replica-node.js';
 
-/** n1 with a ledger, whose turns a test takes one by one. */
+/** Node n1 with a ledger. A test runs its turns one at a time. */
 class Turns {
   readonly ledger = new Ledger();
   readonly replica: Replica;
@@ -21,7 +21,7 @@ class Turns {
   constructor(setup: NodeSetup) {
     const own = { ...replicaDefaults, id: n1, prngSeed: 1, maxMemoryBytes: 1e9 };
     const { state } = storeOf(setup);
-    // The data of these entries is no command.
+    // These entries hold no valid commands, so turn them into no-ops.
     const entries = state.entries.map((entry) => ({ ...entry, kind: 'noop' as const }));
     this.replica = new Replica({ ...defaultRaftOptions, ...own }, { ...state, entries }, 0);
     this.#writer = new LedgerWriter(this.ledger, this.replica.raftState, () => this.#nowMs, String);
@@ -49,7 +49,7 @@ function leader(): Turns {
   return turns;
 }
 
-test('a leader keeps who proposed an entry, and what its client was told', () => {
+test("a leader's ledger records an entry's client, its reply, and each step from proposal to apply", () => {
   const turns = leader();
   const client = { ...connection(), port: 50_000 };
   const last = turns.replica.raftState.log.lastIndex;
@@ -63,7 +63,7 @@ test('a leader keeps who proposed an entry, and what its client was told', () =>
   assert.deepEqual([committed?.nodes, committed?.term], [0b1, 1]);
 });
 
-test('many entries of one turn take one mark of each kind', () => {
+test('500 entries received together are recorded as one ledger mark per step', () => {
   const turns = new Turns({ log: [1], currentTerm: 2 });
   const entries = entriesOf(
     Array.from({ length: 500 }, () => 2),
@@ -76,7 +76,7 @@ test('many entries of one turn take one mark of each kind', () => {
   assert.deepEqual([received?.from, received?.to], [2, 501]);
 });
 
-test('a follower keeps what it drops, and that another entry came in its place', () => {
+test("a follower's ledger records dropped entries and the entry that replaced them", () => {
   const turns = new Turns({ log: [1, 1, 1], currentTerm: 2 });
   const entries = entriesOf([2], 2);
   turns.take({ type: 'message', message: appendEntries(n2, n1, 2, { prev: [1, 1], entries }) });
@@ -85,7 +85,7 @@ test('a follower keeps what it drops, and that another entry came in its place',
   assert.deepEqual(turns.kindsOf(3), ['began', 'recovered', 'dropped']);
 });
 
-test('the turns of heartbeats leave no mark', () => {
+test('heartbeats add nothing to the ledger', () => {
   const turns = new Turns({ log: [1], currentTerm: 2 });
   const heartbeat = {
     type: 'message',

@@ -54,7 +54,7 @@ const details: readonly (readonly [Message, string])[] = [
 ];
 
 for (const [message, text] of details) {
-  test(`a note of ${message.type} says "${text}"`, () => {
+  test(`${message.type} is summarized as "${text}"`, () => {
     const { type } = message;
     const note = { from: 'n1', to: 'n2', type, term: 3, details: text, isLost: false };
     const { fields: _, ...others } = toMessageNote(message, false);
@@ -62,6 +62,6 @@ for (const [message, text] of details) {
   });
 }
 
-test('a note says when its message was lost', () => {
+test('the summary of a lost message is marked as lost', () => {
   assert.ok(toMessageNote(timeoutNow(n1, n2, 3), true).isLost);
 });

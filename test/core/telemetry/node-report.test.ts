@@ -52,19 +52,19 @@ test('a follower reports its leader and no peers', () => {
   );
 });
 
-test('a node without a vote reports the role learner', () => {
+test('a non-voting member reports the role learner', () => {
   const learner = new Node({ id: n3, voters: [n1, n2], learners: [n3] });
   const { role, voter } = toNodeReport(learner.state, counts);
   assert.deepEqual({ role, voter }, { role: 'learner', voter: false });
 });
 
-test('indexes count from the snapshot on which the log is based', () => {
+test('reported log indexes include the entries that the snapshot covers', () => {
   const node = new Node({ base: { index: 7, term: 2 }, log: [2, 3] });
   const { snapshotIndex, lastLogIndex, lastLogTerm } = toNodeReport(node.state, counts);
   assert.deepEqual([snapshotIndex, lastLogIndex, lastLogTerm], [7, 9, 3]);
 });
 
-test('the log is reported as its latest runs of one term, however long they are', () => {
+test('a report lists the first index of each recent term in the log', () => {
   const node = new Node({ base: { index: 7, term: 2 }, log: [2, 3, 3, 4] });
   const runs = [
     { from: 8, term: 2 },
@@ -101,7 +101,7 @@ test('a learner has no election timer', () => {
   assert.equal(toNodeReport(learner.state, counts).electionTimer, null);
 });
 
-test('a leader that removes itself reports that it leads until that is committed (4.2.2)', () => {
+test('a leader that removes itself reports the role leader until the removal is committed (4.2.2)', () => {
   const cluster = clusterWith([{}, {}, {}]);
   cluster.elect(n1);
   const { leader } = cluster;

@@ -6,13 +6,13 @@ import { exampleEvent } from '../control/example-events.js';
 const refusal = exampleEvent('preVoteRefused');
 const later = exampleEvent('preVoteRefused', { reason: { ...refusal.reason, heardMsAgo: 90 } });
 
-test('a refusal that repeats with other milliseconds only is reported once', () => {
+test('a repeated PreVote refusal that differs only in its timing is reported once', () => {
   const filter = new RefusalFilter();
   assert.deepEqual(filter.filter([refusal, later], 0), [refusal]);
   for (const nowMs of [400, 4000, 8000]) assert.deepEqual(filter.filter([later], nowMs), []);
 });
 
-test('a refusal is news with another candidate, term or reason, and after a pause', () => {
+test('a vote refusal is reported again for a different candidate, term or reason, or after a pause', () => {
   const filter = new RefusalFilter();
   const news = [
     refusal,
@@ -25,7 +25,7 @@ test('a refusal is news with another candidate, term or reason, and after a paus
   assert.deepEqual(filter.filter(news.slice(-1), 6000), news.slice(-1));
 });
 
-test('other events always pass', () => {
+test('events other than vote refusals are never filtered', () => {
   const votes = [exampleEvent('votedFor'), exampleEvent('votedFor')];
   assert.deepEqual(new RefusalFilter().filter(votes, 0), votes);
 });

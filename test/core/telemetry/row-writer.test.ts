@@ -8,7 +8,7 @@ import { clusterWith } from '../raft/cluster.js';
 import { change } from '../raft/members.js';
 import { n1, n2, n3 } from '../raft/node.js';
 
-test('the row of a node is up to date after each change, and written only then', () => {
+test("RowWriter updates a node's shared status row after each change, and skips unchanged rows", () => {
   const cluster = clusterWith([{ log: [1, 1] }, { log: [1, 1] }, { log: [1] }]);
   const rows = new ClusterRows();
   const writers = cluster.members.map(() => new RowWriter(rows));
