@@ -22,7 +22,7 @@ function boardOf(...events: readonly (readonly [order: number, agoMs: number])[]
   return board;
 }
 
-/** Lets mocked time pass, a second at a time and half a minute at most, until `promise` resolves. */
+/** Advances mocked time one second at a time, for at most 30 seconds, until `promise` resolves. */
 async function passTimeUntil(t: TestContext, promise: Promise<void>, eachSecond = () => {}) {
   let isDone = false;
   void promise.then(() => (isDone = true));
@@ -36,23 +36,23 @@ async function passTimeUntil(t: TestContext, promise: Promise<void>, eachSecond 
 
 const ordersOf = (board: Board) => board.view.events.map(({ order }) => order);
 
-test('an event is held back until all that happened before it are here', () => {
+test('an event is held back until all earlier events have arrived', () => {
   const board = boardOf([1, 4], [4, 1], [3, 2]);
   assert.deepEqual(ordersOf(board), [1]);
   board.record(n1, exampleEvent('killed'), 2, sharedNowMs - 3);
   assert.deepEqual(ordersOf(board), [1, 2, 3, 4]);
 });
 
-test('the times of events never fall, whenever the threads have read their clocks', () => {
+test('event timestamps never decrease, even if threads read their clocks out of order', () => {
   const times = boardOf([1, 1], [2, 30], [3, 0.5]).view.events.map(({ at }) => Date.parse(at));
   assert.deepEqual(times, [...times].sort());
 });
 
-test('events that are complete are waited for by nobody', async () => {
+test('eventsComplete() resolves when no event is missing', async () => {
   await boardOf([1, 1]).eventsComplete();
 });
 
-test('an event that never comes holds the others back for a moment only', async (t) => {
+test('a missing event delays later events only until a timeout, and is inserted if it arrives late', async (t) => {
   t.mock.timers.enable({ apis: ['setTimeout'] });
   const board = boardOf([1, 1], [3, 1], [5, 1]);
   await passTimeUntil(t, board.eventsComplete());
@@ -61,7 +61,7 @@ test('an event that never comes holds the others back for a moment only', async 
   assert.deepEqual(ordersOf(board), [1, 2, 3, 5], 'late, it still gets its place');
 });
 
-test('an event that never comes holds the others back no longer when more of them arrive', async (t) => {
+test('new events do not extend the timeout for a missing event', async (t) => {
   t.mock.timers.enable({ apis: ['setTimeout'] });
   const board = boardOf([1, 1], [3, 1]);
   let order = 4;
@@ -72,7 +72,7 @@ test('an event that never comes holds the others back no longer when more of the
   assert.deepEqual(ordersOf(board).slice(0, 3), [1, 3, 4]);
 });
 
-test('the end of a killed life comes after all that the life did', () => {
+test("a node's `killed` event is ordered after all events that the node emitted before it died", () => {
   const counters = new ClusterCounters();
   const board = newBoard(counters);
   const killed = counters.takeEvents(1);

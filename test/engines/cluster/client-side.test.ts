@@ -1,4 +1,4 @@
-/** What watchers of a real cluster see of its clients and keys. */
+/** Tests what watchers of a real cluster see of its client requests and keys. */
 
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
@@ -14,7 +14,10 @@ async function startReady(t: TestContext, hideValues: boolean): Promise<LocalClu
   return cluster;
 }
 
-/** Sends the commands once the node is watched, and returns what is shown when the last has its reply. */
+/**
+ * Sends the commands to a watched node, and returns the requests and keys shown after the last
+ * reply.
+ */
 async function shownAfter(cluster: LocalCluster, lines: readonly string[]): Promise<string[]> {
   const node = () => cluster.view().nodes[0];
   await cluster.waitUntil(() => Boolean(node()?.store), patienceMs, 'the keys');
@@ -35,7 +38,7 @@ async function shownAfter(cluster: LocalCluster, lines: readonly string[]): Prom
   ];
 }
 
-test('requests and keys are reported only while watched, and never a password', async (t) => {
+test('requests and keys are reported only while the cluster is watched, and passwords never are', async (t) => {
   const cluster = await startReady(t, false);
   await withClient(cluster, 'n1', (client) => client.set('early', '1'));
   assert.ok(cluster.view().nodes.every(({ requests, store }) => !requests && !store));
@@ -58,7 +61,7 @@ test('requests and keys are reported only while watched, and never a password', 
   await cluster.waitUntil(isCleared, patienceMs, 'the end of the reports');
 });
 
-test('hidden values are in no request, reply or key', async (t) => {
+test('with hideValues, watchers see no values in requests, replies or keys', async (t) => {
   const cluster = await startReady(t, true);
   cluster.watch(() => {});
   assert.deepEqual(await shownAfter(cluster, ['SET lamp on', 'GET lamp']), [

@@ -1,4 +1,7 @@
-/** A damaged cluster.json is named, nothing is changed, and the repair that the message gives works. */
+/**
+ * Tests that a damaged cluster.json is reported without changing any file, and that the repair in
+ * the error message works.
+ */
 
 import assert from 'node:assert/strict';
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -19,7 +22,7 @@ const damages: Record<string, (text: string) => string | null> = {
   'with a path for a node': (text) => text.replace('"n2"', '".."'),
 };
 
-test('a damaged cluster.json is refused with a line that repairs it', async (t) => {
+test('a damaged cluster.json is rejected with an error that contains valid replacement contents', async (t) => {
   const dataDir = join(temporaryFolder(t), 'data');
   const clusterId = await createClusterData({ dataDir, nodes: 2 }, async (clusterId, nodes) => {
     for (const { folder, nodeId } of nodes)

@@ -12,7 +12,7 @@ import { steadyTiming } from '../../helpers/timing.js';
 
 const folder = temporaryFolder(fileEnding());
 
-test('a cluster that closes while a node is added leaves nothing', async (t) => {
+test('closing a cluster while a node is being added removes its temporary data folder', async (t) => {
   const cluster = await endWithTest(t, LocalCluster.start({ ...steadyTiming, port: 0 }));
   await cluster.waitForReady();
   const added = assert.rejects(cluster.add());
@@ -22,7 +22,7 @@ test('a cluster that closes while a node is added leaves nothing', async (t) => 
   assert.ok(!existsSync(cluster.dataDir));
 });
 
-test('a call says which nodes it concerned, also when it named the leader', async () => {
+test('pause and resume return the affected nodes, also when the target is `leader`', async () => {
   await using cluster = await LocalCluster.start({ ...steadyTiming, port: 0 });
   await cluster.waitForReady();
   const { nodes } = await cluster.pause('leader');
@@ -34,7 +34,7 @@ test('a call says which nodes it concerned, also when it named the leader', asyn
   assert.deepEqual(await cluster.resume('all'), { nodes });
 });
 
-test('a node that cannot start is not added, and can be added later', async (t) => {
+test("add() rolls back when the new node's port is taken, and succeeds once the port is free", async (t) => {
   const port = await reservePorts(4);
   await using cluster = await LocalCluster.start({ ...steadyTiming, port });
   await cluster.waitForReady();
@@ -47,7 +47,7 @@ test('a node that cannot start is not added, and can be added later', async (t) 
   assert.deepEqual(await cluster.add(), { nodes: ['n4'] });
 });
 
-test('a new voter knows that it is one when the call returns, also over slow links', async () => {
+test('promote() resolves only after the promoted node reports itself as a voter, even over slow links', async () => {
   await using cluster = await LocalCluster.start({ ...steadyTiming, port: 0 });
   await cluster.waitForReady();
   await cluster.add({ learner: true });
@@ -58,7 +58,7 @@ test('a new voter knows that it is one when the call returns, also over slow lin
   assert.equal(cluster.status().nodes.find(({ id }) => id === 'n4')?.voter, true);
 });
 
-test('a wait that times out names what it waited for', async () => {
+test('the timeout error of waitForReady names the condition that it waited for', async () => {
   await using cluster = await LocalCluster.start({ ...steadyTiming, port: 0 });
   await cluster.kill('all');
   const message = /^timed out after 0\.05 s waiting for the cluster to be ready/;
@@ -75,7 +75,7 @@ test('the error for a port in use names the port', async (t) => {
   assert.equal(existsSync(dataDir), false, 'nothing stays of it');
 });
 
-test('of two clusters that begin with the same new folder at once, one runs and the other is refused', async (t) => {
+test('when two clusters start concurrently in the same new folder, one runs and the other is rejected', async (t) => {
   const dataDir = join(folder, 'contested');
   const start = () => endWithTest(t, LocalCluster.start({ port: 0, dataDir }));
   const starts = await Promise.allSettled([start(), start()]);
@@ -87,7 +87,7 @@ test('of two clusters that begin with the same new folder at once, one runs and 
   await running.waitForReady();
 });
 
-test('a node whose data cannot be read stays dead, and fails the start only if no other can run', async (t) => {
+test('a node with unreadable data stays dead, and startup fails only if no node can run', async (t) => {
   const dataDir = join(folder, 'unreadable');
   await (await endWithTest(t, LocalCluster.start({ port: 0, dataDir }))).close();
   const spoil = async (id: string) => {
@@ -109,7 +109,7 @@ test('a node whose data cannot be read stays dead, and fails the start only if n
   });
 });
 
-test('a restart of all nodes goes on to its end, also when one of them cannot start', async (t) => {
+test("restart('all') restarts the healthy nodes even if one node has damaged data", async (t) => {
   const dataDir = join(folder, 'damaged');
   await (await endWithTest(t, LocalCluster.start({ ...(await clusterPorts()), dataDir }))).close();
   await rm(join(dataDir, 'n2', 'raft-log'), { recursive: true });

@@ -1,4 +1,7 @@
-/** Tests of the connection that both ends of the control socket have. control-client.slow.test.ts has the rest. */
+/**
+ * Tests the connection that both ends of the control socket use. control-client.slow.test.ts tests
+ * the rest.
+ */
 
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
@@ -11,7 +14,7 @@ function timerCount(): number {
   return process.getActiveResourcesInfo().filter((type) => type === 'Timeout').length;
 }
 
-test('a socket that closes in the middle of a message leaves nothing that keeps the process alive', async (t) => {
+test('a control socket that closes in the middle of a message leaves no timer that keeps the process alive', async (t) => {
   const server = endWithTest(
     t,
     createServer((socket) => socket.end('Content-Length: 9\r\n\r\n{')),

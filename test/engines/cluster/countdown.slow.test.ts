@@ -1,4 +1,6 @@
-/** Tests that the election timers of real nodes run down for a watcher such as the terminal UI. */
+/**
+ * Tests that a watcher, such as the terminal UI, sees the election timers of real nodes count down.
+ */
 
 import { test } from 'node:test';
 import type { ClusterView } from '../../../src/core/control/index.js';
@@ -6,7 +8,7 @@ import { LocalCluster } from '../../../src/engines/cluster/index.js';
 import { leaderAfter } from '../../helpers/lasting-leader.js';
 import { othersThan, patienceMs } from './fault-cluster.js';
 
-/** So long that no election refills a timer before the test has seen it run down. */
+/** Long enough that no election resets a timer before the test has seen it count down. */
 const electionTimeoutMs = [30_000, 40_000] as const;
 const lengthsMin = 6;
 
@@ -16,12 +18,12 @@ const causes: Readonly<Record<string, Cause>> = {
   'the leader is killed': (cluster, leader) => cluster.kill(leader),
   'the leader is paused': (cluster, leader) => cluster.pause(leader),
   'the leader is isolated': (cluster, leader) => cluster.isolate(leader),
-  'it is isolated': (cluster, _, follower) => cluster.isolate(follower),
-  'time is slow': (cluster) => cluster.speed(0.01),
+  'the follower is isolated': (cluster, _, follower) => cluster.isolate(follower),
+  'time is slowed down': (cluster) => cluster.speed(0.01),
 };
 
 for (const [name, cause] of Object.entries(causes)) {
-  test(`a follower's timer runs down when ${name}`, async () => {
+  test(`a watcher sees a follower's election timer count down when ${name}`, async () => {
     await using cluster = await LocalCluster.start({ electionTimeoutMs, port: 0 });
     const leader = await leaderAfter(cluster, null);
     const [follower = ''] = othersThan(cluster, leader);
@@ -32,7 +34,7 @@ for (const [name, cause] of Object.entries(causes)) {
     const hasRunDown = ({ nodes }: ClusterView) => {
       const timer = nodes.find(({ id }) => id === follower)?.report?.electionTimer;
       if (!timer) return false;
-      // Each refill draws a new timeout.
+      // Each reset of the timer picks a new random timeout.
       if (timer.timeoutMs !== drawnMs) lengths = new Set();
       drawnMs = timer.timeoutMs;
       return lengths.add(timer.leftMs).size >= lengthsMin;

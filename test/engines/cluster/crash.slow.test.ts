@@ -39,7 +39,7 @@ const crashes = [
 ];
 
 for (const { name, reason } of crashes) {
-  test(`a node that ${name} is reported dead with its reason, and the others continue`, async () => {
+  test(`a node thread with the fault "${name}" is reported dead with the reason, and the others keep serving`, async () => {
     await using cluster = await startWithFault(name);
     const crash = () => cluster.view().events.find(({ event }) => event === 'crashed');
     await cluster.waitUntil(() => crash() !== undefined, patienceMs, 'the crash');
@@ -70,7 +70,7 @@ test('a node that crashes while the main thread is busy is reported with its rea
   assert.match(n2(cluster).error ?? '', /TypeError: planted/);
 });
 
-test('a pause waits for a node that is stuck in a loop, and fails once the node is killed', async () => {
+test('pause() waits for a node that is stuck in a loop, and rejects once that node is killed', async () => {
   await using cluster = await startWithFault('spins-for-ever');
   const spins = () => cluster.view().events.some(({ text }) => text === 'n2 warns: spins');
   await cluster.waitUntil(spins, patienceMs, 'n2 to spin');
@@ -85,7 +85,7 @@ test('a pause waits for a node that is stuck in a loop, and fails once the node 
 test('a node that is stuck in a loop can be killed and restarted', async () => {
   await using cluster = await startWithFault('spins-for-ever');
   await assertOthersServe(cluster);
-  for (let life = 0; life < 3; life += 1) {
+  for (let round = 0; round < 3; round += 1) {
     await cluster.kill('n2');
     assert.equal(n2(cluster).state, 'dead');
     assert.equal(n2(cluster).error, null);
@@ -94,13 +94,13 @@ test('a node that is stuck in a loop can be killed and restarted', async () => {
   await cluster.close({ force: true });
 });
 
-test('a restart fails with the reason when no thread can begin, and works once one can', async (t) => {
+test('restart() rejects with the cause when no worker thread can start, and succeeds once one can', async (t) => {
   await using cluster = await startWithFault('no-thread');
   const before = process.cwd();
   const folder = temporaryFolder(t);
   atEnd(t, () => process.chdir(before));
   process.chdir(folder);
-  // No thread begins in a folder that is gone.
+  // Node cannot start a worker thread when the working directory has been deleted.
   rmdirSync(folder);
   await cluster.kill('n2');
   await assert.rejects(cluster.restart('n2'), { message: /uv_cwd/ });

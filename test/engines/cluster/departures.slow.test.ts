@@ -21,7 +21,7 @@ async function assertN2Leaves(cluster: LocalCluster, dataDir: string): Promise<v
   assert.deepEqual({ nodes, former }, { nodes: ['n1', 'n3'], former: ['n2'] });
 }
 
-test('a removal that costs the quorum needs force, and is finished when it commits late', async (t) => {
+test('a removal that would lose the quorum needs force, and completes when it commits later', async (t) => {
   const dataDir = temporaryFolder(t, 'late');
   await using cluster = await LocalCluster.start(await optionsFor(dataDir));
   await cluster.waitForReady();
@@ -38,7 +38,7 @@ test('a removal that costs the quorum needs force, and is finished when it commi
   assert.deepEqual((await cluster.add()).nodes, ['n2']);
 });
 
-test('LEAVE retires a node, and so does the next start if cluster.json has missed it', async (t) => {
+test('LEAVE removes a node from the running cluster, or at the next start if cluster.json is out of date', async (t) => {
   const dataDir = temporaryFolder(t, 'leave');
   await using first = await LocalCluster.start(await optionsFor(dataDir));
   await first.waitForReady();
@@ -51,7 +51,7 @@ test('LEAVE retires a node, and so does the next start if cluster.json has misse
   await assertN2Leaves(second, dataDir);
 });
 
-test('a node that has left can still be stopped, killed and removed, however soon', async () => {
+test('stop, kill and remove succeed at any point after a node has left with LEAVE', async () => {
   await using cluster = await LocalCluster.start({ ...steadyTiming, ...(await clusterPorts()) });
   await cluster.waitForReady();
   await cluster.transfer('n1');
@@ -70,7 +70,7 @@ test('a node that has left can still be stopped, killed and removed, however soo
   }
 });
 
-test('a node that has left and is added again is really killed', async () => {
+test('kill works on a node that left with LEAVE and was added again', async () => {
   await using cluster = await LocalCluster.start({ ...steadyTiming, ...(await clusterPorts()) });
   await cluster.waitForReady();
   await cluster.transfer('n1');
@@ -81,8 +81,8 @@ test('a node that has left and is added again is really killed', async () => {
   assert.equal(cluster.view().nodes[2]?.state, 'dead');
 });
 
-test('a node whose `add` is refused does not keep running', async () => {
-  // Without CheckQuorum, no new term begins that would settle the matter.
+test('a new node is shut down when its `add` is rejected', async () => {
+  // Without CheckQuorum the leader stays, so no new term can cancel the change.
   const options = { ...steadyTiming, ...(await clusterPorts()), checkQuorum: false };
   await using cluster = await LocalCluster.start(options);
   await cluster.waitForReady();

@@ -1,4 +1,7 @@
-/** A cluster's disks behave alike with and without flushes: under faults, and while Node's thread pool is busy. */
+/**
+ * Tests that disks behave the same with and without flushing, under faults and while Node's thread
+ * pool is busy.
+ */
 
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
@@ -39,7 +42,7 @@ async function keysAfterRestart(cluster: Cluster): Promise<string[]> {
 }
 
 for (const flush of [false, true]) {
-  test(`with flush ${flush}, a busy pool delays no write, across segments and a due snapshot`, async (t) => {
+  test(`with flush=${flush}, writes and log segment rollover continue while Node's thread pool is blocked`, async (t) => {
     await using cluster = await startCluster({ nodes: 1, flush });
     const snapshotIndex = () => cluster.view().nodes[0]?.report?.snapshotIndex ?? 0;
     await withBusyPool(t, async () => {
@@ -54,7 +57,7 @@ for (const flush of [false, true]) {
     assert.deepEqual(await keysAfterRestart(cluster), ['key']);
   });
 
-  test(`with flush ${flush}, only a lying disk loses writes, and a broken one stops its node`, async () => {
+  test(`with flush=${flush}, only a disk that fakes its syncs loses writes, and a full or failing disk stops its node`, async () => {
     await using cluster = await startCluster({ nodes: 1, flush });
     for (const fault of [
       { type: 'ok' },

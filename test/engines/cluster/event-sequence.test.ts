@@ -1,4 +1,4 @@
-/** Events of all threads in their order, also when some are late and some are lost. */
+/** Tests that events from all threads are released in order, even when some are late or lost. */
 
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
@@ -12,7 +12,7 @@ function newSequence(t: TestContext) {
   return { released, sequence };
 }
 
-test('an effect waits for its cause, however late the thread of the cause reports it', (t) => {
+test('later events wait for an earlier event that its thread reports seconds late', (t) => {
   const { released, sequence } = newSequence(t);
   for (const order of [1, 3, 4]) sequence.add({ order });
   t.mock.timers.tick(5000);
@@ -21,7 +21,7 @@ test('an effect waits for its cause, however late the thread of the cause report
   assert.deepEqual(released, [1, 2, 3, 4]);
 });
 
-test('an event that a thread took with it is given up soon, and those after it are not', async (t) => {
+test('an event lost with a dead thread is skipped after 250 ms, while later gaps are still awaited', async (t) => {
   const { released, sequence } = newSequence(t);
   for (const order of [1, 3, 5]) sequence.add({ order });
   sequence.threadEnded(3);
@@ -35,7 +35,7 @@ test('an event that a thread took with it is given up soon, and those after it a
   assert.deepEqual(released, [1, 3, 4, 5]);
 });
 
-test('an event that has come during a stall of this thread is not late', async (t) => {
+test('an event that arrives while the main thread is stalled is still released in order', async (t) => {
   const { released, sequence } = newSequence(t);
   for (const order of [1, 3]) sequence.add({ order });
   t.mock.timers.tick(10_000);
@@ -44,7 +44,7 @@ test('an event that has come during a stall of this thread is not late', async (
   assert.deepEqual(released, [1, 2, 3]);
 });
 
-test('no event is held back for ever', async (t) => {
+test('held events are released after a timeout if the missing ones never arrive', async (t) => {
   const { released, sequence } = newSequence(t);
   for (const order of [2, 4]) sequence.add({ order });
   const complete = sequence.complete();
@@ -56,7 +56,7 @@ test('no event is held back for ever', async (t) => {
   assert.deepEqual(released, [2, 4]);
 });
 
-test('no more events than a limit are held back; beyond it the oldest ones wait no longer', (t) => {
+test('when more than heldMax events are held back, the oldest are released', (t) => {
   const { released, sequence } = newSequence(t);
   for (let order = 2; order < heldMax + 2; order += 1) sequence.add({ order });
   assert.equal(released.length, 0);

@@ -1,4 +1,4 @@
-/** Waits, writes and checks for tests that inject faults into a cluster. */
+/** Helpers that wait, write and compare logs, for tests that inject faults into a cluster. */
 
 import assert from 'node:assert/strict';
 import type { Redis } from 'ioredis';

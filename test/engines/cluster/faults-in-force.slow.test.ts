@@ -1,4 +1,7 @@
-/** Tests that a link fault is in force when the call that sets it returns, also at a busy node. */
+/**
+ * Tests that a link fault is already active when the call that sets it returns, even at a busy
+ * node.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -8,7 +11,7 @@ import { until } from '../../helpers/leto.js';
 import { endWithTest } from '../../helpers/resources.js';
 import { steadyTiming } from '../../helpers/timing.js';
 
-/** Enough for a request that follows a fault to overtake it in most rounds, if it can. */
+/** Enough rounds to catch a request that overtakes the fault, if that race exists. */
 const rounds = 20;
 const busyRequests = 500;
 
@@ -20,7 +23,7 @@ function keepBusy(client: Redis): Promise<unknown> {
 }
 
 for (const transport of ['message-port', 'tcp'] as const) {
-  test(`nothing that follows a cut crosses it, over ${transport}`, async (t) => {
+  test(`over ${transport}, no message crosses a link once cut() has resolved`, async (t) => {
     const cluster = await endWithTest(
       t,
       LocalCluster.start({ ...steadyTiming, port: 0, transport }),

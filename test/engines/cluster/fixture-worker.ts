@@ -1,6 +1,6 @@
 /**
- * A node's thread that fails on purpose, in the way that the name of its cluster says. Tests give
- * it to the supervisor, which loads its threads by URL.
+ * A node thread that fails on purpose. The name of its cluster selects the kind of failure. Tests
+ * pass it to the supervisor, which loads its threads by URL.
  */
 
 import { ClusterCounters, type FromNode } from '../../../src/core/control/index.js';
@@ -29,7 +29,9 @@ const faults: Readonly<Record<string, (task: NodeTask) => void>> = {
   },
 };
 
-/** Injects the fault once the node runs: earlier, its cluster would not start. */
+/**
+ * Injects the fault only once the node is running, because otherwise its cluster would not start.
+ */
 export async function runNode(task: NodeTask): Promise<void> {
   const { cluster, id } = task.settings;
   const fault = id === 'n2' ? faults[cluster] : undefined;

@@ -1,4 +1,7 @@
-/** Every frame of a cluster under writes, kills and partitions is one that Raft allows. */
+/**
+ * Tests that every view (frame) of a cluster under writes, kills and partitions is a state that
+ * Raft allows.
+ */
 
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
@@ -15,7 +18,7 @@ import { clusterPorts } from '../../helpers/ports.js';
 import { folderFor } from '../recording/fixtures.js';
 import { othersThan } from './fault-cluster.js';
 
-/** LETO_FRAMES asks for more, which takes longer. */
+/** Set LETO_FRAMES to check more frames, which takes longer. */
 const framesMin = Number(process.env.LETO_FRAMES ?? 1000);
 
 /** Checks each frame until the test ends, and keeps the first impossible one. */
@@ -63,7 +66,7 @@ async function recordRun(t: TestContext, cluster: LocalCluster): Promise<() => P
   };
 }
 
-test('no frame shows a follower ahead of its leader, or an event before its cause', async (t) => {
+test('under faults, no cluster view shows a follower ahead of its leader, or an event before its cause', async (t) => {
   await using cluster = await LocalCluster.start({ nodes: 5, ...(await clusterPorts()) });
   await cluster.waitForReady();
   const endRecording = await recordRun(t, cluster);

@@ -5,7 +5,7 @@ import { leaderAfter } from '../../helpers/lasting-leader.js';
 import { steadyTiming } from '../../helpers/timing.js';
 import { ask } from '../../node/server/http-node.js';
 
-test('a node keeps its free port through restarts, and an added node gets one', async () => {
+test('a node keeps its auto-assigned HTTP port across restarts, and an added node gets one too', async () => {
   await using cluster = await LocalCluster.start({ ...steadyTiming, port: 0, httpPort: 0 });
   await cluster.waitForReady();
   const ports = () => cluster.status().nodes.map((node) => node.httpPort ?? 0);

@@ -1,4 +1,4 @@
-/** The data of a cluster that is restored before it runs. */
+/** Tests creating the data folder of a cluster from a backup, before the cluster first runs. */
 
 import assert from 'node:assert/strict';
 import { cpSync, existsSync } from 'node:fs';
@@ -10,11 +10,11 @@ import { openClusterFolder } from '../../../src/engines/cluster/data/cluster-fol
 import { createClusterData } from '../../../src/engines/cluster/data/new-cluster-data.js';
 import { endWithTest, temporaryFolder } from '../../helpers/resources.js';
 
-test('a folder holds no cluster before all of its nodes are restored, so none starts after a kill', async (t) => {
+test('a data folder cannot be opened until all nodes are restored, even if the restore was killed', async (t) => {
   const dataDir = join(temporaryFolder(t), 'data');
   const clusterId = await createClusterData({ dataDir, nodes: 3 }, async (id, [first]) => {
     await mkdir(first?.folder ?? '');
-    // What a kill would leave now.
+    // This copy is what a kill at this moment would leave on disk.
     cpSync(dataDir, `${dataDir}-killed`, { recursive: true });
     await assert.rejects(openClusterFolder(planCluster({ dataDir: `${dataDir}-killed` })), {
       code: 'LETO_DATA_FOREIGN',
@@ -26,7 +26,7 @@ test('a folder holds no cluster before all of its nodes are restored, so none st
   assert.deepEqual([restored.clusterId, restored.isComplete], [clusterId, true]);
 });
 
-test('a restore that fails leaves nothing', async (t) => {
+test('a failed restore removes the data folder', async (t) => {
   const dataDir = join(temporaryFolder(t), 'data');
   const failing = createClusterData({ dataDir, nodes: 3 }, async (_id, [first]) => {
     await mkdir(first?.folder ?? '');
@@ -36,16 +36,16 @@ test('a restore that fails leaves nothing', async (t) => {
   assert.equal(existsSync(dataDir), false);
 });
 
-test('data that a cluster is creating is refused to others, and free again when that process is gone', async (t) => {
+test('a data folder that is still being created is locked until its creating process exits', async (t) => {
   const dataDir = join(temporaryFolder(t), 'data');
   const plan = planCluster({ dataDir });
-  // Release eeee35a makes no claim, and leaves only its name in the record.
+  // Imitate release eeee35a, which takes no lock and only writes its process id into cluster.json.
   await (await openClusterFolder(plan)).close();
   await assert.rejects(openClusterFolder(plan), { code: 'LETO_DATA_LOCKED' });
   assert.deepEqual(await readdir(dataDir), ['cluster.json']);
   const record = join(dataDir, 'cluster.json');
   const text = await readFile(record, 'utf8');
-  // No process has this number.
+  // No process has this id.
   await writeFile(record, text.replace(`-${process.pid}-`, '-999999999-'));
   assert.equal((await endWithTest(t, openClusterFolder(plan))).isComplete, false);
 });

@@ -5,7 +5,7 @@ import { LocalCluster } from '../../../src/engines/cluster/index.js';
 import { clusterPorts } from '../../helpers/ports.js';
 import { steadyTiming } from '../../helpers/timing.js';
 
-test('without a leader, verbs that need one say why at the same time, and a snapshot is taken', async () => {
+test('without a quorum, concurrent remove, transfer and add calls name the dead nodes, and snapshot still works', async () => {
   await using cluster = await LocalCluster.start({ ...steadyTiming, ...(await clusterPorts()) });
   await cluster.waitForReady();
   const [one, ...others] = cluster.status().nodes.map(({ id }) => id);

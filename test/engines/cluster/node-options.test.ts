@@ -1,4 +1,7 @@
-/** Which of Node's options reach threads and the process of `up -d`. test/programs/library/host-options.slow.test.ts runs them. */
+/**
+ * Tests which Node.js options are passed to worker threads and to the process of `up -d`.
+ * test/programs/library/host-options.slow.test.ts tests them end to end.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -7,13 +10,13 @@ import {
   threadOptions,
 } from '../../../src/engines/cluster/threads/node-options.js';
 
-test('a thread takes no set-up file, loader or mode of its host', () => {
+test("a worker thread does not inherit the host's preloads, loaders or flags such as --test and --inspect", () => {
   const host = '--import ./a.mjs -r b --loader=tsx --input-type=module --test --inspect -e code';
   const env = { NODE_OPTIONS: '--require c --title=x', WATCH_REPORT_DEPENDENCIES: '1', TZ: 'UTC' };
   assert.deepEqual(threadOptions(host.split(' '), env), { execArgv: [], env: { TZ: 'UTC' } });
 });
 
-test("a thread keeps Yarn's hooks, also where a Windows path has spaces", () => {
+test('a worker thread inherits Yarn PnP hooks, even from a Windows path with spaces', () => {
   const loader = 'file:///C:/my%20app/.pnp.loader.mjs';
   const NODE_OPTIONS = `--require "C:\\\\my app\\\\.pnp.cjs"  -r a --experimental-loader ${loader}`;
   assert.deepEqual(threadOptions(['--require=./.pnp.js'], { NODE_OPTIONS }).execArgv, [
@@ -22,7 +25,7 @@ test("a thread keeps Yarn's hooks, also where a Windows path has spaces", () => 
   ]);
 });
 
-test('a thread keeps options for warnings and permissions, and adds LETO_THREAD_OPTIONS', () => {
+test('a worker thread inherits warning and permission flags, and adds LETO_THREAD_OPTIONS', () => {
   const host = ['--no_warnings', '--allow-fs-read=/a=b', '--disable-warning', 'X', '--expose-gc'];
   assert.deepEqual(threadOptions(host, { LETO_THREAD_OPTIONS: '-r "a b"' }).execArgv, [
     ...['--no-warnings', '--allow-fs-read', '/a=b', '--disable-warning', 'X'],
@@ -30,7 +33,7 @@ test('a thread keeps options for warnings and permissions, and adds LETO_THREAD_
   ]);
 });
 
-test('the background process keeps the heap size and NODE_OPTIONS, but no debugger', () => {
+test('the background process inherits the heap size and NODE_OPTIONS, but not --inspect-brk', () => {
   const host = ['--inspect-brk', '--max-old-space-size=8000', '-r', './.pnp.cjs'];
   assert.deepEqual(processOptions(host, { NODE_OPTIONS: '-r a', WATCH_REPORT_DEPENDENCIES: '1' }), {
     execArgv: ['-r', './.pnp.cjs', '--max-old-space-size=8000'],

@@ -12,14 +12,14 @@ function stateOf(cluster: LocalCluster, id: string): string | undefined {
   return cluster.status().nodes.find((node) => node.id === id)?.state;
 }
 
-/** What was done to a node. Its elections do not count. */
+/** Returns the pause, resume, stop and kill events of a node. */
 function eventsOf(cluster: LocalCluster, id: string): string[] {
   const { events } = cluster.view();
   const names = events.filter(({ node }) => node === id).map(({ event }) => event);
   return names.filter((name) => ['paused', 'resumed', 'stopped', 'killed'].includes(name));
 }
 
-test('a node that is paused again before it has resumed is paused, and all three calls return', async () => {
+test('concurrent pause, resume and pause calls all resolve, and leave the node paused', async () => {
   await using cluster = await LocalCluster.start({ ...steadyTiming, port: 0 });
   await Promise.all([cluster.pause('n1'), cluster.resume('n1'), cluster.pause('n1')]);
   assert.equal(stateOf(cluster, 'n1'), 'paused');
@@ -27,7 +27,7 @@ test('a node that is paused again before it has resumed is paused, and all three
   assert.deepEqual(eventsOf(cluster, 'n1'), ['paused', 'resumed', 'paused', 'resumed']);
 });
 
-test('a change of members goes on at the next leader when its own is paused in the middle', async () => {
+test('a membership change continues on the next leader when the old leader is paused midway', async () => {
   await using cluster = await LocalCluster.start({ ...steadyTiming, port: 0 });
   await cluster.waitForReady();
   const old = await leaderAfter(cluster, null);
@@ -47,7 +47,7 @@ function threadResourceCount(): number {
   return process.getActiveResourcesInfo().filter((type) => threadResources.includes(type)).length;
 }
 
-test('a cluster with many faults leaves no thread and no port behind', async (t) => {
+test('closing a cluster after many faults leaks no worker thread or MessagePort', async (t) => {
   const before = threadResourceCount();
   const cluster = await endWithTest(
     t,
@@ -62,6 +62,6 @@ test('a cluster with many faults leaves no thread and no port behind', async (t)
   await cluster.restart('n2');
   await cluster.pause('n2');
   await cluster.close();
-  // What the tests before have closed may have gone meanwhile.
+  // The count may be lower, because resources of earlier tests may have been released meanwhile.
   assert.ok(threadResourceCount() <= before);
 });

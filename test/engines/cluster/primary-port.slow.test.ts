@@ -1,4 +1,4 @@
-/** The port that follows the leader. */
+/** Tests the primary port, which always forwards to the current leader. */
 
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
@@ -36,7 +36,7 @@ for (const engine of ['raft', 'sentinel'] as const) {
   const options = { skip: engine === 'sentinel' && skip };
 
   test(
-    `on ${engine}, each change of leader closes the connections, and new ones reach the next`,
+    `on ${engine}, a leader change closes primary port connections, and new ones reach the new leader`,
     options,
     async (t) => {
       const cluster = await start(t, { engine });
@@ -53,21 +53,25 @@ for (const engine of ['raft', 'sentinel'] as const) {
     },
   );
 
-  test(`on ${engine}, the port refuses connections while no node runs`, options, async (t) => {
-    const cluster = await start(t, { engine });
-    const { primaryUrl } = cluster;
-    for (const round of [1, 2]) {
-      await cluster.kill('all');
-      await assert.rejects(once(open(t, cluster), 'connect'), { code: 'ECONNREFUSED' });
-      await cluster.restart('all');
-      assert.equal(cluster.primaryUrl, primaryUrl);
-      await once(open(t, cluster), 'connect');
-      assert.equal(await application(t, cluster).set('round', round), 'OK');
-    }
-  });
+  test(
+    `on ${engine}, the primary port refuses connections while no node is running`,
+    options,
+    async (t) => {
+      const cluster = await start(t, { engine });
+      const { primaryUrl } = cluster;
+      for (const round of [1, 2]) {
+        await cluster.kill('all');
+        await assert.rejects(once(open(t, cluster), 'connect'), { code: 'ECONNREFUSED' });
+        await cluster.restart('all');
+        assert.equal(cluster.primaryUrl, primaryUrl);
+        await once(open(t, cluster), 'connect');
+        assert.equal(await application(t, cluster).set('round', round), 'OK');
+      }
+    },
+  );
 
   test(
-    `on ${engine}, the port finds a new leader while this thread is blocked`,
+    `on ${engine}, the primary port finds a new leader while the main thread is blocked`,
     options,
     async (t) => {
       const cluster = await start(t, { engine });
@@ -86,7 +90,7 @@ for (const engine of ['raft', 'sentinel'] as const) {
   );
 }
 
-test('without a leader, a connection waits for one, and is closed if none comes', async (t) => {
+test('a connection to the primary port waits for a leader, and is closed if none appears', async (t) => {
   const cluster = await start(t, { nodes: 1 });
   await cluster.pause('n1');
   await once(open(t, cluster).resume(), 'close');
@@ -97,7 +101,7 @@ test('without a leader, a connection waits for one, and is closed if none comes'
   assert.equal(String(reply), '+PONG\r\n');
 });
 
-test('a restart says so if another program took the port during the outage', async (t) => {
+test('restart fails with LETO_PORT_TAKEN if another program took the primary port during the outage', async (t) => {
   const cluster = await start(t, { nodes: 1 });
   await cluster.kill('all');
   const other = endWithTest(t, createServer()).listen(cluster.status().primaryPort, '127.0.0.1');
@@ -108,7 +112,7 @@ test('a restart says so if another program took the port during the outage', asy
   assert.equal(await application(t, cluster).ping(), 'PONG');
 });
 
-test('a password and TLS pass through, and a reply can be lost', {
+test('the primary port passes a password and TLS through, and loseNextReply works over TLS', {
   skip: missing('openssl'),
 }, async (t) => {
   const tls = await (await Authority.create(t)).identity('test');
@@ -122,7 +126,7 @@ test('a password and TLS pass through, and a reply can be lost', {
   assert.deepEqual(await lost, []);
 });
 
-test('the port is shown when it is on, refused when it is taken, and freed at the end', async (t) => {
+test('the primary port appears in the status, cannot be used twice, and is freed on close', async (t) => {
   const cluster = await start(t, { nodes: 1 });
   const { primaryPort = 0 } = cluster.status();
   assert.ok(
@@ -134,7 +138,7 @@ test('the port is shown when it is on, refused when it is taken, and freed at th
   assert.equal((await start(t, { nodes: 1, primaryPort })).primaryUrl, cluster.primaryUrl);
 });
 
-test('it is off by default, and says how to turn it on', async (t) => {
+test('the primary port is off by default, and primaryUrl throws an error that says how to enable it', async (t) => {
   const cluster = await endWithTest(t, startCluster({ nodes: 1 }));
   assert.ok(!('primaryPort' in cluster.status()));
   assert.throws(() => cluster.primaryUrl, /primaryPort: 0/);

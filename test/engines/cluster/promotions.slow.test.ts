@@ -1,4 +1,7 @@
-/** An `add` or `remove` that is interrupted is finished or undone, and a learner on purpose stays one. */
+/**
+ * Tests that an interrupted `add` or `remove` is completed or undone, and that a node added as a
+ * learner stays one.
+ */
 
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -39,7 +42,7 @@ async function beginAdd(cluster: LocalCluster, id: string) {
 }
 
 for (const force of [false, true]) {
-  test(`the next start finishes an add that a close${force ? ' by force' : ''} interrupted`, async (t) => {
+  test(`the next start completes an add() that was interrupted by a ${force ? 'forced' : 'normal'} close`, async (t) => {
     const { start, record } = createRunner(t);
     const first = await start();
     await first.waitForReady();
@@ -54,7 +57,7 @@ for (const force of [false, true]) {
   });
 }
 
-test('an add that has lost its leader is finished when the node can catch up', async (t) => {
+test('an add() interrupted by killing all nodes completes once the new node can catch up', async (t) => {
   const cluster = await createRunner(t).start();
   await cluster.waitForReady();
   const { failed } = await beginAdd(cluster, 'n4');
@@ -79,7 +82,7 @@ test('a node that cannot catch up can be removed, and added again as a learner',
   assert.ok(!('promoting' in record()));
 });
 
-test('the next start undoes an add that was killed before it reached the leader', async (t) => {
+test('the next start rolls back an add() that was interrupted before it reached the leader', async (t) => {
   const { start, file, record } = createRunner(t);
   const first = await start();
   await first.waitForReady();
@@ -93,7 +96,7 @@ test('the next start undoes an add that was killed before it reached the leader'
   assert.ok(!('promoting' in record()));
 });
 
-test('the next start finishes a remove that a close interrupted before it was committed', async (t) => {
+test('the next start completes a remove() that was interrupted by a close before it committed', async (t) => {
   const { start, record } = createRunner(t);
   const first = await start();
   await first.waitForReady();

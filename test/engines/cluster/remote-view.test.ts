@@ -4,7 +4,7 @@ import { RemoteView } from '../../../src/engines/cluster/socket/remote-view.js';
 import { sharedNowMs } from '../../../src/engines/cluster/watch/board.js';
 import { healthy } from '../../screens/tui/fixtures.js';
 
-test('time is that of the cluster, also when the date was set before this process began', () => {
+test("RemoteView.nowMs follows the cluster's clock, even if it is an hour behind the local one", () => {
   const hourMs = 3_600_000;
   const clusterNowMs = sharedNowMs() - hourMs;
   const remote = new RemoteView({ view: healthy(), nowMs: clusterNowMs });

@@ -1,4 +1,6 @@
-/** Puts an older copy in the place of the folder of a cluster that is still open, which POSIX systems allow. */
+/**
+ * Tests replacing the data folder of an open cluster with an older copy, which POSIX systems allow.
+ */
 
 import assert from 'node:assert/strict';
 import { cpSync, existsSync, renameSync } from 'node:fs';
@@ -24,7 +26,7 @@ async function start(t: TestContext, dataDir: string): Promise<LocalCluster> {
   return cluster;
 }
 
-/** Returns a cluster that was killed a term later than its copy was made. */
+/** Returns a killed cluster, and a copy of its data from one term earlier. */
 async function killedWithCopy(t: TestContext) {
   const root = temporaryFolder(t);
   const [dataDir, copy] = [join(root, 'data'), join(root, 'copy')];
@@ -36,7 +38,7 @@ async function killedWithCopy(t: TestContext) {
 }
 
 for (const [how, replace] of Object.entries(replacements)) {
-  test(`closing a cluster leaves alone a copy that was ${how}`, async (t) => {
+  test(`closing a cluster does not modify an older copy of its data that was ${how}`, async (t) => {
     const { cluster, dataDir, copy } = await killedWithCopy(t);
     replace(copy, dataDir);
     const image = imageOf(dataDir);
@@ -45,7 +47,7 @@ for (const [how, replace] of Object.entries(replacements)) {
     await verifyFolder(join(dataDir, 'n1'));
   });
 
-  test(`a restart runs on a node's copy that was ${how}`, async (t) => {
+  test(`a node restarts from an older copy of its folder that was ${how}`, async (t) => {
     const { cluster, dataDir, copy } = await killedWithCopy(t);
     replace(join(copy, 'n1'), join(dataDir, 'n1'));
     await cluster.restart('n1');
@@ -54,7 +56,7 @@ for (const [how, replace] of Object.entries(replacements)) {
     await verifyFolder(join(dataDir, 'n1'));
   });
 
-  test(`cluster.json is not changed or deleted in a copy that was ${how}`, async (t) => {
+  test(`cluster.json is not changed or deleted in an older copy of the data that was ${how}`, async (t) => {
     const root = temporaryFolder(t);
     const [dataDir, copy] = [join(root, 'data'), join(root, 'copy')];
     const folder = await endWithTest(t, openClusterFolder(planCluster({ dataDir })));
@@ -70,7 +72,7 @@ for (const [how, replace] of Object.entries(replacements)) {
   });
 }
 
-test('add and remove are refused after the whole folder was replaced', async (t) => {
+test('add and remove are rejected after the whole data folder was replaced', async (t) => {
   const dataDir = join(temporaryFolder(t), 'data');
   const cluster = await start(t, dataDir);
   await cluster.dispatch({ type: 'add', learner: true });
@@ -88,7 +90,7 @@ test('add and remove are refused after the whole folder was replaced', async (t)
   assert.equal(existsSync(join(dataDir, 'n3')), false);
 });
 
-test('an added node whose folder was moved away does not restart empty', async (t) => {
+test('an added node whose folder was moved away fails to restart instead of starting with no data', async (t) => {
   const dataDir = join(temporaryFolder(t), 'data');
   const cluster = await start(t, dataDir);
   await cluster.dispatch({ type: 'add', learner: true });

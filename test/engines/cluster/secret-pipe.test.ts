@@ -12,7 +12,7 @@ import {
 import { isWindows } from '../../../src/node/platform/system.js';
 import { atEnd, endWithTest, temporaryFolder } from '../../helpers/resources.js';
 
-/** Elsewhere a Unix socket stands in for the pipe. */
+/** Returns a named pipe on Windows, and a Unix socket on other systems. */
 function pipeFor(t: TestContext): string {
   return isWindows ? newPipeName() : join(temporaryFolder(t), 'pipe');
 }
@@ -27,14 +27,14 @@ async function startEcho(t: TestContext, path = join(temporaryFolder(t), 'contro
   return { path, pipe, stop, accepted };
 }
 
-test('a client that can read the file gets in, and the secret is not passed on', async (t) => {
+test('a client that can read the secret file connects, and the secret is stripped from the stream', async (t) => {
   const { path } = await startEcho(t);
   const client = endWithTest(t, await connectToPipe(path));
   client.write('hello');
   assert.equal(String(await once(client, 'data')), 'hello');
 });
 
-test('a client that knows only the pipe is hung up on', async (t) => {
+test('a client that knows the pipe name but not the secret is disconnected', async (t) => {
   const { pipe, accepted } = await startEcho(t);
   for (const guess of ['0'.repeat(64), 'short']) {
     const client = endWithTest(t, connect(pipe)).on('error', () => {});
@@ -43,7 +43,7 @@ test('a client that knows only the pipe is hung up on', async (t) => {
   assert.deepEqual(accepted, []);
 });
 
-test('a path has one owner, who deletes it when stopping', async (t) => {
+test('a second server cannot claim the same secret file, and the first deletes it when it stops', async (t) => {
   const { path, stop } = await startEcho(t);
   const text = readFileSync(path, 'utf8');
   assert.equal((await startEcho(t, path)).stop, null);

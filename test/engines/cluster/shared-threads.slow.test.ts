@@ -1,4 +1,6 @@
-/** Tests which clusters share threads, and that a thread keeps nothing of the nodes that it ran. */
+/**
+ * Tests which clusters share threads, and that a reused thread keeps no state from earlier nodes.
+ */
 
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
@@ -14,11 +16,11 @@ const threads = {
   disk: new URL('../../../src/node/storage/disk-worker.js', import.meta.url),
 };
 
-// None of these threads keeps the process alive.
+// Idle pool threads do not keep the process alive, so this timer does.
 const timer = setInterval(() => {}, 60_000);
 after(() => clearInterval(timer));
 
-test('the threads of a closed cluster wait for the next one of its size', async (t) => {
+test('a released thread pool is reused by the next cluster of the same size', async (t) => {
   const take = (count: number) => {
     const pool = NodePool.take(count, threads);
     atEnd(t, () => pool.end());
@@ -31,7 +33,7 @@ test('the threads of a closed cluster wait for the next one of its size', async 
   assert.equal(take(1), first);
 });
 
-test('disks that do not flush share one thread, and each other disk has its own', async (t) => {
+test('disks that do not flush share one thread, and each flushing disk gets a separate thread', async (t) => {
   const folder = temporaryFolder(t);
   const open = (clusterId: string, nodeId: string, flush = false) => {
     const place = { folder: join(folder, clusterId, nodeId), clusterId, nodeId, flush };
@@ -49,7 +51,7 @@ test('disks that do not flush share one thread, and each other disk has its own'
   assert.equal(new Set([first, open('c', 'n1', true), open('c', 'n2', true)]).size, 3);
 });
 
-test('a node that crashes in the thread of an earlier one tells its own reason', async (t) => {
+test('a node that crashes in a reused thread reports its own error', async (t) => {
   const calm = await endWithTest(t, LocalCluster.start({ name: 'calm', port: 0 }, threads));
   await calm.close();
   await using cluster = await LocalCluster.start({ name: 'throws', port: 0 }, threads);

@@ -7,7 +7,7 @@ import {
   writeAnyhow,
 } from '../../product/releases/library-helpers.js';
 
-test('two nodes of three elect a leader although a sync outlasts the election timeout', async () => {
+test("two of three nodes elect a leader even if one's disk sync takes longer than the election timeout", async () => {
   await using cluster = await startCluster({ port: 0 });
   const old = await leaderAfter(cluster, null);
   await cluster.disk(old === 'n2' ? 'n3' : 'n2', { type: 'slow', delayMs: 700 });
@@ -15,7 +15,7 @@ test('two nodes of three elect a leader although a sync outlasts the election ti
   assert.notEqual(await leaderAfter(cluster, old), old);
 });
 
-test('a leader whose disk hangs is replaced, and its disk is named until it recovers', async () => {
+test('a leader whose disk hangs is replaced, and status reports its slow disk until it recovers', async () => {
   await using cluster = await startCluster({ port: 0, httpPort: 0 });
   const old = await leaderAfter(cluster, null);
   const node = () => cluster.status().nodes.find(({ id }) => id === old);

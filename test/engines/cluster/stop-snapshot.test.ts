@@ -1,4 +1,4 @@
-/** What a graceful stop leaves for the next start. */
+/** Tests the snapshot that a graceful stop takes to speed up the next start. */
 
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
@@ -7,7 +7,7 @@ import { connectTo } from '../../helpers/load.js';
 import { temporaryFolder } from '../../helpers/resources.js';
 import { startCluster, withClient, write } from '../../product/releases/library-helpers.js';
 
-test('a stop takes a snapshot of a long log, and leaves a short one as it is', async (t) => {
+test('a graceful stop takes a snapshot only if the log is long', async (t) => {
   const dataDir = join(temporaryFolder(t), 'kept');
   const snapshotIndexes: number[] = [];
   let stored: string | null = null;
@@ -25,7 +25,7 @@ test('a stop takes a snapshot of a long log, and leaves a short one as it is', a
   assert.deepEqual(snapshotIndexes.map(Math.sign), [0, 0, 1]);
 });
 
-test('a node with a long log and a full disk stops, and does not crash', async (t) => {
+test('a node with a long log and a full disk stops cleanly instead of crashing', async (t) => {
   await using cluster = await startCluster({ nodes: 1, port: 0 });
   await cluster.waitForReady();
   const client = connectTo(t, cluster.addresses()[0]?.port ?? 0);
@@ -38,7 +38,7 @@ test('a node with a long log and a full disk stops, and does not crash', async (
   assert.deepEqual([state, error], ['dead', null]);
 });
 
-test('a snapshot on a full disk is refused, and the node runs on', async () => {
+test('a snapshot on a full disk is rejected, and the node keeps running', async () => {
   await using cluster = await startCluster({ nodes: 1, port: 0 });
   await cluster.waitForReady();
   await cluster.disk('n1', { type: 'full' });

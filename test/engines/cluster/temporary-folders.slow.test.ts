@@ -1,4 +1,7 @@
-/** A temporary cluster and the system's job that deletes temporary files that nobody has read for days. */
+/**
+ * Tests that a temporary cluster survives the OS job that deletes temporary files that have not
+ * been read for days.
+ */
 
 import assert from 'node:assert/strict';
 import { readdirSync, rmSync, statSync, utimesSync } from 'node:fs';
@@ -19,7 +22,7 @@ function unreadFiles(folder: string, atMs: number): string[] {
   return filesIn(folder).filter((file) => statSync(file).atimeMs < atMs - 3 * dayMs);
 }
 
-test('a temporary cluster refreshes files that have grown old, and so survives the cleaning', async () => {
+test('a temporary cluster refreshes the access times of its files, and survives OS cleanup of temp files', async () => {
   await using cluster = await startCluster({ nodes: 1 });
   const { dataDir } = cluster;
   await cluster.client().set('greeting', 'hello');
@@ -28,7 +31,7 @@ test('a temporary cluster refreshes files that have grown old, and so survives t
     for (const file of filesIn(dataDir)) utimesSync(file, old, old);
     await until(() => unreadFiles(dataDir, Date.now()).length === 0);
   }
-  // The cleaning comes first when a laptop wakes after two weeks.
+  // When a laptop wakes after two weeks, the cleanup runs before the cluster can refresh its files.
   for (const file of unreadFiles(dataDir, Date.now() + 14 * dayMs)) rmSync(file);
   await cluster.kill('n1');
   await cluster.restart('n1');

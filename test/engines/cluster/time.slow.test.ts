@@ -37,8 +37,8 @@ async function readyCluster(
 }
 
 /**
- * Slows time down, and resolves with the leader. A busy machine delays heartbeats by real time, so that
- * there is no election now but those that the test causes.
+ * Slows time down, and resolves with the leader. In slow time, delays on a busy machine cannot
+ * trigger an election, so the only elections are those that the test causes.
  */
 async function keepLeader(cluster: LocalCluster): Promise<string> {
   await cluster.speed(0.05);
@@ -47,8 +47,8 @@ async function keepLeader(cluster: LocalCluster): Promise<string> {
 }
 
 /**
- * Stops time while all nodes follow one leader, and resolves with it. On a busy machine the stop may come in
- * the middle of an election, which would then last for ever.
+ * Stops time while all nodes follow one leader, and resolves with that leader. It retries because
+ * on a busy machine time may stop in the middle of an election, which would then never finish.
  */
 async function stopTime(cluster: LocalCluster): Promise<string> {
   await retryUntil('time stopped during an election', async () => {
@@ -130,7 +130,7 @@ for (const transport of transports) {
     await assertEqualLogs(cluster);
   });
 
-  test(`${transport}: a write is committed by the step that completes its majority`, async (t) => {
+  test(`${transport}: in stopped time, a write is acknowledged at the step that delivers the majority's reply`, async (t) => {
     const cluster = await readyCluster(t, transport);
     const leader = await stopTime(cluster);
     await stepUntil(cluster, () => nextOf(cluster).endsWith('timer'));
@@ -165,12 +165,12 @@ for (const transport of transports) {
   }
 }
 
-/** How often the vote may fail to split. */
+/** The number of retries allowed when the vote does not split. */
 const failuresMax = 4;
 
 /**
- * Checks that the vote is split when the leader is lost after `align`. On a busy machine another leader may
- * be elected before that, or the votes may be delivered too late to count as one; so it is tried again.
+ * Checks that the vote is split when the leader is lost after `align`. It retries because on a busy
+ * machine another leader may be elected first, or the vote requests may arrive too far apart.
  */
 async function assertLossSplits(
   cluster: LocalCluster,
@@ -205,13 +205,13 @@ function assertSplit(cluster: LocalCluster, count: number): void {
 }
 
 for (const loss of ['pause', 'isolate'] as const) {
-  test(`the vote is also split when the leader is lost by ${loss}`, async (t) => {
+  test(`aligned election timers also split the vote when the leader is lost by ${loss}`, async (t) => {
     const cluster = await readyCluster(t, 'message-port');
     await assertLossSplits(cluster, (leader) => cluster[loss](leader));
   });
 }
 
-test('a held message is run, lost or delayed out of its turn, and a timer is run', async (t) => {
+test('in stopped time, a pending message can be delivered, dropped or delayed, and a timer can be fired', async (t) => {
   const cluster = await readyCluster(t, 'message-port');
   const leader = await stopTime(cluster);
   const messages = () => cluster.view().held.filter((event) => event.type === 'message');
@@ -238,7 +238,7 @@ test('a held message is run, lost or delayed out of its turn, and a timer is run
   await assert.rejects(act('run', leader), { code: 'LETO_NODE_STATE' });
 });
 
-test('timeout makes one node ask for votes, and a leader has no such timer', async (t) => {
+test('the `timeout` action starts an election on a follower, and is rejected for the leader', async (t) => {
   const cluster = await readyCluster(t, 'message-port');
   const leader = await keepLeader(cluster);
   const [other = ''] = othersThan(cluster, leader);
@@ -250,7 +250,7 @@ test('timeout makes one node ask for votes, and a leader has no such timer', asy
   await assert.rejects(timeout, { code: 'LETO_NODE_STATE', message: /leads/ });
 });
 
-test('a step while time runs, a step without a running node and a bad speed are refused', async (t) => {
+test('step is rejected while time runs or no node is running, and so is an invalid speed', async (t) => {
   const cluster = await readyCluster(t, 'message-port');
   await assert.rejects(cluster.step(), {
     code: 'LETO_NODE_STATE',
@@ -262,7 +262,7 @@ test('a step while time runs, a step without a running node and a bad speed are 
   await assert.rejects(cluster.step(), { code: 'LETO_NODE_STATE', message: /no node is running/ });
 });
 
-test('a leader that was paused while time ran faster serves no lease read of old values', async (t) => {
+test('a leader that was paused across speed changes serves no stale lease read', async (t) => {
   const starting = LocalCluster.start({ ...steadyTimeouts, port: 0, nodes: 3, reads: 'lease' });
   const cluster = await endWithTest(t, starting);
   await cluster.waitForReady();

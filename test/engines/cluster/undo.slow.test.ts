@@ -14,7 +14,7 @@ async function readyCluster(t: TestContext): Promise<LocalCluster> {
   return cluster;
 }
 
-test('undo takes back the last fault first, link by link, disk by disk and node by node', async (t) => {
+test('undo reverts link, disk and node faults in reverse order', async (t) => {
   const cluster = await readyCluster(t);
   const undo = () => cluster.dispatch({ type: 'undo' });
   const stateOf = (id: string) => cluster.view().nodes.find((node) => node.id === id)?.state;
@@ -43,7 +43,7 @@ test('undo takes back the last fault first, link by link, disk by disk and node 
   await assert.rejects(undo(), { code: 'LETO_NODE_STATE', message: /no fault left to undo/ });
 });
 
-test('undo skips what somebody has repaired since, and brings back healed links', async (t) => {
+test('undo skips a kill whose node was already restarted, and reverts a heal', async (t) => {
   const cluster = await readyCluster(t);
   await cluster.cut('n1', 'n2');
   const { links } = cluster.view();
@@ -54,7 +54,7 @@ test('undo skips what somebody has repaired since, and brings back healed links'
   assert.deepEqual(cluster.view().links, links);
 });
 
-test('an alignment that waits for the leader to be lost is shown, and can be undone', async (t) => {
+test('a pending `align` shows in the status until it is undone or the leader is killed', async (t) => {
   const cluster = await readyCluster(t);
 
   await cluster.align();

@@ -1,4 +1,7 @@
-/** Only a control socket that is missing, or that refuses connections, means that its cluster has ended. */
+/**
+ * Tests that a cluster counts as stopped only if its control socket is missing or refuses
+ * connections.
+ */
 
 import assert from 'node:assert/strict';
 import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
@@ -16,7 +19,10 @@ import { connectToPipe } from '../../../src/node/platform/secret-pipe.js';
 import { failCalls } from '../../helpers/failing-files.js';
 import { atEnd, endWithTest, temporaryFolder } from '../../helpers/resources.js';
 
-/** Returns the path of a socket in a new home folder. Connections to it fail with `codes`, the last one for good. */
+/**
+ * Returns the path of a socket in a new home folder. Connections to it fail with each of `codes` in
+ * turn, and then keep failing with the last.
+ */
 function failingSocket(t: TestContext, ...codes: string[]): string {
   const before = process.env.LETO_CLUSTER_HOME;
   process.env.LETO_CLUSTER_HOME = temporaryFolder(t);
@@ -44,7 +50,7 @@ for (const [code, advice] of Object.entries({
   EAGAIN: 'try again',
   EMFILE: 'try again',
 })) {
-  test(`after ${code} a cluster may be running, and keeps its name`, async (t) => {
+  test(`when the control socket fails with ${code}, the cluster counts as unreachable and its name stays taken`, async (t) => {
     const path = failingSocket(t, code);
     const error = { code: 'LETO_CLUSTER_UNREACHABLE', message: new RegExp(`${code}.*${advice}`) };
     await assert.rejects(endWithTest(t, ControlClient.connect('demo')), error);
@@ -57,7 +63,7 @@ for (const [code, advice] of Object.entries({
 }
 
 for (const codes of [['ENOENT'], ['ECONNREFUSED'], ['ECONNRESET', 'ENOENT']]) {
-  test(`after ${codes.join(' and ')} a cluster has ended, and its name is free`, async (t) => {
+  test(`when the control socket fails with ${codes.join(' and ')}, the cluster counts as stopped and its name is free`, async (t) => {
     const path = failingSocket(t, ...codes);
     await assert.rejects(endWithTest(t, ControlClient.connect('demo')), {
       code: 'LETO_NO_SUCH_CLUSTER',
@@ -67,11 +73,11 @@ for (const codes of [['ENOENT'], ['ECONNREFUSED'], ['ECONNRESET', 'ENOENT']]) {
   });
 }
 
-test('a pipe that denies access passes its error on', async (t) => {
+test('connectToPipe rejects with EPERM when the pipe denies access', async (t) => {
   await assert.rejects(connectToPipe(failingSocket(t, 'EPERM')), { code: 'EPERM' });
 });
 
-test('a home folder that may not be read is not empty', async (t) => {
+test('knownClusterNames rejects for an unreadable home folder instead of returning no names', async (t) => {
   process.env.LETO_CLUSTER_HOME = `${failingSocket(t, 'EACCES')}-hidden`;
   assert.deepEqual(await knownClusterNames(), []);
   failCalls(t, { call: 'readdir', code: 'EACCES', path: /-hidden$/ });

@@ -1,4 +1,7 @@
-/** The biographies that a real cluster tells, after partitions, kills, restarts and snapshots. */
+/**
+ * Tests the entry histories that `why` returns on a real cluster, after partitions, kills, restarts
+ * and snapshots.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -13,7 +16,7 @@ import { withClient, write } from './fault-cluster.js';
 const uncertain = /UNCERTAIN/;
 
 /** Resolves with the history once it fulfils the condition. */
-async function storyOf(
+async function waitForHistory(
   cluster: LocalCluster,
   index: number,
   holds: (history: Biography) => boolean,
@@ -29,22 +32,24 @@ const lastIndexOf = (cluster: LocalCluster, id: string) =>
   cluster.status().nodes.find((node) => node.id === id)?.lastLogIndex ?? 0;
 
 /** Writes to a leader that is cut off. Resolves with its id and the index of the entry. */
-async function writeInVain(cluster: LocalCluster): Promise<{ old: string; index: number }> {
+async function writeToIsolatedLeader(
+  cluster: LocalCluster,
+): Promise<{ old: string; index: number }> {
   const old = await leaderAfter(cluster, null);
   await cluster.isolate(old);
   await assert.rejects(write(cluster, old, 'k', 'v'), uncertain);
   return { old, index: lastIndexOf(cluster, old) };
 }
 
-test('an entry that a partition cost is told whole: holder, client, answer and what replaced it', async () => {
+test('`why` shows the holder, client, reply and replacement of an entry lost in a partition', async () => {
   await using cluster = await LocalCluster.start({ ...steadyTiming, port: 0 });
   await cluster.waitForReady();
-  const { old, index } = await writeInVain(cluster);
+  const { old, index } = await writeToIsolatedLeader(cluster);
   await write(cluster, await leaderAfter(cluster, old), 'k', 'other');
   await cluster.heal();
   const dropped = (history: Biography) =>
     history.entries[0]?.steps.some(({ type }) => type === 'dropped') ?? false;
-  const { entries, note } = await storyOf(cluster, index, dropped);
+  const { entries, note } = await waitForHistory(cluster, index, dropped);
   assert.equal(note, null);
   const [lost, kept] = entries;
   assert.equal(lost?.command, 'SET k v');
@@ -56,7 +61,7 @@ test('an entry that a partition cost is told whole: holder, client, answer and w
   assert.ok(!kept?.committedBy.includes(old as never));
 });
 
-test('a killed leader takes no knowledge with it, and its client is known to have no answer', async () => {
+test('`why` shows an entry whose only holder was killed, and that its client got no reply', async () => {
   await using cluster = await LocalCluster.start({ ...steadyTiming, port: 0 });
   await cluster.waitForReady();
   const old = await leaderAfter(cluster, null);
@@ -75,7 +80,7 @@ test('a killed leader takes no knowledge with it, and its client is known to hav
   assert.ok(own?.steps.some(({ type, text }) => type === 'answered' && / died before /.test(text)));
 });
 
-test('a committed entry is known after a snapshot that covers it, and after restarts', async () => {
+test('`why` shows the full history of a committed entry after a snapshot and a restart', async () => {
   await using cluster = await LocalCluster.start({ ...steadyTiming, ...(await clusterPorts()) });
   await cluster.waitForReady();
   const leader = await leaderAfter(cluster, null);
@@ -93,7 +98,7 @@ test('a committed entry is known after a snapshot that covers it, and after rest
   assert.match(entry?.steps.find(({ type }) => type === 'answered')?.text ?? '', /answered OK/);
 });
 
-test('a committed write that a lying disk has lost is told with its answer, but no hidden value', async () => {
+test('the history of a committed write that a disk lost shows its OK reply, and respects hideValues', async () => {
   await using cluster = await LocalCluster.start({
     ...(await clusterPorts()),
     nodes: 1,
@@ -113,7 +118,7 @@ test('a committed write that a lying disk has lost is told with its answer, but 
   assert.match(entry?.because ?? '', /dissertation 3\.8/);
 });
 
-test('what is no index, and what no node is, is refused', async () => {
+test('`why` rejects an invalid index or an unknown node', async () => {
   await using cluster = await LocalCluster.start({ port: 0, nodes: 1 });
   await cluster.waitForReady();
   for (const index of [0, -1, 1.5, Number.NaN]) {

@@ -1,4 +1,7 @@
-/** Starts a cluster of three nodes on each engine that takes intents, behind one interface for the contract tests. */
+/**
+ * Starts a three-node cluster on each engine that accepts intents (user actions), behind one
+ * interface for the contract tests.
+ */
 
 import assert from 'node:assert/strict';
 import { join } from 'node:path';

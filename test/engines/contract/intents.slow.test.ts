@@ -1,4 +1,7 @@
-/** Every engine resolves targets, refuses and undoes in the same way, and refuses what its view does not list. */
+/**
+ * Tests that every engine resolves targets, rejects invalid actions and undoes faults in the same
+ * way, and rejects the actions that its view does not list as supported.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -12,7 +15,9 @@ import {
 import { missing } from '../../helpers/tools.js';
 import { engines, type Subject } from './engines.js';
 
-/** A verb, and either its refusal or the affected nodes and the faults after it. */
+/**
+ * A command line, with either its expected error, or the affected nodes and the resulting faults.
+ */
 type Step =
   | readonly [line: string, refusal: RegExp]
   | readonly [line: string, nodes: string, faults: string];
@@ -20,7 +25,7 @@ type Step =
 /** Each scenario leaves no fault behind. An engine that lacks its first verb must refuse that verb instead. */
 const scenarios: Record<string, readonly Step[]> = {
   'an unknown node is refused': [['transfer n9', /there is no node n9; the nodes are/]],
-  'a node is killed once, and `all` skips the others': [
+  'killing a dead node is rejected, and `restart all` skips running nodes': [
     ['kill N2', 'n2', 'n2 dead'],
     ['kill n2', /n2 is already dead/],
     ['kill n9', /there is no node n9/],
@@ -43,7 +48,7 @@ const scenarios: Record<string, readonly Step[]> = {
     ['restart n2', 'n2', 'n1 dead, n3 dead'],
     ['undo', 'n1 n3', ''],
   ],
-  'healing can be undone too': [
+  'undo after `heal` restores the cut links': [
     ['isolate n3', 'n3', 'n1>n3, n2>n3, n3>n1, n3>n2'],
     ['heal', '', ''],
     ['undo', '', 'n1>n3, n2>n3, n3>n1, n3>n2'],
@@ -61,7 +66,7 @@ const scenarios: Record<string, readonly Step[]> = {
     ['undo', 'n2', 'n2 lying'],
     ['undo', 'n2', ''],
   ],
-  'only stopped time can be stepped': [
+  '`step` works only while time is stopped': [
     ['step', /time is running/],
     ['speed 0', '', 'speed 0'],
     ['step', '', 'speed 0'],
@@ -93,7 +98,9 @@ async function play(subject: Subject, steps: readonly Step[]) {
 
 for (const [name, start] of Object.entries(engines)) {
   const skip = name === 'sentinel' && missing('redis-server');
-  test(`${name} keeps the contract of intents`, { skip }, async (t) => {
+  test(`the ${name} engine handles kill, pause, undo and other user actions like every other engine`, {
+    skip,
+  }, async (t) => {
     const subject = await start(t);
     const { view } = subject;
     const isHealthy = () =>
@@ -102,7 +109,7 @@ for (const [name, start] of Object.entries(engines)) {
     for (const [fact, steps] of Object.entries(scenarios))
       await t.test(fact, () => play(subject, steps));
 
-    await t.test('an order of the planner is not accepted as an intent', async () => {
+    await t.test('an internal planner order is rejected as a user action', async () => {
       for (const type of ['links', 'disarm'])
         await assert.rejects(subject.dispatch({ type } as Intent), /does not support/);
     });

@@ -1,4 +1,6 @@
-/** A simulated world reports the same events and changes as a cluster of threads, when both run this script. */
+/**
+ * Tests that a simulated world reports the same events and changes as a real cluster of threads.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -12,7 +14,7 @@ import {
 
 import { engines, type Subject } from './engines.js';
 
-/** An intent, the events that it must bring, and whether the cluster is ready again after them. */
+/** An action, the events that it must cause, and whether the cluster is ready again after them. */
 interface Step {
   readonly intent: Intent;
   readonly events: readonly ClusterEvent['event'][];
@@ -68,14 +70,14 @@ const script: readonly Step[] = [
   { intent: { type: 'speed', factor: 1 }, events: ['speedChanged'], isReadyAfter: true },
 ];
 
-/** Returns the number of nodes that each intent met. */
+/** Runs the script, and returns the number of nodes that each action affected. */
 async function run(subject: Subject): Promise<number[]> {
-  const met: number[] = [];
+  const affectedCounts: number[] = [];
   await subject.until(() => isReady(subject.view()), 'a ready cluster');
   for (const { intent, events, isReadyAfter } of script) {
     await subject.until(() => leaderOf(subject.view()) !== null, 'a leader');
     const lastOrder = subject.view().events.at(-1)?.order ?? 0;
-    met.push((await subject.dispatch(intent)).length);
+    affectedCounts.push((await subject.dispatch(intent)).length);
     const kindsSince = () => {
       const since = subject.view().events.filter(({ order }) => order > lastOrder);
       return since.map(({ event }) => event);
@@ -86,10 +88,10 @@ async function run(subject: Subject): Promise<number[]> {
       await subject.until(() => isReady(subject.view()), `ready after ${intent.type}`);
   }
   await subject.until(() => true, 'the last changes');
-  return met;
+  return affectedCounts;
 }
 
-/** Returns the fields of each kind of change and of event. Times and rates may come or not. */
+/** Returns the field names of each kind of change and event. Some kinds may not occur in a run. */
 function shapesOf(changes: readonly Telemetry[]): Map<string, string> {
   const shapes = new Map<string, string>();
   for (const change of changes) {
@@ -100,14 +102,14 @@ function shapesOf(changes: readonly Telemetry[]): Map<string, string> {
   return shapes;
 }
 
-test('the same intents give the same changes in threads and in a world', async (t) => {
+test('the same actions produce the same kinds of events and changes in a real and a simulated cluster', async (t) => {
   const [threads, world] = [await engines.threads(t), await engines.world()];
   assert.deepEqual(await run(world), await run(threads));
   const [ofThreads, ofWorld] = [shapesOf(threads.changes), shapesOf(world.changes)];
   for (const [kind, fields] of ofWorld) {
     if (ofThreads.has(kind)) assert.equal(fields, ofThreads.get(kind), kind);
   }
-  // Only chance decides whether a lost leader has kept an entry to itself.
+  // Ignore `dropped`, because whether a deposed leader has an unreplicated entry depends on timing.
   const typesOf = (changes: readonly Telemetry[]) =>
     new Set(changes.map(({ type }) => type).filter((type) => type !== 'dropped'));
   assert.deepEqual([...typesOf(world.changes)].sort(), [...typesOf(threads.changes)].sort());

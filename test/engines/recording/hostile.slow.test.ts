@@ -1,4 +1,7 @@
-/** Whatever a field of a recording holds, the recording is refused with a message, or shown as text. */
+/**
+ * Tests that whatever a field of a recording holds, the recording is either rejected with a message
+ * or shown as inert text.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -31,7 +34,7 @@ async function screenOf(view: ClusterView, keys = '346'): Promise<string> {
   return screen;
 }
 
-test('text in every field stays text in the report and in the terminal UI', async () => {
+test('HTML and control characters in any field of a recording are escaped in the report and the terminal UI', async () => {
   const recording = tryOpen(marked);
   assert.ok(recording);
   assert.match(assertInertReport(recording), /MARK/);
@@ -55,11 +58,11 @@ test('replay --json keeps the text of every field, and writes no control charact
 const wrongValues = [undefined, null, hostile, -1, 2 ** 53 - 1, 1e308, [[]], { toString: 0 }];
 
 for (const release of ['7d4de23', 'eeee35a']) {
-  test(`no value in any field of a recording of ${release} crashes what reads it`, async () => {
+  test(`a wrong value in any field of a recording from release ${release} does not crash the report or the UI`, async () => {
     const { lines, places } = sampleOf(release);
     const failures: string[] = [];
     for (const [place, at] of places) {
-      // A view needs the head and the first line, and has lost nothing by the line that has the place.
+      // Keep the header, the first view, and the lines up to the first one that has this field.
       const needed = lines.slice(0, Math.max(2, at + 1));
       for (const wrong of wrongValues) {
         try {
@@ -70,7 +73,8 @@ for (const release of ['7d4de23', 'eeee35a']) {
           assertInertReport(recording);
           const view = recording.viewAt(recording.durationMs);
           JSON.stringify(toStatus(view, recording.clockMsAt(recording.durationMs)));
-          // Drawing is slow, and a missing field is what breaks it.
+          // Rendering is slow, so do it only for missing fields, which are the likeliest to break
+          // it.
           if (wrong === undefined) await screenOf(view);
         } catch (error) {
           failures.push(`${place} = ${JSON.stringify(wrong)}: ${String(error).slice(0, 200)}`);

@@ -1,11 +1,14 @@
-/** Changes the fields of recordings that releases wrote, one place at a time. */
+/** Helpers that corrupt recordings from earlier releases, one field at a time. */
 
 import { LetoError } from '../../../src/core/base/index.js';
 import { linesOfText, Recording } from '../../../src/engines/recording/index.js';
 import { hostile, mapValues } from '../../helpers/hostile-text.js';
 import { fixtureText } from '../../product/releases/format-fixtures.js';
 
-/** The lines of a real recording that have a place that no earlier line has, and the first line with each place. */
+/**
+ * Returns the lines of a real recording that introduce a new field path (`place`), and for each
+ * path the first line that has it.
+ */
 export function sampleOf(release: string) {
   const lines: object[] = [];
   const places = new Map<string, number>();

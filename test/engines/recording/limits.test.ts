@@ -1,4 +1,4 @@
-/** A recording may come from anybody: beyond a limit it is refused with its line. */
+/** Recordings are untrusted input, so one that exceeds a limit is rejected with its line number. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -15,7 +15,7 @@ function assertRefused(lines: readonly string[], message: RegExp): void {
   }
 }
 
-test('deep nesting, long lists, long texts and huge numbers are refused in any field', () => {
+test('deep nesting, long lists, long strings and huge numbers in a recording are rejected', () => {
   const withExtra = (json: string) => [
     `{"t":1,"telemetry":{"type":"event","event":{"x":${json}}}}`,
   ];
@@ -28,11 +28,11 @@ test('deep nesting, long lists, long texts and huge numbers are refused in any f
   assertRefused(withExtra('1e999'), /line 3: .* oversized number/);
 });
 
-test('a time of more than ten years is refused', () => {
+test('a timestamp more than ten years into a recording is rejected', () => {
   assertRefused(['{"t":1e12,"missed":{"messages":0,"changes":0}}'], /line 3: the time is beyond/);
 });
 
-test('more than 64 nodes are refused, also one after the other', () => {
+test('a recording with more than 64 nodes is rejected, even if they never exist at the same time', () => {
   const lines = Array.from({ length: 62 }, (_, at) => [
     { t: 1, telemetry: { type: 'nodeAdded', node: { ...view.nodes[0], id: `x${at}` } } },
     { t: 1, telemetry: { type: 'nodeRemoved', id: `x${at}` } },

@@ -79,7 +79,7 @@ test('playback seeks by one second and by ten, in both directions', (context) =>
   assert.deepEqual(positions, [41_000, 51_000, 50_000, 40_000]);
 });
 
-test('subscribers are notified of each step, which has a new view object', (context) => {
+test('each playback step notifies subscribers and produces a new view object', (context) => {
   const player = play(context);
   let calls = 0;
   const stop = player.subscribe(() => {

@@ -16,7 +16,7 @@ import {
 import { openRecording } from '../../../src/programs/cli/cluster/show/open-recording.js';
 import { commitOf, fileWith, firstView, head, startedAt } from './fixtures.js';
 
-/** The cluster's clock when the recording begins, which is far from the date. */
+/** The cluster's clock when the recording begins. It deliberately differs from the wall clock. */
 const clockMs = 7000;
 
 /** A cluster whose telemetry the test supplies. */
@@ -117,7 +117,7 @@ function largeTraffic(chars: number): Telemetry {
   return { type: 'traffic', from, report: { notes: [note], sent, overMs: 1 } };
 }
 
-test('a recording holds a head, the view, and each change with its time since the first event', async () => {
+test('a recording contains a header, the initial view, and each change with a relative timestamp', async () => {
   const { source, disk, recorder, pass } = record();
   const view = source.view();
   pass(20);
@@ -135,7 +135,7 @@ test('a recording holds a head, the view, and each change with its time since th
   assert.equal(source.listener, null);
 });
 
-test('uptimes count by the clock of the cluster, also when the date was set before', async (context) => {
+test("a recording preserves the cluster's clock even if it differs from the wall clock", async (context) => {
   const { disk, recorder } = record();
   await recorder.close();
   const recording = openRecording(fileWith(context, disk.text));
@@ -143,7 +143,7 @@ test('uptimes count by the clock of the cluster, also when the date was set befo
   assert.equal(recording.clockMsAt(300), clockMs);
 });
 
-test('when the disk is slow, messages are dropped first, and the file says so', async () => {
+test('when the disk is slow, Raft message reports are dropped first, and the recording notes the gap', async () => {
   const { source, disk, warnings, recorder } = record();
   disk.slow();
   source.emit(largeTraffic(messagesQueuedCharsMax));
@@ -158,7 +158,7 @@ test('when the disk is slow, messages are dropped first, and the file says so', 
   assert.equal(warnings.length, 1);
 });
 
-test('a full view follows dropped changes, so that the final state is right', async () => {
+test('after dropping changes, the recorder writes a full view so that the final state is correct', async () => {
   const { source, disk, warnings, recorder } = record();
   disk.slow();
   source.emit(largeTraffic(messagesQueuedCharsMax));
@@ -174,7 +174,7 @@ test('a full view follows dropped changes, so that the final state is right', as
   assert.equal(warnings.length, 1);
 });
 
-test('a failing disk ends the recording and nothing else', async () => {
+test('a disk error stops the recording with a warning, and throws nothing', async () => {
   const { source, disk, warnings, recorder } = record();
   disk.error = new Error('ENOSPC: no space left on device');
   source.emit(commitOf('n2', 10));

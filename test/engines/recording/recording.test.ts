@@ -44,7 +44,7 @@ function foldedAt(lines: readonly RecordingLine[], t: number): ClusterView {
   );
 }
 
-test('the view at any time includes exactly the changes up to then, in any order of access', (context) => {
+test('viewAt(t) includes exactly the changes up to time t, in any order of access', (context) => {
   const lines = manyLines(1500);
   const recording = recordingOf(context, lines);
   const last = lines.at(-1)?.t ?? 0;
@@ -56,7 +56,7 @@ test('the view at any time includes exactly the changes up to then, in any order
   }
 });
 
-test('each line is a moment, with the events that it adds', (context) => {
+test('moments() yields one item per recorded line, with the events that the line adds', (context) => {
   const lines = [
     beginning,
     eventLine(20, 'n2', 'killed'),
@@ -76,7 +76,7 @@ test('each line is a moment, with the events that it adds', (context) => {
   assert.deepEqual(moments.at(-1)?.view, foldedAt(lines, 30));
 });
 
-test('a full view after a gap adds only events that are new', (context) => {
+test('a full view after a gap adds only the events that were not seen before', (context) => {
   const view = { ...first, events: [...first.events, eventAt(15, 'n1', 'killed')] };
   const lines: RecordingLine[] = [
     beginning,
@@ -113,7 +113,7 @@ const damages: readonly { why: string; text: string; says: RegExp; code: string 
     code: 'LETO_DATA_FOREIGN',
   },
   {
-    why: 'of bytes without lines',
+    why: 'without any line break',
     text: 'x'.repeat(100_000),
     says: /line 1: not a recording/,
     code: 'LETO_DATA_FOREIGN',
@@ -186,7 +186,7 @@ test('a missing file and a folder are rejected', (context) => {
   assert.throws(() => openRecording(folder), { code: 'LETO_FILE_UNREADABLE', message: /EISDIR/ });
 });
 
-test('a recording plays the same however it was saved', (context) => {
+test('a recording reads the same in any text encoding or line ending, and with blank lines', (context) => {
   const text = textOf([beginning, eventLine(20, 'n2', 'killed')]);
   const path = fileWith(context, text);
   for (const [form, bytes] of [
@@ -203,7 +203,7 @@ test('a recording plays the same however it was saved', (context) => {
   }
 });
 
-test('in UTF-16, a line does not end between the halves of two characters', (context) => {
+test('in a UTF-16 recording, newline bytes that span two characters do not end a line', (context) => {
   const text = textOf([beginning]).replace('{', '{"note":"\u0a15\u0100\u0a15",');
   const path = fileWith(context, text);
   for (const [form, bytes] of savedForms(text)) {

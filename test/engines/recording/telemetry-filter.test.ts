@@ -37,7 +37,7 @@ function traffic(...notes: readonly MessageNote[]): Telemetry {
   return { type: 'traffic', from: n1, report: { notes, sent, overMs: 1000.1 } };
 }
 
-test('a full election timer is recorded once, and a timer that runs down every time', () => {
+test('a nearly full election timer is recorded once, but every step of a countdown is recorded', () => {
   const filter = new TelemetryFilter();
   const kept = [400, 390, 350, 300, 290, 200, 100, 0, 380, 400].filter((leftMs, at) =>
     filter.filter(at, timer(leftMs)),
@@ -45,21 +45,21 @@ test('a full election timer is recorded once, and a timer that runs down every t
   assert.deepEqual(kept, [400, 290, 200, 100, 0, 380]);
 });
 
-test('a report that differs in anything else is kept', () => {
+test('a duplicate node report is dropped, and a changed one is recorded', () => {
   const filter = new TelemetryFilter();
   assert.ok(filter.filter(0, reported({})));
   assert.equal(filter.filter(1, reported({})), null);
   assert.ok(filter.filter(2, reported({ commitIndex: 10 as LogIndex })));
 });
 
-test('a report after another change of the node is kept', () => {
+test("an unchanged node report is recorded again after the node's state has changed", () => {
   const filter = new TelemetryFilter();
   assert.ok(filter.filter(0, reported({})));
   assert.ok(filter.filter(1, { type: 'node', id: n2, change: { state: 'dead', report: null } }));
   assert.ok(filter.filter(2, reported({})));
 });
 
-test('repeated messages are kept once a second', () => {
+test('repeated Raft messages are recorded once a second', () => {
   const filter = new TelemetryFilter();
   const kept = Array.from({ length: 25 }, (_, at) => at * 100).filter((t) =>
     filter.filter(t, traffic(note(), note({ to: nodeId('n3') }))),
@@ -67,14 +67,14 @@ test('repeated messages are kept once a second', () => {
   assert.deepEqual(kept, [0, 1000, 2000]);
 });
 
-test('a new or lost message is kept at once', () => {
+test('a new kind of message or a lost message is recorded immediately', () => {
   const filter = new TelemetryFilter();
   assert.ok(filter.filter(0, traffic(note())));
   assert.ok(filter.filter(100, traffic(note(), note({ type: 'RequestVote' }))));
   assert.ok(filter.filter(200, traffic(note({ isLost: true }))));
 });
 
-test('the report that a node has fallen silent is kept', () => {
+test('an empty traffic report is recorded when a node stops sending', () => {
   const filter = new TelemetryFilter();
   const silent: Telemetry = {
     type: 'traffic',
@@ -85,14 +85,14 @@ test('the report that a node has fallen silent is kept', () => {
   assert.ok(filter.filter(100, silent));
 });
 
-test('only the latest of many messages are kept', () => {
+test('only the latest messages of a large traffic report are recorded', () => {
   const notes = Array.from({ length: 32 }, (_, at) => note({ details: `match ${at}` }));
   const kept = new TelemetryFilter().filter(0, traffic(...notes));
   assert.ok(kept?.type === 'traffic');
   assert.deepEqual(kept.report.notes, notes.slice(-notesRecordedMax));
 });
 
-test('all other telemetry is kept', () => {
+test('other telemetry, such as speed changes, is never filtered', () => {
   const filter = new TelemetryFilter();
   for (let t = 0; t < 3; t += 1) assert.ok(filter.filter(t, { type: 'speed', speed: 1 }));
 });

@@ -31,7 +31,7 @@ async function attach(t: TestContext, port: number, access = open) {
   };
 }
 
-test('attach follows members that join, fail and leave, also of the earlier release', async (t) => {
+test('attach tracks members that join, fail and leave, including one that runs an earlier release', async (t) => {
   const earlier = join(await releaseBuild('eeee35a'), 'bin', 'leto.js');
   const nodes = await LetoNodes.create(t);
   const first = nodes.runProgram(earlier, 1);
@@ -70,7 +70,8 @@ test('attach follows members that join, fail and leave, also of the earlier rele
 test('behind a forwarded port, attach says that the advertised addresses do not work', async (t) => {
   const { nodes } = await LetoNodes.three(t);
   const closedPort = await reservePorts(1);
-  // The forwarder stands for another network: in what comes back, the members' ports lead nowhere.
+  // The forwarder imitates another network: it rewrites the members' advertised ports to a closed
+  // one.
   const advertised = new RegExp(
     [1, 2, 3].map((number) => `\\b${nodes.respPort(number)}\\b`).join('|'),
     'g',
@@ -92,7 +93,7 @@ test('behind a forwarded port, attach says that the advertised addresses do not 
   await reports(/the addresses that they advertise do not work from here/);
 });
 
-test('attach names the password or certificate that is wrong', {
+test('attach says whether a missing or wrong password or certificate caused the failure', {
   skip: missing('openssl'),
 }, async (t) => {
   const [authority, stranger] = await Promise.all([Authority.create(t), Authority.create(t)]);

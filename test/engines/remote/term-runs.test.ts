@@ -4,7 +4,7 @@ import type { NodeReport } from '../../../src/core/control/index.js';
 import { findTermRuns } from '../../../src/engines/remote/term-runs.js';
 import { fc } from '../../helpers/fast-check.js';
 
-test('the search finds where each term of a log begins, also after compaction', async () => {
+test('findTermRuns finds the first index of each term in a log, even after compaction', async () => {
   const length = fc.oneof(fc.integer({ min: 1, max: 3 }), fc.integer({ min: 1, max: 1e6 }));
   const lengths = fc.array(length, { minLength: 1, maxLength: 8 });
   await fc.assert(

@@ -1,4 +1,4 @@
-/** What the tests of the engine `sentinel` share. */
+/** Shared setup for the tests of the `sentinel` engine. */
 
 import { existsSync } from 'node:fs';
 import type { TestContext } from 'node:test';

@@ -34,7 +34,7 @@ for (const [engine, expected] of [
   });
 }
 
-test('a cut stops replication and the Sentinels in both directions, and no client', {
+test('isolating a node cuts replication and Sentinel traffic in both directions, but not client connections', {
   skip,
 }, async (t) => {
   const cluster = await start(t);
@@ -67,7 +67,7 @@ test('a cut stops replication and the Sentinels in both directions, and no clien
   await until(async () => (await redisCli(cut?.respPort ?? 0, 'get', 'a')) === 'new');
 });
 
-test('clients follow a kill, a pause and a transfer, and the data survives a kill of all', {
+test('clients follow the master through a kill, a pause and a transfer, and data survives killing all nodes', {
   skip,
 }, async (t) => {
   const cluster = await start(t, { masterName: 'orders' });
@@ -109,13 +109,15 @@ test('clients follow a kill, a pause and a transfer, and the data survives a kil
   assert.ok(cluster.view().events.some((event) => /has promoted n\d to master/.test(event.text)));
 });
 
-test('changes of one node that overlap are carried out in order', { skip }, async (t) => {
+test('concurrent kill, restart and pause calls on one node run in order', { skip }, async (t) => {
   const cluster = await start(t);
   await Promise.all([cluster.kill('n3'), cluster.restart('n3'), cluster.pause('n3')]);
   assert.equal(cluster.status().nodes[2]?.state, 'paused');
 });
 
-test('only Redis forgets its scripts in a failover, as the guide says', { skip }, async (t) => {
+test('a loaded script survives a failover on raft, but returns NOSCRIPT on Redis with Sentinel', {
+  skip,
+}, async (t) => {
   for (const [engine, expected] of [
     ['raft', /^1$/],
     ['sentinel', /NOSCRIPT/],
@@ -129,7 +131,9 @@ test('only Redis forgets its scripts in a failover, as the guide says', { skip }
   }
 });
 
-test('a subscriber hears the first message after a failover', { skip }, async (t) => {
+test('a subscriber is resubscribed in time for the first message after a failover', {
+  skip,
+}, async (t) => {
   const cluster = await start(t);
   const [publisher, subscriber] = [cluster.client(), cluster.client()];
   await Promise.all([publisher.ping(), subscriber.subscribe('news')]);

@@ -1,4 +1,7 @@
-/** How the processes of the engine `sentinel` begin and end, and the verbs that start them. */
+/**
+ * Tests how the processes of the `sentinel` engine start and exit, and the CLI commands that start
+ * them.
+ */
 
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
@@ -26,7 +29,7 @@ function processesIn(folder: string): string[] {
   });
 }
 
-test('the rest is refused by name, a shutdown shows, and closing leaves nothing', {
+test('unsupported calls are rejected, SHUTDOWN marks a node dead, and close leaves no process or folder', {
   skip,
 }, async (t) => {
   const cluster = await start(t);
@@ -54,7 +57,9 @@ function setEnvironment(t: TestContext, variables: NodeJS.ProcessEnv): void {
 }
 
 for (const engine of ['sentinel', 'raft'] as const) {
-  test(`${engine} starts without the host's loaders and locale`, { skip }, async (t) => {
+  test(`the ${engine} engine starts despite a broken loader in NODE_OPTIONS and an invalid locale`, {
+    skip,
+  }, async (t) => {
     setEnvironment(t, {
       NODE_OPTIONS: '--import no-such-loader',
       LETO_THREAD_OPTIONS: '--require ./package.json',
@@ -62,18 +67,23 @@ for (const engine of ['sentinel', 'raft'] as const) {
     });
     const cluster = await start(t, { engine, nodes: 1, failover: 'fast' });
     assert.equal(await cluster.client().ping(), 'PONG');
-    // Redis 7.0 starts with any locale, so look at the keeper's too.
+    // Redis 7.0 starts with any locale, so also check the environment of the keeper process that
+    // runs it.
     const hasLocale = (pid: string) => readFileSync(`/proc/${pid}/environ`).includes('xx_YY');
     assert.deepEqual(processesIn(cluster.dataDir).filter(hasLocale), []);
   });
 }
 
-test('a start fails with the error of the keeper', { skip }, async (t) => {
+test('when the helper process that runs Redis crashes, startup rejects with its error', {
+  skip,
+}, async (t) => {
   setEnvironment(t, { LETO_THREAD_OPTIONS: '--require ./missing.cjs' });
   await assert.rejects(start(t), { message: /has ended: .*Cannot find module '.\/missing.cjs'$/ });
 });
 
-test('a start fails with the last line of Redis', { skip }, async (t) => {
+test('when redis-server exits, startup rejects with its last line of output', {
+  skip,
+}, async (t) => {
   const PATH = temporaryFolder(t);
   const script = '#!/bin/sh\n[ $1 = --version ] && echo v=7.2.0 && exit\necho no memory; exit 1';
   writeFileSync(join(PATH, 'redis-server'), script, { mode: 0o755 });
@@ -81,14 +91,14 @@ test('a start fails with the last line of Redis', { skip }, async (t) => {
   await assert.rejects(start(t), { message: /exited with code 1 after: no memory$/ });
 });
 
-test('a port in use is an error that leaves nothing', { skip }, async (t) => {
+test('`up` exits with an error when its port is in use', { skip }, async (t) => {
   const program = Program.create(t);
   const port = String(await holdPort(t));
   const { code, stderr } = await program.run('up', '--engine', 'sentinel', '-n', '1', '-p', port);
   assert.match(`${code} ${stderr}`, /^[1-9] .*is in use by another program/);
 });
 
-test('Redis ends with a process that is killed, and a forgotten cluster lets it exit', {
+test('Redis exits when its parent is killed, and an unclosed cluster does not keep the parent alive', {
   skip,
 }, async (t) => {
   const folder = temporaryFolder(t);
@@ -106,7 +116,9 @@ test('Redis ends with a process that is killed, and a forgotten cluster lets it 
   assert.deepEqual([processesIn(folder), readdirSync(folder)], [[], []]);
 });
 
-test('check finds the writes that an isolated master loses', { skip }, async (t) => {
+test('`check` reports a linearizability violation when an isolated Redis master loses writes', {
+  skip,
+}, async (t) => {
   const program = Program.create(t);
   const up = program.start('up', '--engine', 'sentinel', '--port', '0', '--headless');
   await once(up.stdout ?? up, 'data');

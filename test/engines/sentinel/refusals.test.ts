@@ -1,4 +1,4 @@
-/** What the engine `sentinel` says before any Redis runs. */
+/** Tests the errors that the `sentinel` engine reports before it starts any Redis. */
 
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
@@ -9,7 +9,7 @@ import { startCluster } from '../../../src/programs/library/index.js';
 import { parseLesson } from '../../../src/screens/lesson/index.js';
 import { atEnd, endWithTest, temporaryFolder } from '../../helpers/resources.js';
 
-test('an option that Redis has no counterpart of is refused by name', async (t) => {
+test('an option that Redis does not support is rejected with an error that names the option', async (t) => {
   for (const [options, name] of [
     [{ dataDir: 'data' }, '`dataDir`'],
     [{ follower: 'proxy' }, '`follower`'],
@@ -23,7 +23,7 @@ test('an option that Redis has no counterpart of is refused by name', async (t) 
   }
 });
 
-test('without a Redis that is new enough, one line says how to install it', async (t) => {
+test('a missing, outdated or broken redis-server gives an error that says how to install one', async (t) => {
   const { PATH } = process.env;
   atEnd(t, () => Object.assign(process.env, { PATH }));
   const folder = temporaryFolder(t);
@@ -41,19 +41,19 @@ test('without a Redis that is new enough, one line says how to install it', asyn
   await assert.rejects(start(), { message: /, but redis-server failed: libssl is missing; / });
 });
 
-test('check leaves out the default faults that an engine lacks, and refuses one that is asked for', () => {
+test('`check` skips default faults that an engine does not support, and rejects explicitly requested ones', () => {
   const engine = { supports: ['kill', 'pause', 'isolate'] } as const;
   assert.deepEqual(faultsFor(engine, defaultFaults), ['kill', 'pause', 'partition']);
   assert.deepEqual(faultsFor({}, defaultFaults), defaultFaults);
   assert.throws(() => faultsFor(engine, ['kill', 'link']), /does not support link/);
 });
 
-test('a lesson on Redis cannot control time', () => {
+test('a lesson that controls time is rejected on the sentinel engine', () => {
   const text = '# A\n\nB.\n\n- version: 2\n- cluster: --engine sentinel\n\n## C\n\nD.\n';
   assert.throws(() => parseLesson(text, 'a.md', 'a'), /a\.md:6: Redis's time cannot be stopped/);
 });
 
-test('a lesson sends a real Redis no command that could reach other hosts or files', () => {
+test('a lesson on real Redis is rejected if it sends MIGRATE, REPLICAOF or EVAL', () => {
   const onRedis = '- cluster: --engine sentinel';
   const parse = (head: string, step: string, action: string) =>
     parseLesson(

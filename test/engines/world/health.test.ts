@@ -1,4 +1,7 @@
-/** What the health of members changes in a whole cluster: its status, its membership changes and its successors. */
+/**
+ * Tests how the health of members affects a cluster's status, membership changes and choice of the
+ * next leader.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -23,7 +26,7 @@ const hang = (target: string): Intent => ({
 });
 
 /** Returns a world that n1 leads. */
-function led(options: WorldOptions = {}): World {
+function worldLedByN1(options: WorldOptions = {}): World {
   const world = createWorld(options);
   world.advance(2000);
   if (statusOf(world).leader !== 'n1') world.act({ type: 'transfer', target: 'n1' });
@@ -39,7 +42,7 @@ function ask(world: World, node: string, command: string, thenMs: number) {
 
 /** Returns a world in which n3 is dead, and will need a snapshot of many chunks. */
 function withSnapshotForN3(): World {
-  const world = led({ logTail: false });
+  const world = worldLedByN1({ logTail: false });
   world.act({ type: 'kill', target: 'n3' });
   for (let key = 0; key < 20; key += 1) ask(world, 'n1', `SET k${key} ${'x'.repeat(100_000)}`, 50);
   world.act({ type: 'snapshot', target: 'n1' });
@@ -48,7 +51,7 @@ function withSnapshotForN3(): World {
 }
 
 test('a cluster is not ready while the disk of a follower hangs', () => {
-  const world = led();
+  const world = worldLedByN1();
   world.act(hang('n3'));
   ask(world, 'n1', 'SET a 1', 1000);
   const status = statusOf(world);
@@ -63,7 +66,7 @@ test('a cluster is not ready while the disk of a follower hangs', () => {
 });
 
 test('a cluster is not ready while the replies of a follower are lost', () => {
-  const world = led();
+  const world = worldLedByN1();
   world.act({ ...link, from: 'n3', to: 'n1', drop: 1 });
   world.advance(1000);
   assert.equal(statusOf(world).ready, false);
@@ -74,8 +77,8 @@ for (const [fault, intent, cause] of [
   ['hangs', hang('n3'), /n3 is behind or not completing writes/],
   ['is full', { type: 'disk', target: 'n3', fault: { type: 'full' } }, /n3 is not answering/],
 ] as const) {
-  test(`n2 is not removed while the disk of n3 ${fault}, even if nothing was written since`, () => {
-    const world = led();
+  test(`removing n2 is rejected while the disk of n3 ${fault}, even in an idle cluster`, () => {
+    const world = worldLedByN1();
     world.act(intent);
     world.act({ type: 'remove', target: 'n2' });
     world.advance(1500);
@@ -86,7 +89,7 @@ for (const [fault, intent, cause] of [
 }
 
 test("a follower is not removed while the leader's own disk hangs", () => {
-  const world = led();
+  const world = worldLedByN1();
   world.act(hang('n1'));
   world.act({ type: 'remove', target: 'n2' });
   world.advance(1500);
@@ -94,7 +97,7 @@ test("a follower is not removed while the leader's own disk hangs", () => {
 });
 
 test('the voter whose disk hangs can be removed', () => {
-  const world = led();
+  const world = worldLedByN1();
   world.act(hang('n3'));
   world.act({ type: 'remove', target: 'n3' });
   world.advance(500);
@@ -109,8 +112,8 @@ test('the voter whose disk hangs can be removed', () => {
 
 for (const type of ['stop', 'remove'] as const)
   for (const deadMs of [0, 5000])
-    test(`${type} of the leader does not hand over to a follower that died ${deadMs} ms ago`, () => {
-      const world = led({ nodes: 5 });
+    test(`on \`${type}\`, the leader does not transfer leadership to a follower that died ${deadMs} ms ago`, () => {
+      const world = worldLedByN1({ nodes: 5 });
       world.act({ type: 'kill', target: 'n2' });
       world.advance(deadMs);
       world.act({ type, target: 'n1' });
@@ -118,7 +121,7 @@ for (const type of ['stop', 'remove'] as const)
       assert.match(statusOf(world).leader ?? '', /n[345]/);
     });
 
-test('a follower that waits for a snapshot says so, and refuses reads without making them wait', () => {
+test('a follower that waits for a snapshot is shown as catching up, and redirects reads immediately', () => {
   const world = withSnapshotForN3();
   world.act({ ...link, from: 'n1', to: 'n3', delayMs: 250 });
   world.act({ type: 'restart', target: 'n3' });
@@ -131,8 +134,8 @@ test('a follower that waits for a snapshot says so, and refuses reads without ma
   assert.equal(ask(world, 'n3', 'STRLEN k1', 1000).state, 'done');
 });
 
-test('a recipe of an earlier version still removes a voter without a test of the disks', () => {
-  const world = led();
+test('replaying a run saved in format version 4 removes a voter without checking disk health', () => {
+  const world = worldLedByN1();
   world.act(hang('n3'));
   world.act({ type: 'remove', target: 'n2' });
   world.advance(1500);
@@ -140,7 +143,7 @@ test('a recipe of an earlier version still removes a voter without a test of the
 });
 
 test('a restarted follower behind a slow link serves reads, and becomes healthy under writes', () => {
-  const world = led();
+  const world = worldLedByN1();
   world.act({ type: 'kill', target: 'n3' });
   ask(world, 'n1', 'SET a 1', 100);
   world.act({ ...link, from: 'n1', to: 'n3', delayMs: 350, oneWay: false });
@@ -152,13 +155,13 @@ test('a restarted follower behind a slow link serves reads, and becomes healthy 
 });
 
 test('without CheckQuorum, a cluster whose round trips exceed an election timeout is ready', () => {
-  const world = led({ checkQuorum: false });
+  const world = worldLedByN1({ checkQuorum: false });
   for (const from of ['n2', 'n3']) world.act({ ...link, from, to: 'n1', delayMs: 700 });
   world.advance(3000);
   assert.equal(statusOf(world).ready, true);
 });
 
-test('an idle leader whose disk hangs in a snapshot hands over if a follower needs that disk', () => {
+test('an idle leader whose disk hangs during a snapshot transfers leadership if a follower needs a snapshot', () => {
   const world = withSnapshotForN3();
   ask(world, 'n1', 'SET a 1', 100);
   world.act(hang('n1'));

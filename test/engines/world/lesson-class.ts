@@ -1,4 +1,7 @@
-/** Takes a lesson in a simulated world, as a class would: it talks between the steps, and may do them itself. */
+/**
+ * Runs a lesson in a simulated world as a class of students would: with pauses for discussion
+ * between steps, and optionally by typing the commands.
+ */
 
 import { setImmediate } from 'node:timers/promises';
 import { type ClusterView, expandWord, parseVerbLine } from '../../../src/core/control/index.js';
@@ -13,20 +16,20 @@ import {
 import type { Direction } from '../../../src/screens/picture/index.js';
 import { SimulatedLessonCluster } from '../../../src/screens/web/page/lesson/lesson-cluster.js';
 
-/** How much time passes between two looks of the lesson. */
-const lookMs = 50;
+/** The simulated time between two checks of the lesson's conditions. */
+const pollIntervalMs = 50;
 
-interface Habits {
-  /** How long the class talks before it goes on, in milliseconds. */
+interface ClassOptions {
+  /** How long the class pauses before it continues, in milliseconds. */
   readonly talkMs?: () => number;
-  /** True for a class that types the commands of a step instead of having them performed. */
+  /** True if the class types the commands of each step, instead of letting the lesson run them. */
   readonly types?: boolean;
   readonly firstStep?: number;
-  /** Returns a verb with which the class leaves the path of the lesson after an event. */
-  readonly strays?: (event: LessonEvent) => string | null;
+  /** Returns a command with which the class deviates from the lesson after an event, or null. */
+  readonly deviation?: (event: LessonEvent) => string | null;
 }
 
-export async function takeLesson(lesson: Lesson, signal: AbortSignal, habits: Habits = {}) {
+export async function takeLesson(lesson: Lesson, signal: AbortSignal, habits: ClassOptions = {}) {
   let world = createWorld();
   const studentActions: StudentAction[] = [];
   const cluster = new SimulatedLessonCluster({
@@ -35,7 +38,7 @@ export async function takeLesson(lesson: Lesson, signal: AbortSignal, habits: Ha
       world = next;
     },
     untilChange: async () => {
-      world.advance(lookMs);
+      world.advance(pollIntervalMs);
       await setImmediate();
     },
     takeStudentActions: () => studentActions.splice(0),
@@ -48,7 +51,7 @@ export async function takeLesson(lesson: Lesson, signal: AbortSignal, habits: Ha
   };
   const emit = (event: LessonEvent) => {
     events.push(event);
-    const verb = habits.strays?.(event);
+    const verb = habits.deviation?.(event);
     if (verb) type(`leto-cluster ${verb}`, cluster, studentActions);
     if (event.type === 'trouble') plan.push(() => fail(event.message));
     if (event.type === 'evidence') plan.push(talk, () => 'go');

@@ -1,4 +1,7 @@
-/** The pictures of the built-in lessons show their subjects, with the values of the cluster. */
+/**
+ * Tests that the slides of the built-in lessons show what each lesson is about, with real values
+ * from the cluster.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -6,7 +9,7 @@ import { findLesson } from '../../../src/programs/cli/cluster/lesson/lesson-file
 import { type Slide, slideOf } from '../../../src/screens/picture/index.js';
 import { takeLesson } from './lesson-class.js';
 
-/** Takes a lesson, and returns a function that gives the last slide of the step with a title. */
+/** Runs a lesson, and returns a function that finds a step's slide by the step's title. */
 async function slidesOf(name: string, signal: AbortSignal) {
   const lesson = findLesson(name);
   const { directed } = await takeLesson(lesson, signal);
@@ -24,7 +27,7 @@ const groupsOf = ({ majorities }: Slide) =>
 const sharedIn = ({ rows }: Slide) =>
   rows.flatMap(({ node, isShared }) => (isShared ? node.id : []));
 
-test('basics introduces timers that are nearly full, and refills them with a heartbeat', async ({
+test('the basics lesson shows nearly full election timers in its Followers and Heartbeats steps', async ({
   signal,
 }) => {
   const slide = await slidesOf('basics', signal);
@@ -38,7 +41,9 @@ test('basics introduces timers that are nearly full, and refills them with a hea
   }
 });
 
-test('election shows two real majorities, and marks the supposed one', async ({ signal }) => {
+test('the election lesson shows two real majorities that overlap, and marks a hypothetical one', async ({
+  signal,
+}) => {
   const slide = await slidesOf('election', signal);
   const [real, supposed] = [slide('Two majorities'), slide('One vote per term')];
   assert.deepEqual(
@@ -53,7 +58,7 @@ test('election shows two real majorities, and marks the supposed one', async ({ 
   assert.deepEqual([sharedIn(supposed).length, supposed.supposition === ''], [1, false]);
 });
 
-test('leader-completeness asks about a dead n1, and shows the node in both majorities', async ({
+test('the leader-completeness lesson shows n1 dead at its question, and the node shared by both majorities', async ({
   signal,
 }) => {
   const slide = await slidesOf('leader-completeness', signal);
@@ -62,7 +67,9 @@ test('leader-completeness asks about a dead n1, and shows the node in both major
   assert.deepEqual(sharedIn(slide('Two majorities')), ['n2']);
 });
 
-test('two leases overlap only after one clock has jumped', async ({ signal }) => {
+test('the lease lesson shows two leases overlapping only after one clock has jumped', async ({
+  signal,
+}) => {
   const slide = await slidesOf('lease', signal);
   const stateAt = (title: string) => {
     const { rows, nowMs } = slide(title).leases ?? assert.fail(title);
@@ -80,7 +87,9 @@ test('two leases overlap only after one clock has jumped', async ({ signal }) =>
   assert.deepEqual(stateAt('One clock runs fast'), [['n1', 'n2'], ['n2']]);
 });
 
-test('a replay of an election does not show the next lease early', async ({ signal }) => {
+test("while the lease lesson replays an election, it does not show the next leader's lease early", async ({
+  signal,
+}) => {
   const { directed } = await takeLesson(findLesson('lease'), signal);
   const at = directed.findIndex(({ direction }) =>
     direction.past?.leases.spans.some(({ term }) => term === 2),
@@ -93,7 +102,9 @@ test('a replay of an election does not show the next lease early', async ({ sign
   assert.deepEqual(terms, [[1], [1], [1]]);
 });
 
-test('fsync shows on a lying disk exactly what a restart then finds', async ({ signal }) => {
+test('the fsync lesson shows which entries really reached disk, matching what a restart recovers', async ({
+  signal,
+}) => {
   const slide = await slidesOf('fsync', signal);
   const endsAt = (title: string) =>
     slide(title).rows.map(
@@ -104,7 +115,7 @@ test('fsync shows on a lying disk exactly what a restart then finds', async ({ s
   assert.deepEqual(endsAt('Restart the nodes again'), ['3 3', '3 3', '3 3']);
 });
 
-test('a snapshot keeps its keys, last index and last term while the log goes on', async ({
+test("the snapshot lesson shows a snapshot's keys, index and term unchanged as the log grows", async ({
   signal,
 }) => {
   const slide = await slidesOf('snapshot', signal);
@@ -114,7 +125,9 @@ test('a snapshot keeps its keys, last index and last term while the log goes on'
   assert.deepEqual(snapshotsAt('The log continues'), [snapshot, snapshot, snapshot]);
 });
 
-test('membership shows the majority that each running node counts', async ({ signal }) => {
+test('the membership lesson shows the majority size that each running node uses', async ({
+  signal,
+}) => {
   const slide = await slidesOf('membership', signal);
   const countsAt = (title: string) =>
     slide(title).rows.flatMap((row) => row.configuration?.majority ?? []);
@@ -122,7 +135,9 @@ test('membership shows the majority that each running node counts', async ({ sig
   assert.deepEqual(countsAt('Add a fifth voter'), Array(5).fill('needs 3 of 5'));
 });
 
-test('exactly-once shows the number of the retry, and the saved reply', async ({ signal }) => {
+test("the exactly-once lesson shows the retry's serial number and the cached reply", async ({
+  signal,
+}) => {
   const [, n2] = (await slidesOf('exactly-once', signal))('Send it again, with its number').rows;
   assert.deepEqual(n2?.node.store?.sessions, [{ id: 'shop', serial: 1, reply: '1' }]);
   assert.equal(n2?.node.requests?.notes.at(-1)?.serial, 1);

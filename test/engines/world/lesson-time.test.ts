@@ -21,7 +21,7 @@ function lessonOf(...steps: readonly (readonly string[])[]) {
 const campaign = ['do: kill n1', 'until: a RequestVote is on its way', 'answer: So.'];
 const write = ['do: n1> set a 1', 'until: `SET a 1` is committed', 'answer: So.'];
 
-test('a step ends at the event that completes it, and the candidate outlasts any talk', async ({
+test('time stops at the event that completes a lesson step, so a candidate is still there after a long pause', async ({
   signal,
 }) => {
   const { world } = await takeLesson(lessonOf(campaign, []), signal, { talkMs: () => 300_000 });
@@ -30,7 +30,7 @@ test('a step ends at the event that completes it, and the candidate outlasts any
   assert.equal(world.view.speed, 0);
 });
 
-test('time runs once the student has done all actions of a step, and not before', async ({
+test('time resumes only after the student has done all actions of a lesson step', async ({
   signal,
 }) => {
   const lesson = lessonOf([
@@ -52,7 +52,7 @@ test('time runs once the student has done all actions of a step, and not before'
   assert.deepEqual(left, ['leto-cluster timeout n3']);
 });
 
-test('hidden steps are not shown, and frames and discussions have no evidence', async ({
+test('hidden lesson steps run without being shown, and only steps with an answer show a result', async ({
   signal,
 }) => {
   const lesson = lessonOf([...write, 'play: hidden'], [], campaign.slice(0, 2), [
@@ -67,7 +67,9 @@ test('hidden steps are not shown, and frames and discussions have no evidence', 
   assert.equal(world.view.nodes[0]?.report?.lastLogIndex, 2);
 });
 
-test('a wait that cannot end says what it waits for', async ({ signal }) => {
+test('a lesson step whose condition cannot be met fails with the condition and the cause', async ({
+  signal,
+}) => {
   const lesson = lessonOf([
     'do: kill n1',
     'do: kill n2',
@@ -81,23 +83,25 @@ test('a wait that cannot end says what it waits for', async ({ signal }) => {
   });
 });
 
-test('a step is played in stopped time even if somebody has started it', async ({ signal }) => {
-  const strays = ({ type }: LessonEvent) => (type === 'step' ? 'speed 1' : null);
-  const { evidence } = await takeLesson(lessonOf(campaign), signal, { strays });
+test('a lesson step still stops at its event if the student has set time running', async ({
+  signal,
+}) => {
+  const deviation = ({ type }: LessonEvent) => (type === 'step' ? 'speed 1' : null);
+  const { evidence } = await takeLesson(lessonOf(campaign), signal, { deviation });
   assert.match(evidence.join(), /^RequestVote on its way/);
 });
 
-test('hidden steps get a new cluster when the class has spoiled the old one', async ({
+test('a hidden lesson step gets a new cluster if the student has broken the old one', async ({
   signal,
 }) => {
   const hidden = ['play: hidden', 'do: n1> set b 2', 'until: `SET b 2` is applied on all nodes'];
-  const strays = ({ type }: LessonEvent) => (type === 'evidence' ? 'kill n3' : null);
-  const { outcome, events } = await takeLesson(lessonOf(write, hidden, []), signal, { strays });
+  const deviation = ({ type }: LessonEvent) => (type === 'evidence' ? 'kill n3' : null);
+  const { outcome, events } = await takeLesson(lessonOf(write, hidden, []), signal, { deviation });
   assert.equal(outcome.type, 'done');
   assert.equal(events.filter(({ type }) => type === 'newCluster').length, 1);
 });
 
-test('the link of a world in which a lesson was given reaches the same moment', async ({
+test('replaying the saved actions of a lesson reaches the same cluster state', async ({
   signal,
 }) => {
   const { world } = await takeLesson(lessonOf(write, campaign), signal);
@@ -108,7 +112,7 @@ test('the link of a world in which a lesson was given reaches the same moment', 
   );
 });
 
-test('the text of a step keeps its paragraphs and lists', () => {
+test('parseLesson preserves the paragraphs and lists in the text of a step', () => {
   const text =
     '# T\n\nT.\n\n## S\n\nUp to term\n2. Then:\n- one,\n  wrapped\n* **two**\n\nEnd.\n\n- question: Why?\n- answer: So:\n  1. a\n  2. b\n';
   const [step] = parseLesson(text, 't.md', 't').steps;
@@ -116,7 +120,7 @@ test('the text of a step keeps its paragraphs and lists', () => {
   assert.equal(step?.answer, 'So:\n\n1. a\n2. b');
 });
 
-test('a fault is made before its question is shown, unless the class has made it already', async ({
+test("a step's `first:` fault is injected before its question, unless the student has already injected it", async ({
   signal,
 }) => {
   const asked =
@@ -124,7 +128,7 @@ test('a fault is made before its question is shown, unless the class has made it
   const lesson = parseLesson(`# T\n\nT.\n\n- version: 4\n\n## A\n\nLook.\n\n${asked}`, 't.md', 't');
   const early = (event: LessonEvent) =>
     event.type === 'step' && event.number === 1 ? 'kill n1' : null;
-  for (const habits of [{}, { strays: early }]) {
+  for (const habits of [{}, { deviation: early }]) {
     const { directed, events, outcome } = await takeLesson(lesson, signal, habits);
     const roles = directed
       .at(-2)

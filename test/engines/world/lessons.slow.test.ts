@@ -1,6 +1,6 @@
 /**
- * Each lesson goes as its text says in a simulated world, at a human pace. The end-to-end test runs them on real
- * clusters.
+ * Tests that each built-in lesson runs as its text says in a simulated world, at a human pace. The
+ * end-to-end test runs them on real clusters.
  */
 
 import assert from 'node:assert/strict';
@@ -21,21 +21,21 @@ for (const [at, lesson] of readLessons()
   const prng = new Prng(at + 1);
   const talkMs = () => prng.next() * talkMsMax;
 
-  test(`${lesson.name} shows the same after pauses of up to five minutes, and from a link`, async ({
+  test(`the ${lesson.name} lesson gives the same results after long pauses, and when opened at its last step`, async ({
     signal,
   }) => {
     const quick = await takeLesson(lesson, signal);
     assert.equal(quick.outcome.type, 'done', JSON.stringify(quick.events.slice(-3)));
     const early = quick.events.filter((event) => event.type === 'step' && event.isComplete);
     assert.deepEqual(early, [], 'complete before anything was done');
-    assert.deepEqual(quick.directed.flatMap(pointersAtNothing), []);
+    assert.deepEqual(quick.directed.flatMap(danglingPointers), []);
     const slow = await takeLesson(lesson, signal, { talkMs });
     assert.deepEqual([slow.evidence, slow.outcome], [quick.evidence, quick.outcome]);
     const last = await takeLesson(lesson, signal, { firstStep: lesson.steps.length });
     assert.deepEqual(last.world.view.nodes.map(logOf), quick.world.view.nodes.map(logOf));
   });
 
-  test(`${lesson.name} can be done by typing its commands`, async ({ signal }) => {
+  test(`the ${lesson.name} lesson can be completed by typing its commands`, async ({ signal }) => {
     const { outcome, events } = await takeLesson(lesson, signal, { talkMs, types: true });
     assert.equal(outcome.type, 'done', JSON.stringify(events.slice(-3)));
   });
@@ -50,15 +50,17 @@ for (const [version, commit, name = 'figure-8'] of [
   [3, '37d78a9', 'election'],
   [4, '34d4d37', 'one-at-a-time'],
 ] as const) {
-  test(`a lesson of ${commit}, in version ${version}, runs to its end`, async ({ signal }) => {
+  test(`a lesson file from commit ${commit}, in format version ${version}, runs to completion`, async ({
+    signal,
+  }) => {
     const lesson = parseLesson(fixtureText(commit, `lesson-${name}.md`), 'old.md', 'old');
     assert.equal(lesson.controlsTime, version >= 2);
     assert.equal((await takeLesson(lesson, signal)).outcome.type, 'done');
   });
 }
 
-function pointersAtNothing({ view, direction }: { view: ClusterView; direction: Direction }) {
-  // A slide leaves out the label of what it does not find.
+function danglingPointers({ view, direction }: { view: ClusterView; direction: Direction }) {
+  // A slide omits the label of a pointer whose target it cannot find.
   return direction.pointers.filter((pointer) => {
     const pointers = [{ ...pointer, label: 'found' }];
     const { labels, majorities } = slideOf(view, { ...direction, pointers });

@@ -1,4 +1,7 @@
-/** A world runs where there is nothing but the language itself, as in a tab of a browser. */
+/**
+ * Tests that a simulated world needs only the JavaScript language, so that it can run in a browser
+ * tab.
+ */
 
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
@@ -7,7 +10,7 @@ import vm from 'node:vm';
 import { buildSync } from 'esbuild';
 import { root } from '../../product/style/source-files.js';
 
-test('a world needs neither Node, nor the interfaces of pages, nor shared memory', () => {
+test('a simulated cluster runs without Node APIs, DOM APIs or SharedArrayBuffer', () => {
   const { outputFiles } = buildSync({
     entryPoints: [join(root, 'src/programs/library/world.ts')],
     bundle: true,

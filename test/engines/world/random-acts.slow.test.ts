@@ -1,4 +1,4 @@
-/** Does at random what users may do, and looks at all that a watcher is shown meanwhile. */
+/** Performs random user actions, and checks every view that a watcher would see. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -47,7 +47,7 @@ function drawDiskFault(prng: Prng): DiskFault {
   return type === 'slow' ? { type, delayMs: 30 } : { type };
 }
 
-/** What does not fit the moment is refused with an error that has a code. */
+/** Runs an action, and ignores the LetoError with which an inapplicable action is rejected. */
 function act(doIt: () => void): void {
   try {
     doIt();
@@ -56,7 +56,7 @@ function act(doIt: () => void): void {
   }
 }
 
-test('whatever users do, every picture is possible, and a recipe makes the same world', () => {
+test('under random user actions every cluster view is consistent, and a replay gives the same events', () => {
   for (let seed = 1; seed <= seeds; seed += 1) {
     const prng = new Prng(seed);
     const world = createWorld({ seed, nodes: prng.between(1, 6) });

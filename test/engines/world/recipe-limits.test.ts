@@ -1,4 +1,7 @@
-/** A recipe or a link may come from anybody: it is checked first, and replayed in small steps. */
+/**
+ * A recipe (a saved simulation) or a link is untrusted input, so it is validated first and replayed
+ * in small steps.
+ */
 
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
@@ -29,7 +32,7 @@ function assertRefused(change: object, message: RegExp): void {
   assert.throws(() => replayWorld(recipeWith(change)), { code: 'LETO_BAD_OPTION', message });
 }
 
-test('a replay covers a day, in proportion to the heartbeat interval', () => {
+test('a replay is limited to 24 simulated hours, scaled by the heartbeat interval', () => {
   assertRefused({ nowMs: 1e12 }, /at most 86400000 ms \(24 h\)/);
   assertRefused({ nowMs: hourMs, options: { heartbeatMs: 1 } }, /at most 1728000 ms/);
   assert.equal(replayWorld(recipeWith({ nowMs: 1e12 }), 10).nowMs, 10);
@@ -38,20 +41,20 @@ test('a replay covers a day, in proportion to the heartbeat interval', () => {
   assert.equal(replayWorld(slow).nowMs, 25 * hourMs);
 });
 
-test('steps cannot take a replay beyond its limit', () => {
+test('`step` actions cannot advance a replay beyond its time limit', () => {
   const options = { nodes: 1, speed: 0, heartbeatMs: 20_000, electionTimeoutMs: [50_000, 60_000] };
   const acts = [{ atMs: 0, intent: { type: 'step', count: 10_000 } }];
   const replay = replayInSteps(recipeWith({ options, acts }), { msMax: 1000 });
   assert.throws(() => [...replay], /a replay covers at most 400000 ms/);
 });
 
-test('a recipe may hold a command that is too large for a real node, as a world may', () => {
+test('a saved simulation may contain a command that is too large for a real node', () => {
   const words = ['del', ...Array(65).fill('k'.repeat(1024 ** 2))];
   const recipe = recipeWith({ nowMs: 1, acts: [{ atMs: 1, node: 'n1', words }] });
   assert.equal(replayWorld(recipe, 0).nowMs, 0);
 });
 
-test('too many acts, deep nesting and long lists are refused', () => {
+test('a saved simulation with too many actions, deep nesting or long lists is rejected', () => {
   const heal = { atMs: 0, intent: { type: 'heal' } };
   const deep = JSON.parse('['.repeat(50_000) + ']'.repeat(50_000));
   assertRefused({ acts: Array(actsMax + 1).fill(heal) }, /at most 100000/);
@@ -64,7 +67,7 @@ test('too many acts, deep nesting and long lists are refused', () => {
   assertRefused({ acts: [{ atMs: 0, intent: { type: 'partition', groups } }] }, /100 items/);
 });
 
-test('whatever a field of a recipe holds, a replay succeeds or throws a LetoError', () => {
+test('with a wrong value in any field of a saved simulation, replay succeeds or throws a LetoError', () => {
   const world = createWorld({ nodes: 2, seed: 1, latencyMs: [1, 2], reads: 'local' });
   world.act({ type: 'partition', groups: [['n1']] });
   world.act({ type: 'disk', target: 'n1', fault: { type: 'slow', delayMs: 1 } });
@@ -85,14 +88,14 @@ test('whatever a field of a recipe holds, a replay succeeds or throws a LetoErro
   }
 });
 
-test('the replay of a link pauses after each event, also within one act', () => {
+test('replayOfLink yields after each event, even within a single action', () => {
   const waiting = replayOfLink(recipeWith({ nowMs: linkLimits.replayMsMax }));
   assert.ok(Number(waiting.next().value) < 1000);
   const acts = [{ atMs: 0, intent: { type: 'step', count: 100 } }];
   assert.ok([...replayOfLink(recipeWith({ options: { speed: 0 }, acts }))].length > 100);
 });
 
-test('the page makes no link that it would refuse, or that a browser would', async () => {
+test('a share link that covers too much time or is too long is rejected when created or opened', async () => {
   const late = recipeWith({ nowMs: linkLimits.replayMsMax + 1 });
   assert.throws(() => replayOfLink(late), /168 h/);
   await assert.rejects(() => linkToShare(late), /168 h/);

@@ -15,7 +15,7 @@ const handoversOf = ({ view }: World) =>
   view.events.filter(({ reason }) => reason?.type === 'diskHung');
 
 /** Returns a world that n1 leads, with one node for each disk delay. */
-function slowed(delaysMs: readonly number[], options: WorldOptions = {}): World {
+function worldWithSlowDisks(delaysMs: readonly number[], options: WorldOptions = {}): World {
   const world = createWorld({ nodes: delaysMs.length, ...options });
   world.advance(2000);
   if (statusOf(world).leader !== 'n1') world.act({ type: 'transfer', target: 'n1' });
@@ -40,9 +40,9 @@ for (const preVote of [true, false]) {
     [0, 0, 0, 900, 5000],
     Array(9).fill(2000),
   ]) {
-    test(`disks with delays of ${delaysMs} ms elect a leader, with preVote ${preVote}`, () => {
+    test(`a leader is elected with disk delays of ${delaysMs} ms and preVote ${preVote}`, () => {
       for (let seed = 1; seed <= 3; seed += 1) {
-        const world = slowed(delaysMs, { preVote, seed });
+        const world = worldWithSlowDisks(delaysMs, { preVote, seed });
         world.act({ type: 'kill', target: 'n1' });
         for (let writes = 0; statusOf(world).leader === null; writes += 1) {
           assert.ok(writes < 10, `seed ${seed}`);
@@ -53,9 +53,9 @@ for (const preVote of [true, false]) {
   }
 }
 
-test("two slow disks that write by turns do not end each other's terms for ever", () => {
+test("two nodes with slow disks do not prevent an election by repeatedly raising each other's terms", () => {
   for (let seed = 1; seed <= 12; seed += 1) {
-    const world = slowed([0, 0, 0, 3000, 3000], { seed });
+    const world = worldWithSlowDisks([0, 0, 0, 3000, 3000], { seed });
     for (const target of ['n5', 'n1']) world.act({ type: 'kill', target });
     world.advance(400 + 100 * seed);
     world.act({ type: 'restart', target: 'n5' });
@@ -64,8 +64,8 @@ test("two slow disks that write by turns do not end each other's terms for ever"
   }
 });
 
-test('a leader whose disk hangs commits, is named, and hands over once', () => {
-  const world = slowed([60_000, 0, 0]);
+test('a leader whose disk hangs still commits, is reported as slow, and transfers leadership once', () => {
+  const world = worldWithSlowDisks([60_000, 0, 0]);
   assert.equal(write(world, 2000), 'done');
   assert.match(statusTable(statusOf(world)), /leader n1 .*; slow disk on n1\n/);
   const { view } = world;
@@ -80,28 +80,28 @@ test('a leader whose disk hangs commits, is named, and hands over once', () => {
 });
 
 for (const [why, delaysMs] of Object.entries({
-  'its disk is only slow': [5000, 0, 0],
+  'its disk is slow but does not hang': [5000, 0, 0],
   'all disks hang': [20_000, 8000, 9000],
-  'the quick disks are no majority': [20_000, 0, 9000],
+  'the nodes with fast disks are not a majority': [20_000, 0, 9000],
 })) {
-  test(`a leader stays if ${why}`, () => {
-    const world = slowed(delaysMs);
+  test(`a leader does not transfer leadership if ${why}`, () => {
+    const world = worldWithSlowDisks(delaysMs);
     const { term } = statusOf(world);
     for (const thenMs of [25_000, ...Array(60).fill(400)]) write(world, thenMs);
     assert.deepEqual([handoversOf(world), statusOf(world).term], [[], term]);
   });
 }
 
-test('a leader whose disk hangs stays if its peers could not elect another', () => {
-  const world = slowed([60_000, 0, 0]);
+test('a leader whose disk hangs remains leader if its peers could not elect another', () => {
+  const world = worldWithSlowDisks([60_000, 0, 0]);
   write(world, 2000);
   world.act({ type: 'kill', target: 'n3' });
   world.advance(20_000);
   assert.deepEqual([handoversOf(world), statusOf(world).leader], [[], 'n1']);
 });
 
-test('a handover is replayed, except in a recipe of an earlier version', () => {
-  const world = slowed([60_000, 0, 0]);
+test('a leadership transfer caused by a hung disk is replayed, except from format version 2', () => {
+  const world = worldWithSlowDisks([60_000, 0, 0]);
   write(world, 10_000);
   assert.deepEqual(momentOf(world.fork()), momentOf(world));
   const old = replayWorld({ ...world.recipe, version: 2 });
@@ -109,8 +109,8 @@ test('a handover is replayed, except in a recipe of an earlier version', () => {
   assert.equal(statusOf(old.fork()).leader, 'n1');
 });
 
-test('a leader that has stopped can be restarted before its last write is complete', () => {
-  const world = slowed([5, 0, 0]);
+test('a stopped leader can be restarted before its last disk write has completed', () => {
+  const world = worldWithSlowDisks([5, 0, 0]);
   world.act({ type: 'stop', target: 'n1' });
   while (world.view.nodes[0]?.state === 'running') world.advance(1);
   world.act({ type: 'restart', target: 'n1' });

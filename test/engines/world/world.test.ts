@@ -26,12 +26,12 @@ function eventsIn({ view }: World): string[] {
   return view.events.map(({ at, text }) => `${at} ${text}`);
 }
 
-/** Everything that does not depend on how often somebody has looked. */
+/** Returns the parts of a view that do not depend on how often the view was polled. */
 function factsOf({ notes, rates, ...facts }: ClusterView): unknown {
   return JSON.parse(JSON.stringify(facts));
 }
 
-/** Loses a leader under a write, and lets it come back. */
+/** Isolates the leader, sends it a write that cannot commit, and then heals the network. */
 function loseLeader(world: World): void {
   world.request('leader', 'SET lamp on');
   world.advance(100);
@@ -42,7 +42,7 @@ function loseLeader(world: World): void {
   world.advance(1000);
 }
 
-test('nodes may be named in any letter case, and are recorded as the world spells them', () => {
+test('node names are case-insensitive, and are recorded in their canonical spelling', () => {
   const worlds = [String, (name: string) => name.toUpperCase()].map((spell) => {
     const world = readyWorld();
     world.request(spell('leader'), 'SET lamp on');
@@ -70,7 +70,7 @@ test('a write is answered once a majority has it, and can be read everywhere', (
   for (const { reply } of reads) assert.deepEqual(reply, { type: 'bulk', bytes: 'on and on' });
 });
 
-test('what a node cannot do is refused at once', () => {
+test('a write to a follower, a request to a dead node and a malformed command are rejected immediately', () => {
   const world = readyWorld();
   const follower = ['n1', 'n2', 'n3'].find((id) => id !== leaderIn(world)) ?? '';
   const refused = world.request(follower, 'SET a 1');
@@ -86,7 +86,7 @@ test('what a node cannot do is refused at once', () => {
   assert.throws(() => world.request('n9', 'GET a'), { code: 'LETO_NO_SUCH_NODE' });
 });
 
-test('the changes add up to the view', () => {
+test('folding the changes from takeChanges() reproduces the current view', () => {
   const world = createWorld();
   let { view } = world;
   world.takeChanges();
@@ -102,7 +102,7 @@ test('the changes add up to the view', () => {
   assert.deepEqual(view, world.view);
 });
 
-test('the same recipe gives the same world, however often somebody looks', () => {
+test('replaying a saved simulation gives the same state, however often the original was polled', () => {
   const watched = readyWorld({ nodes: 5, seed: 42 });
   loseLeader(watched);
   for (let frame = 0; frame < 50; frame += 1) {
@@ -117,7 +117,7 @@ test('the same recipe gives the same world, however often somebody looks', () =>
   );
 });
 
-test('neither speed nor steps change what happens', () => {
+test('changing the speed or stepping through time does not change the events of a simulation', () => {
   const plain = readyWorld();
   plain.act({ type: 'kill', target: 'leader' });
   plain.advance(3000);
@@ -137,7 +137,7 @@ test('neither speed nor steps change what happens', () => {
   assert.deepEqual(textsOf(slow), textsOf(plain));
 });
 
-test('a fork goes its own way from an earlier moment', () => {
+test('a fork from an earlier time is unaffected by later actions in the original simulation', () => {
   const world = readyWorld();
   const leader = leaderIn(world);
   world.act({ type: 'kill', target: 'leader' });
@@ -149,7 +149,7 @@ test('a fork goes its own way from an earlier moment', () => {
   assert.notEqual(leaderIn(world), leader);
 });
 
-test('an entry that a lost leader kept to itself vanishes, and its history says why', () => {
+test("an isolated leader's uncommitted entry is truncated, and appears in the history of dropped entries", () => {
   const world = readyWorld();
   loseLeader(world);
   const [{ index, entries } = { index: 0, entries: [] }] = world.view.dropped;
@@ -158,7 +158,7 @@ test('an entry that a lost leader kept to itself vanishes, and its history says 
   assert.ok(world.view.events.some(({ event }) => event === 'truncated'));
 });
 
-test('while time stands still a held message can be run, lost or put off', () => {
+test('in stopped time, a pending message can be delivered, dropped or delayed', () => {
   const world = readyWorld();
   world.act({ type: 'speed', factor: 0 });
   world.act({ type: 'run', event: leaderIn(world) });
@@ -176,7 +176,7 @@ test('while time stands still a held message can be run, lost or put off', () =>
   assert.throws(() => world.act({ type: 'run', event: '1' }), { code: 'LETO_NODE_STATE' });
 });
 
-test('aligned timers split the vote', () => {
+test('aligned election timers split the vote', () => {
   for (let seed = 1; seed <= 10; seed += 1) {
     const world = readyWorld({ seed, nodes: 5 });
     world.act({ type: 'align' });
@@ -189,7 +189,7 @@ test('aligned timers split the vote', () => {
   }
 });
 
-test('members come and go while time passes', () => {
+test('nodes can be added, promoted and removed in a simulated cluster', () => {
   const world = readyWorld();
   assert.deepEqual(world.act({ type: 'add', learner: true }), ['n4']);
   world.advance(1000);
@@ -204,7 +204,7 @@ test('members come and go while time passes', () => {
   assert.equal(leaderOf(world.view)?.report?.voters.includes(added ?? ('' as never)), true);
 });
 
-test('a change that fails later ends with a warning', () => {
+test('a membership change that fails asynchronously emits a warning event', () => {
   const world = readyWorld({ nodes: 1 });
   world.act({ type: 'remove', target: 'n1' });
   world.advance(100);
@@ -213,7 +213,7 @@ test('a change that fails later ends with a warning', () => {
   assert.throws(() => world.act({ type: 'add', learner: false }), /no leader: n1 is down/);
 });
 
-test('a disk that is full ends its node, and one that lies forgets', () => {
+test('a full disk crashes its node, and a disk that fakes its syncs loses entries at a kill', () => {
   const world = readyWorld();
   const leader = leaderIn(world);
   const [full = '', lying = ''] = ['n1', 'n2', 'n3'].filter((id) => id !== leader);
@@ -230,7 +230,7 @@ test('a disk that is full ends its node, and one that lies forgets', () => {
   assert.equal(stateOf(lying)?.report?.lastLogIndex, lastIndex - 1);
 });
 
-test('a follower whose disk lied is repaired, and an event says so', () => {
+test('a follower whose disk lost synced entries is repaired, with a followerLostEntries event', () => {
   const world = readyWorld();
   const leader = leaderIn(world);
   const [target = ''] = ['n1', 'n2', 'n3'].filter((id) => id !== leader);
@@ -252,7 +252,7 @@ test('a follower whose disk lied is repaired, and an event says so', () => {
   );
 });
 
-test('what was done can be undone', () => {
+test('undo reverts a kill and a partition in reverse order', () => {
   const world = readyWorld();
   world.act({ type: 'partition', groups: [['n1'], ['n2', 'n3']] });
   world.act({ type: 'kill', target: 'n3' });
@@ -263,7 +263,7 @@ test('what was done can be undone', () => {
   assert.throws(() => world.act({ type: 'undo' }), /no fault left to undo/);
 });
 
-test('a paused leader is replaced, and follows when it wakes up', () => {
+test('a paused leader is replaced, and rejoins as a follower when it resumes', () => {
   const world = readyWorld();
   const [paused = ''] = world.act({ type: 'pause', target: 'leader' });
   world.advance(3000);
@@ -273,7 +273,7 @@ test('a paused leader is replaced, and follows when it wakes up', () => {
   assert.ok(isReady(world.view));
 });
 
-test('a node that finds a committed entry replaced crashes, and the others go on', () => {
+test('a node crashes when it finds that a committed entry was replaced, and the others continue', () => {
   const world = readyWorld();
   const leader = leaderIn(world);
   const [liar = '', honest = ''] = ['n1', 'n2', 'n3'].filter((id) => id !== leader);
@@ -295,7 +295,7 @@ test('a node that finds a committed entry replaced crashes, and the others go on
   assert.notEqual(leaderIn(world), honest);
 });
 
-test('a write of a session takes effect once, and a local read may be stale', () => {
+test('a retried write with a session takes effect once, and a local read may be stale', () => {
   const world = readyWorld();
   const session = { id: 'shop', serial: 1 };
   const writes = [1, 2].map(() => world.request('leader', 'INCR orders', { session }));
@@ -311,7 +311,7 @@ test('a write of a session takes effect once, and a local read may be stale', ()
   assert.deepEqual(again.reply, stale.reply);
 });
 
-test('an option that is misspelt or of another type is refused', () => {
+test('a misspelled option or an option of the wrong type is rejected', () => {
   const refused: readonly (readonly [options: object, message: RegExp])[] = [
     [{ nodez: 3 }, /no option nodez; use nodes or/],
     [{ latencyMs: 5 }, /latency is 5; it must be a pair/],
@@ -327,7 +327,7 @@ test('an option that is misspelt or of another type is refused', () => {
   assert.throws(() => world.act({ ...slow, delayMs: '5' as never }), /delay is 5; it must be/);
 });
 
-test('a request that no node would take ends no node', () => {
+test('a request with invalid options is rejected without crashing the node', () => {
   const world = readyWorld();
   const refused: readonly object[] = [
     { read: 'local' },
@@ -343,7 +343,7 @@ test('a request that no node would take ends no node', () => {
   assert.ok(isReady(world.view));
 });
 
-test('a moment to which the world has not come is refused', () => {
+test('fork and replayWorld reject a negative, non-finite or future time', () => {
   const world = readyWorld();
   for (const ms of [-1, Number.NaN, Number.POSITIVE_INFINITY, world.nowMs + 1]) {
     assert.throws(() => world.fork(ms), { code: 'LETO_BAD_OPTION' });
@@ -351,25 +351,25 @@ test('a moment to which the world has not come is refused', () => {
   }
 });
 
-/** Kills one follower, and asks for the removal of the other. */
-function removeBesideDead(world: World, force: boolean): void {
+/** Kills one follower, and requests the removal of the other. */
+function removeWhileOneIsDead(world: World, force: boolean): void {
   const [dead = '', target = ''] = ['n1', 'n2', 'n3'].filter((id) => id !== leaderIn(world));
   world.act({ type: 'kill', target: dead });
   world.act({ type: 'remove', target, force });
   world.advance(2000);
 }
 
-test('a removal that would cost the quorum is refused, except in a recipe of an earlier version', () => {
+test('a removal that would lose the quorum is rejected, except in a replay of format version 2', () => {
   const world = readyWorld();
-  removeBesideDead(world, false);
+  removeWhileOneIsDead(world, false);
   assert.match(eventsIn(world).join(), /can't remove: n\d is not answering/);
   assert.equal(leaderOf(world.view)?.report?.voters.length, 3);
   assert.equal(leaderOf(replayWorld({ ...world.recipe, version: 2 }).view), null);
 });
 
-test('a node leaves when its removal commits after it has timed out', () => {
+test('a node is removed when its removal commits after the request has timed out', () => {
   const world = readyWorld({ checkQuorum: false });
-  removeBesideDead(world, true);
+  removeWhileOneIsDead(world, true);
   world.advance(60_000);
   assert.match(eventsIn(world).join(), /it may still happen/);
   assert.equal(world.view.nodes.length, 3);
@@ -378,7 +378,7 @@ test('a node leaves when its removal commits after it has timed out', () => {
   assert.equal(world.view.nodes.length, 2);
 });
 
-test('a change that has timed out is not sent again, and does not hold up the next', () => {
+test('a timed-out membership change is not retried, and does not block the next one', () => {
   const world = readyWorld();
   world.act({ type: 'add', learner: false });
   world.act({ type: 'kill', target: 'n4' });
