@@ -1,6 +1,6 @@
 /**
- * A certificate authority for tests, with files in a folder of its own, made by `openssl` as in
- * docs/operating/security.md.
+ * A certificate authority for tests. It runs `openssl` in a temporary folder, with the commands
+ * from docs/operating/security.md.
  */
 
 import { execFile } from 'node:child_process';

@@ -1,4 +1,4 @@
-/** Makes calls of node:fs fail as they do on another system. */
+/** Makes calls to node:fs fail with a chosen error code, to imitate another operating system. */
 
 import fs from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
@@ -6,7 +6,7 @@ import { mock } from 'node:test';
 import { atEnd, type Ending } from './resources.js';
 
 interface Failure {
-  /** A function of node:fs if it ends in Sync, and otherwise of node:fs/promises. */
+  /** The function's name: in node:fs if it ends in Sync, otherwise in node:fs/promises. */
   readonly call: string;
   readonly code: string;
   /** Only calls whose first argument matches fail. */

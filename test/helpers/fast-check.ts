@@ -1,6 +1,7 @@
 /**
- * fast-check, whose inputs are the same in every run, so that a change fails for what it does and not
- * for what was drawn. `SEED=<number>` draws others; what they find becomes a test by name.
+ * Exports fast-check with a fixed seed, so that a failure comes from a code change and not from a
+ * new random input. Set `SEED=<number>` to try other inputs, and turn any failure into a named
+ * test.
  */
 
 import fc from 'fast-check';

@@ -1,7 +1,7 @@
 /**
- * Checks a frame: one view of a cluster, as a screen, `status`, a recording or a report shows it.
- * Some pictures are impossible in Raft, so a frame that shows one has mixed different instants.
- * test/core/sim checks what the nodes do.
+ * Checks a frame: one view of a cluster, as shown by a screen, `status`, a recording or a report.
+ * Some states are impossible in Raft, so a frame that shows one has mixed data from different
+ * instants. The behaviour of the nodes themselves is checked in test/core/sim.
  */
 
 import type {
@@ -22,14 +22,14 @@ interface Running extends NodeView {
   readonly report: NodeReport;
 }
 
-/** The logs are checked as they are drawn: on a phone, on a wide screen, and scrolled back. */
+/** The log grid is checked in three layouts: on a phone, on a wide screen, and scrolled back. */
 const screens = [
   { room: { narrow: 8, wide: 2 }, focus: null },
   { room: { narrow: 32, wide: 16 }, focus: null },
   { room: { narrow: 13, wide: 3 }, focus: 5 },
 ];
 
-/** Describes what is impossible in a frame. Null when all of it may have held at one instant. */
+/** Describes the first impossible state in a frame, or returns null if the frame is consistent. */
 export function findImpossible(view: ClusterView): string | null {
   const nodes = view.nodes.filter((node): node is Running => node.report !== null);
   return (
@@ -52,7 +52,7 @@ function first<T>(
   return null;
 }
 
-/** What no node can show, whatever the others do. */
+/** Checks the invariants of a single node, which do not depend on the other nodes. */
 function impossibleAlone({ id, report }: Running): string | null {
   const { lastLogIndex: last, commitIndex: commit, lastApplied: applied, logTerms } = report;
   const numbers = `last ${last}, commit ${commit}, applied ${applied}`;
@@ -68,7 +68,10 @@ function impossibleAlone({ id, report }: Running): string | null {
   return report.peers.length > 0 && !isLeader ? `${id} is a ${report.role} with peers` : null;
 }
 
-/** A follower has all that is of its leader's term from that leader, which is thus ahead of it. */
+/**
+ * Checks that a follower is not ahead of its leader, which is the only source of entries in that
+ * term.
+ */
 function impossibleWithLeader({ id, report }: Running, nodes: readonly Running[]): string | null {
   const leads = nodes.find((node) => node.id === report.leader && node.id !== id);
   const leader = leads?.report;
@@ -85,7 +88,10 @@ function impossibleWithLeader({ id, report }: Running, nodes: readonly Running[]
     : null;
 }
 
-/** Describes what is impossible in the picture of the logs, which the terminal UI and the page both draw. */
+/**
+ * Describes the first impossible state in the log grid, which the terminal UI and the web page both
+ * draw.
+ */
 export function findImpossibleInGrid(grid: LogGrid): string | null {
   const { columns, rows } = grid;
   const skipped = columns.find(({ from }, at) => from !== (columns[at - 1]?.to ?? 0) + 1);
@@ -109,7 +115,9 @@ function partOf(cell: LogCell): (typeof parts)[number] {
   return cell.isCommitted ? 'committed' : 'uncommitted';
 }
 
-/** A log has no holes, its committed entries come first, and its terms never fall. */
+/**
+ * Checks that a log has no holes, its committed entries come first, and its terms never decrease.
+ */
 function impossibleRow({ columns }: LogGrid, { node, cells }: LogRow): string | null {
   return first(cells, (cell, at) => {
     const before = cells[at - 1];
@@ -127,7 +135,10 @@ function impossibleRow({ columns }: LogGrid, { node, cells }: LogRow): string | 
   });
 }
 
-/** Log Matching (3.5): logs with the same entry are equal up to it. And where they begin to differ is in view. */
+/**
+ * Checks Log Matching (3.5): two logs that share an entry are equal up to that entry. Also checks
+ * that the first index at which they differ is visible.
+ */
 function impossiblePair({ columns, divergence }: LogGrid, a: LogRow, b: LogRow): string | null {
   const isKnown = (at: number) => termIn(a.cells[at]) !== null && termIn(b.cells[at]) !== null;
   const isSame = (at: number) => termIn(a.cells[at]) === termIn(b.cells[at]);
@@ -143,7 +154,7 @@ function impossiblePair({ columns, divergence }: LogGrid, a: LogRow, b: LogRow):
   return isShown ? null : `where ${pair} diverge is not in view`;
 }
 
-/** A cell shows what its node holds now. */
+/** Checks that each cell shows the entry that its node currently holds. */
 function unfaithfulRow(
   { columns }: LogGrid,
   { node: { id, report }, cells }: LogRow,
@@ -164,7 +175,10 @@ function impossibleOrder(events: readonly ClusterEvent[]): string | null {
   return at < 0 ? null : `event ${events[at]?.order} stands after ${events[at - 1]?.order}`;
 }
 
-/** An event whose cause is not among those before it. Old events may have made room. */
+/**
+ * Describes an event whose cause is missing from the earlier events. Skips the check once the
+ * oldest events have been dropped.
+ */
 function impossibleEffect(event: ClusterEvent, before: readonly ClusterEvent[]): string | null {
   if (before[0]?.order !== 1) return null;
   const cause = causeOf(event);

@@ -1,4 +1,7 @@
-/** Compares output with a recorded copy, a golden. A failure shows the difference and says what to do about it. */
+/**
+ * Compares output with a golden file (a recorded copy). A failure shows the diff and how to update
+ * the file.
+ */
 
 import assert from 'node:assert/strict';
 

@@ -1,8 +1,11 @@
-/** Text that tries to be more than text, and a walk that puts it into every field of a structure. */
+/** Text with injection payloads, and a helper that puts it into every field of a data structure. */
 
 import assert from 'node:assert/strict';
 
-/** OSC, CSI in both forms, DEL, an override, an isolate, HTML and Markdown. It has no blank, so it can be a word. */
+/**
+ * Contains terminal escapes (OSC, both forms of CSI), DEL, bidirectional controls, HTML and
+ * Markdown. It has no spaces, so it can be used as a single word.
+ */
 export const hostile =
   '\x1b]0;MARK\x07\x1b[2J\x9b2J\x7f\u202e\u2066"><img/src=x/onerror=alert(1)>![a](javascript:b)|`';
 
@@ -10,7 +13,10 @@ export function assertNoControls(output: string): void {
   assert.doesNotMatch(output, /(?![\n\t])[\p{Cc}\u2028-\u202e\u2066-\u2069]/u);
 }
 
-/** Checks each line that is not code. `` `a` `` is the only form of a code span that reports have. */
+/**
+ * Asserts that no line outside code has unescaped Markdown or HTML. Reports only use code spans
+ * with single backticks.
+ */
 export function assertInertMarkdown(markdown: string): void {
   assertNoControls(markdown);
   let isCode = false;
@@ -23,8 +29,9 @@ export function assertInertMarkdown(markdown: string): void {
 }
 
 /**
- * Returns a copy of JSON data in which `change` has replaced each value, from the leaves up. A place names a value by
- * the fields that lead to it and by their `type`; the items of a list share one.
+ * Returns a copy of JSON data in which `change` has replaced each value, from the leaves up.
+ * `place` is the path to the value, built from field names and `type` fields; all items of a list
+ * have the same path.
  */
 export function mapValues<T>(
   data: T,

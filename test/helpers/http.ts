@@ -1,4 +1,4 @@
-/** HTTP requests by `curl`. */
+/** Sends HTTP requests with `curl`. */
 
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
@@ -11,10 +11,10 @@ export interface HttpReply {
   readonly body: string;
 }
 
-/** Runs `curl` with these words. */
+/** Runs `curl` with these arguments. */
 export async function curl(...words: string[]): Promise<HttpReply> {
   const args = ['-s', '-w', '\n%{http_code}', ...words];
-  // curl fails when there is no answer, also behind a redirection.
+  // curl exits with an error when it gets no response, including after a redirect.
   const { stdout } = await run('curl', args).catch(() => ({ stdout: '\n0' }));
   const at = stdout.lastIndexOf('\n');
   return { status: Number(stdout.slice(at + 1)), body: stdout.slice(0, at) };

@@ -1,4 +1,4 @@
-/** Waits for the leader of a cluster, and checks that it lasts. */
+/** Waits for the leader of a cluster, and checks that an action does not cause an election. */
 
 import { leaderOf } from '../../src/core/control/index.js';
 import type { LocalCluster } from '../../src/engines/cluster/index.js';
@@ -15,9 +15,9 @@ export async function leaderAfter(cluster: LocalCluster, before: string | null):
 }
 
 /**
- * Calls `act` with the port of the leader, and rejects unless the term stays what it was. Another program
- * may have held up the leader, so there are a few attempts: what `act` itself does to a term it does each
- * time.
+ * Calls `act` with the leader's port, and rejects if the term changes. A busy machine can also
+ * cause an election, so this makes several attempts: an election caused by `act` happens in every
+ * one.
  */
 export async function keepsTerm(
   cluster: LocalCluster,

@@ -15,16 +15,18 @@ import { countRetry } from './retries.js';
 const letoFile = fileURLToPath(new URL('../../../bin/leto.js', import.meta.url));
 /** How long a test waits for something before it fails instead of hanging. */
 const patienceMs = 60_000;
-/** The pause between two looks at a condition, since the processes under test need the machine too. */
+/**
+ * The pause between two checks of a condition, which leaves CPU time for the processes under test.
+ */
 const pollIntervalMs = 25;
-/** The pause before a retry: an election then costs a few retries, not dozens. */
+/** The pause before a retry, long enough that an election costs only a few retries. */
 const retryPauseMs = 100;
 
 interface SpawnOptions {
   readonly cwd?: string;
-  /** The file of another version's `leto`. */
+  /** The path to the `leto` executable of another version. */
   readonly program?: string;
-  /** Words to put before the command, for example to run it in another network namespace. */
+  /** A command prefix, for example to run `leto` in another network namespace. */
   readonly within?: readonly string[];
 }
 
@@ -33,7 +35,7 @@ export class LetoProcess {
   readonly #child: ChildProcess;
   readonly #closed: Promise<unknown>;
   stdout = '';
-  /** What it wrote to stderr: its log and its errors. */
+  /** The process's stderr output, which holds its log and its errors. */
   log = '';
 
   constructor(
@@ -72,7 +74,7 @@ export class LetoProcess {
     this.#child.kill(signal);
   }
 
-  /** Resolves when the log matches the pattern; rejects when the process ends before. */
+  /** Resolves when the log matches the pattern; rejects if the process exits first. */
   async says(pattern: RegExp): Promise<void> {
     await until(() => pattern.test(this.log) || this.#child.exitCode !== null).catch(() => {
       throw new Error(`timed out waiting until leto says ${pattern}: ${this.log}`);
@@ -112,7 +114,7 @@ export class LetoNodes {
     return nodes;
   }
 
-  /** Ends all processes, since they could write into the folder while it is removed. */
+  /** Kills all processes, because they could write to the folder while it is being removed. */
   async #end(): Promise<void> {
     await Promise.all(this.#processes.map((process) => process.end('SIGKILL')));
   }
@@ -149,7 +151,7 @@ export class LetoNodes {
     return this.runProgram(letoFile, number, ...args);
   }
 
-  /** As `run`, with the `leto` of another version. */
+  /** Like `run`, but starts the `leto` executable of another version. */
   runProgram(program: string, number: number, ...args: string[]): LetoProcess {
     const own = ['-id', `id${number}`, '-raftdir', join(this.folder, `id${number}`)];
     const ports = [
@@ -229,7 +231,7 @@ export class LetoNodes {
     }
   }
 
-  /** As `ask`, but repeats the command during elections. */
+  /** Like `ask`, but retries the command during elections. */
   askPatiently(number: number, ...words: [string, ...string[]]): Promise<unknown> {
     return patiently(() => this.ask(number, ...words));
   }
@@ -241,7 +243,7 @@ export class LetoNodes {
     return [leader, one, two];
   }
 
-  /** Sends a command to the leader that `number` names, and retries it until it succeeds. */
+  /** Sends a command to the leader that node `number` reports, and retries until it succeeds. */
   async command(number: number, ...words: [string, ...string[]]): Promise<void> {
     await retryUntil('a command was refused', async () => {
       const answer = await this.ask(await this.leader(number), ...words).catch(() => null);
@@ -249,7 +251,7 @@ export class LetoNodes {
     });
   }
 
-  /** Resolves with the number of the leader that the node `number` names. */
+  /** Resolves with the number of the leader, as reported by node `number`. */
   async leader(number: number): Promise<number> {
     let leader: unknown = null;
     await until(async () => {
@@ -299,8 +301,8 @@ export async function until(holds: () => boolean | Promise<boolean>): Promise<vo
 }
 
 /**
- * Repeats something that an election can spoil until it succeeds, and counts each repetition as a retry. `leto`
- * processes need it: they have no flag for a longer election timeout.
+ * Retries an operation that can fail during an election until it succeeds, and counts each retry.
+ * Tests of `leto` processes need this because `leto` has no flag for a longer election timeout.
  */
 export async function retryUntil(reason: string, succeeds: () => Promise<boolean>): Promise<void> {
   const deadlineMs = performance.now() + patienceMs;
@@ -311,7 +313,7 @@ export async function retryUntil(reason: string, succeeds: () => Promise<boolean
   }
 }
 
-/** Retries a command during an election, which is all that a user can do. */
+/** Retries a command that is rejected during an election, as a user would. */
 export async function patiently<T>(ask: () => Promise<T>): Promise<T> {
   let answer: T | null = null;
   await retryUntil('a command was refused', async () => {

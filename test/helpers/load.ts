@@ -15,7 +15,7 @@ export interface Tally {
   refused: number;
 }
 
-/** The password and TLS options of a client, and the host if it is not this one. */
+/** The password and TLS options of a client, and the host if it is not 127.0.0.1. */
 export interface ClientAccess {
   readonly host?: string;
   readonly password?: string;
@@ -109,7 +109,10 @@ export class WriteLoad {
   }
 }
 
-/** Returns false when the port is closed: then no write was sent, so none is uncertain. */
+/**
+ * Connects, or returns false if the port is closed. In that case no write was sent, so none counts
+ * as uncertain.
+ */
 async function isOpen(client: Redis): Promise<boolean> {
   try {
     await client.connect();
@@ -144,7 +147,7 @@ export async function missingOn(port: number, tally: Tally): Promise<string[]> {
   return missing;
 }
 
-/** Reads the keys, and repeats the read during an election, when none is served. */
+/** Reads the keys, and retries during an election, when reads are rejected. */
 async function readAll(client: Redis, keys: string[]): Promise<(string | null)[]> {
   for (let attempt = 1; ; attempt += 1) {
     try {

@@ -1,12 +1,15 @@
-/** For tests of programs that run for a given time. How much they get done depends on the machine. */
+/**
+ * A helper for tests of programs that run for a fixed time, whose progress depends on the machine's
+ * speed.
+ */
 
 import { countRetry } from './retries.js';
 
 const attemptsMax = 5;
 
 /**
- * Calls `run` with twice the time, again and again, until enough has happened in a run. Resolves with
- * its result. What must hold however little happens, `run` asserts itself.
+ * Calls `run` with a doubling duration until `isEnough` accepts the result, and resolves with that
+ * result. `run` should itself assert whatever must hold for runs of any length.
  */
 export async function runLongEnough<Result>(
   seconds: number,

@@ -1,18 +1,18 @@
 /**
- * Ports for tests. A port that a test uses is either held by the test, or taken from a range that no
- * other test process draws from; a neighbour of a port that the system gave belongs to somebody else.
+ * Allocates ports for tests. A test either holds its port open or takes it from a range that no
+ * other test process uses. A port next to one that the OS assigned may belong to another program.
  */
 import { once } from 'node:events';
 import { createServer, type Server } from 'node:net';
 import type { TestContext } from 'node:test';
 
-/** Below the ports that the system gives to clients and to servers that take any port. */
+/** The test ports lie below the ephemeral ports that the OS assigns. */
 const lowestPort = 20_000;
 const rangeCount = 120;
-/** The first port of a range is its lock. */
+/** The first port of each range is used as the lock for that range. */
 const portsInRange = 100;
 
-/** The range of this process, and the next port in it that was not given yet. */
+/** The port range of this process, and the next unused port in it. */
 interface PortRange {
   readonly first: number;
   next: number;
@@ -33,12 +33,12 @@ export async function reservePorts(count: number): Promise<number> {
     own.next += count;
     if (await areFree(start, count)) return start;
   }
-  // All are given: begin again, as those of the tests before are closed by now.
+  // The range is used up. Start over, because earlier tests have closed their ports by now.
   own.next = first + 1;
   return reservePorts(count);
 }
 
-/** Room for five nodes, and for some that are added. */
+/** Enough ports for five nodes and two that are added later. */
 const portsOfCluster = 7;
 
 /**
@@ -51,8 +51,8 @@ export async function clusterPorts(): Promise<{ port: number; raftPort: number }
 }
 
 /**
- * Returns the first of some consecutive ports for `leto -p`, which also takes the ports 100 and 200 above each.
- * These lie in the next two ranges, so all three are locked.
+ * Returns the first of `count` consecutive ports for `leto -p`, which also uses the ports 100 and
+ * 200 above each. Those lie in the next two ranges, so all three ranges are locked.
  */
 export async function reserveRaftdPorts(count: number): Promise<number> {
   for (let at = 0; at < rangeCount; at += 1) {
@@ -68,7 +68,7 @@ export async function reserveRaftdPorts(count: number): Promise<number> {
   throw new Error('no three neighbouring ranges of test ports are free');
 }
 
-/** Holds `port` for the rest of the test, as another program would; zero: any port. */
+/** Occupies `port` for the rest of the test, as another program would. Zero means any free port. */
 export async function holdPort(t: TestContext, port = 0): Promise<number> {
   const server = await tryListen(port);
   if (!server) throw new Error(`port ${port} is in use`);
@@ -76,7 +76,7 @@ export async function holdPort(t: TestContext, port = 0): Promise<number> {
   return portOf(server);
 }
 
-/** A listening socket on the first port of a range locks it for the life of this process. */
+/** Locks a range until this process exits, by listening on its first port. */
 async function lockRange(): Promise<PortRange> {
   for (let at = 0; at < rangeCount; at += 1) {
     const first = lowestPort + ((process.pid + at) % rangeCount) * portsInRange;

@@ -16,7 +16,10 @@ interface Outcome {
   readonly stderr: string;
 }
 
-/** The program with a home folder of its own, separate from other tests and the user's clusters. */
+/**
+ * Runs `leto-cluster` with a temporary home folder, isolated from other tests and the user's
+ * clusters.
+ */
 export class Program {
   readonly home: string;
   readonly #owner: Ending;
@@ -27,7 +30,7 @@ export class Program {
     this.home = home;
   }
 
-  /** At the end its clusters are stopped, then its home folder is deleted. */
+  /** When the test ends, its clusters are stopped and then its home folder is deleted. */
   static create(t: Ending): Program {
     const program = new Program(t, temporaryFolder(t));
     atEnd(t, () => program.run('down', '--all'));

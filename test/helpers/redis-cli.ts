@@ -6,7 +6,7 @@ import type { TlsSettings } from '../../src/core/control/index.js';
 
 const run = promisify(execFile);
 
-/** Resolves with why the test must be skipped, or with false. */
+/** For `test`'s `skip`: false when redis-cli supports TLS, otherwise the reason to skip. */
 export async function lacksTls(): Promise<string | false> {
   const help = await run('redis-cli', ['--help']).catch(({ stdout, stderr }) => ({
     stdout,

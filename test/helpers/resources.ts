@@ -1,6 +1,7 @@
 /**
- * Binds what a test opens to the end of that test, so that a test that fails lets go of everything and
- * its file ends at once. test/product/style/resources.slow.test.ts finds what is opened without it.
+ * Closes the resources that a test opens when that test ends, so that a failing test does not keep
+ * its process alive. test/product/style/resources.slow.test.ts finds resources opened without these
+ * helpers.
  */
 
 import { ChildProcess } from 'node:child_process';
@@ -68,7 +69,7 @@ export function endWithTest<R extends Resource | PromiseLike<Resource>>(t: Endin
   return resource;
 }
 
-/** An end that its owner decides: for programs that are not tests. */
+/** Collects cleanup functions until `run` is called, for programs that have no test context. */
 export class Endings implements Ending {
   readonly #ends: (() => Promise<unknown>)[] = [];
 
@@ -82,8 +83,8 @@ export class Endings implements Ending {
 }
 
 /**
- * The end of the whole test file, for what all its tests share. It must be called at the top level of
- * the file: a hook has an end of its own.
+ * Returns a cleanup scope that ends after the whole test file, for resources shared by its tests.
+ * Call it at the top level of the file: inside a hook, the cleanup would run when that hook ends.
  */
 export function fileEnding(): Ending {
   const endings = new Endings();

@@ -1,4 +1,4 @@
-/** A test that tries something again says so, because a retry can hide a fault of the product. */
+/** Tests report each retry, because a retry can hide a bug in the product. */
 
 import type { Message } from '../runner/reporter.js';
 

@@ -1,6 +1,8 @@
-/** The ways in which editors and shells save one text. */
+/** The encodings and line endings in which editors and shells may save a text. */
 
-/** Returns the bytes of a text with `\n` at the end of its lines in each form, by the name of the form. */
+/**
+ * Takes a text with `\n` line endings and returns its bytes in each form, keyed by the form's name.
+ */
 export function savedForms(text: string): ReadonlyMap<string, Buffer> {
   const crlf = text.replaceAll('\n', '\r\n');
   const utf16 = (content: string) => Buffer.from(content, 'utf16le');

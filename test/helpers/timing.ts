@@ -1,16 +1,23 @@
 /**
- * The timing of test clusters, as docs/guides/test-suites.md recommends it. A busy machine can hold up a leader
- * for longer than the product's default election timeout, and a test would have to retry what that election
- * refused. Only tests of elections and timeouts, and those that wait out many of them, choose another timing.
+ * The timing of test clusters, as recommended in docs/guides/test-suites.md. A busy machine can
+ * stall a leader for longer than the default election timeout, and a test would then have to retry
+ * the rejected commands. Only tests of elections and timeouts, and tests that wait for many of
+ * them, use other timing.
  */
 
-/** For tests of lease reads, which fast failover turns off, and of elections that begin with a timeout. */
+/**
+ * For tests of lease reads, which fast failover disables, and of elections that start with a
+ * timeout.
+ */
 export const steadyTimeouts = { electionTimeoutMs: [1000, 2000] } as const;
 
-/** Options for `startCluster` and `LocalCluster.start`. A killed leader is still replaced at once. */
+/**
+ * Options for `startCluster` and `LocalCluster.start`. A killed leader is still replaced
+ * immediately.
+ */
 export const steadyTiming = { ...steadyTimeouts, failover: 'fast' } as const;
 
-/** The same for `leto-cluster up`. */
+/** The same timing as flags for `leto-cluster up`. */
 export const steadyFlags = [
   ...['--election-timeout', steadyTiming.electionTimeoutMs.join('-')],
   ...['--failover', steadyTiming.failover],

@@ -1,4 +1,4 @@
-/** Programs that some tests need: which are missing, and how redis-cli is run. */
+/** Detects missing external programs that some tests need, and runs redis-cli. */
 
 import { execFile, spawnSync } from 'node:child_process';
 import { promisify } from 'node:util';

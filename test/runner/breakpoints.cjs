@@ -1,6 +1,7 @@
 /**
- * Under a debugger, every thread below the runner loads this. While one thread is stopped, it holds the others of its
- * process. Otherwise the test would go on without the stopped node, close the cluster, and so end that thread.
+ * Under a debugger, every thread that the runner starts loads this file. While one thread is
+ * stopped, the other threads of its process are blocked. Otherwise the test would continue without
+ * the stopped node and close the cluster, which would terminate that thread.
  *
  * With `--inspect-thread`, it also gives the thread that stops an inspector port. A debugger that knows nothing of
  * worker threads, such as `node inspect`, can attach to that.
@@ -10,12 +11,15 @@ const { writeSync } = require('node:fs');
 const inspector = require('node:inspector');
 const { BroadcastChannel, isMainThread, threadId } = require('node:worker_threads');
 
-/** The others wait this much longer, so that they do not run between two steps of the debugger. */
+/**
+ * The other threads wait this much longer after a resume, so that they do not run between two
+ * debugger steps.
+ */
 const stepMsMax = 200;
 
 const channel = new BroadcastChannel('breakpoints');
 channel.unref();
-/** Counts this thread's stops and resumptions, and so is odd while it is stopped. */
+/** Counts this thread's pauses and resumes, so the count is odd while it is paused. */
 const changes = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
 
 channel.onmessage = ({ data: stopper }) => {
@@ -31,7 +35,10 @@ function countChange() {
   Atomics.notify(changes, 0);
 }
 
-/** If another thread has the port already, Node says so, and this thread continues. */
+/**
+ * Waits for a debugger to attach. If another thread already has the port, Node prints a message and
+ * this thread continues.
+ */
 function waitForDebugger(address) {
   const [, host = '127.0.0.1', port] = /^(?:(.*):)?(\d+)$/.exec(address);
   inspector.open(Number(port), host);

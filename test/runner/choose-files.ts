@@ -1,6 +1,6 @@
 /**
- * Which test files run, in which order, and which share a process. Files are named from the folder `test`, as in
- * `core/raft/election.test.ts`.
+ * Decides which test files run, in which order, and which share a process. File names are relative
+ * to the folder `test`, as in `core/raft/election.test.ts`.
  */
 
 import { readFileSync } from 'node:fs';
@@ -8,7 +8,7 @@ import { isAbsolute, posix, relative } from 'node:path';
 import { distance } from 'fastest-levenshtein';
 import { filesIn } from '../product/style/source-files.js';
 
-/** A file's name says its tier: `a.test.ts`, `a.slow.test.ts` or `a.nightly.test.ts`. */
+/** A file's name determines its tier: `a.test.ts`, `a.slow.test.ts` or `a.nightly.test.ts`. */
 export const tiers = ['quick', 'slow', 'nightly'] as const;
 
 export type Tier = (typeof tiers)[number];
@@ -18,7 +18,10 @@ const pureFolders = [
   ...['base', 'codec', 'telemetry', 'lesson', 'scenarios', 'control', 'lua', 'raft', 'resp'],
   ...['replica', 'world', 'kv'],
 ];
-/** These take longest, so they start first, and none of them runs alone at the end. */
+/**
+ * These folders take longest, so they start first. Otherwise one of them would run alone at the
+ * end.
+ */
 const longFolders = [
   'storage',
   'kv',
@@ -43,7 +46,10 @@ function folderOf(file: string): string {
   return posix.basename(posix.dirname(file));
 }
 
-/** Returns all test files, the longest first. The sources decide, not what is compiled. */
+/**
+ * Returns all test files, the slowest first. It lists the sources, so stale compiled files are
+ * ignored.
+ */
 export function allFiles(): string[] {
   const rank = (file: string) => {
     if (tierOf(file) === 'nightly') return -1;
@@ -58,8 +64,9 @@ export function allFiles(): string[] {
 }
 
 /**
- * Returns the files of some tiers, or those that `names` mean. A folder means its files of these tiers, or all if it
- * has none of them. A file is taken whatever its tier.
+ * Returns the files selected by `names`, or all files of the wanted tiers if there are no names. A
+ * folder selects its files in the wanted tiers, or all of its files if it has none in those tiers.
+ * A named file is selected regardless of its tier.
  */
 export function chooseFiles(all: string[], names: string[], wanted: readonly Tier[]): string[] {
   const isOfTier = (file: string) => wanted.includes(tierOf(file));
@@ -76,8 +83,9 @@ export function chooseFiles(all: string[], names: string[], wanted: readonly Tie
 }
 
 /**
- * Returns the files in groups, each of which runs in one process. The quick files of a folder share one, because
- * starting it takes longer than most of them run. So a test undoes what it mocks.
+ * Groups the files so that each group runs in one process. The quick files of a folder share a
+ * process, because starting one takes longer than most of them run. A test must therefore undo its
+ * mocks.
  */
 export function groupsOf(files: readonly string[]): string[][] {
   const groups = new Map<string, string[]>();
@@ -88,7 +96,7 @@ export function groupsOf(files: readonly string[]): string[][] {
   return [...groups.values()];
 }
 
-/** What the tests of such a file share is released only when the process ends. */
+/** True if the file's tests share resources that are released only when the process ends. */
 function endsWithProcess(file: string): boolean {
   return readFileSync(`test/${file}`, 'utf8').includes('fileEnding()');
 }
@@ -97,7 +105,7 @@ export function isPure(file: string): boolean {
   return pureFolders.includes(folderOf(file)) && tierOf(file) === 'quick';
 }
 
-/** True when the file spends its time computing in its main thread, or is quick. */
+/** True if the file is CPU-bound in its main thread, or is in the quick tier. */
 export function computes(file: string): boolean {
   return tierOf(file) === 'quick' || [...pureFolders, 'sim', 'harness'].includes(folderOf(file));
 }

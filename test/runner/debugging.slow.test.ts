@@ -1,4 +1,7 @@
-/** Breakpoints and stack traces in the threads of a real cluster lead to the TypeScript source. */
+/**
+ * Tests that breakpoints and stack traces in the threads of a real cluster map to the TypeScript
+ * source.
+ */
 
 import assert from 'node:assert/strict';
 import { EventEmitter, once } from 'node:events';
@@ -73,7 +76,7 @@ async function attachToThreads(main: Inspector, prepare: (thread: Inspector) => 
   await main.ask('NodeWorker.enable', { waitForDebuggerOnStart: true });
 }
 
-/** Returns the line of a bundle, counted from 0, that was built from a line of the source. */
+/** Returns the zero-based line of a bundle that was built from a given source line. */
 function builtLineOf(mapUrl: URL, file: string, line: number): number {
   const payload = JSON.parse(readFileSync(mapUrl, 'utf8'));
   const map = new SourceMap(payload);
@@ -83,9 +86,10 @@ function builtLineOf(mapUrl: URL, file: string, line: number): number {
   });
 }
 
-test("a breakpoint in the source stops a node's thread, and the test waits", options, async (t) => {
+test("a source breakpoint pauses a node's thread and blocks the test until it resumes", options, async (t) => {
   const folder = project(t, { 'e2e/a': startsCluster });
-  // This leaves V8's code cache, from which the threads must then load a bundle that can still be debugged.
+  // This first run writes V8's code cache. The threads must still be debuggable when they load the
+  // bundle from it.
   assert.equal((await start(t, folder).ended).code, 0);
   const run = start(t, folder, ['--inspect-brk=0', 'e2e']);
   const { inspector, socket } = await Inspector.connect(t, (await run.printed(/ws:\S+/))[0]);
@@ -145,9 +149,10 @@ test('with --inspect-thread, a debugger attaches to the thread that stops', opti
   assert.equal((await run.ended).code, 0);
 });
 
-test("a stack trace in a node's thread or a disk thread names the source", options, async (t) => {
+test('stack traces in node and disk threads point to the TypeScript source', options, async (t) => {
   const folder = project(t, { 'e2e/a': startsCluster });
-  // The stacks go into a file, because the runner would translate what a test prints.
+  // Write the stacks to a file, because the runner would apply source maps to anything that a test
+  // prints.
   const [preload, stacks] = [join(folder, 'trace.cjs'), join(folder, 'stacks.txt')];
   writeFileSync(
     preload,

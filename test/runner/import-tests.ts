@@ -15,7 +15,7 @@ for (const [at, file] of process.argv.slice(2).entries()) {
   try {
     await import(pathToFileURL(file).href);
   } catch (error) {
-    // A filter may leave out the test, but not the exit code.
+    // Set the exit code as well, because a filter may exclude the failing test below.
     process.exitCode = 1;
     const options = process.execArgv.includes('--test-only') ? { only: true } : {};
     await test(loadTitle, options, () => Promise.reject(error));

@@ -1,7 +1,7 @@
 /**
- * Ends a process when its owner is gone: the runner owns the process of a test file, and that owns all
- * others. Every Node process below the runner loads this, since a cluster of `up -d` has left its process
- * group and no signal reaches it.
+ * Kills a process when its owner has exited. The runner owns the process of a test file, which owns
+ * all the others. Every Node process under the runner loads this file, because a cluster started
+ * with `up -d` leaves its process group, so group signals do not reach it.
  */
 
 const lookIntervalMs = 250;

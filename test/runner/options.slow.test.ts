@@ -21,7 +21,7 @@ async function verdicts(t: TestContext, folder: string, ...args: string[]) {
   return [code, ...lines.map((match) => match.slice(1).join(' ')).sort()];
 }
 
-test('--help lists the options, and a mistake is refused before any test runs', async (t) => {
+test('--help lists the options, and an invalid option exits with code 2 before any test runs', async (t) => {
   const folder = project(t, animals);
   for (const [args, expectedCode, text] of [
     [['--help'], 0, /^Usage: npm test -- .*--test-name-pattern.*--watch.*--inspect-brk/s],
@@ -36,7 +36,7 @@ test('--help lists the options, and a mistake is refused before any test runs', 
   }
 });
 
-test('the tests that a filter leaves out neither fail nor count as skipped', async (t) => {
+test('tests excluded by a filter neither fail nor count as skipped', async (t) => {
   const folder = project(t, animals);
   const cats = [0, 'ok raft/a (1 passed)', 'ok raft/c (1 passed)'];
   assert.deepEqual(await verdicts(t, folder, '--test-name-pattern=cat|lion'), cats);
@@ -49,7 +49,7 @@ test('the tests that a filter leaves out neither fail nor count as skipped', asy
   );
 });
 
-test('a filter that matches nothing fails, and no filter hides a file that does not load', async (t) => {
+test('a filter that matches no test fails the run, and a file that fails to load is reported despite any filter', async (t) => {
   const { code, output } = await start(t, project(t, animals), ['--test-name-pattern=cow']).ended;
   assert.deepEqual([code, output], [1, 'no test matches, in 4 chosen files\n']);
   const broken = project(t, { 'raft/a': passes, 'raft/b': "throw new Error('at the top');" });
@@ -57,19 +57,19 @@ test('a filter that matches nothing fails, and no filter hides a file that does 
     assert.deepEqual(await verdicts(t, broken, filter), [1, 'FAIL raft/b (1 failed)'], filter);
 });
 
-test("a test gets the user's NODE_OPTIONS, and what it prints is shown", async (t) => {
+test("tests inherit the user's NODE_OPTIONS, and their output is shown", async (t) => {
   const folder = project(t, { 'raft/a': "test('a', () => console.log(process.title));" });
   const { code, output } = await start(t, folder, [], { NODE_OPTIONS: '--title=mine' }).ended;
   assert.match(output, /^printed by test\/raft\/a\.test\.ts:\nmine\n/m);
   assert.equal(code, 0);
 });
 
-test('a failure with the data of a release says to fix the code', async (t) => {
+test('a failure in product/releases prints advice to fix the code and not the fixtures', async (t) => {
   const folder = project(t, { 'product/releases/a': "test('a', () => { throw new Error(); });" });
   assert.match((await start(t, folder).ended).output, /Fix the code, and never rewrite/);
 });
 
-test('--watch builds and runs after each change, also after a syntax error and during a run', async (t) => {
+test('--watch rebuilds and reruns after each change, including after a syntax error or during a run', async (t) => {
   const folder = project(t, { 'raft/a': '' });
   const write = (path: string, code: string) => writeFileSync(join(folder, path), code);
   const writeTest = (code: string) =>

@@ -11,11 +11,11 @@ export interface Options {
   readonly tiers: readonly Tier[];
   readonly isPure: boolean;
   readonly hasCoverage: boolean;
-  /** Node's flags that leave out tests. */
+  /** Node's flags that filter tests. */
   readonly filterFlags: readonly string[];
   /** False if a filter could leave out the empty test that separates the files of a process. */
   readonly sharesProcesses: boolean;
-  /** What the processes of the tests need for a debugger; null if there is none. */
+  /** The flags and environment that test processes need for debugging; null without a debugger. */
   readonly debugging: { readonly nodeFlags: string[]; readonly env: NodeJS.ProcessEnv } | null;
 }
 
@@ -57,9 +57,10 @@ function describeCommand(): Command {
     .exitOverride(({ exitCode }) => process.exit(exitCode === 0 ? 0 : 2));
 }
 
-/** Ends the process after `--help`, and with exit code 2 after a mistake. */
+/** Parses the arguments. Exits after `--help`, and exits with code 2 on invalid arguments. */
 export function parseOptions(args: readonly string[]): Options {
-  // As in Node, an address must follow "=". The next word is a name.
+  // As in Node, an inspector address must follow "=". A separate word after the flag is a test
+  // name.
   const words = args.map((arg) => (inspectFlag.test(arg) ? `${arg}=${defaultAddress}` : arg));
   const command = describeCommand().parse(words, { from: 'user' });
   const given = command.opts();
@@ -108,7 +109,8 @@ function addPattern(pattern: string, earlier: readonly string[] = []): string[] 
 
 function debuggingOf(words: readonly string[], threadAddress?: string): Options['debugging'] {
   const nodeFlags = words.filter((word) => /^--inspect(-brk|-wait)?=/.test(word));
-  // An editor that attaches to every process has attached to this one too.
+  // An editor that auto-attaches to every process has also attached to this one, so check for that
+  // too.
   if (nodeFlags.length === 0 && !threadAddress && inspectorUrl() === undefined) return null;
   const withPreload = (options = '') => `${options} --require ${JSON.stringify(breakpoints)}`;
   const env = {

@@ -1,4 +1,4 @@
-/** Runs test files and scripts as processes, and leaves nothing behind that they started. */
+/** Runs test files and scripts as child processes, and kills everything that they leave running. */
 
 import { type ChildProcess, type SpawnOptions, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
@@ -12,7 +12,10 @@ import type { Message } from './reporter.js';
 const entry = fileURLToPath(new URL('import-tests.js', import.meta.url));
 const reporter = new URL('reporter.js', import.meta.url).href;
 
-/** With these, code that allocates much needs a quarter less CPU time. They would distort a test of memory. */
+/**
+ * With these flags, allocation-heavy code needs about 25% less CPU time. They would distort memory
+ * tests.
+ */
 const fastHeapFlags = [
   '--min-semi-space-size=16',
   '--max-semi-space-size=64',
@@ -20,7 +23,10 @@ const fastHeapFlags = [
 ];
 
 const isWindows = process.platform === 'win32';
-/** How long output may still come after an exit. A stray process can hold the pipes open for ever. */
+/**
+ * How long to wait for output after a process exits. A stray child process can keep the pipes open
+ * forever.
+ */
 const lastOutputMsMax = 2000;
 
 const running = new Set<ChildProcess>();
@@ -28,7 +34,7 @@ const running = new Set<ChildProcess>();
 export interface FileRules {
   /** A file that takes longer counts as hanging; null if it may take any time. */
   readonly msMax: number | null;
-  /** Why no test may be skipped; null if one may. */
+  /** The reason why a skipped test counts as a failure; null if skipping is allowed. */
   readonly skipIsFailure: string | null;
   /** True if `nodeFlags` may leave out all tests of a file. */
   readonly isFiltered?: boolean;
@@ -37,7 +43,7 @@ export interface FileRules {
   readonly env?: NodeJS.ProcessEnv;
 }
 
-/** Runs test files in one process. If it dies, the files that had not begun get a new one. */
+/** Runs test files in one process. If it dies, the files that have not started run in a new one. */
 export async function runFiles(files: string[], rules: FileRules, report: Report): Promise<void> {
   const waiting = [...files];
   const runs: FileRun[] = [];
@@ -78,7 +84,8 @@ export async function runFiles(files: string[], rules: FileRules, report: Report
   clearTimeout(timer);
   if (!run.hasFailed && !isComplete)
     run.fail('the file runs to its end', failure ?? 'it exits early, or has no tests');
-  // The exit code is 1 after any failed test of the process, also one of an earlier file.
+  // A failed test in any file of the process also sets exit code 1, so report the exit only if no
+  // test failed.
   else if (failure !== null && !runs.some(({ hasFailed }) => hasFailed))
     run.fail('the file ends well', failure);
   finish();
@@ -111,7 +118,7 @@ function startTests(files: readonly string[], rules: FileRules): ChildProcess {
     stdio: ['ignore', 'pipe', 'pipe', 'ipc'],
     env: {
       ...env,
-      // Reaches the processes that the tests start, too.
+      // NODE_OPTIONS also applies to the processes that the tests start.
       NODE_OPTIONS: `${env.NODE_OPTIONS ?? ''} --disable-warning=ExperimentalWarning`.trim(),
       NODE_TEST_CONTEXT: undefined,
       TEST_OWNER_PID: String(process.pid),
@@ -119,14 +126,16 @@ function startTests(files: readonly string[], rules: FileRules): ChildProcess {
   });
 }
 
-/** Starts a process in a group of its own, so that one signal reaches all that it starts. */
+/** Starts a process in a new process group, so that one signal reaches all of its descendants. */
 function start(command: string, args: readonly string[], options: SpawnOptions): ChildProcess {
   const child = spawn(command, args, { ...options, detached: !isWindows });
   running.add(child);
   return child;
 }
 
-/** Resolves with what was wrong with the end of a process, or with null. */
+/**
+ * Waits for a process to exit. Resolves with a description of the failure, or with null on success.
+ */
 async function ended(child: ChildProcess, onLine: (line: string) => void) {
   const pipes = [child.stdout, child.stderr];
   for (const input of pipes)
@@ -149,6 +158,6 @@ function kill({ pid }: ChildProcess): void {
     if (isWindows) spawnSync('taskkill', ['/pid', String(pid), '/t', '/f']);
     else process.kill(-pid, 'SIGKILL');
   } catch {
-    // The whole group has ended already.
+    // The whole process group has already exited.
   }
 }

@@ -5,7 +5,10 @@ import type { Result } from './reporter.js';
 
 const slowestCount = 10;
 
-/** These tests hold what a release has published or stored. The report of the surface gives its own advice. */
+/**
+ * These tests check data and interfaces of published releases. The API surface tests are excluded
+ * because they print their own advice.
+ */
 const frozenTests =
   /^test\/(product\/releases\/(?!surface)|node\/storage\/upgrade\.|product\/e2e\/(versions|converted-files)\.)/;
 const frozenAdvice =
@@ -20,7 +23,10 @@ export class FileRun {
   readonly #beginMs = performance.now();
   seconds = 0;
 
-  /** `skipIsFailure` says why no test of this file may be skipped; null if one may. */
+  /**
+   * `skipIsFailure` is the reason why a skipped test counts as a failure; null if skipping is
+   * allowed.
+   */
   constructor(report: Report, name: string, skipIsFailure: string | null) {
     this.#report = report;
     this.name = name;
@@ -58,7 +64,7 @@ export class Report {
   readonly #print: (line: string) => void;
   readonly #total: number;
   readonly #runs: FileRun[] = [];
-  /** The reason and the file for each time that a test tried something again. */
+  /** The reason and the file of each retry that a test has reported. */
   readonly #retries: string[] = [];
   readonly #beginMs = performance.now();
   /** The file or script whose output was printed last, if nothing has followed it. */
@@ -85,7 +91,10 @@ export class Report {
     this.#print(line);
   }
 
-  /** Prints a line that a file or a script has written, under its name: several of them run concurrently. */
+  /**
+   * Prints a line of output under the name of the file or script that wrote it, because several run
+   * concurrently.
+   */
   printOutput(writer: string, line: string): void {
     if (writer !== this.#lastWriter) this.#print(`printed by ${writer}:`);
     this.#print(withSourcePlaces(line));
@@ -94,7 +103,7 @@ export class Report {
 
   add(run: FileRun): void {
     this.#runs.push(run);
-    // A filter has left out all its tests.
+    // Print nothing for a file whose tests were all excluded by a filter.
     if (run.results.length === 0) return;
     const place = `${this.#runs.length}`.padStart(`${this.#total}`.length);
     const counts = countsOf(run.results).filter((text) => !text.startsWith('0 '));

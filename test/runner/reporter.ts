@@ -11,15 +11,16 @@ export type Message =
   | Result
   | { readonly type: 'began'; readonly title: string }
   | { readonly type: 'note'; readonly text: string }
-  // The tests send these two themselves, so they can overtake the others.
+  // The test process sends the next two messages directly, so they can overtake the reporter's
+  // messages.
   | { readonly type: 'importing'; readonly at: number }
   | { readonly type: 'retry'; readonly reason: string }
   | { readonly type: 'next-file' }
   | { readonly type: 'complete' };
 
-/** An empty test with this title stands between the files that share a process. */
+/** An empty test with this title separates the files that share a process. */
 export const nextFileTitle = '(next file)';
-/** A test with this title fails in place of a file that throws while it loads. */
+/** A file that throws while loading is reported as a failed test with this title. */
 export const loadTitle = 'the file loads';
 
 /** Node 20 reports the tests that a filter leaves out as skipped, for these reasons. Later versions omit them. */
@@ -36,7 +37,7 @@ export default async function* reporter(events: AsyncIterable<TestEvent>): Async
 
 function messageOf(event: TestEvent): Message | null {
   if (event.type === 'test:dequeue') return { type: 'began', title: event.data.name };
-  // Node tells in this way of an exception that no test was left to take.
+  // Node reports an uncaught exception as a diagnostic when no running test can be blamed for it.
   if (event.type === 'test:diagnostic' && /^(Error|Warning)/.test(event.data.message))
     return { type: 'note', text: event.data.message };
   if (event.type !== 'test:pass' && event.type !== 'test:fail') return null;

@@ -10,8 +10,8 @@ import { type FileRules, killAll, runFiles, runScript } from './processes.js';
 import { Report } from './report.js';
 
 /**
- * How many processes run at once. That keeps all cores busy while some tests wait. More would leave nodes
- * without a core for longer than an election timeout.
+ * The number of concurrent processes. It keeps all cores busy while some tests wait. With more,
+ * nodes could go without CPU time for longer than an election timeout.
  */
 const jobsAtOnce = Math.min(Math.ceil(1.5 * availableParallelism()), 16);
 
@@ -22,10 +22,13 @@ const preparations: Readonly<Record<string, RegExp>> = {
   'tools/install.mjs tools/site': /^product\/docs\/(api|site)\.slow\.test\.ts$/,
 };
 
-/** These run last, one at a time: they blame every election on the product, and other tests can hold up a leader. */
+/**
+ * These files run last, one at a time: they treat every election as a bug, and concurrent tests
+ * could stall a leader.
+ */
 const filesAlone = ['product/e2e/long-commands.slow.test.ts'];
 
-/** Where each process and thread leaves V8's counts. */
+/** The folder to which each process and thread writes V8's coverage data. */
 const rawCoverage = 'coverage/raw';
 
 const quickRules: FileRules = {
@@ -39,7 +42,7 @@ const slowRules: FileRules = {
 const rulesByTier = {
   quick: quickRules,
   slow: slowRules,
-  // One file runs all tests of an earlier release.
+  // The limit is an hour, because one nightly file runs all tests of an earlier release.
   nightly: { ...slowRules, msMax: 3_600_000 },
 };
 
@@ -102,7 +105,7 @@ function rulesOf(file: string, { filterFlags, debugging, hasCoverage }: Options)
   };
 }
 
-/** Returns false if that fails. */
+/** Prints the coverage report. Returns false if that fails. */
 function reportCoverage(): boolean {
   const args = ['tools/coverage/report.mjs', rawCoverage];
   return spawnSync(process.execPath, args, { stdio: 'inherit' }).status === 0;

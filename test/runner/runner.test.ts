@@ -1,4 +1,4 @@
-/** The test runner, on small projects of its own. */
+/** Tests the test runner on small generated projects. */
 
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
@@ -10,7 +10,7 @@ import { runFiles } from './processes.js';
 import { Report } from './report.js';
 import { passes, project, start } from './small-project.js';
 
-test('a name means a folder or a file, however it is written', () => {
+test('chooseFiles accepts folder and file names in several spellings, and suggests the nearest name for a typo', () => {
   const all = [
     'core/raft/log.test.ts',
     'core/raft/long.slow.test.ts',
@@ -34,7 +34,7 @@ test('a name means a folder or a file, however it is written', () => {
   assert.throws(() => chooseFiles(all, ['acl'], ['quick']), /nearest: product\/redis\/acl,/);
 });
 
-test('a run has the tiers that it names, and each file gets a line', async (t) => {
+test('the runner runs only the requested tiers and prints one line per file', async (t) => {
   const files = {
     'raft/a': passes,
     'raft/b': passes + passes,
@@ -67,7 +67,7 @@ test('no slow test runs when its packages cannot be installed', async (t) => {
   assert.equal(code, 1);
 });
 
-test('a file that fails, crashes, exits or has no tests fails, and the next ones run', async (t) => {
+test('a test file that fails, crashes, exits early or has no tests is reported as failed, and the other files still run', async (t) => {
   const files = {
     'raft/crashes': "test('a', () => process.kill(process.pid, 'SIGKILL'));",
     'raft/empty': '',
@@ -89,7 +89,7 @@ test('a file that fails, crashes, exits or has no tests fails, and the next ones
   assert.equal(code, 1);
 });
 
-test('a skip is a failure in the quick tier, and under CI in the slow one', async (t) => {
+test('a skipped test counts as a failure in the quick tier, and under CI also in the slow tier', async (t) => {
   // This is the input for the runner under test: every way in which a test may be left out.
   const skips = `test('a', { skip: 'no tool' }, () => {}); test('b', (t) => t.skip());
     test('c', { todo: 'input for the runner, which must report it' });
@@ -127,7 +127,7 @@ test('the summary counts the retries of each file by their reason', async (t) =>
   assert.equal(code, 0);
 });
 
-test('a file that hangs is ended, and fails', async (t) => {
+test('a test file that hangs is killed and reported as failed', async (t) => {
   const before = process.cwd();
   process.chdir(project(t, { 'e2e/a': "test('spins', () => { for (;;); });" }));
   const lines: string[] = [];
@@ -138,7 +138,7 @@ test('a file that hangs is ended, and fails', async (t) => {
   assert.match(lines.join('\n'), /it hangs after 0.3 s/);
 });
 
-test('Ctrl-C ends even a process that a test has detached', async (t) => {
+test('Ctrl-C also kills a detached process that a test has started', async (t) => {
   const server = endWithTest(t, createServer()).listen(0, '127.0.0.1');
   await once(server, 'listening');
   const stays = `net.connect(${(server.address() as AddressInfo).port}, '127.0.0.1')`;

@@ -45,7 +45,7 @@ export function start(
       written.emit('text');
     });
   }
-  /** Resolves with the first match in the output after that of the previous call. */
+  /** Resolves with the first match in the output that follows the previous call's match. */
   const printed = async (pattern: RegExp) => {
     while (!pattern.test(output.slice(seen))) await once(written, 'text');
     const match = pattern.exec(output.slice(seen)) as RegExpExecArray;

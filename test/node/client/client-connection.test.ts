@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { ClientConnection } from '../../../src/node/client/index.js';
 import { endWithTest } from '../../helpers/resources.js';
 
-test('any number of connections share one listener on their signal, which closes them', async (t) => {
+test('connections that share an abort signal add only one listener, and all close on abort', async (t) => {
   const server = endWithTest(
     t,
     createServer((socket) => socket.on('error', () => {}).resume()),

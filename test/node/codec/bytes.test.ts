@@ -27,7 +27,7 @@ function read(reader: ByteReader, pieces: readonly Piece[]): unknown[] {
   return pieces.map(({ type }) => reader[type]());
 }
 
-test('what is written is read again, piece by piece, to the end', () => {
+test('ByteReader reads back every value that ByteWriter wrote', () => {
   const writer = new ByteWriter();
   fc.assert(
     fc.property(fc.array(piece, { maxLength: 20 }), (pieces) => {
@@ -41,7 +41,7 @@ test('what is written is read again, piece by piece, to the end', () => {
   );
 });
 
-test('a number takes one byte for each seven bits', () => {
+test('a varint takes one byte for every seven bits', () => {
   const sizes: [value: number, bytes: number][] = [
     [0, 1],
     [127, 1],
@@ -59,7 +59,7 @@ test('a number takes one byte for each seven bits', () => {
   }
 });
 
-test('bytes that are cut short anywhere are damaged', () => {
+test('reading truncated input throws LETO_DATA_DAMAGED', () => {
   const writer = new ByteWriter();
   fc.assert(
     fc.property(fc.array(piece, { minLength: 1, maxLength: 10 }), fc.nat(), (pieces, at) => {
@@ -70,7 +70,7 @@ test('bytes that are cut short anywhere are damaged', () => {
   );
 });
 
-test('a length beyond the end is damage, however large', () => {
+test('a length prefix beyond the end of the input throws LETO_DATA_DAMAGED', () => {
   for (const length of [1, 2 ** 31, Number.MAX_SAFE_INTEGER]) {
     const writer = new ByteWriter();
     writer.varint(length);
@@ -78,7 +78,7 @@ test('a length beyond the end is damage, however large', () => {
   }
 });
 
-test('a number beyond 2^53 - 1, or that does not end, is damage', () => {
+test('a varint above 2^53 - 1 or with too many bytes throws LETO_DATA_DAMAGED', () => {
   const numbers = [
     [0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0x10],
     [0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0x01],
@@ -93,7 +93,7 @@ test('a number beyond 2^53 - 1, or that does not end, is damage', () => {
   }
 });
 
-test('a reader starts at the start of its view, and tells its position', () => {
+test('ByteReader on a subarray reads from its start and reports positions relative to it', () => {
   const whole = Uint8Array.from([9, 9, 1, 2, 9]);
   const reader = new ByteReader(whole.subarray(2, 4));
   assert.equal(reader.at, 0);
@@ -104,7 +104,7 @@ test('a reader starts at the start of its view, and tells its position', () => {
   assert.ok(reader.isAtEnd);
 });
 
-test('a writer grows, and never writes to a buffer that it returned', () => {
+test('ByteWriter grows as needed and never overwrites a buffer that it has returned', () => {
   const writer = new ByteWriter();
   const large = 'x'.repeat(3_000_000);
   writer.uint8(7);
@@ -120,7 +120,7 @@ test('a writer grows, and never writes to a buffer that it returned', () => {
   assert.equal(first.byteLength, first.buffer.byteLength, 'it has a buffer of its own');
 });
 
-test('peek shows what has been written, from any offset', () => {
+test('peek returns the bytes written so far, from any offset', () => {
   const writer = new ByteWriter();
   for (const byte of [1, 2, 3]) writer.uint8(byte);
   assert.deepEqual([...writer.peek()], [1, 2, 3]);

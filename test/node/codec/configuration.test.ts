@@ -15,7 +15,7 @@ function written(configuration: Configuration): Uint8Array {
   return writer.take();
 }
 
-test('a configuration is read as it was written, whatever the ids and addresses are', () => {
+test('a configuration with any ids and addresses survives encoding and decoding', () => {
   const addresses = fc.uniqueArray(fc.string({ minLength: 1 }), { minLength: 1, maxLength: 9 });
   fc.assert(
     fc.property(ids, ids, fc.option(addresses), (voters, learners, members) => {
@@ -28,13 +28,13 @@ test('a configuration is read as it was written, whatever the ids and addresses 
   );
 });
 
-test('a configuration with too many members is damaged', () => {
+test('decoding a configuration with too many members throws LETO_DATA_DAMAGED', () => {
   const voters = Array.from({ length: 65 }, (_, at) => nodeId(`n${at}`));
   const bytes = written({ voters, learners: [] });
   assert.throws(() => readConfiguration(new ByteReader(bytes)), { code: 'LETO_DATA_DAMAGED' });
 });
 
-test('an id without its address is damaged', () => {
+test('decoding a member id that lacks its address throws LETO_DATA_DAMAGED', () => {
   const bytes = Uint8Array.from([0, 0, 1, 1, 0x61]);
   assert.throws(() => readConfiguration(new ByteReader(bytes)), { code: 'LETO_DATA_DAMAGED' });
 });

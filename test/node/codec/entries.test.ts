@@ -17,7 +17,7 @@ const content = fc.record({
   data: fc.uint8Array({ maxLength: 200 }).map((bytes) => String.fromCharCode(...bytes)),
 });
 
-/** Entries without a gap. */
+/** Generates entries with consecutive indexes. */
 const run: fc.Arbitrary<Entry[]> = fc
   .tuple(fc.integer({ min: 1, max: 2 ** 40 }), fc.array(content, { maxLength: 10 }))
   .map(([first, contents]) =>
@@ -30,7 +30,7 @@ function written(entries: readonly Entry[]): Uint8Array {
   return writer.take();
 }
 
-test('a run of entries is read as it was written', () => {
+test('a batch of entries survives encoding and decoding', () => {
   fc.assert(
     fc.property(run, (entries) => {
       const reader = new ByteReader(written(entries));
@@ -40,7 +40,7 @@ test('a run of entries is read as it was written', () => {
   );
 });
 
-test('runs follow one another', () => {
+test('several batches in one buffer are decoded one after another', () => {
   fc.assert(
     fc.property(fc.array(run, { maxLength: 4 }), (runs) => {
       const writer = new ByteWriter();
@@ -51,7 +51,7 @@ test('runs follow one another', () => {
   );
 });
 
-test('the binary form of a run never changes', () => {
+test('a batch of entries is encoded as the expected fixed bytes', () => {
   const entries: Entry[] = [
     { index: 300 as LogIndex, term: 2 as Term, kind: 'noop', data: '' },
     { index: 301 as LogIndex, term: 2 as Term, kind: 'command', data: 'ab' },
@@ -59,7 +59,7 @@ test('the binary form of a run never changes', () => {
   assert.deepEqual([...written(entries)], [2, 0xac, 2, 2, 0, 0, 2, 1, 2, 0x61, 0x62]);
 });
 
-test('a run that is cut short anywhere is damaged', () => {
+test('decoding a truncated batch throws LETO_DATA_DAMAGED', () => {
   fc.assert(
     fc.property(run, fc.nat(), (entries, at) => {
       const bytes = written(entries);
@@ -69,21 +69,21 @@ test('a run that is cut short anywhere is damaged', () => {
   );
 });
 
-test('a run with an entry of an unknown kind is damaged', () => {
+test('decoding an entry of an unknown kind throws LETO_DATA_DAMAGED', () => {
   for (const kind of [3, 7, 255]) {
     const bytes = Uint8Array.from([1, 1, 1, kind, 0]);
     assert.throws(() => readEntryRun(new ByteReader(bytes)), { code: 'LETO_DATA_DAMAGED' });
   }
 });
 
-test('a run that claims more entries than there are bytes is damaged, and takes no memory', () => {
+test('decoding a batch with a huge entry count and no data throws LETO_DATA_DAMAGED', () => {
   const writer = new ByteWriter();
   writer.varint(Number.MAX_SAFE_INTEGER);
   writer.varint(1);
   assert.throws(() => readEntryRun(new ByteReader(writer.take())), { code: 'LETO_DATA_DAMAGED' });
 });
 
-test('any bytes are either a run or damaged', () => {
+test('arbitrary bytes either decode as entries or throw LETO_DATA_DAMAGED', () => {
   const noise = fc.oneof(
     fc.uint8Array({ maxLength: 60 }),
     fc.tuple(run, fc.nat(), fc.nat(255)).map(([entries, at, byte]) => {

@@ -1,4 +1,7 @@
-/** Entries are encoded once, and bytes that are remembered never stand for other entries. */
+/**
+ * Tests the cache of encoded entries: each entry is encoded once, and cached bytes are never used
+ * for other entries.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -40,20 +43,20 @@ test('entries that were encoded for one peer are not encoded again for the next'
   assert.equal(encode([...entries]), bytes);
 });
 
-test('the entries of several messages go to the disk in the bytes that brought them', () => {
+test('entries received in several messages are serialized from the received bytes, without encoding them again', () => {
   const messages = [entriesOf(1, 3, 1), entriesOf(4, 2, 2)];
   const received = messages.flatMap((entries) => decode(encode(entries)));
   forbidEncoding(received);
   assert.deepEqual(decode(encode(received)), messages.flat());
 });
 
-test('entries of another cluster in the same thread are encoded anew, though index and term are equal', () => {
+test('cached bytes are not reused for different entries with the same index and term', () => {
   encode(entriesOf(1, 3, 1));
   const others = entriesOf(1, 3, 1, 'other');
   assert.deepEqual(decode(encode(others)), others);
 });
 
-test('any slice of a log whose end is replaced again and again is read as it was written', () => {
+test('slices of a log are encoded correctly while its tail is repeatedly overwritten', () => {
   const prng = new Prng(1);
   let log = entriesOf(1, 6, 1);
   for (let term = 2; term < 500; term += 1) {

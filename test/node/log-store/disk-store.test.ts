@@ -5,7 +5,7 @@ import { temporaryFolder } from '../../helpers/resources.js';
 import { dataOptions } from '../storage/fixtures.js';
 import { testLogStore } from './log-store.js';
 
-testLogStore('DiskStore in its data folder is a log store', (t) => {
+testLogStore('DiskStore in a data folder satisfies the LogStore contract', (t) => {
   const options = dataOptions(temporaryFolder(t));
   return async () => {
     const data = await DataFolder.open(options);

@@ -5,7 +5,7 @@ import { Disk, persisted } from '../storage/disk.js';
 import { dataOptions } from '../storage/fixtures.js';
 import { testLogStore } from './log-store.js';
 
-testLogStore('A disk thread is a log store', (t) => {
+testLogStore('the disk thread satisfies the LogStore contract', (t) => {
   const options = dataOptions(temporaryFolder(t));
   return async () => {
     const disk = new Disk(t, options);

@@ -7,7 +7,10 @@ import type { LogStore } from '../../../src/node/storage/log-store.js';
 import { snapshotTests } from './snapshots.js';
 import { command, eachByte, genesis, noop, run, vote } from './states.js';
 
-/** Opens the same store each time. The first time it is new, with `genesis` as its state. */
+/**
+ * Opens the same store on every call. On the first call the store is new, and its state is
+ * `genesis`.
+ */
 export type OpenStore = () => Promise<LogStore>;
 
 const mebibyte = 1024 * 1024;
@@ -15,7 +18,7 @@ const mebibyte = 1024 * 1024;
 /** Defines the tests of one kind of store. */
 export function testLogStore(name: string, makeStore: (t: TestContext) => OpenStore): void {
   describe(name, () => {
-    test('a new store has the first configuration, no vote and no entry', async (t) => {
+    test('a new store has the initial configuration, no vote and no entries', async (t) => {
       const store = await makeStore(t)();
       assert.deepEqual(await store.load(), genesis);
       await store.close();
@@ -61,7 +64,7 @@ function* scenarios(): Generator<[fact: string, writes: readonly Write[]]> {
   ];
   for (const first of [1, 2, 4, 5, 6, 7, 9, 10]) {
     yield [
-      `entries replace the log from their first index on: from ${first} of 9 (3.5)`,
+      `writing at index ${first} of a 9-entry log replaces any entries from that index on (3.5)`,
       [
         { hardState: vote(1, 'n1'), entries: run(1, 3, 1) },
         { hardState: null, entries: run(4, 3, 1) },
@@ -72,7 +75,7 @@ function* scenarios(): Generator<[fact: string, writes: readonly Write[]]> {
     ];
   }
   yield ['a log can be truncated repeatedly at any index', truncations(40)];
-  yield ['many small writes make one log', smallWrites(600)];
+  yield ['600 single-entry writes are read back as one log', smallWrites(600)];
   yield [
     'entries of several MiB are stored beside small ones',
     [
@@ -95,10 +98,10 @@ function* scenarios(): Generator<[fact: string, writes: readonly Write[]]> {
 }
 
 function* refusals(): Generator<[fact: string, refused: Write]> {
-  yield ['a gap is refused', { hardState: null, entries: run(5, 1, 1) }];
-  yield ['a write into the snapshot is refused', { hardState: null, entries: run(0, 1, 1) }];
+  yield ['entries that would leave a gap in the log are rejected', { hardState: null, entries: run(5, 1, 1) }];
+  yield ['a write at an index covered by the snapshot is rejected', { hardState: null, entries: run(0, 1, 1) }];
   yield [
-    'an entry of a later term than currentTerm is refused',
+    'an entry with a term above currentTerm is rejected',
     { hardState: vote(2, null), entries: run(4, 2, 3) },
   ];
 }
@@ -107,7 +110,7 @@ function* refusals(): Generator<[fact: string, refused: Write]> {
 async function checkWrites(open: OpenStore, writes: readonly Write[]): Promise<void> {
   let store = await open();
   let expected = genesis;
-  // A restart takes longer than a hundred writes.
+  // Restart only now and then, because a restart takes longer than a hundred writes.
   const restartEvery = Math.max(10, Math.ceil(writes.length / 6));
   for (const [at, write] of writes.entries()) {
     await store.persist({ ...write, snapshot: null });

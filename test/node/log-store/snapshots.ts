@@ -19,11 +19,11 @@ type SnapshotTest = [fact: string, check: (open: OpenStore) => Promise<void>];
 const kibibyte = 1024;
 
 export function* snapshotTests(): Generator<SnapshotTest> {
-  yield ['the first snapshot has no chunks', checkFirstSnapshot];
-  yield ['a snapshot comes into force with its last chunk, and no sooner', checkComingIntoForce];
+  yield ['the initial snapshot of a new store has no chunks', checkFirstSnapshot];
+  yield ['a snapshot becomes current only when its last chunk is written', checkComingIntoForce];
   for (let base = 0; base <= 7; base += 1) {
     yield [
-      `a log of three writes that is compacted up to index ${base} keeps working`,
+      `a log compacted up to index ${base} can be reloaded and appended to`,
       (open) => checkCut(open, base),
     ];
   }
@@ -36,8 +36,8 @@ export function* snapshotTests(): Generator<SnapshotTest> {
   yield ['a write may hold a chunk together with term, vote and entries', checkChunkWithEntries];
   yield ['a write may hold several chunks', checkSeveralChunks];
   yield ['chunk 0 begins a new snapshot and discards the staged chunks', checkNewBeginning];
-  yield ['snapshots may follow each other quickly (S4)', checkSuccession];
-  yield ['a snapshot that was not written to its end is dropped by a restart', checkDropped];
+  yield ['each of several consecutive snapshots replaces the previous one', checkSuccession];
+  yield ['a partly written snapshot is discarded on restart', checkDropped];
   yield ['many large chunks are read back unchanged', checkBytes];
   for (const [fact, refused] of refusals()) yield [fact, (open) => checkRefusal(open, refused)];
 }
@@ -136,7 +136,7 @@ async function checkChunkWithEntries(open: OpenStore): Promise<void> {
   );
 }
 
-/** Returns the writes of a snapshot with so many chunks each. */
+/** Merges single-chunk snapshot writes into writes of `chunksPerWrite` chunks. */
 function joinWrites(writes: readonly Persist[], chunksPerWrite: number): Persist[] {
   const joined: Persist[] = [];
   for (let at = 0; at < writes.length; at += chunksPerWrite) {
@@ -225,7 +225,7 @@ async function checkBytes(open: OpenStore): Promise<void> {
 function* refusals(): Generator<[fact: string, refused: Persist]> {
   const at = point(5, 1);
   const good: SnapshotInstall = { snapshot: at, base: point(4, 1), keepsLog: true };
-  yield ['a chunk that skips another is refused', chunkWrite({ number: 2 }, null)];
+  yield ['a snapshot chunk that arrives out of order is rejected', chunkWrite({ number: 2 }, null)];
   const write = chunkWrite({}, null);
   const twice = [...(write.snapshot?.chunks ?? []), ...(write.snapshot?.chunks ?? [])];
   yield [
@@ -238,22 +238,22 @@ function* refusals(): Generator<[fact: string, refused: Persist]> {
   ];
   yield ['a chunk without bytes is refused', chunkWrite({ data: '', checksum: 0 }, null)];
   yield ['a chunk with a wrong checksum is refused', chunkWrite({ checksum: 17 }, null)];
-  yield ['a last chunk that installs nothing is refused', chunkWrite({ isLast: true }, null)];
-  yield ['a chunk that installs and is not the last one is refused', chunkWrite({}, good)];
+  yield ['a last chunk that does not install its snapshot is rejected', chunkWrite({ isLast: true }, null)];
+  yield ['installing a snapshot before its last chunk is rejected', chunkWrite({}, good)];
   const installs: [fact: string, install: SnapshotInstall][] = [
-    ['a snapshot that is in force already is refused (S4)', { ...good, snapshot: point(3, 1) }],
-    ['a snapshot older than the one in force is refused (S4)', { ...good, snapshot: point(2, 1) }],
+    ['installing the current snapshot again is rejected', { ...good, snapshot: point(3, 1) }],
+    ['a snapshot older than the current one is rejected', { ...good, snapshot: point(2, 1) }],
     ['a snapshot of a later term than currentTerm is refused', { ...good, snapshot: point(5, 2) }],
-    ['a log that begins after its snapshot is refused', { ...good, base: point(6, 1) }],
-    ['a base that moves back is refused', { ...good, base: point(1, 1) }],
-    ['a log that ends before its snapshot is refused', { ...good, snapshot: point(10, 1) }],
-    ['a discarded log with an older base is refused', { ...good, keepsLog: false }],
-    ['a base of another term is refused', { ...good, base: point(5, 0), keepsLog: false }],
+    ['compacting the log beyond the snapshot index is rejected', { ...good, base: point(6, 1) }],
+    ['moving the compaction point backwards is rejected', { ...good, base: point(1, 1) }],
+    ['keeping a log that ends before the new snapshot is rejected', { ...good, snapshot: point(10, 1) }],
+    ['discarding the log with a compaction point below the snapshot index is rejected', { ...good, keepsLog: false }],
+    ['a compaction point with the index of the snapshot but another term is rejected', { ...good, base: point(5, 0), keepsLog: false }],
   ];
   for (const [fact, install] of installs) yield [fact, chunkWrite({ isLast: true }, install)];
   const entries = run(10, 1, 1);
   yield [
-    'entries together with the installation of a snapshot are refused',
+    'a write that both appends entries and installs a snapshot is rejected',
     { ...chunkWrite({ isLast: true }, good), entries },
   ];
   yield [

@@ -29,7 +29,7 @@ function cachesOf(path: string): string[] {
   return files.filter((file) => file !== path);
 }
 
-test('the cache is written once, and one of loaded code does not stand in for one of used code', (t) => {
+test('separate code caches are saved after loading and after use, and each is written only once', (t) => {
   const path = newModule(t);
   const files = () => cachesOf(path).map((file) => statSync(file).ino);
   run(path, 'loaded');
@@ -40,7 +40,7 @@ test('the cache is written once, and one of loaded code does not stand in for on
   assert.deepEqual(files(), written);
 });
 
-test('other code of the same length does not get the old cache', (t) => {
+test('the cache is not used after the source changes, even if its length stays the same', (t) => {
   const path = newModule(t);
   run(path);
   writeModule(path, 'two');
@@ -59,7 +59,7 @@ test('a damaged cache is replaced', (t) => {
   }
 });
 
-test('a cache that cannot be written is no error', (t) => {
+test('a failure to write the cache is ignored', (t) => {
   const path = newModule(t);
   const { exports, saveCache } = loadCachedModule<() => string>(path);
   rmSync(dirname(path), { recursive: true });

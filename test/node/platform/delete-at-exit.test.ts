@@ -5,12 +5,12 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { temporaryFolder } from '../../helpers/resources.js';
 
-test('a process deletes its files and folders at exit, but not what their links lead to', (t) => {
+test('deleteAtExit deletes files and folders on exit without following symlinks', (t) => {
   const folder = temporaryFolder(t);
   const at = (name: string) => join(folder, name);
   for (const name of ['für/速', 'kept']) mkdirSync(at(name), { recursive: true });
   for (const name of ['für/速/file', 'kept/file', 'é']) writeFileSync(at(name), '');
-  // Windows lets every user make this kind of link.
+  // Use a junction, because Windows lets every user create one.
   symlinkSync(at('kept'), at('für/link'), 'junction');
   const module = new URL('../../../src/node/platform/delete-at-exit.js', import.meta.url);
   const program = `import { deleteAtExit } from ${JSON.stringify(module)};

@@ -1,4 +1,4 @@
-/** Files and folders as Windows, macOS and their file managers treat them. */
+/** Tests the file helpers against the behaviour of Windows, macOS and their file managers. */
 
 import assert from 'node:assert/strict';
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -19,7 +19,7 @@ import { deviceOf } from '../../../src/node/platform/special-paths.js';
 import { failCalls } from '../../helpers/failing-files.js';
 import { temporaryFolder } from '../../helpers/resources.js';
 
-test('a file that another program holds for a moment is renamed and deleted', async (t) => {
+test('renames and deletes are retried while another program briefly locks the file', async (t) => {
   const folder = temporaryFolder(t);
   const at = (name: string) => join(folder, name);
   writeFileSync(at('held-1'), 'text');
@@ -40,13 +40,13 @@ test('a file that another program holds for a moment is renamed and deleted', as
   assert.deepEqual(readdirSync(folder), []);
 });
 
-test('any other error of a rename is not retried', async (t) => {
+test('a rename that fails with EIO is not retried', async (t) => {
   const failing = failCalls(t, { call: 'renameSync', code: 'EIO', path: /^from$/ });
   await assert.rejects(renamePath('from', 'to'), { code: 'EIO' });
   assert.equal(failing.count, 1);
 });
 
-test('a file that may not be seen is not missing', (t) => {
+test('pathExists throws on a permission error instead of returning false', (t) => {
   const folder = temporaryFolder(t);
   writeFileSync(join(folder, 'file'), '');
   assert.equal(pathExists(join(folder, 'file', 'below')), false);
@@ -54,7 +54,7 @@ test('a file that may not be seen is not missing', (t) => {
   assert.throws(() => pathExists(join(folder, 'hidden')), { code: 'EPERM' });
 });
 
-test('a folder is created where its parent cannot be synced', async (t) => {
+test('createFolder succeeds even if the parent folder cannot be opened for syncing', async (t) => {
   const folder = join(temporaryFolder(t), 'write-only', 'data');
   const denied = failCalls(t, { call: 'open', code: 'EACCES', path: /write-only$/ });
   assert.equal(await createFolder(folder, { isDurable: true }), true);
@@ -73,13 +73,13 @@ test('a folder on a drive that does not exist is refused', async (t) => {
   for (const each of missing) each.end();
 });
 
-test('clutter is what file managers and file systems leave, in any letter case', () => {
+test('isClutter matches files left by file managers and file systems, such as .DS_Store', () => {
   const clutter = ['.DS_Store', '._n1', 'Thumbs.db', 'Desktop.ini', 'lost+found', '.Trash-1000'];
   const content = ['n1', 'cluster.json', '.git', '.env', '_n1', 'notes.DS_Store', '.trashy'];
   assert.deepEqual([...clutter, ...content].filter(isClutter), clutter);
 });
 
-test('a folder with only clutter is deleted, but none with files of the user', async (t) => {
+test('deleteFolderIfEmpty ignores files such as .DS_Store, but keeps a folder with user files', async (t) => {
   for (const [own, stays] of [
     [null, false],
     ['notes.txt', true],
@@ -93,7 +93,7 @@ test('a folder with only clutter is deleted, but none with files of the user', a
   }
 });
 
-test('names that Windows reserves or changes are refused there only', () => {
+test('path names that are invalid on Windows are rejected only on Windows', () => {
   const refused = ['C:\\a\\con', 'NUL.txt', 'aux/n1', 'C:\\data.', 'a \\b', 'C:\\10:30', 'why?'];
   for (const path of refused) {
     assert.throws(() => checkPathNames(path, true), /Windows does not allow the name/, path);
@@ -103,7 +103,7 @@ test('names that Windows reserves or changes are refused there only', () => {
   for (const path of [...allowed, '\\\\?\\C:\\data']) checkPathNames(path, true);
 });
 
-test('the devices of scripts have the same names everywhere, and NUL is one on Windows', () => {
+test('/dev/null and /dev/stdout are recognized on every platform, and NUL only on Windows', () => {
   const paths = ['/dev/null', '/dev/stdout', 'NUL', 'null'];
   const devicesOn = (onWindows: boolean) => paths.map((path) => deviceOf(path, onWindows));
   assert.deepEqual(devicesOn(true), ['null', 'stdout', 'null', undefined]);

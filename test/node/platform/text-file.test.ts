@@ -1,4 +1,4 @@
-/** The one reader of users' text files: what it decodes, and what it refuses. */
+/** Tests which text files from users `readTextFile` decodes, and which it rejects. */
 
 import assert from 'node:assert/strict';
 import { truncateSync, writeFileSync } from 'node:fs';
@@ -17,7 +17,7 @@ function fileWith(t: TestContext, content: string | Buffer, name = 'file'): stri
   return file;
 }
 
-test('a text is the same however it was saved', (t) => {
+test('readTextFile returns the same text for every supported encoding and line ending', (t) => {
   const text = '# Wahl für 5 €\n\n- say: 選挙 😀 \ufffd\n';
   for (const [form, bytes] of savedForms(text))
     assert.equal(readTextFile(fileWith(t, bytes), kind).trimEnd(), text.trimEnd(), form);
@@ -26,7 +26,7 @@ test('a text is the same however it was saved', (t) => {
   assert.equal(readTextFile(fileWith(t, '\ufeffa\r\r\n\ufeffb'), kind), 'a\nb');
 });
 
-test('a line that is not UTF-8 is Windows-1252, and the other lines stay UTF-8', (t) => {
+test('a line with invalid UTF-8 is decoded as Windows-1252, and the other lines as UTF-8', (t) => {
   const bytes = Buffer.concat([
     Buffer.from('für\n'),
     Buffer.from('\x93f\xfcr\x94 \x80\x9f', 'latin1'),
@@ -34,7 +34,7 @@ test('a line that is not UTF-8 is Windows-1252, and the other lines stay UTF-8',
   assert.equal(readTextFile(fileWith(t, bytes), kind), 'für\n“für” €Ÿ');
 });
 
-test('what is not plain text is refused with its cause', (t) => {
+test('a file that is not plain text is rejected with an error that names its format', (t) => {
   for (const [content, message] of [
     ['{\\rtf1\\ansi hello}', /^the lesson .*file is rich text \(RTF\); save it as plain text/],
     ['PK\x03\x04\0', /is a ZIP archive or a word processor document/],
@@ -53,7 +53,7 @@ test('a file is read up to its limit, and refused beyond it', (t) => {
   assert.throws(() => readTextFile(file, kind), { message: /file is larger than 1 MiB; / });
 });
 
-test('an ending that an editor has added to the name is pointed out', (t) => {
+test('the error for a missing file suggests an existing file with .txt appended to the name', (t) => {
   const file = fileWith(t, '', 'leto.conf.txt');
   const message = /leto\.conf can't be read \(ENOENT\): no such file, but there is .*conf\.txt$/;
   assert.throws(() => readTextFile(file.slice(0, -4), kind), { message });

@@ -1,4 +1,7 @@
-/** `~` in paths, and the folders of that literal name that releases created. */
+/**
+ * Tests the expansion of `~` in paths, and folders literally named `~` that earlier releases
+ * created.
+ */
 
 import assert from 'node:assert/strict';
 import { mkdirSync, writeFileSync } from 'node:fs';
@@ -8,7 +11,7 @@ import { test } from 'node:test';
 import { choosePath, userPath } from '../../../src/node/platform/index.js';
 import { temporaryFolder } from '../../helpers/resources.js';
 
-test('the home folder is expanded as each shell spells it, and nothing else is', () => {
+test('userPath expands only a leading ~, $HOME or Windows equivalent to the home folder', () => {
   for (const home of ['~', '$HOME', `\${HOME}`, '%USERPROFILE%', '$env:USERPROFILE']) {
     assert.equal(userPath(home), homedir());
     for (const rest of ['/a/b', '\\a\\b'])
@@ -18,7 +21,7 @@ test('the home folder is expanded as each shell spells it, and nothing else is',
     assert.equal(userPath(path), path);
 });
 
-test('a literal path that is in use is kept with a warning, and refused when both are', (t) => {
+test('data in a folder literally named ~ is used with a warning, or rejected if the expanded path also has data', (t) => {
   const folder = temporaryFolder(t);
   const [literal, intended] = [join(folder, '~'), join(folder, 'home')];
   const warnings: string[] = [];

@@ -13,7 +13,7 @@ function words(line: string): readonly string[] | undefined {
   return requests[0];
 }
 
-test('an inline command is split at blanks', () => {
+test('an inline command is split at whitespace', () => {
   assert.deepEqual(words('SET key value'), ['SET', 'key', 'value']);
   assert.deepEqual(words(' \t SET\t key \r value  '), ['SET', 'key', 'value']);
 });
@@ -26,7 +26,7 @@ test('empty and blank lines are skipped', () => {
   assert.deepEqual(decodeAll('\r\n\n   \r\n\t\nPING\r\n').requests, [['PING']]);
 });
 
-test('double quotes hold blanks and the escapes \\n \\r \\t \\b \\a \\xHH \\\\ \\"', () => {
+test('double-quoted arguments may contain spaces and backslash escapes', () => {
   assert.deepEqual(words('ECHO "a b"'), ['ECHO', 'a b']);
   assert.deepEqual(words('ECHO ""'), ['ECHO', '']);
   assert.deepEqual(words(String.raw`ECHO "\n\r\t\b\a\x41\xfF\\\"\q"`), [
@@ -36,7 +36,7 @@ test('double quotes hold blanks and the escapes \\n \\r \\t \\b \\a \\xHH \\\\ \
   assert.deepEqual(words(String.raw`ECHO "\x4" "\xg0"`), ['ECHO', 'x4', 'xg0']);
 });
 
-test("single quotes hold anything as it is, and \\' for a quote", () => {
+test('single-quoted arguments are literal, except for an escaped single quote', () => {
   assert.deepEqual(words(String.raw`ECHO 'it\'s \n "here"' ''`), [
     'ECHO',
     String.raw`it's \n "here"`,
@@ -44,11 +44,11 @@ test("single quotes hold anything as it is, and \\' for a quote", () => {
   ]);
 });
 
-test('a quoted piece may end a word that began without quotes', () => {
+test('a quoted string directly after unquoted text is part of the same argument', () => {
   assert.deepEqual(words(`ECHO a"b c" d'e f'`), ['ECHO', 'ab c', 'de f']);
 });
 
-test('outside quotes a backslash, NUL and bytes above 127 stand for themselves', () => {
+test('backslashes, NUL and bytes above 127 are literal outside quotes', () => {
   assert.deepEqual(words('a\\nb \0 \u00ff\u0080'), ['a\\nb', '\0', '\u00ff\u0080']);
 });
 
@@ -74,7 +74,7 @@ test('a line of 64 KiB is accepted', () => {
   assert.deepEqual(decodeAll(`${line}\n`).requests, [[line]]);
 });
 
-test('a longer line is an error, whether or not its end has arrived, and however it is cut', () => {
+test('a line over 64 KiB is a protocol error, even if it is unterminated or arrives in pieces', () => {
   const line = 'x'.repeat(70 * 1024);
   for (const text of [line, `${line}\r\n`, `"${line}`]) {
     const expected = {

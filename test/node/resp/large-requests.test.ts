@@ -29,7 +29,7 @@ function cut(text: string, size: number): string[] {
   return pieces;
 }
 
-test('large commands are decoded alike wherever they are cut', () => {
+test('large commands are decoded correctly however they are split into chunks', () => {
   const length = fc.oneof(
     fc.nat(3),
     fc.nat(3 * bufferedBytesMax),
@@ -48,7 +48,7 @@ test('large commands are decoded alike wherever they are cut', () => {
   );
 });
 
-test('a mistake late in a large command is the same error as in a small one', () => {
+test('a protocol error late in a large command is the same whether it arrives whole or in chunks', () => {
   const value = textOf(3 * bufferedBytesMax);
   const start = `*3\r\n$${value.length}\r\n${value}`;
   for (const rest of ['xx', '\r\n:1\r\n', '\r\n$-1\r\n', '\r\n$1\r\nabc', '\r\n$67108864\r\n']) {
@@ -62,7 +62,7 @@ for (const [what, args] of [
   ['one long argument', [textOf(4_000_000)]],
   ['many short arguments', Array.from({ length: 1000 }, () => textOf(4000))],
 ] as const)
-  test(`no chunk makes the decoder copy much of a command with ${what}`, (t) => {
+  test(`the decoder copies a bounded number of bytes per chunk for a 4 MB command with ${what}`, (t) => {
     const all = bytes(encodeRequest(['MSET', ...args]));
     const decoder = new RequestDecoder(requestLimits);
     const converted = t.mock.method(Buffer.prototype, 'toString');

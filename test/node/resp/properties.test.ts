@@ -1,4 +1,4 @@
-/** Property tests: what is encoded is decoded, and no bytes crash a decoder. */
+/** Property tests: encoding and decoding round-trip, and no input crashes a decoder. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -71,7 +71,7 @@ function cutAt(text: ByteString, places: readonly number[]): ByteString[] {
   return ends.map((end, at) => text.slice(ends[at - 1] ?? 0, end));
 }
 
-test('any commands come out as they were encoded, wherever they are cut', () => {
+test('random commands survive encoding and decoding, however the bytes are split', () => {
   const property = fc.property(requests, cuts, (sent, places) => {
     const decoded = decodePieces(cutAt(encodeAll(sent), places));
     assert.deepEqual(decoded, { requests: sent, error: null, isAttack: false });
@@ -79,7 +79,7 @@ test('any commands come out as they were encoded, wherever they are cut', () => 
   fc.assert(property, { numRuns: 2000 });
 });
 
-test('any bytes give the same requests and the same error, wherever they are cut', () => {
+test('random input yields the same requests and the same error, however it is split', () => {
   const property = fc.property(brokenTexts, cuts, (text, places) => {
     const whole = decodeAll(text);
     assert.deepEqual(decodePieces(cutAt(text, places)), whole);
@@ -89,7 +89,7 @@ test('any bytes give the same requests and the same error, wherever they are cut
   fc.assert(property, { numRuns: 5000 });
 });
 
-test('any words come out of an inline command in double quotes', () => {
+test('arbitrary bytes can be sent as double-quoted, hex-escaped inline arguments', () => {
   const property = fc.property(fc.array(byteStrings, { minLength: 1 }), (words) => {
     const quoted = words.map((word) => {
       const escaped = bytes(word).toString('hex').replace(/../g, '\\x$&');
@@ -115,7 +115,7 @@ const replies = fc.letrec<{ reply: Reply }>((tie) => ({
   ),
 })).reply;
 
-/** An integer has one form for each value: a bigint only where a number is not exact. */
+/** Normalizes integers: a value stays a bigint only if a number cannot hold it exactly. */
 function normal(reply: Reply): Reply {
   if (reply.type === 'array') return arrayReply(reply.items.map(normal));
   if (reply.type !== 'integer') return reply;
@@ -123,7 +123,7 @@ function normal(reply: Reply): Reply {
   return integerReply(Number.isSafeInteger(value) ? value : reply.value);
 }
 
-test('any replies come out as they were encoded in RESP2, wherever they are cut', () => {
+test('random replies survive RESP2 encoding and decoding, however the bytes are split', () => {
   const property = fc.property(fc.array(replies, { maxLength: 6 }), cuts, (sent, places) => {
     const text = sent.map((reply) => encodeReply(reply, 2)).join('');
     const decoder = new ReplyDecoder();
@@ -133,7 +133,7 @@ test('any replies come out as they were encoded in RESP2, wherever they are cut'
   fc.assert(property, { numRuns: 2000 });
 });
 
-test('any bytes are replies, a part of one, or refused with LETO_DATA_DAMAGED', () => {
+test('ReplyDecoder throws no error other than LETO_DATA_DAMAGED on random input', () => {
   const property = fc.property(brokenTexts, (text) => {
     try {
       new ReplyDecoder().decode(bytes(text));

@@ -48,11 +48,11 @@ const everyReply: readonly Reply[] = [
   { type: 'simple', text: '' },
 ];
 
-test('each type of RESP2 is decoded as that type, and simple strings are not bulk strings', () => {
+test('every RESP2 type is decoded, and simple strings stay distinct from bulk strings', () => {
   assert.deepEqual(decode(every), everyReply);
 });
 
-test('types of RESP3 are decoded as those that they were encoded from', () => {
+test('RESP3 doubles, nulls, sets and maps survive encoding and decoding', () => {
   const sent: readonly Reply[] = [
     doubleReply('1.5'),
     nullReply,
@@ -65,25 +65,25 @@ test('types of RESP3 are decoded as those that they were encoded from', () => {
   assert.deepEqual(decode(...text), sent);
 });
 
-test('replies come out whole wherever they are cut', () => {
+test('replies are decoded correctly wherever the input is split', () => {
   assert.deepEqual(decode(...every), everyReply);
   for (let cut = 0; cut <= every.length; cut += 1) {
     assert.deepEqual(decode(every.slice(0, cut), every.slice(cut)), everyReply, `cut at ${cut}`);
   }
 });
 
-test('a reply is decoded that is nested as deep as a script may return it', () => {
+test('a reply nested 210 levels deep, as a script may return, is decoded', () => {
   const depth = 210;
   const text = `${'*1\r\n'.repeat(depth)}:1\r\n`;
   const [reply] = decode(text);
   assert.equal(reply && encodeReply(reply, 2), text);
 });
 
-test('bytes of an error that are not UTF-8 are kept', () => {
+test('non-UTF-8 bytes in an error reply are preserved', () => {
   assert.deepEqual(decode('-ERR \u00ff\u00e4\r\n'), [errorReply('ERR \u00ff\u00e4')]);
 });
 
-test('a value of 16 MiB comes through in pieces', () => {
+test('a 16 MiB value that arrives in chunks is decoded', () => {
   const value = 'v'.repeat(16 * 1024 * 1024);
   const text = `*2\r\n$${value.length}\r\n${value}\r\n:1\r\n`;
   const pieces = Array.from({ length: 257 }, (_, at) => text.slice(at * 65_536, (at + 1) * 65_536));
@@ -95,14 +95,14 @@ test('a value of 16 MiB comes through in pieces', () => {
 });
 
 const garbage: readonly (readonly [what: string, text: string])[] = [
-  ['HTTP', 'HTTP/1.1 400 Bad Request\r\n'],
-  ['a type that no server sends', '|1\r\n'],
+  ['an HTTP response', 'HTTP/1.1 400 Bad Request\r\n'],
+  ['an unsupported type byte', '|1\r\n'],
   ['an empty line', '\r\n'],
-  ['an integer in letters', ':abc\r\n'],
-  ['a length in letters', '$abc\r\n'],
-  ['a count that is no integer', '*1.5\r\n'],
+  ['a non-numeric integer', ':abc\r\n'],
+  ['a non-numeric length', '$abc\r\n'],
+  ['a fractional array length', '*1.5\r\n'],
   ['a length above 64 MiB', '$67108865\r\n'],
-  ['a bulk string without its end', '$2\r\nabcd'],
+  ['a bulk string without its closing CRLF', '$2\r\nabcd'],
   ['a simple string with a lone CR', '+a\rb\r\n'],
   ['a line of 70 KiB', `+${'x'.repeat(70 * 1024)}`],
   ['garbage inside an array', '*2\r\n:1\r\nx'],
@@ -110,7 +110,7 @@ const garbage: readonly (readonly [what: string, text: string])[] = [
 ];
 
 for (const [what, text] of garbage) {
-  test(`${what} is refused`, () => {
+  test(`${what} is rejected as an invalid reply`, () => {
     for (const pieces of [[text], [...text]]) {
       assert.throws(() => decode(':1\r\n', ...pieces), {
         name: 'LetoError',
@@ -121,7 +121,7 @@ for (const [what, text] of garbage) {
   });
 }
 
-test('an array that declares 2^40 items waits for them and takes no memory', () => {
+test('an array header that declares 2^40 items does not allocate memory for them', () => {
   const before = process.memoryUsage().arrayBuffers;
   assert.deepEqual(decode('*1099511627776\r\n:1\r\n:2\r\n'), []);
   assert.ok(process.memoryUsage().arrayBuffers - before < 1024 * 1024);

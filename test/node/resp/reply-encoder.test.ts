@@ -34,7 +34,7 @@ const forms: readonly (readonly [what: string, reply: Reply, resp2: string, resp
   ['a small bigint', integerReply(7n), ':7\r\n'],
   ['a negative integer', integerReply(-1), ':-1\r\n'],
   [
-    'the largest small integer and one more',
+    'an array of the integers 1023 and 1024',
     arrayReply([integerReply(1023), integerReply(1024)]),
     '*2\r\n:1023\r\n:1024\r\n',
   ],
@@ -78,20 +78,20 @@ const forms: readonly (readonly [what: string, reply: Reply, resp2: string, resp
 ];
 
 for (const [what, reply, resp2, resp3 = resp2] of forms) {
-  test(`${what} has its form in RESP2 and in RESP3`, () => {
+  test(`${what} is encoded correctly in RESP2 and RESP3`, () => {
     assert.equal(encodeReply(reply, 2), resp2);
     assert.equal(encodeReply(reply, 3), resp3);
   });
 }
 
-test('bytes of a client that a line echoes cannot start a reply of their own', () => {
+test('control characters in an error or simple string are replaced, so echoed input cannot inject a reply', () => {
   for (const make of [errorReply, simple]) {
     const text = encodeReply(make('ERR unknown command `a\r\n+OK\r\n\0\u001b[2J`'), 2);
     assert.equal(text.slice(1), 'ERR unknown command `a  +OK  ..[2J`\r\n');
   }
 });
 
-test('a char whose low byte is CR or LF, as latin1 would write it, is replaced too', () => {
+test('a character whose low byte is CR or LF is replaced in an error reply', () => {
   assert.equal(encodeReply(errorReply('ERR \u010d\u010a+OK'), 2), '-ERR ..+OK\r\n');
 });
 
@@ -100,7 +100,7 @@ test('a long error is truncated', () => {
   assert.equal(text, `-${'x'.repeat(1024)}...\r\n`);
 });
 
-test('a number that is not an integer is never sent as one', () => {
+test('encoding a non-integer as an integer reply throws', () => {
   for (const value of [1.5, Number.NaN]) {
     assert.throws(() => encodeReply(integerReply(value), 2), { code: 'LETO_ASSERTION' });
   }

@@ -19,7 +19,10 @@ const line70KiB = '1'.repeat(70 * 1024);
 setFlagsFromString('--expose-gc');
 const collectGarbage = runInNewContext('gc') as () => void;
 
-/** Bytes in use on the heap and in buffers. Buffers are only released a turn after a collection. */
+/**
+ * Returns the bytes in use on the heap and in buffers. Buffers are freed one event loop turn after
+ * a garbage collection.
+ */
 async function heldBytes(): Promise<number> {
   collectGarbage();
   await setImmediate();
@@ -28,52 +31,52 @@ async function heldBytes(): Promise<number> {
   return arrayBuffers + heapUsed;
 }
 
-/** The answers of Redis 7.0.15, except where a name says that Redis differs. */
+/** The errors are those of Redis 7.0.15, except where the case's name says that Redis differs. */
 const wrong: readonly (readonly [what: string, text: string, error: string])[] = [
-  ['a count above 2^31', '*2147483648\r\n', 'invalid multibulk length'],
-  ['a count above ours', '*2147483647\r\n', 'invalid multibulk length'],
-  ['one above our largest count', '*1048577\r\n', 'invalid multibulk length'],
-  ['a count of 40 digits', `*${'9'.repeat(40)}\r\n`, 'invalid multibulk length'],
-  ['a count that is no integer', '*1.5\r\n', 'invalid multibulk length'],
-  ['a count behind a blank', '* 1\r\n', 'invalid multibulk length'],
-  ['no count', '*\r\n', 'invalid multibulk length'],
-  ['a count with a plus', '*+1\r\n', 'invalid multibulk length'],
-  ['a count with a leading zero', '*01\r\n', 'invalid multibulk length'],
-  ['a count of minus zero', '*-0\r\n', 'invalid multibulk length'],
-  ['a count in letters', '*abc\r\n', 'invalid multibulk length'],
-  ['a count without LF, which Redis takes', '*1\r$4\r\nPING\r\n', 'invalid multibulk length'],
+  ['an argument count of 2^31', '*2147483648\r\n', 'invalid multibulk length'],
+  ['an argument count of 2^31 - 1', '*2147483647\r\n', 'invalid multibulk length'],
+  ['an argument count one above the limit', '*1048577\r\n', 'invalid multibulk length'],
+  ['an argument count of 40 digits', `*${'9'.repeat(40)}\r\n`, 'invalid multibulk length'],
+  ['a fractional argument count', '*1.5\r\n', 'invalid multibulk length'],
+  ['a space before the argument count', '* 1\r\n', 'invalid multibulk length'],
+  ['a missing argument count', '*\r\n', 'invalid multibulk length'],
+  ['an argument count with a plus sign', '*+1\r\n', 'invalid multibulk length'],
+  ['an argument count with a leading zero', '*01\r\n', 'invalid multibulk length'],
+  ['an argument count of -0', '*-0\r\n', 'invalid multibulk length'],
+  ['a non-numeric argument count', '*abc\r\n', 'invalid multibulk length'],
+  ['an argument count without LF (which Redis accepts)', '*1\r$4\r\nPING\r\n', 'invalid multibulk length'],
   ['a count line of 70 KiB', `*${line70KiB}`, 'too big mbulk count string'],
   ['a negative length', '*1\r\n$-5\r\n', 'invalid bulk length'],
   ['a null argument', '*1\r\n$-1\r\n', 'invalid bulk length'],
   ['a length above 64 MiB', '*1\r\n$67108865\r\n', 'invalid bulk length'],
   ['a length of 11 digits', '*1\r\n$99999999999\r\n', 'invalid bulk length'],
-  ['a length in letters', '*1\r\n$abc\r\n', 'invalid bulk length'],
-  ['no length', '*1\r\n$\r\n', 'invalid bulk length'],
+  ['a non-numeric length', '*1\r\n$abc\r\n', 'invalid bulk length'],
+  ['a missing length', '*1\r\n$\r\n', 'invalid bulk length'],
   ['a length with a leading zero', '*1\r\n$04\r\n', 'invalid bulk length'],
   ['a length line of 70 KiB', `*1\r\n$${line70KiB}`, 'too big bulk count string'],
   ['a nested array', '*1\r\n*1\r\n$4\r\nPING\r\n', "expected '$', got '*'"],
   ['an integer argument', '*1\r\n:1\r\n', "expected '$', got ':'"],
   ['an inline argument', '*2\r\n$4\r\nECHO\r\nx\r\n', "expected '$', got 'x'"],
-  ['a control byte for a type', '*1\r\n\u001b\r\n', "expected '$', got '.'"],
+  ['a control character as the type byte', '*1\r\n\u001b\r\n', "expected '$', got '.'"],
   [
-    'an argument without CRLF, which Redis takes',
+    'an argument without CRLF (which Redis accepts)',
     '*1\r\n$4\r\nPINGxx',
     'expected CRLF after a bulk string',
   ],
   [
-    'an argument without LF, which Redis takes',
+    'an argument without LF (which Redis accepts)',
     '*1\r\n$4\r\nPING\rx',
     'expected CRLF after a bulk string',
   ],
   [
-    'arguments above the largest command',
+    'a command above the total size limit',
     `*3\r\n${`$66000\r\n${'x'.repeat(66_000)}\r\n`}$4\r\nPING\r\n$67108864\r\n`,
     'too big multibulk request',
   ],
 ];
 
 for (const [what, text, error] of wrong) {
-  test(`${what} is an error, and what came before it is valid`, () => {
+  test(`${what} is a protocol error, and earlier commands are still decoded`, () => {
     const expected = {
       requests: [['PING']],
       error: `ERR Protocol error: ${error}`,
@@ -99,7 +102,7 @@ test('the size limit is per command, not per connection', () => {
   for (let count = 0; count < 70; count += 1) assert.equal(decoder.decode(chunk).error, null);
 });
 
-test('an unauthenticated client gets the errors of the small limits, and of the large ones beyond them', () => {
+test('the error for an oversized unauthenticated request says whether the pre-AUTH or the general limit was exceeded', () => {
   const cases = [
     ['*11\r\n', 'unauthenticated multibulk length'],
     ['*1\r\n$16385\r\n', 'unauthenticated bulk length'],
@@ -112,7 +115,7 @@ test('an unauthenticated client gets the errors of the small limits, and of the 
   }
 });
 
-test('POST and Host: count as an attack, and nothing after them is decoded', () => {
+test('a POST or Host: command is flagged as a cross-protocol attack, and decoding stops', () => {
   const attacks = [
     'POST / HTTP/1.1\r\n',
     'post\r\n',
@@ -132,19 +135,19 @@ test('POST and Host: count as an attack, and nothing after them is decoded', () 
   }
 });
 
-test('an HTTP GET is a command, and the Host: line after it an attack', () => {
+test('an HTTP GET request is flagged as a cross-protocol attack at its Host: line', () => {
   const { requests, isAttack } = decodeAll('GET / HTTP/1.1\r\nHost: x\r\n\r\n');
   assert.deepEqual(requests, [['GET', '/', 'HTTP/1.1']]);
   assert.equal(isAttack, true);
 });
 
-test('a key or a value may be POST', () => {
+test('POST and Host: are allowed as keys and values', () => {
   const { requests, error } = decodeAll('*3\r\n$3\r\nSET\r\n$4\r\nPOST\r\n$5\r\nhost:\r\n');
   assert.deepEqual(requests, [['SET', 'POST', 'host:']]);
   assert.equal(error, null);
 });
 
-test('a TLS hello is a line without an end, and is refused at the limit of lines', () => {
+test('a TLS ClientHello is buffered as an inline command and rejected at the line length limit', () => {
   const hello = `\u0016\u0003\u0001\u0002\0\u0001\0\u0001\u00fc\u0003\u0003${'\u00a7'.repeat(500)}`;
   assert.deepEqual(decodeAll(hello), { requests: [], error: null, isAttack: false });
   const { requests, error } = decodePieces([hello, hello.repeat(150)]);
@@ -164,7 +167,7 @@ test('a declared length takes no memory until the bytes arrive', async () => {
   assert.equal(decoders.filter((decoder) => decoder.decode(bytes('')).error === null).length, 25);
 });
 
-test('a part of a command takes no more than twice what has arrived', async () => {
+test('an incomplete command uses at most about twice the memory of the bytes received', async () => {
   const before = await heldBytes();
   const decoder = new RequestDecoder(requestLimits);
   const chunk = Buffer.alloc(64 * 1024, 'x');
@@ -174,7 +177,7 @@ test('a part of a command takes no more than twice what has arrived', async () =
   assert.ok(held < 2.5 * 100 * chunk.length, `${held} bytes are held`);
 });
 
-test('a decoder holds nothing once its last command is complete', async () => {
+test('the decoder releases its buffers once the last command is complete', async () => {
   const decoder = new RequestDecoder(requestLimits);
   const chunk = Buffer.alloc(4 * 1024 * 1024, 'x');
   const before = await heldBytes();
@@ -184,7 +187,7 @@ test('a decoder holds nothing once its last command is complete', async () => {
   assert.ok(held < 1024 * 1024, `${held} bytes are held`);
 });
 
-test('after an error the decoder keeps no further input', async () => {
+test('after an error the decoder does not buffer further input', async () => {
   const decoder = new RequestDecoder(requestLimits);
   decoder.decode(bytes('*1\r\n$x\r\n'));
   const chunk = Buffer.alloc(64 * 1024, 'x');

@@ -1,4 +1,4 @@
-/** Tests valid requests, cut anywhere. For wrong ones see request-abuse.test.ts. */
+/** Tests valid requests, split at any point. For invalid ones see request-abuse.test.ts. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -18,7 +18,7 @@ const hangGuard = { timeout: 60_000 };
 const ping = '*1\r\n$4\r\nPING\r\n';
 const set = ['SET', 'key', 'v'.repeat(1000)];
 
-test('an array of bulk strings is a command, its name as it was sent', () => {
+test('an array of bulk strings is decoded as a command, preserving the case of its name', () => {
   const text = '*3\r\n$3\r\nsEt\r\n$3\r\nkey\r\n$5\r\nvalue\r\n';
   assert.deepEqual(decodeAll(text), {
     requests: [['sEt', 'key', 'value']],
@@ -27,7 +27,7 @@ test('an array of bulk strings is a command, its name as it was sent', () => {
   });
 });
 
-test('an encoded request is the array of bulk strings that Redis wants', () => {
+test('encodeRequest produces a RESP array of bulk strings', () => {
   const text = '*3\r\n$3\r\nSET\r\n$3\r\nkey\r\n$5\r\nvalue\r\n';
   assert.equal(encodeRequest(['SET', 'key', 'value']), text);
 });
@@ -43,7 +43,7 @@ test('names, keys and values may hold any byte and may be empty', () => {
   assert.deepEqual(decodeAll(encodeAll(requests)).requests, requests);
 });
 
-test('a command comes out whole wherever it is cut in two', () => {
+test('commands are decoded correctly wherever the input is split in two', () => {
   const text = `${encodeAll([set, ['GET', ''], ['INCR', 'n']])}ECHO "a b"\r\n${encodeAll([set])}*-1\r\n${ping}`;
   const whole = decodeAll(text);
   assert.equal(whole.requests.length, 6);
@@ -52,24 +52,24 @@ test('a command comes out whole wherever it is cut in two', () => {
   }
 });
 
-test('commands that come byte by byte come out as in one piece', () => {
+test('commands that arrive byte by byte are decoded the same as in one chunk', () => {
   const text = `${encodeAll([set, ['GET', ''], set])}\r\nPING\r\n${encodeAll([set])}*-1\r\n${ping}`;
   assert.deepEqual(decodePieces(text), decodeAll(text));
 });
 
-test('a command is decoded with the byte that completes it, and no sooner', () => {
+test('a command is returned only when its last byte arrives', () => {
   const decoder = new RequestDecoder(requestLimits);
   assert.deepEqual(decoder.decode(bytes(ping.slice(0, -1))).requests, []);
   assert.deepEqual(decoder.decode(bytes(ping.slice(-1))).requests, [['PING']]);
   assert.deepEqual(decoder.decode(bytes('')).requests, []);
 });
 
-test('100,000 pipelined commands in one piece come out in order', () => {
+test('100,000 pipelined commands in one chunk are decoded in order', () => {
   const requests = Array.from({ length: 100_000 }, (_, at) => ['SET', `key:${at}`, `${at}`]);
   assert.deepEqual(decodeAll(encodeAll(requests)).requests, requests);
 });
 
-test('arrays, lines and empty commands may be mixed, and the order is kept', () => {
+test('a mix of RESP arrays, inline commands and empty commands is decoded in order', () => {
   const text = `${ping}*0\r\nGET a\r\n*-1\r\n${ping}\r\n   \r\n*-77\r\n${ping}GET b\n`;
   assert.deepEqual(decodeAll(text), {
     requests: [['PING'], ['GET', 'a'], ['PING'], ['PING'], ['GET', 'b']],
@@ -78,7 +78,7 @@ test('arrays, lines and empty commands may be mixed, and the order is kept', () 
   });
 });
 
-test('a chunk may be reused once it is decoded', () => {
+test('the caller may overwrite an input buffer after decode returns', () => {
   const decoder = new RequestDecoder(requestLimits);
   const chunk = bytes(`${ping}*2\r\n$3\r\nGET\r\n$3\r\nke`);
   const { requests } = decoder.decode(chunk);
@@ -87,7 +87,7 @@ test('a chunk may be reused once it is decoded', () => {
   assert.deepEqual(decoder.decode(bytes('y\r\n')).requests, [['GET', 'key']]);
 });
 
-test('a value of 64 MiB comes through in pieces of 64 KiB', () => {
+test('a 64 MiB value that arrives in 64 KiB chunks is decoded', () => {
   const value = 'v'.repeat(64 * 1024 * 1024);
   const text = bytes(encodeRequest(['SET', 'key', value]));
   const decoder = new RequestDecoder(requestLimits);
@@ -99,12 +99,12 @@ test('a value of 64 MiB comes through in pieces of 64 KiB', () => {
   assert.ok(requests[0]?.[2] === value, 'the value is another one');
 });
 
-test('a value of 4 MiB that is sent byte by byte comes through', hangGuard, async () => {
+test('a 4 MiB value that arrives byte by byte is decoded', hangGuard, async () => {
   const request = ['SET', 'key', 'v'.repeat(4 * 1024 * 1024)];
   assert.deepEqual(await decodeBytes(encodeRequest(request)), [request]);
 });
 
-test('60,000 arguments that are sent byte by byte come through', hangGuard, async () => {
+test('60,000 arguments that arrive byte by byte are decoded', hangGuard, async () => {
   const request = ['DEL', ...Array.from({ length: 60_000 }, (_, at) => `${at % 10}`)];
   assert.deepEqual(await decodeBytes(encodeRequest(request)), [request]);
 });
@@ -128,7 +128,7 @@ test('a command after AUTH in the same chunk is decoded once the limits are lift
   }
 });
 
-test('new limits do not clear an error that the old limits did not cause', () => {
+test('raising the limits does not clear an unrelated protocol error', () => {
   const decoder = new RequestDecoder(unauthenticatedLimits);
   const { error } = decoder.decode(bytes('*1.5\r\n'));
   decoder.limits = requestLimits;

@@ -13,7 +13,7 @@ async function logOf(node: TestNode, from: number | null, to: number | null, hid
   return (await answerQuestion(node.replica, question, hideValues)) as Answers['log'];
 }
 
-test('entries are shown with their commands as text, long ones shortened', async (t) => {
+test('a log query returns entries with their commands as text, and truncates long commands', async (t) => {
   const node = await startLeader(t);
   const client = await node.connect(t);
   await client.ask('set a b');
@@ -45,7 +45,7 @@ test('entries are shown with their commands as text, long ones shortened', async
   assert.deepEqual(await indexes(6, 9), []);
 });
 
-test('with hidden values only the names and the keys of commands are shown, and of keys', async (t) => {
+test('with values hidden, log and key queries show only command names and keys', async (t) => {
   const node = await startLeader(t);
   const client = await node.connect(t);
   for (const line of ['set a secret ex 100', 'mset b secret c secret', 'del a b', 'multi'])
@@ -61,7 +61,7 @@ test('with hidden values only the names and the keys of commands are shown, and 
   assert.deepEqual(found, { pairs: [{ key: 'd', value: '(hidden)' }], count: 1 });
 });
 
-test('at most 1000 entries are shown, by default the latest', async (t) => {
+test('a log query returns at most 1000 entries, by default the latest', async (t) => {
   const node = await startLeader(t);
   const client = await node.connect(t);
   client.write(encodeRequest(['incr', 'n']).repeat(entriesAskedMax + 99));
@@ -75,7 +75,7 @@ test('at most 1000 entries are shown, by default the latest', async (t) => {
   assert.deepEqual(await ends(1), [1, 1000]);
 });
 
-test('entries that a snapshot has replaced are not shown, as firstLogIndex says', async (t) => {
+test('a log query omits compacted entries and reports firstLogIndex', async (t) => {
   const node = await startLeader(t, { raft: { trailingBytesMax: 0 } });
   const client = await node.connect(t);
   for (const line of ['set a b', 'set c d', 'snapshot', 'set e f']) await client.ask(line);
@@ -87,7 +87,7 @@ test('entries that a snapshot has replaced are not shown, as firstLogIndex says'
   );
 });
 
-test('an entry that is not committed is shown as such', async (t) => {
+test('a log query marks an uncommitted entry as neither committed nor applied', async (t) => {
   const cluster = await startElected(t);
   const [leader] = cluster.nodes;
   cluster.isolate(n1);
@@ -99,7 +99,7 @@ test('an entry that is not committed is shown as such', async (t) => {
   ]);
 });
 
-test('keys with the prefix are shown in order, printable, and all are counted', async (t) => {
+test('a key query returns the first keys with the prefix in sorted order, and the total count', async (t) => {
   const node = await startLeader(t);
   const client = await node.connect(t);
   for (const line of ['set b:2 x', 'set a 0', 'set b:1 y', 'set b:3 z']) await client.ask(line);

@@ -1,4 +1,7 @@
-/** Tests that a backup is read back, that it can stop before an entry, and what is said of an entry that fails. */
+/**
+ * Tests that a backup is verified, that it can stop before a given entry, and the error for an
+ * entry that cannot be applied.
+ */
 
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -69,7 +72,7 @@ async function backUp(t: TestContext, folder: string, beforeIndex?: number) {
 }
 
 const badBackups = {
-  'is no snapshot': {
+  'is not a valid snapshot': {
     data: '\x01x',
     checksum: crc32cOfString('\x01x', 0),
     reason: /a number is invalid/,
@@ -79,14 +82,14 @@ const badBackups = {
     checksum: 1,
     reason: /the file is damaged: the checksum/,
   },
-  'is of a newer version': {
+  'has a newer format version': {
     data: '\x0299',
     checksum: crc32cOfString('\x0299', 0),
     reason: /own version of leto$/,
   },
 };
 for (const [title, { reason, ...chunk }] of Object.entries(badBackups))
-  test(`a backup that ${title} fails, and leaves the earlier file as it was`, async (t) => {
+  test(`writing a backup that ${title} fails and leaves the existing file unchanged`, async (t) => {
     const folder = temporaryFolder(t);
     const file = join(folder, 'monday');
     writeFileSync(file, 'good');
@@ -101,7 +104,7 @@ for (const [title, { reason, ...chunk }] of Object.entries(badBackups))
     assert.deepEqual([readdirSync(folder), readFileSync(file, 'utf8')], [['monday'], 'good']);
   });
 
-test('a check refuses a snapshot that has the right checksum and does not restore', async (t) => {
+test('verifying a data folder rejects a truncated snapshot even though its checksum is valid', async (t) => {
   const folder = await writeData(t, [], emptySnapshot.slice(0, -1));
   await assert.rejects(describeData('n1', folder), {
     code: 'LETO_DATA_DAMAGED',
@@ -109,7 +112,7 @@ test('a check refuses a snapshot that has the right checksum and does not restor
   });
 });
 
-test('a check and a backup name the entry that fails, and a backup can stop before it', async (t) => {
+test('verify and backup report the index of an entry that throws, and a backup can stop before that index', async (t) => {
   t.mock.method(specOf('append'), 'run', () => BigInt('secret'));
   const folder = await writeData(t, [
     entryOf('set', 'a', '1'),
@@ -125,7 +128,7 @@ test('a check and a backup name the entry that fails, and a backup can stop befo
   assert.deepEqual(await backUp(t, folder, 3), { index: 2, keys: 0 });
 });
 
-test('a command in parts is named at its last part, and a backup before that restores', async (t) => {
+test('a failing command split over several entries is reported at its last entry, and a backup can stop before it', async (t) => {
   t.mock.method(specOf('append'), 'run', () => BigInt('secret'));
   const splitter = new CommandSplitter([entryOf('append', 'b', 'x'.repeat(30))], 30);
   const folder = await writeData(
@@ -136,7 +139,7 @@ test('a command in parts is named at its last part, and a backup before that res
   assert.deepEqual(await backUp(t, folder, 4), { index: 3, keys: 0 });
 });
 
-test('an index that the snapshot covers, or that the log does not reach, is refused', async (t) => {
+test('-before-index is rejected if the index is covered by the snapshot or beyond the log', async (t) => {
   const folder = await writeData(t, [entryOf('set', 'a', '1')]);
   const refusal = (reason: string) => ({
     code: 'LETO_BAD_OPTION',
@@ -150,7 +153,7 @@ test('an index that the snapshot covers, or that the log does not reach, is refu
   assert.deepEqual(await backUp(t, folder, 4), { index: 3, keys: 1 });
 });
 
-test('-before-index is refused unless it is an index for an offline backup', () => {
+test('-before-index requires an offline -backup and a positive integer', () => {
   const flagsOf = (line: string) => parseFlags(line.split(' ')) ?? assert.fail();
   for (const others of ['-verify', '-id a', '-backup b -join :1', '-restore b'])
     assert.throws(() => checkBeforeIndex(flagsOf(`-before-index 4 ${others}`)), /needs -backup/);
@@ -158,7 +161,7 @@ test('-before-index is refused unless it is an index for an offline backup', () 
     assert.throws(() => planBackup(flagsOf(`-before-index ${text}`), 'b'), /give the index/);
 });
 
-test('the error of an entry quotes no value, whatever was thrown', () => {
+test('the error for a failing entry never includes stored values, whatever was thrown', () => {
   const thrown = [
     new RangeError('secret\n    at secret (secret)'),
     new LetoError('LETO_ASSERTION', 'a key is missing (secret)'),

@@ -11,7 +11,7 @@ import { countUp } from './count-up.js';
 import { FakeHandlers } from './fake-handlers.js';
 import { ManualClock } from './manual-clock.js';
 
-/** Starts a driver of n1 in a cluster of these voters. */
+/** Starts a driver for node n1 in a cluster with the given voters. */
 export function drive(
   t: TestContext,
   voters: readonly NodeId[] = [n1],

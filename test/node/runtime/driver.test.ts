@@ -20,7 +20,7 @@ import { endWithTest } from '../../helpers/resources.js';
 import { drive, lead, setSpeed, turns } from './driven-node.js';
 import { request } from './requests.js';
 
-test('all inputs since the last turn are one write', async (t) => {
+test('requests that arrive in the same event loop turn are persisted in one disk write', async (t) => {
   const node = drive(t);
   await lead(node);
   const client = connection();
@@ -33,7 +33,7 @@ test('all inputs since the last turn are one write', async (t) => {
   );
 });
 
-test('all effects of a turn come out at once', async (t) => {
+test('the replies to writes persisted together are delivered in one batch', async (t) => {
   const node = drive(t);
   await lead(node);
   const client = connection();
@@ -47,7 +47,7 @@ test('all effects of a turn come out at once', async (t) => {
   );
 });
 
-test('while a write is in progress, the inputs gather for the next one', async (t) => {
+test('requests that arrive during a disk write are batched into the next write', async (t) => {
   const node = drive(t);
   await lead(node);
   const client = connection();
@@ -78,7 +78,7 @@ function flood({ driver }: ReturnType<typeof drive>, count: number): void {
   for (let at = 0; at < count; at += 1) driver.request(request(client, line));
 }
 
-test('requests that take longer than one turn are spread over several', async (t) => {
+test('a flood of requests is spread over several event loop turns', async (t) => {
   const node = drive(t);
   flood(node, 20_000);
   await turns(2);
@@ -149,7 +149,7 @@ test('timers fire without any other input', async (t) => {
   );
 });
 
-test('more committed entries than one turn applies are applied in the next ones', async (t) => {
+test('a backlog of committed entries is applied in batches of at most applyEntriesMax', async (t) => {
   const node = drive(t);
   await lead(node);
   const client = connection();
@@ -164,7 +164,7 @@ test('more committed entries than one turn applies are applied in the next ones'
   );
 });
 
-test('Raft is notified of the loss of the connection to the leader', async (t) => {
+test('with fast failover, a follower forgets its leader when the connection is lost', async (t) => {
   const node = drive(t, [n1, n2, n3], { fastFailover: true });
   node.driver.message(appendEntries(n2, n1, 1));
   await turns(3);
@@ -174,7 +174,7 @@ test('Raft is notified of the loss of the connection to the leader', async (t) =
   assert.equal(node.replica.raftState.leaderId, null);
 });
 
-test('a snapshot is written chunk by chunk, and its command is answered at the end', async (t) => {
+test('a snapshot is written chunk by chunk, and the snapshot command is answered after the last chunk', async (t) => {
   const node = drive(t, [n1], { snapshotChunkBytesMax: 8 });
   await lead(node);
   const request = { command: { type: 'snapshot' } } as const;
@@ -261,7 +261,7 @@ test('while the clock is stopped, client requests and disk results are handled',
   assert.equal(node.handlers.answers[0]?.outcome.type, 'simple');
 });
 
-test('a forced election timeout has happened before the next message may pause the node', async (t) => {
+test('a forced election timeout takes effect synchronously and only once', async (t) => {
   const node = drive(t, [n1, n2]);
   setSpeed(node, 0);
   const { driver, replica } = node;
@@ -279,7 +279,7 @@ test('a forced election timeout has happened before the next message may pause t
   assert.equal(ofType(node.handlers.messages, 'PreVote').length, 1, 'it happens once');
 });
 
-test('a forced election timeout disturbs the time of all nodes, whose leases may rely on this one', async (t) => {
+test('a forced election timeout signals a clock disturbance to other nodes, whose leases may depend on this node', async (t) => {
   const node = drive(t, [n1, n2]);
   const other = new ClockReader(node.clock);
   assert.ok(!other.hasNews);
@@ -287,7 +287,7 @@ test('a forced election timeout disturbs the time of all nodes, whose leases may
   assert.ok(other.hasNews);
 });
 
-test('a node that trusts its clock hears of no disturbance', (t) => {
+test('a node that trusts its clock gets no timeDisturbed input when the clock changes', (t) => {
   const { clock } = drive(t, [n1, n2]);
   const heard = [false, true].map((isTrusted) => {
     const reader = new ClockReader(clock, Date.now, isTrusted);
@@ -299,7 +299,7 @@ test('a node that trusts its clock hears of no disturbance', (t) => {
   assert.deepEqual(heard, [['clock', 'timeDisturbed'], ['clock']]);
 });
 
-test('a node is idle when the disk operations of a message are done', async (t) => {
+test('whenIdle fires only after the disk write caused by a message has finished', async (t) => {
   const node = drive(t, [n1, n2, n3]);
   setSpeed(node, 0);
   node.driver.deliver(appendEntries(n2, n1, 1));
@@ -324,7 +324,7 @@ test('events are reported before the messages that follow from them are sent', a
   assert.ok(at >= 0 && at < sent.indexOf('AppendEntries'), sent.join(' '));
 });
 
-test('requests with many arguments leave the rest of them for later turns', async (t) => {
+test('slow requests with many arguments are handled one per event loop turn', async (t) => {
   const node = drive(t);
   await lead(node);
   // Each request takes 10 ms by this clock, which the driver reads.
@@ -343,7 +343,10 @@ test('requests with many arguments leave the rest of them for later turns', asyn
   }
 });
 
-/** Returns a leader whose real time stands still, and a function that gives it writes promptly. */
+/**
+ * Starts a leader with real time frozen, and returns a function that submits writes through
+ * `promptly`.
+ */
 async function leadPromptly(t: TestContext) {
   const time = { nowMs: 0 };
   t.mock.method(performance, 'now', () => time.nowMs);
@@ -351,7 +354,7 @@ async function leadPromptly(t: TestContext) {
   await lead(node);
   const { driver, replica } = node;
   await new Promise<void>((resolve) => driver.whenIdle(resolve));
-  /** Returns how many of the writes were in the log at once. */
+  /** Submits `count` writes and returns how many of them were appended to the log synchronously. */
   const write = (count: number) => {
     const before = replica.raftState.log.lastIndex;
     driver.promptly(() => {
@@ -362,7 +365,7 @@ async function leadPromptly(t: TestContext) {
   return { ...node, time, write };
 }
 
-test('a node takes one turn at once for what it is given promptly, until it is busy', async (t) => {
+test('driver.promptly handles requests synchronously when the node is idle, and defers them when it is busy', async (t) => {
   const { handlers, write } = await leadPromptly(t);
   assert.equal(write(5), 5);
   assert.deepEqual(
@@ -372,7 +375,7 @@ test('a node takes one turn at once for what it is given promptly, until it is b
   assert.equal(write(5), 0);
 });
 
-test('what piles up during a stall goes into one turn, though it is given promptly', async (t) => {
+test('after a stall, driver.promptly defers requests and batches them into one disk write', async (t) => {
   const { handlers, write, time } = await leadPromptly(t);
   time.nowMs += 100;
   assert.deepEqual([write(1), write(1)], [0, 0]);
@@ -383,7 +386,7 @@ test('what piles up during a stall goes into one turn, though it is given prompt
   );
 });
 
-test('a write is timed in cluster time, and a jump of the clock adds nothing', async (t) => {
+test('the duration of a disk write is measured in cluster time and excludes clock jumps', async (t) => {
   const node = drive(t);
   t.mock.timers.enable({ apis: ['setInterval'] });
   await lead(node);
@@ -419,7 +422,7 @@ for (const name of ['eval', 'eval_ro'])
     for (const { length } of batches) assert.ok(length <= 3, `${length} in one turn`);
   });
 
-test('a long task runs right after its announcement, which no heartbeat cancels', async (t) => {
+test('a long task runs right after its LongTurn announcement, with no heartbeat sent in between', async (t) => {
   const node = drive(t, [n1, n2, n3]);
   await lead(node);
   const lastSent: (string | undefined)[] = [];

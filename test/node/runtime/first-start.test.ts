@@ -13,7 +13,10 @@ import { firstRules, open } from '../transport/tcp-network.js';
 const host = '127.0.0.1';
 const resp = { host, port: 6379 };
 
-/** Three members with ports; `start` begins a first start, `run` opens a running member's port. */
+/**
+ * Reserves ports for three members. `start` boots a member without data, and `run` imitates a
+ * member that is already running.
+ */
 async function threeMembers(t: TestContext) {
   const first = await reservePorts(3);
   const members = new Map<NodeId, Address>(
@@ -63,20 +66,20 @@ const blank = { isBlank: true, isAwaitingClaim: false };
 const withHistory = { isBlank: false, isAwaitingClaim: false };
 
 for (const order of ['abc', 'cab', 'bca']) {
-  test(`three members without data start once all are there, in the order ${order}`, async (t) => {
+  test(`three members without data start once all are up, in start order ${order}`, async (t) => {
     const { start } = await threeMembers(t);
     await Promise.all([...order].map((id) => start(id)));
   });
 }
 
-test('a member starts beside running members that have no term yet', async (t) => {
+test('a new member starts when the running members have no term yet', async (t) => {
   const { start, run } = await threeMembers(t);
   await run('b', blank);
   await run('c', blank);
   await start('a');
 });
 
-test('a member without data does not start beside a member that has a term', async (t) => {
+test('a member without data refuses to start if a peer already has a term', async (t) => {
   const { start, run } = await threeMembers(t);
   await run('b', withHistory);
   const message =
@@ -84,7 +87,7 @@ test('a member without data does not start beside a member that has a term', asy
   await assert.rejects(start('a'), { code: 'LETO_NODE_STATE', message });
 });
 
-test('a peer that was blank may get a term while a member waits for another peer', async (t) => {
+test('a new member still starts if a peer that it already saw empty gets a term in the meantime', async (t) => {
   const { start, run } = await threeMembers(t);
   const b = await run('b', blank);
   let hasStarted = false;
@@ -100,7 +103,7 @@ test('a peer that was blank may get a term while a member waits for another peer
   await waiting;
 });
 
-test('an abort ends the wait', async (t) => {
+test('aborting the signal ends the wait for peers with an AbortError', async (t) => {
   const { start } = await threeMembers(t);
   const stopping = new AbortController();
   const waiting = start('a', stopping.signal);
@@ -108,7 +111,7 @@ test('an abort ends the wait', async (t) => {
   await assert.rejects(waiting, { name: 'AbortError' });
 });
 
-test('a signal that is aborted already prevents the wait', async (t) => {
+test('an already aborted signal rejects the wait for peers with an AbortError', async (t) => {
   const { start } = await threeMembers(t);
   await assert.rejects(start('a', AbortSignal.abort()), { name: 'AbortError' });
 });

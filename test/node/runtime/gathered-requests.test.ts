@@ -27,14 +27,14 @@ for (const [uncommitted, count] of [
   [20, 20],
   [100_000, gatheredWritesMax],
 ] as const) {
-  test(`with ${uncommitted} entries under way, write number ${count} gets a turn`, (t) => {
+  test(`with ${uncommitted} uncommitted entries, a batch of writes is due when it reaches size ${count}`, (t) => {
     const { node, requests, add } = gather(t, uncommitted);
     while (!node.isTurnDue) add();
     assert.equal(requests.all.length, count);
   });
 }
 
-test('writes wait no longer when those before them are committed', (t) => {
+test('batched writes are due as soon as all earlier entries are committed', (t) => {
   const { node, requests, add } = gather(t, 20);
   add();
   assert.ok(!requests.isDue);
@@ -42,7 +42,7 @@ test('writes wait no longer when those before them are committed', (t) => {
   assert.ok(requests.isDue);
 });
 
-test('writes get their turn though nothing is ever committed', (t) => {
+test('batched writes are due after a timeout even if nothing commits', (t) => {
   const { node, requests, add } = gather(t, 20);
   for (let round = 0; round < 2; round += 1) {
     node.isTurnDue = false;
@@ -54,7 +54,7 @@ test('writes get their turn though nothing is ever committed', (t) => {
   }
 });
 
-test('a read does not wait, and neither does what a turn has left over', (t) => {
+test('a read makes the batch due immediately, and requests left over from a batch stay due', (t) => {
   const { node, requests, add } = gather(t, 20);
   add();
   add('get a');

@@ -1,4 +1,6 @@
-/** Tests a driver whose node only exchanges heartbeats, and the inputs that leave it nothing to do. */
+/**
+ * Tests the driver of an idle node that only exchanges heartbeats, and inputs that cause no work.
+ */
 
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
@@ -47,14 +49,14 @@ async function idle(t: TestContext, role: 'leader' | 'follower') {
   return { ...node, pass, reply, beat, taken };
 }
 
-test('an idle leader takes effects once per heartbeat, and not for the replies', async (t) => {
+test('an idle leader calls takeEffects once per heartbeat, and not for heartbeat replies', async (t) => {
   const { beat, handlers, taken } = await idle(t, 'leader');
   await beat(40);
   assert.equal(ofType(handlers.messages, 'AppendEntries').length, 80);
   assert.equal(taken.callCount(), 40);
 });
 
-test('a write makes the leader take effects twice: to send it, and to answer it', async (t) => {
+test('a write makes the leader call takeEffects twice: to replicate it and to answer it', async (t) => {
   const { driver, handlers, replica, taken } = await idle(t, 'leader');
   const round = replica.raftState.leadership?.rounds.latest ?? 0;
   const counts = [];
@@ -73,7 +75,7 @@ test('a write makes the leader take effects twice: to send it, and to answer it'
   assert.equal(replica.raftState.leadership?.progress.get(n3)?.matchIndex, 2);
 });
 
-test('an idle leader answers a read as soon as its round is confirmed', async (t) => {
+test('an idle leader answers a read as soon as its followers acknowledge the heartbeat', async (t) => {
   const { driver, reply, handlers } = await idle(t, 'leader');
   driver.request(request(connection(), 'get a'));
   await turns(2);
@@ -98,7 +100,7 @@ test('an idle follower campaigns exactly at its election deadline', async (t) =>
   }
 });
 
-test('after a stall, waiting heartbeats count before the election timer', async (t) => {
+test('after a stall, queued heartbeats are handled before the election timer fires', async (t) => {
   const { driver, pass, handlers } = await idle(t, 'follower');
   const passing = pass(10_000);
   driver.receive(heartbeat);

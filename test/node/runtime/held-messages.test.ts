@@ -23,7 +23,7 @@ test('messages at two nodes are numbered in their order of arrival', () => {
   assert.equal(a.first(1)[0]?.message.term, 1);
 });
 
-test('a message can be taken once by its number, and the rest in order', () => {
+test('take removes one held message by its number, and takeAll returns the rest in order', () => {
   const held = new HeldMessages(countUp());
   for (const term of [1, 2, 3]) held.add(vote(term));
   assert.deepEqual(held.take(2), vote(2));
@@ -32,7 +32,7 @@ test('a message can be taken once by its number, and the rest in order', () => {
   assert.deepEqual(held.takeAll(), []);
 });
 
-test('messages beyond the limit are lost', () => {
+test('messages beyond the count limit are dropped', () => {
   const held = new HeldMessages(countUp());
   for (let term = 1; term <= heldMessagesMax + 5; term += 1) held.add(vote(term));
   assert.equal(held.takeAll().length, heldMessagesMax);
@@ -40,7 +40,7 @@ test('messages beyond the limit are lost', () => {
   assert.equal(held.takeAll().length, 1);
 });
 
-test('a message beyond the limit of bytes is lost, until there is room again', () => {
+test('a message that exceeds the byte limit is dropped, and messages are accepted again once there is room', () => {
   const held = new HeldMessages(countUp());
   const half = append(heldBytesMax / 2 - mebibyte);
   for (const message of [half, half, half, vote(9)]) held.add(message);

@@ -10,7 +10,7 @@ function newNotice(t: TestContext) {
   return { posts, notice: new HeldNotice((message) => posts.push(message)) };
 }
 
-test('many held messages are one notice', (t) => {
+test('many held messages are coalesced into one heldChanged notification', (t) => {
   const { posts, notice } = newNotice(t);
   for (let message = 0; message < 20; message += 1) notice.messageHeld();
   mock.timers.tick(1000);
@@ -20,7 +20,7 @@ test('many held messages are one notice', (t) => {
   assert.equal(posts.length, 2);
 });
 
-test('another next timer causes a notice, and turns that leave it as it is do not', (t) => {
+test('a notification is sent only when the time of the next timer changes', (t) => {
   const { posts, notice } = newNotice(t);
   for (const ms of [500, 500, 500, 700, 700]) {
     notice.nextTimerIsAt(ms);

@@ -44,7 +44,7 @@ test('lines about connections are sent together, every 100 ms', (t) => {
   ]);
 });
 
-test('an event is sent at once, after the lines before it', (t) => {
+test('an event is forwarded immediately, after any pending log lines', (t) => {
   const { posts, forwarder } = start(t);
   forwarder.observe({ type: 'clientDisconnected', client: 1 });
   forwarder.forwardEvents({ type: 'paused', number: 1, order: 1 });
@@ -54,7 +54,7 @@ test('an event is sent at once, after the lines before it', (t) => {
   assert.equal(posts.length, 1);
 });
 
-test('lines about connections beyond the limit are only counted; events are always sent', (t) => {
+test('connection log lines beyond the rate limit are counted and omitted, but events are always forwarded', (t) => {
   const { posts, forwarder } = start(t);
   for (let client = 1; client <= 5000; client += 1)
     forwarder.observe({ type: 'clientDisconnected', client });
@@ -70,6 +70,6 @@ test('lines about connections beyond the limit are only counted; events are alwa
   assert.deepEqual(posts[2], ["n1's client 5002 disconnected"]);
 });
 
-test('a log forwarder does not ask for commands', (t) => {
+test('LogForwarder does not subscribe to client commands', (t) => {
   assert.equal(start(t).forwarder.wantsCommands, false);
 });

@@ -2,7 +2,10 @@ import { ClusterClock } from '../../../src/core/control/index.js';
 
 /** A clock whose time passes only when the test advances it. */
 export class ManualClock extends ClusterClock {
-  /** Called after each advance, since timers of the driver run in real time. */
+  /**
+   * Called after each advance, because the driver's timers run in real time and would not notice
+   * it.
+   */
   onAdvance: () => void = () => {};
   readonly #real: { ms: number };
 

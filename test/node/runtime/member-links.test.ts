@@ -47,7 +47,7 @@ test('a removed member is not dialled again, and a moved one is dialled at its n
   assert.deepEqual(take(), ['link n2 a:9', 'stop n3']);
 });
 
-test('a member is looked for where it announced itself, then where the configuration has it', () => {
+test('a member is dialled at its advertised address first, then at its configured address', () => {
   const { configure, links, take, resp } = start();
   configure({ n2: 'a:2' });
   links.handlePeerConnected(n2, at(7));
@@ -67,7 +67,7 @@ test('a member that comes back without HTTP loses its HTTP address', () => {
   assert.deepEqual([resp.get(n2), http.get(n2)], [{ host: 'c', port: 8 }, undefined]);
 });
 
-test('a node without a configuration keeps the link to the leader that connects to it', () => {
+test('a node without a configuration links back to a leader that connects to it', () => {
   const { configure, links, take } = start();
   configure();
   links.handlePeerConnected(n3, at(7));
@@ -76,7 +76,7 @@ test('a node without a configuration keeps the link to the leader that connects 
   assert.deepEqual(take(), ['link n3 b:7 a:3']);
 });
 
-test('a member that is not linked is also looked for where another member says it is', () => {
+test('an unreachable member is also dialled at addresses that other members report for it', () => {
   const { configure, links, take, linked } = start();
   const name = (peer: NodeId, port: number) =>
     links.handleNamedAddresses(new Map([[peer, { host: 'e', port }]]));
@@ -98,7 +98,7 @@ test('a member that is not linked is also looked for where another member says i
   );
 });
 
-test('a peer that is not a member is linked but not dialled again', () => {
+test('a peer that is not a member is linked once and never redialled', () => {
   const { configure, links, take } = start();
   configure({ n2: 'a:2' });
   take();

@@ -16,7 +16,7 @@ import { vote } from '../transport/messages.js';
 import { drive } from './driven-node.js';
 import { request } from './requests.js';
 
-/** Returns the telemetry of a node to which nothing has happened for a while. */
+/** Returns the telemetry of a node that has been idle for a while. */
 function watchIdle(t: TestContext, level: WatchLevel, timer = (): ElectionTimer | null => null) {
   const { replica, driver } = drive(t);
   driver.stop();
@@ -46,7 +46,7 @@ for (const [level, count] of [
   ['changes', 10],
   ['heartbeats', 100],
 ] as const) {
-  test(`at the level "${level}", an idle node wakes up ${count} times in ten seconds`, (t) => {
+  test(`at watch level "${level}", an idle node wakes up ${count} times in ten seconds`, (t) => {
     const { telemetry, wakeUpsIn } = watchIdle(t, level);
     assert.equal(wakeUpsIn(10_000), count);
     telemetry.stop();
@@ -54,7 +54,7 @@ for (const [level, count] of [
   });
 }
 
-test('a change, a request, slow motion, a late heartbeat, a client, a lost message, the clock or the supervisor brings back the full rate', (t) => {
+test('any activity on an idle node, such as a request or a clock change, restores the full reporting rate', (t) => {
   const { telemetry, replica, wakeUpsIn } = watchIdle(t, 'changes');
   for (const happen of [
     () => telemetry.turnEnded(replica.raftState, 1),
@@ -72,7 +72,7 @@ test('a change, a request, slow motion, a late heartbeat, a client, a lost messa
   }
 });
 
-test('turns that change nothing do not keep up the full rate', (t) => {
+test('driver turns that change nothing do not restore the full reporting rate', (t) => {
   const { telemetry, replica, wakeUpsIn } = watchIdle(t, 'changes');
   telemetry.turnEnded(replica.raftState, 1);
   wakeUpsIn(3000);
@@ -81,7 +81,7 @@ test('turns that change nothing do not keep up the full rate', (t) => {
   assert.equal(wakeUpsIn(2000), 2);
 });
 
-test('a timer that runs down keeps up the full rate, and one that is refilled or stopped does not', (t) => {
+test('a node reports at the full rate while its election timer counts down, but not while it is reset or stopped', (t) => {
   let timer = { leftMs: 60_000, timeoutMs: 60_000 };
   let move = () => ({ ...timer, leftMs: timer.leftMs - 100 });
   const { wakeUpsIn } = watchIdle(t, 'changes', () => {

@@ -15,7 +15,7 @@ function reportsOf(cluster: Cluster): string[] {
   );
 }
 
-test('every change of a report is noticed', () => {
+test('RaftChanges detects every state change that affects the report of a node', () => {
   const cluster = clusterWith([{ log: [1, 1] }, { log: [1, 1] }, { log: [1] }]);
   const changes = cluster.members.map(() => new RaftChanges());
   let reports = cluster.members.map(() => '');
@@ -50,7 +50,7 @@ test('every change of a report is noticed', () => {
   assert.ok(changedReports > steps.length, `only ${changedReports} reports changed`);
 });
 
-test('heartbeats change nothing', () => {
+test('RaftChanges reports no change for heartbeats alone', () => {
   const cluster = clusterWith([{}, {}, {}]);
   cluster.elect(n1);
   cluster.advance(100);

@@ -1,4 +1,7 @@
-/** A large value that is gone leaves nothing in memory: no view keeps it, and an idle node collects it. */
+/**
+ * Tests that a deleted large value is freed: no excerpt keeps it alive, and an idle node runs the
+ * garbage collector.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -32,7 +35,7 @@ for (const [what, excerptOf] of Object.entries(excerpts)) {
   });
 }
 
-test('an idle thread collects its old garbage', { timeout: 30_000 }, async (t) => {
+test('IdleCollector frees unreferenced memory on an idle thread', { timeout: 30_000 }, async (t) => {
   const before = usedHeapBytes();
   t.mock.timers.enable({ apis: ['setInterval'] });
   const collector = new IdleCollector();
@@ -40,7 +43,7 @@ test('an idle thread collects its old garbage', { timeout: 30_000 }, async (t) =
   const values = [largeValue()];
   assert.ok(usedHeapBytes() - before > valueBytes / 2);
   values.length = 0;
-  // V8 may collect by itself, but only after 8 s.
+  // The limit is 5 s, because V8 may collect the garbage by itself after 8 s.
   for (let check = 0; process.memoryUsage().heapUsed - before > valueBytes / 2; check += 1) {
     assert.ok(check < 100, 'the garbage is still there');
     await delay(50);

@@ -12,7 +12,10 @@ import { report } from '../../core/control/fixtures.js';
 
 const warned = exampleEvent('warned');
 
-/** Creates a reporter of a node whose state the test sets, and records its posts. */
+/**
+ * Creates a Reporter for a node whose state the test controls, and records the messages that it
+ * posts.
+ */
 function newReporter(t: TestContext) {
   mock.timers.enable({ apis: ['setTimeout'] });
   t.after(() => mock.timers.reset());
@@ -31,13 +34,13 @@ function reported(next: NodeReport): FromNode {
   return { type: 'report', report: next };
 }
 
-test('a node reports when it starts', (t) => {
+test('a node sends a state report when it starts', (t) => {
   const { posts, node, reporter } = newReporter(t);
   reporter.start();
   assert.deepEqual(posts, [reported(node.report)]);
 });
 
-test('a changing node reports at most every 100 ms', (t) => {
+test('a node whose state keeps changing reports at most every 100 ms', (t) => {
   const { posts, node, reporter } = newReporter(t);
   reporter.start();
   for (const keys of [1, 2, 3]) {
@@ -60,7 +63,7 @@ test('an unchanged node sends no report', (t) => {
   assert.equal(posts.length, 1);
 });
 
-test('a node to which nothing happens sets no timer', (t) => {
+test('a report timer is pending only after reportSoon is called', (t) => {
   const { reporter } = newReporter(t);
   reporter.start();
   assert.ok(!reporter.isReportDue);
@@ -70,7 +73,7 @@ test('a node to which nothing happens sets no timer', (t) => {
   assert.ok(!reporter.isReportDue);
 });
 
-test('events are sent at once, followed by the present state', (t) => {
+test('events are sent immediately, followed by the current state', (t) => {
   const { posts, node, reporter } = newReporter(t);
   reporter.start();
   posts.length = 0;
@@ -82,7 +85,7 @@ test('events are sent at once, followed by the present state', (t) => {
   ]);
 });
 
-test('an event without a change of state is sent alone, and no event sends nothing', (t) => {
+test('an event without a state change is sent without a report, and an empty event list sends nothing', (t) => {
   const { posts, reporter } = newReporter(t);
   reporter.start();
   posts.length = 0;
@@ -102,7 +105,7 @@ test('nothing is reported after stop', (t) => {
   assert.equal(posts.length, 1);
 });
 
-test('a change of the election timer alone is reported only while observed', (t) => {
+test('a change to only the election timer is reported only while the node is being watched', (t) => {
   const { posts, node, reporter } = newReporter(t);
   reporter.start();
   const waiting = (leftMs: number) => report({ electionTimer: { leftMs, timeoutMs: 400 } });

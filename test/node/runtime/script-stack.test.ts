@@ -1,10 +1,10 @@
-/** Scripts must never use up the host's stack, whose size differs between machines. */
+/** Tests that Lua scripts never exhaust the host's stack, whose size differs between machines. */
 
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { test } from 'node:test';
 
-/** Less than half of what Node gives to a program, in KiB. */
+/** Less than half of Node's default stack size, in KiB. */
 const stackKiB = 480;
 
 const program = `
@@ -33,7 +33,7 @@ const program = `
   console.log(nested.length + wide.length + long.length);
 `;
 
-test('the deepest scripts need less than half of the stack', () => {
+test('the most deeply nested Lua scripts use less than half of the default Node stack', () => {
   const engine = new URL('../../../src/core/lua/index.js', import.meta.url).href;
   const flags = [`--stack-size=${stackKiB}`, '--input-type=module', '-e', program, engine];
   const output = execFileSync(process.execPath, flags, { encoding: 'utf8' });

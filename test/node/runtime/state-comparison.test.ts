@@ -1,4 +1,6 @@
-/** Plants a difference in the state of a replica, and lets the replicas compare their digests. */
+/**
+ * Creates three replicas, with helpers to corrupt the state of one and to exchange their digests.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -21,7 +23,7 @@ function comparedCluster(peersRunSameVersion = true) {
     cluster.advance(afterMs);
   };
   const reportsOf = (id: NodeId, isOld = false) => comparisons.get(id)?.reports(() => !isOld) ?? [];
-  /** Returns the errors of the nodes that stop. */
+  /** Exchanges digests, and returns the errors of the nodes that stop. */
   const compare = (senders = [n1, n2, n3]) =>
     senders
       .flatMap((id) => reportsOf(id))
@@ -40,7 +42,7 @@ function comparedCluster(peersRunSameVersion = true) {
   return { cluster, comparisons, warnings, write, reportsOf, compare, plant };
 }
 
-test('nodes with equal states say nothing, also while one is behind', () => {
+test('nodes with equal state report no divergence, even while one lags behind', () => {
   const { cluster, write, compare, warnings } = comparedCluster();
   assert.deepEqual(compare(), []);
   cluster.isolate(n3);
@@ -52,7 +54,7 @@ for (const [role, id, others] of [
   ['follower', n2, 'n1 and n3'],
   ['leader', n1, 'n2 and n3'],
 ] as const) {
-  test(`a ${role} that differs from the majority stops and names the repair, and no other node stops`, () => {
+  test(`a ${role} whose state differs from the majority stops with repair instructions, and no other node stops`, () => {
     const { compare, plant } = comparedCluster();
     plant(id, 'wrong');
     const [error, ...more] = compare();
@@ -67,7 +69,7 @@ for (const [role, id, others] of [
   });
 }
 
-test('a difference is found while writes go on, although no two nodes report at the same index', () => {
+test('divergence is detected during writes, even if no two nodes send digests at the same index', () => {
   const { comparisons, write, reportsOf, plant } = comparedCluster();
   plant(n2, 'wrong');
   const hearAfterWrite = (id: NodeId) => {
@@ -80,7 +82,7 @@ test('a difference is found while writes go on, although no two nodes report at 
   assert.throws(() => hearAfterWrite(n3), { code: 'LETO_STATE_DIVERGED' });
 });
 
-test('without a majority for one state no node stops, and each warns once', () => {
+test('when states differ and none has a majority, nodes warn once and keep running', () => {
   const two = comparedCluster();
   two.plant(n2, 'wrong');
   assert.deepEqual([...two.compare([n1, n2]), ...two.compare([n1, n2])], []);
@@ -99,7 +101,7 @@ test('without a majority for one state no node stops, and each warns once', () =
   assert.equal(three.warnings.length, 6);
 });
 
-test('a node is not stopped for a difference that a later write has replaced', () => {
+test('a node does not stop for a divergent value that a later write has overwritten', () => {
   const { write, compare, plant } = comparedCluster();
   plant(n2, 'wrong');
   for (let count = 0; count < 3; count += 1) write('incr n', 700);
@@ -107,7 +109,7 @@ test('a node is not stopped for a difference that a later write has replaced', (
   assert.deepEqual(compare(), []);
 });
 
-test('nothing is sent to a peer of 0.1.0, which would hang up, and no digest under the first rule set', () => {
+test('no digests are sent to a 0.1.0 peer, or while the cluster uses the first rule set', () => {
   const { reportsOf, write } = comparedCluster(false);
   write('set k v', 1500);
   assert.deepEqual(reportsOf(n1, true), []);

@@ -32,7 +32,7 @@ function start(t: TestContext) {
   return { reports, telemetry, endInterval: () => t.mock.timers.tick(100) };
 }
 
-test('messages are neither reported nor kept while nobody observes', (t) => {
+test('sent messages are not recorded while nobody is watching', (t) => {
   const { reports, telemetry, endInterval } = start(t);
   telemetry.messageSent(vote(1), false);
   endInterval();
@@ -41,7 +41,7 @@ test('messages are neither reported nor kept while nobody observes', (t) => {
   assert.deepEqual(reports, []);
 });
 
-test('observers get the sent and the lost messages', (t) => {
+test('a traffic report lists both delivered and lost messages', (t) => {
   const { reports, telemetry, endInterval } = start(t);
   telemetry.watch('heartbeats');
   telemetry.messageSent(vote(1), false);
@@ -62,7 +62,7 @@ test('observers get the sent and the lost messages', (t) => {
   assert.ok(overMs > 0);
 });
 
-test('the latest of many messages are shown, and all are counted', (t) => {
+test('a traffic report lists only the latest messages but counts all of them', (t) => {
   const { reports, telemetry, endInterval } = start(t);
   telemetry.watch('heartbeats');
   for (let term = 1; term <= 1000; term += 1) telemetry.messageSent(vote(term), false);
@@ -75,7 +75,7 @@ test('the latest of many messages are shown, and all are counted', (t) => {
   assert.deepEqual(reports[0]?.sent, [{ to: n2, count: 1000 }]);
 });
 
-test('messages count for ten reports, and an idle node sends one empty report', (t) => {
+test('a message stays in the counts for ten reports, and then an idle node sends one empty report', (t) => {
   const { reports, telemetry, endInterval } = start(t);
   telemetry.watch('heartbeats');
   telemetry.messageSent(vote(1), false);
@@ -96,7 +96,7 @@ test('a node that is no longer observed sends no report', (t) => {
   assert.deepEqual(reports, []);
 });
 
-test('a thinned report shows one message per peer, and counts all of its own interval', () => {
+test('after thinOut, a report lists one message per peer and counts only the latest interval', () => {
   const traffic = new SentMessages(0);
   traffic.add(vote(1), false);
   traffic.takeReport(100);

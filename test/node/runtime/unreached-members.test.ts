@@ -16,7 +16,7 @@ function members(...linked: boolean[]): MemberLink[] {
   }));
 }
 
-test('a node that reaches no member says so after some seconds, and again later', () => {
+test('a node that cannot reach any member warns after a delay, and repeats the warning later', () => {
   const unreached = new UnreachedMembers();
   assert.equal(unreached.check(0, members(), true), null);
   assert.equal(unreached.check(unreachedMsMin - 1, members(), true), null);
@@ -26,13 +26,13 @@ test('a node that reaches no member says so after some seconds, and again later'
   assert.equal(unreached.check(unreachedMsMin + repeatMsMin, members(), true), text);
 });
 
-test('a node that reaches too few members for a leader names the others', () => {
+test('a leaderless node that reaches only some members names the unreachable ones in its warning', () => {
   const unreached = new UnreachedMembers();
   unreached.check(0, members(true), false);
   assert.match(unreached.check(unreachedMsMin, members(true), false) ?? '', /reach n3 at a:2/);
 });
 
-test('a node is silent while the cluster works, and when it has reached a member in between', () => {
+test('a node does not warn while it has a leader and a link, and a new link resets the delay', () => {
   const unreached = new UnreachedMembers();
   unreached.check(0, members(true), true);
   assert.equal(unreached.check(unreachedMsMin, members(true), true), null);

@@ -42,7 +42,7 @@ test('SNAPSHOT without new entries is an error', async (t) => {
   assert.equal(await client.ask('snapshot'), '+OK');
 });
 
-test('SNAPSHOT has its place in the pipeline: it holds the writes before it, and no later one', async (t) => {
+test('a pipelined SNAPSHOT includes the writes before it and none after it', async (t) => {
   const node = await startLeader(t);
   const client = await node.connect(t);
   assert.equal(await client.ask('snapshot'), '+OK');
@@ -53,7 +53,7 @@ test('SNAPSHOT has its place in the pipeline: it holds the writes before it, and
   assert.equal(node.replica.raftState.snapshot.index, 2);
 });
 
-test('INFO tells what the writes before it in the pipeline have changed', async (t) => {
+test('a pipelined INFO reflects the writes before it', async (t) => {
   const client = await (await startLeader(t)).connect(t);
   client.send('set a 1', 'info keyspace', 'flushall', 'Info keyspace');
   const [, full, , empty] = await client.values(4);
@@ -72,7 +72,7 @@ test('SNAPSHOT on a follower affects that node only', async (t) => {
   assert.equal(leader.replica.raftState.snapshot.index, 0);
 });
 
-test('a client that disconnects before its SNAPSHOT is done harms nothing', async (t) => {
+test('the node keeps working when a client disconnects during its SNAPSHOT', async (t) => {
   const node = await startLeader(t);
   const client = await node.connect(t);
   node.isDiskWorking = false;
@@ -85,7 +85,7 @@ test('a client that disconnects before its SNAPSHOT is done harms nothing', asyn
   assert.equal(await other.ask('set a b'), '+OK');
 });
 
-test('RAFT TRANSFER is answered when the target leads (3.10)', async (t) => {
+test('RAFT TRANSFER returns OK once the target has become leader (3.10)', async (t) => {
   const cluster = await startElected(t);
   runTime(t, cluster);
   const client = await cluster.nodes[0].connect(t);

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { startLeader } from './test-node.js';
 
-test('CLIENT LIST shows the connections that are asked for', async (t) => {
+test('CLIENT LIST filters connections by TYPE and ID', async (t) => {
   const node = await startLeader(t);
   const [one, two] = [await node.connect(t), await node.connect(t)];
   await two.ask('subscribe news');
@@ -20,7 +20,7 @@ test('CLIENT LIST shows the connections that are asked for', async (t) => {
   assert.equal(await one.ask('client list x'), '-ERR syntax error');
 });
 
-test('CLIENT KILL closes the connections that all its options name', async (t) => {
+test('CLIENT KILL closes the connections that match all of its filters', async (t) => {
   const node = await startLeader(t);
   const connect = () => node.connect(t);
   const [own, one, two, three] = [
@@ -51,7 +51,7 @@ test('CLIENT KILL closes the connections that all its options name', async (t) =
   assert.equal(await own.closed(), '');
 });
 
-test('CLIENT KILL USER closes the connections of that user alone', async (t) => {
+test('CLIENT KILL USER closes only the connections of that user', async (t) => {
   const node = await startLeader(t);
   const [own, other] = [await node.connect(t), await node.connect(t)];
   await own.ask('acl setuser ann on nopass +@all');
@@ -63,7 +63,7 @@ test('CLIENT KILL USER closes the connections of that user alone', async (t) => 
   assert.equal(await own.ask('client kill user default'), 0);
 });
 
-test('CLIENT REPLY leaves out all answers, or the next one', async (t) => {
+test('CLIENT REPLY OFF suppresses all replies, and SKIP suppresses the next one', async (t) => {
   const leader = await startLeader(t);
   const client = await leader.connect(t);
   client.send('client reply skip', 'set a 1', 'get a', 'client reply skip', 'ping', 'ping 1');

@@ -1,4 +1,4 @@
-/** Tests CLIENT PAUSE: what waits, what does not, and in which order it goes on. */
+/** Tests CLIENT PAUSE: which commands are blocked, and the order in which they resume. */
 
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
@@ -15,7 +15,7 @@ async function start(t: TestContext) {
   return { node, own, other, postponed };
 }
 
-test('a pause of writes lets reads go on, and writes wait in their order', async (t) => {
+test('CLIENT PAUSE WRITE allows reads and blocks writes until CLIENT UNPAUSE', async (t) => {
   const { own, other, postponed } = await start(t);
   assert.equal(await own.ask('client pause 100000 write'), '+OK');
   other.send('get a', 'publish', 'set a 1', 'get a');
@@ -29,9 +29,9 @@ test('a pause of writes lets reads go on, and writes wait in their order', async
   assert.deepEqual(await other.values(2), ['+OK', '1']);
 });
 
-test('a pause of all commands ends by itself', async (t) => {
+test('CLIENT PAUSE blocks all commands until its timeout expires', async (t) => {
   const { own, other, postponed } = await start(t);
-  // Long enough for both to come during the pause, on a busy machine too.
+  // The pause is long enough for both commands to arrive during it, even on a busy machine.
   await own.ask('client pause 3000');
   own.send('client unpause');
   other.send('ping');
@@ -39,7 +39,7 @@ test('a pause of all commands ends by itself', async (t) => {
   assert.deepEqual([await own.value(), await other.value()], ['+OK', '+PONG']);
 });
 
-test('EXEC and scripts wait when they may write, and a pause begins behind its own transaction', async (t) => {
+test('CLIENT PAUSE WRITE inside MULTI starts after that transaction, and blocks only transactions and scripts that may write', async (t) => {
   const { own, other, postponed } = await start(t);
   await other.ask('multi');
   await other.ask('set a 1');
@@ -58,7 +58,7 @@ test('EXEC and scripts wait when they may write, and a pause begins behind its o
   assert.deepEqual(await other.values(2), [['+OK'], 1]);
 });
 
-test('OK to a pause comes after the writes that are under way', async (t) => {
+test('CLIENT PAUSE replies only after in-flight writes have finished', async (t) => {
   const { node, own, other } = await start(t);
   node.isDiskWorking = false;
   other.send('set a 1');
@@ -75,7 +75,7 @@ test('OK to a pause comes after the writes that are under way', async (t) => {
   assert.deepEqual([await own.value(), await own.ask('get a')], ['+OK', '1']);
 });
 
-test('OK to a pause comes at the latest when it is over, although a write is still under way', async (t) => {
+test('CLIENT PAUSE replies when its timeout expires, even if a write is still in flight', async (t) => {
   const { node, own, other } = await start(t);
   node.isDiskWorking = false;
   other.send('set a 1');
@@ -88,7 +88,7 @@ test('OK to a pause comes at the latest when it is over, although a write is sti
   assert.equal(await other.value(), '+OK');
 });
 
-test('the write of a client that leaves during a pause does not happen', async (t) => {
+test('a paused write is dropped if its client disconnects', async (t) => {
   const { node, own, other, postponed } = await start(t);
   const http = await HttpNode.start(t, node);
   await own.ask('client pause 100000 write');
@@ -103,7 +103,7 @@ test('the write of a client that leaves during a pause does not happen', async (
   assert.deepEqual(await own.ask('mget a b'), [null, '1']);
 });
 
-test('CLIENT PAUSE and what concerns client-side caching answer as Redis does', async (t) => {
+test('CLIENT PAUSE argument errors and the client tracking subcommands reply as in Redis', async (t) => {
   const { own } = await start(t);
   const caching =
     '-ERR CLIENT CACHING can be called only when the client is in tracking mode with OPTIN or OPTOUT mode enabled';

@@ -8,7 +8,7 @@ import { startLeader } from './test-node.js';
 
 const internalNames = [...allCommands()].filter((spec) => spec.internalTo).map(({ name }) => name);
 
-test('no list shows the internal commands of the log', async (t) => {
+test('COMMAND and ACL CAT hide the internal commands that appear only in the Raft log', async (t) => {
   const client = await (await startLeader(t)).connect(t);
   const described = (await client.ask('command')) as Value[][];
   assert.equal(await client.ask('command count'), described.length);
@@ -59,7 +59,7 @@ const calls: readonly [line: string, reply: Value][] = [
   ['command list filterby pattern getd*', ['getdel']],
 ];
 
-test('COMMAND finds keys and filters names, as Redis does', async (t) => {
+test('COMMAND GETKEYS and COMMAND LIST FILTERBY reply as in Redis', async (t) => {
   const client = await (await startLeader(t)).connect(t);
   for (const [line, reply] of calls) assert.deepEqual(await client.ask(line), reply, line);
 });

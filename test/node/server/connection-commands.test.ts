@@ -41,13 +41,13 @@ for (const [line, reply] of refusals) {
   });
 }
 
-test('HELLO sets a name', async (t) => {
+test('HELLO SETNAME sets the client name', async (t) => {
   const client = await (await startLeader(t)).connect(t);
   await client.ask('hello 3 SETNAME bob');
   assert.equal(await client.ask('client getname'), 'bob');
 });
 
-test('a HELLO that is refused neither logs in nor sets a name', async (t) => {
+test('a rejected HELLO neither authenticates the client nor sets its name', async (t) => {
   const client = await (await startLeader(t)).connect(t);
   await client.ask('acl setuser ann on nopass +@all');
   for (const words of ['auth ann x setname b nonsense', 'setname b auth ann x setname \u0007'])
@@ -57,7 +57,7 @@ test('a HELLO that is refused neither logs in nor sets a name', async (t) => {
   assert.equal(await client.ask('client getname'), null);
 });
 
-test('without a password any is right for the default user, and only AUTH alone is an error', async (t) => {
+test('with no password configured, AUTH default accepts any password, but AUTH without a user name is an error', async (t) => {
   const client = await (await startLeader(t)).connect(t);
   const error = /^-ERR AUTH <password> called without any password configured/;
   assert.match(String(await client.ask('auth secret')), error);
@@ -92,7 +92,7 @@ test('CLIENT SETINFO accepts only the name and version of a library', async (t) 
   assert.match(String(await client.ask('client info')), / lib-name=ioredis lib-ver=6\.0\.0\n$/);
 });
 
-test('the name and library texts of a client are limited to 256 bytes', async (t) => {
+test('client names and library names and versions are limited to 256 bytes', async (t) => {
   const client = await (await startLeader(t)).connect(t);
   const [longest, tooLong] = ['x'.repeat(256), 'x'.repeat(257)];
   for (const line of ['client setname', 'client setinfo lib-name', 'client setinfo lib-ver']) {
@@ -103,13 +103,14 @@ test('the name and library texts of a client are limited to 256 bytes', async (t
   assert.equal(hello, '-ERR Client names cannot be longer than 256 bytes.');
 });
 
-test('a HELLO with 25,000 options takes no long computation', async (t) => {
+test('HELLO with 25,000 options does not use excessive CPU time', async (t) => {
   const client = await (await startLeader(t)).connect(t);
   const words = Array.from({ length: 25_000 }, () => ['setname', 'a']).flat();
   const before = process.cpuUsage();
   client.write(encodeRequest(['hello', '2', ...words]));
   assert.deepEqual(await client.value(), hello(2, 1, 'master').flat());
-  // CPU time, to which other programs add nothing. It takes a hundredth of this.
+  // Measure CPU time, which other programs do not affect. The command normally needs about 1% of
+  // this limit.
   assert.ok(process.cpuUsage(before).user < 20_000_000);
 });
 
@@ -120,7 +121,7 @@ test('connections are numbered from 1', async (t) => {
   assert.deepEqual(ids, [1, 2, 3]);
 });
 
-test('CLIENT LIST has a line for each connection, and CLIENT INFO has the line of its own', async (t) => {
+test('CLIENT LIST returns one line per connection, and CLIENT INFO returns the line of the caller', async (t) => {
   const node = await startLeader(t);
   const [one, two] = [await node.connect(t), await node.connect(t)];
   await one.ask('client setname one');
@@ -142,7 +143,7 @@ test('CLIENT LIST has a line for each connection, and CLIENT INFO has the line o
   assert.match(String(await two.ask('client info')), /^id=2 .* name=two .* cmd=client\|info /);
 });
 
-test('a change of the date makes no client older', async (t) => {
+test('a jump of the system clock does not change the age or idle time in CLIENT INFO', async (t) => {
   const node = await startLeader(t);
   const client = await node.connect(t);
   const inAnHour = Date.now() + 3_600_000;

@@ -11,7 +11,7 @@ import {
 } from '../../../src/node/server/client/connection-turns.js';
 import { startLeader } from './test-node.js';
 
-/** Connections with long pipelines, each slice of which takes one millisecond. */
+/** Fake connections with long pipelines. Serving one slice of a pipeline takes one millisecond. */
 class Pipelines {
   nowMs = 0;
   readonly served: string[] = [];
@@ -36,7 +36,7 @@ class Pipelines {
 
 const names = ['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h'];
 
-test('all connections together have one time budget a turn, and the rest waits', async () => {
+test('all connections share one time budget per event loop turn, and the remaining requests wait', async () => {
   const pipelines = new Pipelines();
   for (const name of names) pipelines.turns.serve(pipelines.newConnection(name, 4096));
   let turns = 0;
@@ -49,12 +49,13 @@ test('all connections together have one time budget a turn, and the rest waits',
   assert.ok(turns >= (4096 * names.length) / requestsPerSlice / turnMsMax);
 });
 
-test('connections are served round robin, over the end of a turn', async () => {
+test('connections are served round robin across event loop turns', async () => {
   const pipelines = new Pipelines();
   for (const name of names) pipelines.turns.serve(pipelines.newConnection(name, 10 * 32));
   while (pipelines.served.length < 24) await nextTurn();
   const counts = names.map((name) => pipelines.served.filter((each) => each === name).length);
-  // The first connection had a slice before the others came.
+  // Allow a difference of two, because the first connection was served a slice before the others
+  // arrived.
   assert.ok(Math.max(...counts) - Math.min(...counts) <= 2, counts.join(' '));
 });
 
@@ -66,12 +67,12 @@ test('a client with one request is served before a long pipeline ends', async ()
   assert.equal(pipelines.takeServed().slice(0, 3), 'aab');
 });
 
-test('a command that takes long ends the turn, though its connection may send more', async (t) => {
+test('a pipeline of slow commands is spread over several event loop turns', async (t) => {
   const node = await startLeader(t);
   const client = await node.connect(t);
-  // SLOWLOG would ask for the name as well.
+  // Disable SLOWLOG, which would also read the client's name.
   await client.ask('config set slowlog-log-slower-than -1');
-  // Each CLIENT LIST takes 10 ms by this clock, which the turns read.
+  // Each CLIENT LIST advances this mocked clock, which the scheduler reads, by 10 ms.
   let nowMs = performance.now();
   t.mock.method(performance, 'now', () => nowMs);
   let listed = 0;
@@ -91,7 +92,7 @@ test('a command that takes long ends the turn, though its connection may send mo
   }
 });
 
-test('a crowd of new clients gets in between two turns, but cannot keep the others from being served', async () => {
+test('new connections get priority between event loop turns, but cannot starve existing ones', async () => {
   const pipelines = new Pipelines();
   pipelines.turns.serve(pipelines.newConnection('a', 4096));
   pipelines.takeServed();
@@ -103,7 +104,7 @@ test('a crowd of new clients gets in between two turns, but cannot keep the othe
   assert.equal(newClients, newClientsPerTurnMax);
 });
 
-test('the time between two requests does not count against the budget', () => {
+test('idle time between requests does not count against the time budget of an event loop turn', () => {
   const pipelines = new Pipelines();
   pipelines.turns.serve(pipelines.newConnection('a', 1));
   pipelines.nowMs += 1000;

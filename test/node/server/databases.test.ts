@@ -1,11 +1,13 @@
-/** Tests SELECT at the port, and what follows it wherever the commands run. */
+/**
+ * Tests SELECT over a client connection, including transactions, blocking commands and forwarding.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { startElected } from './test-cluster.js';
 import { startLeader } from './test-node.js';
 
-test('each connection has a selected database, which INFO, CLIENT LIST and RESET know', async (t) => {
+test('SELECT is per connection, shows in CLIENT INFO, and is undone by RESET', async (t) => {
   const node = await startLeader(t);
   const [client, other] = [await node.connect(t), await node.connect(t)];
   client.send('select 3', 'set k three', 'rpush l 1', 'expire l 100');
@@ -19,7 +21,7 @@ test('each connection has a selected database, which INFO, CLIENT LIST and RESET
   assert.equal(await client.ask('get k'), 'zero');
 });
 
-test('a transaction selects databases for its commands, and for those behind it', async (t) => {
+test('SELECT inside a transaction applies to the rest of the transaction and to later commands', async (t) => {
   const client = await (await startLeader(t)).connect(t);
   client.send(
     'multi',
@@ -41,7 +43,7 @@ test('a transaction selects databases for its commands, and for those behind it'
   assert.deepEqual((await client.values(6)).slice(4), [null, '1']);
 });
 
-test('a client that waits for a key wakes up for its own database alone', async (t) => {
+test('a blocked BLPOP is woken only by data in its own database', async (t) => {
   const node = await startLeader(t);
   const [client, pusher] = [await node.connect(t), await node.connect(t)];
   client.send('select 2', 'blpop l 0');
@@ -52,7 +54,7 @@ test('a client that waits for a key wakes up for its own database alone', async 
   assert.deepEqual(await client.values(2), ['+OK', ['l', 'zero']]);
 });
 
-test('a follower forwards each command to the database of its client', async (t) => {
+test('a follower forwards each command with the database that its client selected', async (t) => {
   const { nodes } = await startElected(t, { settings: { follower: 'proxy' } });
   const client = await nodes[1].connect(t);
   client.send(
@@ -71,7 +73,7 @@ test('a follower forwards each command to the database of its client', async (t)
   assert.deepEqual(await reader.values(3), ['0?', '+OK', '9!']);
 });
 
-test('a client that is redirected from node to node stays on database 0', async (t) => {
+test('in follower mode "moved", SELECT of any database but 0 is rejected', async (t) => {
   const client = await (await startLeader(t, { settings: { follower: 'moved' } })).connect(t);
   assert.equal(await client.ask('select 1'), '-ERR SELECT is not allowed in cluster mode');
   assert.match(String(await client.ask('set k 1')), /^-ERR no database is selected/);

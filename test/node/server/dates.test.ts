@@ -1,4 +1,7 @@
-/** Tests commands with dates at the port of a follower that forwards them. What they do is in test/core/kv/expiry.test.ts. */
+/**
+ * Tests commands that use absolute times, also through a forwarding follower. Their semantics are
+ * tested in test/core/kv/expiry.test.ts.
+ */
 
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
@@ -6,7 +9,7 @@ import type { Value } from './test-client.js';
 import { startElected } from './test-cluster.js';
 import { startLeader } from './test-node.js';
 
-/** A date in the year 2096, and one that has passed. */
+/** A Unix time in the year 2096, in seconds. */
 const dueS = 4_000_000_000;
 const conversation: readonly [line: string, reply: Value][] = [
   [`set a 1 exat ${dueS}`, '+OK'],
@@ -32,19 +35,22 @@ const conversation: readonly [line: string, reply: Value][] = [
   ["eval_ro return(redis.call('expiretime',KEYS[1])) 1 a", dueS + 1],
 ];
 
-/** The nodes run in this thread, and their clocks stand still. */
+/**
+ * Freezes `Date.now` to match the nodes' manual clocks. This works because the nodes run in this
+ * thread.
+ */
 function stopCalendar(t: TestContext): void {
   t.mock.method(Date, 'now', () => 1_700_000_000_000);
 }
 
-test('a follower forwards dates, alone, in transactions and in scripts', async (t) => {
+test('a follower forwards commands with absolute expiry times, also in transactions and scripts', async (t) => {
   stopCalendar(t);
   const { nodes } = await startElected(t, { settings: { follower: 'proxy' } });
   const client = await nodes[1].connect(t);
   for (const [line, reply] of conversation) assert.deepEqual(await client.ask(line), reply, line);
 });
 
-test('TIME of a script is the date', async (t) => {
+test('TIME in a script returns the wall-clock time', async (t) => {
   stopCalendar(t);
   const client = await (await startLeader(t)).connect(t);
   const line = "eval return(redis.call('time')) 0";
@@ -55,7 +61,7 @@ test('TIME of a script is the date', async (t) => {
 });
 
 for (const at of [0, 1] as const)
-  test(`all dates follow a clock that is set, on a ${at === 0 ? 'leader' : 'follower'}`, async (t) => {
+  test(`TIME, expiry times and stream IDs follow a jump of the system clock, on a ${at === 0 ? 'leader' : 'follower'}`, async (t) => {
     let nowS = 1_700_000_000;
     t.mock.method(Date, 'now', () => nowS * 1000);
     const { nodes } = await startElected(t, { settings: { follower: 'proxy' } });
@@ -87,7 +93,7 @@ for (const at of [0, 1] as const)
         `eval return(redis.call('xinfo','stream','new${byS}','full')) 0`,
         'seen-time,\\d{1,6},',
       );
-      // The IDs of one stream never fall.
+      // The IDs within one stream never decrease, even when the clock goes back.
       await shows('xadd kept * f v', '^1700003600000-');
     }
   });

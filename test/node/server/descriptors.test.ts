@@ -15,7 +15,7 @@ import {
 } from '../../../src/node/server/descriptors.js';
 import { endWithTest } from '../../helpers/resources.js';
 
-test('the soft limit on open files is read', () => {
+test('parseDescriptorsMax reads the soft limit on open files', () => {
   const head = 'Limit                     Soft Limit           Hard Limit           Units     \n';
   const line = 'Max open files            4096                 524288               files     \n';
   assert.equal(parseDescriptorsMax(head + line), 4096);
@@ -23,7 +23,7 @@ test('the soft limit on open files is read', () => {
   assert.equal(parseDescriptorsMax(head), 256);
 });
 
-test('a client gets no descriptor of the reserve, and a surplus one not even for the reason', () => {
+test('a client that would use a reserved file descriptor is refused, or closed without a reply when very few are left', () => {
   assert.equal(reservedDescriptors(128), 32);
   assert.equal(reservedDescriptors(20_000), 256);
   const admissions = [95, 96, 111, 112].map((descriptor) => admit(descriptor, 128));
@@ -32,17 +32,17 @@ test('a client gets no descriptor of the reserve, and a surplus one not even for
   assert.equal(admit(50_000, Number.POSITIVE_INFINITY), 'accept');
 });
 
-test('the number of clients follows from the limit, and has a limit of its own', () => {
+test('the client limit is derived from the open file limit and capped at 10,000', () => {
   assert.equal(clientsWithin(256, 59), 256 - 64 - 60);
   assert.equal(clientsWithin(64, 60), 0);
   assert.equal(clientsWithin(Number.POSITIVE_INFINITY, 59), 10_000);
 });
 
-test('without /proc the limit comes from a shell', () => {
+test('the shell fallback for systems without /proc reports the same open file limit', () => {
   assert.equal(askShellForLimit(), readDescriptorsMax());
 });
 
-test('a server hangs up on a silent connection that takes a descriptor of disks and peers', async (t) => {
+test('a server closes an idle connection that uses a file descriptor reserved for disks and peers', async (t) => {
   const server = endWithTest(t, createServer());
   keepReserve(server, 1);
   await once(server.listen(0, '127.0.0.1'), 'listening');

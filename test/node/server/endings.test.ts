@@ -34,7 +34,7 @@ for (const [bytes, error] of faults) {
   });
 }
 
-test('a protocol error is sent after the owed answers', async (t) => {
+test('a protocol error is sent after the replies to earlier commands', async (t) => {
   const [node, client] = await connected(t);
   node.isDiskWorking = false;
   client.write(`${setA}*x\r\n`);
@@ -66,14 +66,14 @@ for (const attack of attacks) {
   });
 }
 
-test('GET / HTTP/1.1 closes the connection at its Host line', async (t) => {
+test('an HTTP GET on the RESP port closes the connection at its Host line', async (t) => {
   const [node, client] = await connected(t);
   client.write('GET / HTTP/1.1\r\nHost: localhost\r\n\r\nSET a b\r\n');
   await client.closed();
   assert.equal(await (await node.connect(t)).ask('exists a'), 0);
 });
 
-test('repeated attacks cause one warning a minute', async (t) => {
+test('repeated HTTP requests on the RESP port log only one warning', async (t) => {
   const node = await startLeader(t);
   for (let at = 0; at < 5; at += 1) {
     const client = await node.connect(t);
@@ -83,7 +83,7 @@ test('repeated attacks cause one warning a minute', async (t) => {
   assert.equal(node.warnings.length, 1);
 });
 
-test('a client that ends its half after whole commands gets their answers', async (t) => {
+test('a client that half-closes after complete commands still gets their replies', async (t) => {
   const [node, client] = await connected(t);
   node.isDiskWorking = false;
   client.socket.end(setA + encodeRequest(['get', 'a']), 'latin1');
@@ -92,7 +92,7 @@ test('a client that ends its half after whole commands gets their answers', asyn
   assert.equal(await client.closed(), '+OK\r\n$1\r\nb\r\n');
 });
 
-test('a client that ends its half after a long pipeline gets every answer', async (t) => {
+test('a client that half-closes after a long pipeline gets every reply', async (t) => {
   const [, client] = await connected(t);
   client.socket.end(encodeRequest(['ping']).repeat(10_000), 'latin1');
   assert.equal(await client.closed(), '+PONG\r\n'.repeat(10_000));
@@ -105,13 +105,13 @@ test('a command that is cut short by the end of the stream is not run', async (t
   assert.equal(await (await node.connect(t)).ask('exists a'), 0);
 });
 
-test('a client that ends its half at once is closed', async (t) => {
+test('a client that half-closes without sending anything is disconnected', async (t) => {
   const [, client] = await connected(t);
   client.socket.end();
   assert.equal(await client.closed(), '');
 });
 
-test('a reset in the middle of a command harms nothing', async (t) => {
+test('a connection reset in the middle of a command discards it and does not affect other clients', async (t) => {
   const [node, client] = await connected(t);
   const other = await node.connect(t);
   client.write(setA.slice(0, -3));
@@ -121,7 +121,7 @@ test('a reset in the middle of a command harms nothing', async (t) => {
   assert.equal(await other.ask('exists a'), 0);
 });
 
-test('a reset while commands are in progress harms nothing', async (t) => {
+test('a connection reset does not cancel an in-flight write or affect other clients', async (t) => {
   const [node, client] = await connected(t);
   const other = await node.connect(t);
   node.isDiskWorking = false;
@@ -133,7 +133,7 @@ test('a reset while commands are in progress harms nothing', async (t) => {
   assert.equal(await other.ask('get a'), 'b');
 });
 
-test('the waiting commands of a closed connection are not run', async (t) => {
+test('queued commands of a closed connection are not run', async (t) => {
   const [node, client] = await connected(t);
   const other = await node.connect(t);
   node.isDiskWorking = false;
@@ -168,7 +168,7 @@ test('closing the server closes all connections at once', async (t) => {
   for (const client of clients) assert.equal(await client.closed(), '');
 });
 
-test('a node that stops gracefully answers what is under way, and runs nothing more', async (t) => {
+test('a graceful stop replies to in-flight commands and runs no new ones', async (t) => {
   const [node, busy] = await connected(t);
   const [idle, waiting] = [await node.connect(t), await node.connect(t)];
   assert.equal(await idle.ask('ping'), '+PONG');

@@ -4,16 +4,16 @@ import { listen } from '../../../src/node/platform/index.js';
 import { RequestDecoder, requestLimits } from '../../../src/node/resp/index.js';
 import { Changes } from '../transport/changes.js';
 
-/** A server that a proxy takes for the leader; the test writes its answers. */
+/** A fake server that acts as the leader for a proxy. The test supplies its replies. */
 export class FakeLeader {
-  /** The received commands, each as a line, without the greetings of the proxies. */
+  /** The received commands, one line each, without the proxy's AUTH and RAFT commands. */
   readonly commands: string[] = [];
   readonly greetings: string[] = [];
   readonly sockets = new Set<Socket>();
   port = 0;
   readonly #changes = new Changes();
   #latest: Socket | null = null;
-  /** What the latest connection waits for, in its order. */
+  /** The unanswered requests of the latest connection, in order. */
   #open: ('greeting' | 'command')[] = [];
 
   static async start(t: TestContext): Promise<FakeLeader> {
@@ -40,7 +40,7 @@ export class FakeLeader {
     await this.#changes.until(() => this.sockets.size === count);
   }
 
-  /** Answers the oldest open commands of the latest connection. */
+  /** Replies to the oldest unanswered commands of the latest connection. */
   answer(...replies: readonly string[]): void {
     const [socket, open] = [this.#latest, this.#open];
     for (const bytes of replies) {
@@ -80,7 +80,7 @@ export class FakeLeader {
     this.#greet();
   }
 
-  /** Answers the greetings before which no command is open. */
+  /** Replies OK to the AUTH and RAFT commands that are not queued behind an unanswered command. */
   #greet(): void {
     for (; this.#open[0] === 'greeting'; this.#open.shift()) this.#latest?.write('+OK\r\n');
   }

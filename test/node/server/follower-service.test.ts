@@ -1,4 +1,7 @@
-/** Tests what a follower serves of the commands that may write. test/product/redis compares it with a Redis replica. */
+/**
+ * Tests how a follower handles commands that may write. test/product/redis compares this with a
+ * Redis replica.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -8,7 +11,7 @@ import { startElected } from './test-cluster.js';
 
 const reading = "return redis.call('get', 'k')";
 
-test('a follower runs a script that only reads, by the rules of its user, and refuses one that tries to write', async (t) => {
+test('a readonly follower runs read-only scripts under the ACL of their user, and rejects scripts that write', async (t) => {
   const [leader, follower] = (await startElected(t, { settings: { follower: 'readonly' } })).nodes;
   const [writer, client] = [await leader.connect(t), await follower.connect(t)];
   const ask = (...words: string[]) => {
@@ -27,7 +30,7 @@ test('a follower runs a script that only reads, by the rules of its user, and re
   assert.match(String(await ask('script', 'flush')), /^-NOPERM/);
 });
 
-test('a follower that redirects runs only scripts that declare no-writes, and forwards no write behind SCRIPT', async (t) => {
+test('a redirecting follower runs only no-writes scripts, and does not forward a write that follows a SCRIPT command', async (t) => {
   const [, follower] = (await startElected(t)).nodes;
   const client = await follower.connect(t);
   for (const header of ['#!lua flags=no-writes\n', ''])

@@ -22,7 +22,7 @@ test('a follower that knows no leader refuses a write and a read', async (t) => 
   assert.equal(await client.ask('get a'), '-not leader');
 });
 
-test('a follower in mode moved redirects by slot, as Redis Cluster does', async (t) => {
+test('a follower in mode "moved" redirects writes with MOVED and the slot, as Redis Cluster does', async (t) => {
   const { nodes } = await startElected(t, { settings: { follower: 'moved' } });
   const client = await nodes[1].connect(t);
   const to = `127.0.0.1:${nodes[0].port}`;
@@ -32,14 +32,14 @@ test('a follower in mode moved redirects by slot, as Redis Cluster does', async 
   assert.equal(await client.ask('flushall'), `-MOVED ${keySlot('')} ${to}`);
 });
 
-test('a follower in mode moved without a leader answers CLUSTERDOWN', async (t) => {
+test('a follower in mode "moved" replies CLUSTERDOWN when there is no leader', async (t) => {
   const { nodes } = await startCluster(t, { settings: { follower: 'moved' } });
   const client = await nodes[1].connect(t);
   assert.equal(await client.ask('set a b'), '-CLUSTERDOWN no leader');
   assert.equal(await client.ask('get a'), '-CLUSTERDOWN no leader');
 });
 
-test('RAFT FOLLOWER sets the mode of one connection', async (t) => {
+test('RAFT FOLLOWER sets the follower mode for the current connection only', async (t) => {
   const { nodes } = await startElected(t);
   const [one, two] = [await nodes[1].connect(t), await nodes[1].connect(t)];
   const starts: Readonly<Record<FollowerMode, RegExp>> = {
@@ -88,7 +88,7 @@ test('an isolated follower serves local reads but no linearizable ones', async (
   assert.equal(await other.ask('raft reads x'), error);
 });
 
-test('a read that no quorum confirms in time is answered with not leader', async (t) => {
+test('a read that a quorum does not confirm in time fails with "not leader"', async (t) => {
   const cluster = await startElected(t);
   const [leader] = cluster.nodes;
   const client = await leader.connect(t);
@@ -113,7 +113,7 @@ test('a leader without a quorum does not redirect clients to itself', async (t) 
   assert.equal(leader.replica.raftState.role, 'leader');
 });
 
-test('a write that no quorum confirms in time is UNCERTAIN', async (t) => {
+test('a write that a quorum does not confirm in time fails with UNCERTAIN', async (t) => {
   const cluster = await startElected(t, { raft: { checkQuorum: false } });
   const [leader] = cluster.nodes;
   const client = await leader.connect(t);
@@ -125,7 +125,7 @@ test('a write that no quorum confirms in time is UNCERTAIN', async (t) => {
   assert.deepEqual(await client.values(2), [uncertain, '+PONG']);
 });
 
-test('a write whose leader steps down is UNCERTAIN', async (t) => {
+test('a pending write fails with UNCERTAIN when the leader steps down', async (t) => {
   const cluster = await startElected(t);
   const [leader] = cluster.nodes;
   const client = await leader.connect(t);
@@ -139,7 +139,7 @@ test('a write whose leader steps down is UNCERTAIN', async (t) => {
   );
 });
 
-test('a write beyond the memory limit is refused as in Redis, but a deletion is not', async (t) => {
+test('above maxmemory, writes fail with OOM but DEL is still allowed', async (t) => {
   const { nodes } = await startElected(t, { settings: { maxMemoryBytes: 100 } });
   const client = await nodes[0].connect(t);
   assert.equal(await client.ask('set a 12345678901234567890'), '+OK');

@@ -8,7 +8,9 @@ import { startLeader } from './test-node.js';
 
 const library = "#!lua name=l\nredis.register_function('f', function() end)";
 
-/** A valid call of each subcommand, in an order in which they can succeed. The key `k` holds a string. */
+/**
+ * A valid call of each subcommand, ordered so that each can succeed. The key `k` holds a string.
+ */
 const calls: Readonly<Record<string, string>> = {
   acl: 'cat, setuser u, getuser u, dryrun default ping, deluser u, genpass, list, load, log, save, users, whoami',
   client:
@@ -34,7 +36,10 @@ const calls: Readonly<Record<string, string>> = {
   xinfo: 'stream s, groups s, consumers s old',
 };
 
-/** These work, but need more than a lone and idle leader. Other tests see them succeed. */
+/**
+ * These subcommands exist but cannot succeed on an idle single-node cluster. Other tests cover
+ * their success.
+ */
 const unmetNeeds: Readonly<Record<string, RegExp>> = {
   'cluster failover': /to a replica/,
   'latency graph': /No samples/,

@@ -25,7 +25,7 @@ async function httpOf(t: TestContext, cluster: TestCluster) {
   return https;
 }
 
-test('a follower redirects a write to the same URL on the leader, with the text of raftd', async (t) => {
+test('a follower redirects a write with 307 to the same URL on the leader', async (t) => {
   const [leader, follower] = await httpOf(t, await startElected(t));
   for (const [line, path] of [
     ['POST /db/a%20b?x=%2F', '/db/a%20b?x=%2F'],
@@ -40,7 +40,7 @@ test('a follower redirects a write to the same URL on the leader, with the text 
   }
 });
 
-test('a leader without HTTP is reported with 503 and the flag to set', async (t) => {
+test('a follower replies 503 and suggests --http-port when the leader does not serve HTTP', async (t) => {
   const [, follower] = await httpOf(t, await startElected(t));
   follower.server.addresses.clear();
   const { status, headers, text } = await follower.ask('POST /db/a', 'value');
@@ -49,7 +49,7 @@ test('a leader without HTTP is reported with 503 and the flag to set', async (t)
   assert.equal((await follower.ask('GET /healthz')).status, 200);
 });
 
-test('a write that follows the redirection reaches every node', async (t) => {
+test('a write that follows the redirect is readable on every node', async (t) => {
   const nodes = await httpOf(t, await startElected(t));
   const url = `http://localhost:${nodes[1].port}/db/%E2%98%83`;
   const body = 'a snowman: ☃';
@@ -60,7 +60,7 @@ test('a write that follows the redirection reaches every node', async (t) => {
   assert.equal(removed.status, 200);
 });
 
-test('a follower answers Expect: 100-continue with the redirection, before the value is sent', async (t) => {
+test('a follower answers Expect: 100-continue with a redirect before the body is sent', async (t) => {
   const [leader, follower] = await httpOf(t, await startElected(t));
   const headers = { expect: '100-continue', 'content-length': 5 };
   const options = { host: '127.0.0.1', method: 'PUT', path: '/db/a', headers, agent: false };
@@ -76,7 +76,7 @@ test('a follower answers Expect: 100-continue with the redirection, before the v
   assert.equal((await follower.ask('GET /db/a')).text, 'value');
 });
 
-test('without a leader all but relaxed reads is refused, and the node is unhealthy', async (t) => {
+test('without a leader, writes, linearizable reads and /healthz return 503, but relaxed reads work', async (t) => {
   const cluster = await startCluster(t);
   const [http] = await httpOf(t, cluster);
   for (const line of ['POST /db/a', 'DELETE /db/a', 'GET /set?key=a&value=b']) {
@@ -97,7 +97,7 @@ test('without a leader all but relaxed reads is refused, and the node is unhealt
   assert.deepEqual([health.status, health.text], [503, 'no leader']);
 });
 
-test('a relaxed read is served by this node and may be stale', async (t) => {
+test('a read with relaxed=true is served locally and may be stale', async (t) => {
   const cluster = await startElected(t);
   const [leader, , last] = await httpOf(t, cluster);
   await leader.ask('PUT /db/a', 'old');
@@ -109,7 +109,7 @@ test('a relaxed read is served by this node and may be stale', async (t) => {
   assert.equal((await leader.ask('GET /get?key=a')).text, 'new');
 });
 
-test("reads use the node's read mode", async (t) => {
+test("HTTP reads use the node's configured read mode", async (t) => {
   const cluster = await startElected(t, { settings: { reads: 'local' } });
   const [, follower] = await httpOf(t, cluster);
   cluster.loses = () => true;
@@ -158,7 +158,7 @@ test('writes beyond the limit of uncommitted bytes are refused with 503', async 
   assert.equal((await waits).status, 504);
 });
 
-test('a write beyond the memory limit is refused with 507 and the text of Redis', async (t) => {
+test('a write above maxmemory is rejected with 507 and the OOM message of Redis', async (t) => {
   const http = await HttpNode.start(t, await startLeader(t, { settings: { maxMemoryBytes: 100 } }));
   assert.equal((await http.ask('PUT /db/a', 'x'.repeat(200))).status, 200);
   const { status, text } = await http.ask('PUT /db/b', 'x');

@@ -29,7 +29,7 @@ const foreignHosts = [
   ' ',
 ];
 
-test('a foreign Host is refused, since its name may have been rebound to our address', async (t) => {
+test('a request with an unknown Host header is rejected to prevent DNS rebinding', async (t) => {
   const node = await startLeader(t);
   const http = await HttpNode.start(t, node);
   for (const host of ownHosts) {
@@ -97,7 +97,7 @@ const ownPages: readonly object[] = [
   { 'sec-fetch-site': 'same-origin', origin: 'http://localhost' },
 ];
 
-test('requests from foreign pages are refused without effect', async (t) => {
+test('cross-origin browser requests are rejected with 403 and change nothing', async (t) => {
   const node = await startLeader(t);
   const http = await HttpNode.start(t, node);
   for (const headers of foreignPages) {
@@ -162,7 +162,7 @@ test('a node with a password refuses requests without it', async (t) => {
   }
 });
 
-test('a request with two Host headers is refused, since another server may read the other one', async (t) => {
+test('a request with two Host headers is rejected with 400', async (t) => {
   const http = await HttpNode.start(t, await startLeader(t));
   const client = await http.connect();
   const hosts = 'Host: localhost\r\nHost: example.com\r\n';
@@ -170,7 +170,7 @@ test('a request with two Host headers is refused, since another server may read 
   assert.match(await client.closed(), /^HTTP\/1.1 400 /);
 });
 
-test('only /healthz needs no password', async (t) => {
+test('every route except /healthz requires the password', async (t) => {
   const node = await startLeader(t, { settings: { password } });
   const http = await HttpNode.start(t, node);
   for (const line of [

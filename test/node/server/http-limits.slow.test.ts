@@ -11,7 +11,7 @@ function start(t: TestContext, limits = {}) {
   return startLeader(t).then((node) => HttpNode.start(t, node, limits));
 }
 
-test('a value of 64 MiB can be written and read, with a length or in chunks', async (t) => {
+test('a 64 MiB value can be written with Content-Length or chunked encoding, and read back', async (t) => {
   const http = await start(t);
   const value = Buffer.alloc(valueBytesMax);
   for (let at = 0; at < value.length; at += 4096) value.writeUInt32LE(at, at);
@@ -23,7 +23,7 @@ test('a value of 64 MiB can be written and read, with a length or in chunks', as
   }
 });
 
-test('a value with a larger Content-Length is refused before it is sent', async (t) => {
+test('a Content-Length above the value limit is rejected with 413 before the body is sent', async (t) => {
   const http = await start(t);
   const headers = { 'content-length': valueBytesMax + 1, expect: '100-continue' };
   const options = { host: '127.0.0.1', port: http.port, method: 'PUT', path: '/db/a', headers };
@@ -34,7 +34,7 @@ test('a value with a larger Content-Length is refused before it is sent', async 
   assert.deepEqual([status, text], [413, `a value can have at most ${valueBytesMax} bytes`]);
 });
 
-test('a chunked value that is larger is refused, and the connection stays open', async (t) => {
+test('a chunked body above the value limit is rejected with 413, and the connection stays open', async (t) => {
   const http = await start(t);
   const client = await http.connect();
   client.write(`PUT /db/a HTTP/1.1\r\n${head}Transfer-Encoding: chunked\r\n\r\n`);
@@ -46,12 +46,12 @@ test('a chunked value that is larger is refused, and the connection stays open',
   assert.match(answers, /\r\n\r\na value can have at most 67108864 bytesHTTP\/1.1 404 /);
 });
 
-test('values count for the memory of all clients, until they are answered', async (t) => {
+test('request bodies count against the shared client memory limit until they are answered', async (t) => {
   const node = await startLeader(t);
   const { clientMemory } = node.service;
   const http = await HttpNode.start(t, node);
   const value = 'x'.repeat(100_000);
-  // This stands in for many clients that are in the middle of large values.
+  // This simulates many other clients that are uploading large values.
   const others = 1024 ** 3;
   clientMemory.replace(0, others);
   const refused = await http.ask('PUT /db/a', value);
@@ -63,7 +63,7 @@ test('values count for the memory of all clients, until they are answered', asyn
   assert.equal(clientMemory.bytes, 0);
 });
 
-test('a client that disconnects in the middle of its value has no effect', async (t) => {
+test('a client that disconnects in the middle of its request body writes nothing', async (t) => {
   const node = await startLeader(t);
   const http = await HttpNode.start(t, node);
   const client = await http.connect();
@@ -77,8 +77,8 @@ test('a client that disconnects in the middle of its value has no effect', async
 
 const lateSenders: readonly (readonly [what: string, sent: string])[] = [
   ['sends nothing', ''],
-  ['does not end its headers', `PUT /db/a HTTP/1.1\r\n${head}`],
-  ['does not end its value', `PUT /db/a HTTP/1.1\r\n${head}Content-Length: 9\r\n\r\nx`],
+  ['does not finish its headers', `PUT /db/a HTTP/1.1\r\n${head}`],
+  ['does not finish its request body', `PUT /db/a HTTP/1.1\r\n${head}Content-Length: 9\r\n\r\nx`],
 ];
 
 for (const [what, sent] of lateSenders) {
@@ -123,7 +123,7 @@ test('connections beyond the limit are closed, and the others stay open', async 
   await http.untilServed();
 });
 
-test('silent connections that take all places make room for others', async (t) => {
+test('at the connection limit, a connection that has sent nothing is closed to admit a new client', async (t) => {
   const http = await start(t, { connectionsMax: 3 });
   const silent = [await http.connect(), await http.connect(), await http.connect()];
   for (let round = 0; round < 2; round += 1) {
@@ -165,14 +165,14 @@ test('a URL that is too long is refused', async (t) => {
 });
 
 const invalidRequests: readonly (readonly [what: string, bytes: string])[] = [
-  ['RESP', '*1\r\n$4\r\nPING\r\n'],
-  ['TLS', '\x16\x03\x01\x02\x00\x01\x00\x01\xfc\x03\x03'],
-  ['two lengths', `PUT /db/a HTTP/1.1\r\n${head}Content-Length: 1\r\nContent-Length: 2\r\n\r\nxx`],
+  ['a RESP command', '*1\r\n$4\r\nPING\r\n'],
+  ['a TLS handshake', '\x16\x03\x01\x02\x00\x01\x00\x01\xfc\x03\x03'],
+  ['a request with two Content-Length headers', `PUT /db/a HTTP/1.1\r\n${head}Content-Length: 1\r\nContent-Length: 2\r\n\r\nxx`],
   [
-    'a length and chunks',
+    'a request with both Content-Length and chunked encoding',
     `PUT /db/a HTTP/1.1\r\n${head}Content-Length: 1\r\nTransfer-Encoding: chunked\r\n\r\n0\r\n\r\n`,
   ],
-  ['raw bytes in the URL', `PUT /db/\xe4 HTTP/1.1\r\n${head}\r\n`],
+  ['a URL with unescaped non-ASCII bytes', `PUT /db/\xe4 HTTP/1.1\r\n${head}\r\n`],
 ];
 
 for (const [what, bytes] of invalidRequests) {

@@ -81,7 +81,7 @@ export async function ask(
     headers: { ...length, ...headers },
   };
   const outgoing = request(options);
-  // Sent as a Buffer, since node would otherwise encode headers and body together as text.
+  // Send a Buffer, because Node would otherwise encode the headers and the body together as text.
   outgoing.end(body === undefined ? undefined : Buffer.from(body));
   return replyTo(outgoing);
 }

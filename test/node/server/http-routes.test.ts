@@ -31,7 +31,7 @@ const steps: readonly Step[] = [
   ['HEAD /db/a', '', 404, ''],
 ];
 
-test('keys are written, read and removed by every route', async (t) => {
+test('keys can be written, read and deleted through the /db, /get and /set routes', async (t) => {
   const http = await HttpNode.start(t, await startLeader(t));
   for (const [line, body, expected, text] of steps) {
     const reply = await http.ask(line, body);
@@ -87,7 +87,7 @@ const keys: readonly (readonly [path: string, key: string])[] = [
 ];
 
 for (const [path, key] of keys) {
-  test(`${path} names the key ${JSON.stringify(key)}`, async (t) => {
+  test(`the URL ${path} is decoded to the key ${JSON.stringify(key)}`, async (t) => {
     const node = await startLeader(t);
     const http = await HttpNode.start(t, node);
     assert.equal((await http.ask(`POST ${path}`, 'x')).status, 200);
@@ -96,7 +96,7 @@ for (const [path, key] of keys) {
   });
 }
 
-test('a value can be any bytes, and RESP clients see the same', async (t) => {
+test('binary values written over HTTP are read back unchanged over HTTP and RESP', async (t) => {
   const node = await startLeader(t);
   const http = await HttpNode.start(t, node);
   const value = Buffer.from(Array.from({ length: 512 }, (_, at) => at % 256));
@@ -116,7 +116,7 @@ test('/status returns the status of the node as JSON', async (t) => {
   assert.deepEqual(JSON.parse(body.toString()), status);
 });
 
-test('answers forbid type sniffing and caching', async (t) => {
+test('responses carry the nosniff and no-store headers', async (t) => {
   const http = await HttpNode.start(t, await startLeader(t));
   await http.ask('PUT /db/a', '<script>');
   for (const line of ['GET /db/a', 'GET /db/b', 'GET /status', 'GET /healthz', 'GET /x']) {

@@ -51,7 +51,7 @@ class Proxied implements ProxiedCommand {
   }
 }
 
-/** Creates a proxy for which the leader is at `at`. */
+/** Creates a proxy that believes the leader is at `at`. */
 function proxyTo(t: TestContext, at: Address | null, password: string | null = null) {
   const context = { leader: at };
   const memory = new ClientMemory(Number.POSITIVE_INFINITY);
@@ -89,7 +89,7 @@ function stopwatch(t: TestContext) {
   return watch;
 }
 
-test('a command is forwarded to the leader, and its reply back', async (t) => {
+test('the proxy forwards a command to the leader and returns its reply', async (t) => {
   const leader = await FakeLeader.start(t);
   const { forward, proxy } = proxyTo(t, leader.address);
   const set = forward('set a b');
@@ -115,7 +115,7 @@ test('a large command is written in small pieces, and no command overtakes it', 
     assert.ok(written.length <= 128 * 1024);
 });
 
-test('a long reply is announced while it arrives, and a shorter one is not', async (t) => {
+test('a 10 MB reply is announced as a long-running task, and a 1 MB reply is not', async (t) => {
   const leader = await FakeLeader.start(t);
   const { forward, announcedUs } = proxyTo(t, leader.address);
   for (const [at, length] of [1_000_000, 10_000_000].entries()) {
@@ -127,7 +127,7 @@ test('a long reply is announced while it arrives, and a shorter one is not', asy
   }
 });
 
-test('a command of a session is forwarded with it, and gets one reply', async (t) => {
+test('a command with a session is forwarded after RAFT SESSION, and gets exactly one reply', async (t) => {
   const leader = await FakeLeader.start(t);
   const { forward } = proxyTo(t, leader.address);
   for (const serial of [7, 8]) {
@@ -155,7 +155,7 @@ const replies: readonly [bytes: string, reply: Reply][] = [
 ];
 
 for (const [bytes, reply] of replies) {
-  test(`the reply ${JSON.stringify(bytes)} comes back as it is`, async (t) => {
+  test(`the leader's reply ${JSON.stringify(bytes)} is passed through unchanged`, async (t) => {
     const leader = await FakeLeader.start(t);
     const sent = proxyTo(t, leader.address).forward('get a');
     await leader.received(1);
@@ -164,14 +164,14 @@ for (const [bytes, reply] of replies) {
   });
 }
 
-test('the leader is told not to forward commands again', async (t) => {
+test('the proxy asks the leader not to forward its commands any further', async (t) => {
   const leader = await FakeLeader.start(t);
   proxyTo(t, leader.address).forward('get a');
   await leader.received(1);
   assert.deepEqual(leader.greetings, ['raft follower error forwarder']);
 });
 
-test('the proxy sends the password of the node', async (t) => {
+test('the proxy authenticates to the leader with the password of the node', async (t) => {
   const leader = await FakeLeader.start(t);
   proxyTo(t, leader.address, 'pässwörd').forward('get a');
   await leader.received(1);
@@ -179,7 +179,7 @@ test('the proxy sends the password of the node', async (t) => {
   assert.deepEqual(leader.greetings, [`auth ${password}`, 'raft follower error forwarder']);
 });
 
-test('commands are sent in their order, and none waits for the reply of another', async (t) => {
+test('forwarded commands are pipelined in order on one connection', async (t) => {
   const leader = await FakeLeader.start(t);
   const { forward } = proxyTo(t, leader.address);
   const all = ['set a 1', 'incr n', 'get a'].map((line) => forward(line));
@@ -227,7 +227,7 @@ test('a write whose connection is lost is sent again in the same session, so it 
   assert.deepEqual(again, [first, second]);
 });
 
-test('a write that a leader gives up is sent to the next one', async (t) => {
+test('a write that gets UNCERTAIN from a deposed leader is retried on the next leader', async (t) => {
   const [isolated, leader] = [await FakeLeader.start(t), await FakeLeader.start(t)];
   const { context, forward } = proxyTo(t, isolated.address);
   const [incr, set] = [forward('incr n'), forward('set a b')];
@@ -240,7 +240,7 @@ test('a write that a leader gives up is sent to the next one', async (t) => {
   assert.deepEqual(await set.settled(), ok);
 });
 
-/** What a leader says before it looks whether the command has run already. */
+/** Errors that a leader returns before it checks whether the command has already run. */
 const refusals = [
   "OOM command not allowed when used memory > 'maxmemory'.",
   'BUSY too many writes are waiting for a quorum; this one will not happen; try again',
@@ -248,7 +248,7 @@ const refusals = [
 ];
 
 for (const text of refusals) {
-  test(`${text} does not tell that a write did not happen when it was sent before`, async (t) => {
+  test(`a retried write that is rejected with "${text}" is reported as UNCERTAIN`, async (t) => {
     const leader = await FakeLeader.start(t);
     const { forward } = proxyTo(t, leader.address);
     const incr = forward('incr n');
@@ -264,7 +264,7 @@ for (const text of refusals) {
   });
 }
 
-test('a command on a leader that hangs is sent to the next one', async (t) => {
+test('a command sent to an unresponsive leader is retried on the next leader', async (t) => {
   const [hanging, leader] = [await FakeLeader.start(t), await FakeLeader.start(t)];
   const { context, forward } = proxyTo(t, hanging.address);
   const incr = forward('incr n');
@@ -312,7 +312,7 @@ test('a command waits until a leader is known', async (t) => {
   assert.deepEqual(await set.settled(), ok);
 });
 
-test('a command waits until its leader listens', async (t) => {
+test('a command is retried until the leader accepts connections', async (t) => {
   const leader = await FakeLeader.start(t);
   const { context, forward } = proxyTo(t, { host: '127.0.0.1', port: 1 });
   const set = forward('set a b');
@@ -339,7 +339,7 @@ test('a command that waits 5 s for a leader is answered with CLUSTERDOWN', async
   assert.ok(!proxy.isBusy);
 });
 
-test('a command that is refused for 5 s is answered with CLUSTERDOWN', async (t) => {
+test('a command that gets "not leader" for 5 s fails with CLUSTERDOWN', async (t) => {
   const watch = stopwatch(t);
   const leader = await FakeLeader.start(t);
   const set = proxyTo(t, leader.address).forward('set a b');
@@ -353,14 +353,14 @@ test('a command that is refused for 5 s is answered with CLUSTERDOWN', async (t)
   assert.deepEqual(await set.settled(), noLeader);
 });
 
-/** The replies for a command that was sent but whose real reply can no longer come. */
+/** The errors for a command that was sent but can no longer get its real reply. */
 const fates = [
   { line: 'set a b', reply: uncertain, fate: 'UNCERTAIN' },
   { line: 'get a', reply: noLeader, fate: 'CLUSTERDOWN' },
 ];
 
 for (const { line, reply, fate } of fates) {
-  test(`${line} that gets no RESP reply in 5 s is ${fate}`, async (t) => {
+  test(`a forwarded "${line}" that gets no valid RESP reply within 5 s fails with ${fate}`, async (t) => {
     const watch = stopwatch(t);
     const leader = await FakeLeader.start(t);
     const sent = proxyTo(t, leader.address).forward(line);
@@ -370,7 +370,7 @@ for (const { line, reply, fate } of fates) {
     assert.deepEqual(await sent.settled(), reply);
   });
 
-  test(`${line} on a leader that hangs is ${fate} after 5 s if another leads`, async (t) => {
+  test(`"${line}" sent to an unresponsive leader fails with ${fate} if a new leader appears only after 5 s`, async (t) => {
     const watch = stopwatch(t);
     const [hanging, leader] = [await FakeLeader.start(t), await FakeLeader.start(t)];
     const { context, forward } = proxyTo(t, hanging.address);
@@ -392,7 +392,7 @@ for (const { line, reply, fate } of fates) {
   });
 }
 
-test('close disconnects, and no command is answered after it', async (t) => {
+test('closing the proxy disconnects from the leader and leaves pending commands unanswered', async (t) => {
   const leader = await FakeLeader.start(t);
   const { forward, proxy } = proxyTo(t, leader.address);
   const all = ['set a 1', 'get a'].map((line) => forward(line));

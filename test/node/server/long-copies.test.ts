@@ -1,4 +1,6 @@
-/** Tests that a node announces the copy of a long request or reply. */
+/**
+ * Tests that a node warns its peers before it spends a long time copying a large request or reply.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -6,7 +8,7 @@ import { longCopyBytesMin } from '../../../src/core/kv/index.js';
 import { encodeRequest } from '../../../src/node/resp/index.js';
 import { startLeader } from './test-node.js';
 
-test('a long request and a long reply are announced, and keep their places in a pipeline', async (t) => {
+test('copying a very large request or reply is announced as a long-running task, and pipeline order is kept', async (t) => {
   const node = await startLeader(t);
   const client = await node.connect(t);
   for (const [length, count] of [

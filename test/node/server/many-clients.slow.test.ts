@@ -24,7 +24,7 @@ test('a client beyond the limit gets an error and is closed, and the others stay
   const node = await startLeader(t);
   const client = await node.connect(t);
   await client.ask('ping');
-  // These stand in for thousands of sockets.
+  // These objects simulate thousands of sockets.
   const others = Array.from({ length: clientsMax - 1 }, () => ({ socket: { destroy() {} } }));
   for (const other of others) node.service.connections.add(other as Connection);
   const late = await node.connect(t);
@@ -68,7 +68,7 @@ test('unread answers do not pile up in memory, and other clients are served', as
   for (let at = 0; at < 200; at += 1) assert.equal((await slow.take(reply.length)) === reply, true);
 });
 
-test('a client that does not read is not read from beyond its pipeline limit', async (t) => {
+test('the server stops reading from a client that does not read its replies', async (t) => {
   const node = await startLeader(t);
   const [slow, other] = [await node.connect(t), await node.connect(t)];
   slow.write(encodeRequest(['set', 'a', 'x'.repeat(mebibyte)]));
@@ -82,7 +82,7 @@ test('a client that does not read is not read from beyond its pipeline limit', a
   assert.ok(readBytes < 3 * mebibyte, `${readBytes} bytes were read`);
 });
 
-test('waiting large commands are read only up to a limit of bytes', async (t) => {
+test('a leaderless follower stops reading from a client once its queued commands reach a byte limit', async (t) => {
   const { nodes } = await startCluster(t, { settings: { follower: 'proxy' } });
   const [, follower] = nodes;
   const client = await follower.connect(t);
@@ -97,7 +97,7 @@ test('waiting large commands are read only up to a limit of bytes', async (t) =>
   for (let at = 0; at < 50; at += 1) assert.equal(await client.line(), '+OK');
 });
 
-test('a client that declares much but sends little costs little memory', async (t) => {
+test('declaring a 64 MiB argument without sending it uses little memory', async (t) => {
   const node = await startLeader(t);
   const before = process.memoryUsage().rss;
   const clients = await Promise.all(Array.from({ length: 50 }, () => node.connect(t)));
@@ -107,13 +107,13 @@ test('a client that declares much but sends little costs little memory', async (
   assert.ok(process.memoryUsage().rss - before < 256 * mebibyte);
 });
 
-test('requests that are not complete have one limit of memory, and small ones pass', async (t) => {
+test('incomplete large requests share one memory limit, and small requests still succeed when it is reached', async (t) => {
   const node = await startLeader(t);
   const [greedy, small] = [await node.connect(t), await node.connect(t)];
   const start = `*3\r\n$3\r\nset\r\n$1\r\na\r\n$${64 * mebibyte}\r\n`;
   greedy.write(start + 'x'.repeat(mebibyte));
   await node.until(() => node.service.clientMemory.bytes >= mebibyte);
-  // This stands in for many other clients like the first.
+  // This simulates many other clients with large incomplete requests.
   const others = 1024 * mebibyte;
   node.service.clientMemory.replace(0, others);
   greedy.write('x'.repeat(mebibyte));
@@ -123,7 +123,7 @@ test('requests that are not complete have one limit of memory, and small ones pa
   await node.until(() => node.service.clientMemory.bytes === others);
 });
 
-test('answers that wait behind a slow one count, so that few of them are made', async (t) => {
+test('the server stops reading from a client when large replies queue up behind a slow write', async (t) => {
   const node = await startLeader(t);
   const [client, other] = [await node.connect(t), await node.connect(t)];
   node.isDiskWorking = false;
@@ -140,7 +140,7 @@ test('answers that wait behind a slow one count, so that few of them are made', 
   for (let at = 0; at < 50; at += 1) assert.equal(String(await client.value()).length, mebibyte);
 });
 
-test('when clients take too much memory, the one that is owed the most is closed', async (t) => {
+test('when clients use too much memory, the client with the most pending reply bytes is disconnected', async (t) => {
   const node = await startLeader(t);
   const [greedy, modest, small] = await Promise.all([1, 2, 3].map(() => node.connect(t)));
   assert.ok(greedy && modest && small);
@@ -153,7 +153,7 @@ test('when clients take too much memory, the one that is owed the most is closed
     client.write(encodeRequest(['echo', 'x'.repeat(mebibyte)]).repeat(count));
   }
   await node.until(() => node.service.clientMemory.bytes >= 5 * mebibyte);
-  // This stands in for many other clients. All together may take 512 MiB.
+  // This simulates many other clients. The limit for all clients together is 512 MiB.
   const others = 508 * mebibyte;
   node.service.clientMemory.replace(0, others);
   await greedy.closed();

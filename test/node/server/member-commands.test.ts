@@ -13,7 +13,7 @@ test('LEAVE can be sent to any node', async (t) => {
   assert.equal(await (await leader.connect(t)).ask('leave nobody'), '+OK');
 });
 
-test('the answer to LEAVE keeps its place in the pipeline and delays no other command', async (t) => {
+test('the reply to a pipelined LEAVE is sent in order with the other replies', async (t) => {
   const { nodes } = await startElected(t);
   const client = await nodes[1].connect(t);
   client.send('ping', 'leave n3', 'echo a', 'set a b');
@@ -37,7 +37,7 @@ test('the last voter cannot leave', async (t) => {
 
 const addresses = { n1: '127.0.0.1:1', n2: '127.0.0.1:2' };
 
-test('JOIN with the address of another member is refused at once', async (t) => {
+test('JOIN with the address of another member is rejected without a log entry', async (t) => {
   const node = await startLeader(t, { addresses });
   const client = await node.connect(t);
   const { lastIndex } = node.replica.raftState.log;
@@ -47,7 +47,7 @@ test('JOIN with the address of another member is refused at once', async (t) => 
   assert.equal(node.replica.raftState.log.lastIndex, lastIndex);
 });
 
-test('with a supervisor JOIN is OK for a member, and refused for any other node', async (t) => {
+test('in a supervised cluster, JOIN returns OK for an existing member and is rejected for a new node', async (t) => {
   const { nodes } = await startElected(t);
   for (const node of nodes) {
     const reply = await (await node.connect(t)).ask('join :15380 n4');

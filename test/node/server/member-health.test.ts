@@ -1,4 +1,7 @@
-/** Tests when a node takes a member for down, and the events of Sentinel that follow. The clocks are manual. */
+/**
+ * Tests when a node considers a member down, and the resulting Sentinel events. The clocks are
+ * manual.
+ */
 
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
@@ -10,7 +13,10 @@ import { settings, type TestNode } from './test-node.js';
 
 const moved = { settings: { follower: 'moved' } } as const;
 
-/** Lets time pass at one node, without a turn of its replica. The peers in `alive` send their digests meanwhile. */
+/**
+ * Advances the clock of one node and runs its health checks, but not its replica. The peers in
+ * `alive` keep sending digests.
+ */
 function pass(node: TestNode, ms: number, alive: readonly NodeId[], linked?: readonly NodeId[]) {
   const { clock, service, replica, id: to } = node;
   const term = replica.raftState.currentTerm;
@@ -24,7 +30,10 @@ function pass(node: TestNode, ms: number, alive: readonly NodeId[], linked?: rea
   }
 }
 
-/** Returns a function that resolves with the events for `mymaster` since its last call, with ids for addresses. */
+/**
+ * Returns a function that resolves with the events for `mymaster` since its last call. Addresses
+ * are replaced by node ids.
+ */
 async function listen(t: TestContext, nodes: readonly TestNode[], at: TestNode) {
   const client = await at.connect(t);
   await client.ask('psubscribe *');
@@ -41,7 +50,7 @@ async function listen(t: TestContext, nodes: readonly TestNode[], at: TestNode) 
   };
 }
 
-test('a follower finds out that another is silent, says so in every reply, and takes it back', async (t) => {
+test('a follower reports a silent peer as down in CLUSTER and SENTINEL replies, until it hears from the peer again', async (t) => {
   const { nodes } = await startElected(t, moved);
   const [leader, follower, silent] = nodes;
   const events = await listen(t, nodes, follower);
@@ -72,7 +81,7 @@ test('a follower finds out that another is silent, says so in every reply, and t
   assert.doesNotMatch(await ask('cluster nodes'), /fail/);
 });
 
-test('neither a stall of the node, nor stopped time, nor an announced long turn makes a member down', async (t) => {
+test('a member is not marked down because of a local stall, a stopped clock or an announced long-running task', async (t) => {
   const [, follower] = (await startElected(t)).nodes;
   const { service, replica, clock } = follower;
   pass(follower, 0, []);
@@ -85,7 +94,7 @@ test('neither a stall of the node, nor stopped time, nor an announced long turn 
   assert.deepEqual([service.health.isDown(n1), service.health.isDown(n3)], [false, true]);
 });
 
-test('a follower trusts its connection to a member of an earlier release', async (t) => {
+test('a member that sends no digests, as in earlier releases, counts as up while it is connected', async (t) => {
   const [, follower] = (await startElected(t)).nodes;
   const { health } = follower.service;
   pass(follower, 2 * health.downAfterMs, [n1], [n1, n3]);
@@ -96,7 +105,7 @@ test('a follower trusts its connection to a member of an earlier release', async
   assert.equal(health.isDown(n3), false);
 });
 
-test('a leader that gets no answers lists no replica, but still offers all nodes to Cluster clients', async (t) => {
+test('an isolated leader lists no replicas in ROLE, but still lists all nodes in CLUSTER SLOTS', async (t) => {
   const cluster = await startElected(t, moved);
   const [leader] = cluster.nodes;
   cluster.isolate(n1);
@@ -112,7 +121,7 @@ test('a leader that gets no answers lists no replica, but still offers all nodes
   assert.match(String(await client.ask('sentinel failover mymaster')), /^-NOGOODSLAVE /);
 });
 
-test('the last leader owns the slots until the next is elected, and the events are those of Sentinel', async (t) => {
+test('the old leader owns the slots until a new one is elected, and Sentinel failover events are published', async (t) => {
   const cluster = await startElected(t, moved);
   const [old, next, other] = cluster.nodes;
   const events = await listen(t, cluster.nodes, other);
@@ -147,7 +156,7 @@ test('the last leader owns the slots until the next is elected, and the events a
   ]);
 });
 
-test('SENTINEL FAILOVER announces a switch and no failure, also to the clients of the old leader', async (t) => {
+test('SENTINEL FAILOVER publishes +switch-master without down events, including on the old leader', async (t) => {
   const { nodes } = await startElected(t, { settings: { follower: 'readonly' } });
   const [leader] = nodes;
   const [client, listener] = [await leader.connect(t), await leader.connect(t)];
@@ -188,14 +197,14 @@ test('CLUSTER FAILOVER makes a follower the leader, for users that may run it', 
   assert.equal(third.replica.raftState.role, 'leader');
 });
 
-test('the master is listed under the chosen name, that of the cluster, and mymaster', async (t) => {
+test('SENTINEL MASTERS lists the leader under the configured name, the cluster name and "mymaster"', async (t) => {
   const [leader] = (await startElected(t, { settings: { masterName: 'shop' } })).nodes;
   const masters = (await (await leader.connect(t)).ask('sentinel masters')) as string[][];
   const names = masters.map(([, name]) => name);
   assert.deepEqual(names, ['shop', 'test', 'mymaster']);
 });
 
-test('rare checks count silence in full, and end before a member can be down', async (t) => {
+test('slow idle health checks measure silence accurately, and end before a member would be marked down', async (t) => {
   const { nodes } = await startElected(t, moved);
   const [, follower] = nodes;
   const { health } = follower.service;

@@ -27,7 +27,7 @@ test('docs/operating/deploy.md lists the metrics that a node serves', async (t) 
   assert.equal(table, rowsOf(text));
 });
 
-test('metrics and INFO agree', async (t) => {
+test('/metrics and INFO report the same values', async (t) => {
   const node = await startLeader(t);
   const http = await HttpNode.start(t, node);
   const client = await node.connect(t);

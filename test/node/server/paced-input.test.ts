@@ -25,7 +25,7 @@ class FakeSocket extends EventEmitter {
   }
 }
 
-test('what arrives at once is parsed over many turns, and nothing is read meanwhile', async () => {
+test('a large chunk is parsed over several event loop turns while the socket stays paused', async () => {
   const socket = new FakeSocket();
   const parsed: Buffer[] = [];
   let nowMs = 0;
@@ -44,7 +44,7 @@ test('what arrives at once is parsed over many turns, and nothing is read meanwh
   assert.equal(parsed.length, 10);
 });
 
-test('while bytes wait for the parser, more of them stay in the socket, even if it is resumed', () => {
+test('while input waits to be parsed, new data is pushed back into the socket even if it is resumed', () => {
   const socket = new FakeSocket();
   // Node's HTTP server resumes the socket for each piece of a body that it has parsed.
   socket.on('data', () => socket.resume());
@@ -57,7 +57,7 @@ test('while bytes wait for the parser, more of them stay in the socket, even if 
   assert.ok(!socket.isFlowing);
 });
 
-test('what waits for a turn is parsed at once when it is flushed', () => {
+test('flush parses all pending input immediately', () => {
   const socket = new FakeSocket();
   const parsed: Buffer[] = [];
   socket.on('data', (chunk: Buffer) => parsed.push(chunk));

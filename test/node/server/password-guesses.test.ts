@@ -11,7 +11,7 @@ import { startLeader } from './test-node.js';
 
 const other = '10.0.0.2';
 
-/** An address that has just used all of its tries, in a time that the test moves on. */
+/** Sets up an address that has just used all of its password attempts, with a manual clock. */
 function guessed(context: { readonly mock: typeof import('node:test').mock }, from = '10.0.0.1') {
   context.mock.timers.enable({ apis: ['setTimeout'] });
   let nowMs = 1000;
@@ -36,7 +36,7 @@ function guessed(context: { readonly mock: typeof import('node:test').mock }, fr
   return { guesses, seen, wait, pass };
 }
 
-test('after many wrong passwords an address waits for each further one, and others do not', (t) => {
+test('after many wrong passwords, further attempts from that address are throttled but other addresses are not', (t) => {
   const { guesses, seen, wait, pass } = guessed(t);
   assert.equal(guesses.turnOf('10.0.0.1'), 'later');
   assert.equal(guesses.turnOf(other), 'now');
@@ -49,7 +49,7 @@ test('after many wrong passwords an address waits for each further one, and othe
   assert.deepEqual(seen, ['a', 'b']);
 });
 
-test('a right password costs no try, and neither does one whose client has gone', (t) => {
+test('a correct password or a disconnected client does not use up a throttled attempt', (t) => {
   const { seen, wait, pass } = guessed(t);
   wait('gone', false, true);
   wait('right', true);
@@ -59,20 +59,20 @@ test('a right password costs no try, and neither does one whose client has gone'
   assert.deepEqual(seen, ['right', 'wrong']);
 });
 
-test('a limited number of passwords waits for one address', (t) => {
+test('the queue of throttled password attempts is limited per address', (t) => {
   const { guesses, wait } = guessed(t);
   for (let count = 0; count < waitingMax; count += 1) wait('x');
   assert.equal(guesses.turnOf('10.0.0.1'), 'never');
   assert.equal(guesses.turnOf(other), 'now');
 });
 
-test('IPv6 addresses of one network share their tries', (t) => {
+test('IPv6 addresses in the same /64 share one limit on password attempts', (t) => {
   const { guesses } = guessed(t, '2001:db8::1');
   assert.equal(guesses.turnOf('2001:db8:0:0:7::2'), 'later');
   assert.equal(guesses.turnOf('2001:db8:0:1::1'), 'now');
 });
 
-test('a client that has to wait is answered in order, also when it is right', async (t) => {
+test('a throttled client gets its replies in order and can still log in with the correct password', async (t) => {
   const node = await startLeader(t, { settings: { password: 'sesame' } });
   const client = await node.connect(t);
   const wrong = 'AUTH open\r\n'.repeat(triesMax + 1);
@@ -85,7 +85,7 @@ test('a client that has to wait is answered in order, also when it is right', as
   assert.equal(await client.line(), '+PONG');
 });
 
-test('wrong passwords by HTTP count as well', async (t) => {
+test('wrong passwords over HTTP count towards the same throttle', async (t) => {
   const node = await startLeader(t, { settings: { password: 'sesame' } });
   const { port } = await HttpNode.start(t, node);
   const { guesses } = node.service.access;

@@ -63,7 +63,7 @@ for (const line of [
   'auth default sesame x',
   'hello 3 auth bob x',
 ]) {
-  test(`what follows a refused ${line} does not run as the earlier user`, async (t) => {
+  test(`after "${line}" fails, the connection is no longer authenticated as the previous user`, async (t) => {
     const client = await (await withPassword(t)).connect(t);
     await client.ask('auth sesame');
     assert.match(String(await client.ask(line)), /^-/);
@@ -73,7 +73,7 @@ for (const line of [
   });
 }
 
-test('a login for which too many wait does not leave the client the earlier user', async (t) => {
+test('a login rejected by the password throttle also logs out the previous user', async (t) => {
   const node = await withPassword(t);
   const client = await node.connect(t);
   await client.ask('auth sesame');
@@ -82,7 +82,7 @@ test('a login for which too many wait does not leave the client the earlier user
   assert.equal(await client.ask('set a b'), noAuth);
 });
 
-test('a password can be any text', async (t) => {
+test('a password may contain spaces and non-ASCII characters', async (t) => {
   const client = await (await withPassword(t, 'pässwörd ☃')).connect(t);
   client.write(encodeRequest(['auth', Buffer.from('pässwörd ☃').toString('latin1')]));
   assert.equal(await client.line(), '+OK');
@@ -116,7 +116,7 @@ for (const [what, words, error] of excesses) {
     assert.equal(await client.closed(), `${wrong}\r\n-ERR Protocol error: ${error}\r\n`);
   });
 
-  test(`AUTH and ${what} in one write are accepted`, async (t) => {
+  test(`${what} is accepted when it follows AUTH in the same socket write`, async (t) => {
     const client = await (await withPassword(t)).connect(t);
     client.write(
       encodeRequest(['auth', password]) + encodeRequest(words) + encodeRequest(['ping']),
@@ -138,7 +138,7 @@ test('a large command that starts to arrive before the reply to AUTH is accepted
   assert.equal(await client.line(), '+OK');
 });
 
-test('the command by which a node logs in at the leader is made once for each password', async (t) => {
+test('the AUTH command that a node sends to the leader is cached until the password changes', async (t) => {
   const { access, settings } = (await startLeader(t, { settings: { password: 'first' } })).service;
   const before = access.login();
   assert.deepEqual(before, ['auth', 'first']);

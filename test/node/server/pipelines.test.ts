@@ -6,13 +6,13 @@ import { run } from '../../core/kv/transcript.js';
 import { fc } from '../../helpers/fast-check.js';
 import { startLeader } from './test-node.js';
 
-test('GET, SET, GET in one pipeline give the old value, OK and the new one (C9)', async (t) => {
+test('GET, SET, GET in one pipeline return the old value, OK and the new value', async (t) => {
   const client = await (await startLeader(t)).connect(t);
   client.send('set a old', 'get a', 'set a new', 'get a');
   assert.deepEqual(await client.values(4), ['+OK', 'old', '+OK', 'new']);
 });
 
-test('an answer that is known at once waits for the answers before it', async (t) => {
+test('the reply to a fast command such as PING waits for earlier replies in the pipeline', async (t) => {
   const node = await startLeader(t);
   const client = await node.connect(t);
   node.isDiskWorking = false;
@@ -123,7 +123,7 @@ test('QUIT and the commands before it are answered, and those after it are not r
   assert.equal(await (await node.connect(t)).ask('get a'), '1');
 });
 
-test('a command is answered in the protocol of its arrival', async (t) => {
+test('a pipelined reply uses the RESP version that was active when its command arrived', async (t) => {
   const client = await (await startLeader(t)).connect(t);
   client.send('get a', 'hello 3', 'get a', 'hello 2', 'get a');
   assert.equal(await client.take(5), '$-1\r\n');

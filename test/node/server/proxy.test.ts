@@ -52,7 +52,7 @@ test('a forwarded reply has the types that RESP3 has and RESP2 lacks', async (t)
   assert.equal(await client.take(5), '*-1\r\n');
 });
 
-test('GET, SET, GET in one pipeline on a follower give the old value, OK and the new', async (t) => {
+test('GET, SET, GET pipelined through a follower return the old value, OK and the new value', async (t) => {
   const cluster = await proxying(t);
   const [leader, follower] = cluster.nodes;
   const beats = beat(cluster);
@@ -65,7 +65,7 @@ test('GET, SET, GET in one pipeline on a follower give the old value, OK and the
   }
 });
 
-test('a read that overtook a write of its own connection is repeated after it', async (t) => {
+test('a read on a follower sees an earlier forwarded write from the same connection, even if that write is slow', async (t) => {
   const cluster = await proxying(t);
   const [leader, follower] = cluster.nodes;
   await (await leader.connect(t)).ask('set a old');
@@ -86,7 +86,7 @@ function isAcknowledgement(message: Message): boolean {
   return message.type === 'AppendEntriesReply' && message.matchIndex > 2;
 }
 
-test('any pipeline on a follower is answered in order', async (t) => {
+test('a pipeline of writes, reads and PINGs on a follower is answered in order', async (t) => {
   const cluster = await proxying(t);
   const client = await cluster.nodes[1].connect(t);
   const beats = beat(cluster);
@@ -102,10 +102,11 @@ test('any pipeline on a follower is answered in order', async (t) => {
   }
 });
 
-test('a follower keeps the order of a pipeline that takes it several turns', async (t) => {
+test('a follower keeps the order of a pipeline that spans several event loop turns', async (t) => {
   const { nodes } = await proxying(t);
   const client = await nodes[1].connect(t);
-  // Each turn ends after one request, since a request with many words makes the driver look at the clock.
+  // Make each event loop turn end after one request: a request with many arguments makes the driver
+  // check this fast clock.
   let nowMs = performance.now();
   mock.method(performance, 'now', () => (nowMs += 5));
   t.after(() => mock.restoreAll());
@@ -124,7 +125,7 @@ test('a follower with a password forwards the commands of authenticated clients'
   assert.equal(await client.ask('set a b'), '+OK');
 });
 
-test('a follower without a leader forwards the write when there is one', async (t) => {
+test('a follower with no leader holds a write and forwards it once a leader is elected', async (t) => {
   const cluster = await startCluster(t, { settings: { follower: 'proxy' } });
   const [leader, follower] = cluster.nodes;
   const client = await follower.connect(t);
@@ -136,7 +137,7 @@ test('a follower without a leader forwards the write when there is one', async (
   assert.deepEqual(await client.values(2), ['+OK', '+PONG']);
 });
 
-test('a write that was forwarded to an isolated leader is UNCERTAIN', async (t) => {
+test('a write forwarded to an isolated leader fails with UNCERTAIN', async (t) => {
   const cluster = await proxying(t);
   const [leader, follower] = cluster.nodes;
   const client = await follower.connect(t);
@@ -147,14 +148,14 @@ test('a write that was forwarded to an isolated leader is UNCERTAIN', async (t) 
   assert.match(await client.line(), /^-UNCERTAIN/);
 });
 
-test('a follower without Raft links still forwards writes, by the client port', async (t) => {
+test('a follower cut off from Raft traffic still forwards writes to the client port of the leader', async (t) => {
   const cluster = await proxying(t);
   cluster.isolate(n2);
   const client = await cluster.nodes[1].connect(t);
   assert.equal(await client.ask('set a b'), '+OK');
 });
 
-test('the connection to the leader closes with its client', async (t) => {
+test('a follower closes its forwarding connection to the leader when the client disconnects', async (t) => {
   const { nodes } = await proxying(t);
   const [leader, follower] = nodes;
   const client = await follower.connect(t);
@@ -164,7 +165,7 @@ test('the connection to the leader closes with its client', async (t) => {
   await leader.until(() => leader.service.connections.size === 0);
 });
 
-test('a client that disconnects before its write is refused leaves no connection', async (t) => {
+test('clients that disconnect right after sending writes do not leak forwarding connections', async (t) => {
   const { nodes } = await proxying(t);
   const [leader, follower] = nodes;
   for (let count = 0; count < 50; count += 1) {
@@ -186,7 +187,7 @@ test('closing the server closes its connections to the leader', async (t) => {
   await nodes[0].until(() => nodes[0].service.connections.size === 0);
 });
 
-test('a write for a leader with too many clients is refused, not uncertain', async (t) => {
+test('a write forwarded to a leader at its client limit gets that error instead of UNCERTAIN', async (t) => {
   const { nodes } = await proxying(t);
   const [leader, follower] = nodes;
   leader.service.connectionsMax = 0;
@@ -196,7 +197,7 @@ test('a write for a leader with too many clients is refused, not uncertain', asy
   assert.equal(await client.ask('set a b'), '+OK');
 });
 
-test('a follower counts the replies that it has fetched for clients who do not read', async (t) => {
+test('unread forwarded replies count against the client memory limit of the follower', async (t) => {
   const { nodes } = await proxying(t);
   const [leader, follower] = nodes;
   const bytes = 1024 * 1024;

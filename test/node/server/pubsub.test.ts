@@ -1,4 +1,7 @@
-/** Tests SUBSCRIBE, PUBLISH and their relatives at the port; the expected replies are Redis 7's. */
+/**
+ * Tests SUBSCRIBE, PUBLISH and related commands over a client connection. The expected replies are
+ * those of Redis 7.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -9,7 +12,7 @@ import { n1, n2 } from '../../core/raft/node.js';
 import { startElected } from './test-cluster.js';
 import { startLeader, TestNode } from './test-node.js';
 
-test('a message reaches those who listen to its channel or to a pattern of it', async (t) => {
+test('PUBLISH delivers a message to subscribers of the channel and of matching patterns', async (t) => {
   const node = await startLeader(t);
   const [listener, publisher] = [await node.connect(t), await node.connect(t)];
   listener.send('subscribe news sport', 'psubscribe n*s s?ort');
@@ -35,7 +38,7 @@ test('a message reaches those who listen to its channel or to a pattern of it', 
   assert.equal(await publisher.ask('publish sport third'), 1);
 });
 
-test('shard channels are apart from the others', async (t) => {
+test('shard channels are separate from ordinary channels', async (t) => {
   const node = await startLeader(t);
   const [listener, publisher] = [await node.connect(t), await node.connect(t)];
   assert.deepEqual(await listener.ask('ssubscribe news'), ['ssubscribe', 'news', 1]);
@@ -46,7 +49,7 @@ test('shard channels are apart from the others', async (t) => {
   assert.deepEqual(await publisher.ask('pubsub channels'), []);
 });
 
-test('a client that listens in RESP2 may do nothing else until it ends that', async (t) => {
+test('a subscribed RESP2 client cannot run ordinary commands until it leaves subscribed mode', async (t) => {
   const client = await (await startLeader(t)).connect(t);
   await client.ask('subscribe news');
   assert.equal(
@@ -59,7 +62,7 @@ test('a client that listens in RESP2 may do nothing else until it ends that', as
   assert.equal(await client.ask('get a'), null);
 });
 
-test('a client that listens in RESP3 goes on, and messages have a form of their own', async (t) => {
+test('a subscribed RESP3 client can run ordinary commands and receives messages as pushes', async (t) => {
   const node = await startLeader(t);
   const [listener, publisher] = [await node.connect(t), await node.connect(t)];
   await listener.ask('hello 3');
@@ -85,7 +88,7 @@ test('PUBLISH sends the message to all other members', async (t) => {
   ]);
 });
 
-test('what a script publishes is heard once at each node', async (t) => {
+test('a message published by a script is delivered exactly once on each node', async (t) => {
   const { nodes } = await startElected(t);
   const [leader, follower] = nodes;
   const beats = setInterval(() => leader.clock.advance(50), 10);
@@ -118,14 +121,14 @@ test('PUBSUB counts the subscriptions at this node', async (t) => {
   assert.deepEqual(await client.ask('pubsub channels'), []);
 });
 
-test('a client may not listen to any number of channels', async (t) => {
+test('SUBSCRIBE beyond the subscription limit is rejected', async (t) => {
   const client = await (await startLeader(t)).connect(t);
   const names = Array.from({ length: subscriptionsMax + 1 }, (_, at) => at).join(' ');
   assert.match(String(await client.ask(`subscribe ${names}`)), /^-ERR too many subscriptions/);
   assert.equal(await client.ask('get a'), null);
 });
 
-test('a listener that does not read is disconnected before it takes much memory', async (t) => {
+test('a subscriber that does not read is disconnected before it uses much memory', async (t) => {
   const node = await startLeader(t);
   const [listener, publisher] = [await node.connect(t), await node.connect(t)];
   await listener.ask('subscribe news');
@@ -138,7 +141,7 @@ test('a listener that does not read is disconnected before it takes much memory'
   assert.ok(node.service.clientMemory.bytes < 1024 * 1024);
 });
 
-test('subscribers hear what happens to keys, once CONFIG SET asks for it', async (t) => {
+test('keyspace notifications are published once CONFIG SET enables them', async (t) => {
   const node = await startLeader(t);
   const [client, listener] = [await node.connect(t), await node.connect(t)];
   await listener.ask('psubscribe __key*');

@@ -55,7 +55,7 @@ test('RAFT STATUS of a leader shows the progress of its peers', async (t) => {
   );
 });
 
-test('RAFT STATUS shows where this node is, and where the configuration has the members', async (t) => {
+test('RAFT STATUS shows the advertised address of the node and the configured addresses of all members', async (t) => {
   const addresses = { n1: 'old.example:1', n2: '[::1]:2' };
   const raft = { host: '127.0.0.1', port: 15_379 };
   const advertised = { raft, respHost: '127.0.0.1', httpHost: '127.0.0.1' };
@@ -148,7 +148,7 @@ test('RAFT HELP lists each subcommand', async (t) => {
   );
 });
 
-test('RAFT CHUNK returns the latest snapshot in parts, and null for an older one', async (t) => {
+test('RAFT CHUNK returns a chunk of the latest snapshot, and null for any other snapshot', async (t) => {
   const node = await startLeader(t);
   const client = await node.connect(t);
   assert.equal(await client.ask('set key value'), '+OK');
@@ -165,11 +165,12 @@ test('RAFT CHUNK returns the latest snapshot in parts, and null for an older one
   }
 });
 
-test('a node reads only a few chunks at a time for backups', async (t) => {
+test('RAFT CHUNK replies BUSY when four chunk reads are already in progress', async (t) => {
   const node = await startLeader(t);
   const client = await node.connect(t);
   assert.equal(await client.ask('snapshot'), '+OK');
-  // A connection that runs out of time yields, and the first reads would then finish before the last command.
+  // Freeze the clock. Otherwise the connection could use up its time slice, and the first reads
+  // would finish before the last command runs.
   const nowMs = performance.now();
   t.mock.method(performance, 'now', () => nowMs);
   client.send(...Array.from({ length: 6 }, () => 'raft chunk 1 0'));

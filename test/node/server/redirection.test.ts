@@ -13,7 +13,7 @@ const slots: readonly [key: string, slot: number][] = [
   [Buffer.from('你好').toString('latin1'), 14231],
 ];
 
-/** Only the tag of a key counts: the text between its first { and the next }. */
+/** Only the hash tag of a key is hashed: the text between its first { and the next }. */
 const tagged: readonly [key: string, slot: number][] = [
   ['{user1000}.following', 3443],
   ['a{user1000}b', 3443],
@@ -22,7 +22,7 @@ const tagged: readonly [key: string, slot: number][] = [
   ['}{tag}', 8338],
 ];
 
-/** The whole key counts when the tag is empty or not closed. */
+/** The whole key is hashed when the tag is empty or not closed. */
 const untagged: readonly [key: string, slot: number][] = [
   ['foo{}{bar}', 8363],
   ['{}', 15257],

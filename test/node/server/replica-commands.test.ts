@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { n1, n2 } from '../../core/raft/node.js';
 import { startElected } from './test-cluster.js';
 
-test('WAIT counts the followers that hold what its connection wrote', async (t) => {
+test('WAIT returns the number of followers that have stored the writes of the connection', async (t) => {
   const cluster = await startElected(t);
   const [leader, follower] = cluster.nodes;
   const client = await leader.connect(t);
@@ -42,13 +42,13 @@ test("WAITAOF also waits for the leader's disk, which a majority need not includ
   assert.deepEqual(forwarded, [1, 2]);
 });
 
-test('WAIT ends when followers have stored enough, or when its client leaves or is unblocked', async (t) => {
+test('WAIT ends when enough followers have the write, on CLIENT UNBLOCK, or when the client disconnects', async (t) => {
   const cluster = await startElected(t);
   const [leader] = cluster.nodes;
   const [client, other] = [await leader.connect(t), await leader.connect(t)];
   cluster.isolate(n2);
   const { replicaWaits } = leader.service;
-  // A timer could not take as long as this.
+  // This timeout is longer than a Node timer supports.
   client.send('set k 1', 'wait 2 9000000000000000');
   assert.equal(await client.value(), '+OK');
   await leader.until(() => replicaWaits.size === 1);
@@ -66,7 +66,7 @@ test('WAIT ends when followers have stored enough, or when its client leaves or 
   await leader.until(() => replicaWaits.size === 0);
 });
 
-test('WAIT asks the next leader when this one leads no more, in mode proxy alone', async (t) => {
+test('after a leader change, a pending WAIT moves to the new leader in proxy mode and fails otherwise', async (t) => {
   const { nodes } = await startElected(t);
   const [leader, follower] = nodes;
   const [client, forwarded] = [await leader.connect(t), await leader.connect(t)];
@@ -78,14 +78,14 @@ test('WAIT asks the next leader when this one leads no more, in mode proxy alone
   await follower.until(() => follower.service.replicaWaits.size === 1);
 });
 
-test('WAIT through a follower waits for what was written through it', async (t) => {
+test('WAIT on a proxying follower waits for the writes that it forwarded', async (t) => {
   const { nodes } = await startElected(t, { settings: { follower: 'proxy' } });
   const client = await nodes[1].connect(t);
   client.send('set k 1', 'wait 2 0', 'get k');
   assert.deepEqual(await client.values(3), ['+OK', 2, '1']);
 });
 
-test('FAILOVER hands leadership to a follower, or to the one that is named', async (t) => {
+test('FAILOVER TO transfers leadership to the named follower', async (t) => {
   const { nodes } = await startElected(t);
   const [leader, , other] = nodes;
   const client = await leader.connect(t);

@@ -111,7 +111,7 @@ const unknown: readonly [words: readonly string[], text: string][] = [
 ];
 
 for (const [words, text] of unknown) {
-  test(`an unknown command gets Redis's own text: ${JSON.stringify(text)}`, async (t) => {
+  test(`an unknown command gets the same error as in Redis: ${JSON.stringify(text)}`, async (t) => {
     const client = await (await startLeader(t)).connect(t);
     client.write(encodeRequest(words));
     assert.equal(await client.line(), `-${text}`);
@@ -129,7 +129,7 @@ test('the error for a huge unknown command is short', async (t) => {
   assert.equal(await client.ask('ping'), '+PONG');
 });
 
-test('a command with binary words is run unchanged', async (t) => {
+test('keys and values may be empty or contain any byte', async (t) => {
   const client = await (await startLeader(t)).connect(t);
   const bytes = String.fromCharCode(...Array.from({ length: 256 }, (_, byte) => byte));
   client.write(encodeRequest(['SET', bytes, bytes]) + encodeRequest(['GET', bytes]));
@@ -170,7 +170,7 @@ test('CONFIG GET finds parameters by name or by pattern', async (t) => {
   assert.deepEqual(await client.ask('config get **'), all);
 });
 
-test('CONFIG SET reads a size in the units of Redis, and in no others', async (t) => {
+test('CONFIG SET parses size units as Redis does', async (t) => {
   const [, client] = await connected(t);
   const same = await client.ask('config set proto-max-bulk-len 67108864');
   assert.deepEqual(await client.ask('config set proto-max-bulk-len 64MB'), same);
@@ -180,14 +180,14 @@ test('CONFIG SET reads a size in the units of Redis, and in no others', async (t
   }
 });
 
-test('CONFIG GET answers patterns that would keep a backtracking matcher for ever', async (t) => {
+test('CONFIG GET does not hang on patterns that cause catastrophic backtracking', async (t) => {
   const [, client] = await connected(t);
   assert.deepEqual(await client.ask(`config get ${'*'.repeat(5000)}x`), []);
   assert.deepEqual(await client.ask(`config get ${'*m'.repeat(5000)}x`), []);
   assert.deepEqual(await client.ask(`config get ${'*?'.repeat(8)}x`), []);
 });
 
-test('one command can name at most 1,024 names', async (t) => {
+test('COMMAND INFO, COMMAND DOCS and CONFIG GET accept at most 1,024 names', async (t) => {
   const [, client] = await connected(t);
   for (const line of ['command info', 'command docs', 'config get']) {
     const names = (count: number) => `${line}${' save'.repeat(count)}`;
@@ -221,13 +221,13 @@ test('COMMAND lists every command with its subcommands', async (t) => {
   assert.equal(((await client.ask('command docs')) as Value[]).length, 2 * all.length);
 });
 
-test('the HELP that an error names exists', async (t) => {
+test('every command whose error suggests HELP has a HELP subcommand', async (t) => {
   const [, client] = await connected(t);
   const containers = ((await client.ask('command list')) as string[]).filter((name) =>
     name.endsWith('|help'),
   );
   assert.ok(containers.length > 12);
-  // Others have no CLUSTER.
+  // CLUSTER is available only in follower mode "moved".
   await client.ask('raft follower moved');
   for (const name of [...containers, 'raft|help', 'command|help']) {
     const [command] = name.split('|');
@@ -256,12 +256,12 @@ test('COMMAND INFO has the fields of Redis, and null for an unknown name', async
     1,
   ]);
   assert.ok(((sort as Value[])[2] as Value[]).includes('+movablekeys'));
-  // Without it a client of a Redis Cluster may look for a key, and fail.
+  // Without this flag, a Redis Cluster client may look for a key in the command and fail.
   assert.ok(((publish as Value[])[2] as Value[]).includes('+pubsub'));
   assert.ok(((blpop as Value[])[2] as Value[]).includes('+blocking'));
 });
 
-test('SAVE and BGSAVE write a snapshot, also when nothing is new', async (t) => {
+test('SAVE and BGSAVE succeed even when nothing has changed since the last snapshot', async (t) => {
   const [node, client] = await connected(t);
   await client.ask('set a 1');
   assert.equal(await client.ask('save'), '+OK');
@@ -302,7 +302,7 @@ const defaultSections = [
   ...['Errorstats', 'Cluster', 'Keyspace'],
 ];
 
-test('INFO has all sections or the named ones', async (t) => {
+test('INFO returns the default sections, all sections, or only the named ones', async (t) => {
   const [, client] = await connected(t);
   assert.deepEqual(await sections(client), defaultSections);
   assert.deepEqual(await sections(client, ' DEFAULT'), defaultSections);
@@ -359,14 +359,14 @@ test('INFO does not reveal the clusterId', async (t) => {
   assert.doesNotMatch((await client.ask('info')) as string, new RegExp(settings.clusterId));
 });
 
-test('the uptime does not turn negative when the calendar is set back', async (t) => {
+test('the uptime does not become negative when the system clock is set back', async (t) => {
   const node = await startLeader(t);
   const client = await node.connect(t);
   t.mock.method(Date, 'now', () => 0);
   assert.match((await info(client)).get('uptime_in_seconds') ?? '', /^\d$/);
 });
 
-test('a slow command is dated when it ends, even if its client has left', async (t) => {
+test('slow log entries get their timestamps at the end of an event loop turn, even with no clients connected', async (t) => {
   const { service } = await startLeader(t);
   const settle = t.mock.method(service.statistics.slowLog, 'settle').mock;
   service.turnEnded();

@@ -41,7 +41,7 @@ test('in a pipeline each command has the session set before it', async (t) => {
   );
 });
 
-test('an old serial is refused, since its answer is forgotten (6.3)', async (t) => {
+test('an old session serial is rejected because its reply is no longer stored (6.3)', async (t) => {
   const client = await (await startLeader(t)).connect(t);
   client.send('raft session c 5', 'incr n', 'raft session c 4', 'incr n', 'get n');
   const [, , , stale, value] = await client.values(5);
@@ -62,7 +62,7 @@ const wrong = [
 ];
 
 for (const words of wrong) {
-  test(`${words.join(' ').slice(0, 40)} is refused, and so is the next command`, async (t) => {
+  test(`the invalid "${words.join(' ').slice(0, 40)}" is rejected, and so is the next command`, async (t) => {
     const client = await (await startLeader(t)).connect(t);
     const error =
       '-ERR RAFT SESSION takes an id and a serial number that increases with each command';
@@ -75,7 +75,7 @@ for (const words of wrong) {
   });
 }
 
-test('the longest id and the highest serial are accepted', async (t) => {
+test('RAFT SESSION accepts a 256-byte id and a 15-digit serial', async (t) => {
   const client = await (await startLeader(t)).connect(t);
   for (let sent = 0; sent < 2; sent += 1) {
     client.write(encodeRequest(['raft', 'session', '\xff'.repeat(256), '9'.repeat(15)]));
@@ -84,7 +84,7 @@ test('the longest id and the highest serial are accepted', async (t) => {
   }
 });
 
-test('a follower forwards the session of a command too (6.3)', async (t) => {
+test('a command retried with the same session through different nodes runs only once (6.3)', async (t) => {
   const { nodes } = await startElected(t, { settings: { follower: 'proxy' } });
   for (const node of [nodes[1], nodes[2], nodes[0]]) {
     const client = await node.connect(t);
@@ -104,7 +104,7 @@ test('a session applies only to the next command, even when that is refused', as
   assert.equal(await client.ask('get n'), '3');
 });
 
-test('a RAFT SESSION that is right makes up for one that was refused', async (t) => {
+test('a valid RAFT SESSION clears the error state left by an invalid one', async (t) => {
   const client = await (await startLeader(t)).connect(t);
   client.send('raft session c x', 'raft session c 1', 'incr n');
   assert.deepEqual((await client.values(3)).slice(1), ['+OK', 1]);

@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import type { Value } from './test-client.js';
 import { startLeader } from './test-node.js';
 
-test('SLOWLOG keeps the commands that took as long as it is told, without passwords', async (t) => {
+test('SLOWLOG records commands above the configured threshold and omits passwords', async (t) => {
   const client = await (await startLeader(t)).connect(t);
   await client.ask('config set slowlog-log-slower-than 0 slowlog-max-len 3');
   await client.ask('client setname me');
@@ -27,7 +27,7 @@ test('SLOWLOG keeps the commands that took as long as it is told, without passwo
   assert.equal(await client.ask('slowlog len'), 0);
 });
 
-test('LATENCY shows events that took as long as it is told', async (t) => {
+test('LATENCY reports events above the configured threshold', async (t) => {
   const node = await startLeader(t);
   const client = await node.connect(t);
   assert.match(String(await client.ask('latency doctor')), /monitoring is disabled/);
@@ -46,7 +46,7 @@ test('LATENCY shows events that took as long as it is told', async (t) => {
   assert.equal(await client.ask('latency reset'), 1);
 });
 
-test('commands are counted by name, with their errors, until RESETSTAT', async (t) => {
+test('INFO counts calls and errors per command until CONFIG RESETSTAT', async (t) => {
   const client = await (await startLeader(t)).connect(t);
   client.send('set k x', 'incr k', 'get', 'nonsense', 'multi', 'get k', 'exec');
   await client.values(7);
@@ -69,7 +69,7 @@ test('commands are counted by name, with their errors, until RESETSTAT', async (
   assert.match(after, /total_commands_processed:1\r/);
 });
 
-test('MEMORY estimates what a key takes, in the selected database', async (t) => {
+test('MEMORY USAGE estimates the size of a key in the selected database', async (t) => {
   const client = await (await startLeader(t)).connect(t);
   client.send(
     'select 2',

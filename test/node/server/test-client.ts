@@ -5,7 +5,10 @@ import type { ByteString } from '../../../src/core/base/bytes.js';
 import { encodeRequest } from '../../../src/node/resp/index.js';
 import { Changes } from '../transport/changes.js';
 
-/** A bulk string is its bytes; a simple string and an error keep their first byte. */
+/**
+ * A decoded reply. A bulk string is its content; a simple string or an error keeps its leading + or
+ * -.
+ */
 export type Value = string | number | null | readonly Value[] | ReadonlyMap<Value, Value>;
 
 /** A client that sends any bytes and parses replies strictly. */
@@ -34,7 +37,9 @@ export class TestClient {
     });
   }
 
-  /** With `allowHalfOpen` the client stays connected when the server ends its half. */
+  /**
+   * With `allowHalfOpen`, the client stays connected when the server half-closes the connection.
+   */
   static async connect(
     t: TestContext,
     port: number,
@@ -46,7 +51,7 @@ export class TestClient {
     return new TestClient(socket);
   }
 
-  /** The bytes that were received and not taken yet. */
+  /** The bytes that have been received but not yet consumed. */
   get received(): ByteString {
     return this.#received;
   }
@@ -104,7 +109,7 @@ export class TestClient {
     return pairs;
   }
 
-  /** Resolves with the next line, without its end. */
+  /** Resolves with the next line, without its CRLF. */
   async line(): Promise<string> {
     await this.#changes.until(() => this.#received.includes('\r\n'));
     const text = await this.take(this.#received.indexOf('\r\n') + 2);
@@ -119,12 +124,12 @@ export class TestClient {
     return taken;
   }
 
-  /** Resolves when the server has ended its half. */
+  /** Resolves when the server has half-closed the connection. */
   async ended(): Promise<void> {
     await this.#changes.until(() => this.#hasEnded);
   }
 
-  /** Resolves with the bytes not taken when the connection is closed. */
+  /** Resolves with the unconsumed bytes once the connection is closed. */
   async closed(): Promise<ByteString> {
     await this.#changes.until(() => this.#isClosed);
     return this.#received;

@@ -6,7 +6,7 @@ import { TestNode, type TestNodeOptions } from './test-node.js';
 /** Three nodes without a leader yet; each knows the client addresses of the others. */
 export class TestCluster {
   readonly nodes: readonly [TestNode, TestNode, TestNode];
-  /** Returns true for a message that is to be lost. */
+  /** Returns true for a message that should be dropped. */
   loses: (message: Message) => boolean = () => false;
 
   constructor(nodes: TestCluster['nodes']) {
@@ -22,7 +22,7 @@ export class TestCluster {
     return this.nodes.find((node) => node.id === id);
   }
 
-  /** Loses all messages to and from `id`. */
+  /** Drops all messages to and from `id`. */
   isolate(id: NodeId): void {
     this.loses = ({ from, to }) => from === id || to === id;
   }

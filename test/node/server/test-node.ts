@@ -65,7 +65,7 @@ export interface TestNodeOptions {
   readonly addresses?: AddressesById;
   /** Receives the node's messages; without it they are lost. */
   readonly send?: (messages: readonly Message[]) => void;
-  /** Receives what clients of the node publish for those of other nodes. */
+  /** Receives the pub/sub messages that this node sends to other nodes. */
   readonly publish?: (publications: readonly Publication[]) => void;
 }
 
@@ -80,7 +80,7 @@ export class TestNode {
   readonly events: RaftEvent[] = [];
   readonly warnings: string[] = [];
   readonly changes = new Changes();
-  /** False while writes wait for the disk. */
+  /** Set this to false to stall disk writes. */
   isDiskWorking = true;
   port = 0;
   readonly #store: MemoryStore;

@@ -61,7 +61,7 @@ test('a RESP port with TLS serves clients with a certificate of its CA', openssl
   );
 });
 
-/** A TLS client of which only the first message is sent, until `goOn` is called. */
+/** Starts a TLS client that sends only its first handshake message until `goOn` is called. */
 async function beginHandshake(t: TestContext, port: number, tls: TlsSettings) {
   const wire = endWithTest(
     t,
@@ -76,7 +76,7 @@ async function beginHandshake(t: TestContext, port: number, tls: TlsSettings) {
   return { wire, goOn: () => wire.on('data', (chunk) => socket.push(chunk)) };
 }
 
-test('a node stops although handshakes are abandoned, or end late', openssl, async (t) => {
+test('a node can stop while TLS handshakes are abandoned or still in progress', openssl, async (t) => {
   const tls = await identity(t);
   const node = await startLeader(t, { settings: { tls } });
   const begin = () => beginHandshake(t, node.port, tls);
@@ -108,7 +108,7 @@ test('an HTTP port with TLS serves clients with a certificate of its CA', openss
   assert.match(await sayByTls(t, port, own, toTlsDialOptions(tls)), /^HTTP\/1.1 404 /);
 });
 
-test('a follower with TLS redirects to https and forwards commands by TLS', openssl, async (t) => {
+test('a follower with TLS redirects to https and forwards commands over TLS', openssl, async (t) => {
   const tls = await identity(t);
   const { nodes } = await startElected(t, { settings: { tls } });
   const [leader, follower] = nodes;

@@ -29,7 +29,7 @@ test('every node names the leader as the owner of all slots', async (t) => {
   }
 });
 
-test('the other subcommands of CLUSTER agree with the slots', async (t) => {
+test('CLUSTER KEYSLOT, COUNTKEYSINSLOT, REPLICAS and SHARDS describe a single shard', async (t) => {
   const [leader] = (await startElected(t, moved)).nodes;
   const client = await leader.connect(t);
   assert.equal(await client.ask('mset {a}1 x {a}2 x b x'), '+OK');
@@ -58,7 +58,7 @@ test('ROLE names the leader and its followers', async (t) => {
   assert.deepEqual(role.slice(0, 4), ['slave', '127.0.0.1', leader.port, 'connected']);
 });
 
-test('before the first leader nobody owns a slot', async (t) => {
+test('CLUSTER SLOTS is empty before the first leader is elected', async (t) => {
   const client = await (await startCluster(t, moved)).nodes[0].connect(t);
   assert.deepEqual(await client.ask('cluster slots'), []);
   assert.match(String(await client.ask('cluster info')), /^cluster_state:fail\r\n/);
@@ -66,7 +66,7 @@ test('before the first leader nobody owns a slot', async (t) => {
   assert.match(String(await client.ask('sentinel ckquorum x')), /^-NOQUORUM/);
 });
 
-test('CLUSTER is off for clients that are not redirected as those of Redis Cluster', async (t) => {
+test('CLUSTER commands are disabled unless the follower mode is "moved"', async (t) => {
   const client = await (await startElected(t)).nodes[0].connect(t);
   const disabled = '-ERR This instance has cluster support disabled';
   assert.equal(await client.ask('cluster slots'), disabled);
@@ -101,7 +101,7 @@ test('every node answers as a Sentinel that watches the leader', async (t) => {
   assert.match(String(await client.ask('sentinel master')), /^-ERR wrong number of arguments/);
 });
 
-test('a node that leads no more closes the connections of mode readonly alone', async (t) => {
+test('a leader that steps down closes only the connections in follower mode "readonly"', async (t) => {
   const cluster = await startElected(t);
   const [leader] = cluster.nodes;
   const [client, other] = [await leader.connect(t), await leader.connect(t)];

@@ -1,11 +1,14 @@
-/** Tests MULTI, EXEC and DISCARD at the port; the expected replies are Redis 7's. */
+/**
+ * Tests MULTI, EXEC and DISCARD over a client connection. The expected replies are those of Redis
+ * 7.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { startElected } from './test-cluster.js';
 import { startLeader } from './test-node.js';
 
-/** Asks line by line, and compares each reply with the one after `=`. */
+/** Sends each command in turn and compares its reply with the expected one. */
 async function converse(
   ask: (line: string) => Promise<unknown>,
   conversation: readonly (readonly [line: string, reply: unknown])[],
@@ -38,7 +41,7 @@ test('EXEC runs the commands since MULTI, and returns their replies', async (t) 
   );
 });
 
-test('nothing runs before EXEC, nor after DISCARD', async (t) => {
+test('queued commands do not run before EXEC or after DISCARD', async (t) => {
   const node = await startLeader(t);
   const [client, other] = [await node.connect(t), await node.connect(t)];
   assert.equal(await client.ask('multi'), '+OK');
@@ -64,7 +67,7 @@ const refusals: readonly [line: string, reply: RegExp][] = [
 ];
 
 for (const [line, reply] of refusals) {
-  test(`a transaction in which ${line} is refused runs nothing`, async (t) => {
+  test(`EXEC aborts the transaction after "${line}" is rejected while queuing`, async (t) => {
     const client = await (await startLeader(t)).connect(t);
     await client.ask('multi');
     await client.ask('set a 1');
@@ -75,7 +78,7 @@ for (const [line, reply] of refusals) {
   });
 }
 
-test('a refused SELECT refuses the commands that would run in that database', async (t) => {
+test('after a failed SELECT, data commands are rejected until a valid SELECT', async (t) => {
   const client = await (await startLeader(t)).connect(t);
   await converse(
     (line) => client.ask(line),
@@ -93,7 +96,7 @@ test('a refused SELECT refuses the commands that would run in that database', as
   );
 });
 
-test('the commands of a transaction have their places', async (t) => {
+test('EXEC or DISCARD without MULTI, and nested MULTI, are errors', async (t) => {
   const client = await (await startLeader(t)).connect(t);
   await converse(
     (line) => client.ask(line),
@@ -135,7 +138,7 @@ test('a session makes the whole transaction run once', async (t) => {
   assert.equal(await client.ask('get a'), '1');
 });
 
-test('a transaction holds few commands of the node itself, which run in one turn', async (t) => {
+test('a transaction may queue at most 64 server commands such as INFO or PING', async (t) => {
   const client = await (await startLeader(t)).connect(t);
   await client.ask('multi');
   for (let count = 0; count < 64; count += 1) assert.equal(await client.ask('info'), '+QUEUED');
@@ -143,7 +146,7 @@ test('a transaction holds few commands of the node itself, which run in one turn
   assert.equal(await client.ask('exec'), aborted);
 });
 
-test('a transaction larger than the limit is refused whole', async (t) => {
+test('a transaction above the size limit is aborted entirely', async (t) => {
   const client = await (await startLeader(t)).connect(t);
   await client.ask('multi');
   const keys = Array.from({ length: 40_000 }, () => 'k').join(' ');
@@ -176,7 +179,7 @@ test('EXEC runs nothing when a watched key has changed', async (t) => {
   );
 });
 
-test('EXEC runs nothing when its client has read another value of a watched key', async (t) => {
+test('EXEC aborts if the client read a changed value of a watched key, even if the key was changed back', async (t) => {
   const { nodes } = await startElected(t, { settings: { follower: 'proxy' } });
   const other = await nodes[0].connect(t);
   for (const node of nodes) {
@@ -195,7 +198,7 @@ test('EXEC runs nothing when its client has read another value of a watched key'
   }
 });
 
-test('EXEC runs when the watched keys are as they were, or are watched no more', async (t) => {
+test('EXEC runs when the watched keys are unchanged or no longer watched', async (t) => {
   const client = await (await startLeader(t)).connect(t);
   await converse(
     (line) => client.ask(line),
@@ -222,7 +225,7 @@ test('EXEC runs when the watched keys are as they were, or are watched no more',
   );
 });
 
-test('a null in place of the replies of EXEC is that of an array in RESP2', async (t) => {
+test('EXEC aborted by WATCH returns a null array in RESP2', async (t) => {
   const client = await (await startLeader(t)).connect(t);
   for (const line of ['set a 1', 'watch a', 'set a 2', 'multi', 'get a', 'exec']) client.send(line);
   const text = '+OK\r\n+OK\r\n+OK\r\n+OK\r\n+QUEUED\r\n*-1\r\n';
@@ -250,7 +253,7 @@ test('the log shows the commands of a transaction', async (t) => {
   assert.match(String(await client.ask('raft log')), /MULTI SET a 1; GET b,applied$/);
 });
 
-test('nothing of a transaction runs alone when its MULTI was refused', async (t) => {
+test('after a rejected MULTI, the commands meant for the transaction do not run individually', async (t) => {
   const client = await (await startLeader(t)).connect(t);
   client.send('multi now', 'set a 1', 'ping', 'exec', 'get a');
   const [refusal, set, ping, exec, value] = await client.values(5);
@@ -262,7 +265,7 @@ test('nothing of a transaction runs alone when its MULTI was refused', async (t)
   assert.equal(await client.ask('get a'), '1');
 });
 
-test('a user who may not watch or begin a transaction runs nothing of one', async (t) => {
+test('a transaction runs no commands if the ACL denies its WATCH or MULTI', async (t) => {
   const leader = await startLeader(t);
   const admin = await leader.connect(t);
   await admin.ask('acl setuser ann on nopass ~* +@all -watch');
@@ -276,7 +279,7 @@ test('a user who may not watch or begin a transaction runs nothing of one', asyn
   assert.equal(replies[4], null);
 });
 
-test('an EXEC that is refused ends its transaction, and says so', async (t) => {
+test('a rejected EXEC discards the transaction and replies EXECABORT', async (t) => {
   const client = await (await startLeader(t)).connect(t);
   client.send('multi', 'set a 1', 'exec now', 'exec', 'get a');
   assert.deepEqual((await client.values(5)).slice(2), [

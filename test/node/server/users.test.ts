@@ -1,4 +1,7 @@
-/** Users and their rules on a cluster. Replies are compared with Redis's in test/product/redis/acl.slow.test.ts. */
+/**
+ * Tests ACL users on a cluster. test/product/redis/acl.slow.test.ts compares the replies with those
+ * of Redis.
+ */
 
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
@@ -19,7 +22,7 @@ async function clusterWithAnn(t: TestContext) {
   return { leader, follower, admin };
 }
 
-test('a follower judges what it forwards, and the leader runs it though nobody else may', async (t) => {
+test('a follower checks ACLs before it forwards a command, and forwarding works with the default user disabled', async (t) => {
   const { follower, admin } = await clusterWithAnn(t);
   const ann = await follower.connect(t);
   assert.equal(await ann.ask('auth ann sesame'), '+OK');
@@ -37,7 +40,7 @@ test('a follower judges what it forwards, and the leader runs it though nobody e
   assert.equal(await stranger.ask('get k1'), '-NOAUTH Authentication required.');
 });
 
-test('a follower judges by a change of users as soon as it has answered it', async (t) => {
+test('a follower enforces an ACL change as soon as it has acknowledged it', async (t) => {
   const { follower, admin } = await clusterWithAnn(t);
   const ann = await follower.connect(t);
   assert.equal(await ann.ask('auth ann sesame'), '+OK');
@@ -47,7 +50,7 @@ test('a follower judges by a change of users as soon as it has answered it', asy
   assert.deepEqual(await admin.ask('acl users'), ['default']);
 });
 
-test('the log shows neither a password nor the secret of the nodes', async (t) => {
+test('RAFT LOG shows neither user passwords nor the internal secret of the nodes', async (t) => {
   const { leader } = await clusterWithAnn(t);
   const client = await leader.connect(t);
   const { secret } = leader.replica.machine.keyspace.users;
@@ -68,7 +71,7 @@ test('the connections of a deleted user are closed, also when the name is used a
   assert.equal(await admin.ask('ping'), '+PONG');
 });
 
-test('who listens to what the user may not hear any more is disconnected', async (t) => {
+test('a subscriber is disconnected when its user loses permission for the channel', async (t) => {
   const node = await startLeader(t);
   const admin = await node.connect(t);
   await admin.ask('acl setuser ann on nopass +@all &news');
@@ -81,7 +84,7 @@ test('who listens to what the user may not hear any more is disconnected', async
   await ann.closed();
 });
 
-test('EXEC answers with an error for what was allowed when it was queued', async (t) => {
+test('EXEC returns NOPERM for a command whose permission was revoked after it was queued', async (t) => {
   const node = await startLeader(t);
   const admin = await node.connect(t);
   await admin.ask('acl setuser ann on nopass +@all ~*');
@@ -97,7 +100,7 @@ test('EXEC answers with an error for what was allowed when it was queued', async
   assert.equal(await admin.ask('exists a b'), 1);
 });
 
-test('ACL LOG counts repeated refusals, and keeps a limited number', async (t) => {
+test('ACL LOG groups repeated denials and keeps at most 128 entries', async (t) => {
   const node = await startLeader(t);
   const client = await node.connect(t);
   await client.ask('acl setuser ann on nopass +@all -acl ~k');

@@ -1,16 +1,16 @@
-/** Tests the commands that wait for data, at the port of one node and of a cluster. */
+/** Tests blocking commands over a client connection, on a single node and on a cluster. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { startElected } from './test-cluster.js';
 import { startLeader, type TestNode } from './test-node.js';
 
-/** Resolves when so many clients of a node wait. */
+/** Resolves when exactly `count` clients of the node are blocked. */
 function waiting(node: TestNode, count: number): Promise<void> {
   return node.until(() => node.service.waitingClients.size === count);
 }
 
-test('BLPOP takes what is there, and otherwise waits for it', async (t) => {
+test('BLPOP returns an existing element immediately, and otherwise blocks until one is pushed', async (t) => {
   const node = await startLeader(t);
   const [client, other] = [await node.connect(t), await node.connect(t)];
   await other.ask('rpush b 1');
@@ -25,7 +25,7 @@ test('BLPOP takes what is there, and otherwise waits for it', async (t) => {
   await waiting(node, 0);
 });
 
-test('clients are served in the order in which they came, each once', async (t) => {
+test('blocked clients are served in arrival order, one element each', async (t) => {
   const node = await startLeader(t);
   const clients = [];
   for (let at = 0; at < 5; at += 1) {
@@ -45,7 +45,7 @@ test('clients are served in the order in which they came, each once', async (t) 
   );
 });
 
-test('each kind of wait ends with its own kind of data', async (t) => {
+test('each blocking list, sorted set and stream command is woken by a matching write', async (t) => {
   const node = await startLeader(t);
   const pusher = await node.connect(t);
   await pusher.ask('xgroup create s g $ mkstream');
@@ -72,7 +72,7 @@ test('each kind of wait ends with its own kind of data', async (t) => {
   assert.deepEqual(await pusher.ask(last[0]), last[2], 'what came meanwhile is read at once');
 });
 
-test('a wait ends with null after its time, and a key of another type wakes nobody up', async (t) => {
+test('a blocking command returns null on timeout, and is not woken by a key of another type', async (t) => {
   const node = await startLeader(t);
   const [client, other] = [await node.connect(t), await node.connect(t)];
   assert.equal(await client.ask('blpop l 0.01'), null);
@@ -87,7 +87,7 @@ test('a wait ends with null after its time, and a key of another type wakes nobo
   assert.equal(await client.ask('blpop l x'), '-ERR timeout is not a float or out of range');
 });
 
-test('a client of a consumer group hears that its stream or group is gone', async (t) => {
+test('a blocked XREADGROUP gets an error when its stream or group is removed', async (t) => {
   const node = await startLeader(t);
   const other = await node.connect(t);
   const endings = [
@@ -103,14 +103,14 @@ test('a client of a consumer group hears that its stream or group is gone', asyn
     await waiting(node, 2);
     for (const line of ending.split(';')) await other.ask(line);
     assert.match(String(await client.value()), /^-(NOGROUP|WRONGTYPE) /, ending);
-    // XREAD needs no stream.
+    // The XREAD client stays blocked, because XREAD does not need the stream to exist.
     await waiting(node, 1);
     reader.socket.end();
     await waiting(node, 0);
   }
 });
 
-test('nothing is taken for a client that has gone', async (t) => {
+test('no element is popped for a blocked client that has disconnected', async (t) => {
   const node = await startLeader(t);
   const [gone, client] = [await node.connect(t), await node.connect(t)];
   gone.send('blpop l 0');
@@ -121,7 +121,7 @@ test('nothing is taken for a client that has gone', async (t) => {
   assert.equal(await client.ask('llen l'), 1);
 });
 
-test('a client that has ended its half gets the element that is there, and waits for no other', async (t) => {
+test('BLPOP from a half-closed client returns an existing element but does not block', async (t) => {
   const node = await startLeader(t);
   const client = await node.connect(t);
   for (const before of ['', 'set a 1\r\nget a\r\nwait 0 100\r\n']) {
@@ -133,7 +133,7 @@ test('a client that has ended its half gets the element that is there, and waits
   }
 });
 
-test('the end of a client that waits is noticed behind many small commands', async (t) => {
+test('the disconnect of a blocked client is detected even with many small commands queued behind it', async (t) => {
   const node = await startLeader(t);
   const gone = await node.connect(t);
   gone.send('blpop l 0');
@@ -147,7 +147,7 @@ test('the end of a client that waits is noticed behind many small commands', asy
   await waiting(node, 0);
 });
 
-test('CLIENT UNBLOCK ends a wait, and in a transaction there is none', async (t) => {
+test('CLIENT UNBLOCK wakes a blocked client, and BLPOP inside a transaction never blocks', async (t) => {
   const node = await startLeader(t);
   const [client, other] = [await node.connect(t), await node.connect(t)];
   const id = await client.ask('client id');
@@ -161,7 +161,7 @@ test('CLIENT UNBLOCK ends a wait, and in a transaction there is none', async (t)
   assert.deepEqual(await client.ask('exec'), [null]);
 });
 
-test('CLIENT UNBLOCK ends a wait at the leader for a client of a follower', async (t) => {
+test('CLIENT UNBLOCK on a follower cancels a blocking command that was forwarded to the leader', async (t) => {
   const { nodes } = await startElected(t, { settings: { follower: 'proxy' } });
   const [leader, , follower] = nodes;
   const [client, other] = [await follower.connect(t), await follower.connect(t)];
@@ -180,7 +180,7 @@ test('CLIENT UNBLOCK ends a wait at the leader for a client of a follower', asyn
   assert.equal(await other.ask(`client unblock ${id}`), 0);
 });
 
-test('a client that waits is told when its node leads no more', async (t) => {
+test('a blocked client gets "not leader" when its node loses leadership', async (t) => {
   const { nodes } = await startElected(t);
   const [leader] = nodes;
   const [client, operator] = [await leader.connect(t), await leader.connect(t)];
@@ -190,7 +190,7 @@ test('a client that waits is told when its node leads no more', async (t) => {
   assert.match(String(await client.value()), /^-not leader/);
 });
 
-test('a client that waits through a follower waits on at the next leader', async (t) => {
+test('a blocking command forwarded by a follower moves to the new leader after a leader change', async (t) => {
   const { nodes } = await startElected(t, { settings: { follower: 'proxy' } });
   const [leader, next, follower] = nodes;
   const client = await follower.connect(t);
@@ -204,7 +204,7 @@ test('a client that waits through a follower waits on at the next leader', async
   assert.deepEqual(await pusher.ask('lrange l 0 -1'), ['b']);
 });
 
-test('the next leader keeps a client waiting only for the rest of its time', async (t) => {
+test('a blocking command that moves to a new leader keeps only its remaining timeout', async (t) => {
   const { nodes } = await startElected(t, { settings: { follower: 'proxy' } });
   const [leader, next, follower] = nodes;
   const monitor = await next.connect(t);

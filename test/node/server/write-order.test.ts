@@ -1,4 +1,7 @@
-/** Tests that the writes of one client take effect in their order, also when a leader refuses some for a while. */
+/**
+ * Tests that the writes of one client take effect in order, even when a leader temporarily rejects
+ * some of them.
+ */
 
 import assert from 'node:assert/strict';
 import { mock, type TestContext, test } from 'node:test';
@@ -8,7 +11,7 @@ import { n1, n2 } from '../../core/raft/node.js';
 import { startElected } from './test-cluster.js';
 import { settings, type TestNode } from './test-node.js';
 
-/** More words than the driver handles without a look at the clock. */
+/** Enough arguments that the driver checks the clock after handling the request. */
 const manyZeros = Array<string>(33).fill('0');
 const writes = [`rpush l ${manyZeros.join(' ')}`, ...[1, 2, 3, 4].map((n) => `rpush l ${n}`)];
 
@@ -18,7 +21,7 @@ async function beginTransfer(t: TestContext, leader: TestNode): Promise<void> {
   await leader.until(() => leader.replica.raftState.leadership?.transfer != null);
 }
 
-/** Makes the node so slow that a long request takes a turn of its own. */
+/** Slows the node down so that each long request takes a whole event loop turn. */
 function slowDown(t: TestContext, { replica }: TestNode): void {
   let nowMs = performance.now();
   mock.method(performance, 'now', () => nowMs);
@@ -30,7 +33,7 @@ function slowDown(t: TestContext, { replica }: TestNode): void {
   t.after(() => mock.restoreAll());
 }
 
-/** Lets the transfer fail as soon as one write has been refused because of it. */
+/** Makes the leadership transfer time out as soon as it has caused one write to be rejected. */
 function failAfterRefusal({ clock, driver, replica }: TestNode): void {
   const { handleOutcome } = CommandRouter.prototype;
   type Args = Parameters<typeof handleOutcome>;
@@ -47,7 +50,7 @@ function failAfterRefusal({ clock, driver, replica }: TestNode): void {
 }
 
 for (const [at, place] of ['the leader', 'a follower'].entries()) {
-  test(`a pipeline at ${place} keeps its order when a transfer fails in the midst of it`, async (t) => {
+  test(`a pipeline sent to ${place} keeps its order when a leadership transfer fails partway through`, async (t) => {
     const cluster = await startElected(t, {
       settings: { follower: 'proxy' },
       raft: { checkQuorum: false },
@@ -65,7 +68,7 @@ for (const [at, place] of ['the leader', 'a follower'].entries()) {
   });
 }
 
-test('a write that its deposed leader leaves uncertain is sent before those that it refused', async (t) => {
+test('a deposed leader forwards its uncommitted write to the new leader before the writes that it rejected', async (t) => {
   const cluster = await startElected(t, { settings: { follower: 'proxy' } });
   const [leader, next, voter] = cluster.nodes;
   const client = await leader.connect(t);
@@ -75,7 +78,7 @@ test('a write that its deposed leader leaves uncertain is sent before those that
   await beginTransfer(t, leader);
   client.send('rpush l 2');
   await leader.until(() => [...leader.service.connections].some(({ routes }) => routes.isBusy));
-  // It may vote for another node once it has not heard from its leader for so long.
+  // Let the voter's election timeout pass, so that it may vote for another node.
   voter.clock.advance(settings.electionTimeoutMsMin);
   await next.lead();
   cluster.loses = () => false;
@@ -85,7 +88,7 @@ test('a write that its deposed leader leaves uncertain is sent before those that
   assert.deepEqual(await reader.ask('lrange l 0 -1'), ['1', '2']);
 });
 
-test('a node that forwards must connect anew after a refusal, so that it can send all in order', async (t) => {
+test('after rejecting a forwarded write, the leader rejects later writes on that connection to preserve their order', async (t) => {
   const cluster = await startElected(t, { raft: { checkQuorum: false } });
   const [leader] = cluster.nodes;
   cluster.isolate(n2);
@@ -110,7 +113,7 @@ async function startFull(t: TestContext) {
   return { leader: nodes[0], client };
 }
 
-test('no write overtakes a refused one whose refusal is lost on the way to the follower', async (t) => {
+test('a forwarded write does not overtake an earlier rejected write whose error reply was lost', async (t) => {
   const { leader, client } = await startFull(t);
   const [forwarder = assert.fail()] = leader.service.connections;
   forwarder.socket.cork();
@@ -122,7 +125,7 @@ test('no write overtakes a refused one whose refusal is lost on the way to the f
   assert.match(String(set), /^-UNCERTAIN/);
 });
 
-test('what was held back behind a refusal gets the replies that it would at the leader', async (t) => {
+test('commands queued behind a rejected forwarded write get the same replies as they would on the leader', async (t) => {
   const { leader, client } = await startFull(t);
   const pairs = Array.from({ length: 20 }, () => ['set k 1', 'del k']).flat();
   client.send(...pairs, 'get k', 'del filler');
@@ -132,13 +135,14 @@ test('what was held back behind a refusal gets the replies that it would at the 
   assert.ok(leader.service.counters.connectionsReceived <= 2, 'it reconnects for each refusal');
 });
 
-test('a leader that removes itself finishes the writes of its clients at its successor', async (t) => {
+test('a leader that removes itself completes its pending client writes through the new leader', async (t) => {
   const cluster = await startElected(t, { settings: { follower: 'proxy' } });
   const [leader, next] = cluster.nodes;
   const [client, operator] = [await leader.connect(t), await leader.connect(t)];
   const { log } = leader.replica.raftState;
   const removalIndex = log.lastIndex + 1;
-  // The followers store the write behind the removal, but the leader hears of the removal only.
+  // The followers store the writes that follow the removal, but the leader only receives their
+  // acknowledgements of the removal.
   const held: Message[] = [];
   cluster.loses = (message) => message.to === n1 && held.push(message) > 0;
   operator.send('leave n1 force');

@@ -1,4 +1,6 @@
-/** Backup files: what is written is read again, and nothing else is taken for a backup. */
+/**
+ * Tests that backup files are read back as written, and that no other file is accepted as a backup.
+ */
 
 import assert from 'node:assert/strict';
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -49,13 +51,13 @@ async function newBackup(t: TestContext): Promise<{ folder: string; path: string
   return { folder, path };
 }
 
-test('a backup is read as it was written, and nothing else is left in its folder', async (t) => {
+test('a backup is read back as written and leaves no temporary files', async (t) => {
   const { folder, path } = await newBackup(t);
   assert.deepEqual(await read(path), chunks);
   assert.deepEqual(readdirSync(folder), ['backup']);
 });
 
-test('a backup replaces a file only when asked, and one that is not finished leaves nothing', async (t) => {
+test('a backup overwrites an existing file only when asked, and a discarded backup leaves no files', async (t) => {
   const folder = temporaryFolder(t);
   const path = join(folder, 'backup');
   const late = await BackupWriter.create(path, { replaces: false });
@@ -71,7 +73,7 @@ test('a backup replaces a file only when asked, and one that is not finished lea
   assert.deepEqual(await read(path), chunks);
 });
 
-test('a backup that is cut at any byte, or changed in any byte, is refused', async (t) => {
+test('a backup that is truncated or corrupted at any byte is rejected', async (t) => {
   const { folder, path } = await newBackup(t);
   const whole = readFileSync(path);
   const other = join(folder, 'other');
@@ -88,7 +90,7 @@ test('a backup that is cut at any byte, or changed in any byte, is refused', asy
   await isRefused(Buffer.concat([whole, Buffer.from('x')]), 'a byte more');
 });
 
-test('other files and newer backups are refused by what they are', async (t) => {
+test('foreign files, damaged headers and unreadable paths are each rejected with their own error code', async (t) => {
   const path = join(temporaryFolder(t), 'file');
   const refusals: [text: string, code: string, message: RegExp][] = [
     ['', 'LETO_DATA_FOREIGN', /is not a backup; give a file that/],
@@ -103,7 +105,7 @@ test('other files and newer backups are refused by what they are', async (t) => 
   await assert.rejects(read(join(path, 'none')), { code: 'LETO_FILE_UNREADABLE' });
 });
 
-test('a restored node begins with the backup; a damaged one leaves no data', async (t) => {
+test('restoring a backup initializes the data folder, and a damaged backup leaves it empty', async (t) => {
   const { folder, path } = await newBackup(t);
   const options = dataOptions(join(folder, 'n1'), { isNew: false });
   const restore = async () => {
@@ -115,7 +117,7 @@ test('a restored node begins with the backup; a damaged one leaves no data', asy
   await assert.rejects(restore(), { code: 'LETO_DATA_DAMAGED' });
   assert.deepEqual(readdirSync(options.folder), []);
   writeFileSync(path, whole);
-  // What a restore that was killed has left.
+  // Simulate the leftovers of a restore that was killed.
   mkdirSync(join(options.folder, 'raft-log.new-1'));
   await restore();
   assert.deepEqual(readdirSync(options.folder), ['node.json', 'raft-log']);

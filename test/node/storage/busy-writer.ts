@@ -1,7 +1,7 @@
 /**
- * A process for stopped-writer.slow.test.ts. It does all that a store does, for as long as it lives: records, new and
- * reused segments, snapshots with chunk files, compactions of LevelDB, stops and starts. It prints each index that is
- * confirmed.
+ * A child process for stopped-writer.slow.test.ts. Until it is killed, it exercises everything that
+ * a store does: records, new and reused segments, snapshots with chunk files, LevelDB compactions,
+ * stops and starts. It prints each confirmed index.
  */
 
 import { writeSync } from 'node:fs';
@@ -17,7 +17,7 @@ import {
 
 const options = dataOptions(process.argv[2] ?? '');
 const pieces = ['s'.repeat(300_000), 'in a file'];
-/** So many snapshots fill LevelDB's table in memory more than once. */
+/** This many snapshots fill LevelDB's memtable more than once. */
 const snapshotsMax = 32;
 
 for (let index = 0, run = 0; process.connected; run += 1) {

@@ -1,4 +1,7 @@
-/** Snapshots that are too large for the database alone: kills, lies, damage, backups and the room they take. */
+/**
+ * Tests snapshots that are too large for LevelDB alone and continue in a chunk file: kills, lying
+ * disks, damage, backups and disk usage.
+ */
 
 import assert from 'node:assert/strict';
 import { readFileSync, rmSync, statSync, truncateSync, writeFileSync } from 'node:fs';
@@ -57,7 +60,7 @@ async function withFirst(t: TestContext) {
   return { folder, options, file: join(folder, databaseName, chunkFileNames[1]) };
 }
 
-test('a kill after any chunk leaves the last whole snapshot, also in a file that held a longer one', async (t) => {
+test('a kill after any chunk write leaves the last complete snapshot readable, even when a chunk file is reused', async (t) => {
   const { folder, options } = await withFirst(t);
   await withData(options, async (data) => {
     let inForce = first;
@@ -72,7 +75,7 @@ test('a kill after any chunk leaves the last whole snapshot, also in a file that
   });
 });
 
-test('a lying disk that loses later snapshots still has the file of the durable one', async (t) => {
+test('the chunk file of the last synced snapshot survives when the disk loses later unsynced snapshots', async (t) => {
   const { options } = await withFirst(t);
   await withData(options, async (data) => {
     data.store.setFault({ type: 'lying' });
@@ -86,13 +89,13 @@ test('a lying disk that loses later snapshots still has the file of the durable 
 
 const damages: Readonly<Record<string, (file: string) => void>> = {
   'is missing': (file) => rmSync(file),
-  'is cut short': (file) => truncateSync(file, statSync(file).size - 1),
+  'is truncated': (file) => truncateSync(file, statSync(file).size - 1),
   'has a wrong byte': (file) => writeFileSync(file, readFileSync(file).fill(0, 5, 6)),
-  'has a huge length': (file) => writeFileSync(file, readFileSync(file).fill(0xff, 0, 4)),
+  'has a huge length prefix': (file) => writeFileSync(file, readFileSync(file).fill(0xff, 0, 4)),
 };
 
 for (const [what, damage] of Object.entries(damages)) {
-  test(`a snapshot whose file ${what} is refused with the name of the file`, async (t) => {
+  test(`a snapshot whose chunk file ${what} is rejected with an error that names the file`, async (t) => {
     const { folder, options, file } = await withFirst(t);
     damage(file);
     const refusal = { code: 'LETO_DATA_DAMAGED', message: /snapshot-1\.chunks/ };
@@ -101,7 +104,7 @@ for (const [what, damage] of Object.entries(damages)) {
   });
 }
 
-test('a backup of a folder gets the chunks of the database and of the file', async (t) => {
+test('a backup reads the snapshot chunks from both LevelDB and the chunk file', async (t) => {
   const { folder } = await withFirst(t);
   const taken: unknown[] = [];
   await visitState(folder, { takeChunk: (...chunk) => taken.push(chunk), takeEntry: () => {} });
@@ -111,7 +114,7 @@ test('a backup of a folder gets the chunks of the database and of the file', asy
   );
 });
 
-test('a large snapshot that an earlier version has kept in the database is read and replaced', async (t) => {
+test('a large snapshot that an earlier version stored entirely in LevelDB can be read and replaced', async (t) => {
   const { folder, options, file } = await withFirst(t);
   rmSync(file);
   const database = await openDatabase(join(folder, databaseName), { createIfMissing: false });
@@ -125,7 +128,7 @@ test('a large snapshot that an earlier version has kept in the database is read 
   assert.deepEqual(await withData(options, piecesOf), large('new'));
 });
 
-test('the files shrink with the state, and are gone when the database holds all of it', async (t) => {
+test('chunk files shrink with the snapshot and are deleted when it fits in LevelDB', async (t) => {
   const { options, file } = await withFirst(t);
   await withData(options, async (data) => {
     await install(data, 2, large('a'));
@@ -137,7 +140,7 @@ test('the files shrink with the state, and are gone when the database holds all 
   assert.deepEqual(await withData(options, piecesOf), first);
 });
 
-test('a start gives back the room of a snapshot that was not written to its end', async (t) => {
+test('the chunk file of a partly written snapshot is deleted on startup', async (t) => {
   const { folder, options } = await withFirst(t);
   await withData(options, async ({ store }) => {
     for (const write of snapshotWrites(point(2, 1), first).slice(0, -1)) await store.persist(write);
@@ -146,7 +149,7 @@ test('a start gives back the room of a snapshot that was not written to its end'
   assert.throws(() => statSync(join(folder, databaseName, chunkFileNames[0])), { code: 'ENOENT' });
 });
 
-test('a snapshot after lost lies is written to a file that the next start finds', async (t) => {
+test('a snapshot written after the disk lost unsynced snapshots is found on restart', async (t) => {
   const { options } = await withFirst(t);
   await withData(options, async (data) => {
     await install(data, 2, large('second'));

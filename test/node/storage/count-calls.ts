@@ -3,7 +3,7 @@ import { syncBuiltinESMExports } from 'node:module';
 import { type Mock, mock, type TestContext } from 'node:test';
 import { atEnd } from '../../helpers/resources.js';
 
-/** Counts the calls of a function of the file system, from any module of this thread. */
+/** Counts the calls to a node:fs function from any module in this thread. */
 export function countCalls(
   t: TestContext,
   name: 'writeSync' | 'fdatasyncSync' | 'unlinkSync' | 'statfsSync',

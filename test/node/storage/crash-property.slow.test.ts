@@ -1,7 +1,8 @@
 /**
- * Cuts the power of a store in the middle of random writes: any part of the unsynced bytes is lost, the
- * mark lags or is torn, and the next segment is half made. It also flips bits after a kill.
- * The memory twin says what the next start must find.
+ * Simulates a power failure in the middle of random writes: any part of the unsynced bytes is lost,
+ * the synced mark is stale or torn, and the next segment is half allocated. It also flips bits
+ * after a kill. A MemoryStore that gets the same writes provides the state that the next start must
+ * find.
  */
 
 import assert from 'node:assert/strict';
@@ -25,13 +26,13 @@ import {
   voteStep,
 } from './steps.js';
 
-/** A write, and what a crash in the middle of it loses: a part of its bytes, or one bit. */
+/** Some writes, and what a crash during the last one loses: a range of its bytes, or one bit. */
 interface Crash {
   readonly writes: readonly (Append | Vote | 'snapshot')[];
   readonly lostFrom: number;
   readonly lostTo: number;
   readonly flipped: number;
-  /** Which of the marks so far has reached the disk, and how much of it. */
+  /** Which version of the synced mark has reached the disk, and how much of it. */
   readonly mark: number;
   readonly markKept: number;
   /** How much of a segment without records has been allocated. */
@@ -82,7 +83,7 @@ function segmentsOf(folder: string): Segments {
   return new Map(names.map((name) => [name, readFileSync(join(folder, segmentsPath, name))]));
 }
 
-/** Returns where the first and the last byte are that a write has changed, in the last file of them. */
+/** Returns the byte range that a write has changed, in the last segment that it touched. */
 function changedPart(before: Segments, after: Segments) {
   for (const [name, bytes] of [...after].reverse()) {
     const old = before.get(name) ?? Buffer.alloc(bytes.length);
@@ -104,7 +105,10 @@ async function loadIn(folder: string): Promise<DurableState | LetoError> {
   }
 }
 
-/** Takes back what the background had not synced. `marks` are those from before the last write. */
+/**
+ * Undoes the background writes that were not synced. `marks` are the versions of the synced mark
+ * before the last write.
+ */
 function loseBackgroundWrites(image: string, marks: Buffer[], crash: Crash): void {
   const mark = Buffer.from(marks[Math.round(crash.mark * (marks.length - 1))] ?? []);
   writeFileSync(markIn(image), mark.fill(0, Math.floor(crash.markKept * mark.length)));
@@ -124,7 +128,8 @@ async function checkTorn(image: string, before: Segments, states: States, crash:
   const bytes = Buffer.from(after.get(name) ?? []);
   const lostFrom = from + Math.floor(crash.lostFrom * (to - from));
   const lostTo = Math.max(lostFrom + 1, from + Math.ceil(crash.lostTo * (to - from)));
-  // A record that is larger than its segment makes the file grow: there, nothing was before.
+  // A record that is larger than its segment makes the file grow, so there are no old bytes to
+  // restore there.
   if (lostFrom < old.length) old.copy(bytes, lostFrom, lostFrom, Math.min(lostTo, to));
   if (lostTo > old.length) bytes.fill(0, Math.max(lostFrom, old.length), Math.min(lostTo, to));
   writeFileSync(join(image, segmentsPath, name), bytes);
@@ -137,7 +142,7 @@ interface States {
   readonly after: DurableState;
 }
 
-/** Flips a bit of the log. No confirmed write may be dropped for it. */
+/** Flips one bit of the log, and checks that no confirmed write is silently dropped. */
 async function checkFlipped(image: string, state: DurableState, crash: Crash): Promise<void> {
   const [name, bytes] = [...segmentsOf(image)][0] ?? [];
   assert.ok(name && bytes);
@@ -167,7 +172,7 @@ async function checkCrash(
       await data.store.persist(persist);
     }
   }
-  // A snapshot is not in the log, and has tests of its own.
+  // Snapshots are not stored in the log, and have separate tests.
   if (last === null || last.persist.snapshot) return;
   const states = { before: last.state, after: twin.state };
   const image = crashImage(folder, `${folder}-image`);
@@ -178,7 +183,7 @@ async function checkCrash(
   for (const each of [image, copy]) rmSync(each, { recursive: true });
 }
 
-test('a crash in any write leaves the state before it, and a flipped bit no other state', async (t) => {
+test('a torn write is rolled back on restart, and a flipped bit is either detected or harmless', async (t) => {
   const parent = temporaryFolder(t);
   let folders = 0;
   const check = async (crashes: readonly Crash[]): Promise<void> => {

@@ -1,6 +1,7 @@
 /**
- * Cuts, zeroes, empties and removes each file and folder of a node, one at a time. The next start and the offline check
- * must either refuse the data with the name of that file and change nothing, or find all that was confirmed.
+ * Truncates, zeroes, empties and removes each file and folder of a node, one at a time. Both the
+ * next start and the offline check must either reject the data, naming that file and changing
+ * nothing, or find every confirmed write.
  */
 
 import assert from 'node:assert/strict';
@@ -33,7 +34,9 @@ import {
   withData,
 } from './fixtures.js';
 
-/** Returns the writes of a snapshot that goes on in a chunk file. It leaves the first segment in use. */
+/**
+ * Returns the writes of a snapshot that continues in a chunk file. The first segment stays in use.
+ */
 function snapshotAt(index: number): Persist[] {
   const pieces = ['s'.repeat(databaseBytesMax), `one ${index}`, `two ${index}`];
   return snapshotWrites(point(index, 1), pieces, point(1, 1));
@@ -43,13 +46,16 @@ function appends(first: number, count: number): Persist[] {
   return entries(first, count, 1, 'x'.repeat(70_000)).map((entry) => logWrite(null, [entry]));
 }
 
-/** The first run leaves a table. The second fills more than half of segment 2, so that a spare one is made. */
+/**
+ * The first run leaves a LevelDB table. The second fills more than half of segment 2, so that a
+ * spare segment is created.
+ */
 const firstRun = [logWrite(hardState(1, 'n2'), []), ...appends(1, 5), ...snapshotAt(2)];
 const secondRun = [...appends(6, 7), ...snapshotAt(8), logWrite(hardState(2, 'n3'), [])];
 
 const ends = [
   { how: 'a clean stop', isKilled: false, hasMark: true, last: [] },
-  { how: 'a clean stop of release eeee35a', isKilled: false, hasMark: false, last: [] },
+  { how: 'a clean stop of an older release that writes no synced mark', isKilled: false, hasMark: false, last: [] },
   { how: 'a kill that follows a vote', isKilled: true, hasMark: true, last: [] },
   { how: 'a kill that follows a snapshot', isKilled: true, hasMark: true, last: snapshotAt(11) },
 ];
@@ -62,7 +68,7 @@ async function contentOf({ store }: DataFolder) {
 
 type Content = Awaited<ReturnType<typeof contentOf>>;
 
-/** Leaves data in `sound`, and returns what was confirmed. */
+/** Writes data to the folder `sound`, and returns the confirmed content. */
 async function writeData(sound: string, end: (typeof ends)[number]): Promise<Content> {
   const folder = end.isKilled ? `${sound}-running` : sound;
   await withData(dataOptions(folder), async ({ store }) => {
@@ -77,7 +83,10 @@ async function writeData(sound: string, end: (typeof ends)[number]): Promise<Con
   return content;
 }
 
-/** Returns where records begin: in a segment with the same four bytes, in LevelDB's logs after the one before. */
+/**
+ * Returns the offsets at which records begin. In a segment they all start with the same four bytes;
+ * in LevelDB's logs each follows the previous one.
+ */
 function boundariesOf(name: string, bytes: Buffer): number[] {
   const found: number[] = [];
   if (name.endsWith('.segment') && bytes.some((byte) => byte !== 0)) {
@@ -89,7 +98,10 @@ function boundariesOf(name: string, bytes: Buffer): number[] {
   return found;
 }
 
-/** Returns each damaged form of a file, by what happened to it. Null is a file that is gone. */
+/**
+ * Returns each damaged version of a file, keyed by a description of the damage. Null means that the
+ * file is deleted.
+ */
 function damagesOf(name: string, bytes: Buffer): Map<string, Buffer | null> {
   const used = bytes.findLastIndex((byte) => byte !== 0) + 1;
   const middle = Math.floor(used / 2);
@@ -106,7 +118,10 @@ function damagesOf(name: string, bytes: Buffer): Map<string, Buffer | null> {
   return damages;
 }
 
-/** Yields a name for each damage of the file or folder `name`, and the function that does it to a path. */
+/**
+ * Yields each kind of damage for the file or folder `name`: a description, and a function that
+ * applies it to a path.
+ */
 function* rowsOf(sound: string, name: string): Generator<[string, (path: string) => void]> {
   const remove = (path: string) => rmSync(path, { recursive: true });
   if (statSync(join(sound, name)).isFile()) {
@@ -128,7 +143,7 @@ function namesIn(folder: string): string[] {
   return readdirSync(folder, { recursive: true, encoding: 'utf8' }).sort();
 }
 
-/** Any write changes a time. */
+/** Lists the inode, size and ctime of each file, so that any write is detected. */
 function stampsIn(folder: string): string[] {
   return namesIn(folder).map((name) => {
     const { ino, size, ctimeNs } = statSync(join(folder, name), { bigint: true });
@@ -136,7 +151,10 @@ function stampsIn(folder: string): string[] {
   });
 }
 
-/** Starts as `leto` does, which takes a folder without an owner for a new one. */
+/**
+ * Opens the data as `leto` does. `leto` treats a folder without an owner as new, so check for one
+ * first.
+ */
 async function start(folder: string): Promise<Content> {
   assert.ok(await readOwner(folder));
   return withData(dataOptions(folder), contentOf);
@@ -163,7 +181,7 @@ async function checkOutcome(folder: string, name: string, confirmed: Content): P
 const neededNames = /CURRENT|MANIFEST|\.log|\.ldb|[12]\.segment/;
 
 for (const end of ends) {
-  test(`after ${end.how}, each damaged file is named or loses nothing`, async (t) => {
+  test(`after ${end.how}, damage to any file is either reported with the file name or loses no data`, async (t) => {
     const parent = temporaryFolder(t);
     const [sound, folder] = [join(parent, 'sound'), join(parent, 'n1')];
     const confirmed = await writeData(sound, end);

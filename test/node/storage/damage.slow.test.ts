@@ -1,7 +1,7 @@
 /**
- * Damages each kind of file that LevelDB keeps in a data folder, and the identity, and checks that the
- * next start refuses the folder. Damage to the log is in segment-damage.slow.test.ts, and
- * damage-table.slow.test.ts cuts, zeroes and removes every file.
+ * Damages each kind of LevelDB file in a data folder, and node.json, and checks that the next start
+ * rejects the folder. Damage to the Raft log is tested in segment-damage.slow.test.ts, and
+ * damage-table.slow.test.ts truncates, zeroes and removes every file.
  */
 
 import assert from 'node:assert/strict';
@@ -31,7 +31,10 @@ interface Written {
   readonly stateBeforeLastWrite: DurableState;
 }
 
-/** Writes data in two runs, of which the second is closed, or killed before its last write is synced. */
+/**
+ * Writes data in two runs. The second run is either closed, or killed before its last write is
+ * synced.
+ */
 async function writeData(t: TestContext, end: 'close' | 'kill', pad = 30): Promise<Written> {
   const parent = temporaryFolder(t);
   const folder = join(parent, 'n1');
@@ -147,7 +150,7 @@ for (const end of ['close', 'kill'] as const) {
     );
   });
 
-  test(`a deleted CURRENT is refused and nothing is cleaned up, after a ${end}`, async (t) => {
+  test(`a missing LevelDB CURRENT file is rejected without deleting other files, after a ${end}`, async (t) => {
     const { folder, state } = await writeData(t, end);
     const current = fileOf(folder, /^CURRENT$/);
     const content = readFileSync(current);
@@ -157,7 +160,7 @@ for (const end of ['close', 'kill'] as const) {
     assert.deepEqual(await openAndLoad(folder), state);
   });
 
-  test(`a flipped byte anywhere is refused or harmless, after a ${end}`, async (t) => {
+  test(`a flipped byte in any LevelDB file or node.json is either rejected or harmless, after a ${end}`, async (t) => {
     await checkFlippedBytes(await writeData(t, end), end);
   });
 }
@@ -198,7 +201,7 @@ function isEqual(a: unknown, b: unknown): boolean {
   }
 }
 
-test('a write that a kill has torn at any byte is dropped', async (t) => {
+test('a LevelDB write torn by a kill is dropped, wherever it was cut', async (t) => {
   const { folder, stateBeforeLastWrite } = await writeData(t, 'kill', 9000);
   const log = fileOf(folder, /\.log$/);
   const { length } = readFileSync(log);
@@ -224,10 +227,10 @@ test('a write to the MANIFEST that a power loss has garbled is dropped', async (
   assert.deepEqual(await openAndLoad(folder), state);
 });
 
-test('a table that a crash has left unfinished is ignored', async (t) => {
+test('a LevelDB table left unfinished by a crash is ignored', async (t) => {
   const { folder, state } = await writeData(t, 'kill');
   const table = readFileSync(fileOf(folder, /\.ldb$/));
-  // Its footer has reached the disk, and its first block has not.
+  // The table's footer has reached the disk, but its first block has not.
   writeFileSync(join(folder, 'raft-log', '000099.ldb'), table.fill(0, 0, 100));
   assert.deepEqual(await openAndLoad(folder), state);
 });
@@ -240,7 +243,7 @@ test('a write-ahead log that lost its tail while the node was down is refused', 
   }
 });
 
-test('a database older than its identity is refused', async (t) => {
+test('a database with fewer writes than node.json records is rejected as damaged', async (t) => {
   const parent = temporaryFolder(t);
   const folder = join(parent, 'n1');
   const data = await DataFolder.open(dataOptions(folder));
@@ -255,7 +258,7 @@ test('a database older than its identity is refused', async (t) => {
   await checkRefused(folder, /holds only 1 of its 2 batches/);
 });
 
-test('after a kill, a database older than what the last start found is refused', async (t) => {
+test('after a kill, a database that is older than at the previous start is rejected as damaged', async (t) => {
   const parent = temporaryFolder(t);
   const folder = join(parent, 'n1');
   const first = await DataFolder.open(dataOptions(folder));

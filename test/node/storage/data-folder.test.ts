@@ -69,7 +69,7 @@ test('an existing folder with other files in it can be used', async (t) => {
   assert.deepEqual(readdirSync(folder).sort(), ['README', 'node.json', 'raft-log']);
 });
 
-test('data keeps its own first configuration', async (t) => {
+test('reopening a data folder with other voters keeps the stored initial configuration', async (t) => {
   const folder = await writeData(dataOptions(nodeFolder(t)));
   const { base } = await withData(dataOptions(folder, { voters: ['n1', 'n7'] }), ({ store }) =>
     store.load(),
@@ -93,7 +93,7 @@ test('data of another node is refused', async (t) => {
   await checkRefused(options, 'LETO_DATA_FOREIGN', /another node \(n1, not n2\); choose another/);
 });
 
-test('two swapped databases are both refused', async (t) => {
+test('two nodes whose databases were swapped both refuse to open their data', async (t) => {
   const parent = temporaryFolder(t);
   const [n1, n2] = ['n1', 'n2'].map((id) => dataOptions(join(parent, id), { nodeId: id }));
   assert.ok(n1 && n2);
@@ -107,7 +107,7 @@ test('two swapped databases are both refused', async (t) => {
   }
 });
 
-test('a database that was deleted, emptied or recreated is refused (P6)', async (t) => {
+test('a database that was deleted, emptied or recreated is refused', async (t) => {
   const changes: readonly ((database: string) => void)[] = [
     (database) => rmSync(database, { recursive: true }),
     (database) => {
@@ -128,13 +128,13 @@ test('a database that was deleted, emptied or recreated is refused (P6)', async 
   await checkRefused(dataOptions(folder), 'LETO_DATA_FOREIGN', /database of another node/);
 });
 
-test('a folder that is gone is refused, and not created again', async (t) => {
+test('a missing data folder of an existing node is an error and is not recreated', async (t) => {
   const options = dataOptions(nodeFolder(t), { isNew: false });
   await checkRefused(options, 'LETO_DATA_DAMAGED', /raft-log is missing/);
   assert.deepEqual(readdirSync(join(options.folder, '..')), []);
 });
 
-test('a used database whose identity is missing is refused', async (t) => {
+test('a non-empty database without node.json is rejected as damaged', async (t) => {
   const folder = await writeData(dataOptions(nodeFolder(t)));
   rmSync(join(folder, 'node.json'));
   await checkRefused(
@@ -144,7 +144,7 @@ test('a used database whose identity is missing is refused', async (t) => {
   );
 });
 
-test('a damaged identity is refused', async (t) => {
+test('a corrupt node.json is rejected as damaged', async (t) => {
   const folder = await writeData(dataOptions(nodeFolder(t)));
   const path = join(folder, 'node.json');
   const text = readFileSync(path, 'utf8');
@@ -156,7 +156,7 @@ test('a damaged identity is refused', async (t) => {
   await withData(dataOptions(folder), async () => {});
 });
 
-test('a folder in use is refused, by this process and by another', async (t) => {
+test('a data folder cannot be opened while this process or another one has it open', async (t) => {
   const options = dataOptions(nodeFolder(t));
   const words = /log is in use by another process; stop that process/;
   await withData(options, () => checkRefused(options, 'LETO_DATA_LOCKED', words));
@@ -205,11 +205,11 @@ const interruptions: readonly { readonly after: string; leave(folder: string): v
     },
   },
   {
-    after: 'the database is in its place',
+    after: 'the database is moved into place',
     leave: (folder) => rmSync(join(folder, 'node.json')),
   },
   {
-    after: 'the identity is half written',
+    after: 'node.json is half written',
     leave: (folder) => {
       const text = readFileSync(join(folder, 'node.json'), 'utf8');
       writeFileSync(join(folder, 'node.json.new'), text.slice(0, 20));
@@ -219,11 +219,11 @@ const interruptions: readonly { readonly after: string; leave(folder: string): v
 ];
 
 for (const { after, leave } of interruptions) {
-  test(`a creation that is interrupted after ${after} is finished by the next start`, async (t) => {
+  test(`creating a data folder resumes on the next start if interrupted after ${after}`, async (t) => {
     const folder = nodeFolder(t);
     await withData(dataOptions(folder), async () => {});
     leave(folder);
-    // The node was never served, so even its first configuration may change.
+    // The node has never run, so even its initial configuration may change.
     const options = dataOptions(folder, { voters: ['n1', 'n2'] });
     await withData(options, async ({ store }) => {
       const { base, hardState, entries } = await store.load();
@@ -237,7 +237,7 @@ for (const { after, leave } of interruptions) {
   });
 }
 
-test('a restore that is interrupted before it moves its database is finished by the next start', async (t) => {
+test('a restore interrupted before it moves the database into place is finished on the next start', async (t) => {
   const folder = await writeData(dataOptions(nodeFolder(t)));
   const { storeId } = JSON.parse(readFileSync(join(folder, 'node.json'), 'utf8'));
   renameSync(join(folder, 'raft-log'), join(folder, `raft-log.new-${storeId}`));
@@ -247,7 +247,7 @@ test('a restore that is interrupted before it moves its database is finished by 
   assert.deepEqual(readdirSync(folder).sort(), ['node.json', 'raft-log']);
 });
 
-test('a deletion of unused data that is interrupted does not look like damage', async (t) => {
+test('a data folder whose deletion was interrupted opens without a damage error', async (t) => {
   const folder = await writeData(dataOptions(nodeFolder(t)));
   const images: string[] = [];
   const { rm } = promises;
@@ -276,7 +276,7 @@ test('a deletion of unused data that is interrupted does not look like damage', 
   }
 });
 
-test('a process that is killed while it writes loses no confirmed write (P1)', async (t) => {
+test('a process that is killed while it writes loses no confirmed write', async (t) => {
   const options = dataOptions(nodeFolder(t));
   for (let round = 1; round <= 8; round += 1) {
     const writer = startWriter(t, options);
@@ -292,7 +292,7 @@ test('a process that is killed while it writes loses no confirmed write (P1)', a
   }
 });
 
-test('a copy of the whole folder replaces the folder', async (t) => {
+test('a data folder can be replaced by a complete copy of itself', async (t) => {
   const options = dataOptions(nodeFolder(t));
   await writeData(options);
   const copy = crashImage(options.folder, `${options.folder}-copy`);

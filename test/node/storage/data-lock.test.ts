@@ -1,6 +1,7 @@
 /**
- * A node's data has one owner, and one that is refused takes nothing from it. Whole clusters, copies of the package and
- * earlier releases are in product/releases/data-lock.slow.test.ts.
+ * Tests that a node's data has a single owner, and that a rejected attempt to open it does not
+ * disturb that owner. Whole clusters, copies of the package and earlier releases are tested in
+ * product/releases/data-lock.slow.test.ts.
  */
 
 import assert from 'node:assert/strict';
@@ -41,7 +42,7 @@ function newFolder(t: TestContext): string {
   return join(temporaryFolder(t), 'parent', 'n1');
 }
 
-/** All that wants a node's data. */
+/** Every operation that needs exclusive access to a node's data. */
 const users: readonly ((folder: string) => Promise<unknown>)[] = [
   (folder) => withData(dataOptions(folder), async () => {}),
   (folder) => verifyFolder(folder),
@@ -54,7 +55,7 @@ async function checkRefused(folder: string): Promise<void> {
   await Promise.all(users.map((use) => assert.rejects(use(folder), locked, folder)));
 }
 
-test('open data is refused in this process under any name, and keeps its lock', async (t) => {
+test('an open data folder cannot be opened again through another path, and stays locked', async (t) => {
   const folder = newFolder(t);
   const parent = dirname(folder);
   await withData(dataOptions(folder), async () => {
@@ -70,7 +71,7 @@ test('open data is refused in this process under any name, and keeps its lock', 
   assert.equal(await isLevelLocked(folder), false);
 });
 
-test('a claim excludes other threads, and ends with its own', async (t) => {
+test('claimFolder locks out other threads, and its lock is released when the owning thread exits', async (t) => {
   const folder = temporaryFolder(t);
   const code = `const { parentPort, workerData: [url, folder] } = require('node:worker_threads');
     parentPort.on('message', () => import(url)
@@ -91,7 +92,7 @@ test('a claim excludes other threads, and ends with its own', async (t) => {
   await assertPresent(await claimFolder(folder), 'a claim outlives its thread').release();
 });
 
-test('a claim on a deleted folder does not hold up a new one', async (t) => {
+test('a lock on a deleted folder does not block a new folder at the same path', async (t) => {
   const folder = join(temporaryFolder(t), 'data');
   mkdirSync(folder);
   const old = await claimFolder(folder);
@@ -104,7 +105,7 @@ test('a claim on a deleted folder does not hold up a new one', async (t) => {
 
 const onLinux = { skip: process.platform !== 'linux' };
 
-test('the name of a claim fills its address, so every Node binds the same', onLinux, async (t) => {
+test('the abstract socket name of a folder lock is padded to full length, so all Node versions bind the same address', onLinux, async (t) => {
   const folder = temporaryFolder(t);
   const { dev, ino } = statSync(folder, { bigint: true });
   const claim = await claimFolder(folder);
@@ -113,7 +114,7 @@ test('the name of a claim fills its address, so every Node binds the same', onLi
   assert.ok(names.includes(`@leto-folder-${dev}-${ino}`.padEnd(108, '.')));
 });
 
-test('where no claim can be made, data opens with the lock of LevelDB', onLinux, async (t) => {
+test('if the lock socket cannot be created, the data folder is protected by the LevelDB lock alone', onLinux, async (t) => {
   const folder = newFolder(t);
   t.mock.method(Server.prototype, 'listen', () => {
     throw Object.assign(new Error('unknown error'), { code: 'UNKNOWN' });
@@ -124,7 +125,7 @@ test('where no claim can be made, data opens with the lock of LevelDB', onLinux,
   });
 });
 
-test('another process is refused after the owner has read LOCK or lost it', async (t) => {
+test('another process is locked out even after the LevelDB LOCK file is read or deleted', async (t) => {
   const folder = newFolder(t);
   await withData(dataOptions(folder), async () => {
     const lock = join(folder, 'raft-log', 'LOCK');
@@ -137,7 +138,7 @@ test('another process is refused after the owner has read LOCK or lost it', asyn
   });
 });
 
-test('of several starts at once exactly one gets the data, new or not', async (t) => {
+test('exactly one of several concurrent opens of a data folder succeeds', async (t) => {
   const options = dataOptions(newFolder(t));
   for (let round = 1; round <= 2; round += 1) {
     const starts = await Promise.allSettled([1, 2, 3, 4].map(() => DataFolder.open(options)));
@@ -147,7 +148,7 @@ test('of several starts at once exactly one gets the data, new or not', async (t
   }
 });
 
-test('an owner in this process that makes no claim is respected, and keeps its lock', async (t) => {
+test('a database opened directly through LevelDB in this process blocks other users and stays locked', async (t) => {
   const folder = newFolder(t);
   await withData(dataOptions(folder), async () => {});
   endWithTest(t, await openDatabase(join(folder, 'raft-log'), { createIfMissing: false }));
@@ -155,7 +156,7 @@ test('an owner in this process that makes no claim is respected, and keeps its l
   assert.equal(await isLevelLocked(folder), true);
 });
 
-test('a start finds what an owner without a claim wrote just before it', async (t) => {
+test('opening a data folder sees writes made just before by a process that holds only the LevelDB lock', async (t) => {
   const folder = newFolder(t);
   await withData(dataOptions(folder), async () => {});
   const native = Level.prototype as unknown as { _open(options: object): Promise<void> };

@@ -1,4 +1,7 @@
-/** Without file descriptors a disk waits; it is not sick. */
+/**
+ * Tests that a store waits when it runs out of file descriptors, instead of reporting a disk
+ * failure.
+ */
 
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
@@ -9,12 +12,17 @@ import { writeSyncedBatch } from '../../../src/node/storage/files/faulty-disk.js
 import type { Database } from '../../../src/node/storage/leveldb/database.js';
 import { temporaryFolder } from '../../helpers/resources.js';
 
-/** Shorter than a disk waits for descriptors. */
+/**
+ * The timeout of a child process, which is shorter than the time for which a store waits for
+ * descriptors.
+ */
 const childMsMax = 50_000;
 
 const shortage = new Error('IO error: /data/000005.log: Too many open files');
 
-/** A database that fails the first writes, and refuses all others until it is opened anew. */
+/**
+ * Returns a fake database whose first writes fail with `errors`, and which records the calls to it.
+ */
 function failingDatabase(errors: Error[]) {
   const calls: string[] = [];
   const call = (name: string) => async () => {
@@ -26,7 +34,7 @@ function failingDatabase(errors: Error[]) {
   return { calls, database: database as unknown as Database };
 }
 
-test('a write that lacks descriptors is repeated on a database that is opened anew', async () => {
+test('a write that fails for lack of file descriptors is retried after reopening the database', async () => {
   const { calls, database } = failingDatabase([shortage, shortage]);
   let waits = 0;
   await writeSyncedBatch(database, [], () => {
@@ -36,7 +44,7 @@ test('a write that lacks descriptors is repeated on a database that is opened an
   assert.equal(waits, 1);
 });
 
-test('any other failed write is the fault of the disk, and is not repeated', async () => {
+test('a write that fails with an I/O error is not retried', async () => {
   const { calls, database } = failingDatabase([new Error('Input/output error')]);
   await assert.rejects(
     writeSyncedBatch(database, [], () => {}),
@@ -45,14 +53,14 @@ test('any other failed write is the fault of the disk, and is not repeated', asy
   assert.deepEqual(calls, ['batch']);
 });
 
-test('data that cannot be opened for lack of descriptors does not count as damaged', () => {
+test('EMFILE while opening the data is reported as unwritable, not as damaged', () => {
   const cause = new Error('EMFILE: too many open files, open node.json');
   const error = toDataError('/data', new Error('Database failed to open', { cause }));
   assert.equal(error.code, 'LETO_DATA_UNWRITABLE');
   assert.match(error.message, /ulimit -n/);
 });
 
-/** Runs a program of this folder that takes all descriptors. */
+/** Runs a helper program that uses up all file descriptors, under a low limit. */
 function run(t: TestContext, program: URL): void {
   const command = 'ulimit -n 256 && exec "$0" "$1" "$2"';
   const args = ['-c', command, process.execPath, fileURLToPath(program), temporaryFolder(t)];
@@ -60,10 +68,10 @@ function run(t: TestContext, program: URL): void {
   assert.equal(status, 0, stderr);
 }
 
-test('a store writes on after the process had no descriptor left', (t) => {
+test('a store resumes writing once file descriptors are available again', (t) => {
   run(t, new URL('./write-without-descriptors.js', import.meta.url));
 });
 
-test('a new node says at once that the process has no descriptor for its data', (t) => {
+test('a new node with no free file descriptors fails immediately and suggests ulimit -n', (t) => {
   run(t, new URL('./open-without-descriptors.js', import.meta.url));
 });

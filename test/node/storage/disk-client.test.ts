@@ -1,5 +1,5 @@
 /**
- * Tests the node's end of the port to its disk thread, with the test in the place of the thread.
+ * Tests DiskClient, the node's end of the port to its disk thread. The test plays the disk thread.
  */
 
 import assert from 'node:assert/strict';
@@ -25,7 +25,7 @@ async function nextRequest(disk: MessagePort): Promise<DiskRequest> {
   return request;
 }
 
-test('a second request before the reply is refused', async (t) => {
+test('a second persist call before the first is confirmed throws', async (t) => {
   const { client } = connect(t);
   client.persist(logWrite(hardState(1), []), () => assert.fail());
   const again = () => client.persist(logWrite(hardState(2), []), () => assert.fail());
@@ -61,7 +61,7 @@ function chunkReply(number: number, data: string): DiskReply {
   return { type: 'chunk', chunkId: chunkIdOf(number), chunk };
 }
 
-test('chunks are read while a write is under way, several at once', async (t) => {
+test('several snapshot chunks can be read concurrently while a write is in flight', async (t) => {
   const { client, disk } = connect(t);
   const requests: DiskRequest[] = [];
   disk.on('message', (request: DiskRequest) => requests.push(request));
@@ -83,7 +83,7 @@ test('chunks are read while a write is under way, several at once', async (t) =>
   await confirmed;
 });
 
-test('simultaneous reads of a chunk are one request, and a later read is another', async (t) => {
+test('concurrent reads of the same chunk share one request, but a later read sends a new one', async (t) => {
   const { client, disk } = connect(t);
   const requests: DiskRequest[] = [];
   disk.on('message', (request: DiskRequest) => requests.push(request));
@@ -96,7 +96,7 @@ test('simultaneous reads of a chunk are one request, and a later read is another
   assert.equal(requests.length, 2);
 });
 
-test('a chunk is posted as a string, which leaves no buffer in the thread of the node', async (t) => {
+test('a snapshot chunk is sent to the disk thread as a string instead of a buffer', async (t) => {
   const { client, disk } = connect(t);
   const [write] = snapshotWrites(point(1, 1), ['x\xff\x00'.repeat(1000)]);
   assert.ok(write);
@@ -106,7 +106,7 @@ test('a chunk is posted as a string, which leaves no buffer in the thread of the
   assert.deepEqual(request.snapshot, write.snapshot);
 });
 
-test('a read of more than 32 chunks at a time throws at once', (t) => {
+test('more than 32 concurrent chunk reads throw synchronously', (t) => {
   const { client } = connect(t);
   for (let number = 0; number < 32; number += 1) {
     void client.readSnapshotChunk(1 as LogIndex, number);
@@ -115,7 +115,7 @@ test('a read of more than 32 chunks at a time throws at once', (t) => {
   assert.throws(more, { code: 'LETO_ASSERTION' });
 });
 
-test('a failure rejects the reads under way and all later ones', async (t) => {
+test('a disk failure rejects pending and later chunk reads', async (t) => {
   const failures: Error[] = [];
   const { client, disk } = connect(t, (error) => failures.push(error));
   const reads = [0, 1].map((number) => client.readSnapshotChunk(1 as LogIndex, number));

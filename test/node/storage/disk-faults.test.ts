@@ -89,7 +89,7 @@ class Life {
     await once(this.#diskPort, 'close');
   }
 
-  /** Ends the life as a node that stops by itself. */
+  /** Ends this incarnation of the node with a clean stop. */
   async end(): Promise<void> {
     this.client.close();
     await once(this.#diskPort, 'close');
@@ -120,7 +120,7 @@ const put = (key: number, bytes = 1): DiskChange => ({
   operations: [{ type: 'put', key: Uint8Array.of(key), value: new Uint8Array(bytes) }],
 });
 
-test('a slow disk writes late, and waits no longer once it is repaired', async (t) => {
+test('a slow disk delays a write, and finishes it as soon as the fault is cleared', async (t) => {
   await withData(dataOptions(temporaryFolder(t)), async ({ store }) => {
     store.setFault({ type: 'slow', delayMs: 1 });
     await store.persist(logWrite(hardState(1), []));
@@ -134,7 +134,7 @@ test('a slow disk writes late, and waits no longer once it is repaired', async (
   });
 });
 
-test('a slow disk does not delay its close', async (t) => {
+test('closing a slow disk does not wait for the injected delay', async (t) => {
   const options = dataOptions(temporaryFolder(t));
   const disk = new Disk(t, options);
   const { client } = disk.begin(() => {});
@@ -148,7 +148,7 @@ test('a slow disk does not delay its close', async (t) => {
   assert.deepEqual((await stateIn(options)).entries, entries(1, 1, 1));
 });
 
-test('a lying disk whose cache is full writes the cache', async () => {
+test('a disk that fakes fsync flushes its cache when the cache is full', async () => {
   const { batches, disk } = fakeDatabase();
   disk.setFault({ type: 'lying' });
   for (let key = 0; key < 64; key += 1) await disk.write([put(key, 1024 * 1024)]);
@@ -159,7 +159,7 @@ test('a lying disk whose cache is full writes the cache', async () => {
   assert.deepEqual(batches.length, 65);
 });
 
-test('a lying disk confirms, shows what it confirmed, and loses it with a kill (P2)', async (t) => {
+test('a disk that fakes fsync confirms writes and reads them back, but loses them on a kill', async (t) => {
   const disk = new Disk(t, dataOptions(temporaryFolder(t)));
   const first = disk.begin();
   await persisted(first.client, logWrite(hardState(1), entries(1, 9, 1)));
@@ -180,7 +180,7 @@ test('a lying disk confirms, shows what it confirmed, and loses it with a kill (
   const second = disk.begin();
   assert.deepEqual(await second.client.load(), before);
   assert.equal((await second.client.readSnapshotChunk(5 as LogIndex, 0))?.data, 'old');
-  // It still lies, to the new life as well.
+  // The disk still fakes fsync after the node restarts.
   await persisted(second.client, logWrite(hardState(4), entries(10, 1, 4)));
   await second.kill();
   const third = disk.begin();
@@ -188,7 +188,7 @@ test('a lying disk confirms, shows what it confirmed, and loses it with a kill (
   third.client.close();
 });
 
-test('a lying disk that is repaired after a kill has lost its unsynced writes', async (t) => {
+test('clearing the fake-fsync fault after a kill does not bring back the unsynced writes', async (t) => {
   const options = dataOptions(temporaryFolder(t));
   const disk = new Disk(t, options);
   const life = disk.begin();
@@ -204,7 +204,7 @@ test('a lying disk that is repaired after a kill has lost its unsynced writes', 
   assert.deepEqual((await stateIn(options)).entries, entries(1, 2, 1));
 });
 
-test('a new life discards the unsynced writes of one whose kill was not noticed', async (t) => {
+test('a node restart discards unsynced writes even if the disk did not notice the kill', async (t) => {
   const disk = new Disk(t, dataOptions(temporaryFolder(t)));
   const life = disk.begin(() => {});
   await life.client.load();
@@ -216,7 +216,7 @@ test('a new life discards the unsynced writes of one whose kill was not noticed'
 });
 
 for (const fault of [{ type: 'ok' }, { type: 'slow', delayMs: 1 }, { type: 'full' }] as const) {
-  test(`a lying disk that becomes ${fault.type} writes what it has confirmed`, async (t) => {
+  test(`a disk that fakes fsync flushes its confirmed writes when its fault changes to "${fault.type}"`, async (t) => {
     const disk = new Disk(t, dataOptions(temporaryFolder(t)));
     const life = disk.begin();
     await life.client.load();
@@ -230,7 +230,7 @@ for (const fault of [{ type: 'ok' }, { type: 'slow', delayMs: 1 }, { type: 'full
   });
 }
 
-test('a stop is no kill to a lying disk, also when the next life overtakes its last request', async (t) => {
+test('a disk that fakes fsync keeps its writes after a clean node stop, even if the node restarts immediately', async (t) => {
   const disk = new Disk(t, dataOptions(temporaryFolder(t)));
   disk.setFault({ type: 'lying' });
   const { client } = disk.begin();
@@ -241,7 +241,7 @@ test('a stop is no kill to a lying disk, also when the next life overtakes its l
   next.client.close();
 });
 
-test('a lying disk writes what it has confirmed before it is closed', async (t) => {
+test('a disk that fakes fsync flushes its confirmed writes before it closes', async (t) => {
   for (const end of ['the node ends first', 'the disk is closed first']) {
     const options = dataOptions(temporaryFolder(t));
     const disk = new Disk(t, options);
@@ -271,7 +271,7 @@ class Handle {
     return this.#disk.hasFailed;
   }
 
-  /** Writes three entries, and one more when the fault is in force, which must fail. */
+  /** Writes three entries, then injects the fault and writes one more, which must fail. */
   async writeUntilFailure(fault: DiskFault): Promise<{ error: LetoError; confirmed: number }> {
     const { port1, port2 } = endWithTest(this.#t, new MessageChannel());
     this.#disk.attach(port2);
@@ -308,7 +308,7 @@ for (const [type, words] of [
     /failed a write to .*raft-log \(Input\/output error\).*free some space or repair the disk/,
   ],
 ] as const) {
-  test(`a ${type} disk fails a write, and nothing confirmed is lost (P4)`, async (t) => {
+  test(`a write to a ${type} disk fails, and no confirmed write is lost`, async (t) => {
     const options = dataOptions(temporaryFolder(t));
     const confirmations: number[] = [];
     for (let start = 1; start <= 2; start += 1) {
@@ -316,7 +316,7 @@ for (const [type, words] of [
       const { error, confirmed } = await disk.writeUntilFailure({ type });
       assert.equal(error.code, 'LETO_DISK_FAILED');
       assert.match(error.message, words);
-      // The supervisor has a port of its own, on which the failure may arrive a little later.
+      // The supervisor uses a separate port, on which the failure may arrive a little later.
       while (!disk.hasFailed) await setImmediate();
       confirmations.push(confirmed);
       await disk.close();

@@ -1,6 +1,6 @@
 /**
- * Tests disk threads as the supervisor and a node use them: lives, refused data, failures and
- * ends.
+ * Tests disk threads as the supervisor and a node use them: node restarts, rejected data, failures
+ * and shutdown.
  */
 
 import assert from 'node:assert/strict';
@@ -38,7 +38,7 @@ function postWrite(port: MessagePort, first: number, count: number, pad = ''): v
   port.postMessage({ type: 'persist', ...write } satisfies DiskRequest);
 }
 
-test('a disk opens, serves and closes', async (t) => {
+test('a disk thread opens its data, persists a write and closes cleanly', async (t) => {
   const options = dataOptions(temporaryFolder(t));
   const disk = new Disk(t, options);
   const client = disk.attachClient();
@@ -54,7 +54,7 @@ test('a disk opens, serves and closes', async (t) => {
   assert.deepEqual(state.hardState, hardState(2, 'n2'));
 });
 
-test('a new life finds the writes of the last one on the same open disk', async (t) => {
+test('a restarted node reads its earlier writes from the same disk thread', async (t) => {
   const disk = new Disk(t, dataOptions(temporaryFolder(t)));
   for (let life = 1; life <= 5; life += 1) {
     const client = disk.attachClient();
@@ -64,7 +64,7 @@ test('a new life finds the writes of the last one on the same open disk', async 
   }
 });
 
-test('a new life is refused when a file was removed after the last one', async (t) => {
+test('a restarted node fails to load if a segment was deleted while it was down', async (t) => {
   const options = dataOptions(temporaryFolder(t));
   const disk = new Disk(t, options);
   const last = disk.attachClient();
@@ -75,7 +75,7 @@ test('a new life is refused when a file was removed after the last one', async (
   await assert.rejects(disk.attachClient().load(), damage);
 });
 
-test('a new life writes to the copy that has replaced the folder of the last one', async (t) => {
+test('a restarted node writes to a copy that replaced its data folder while it was down', async (t) => {
   const options = dataOptions(join(temporaryFolder(t), 'n1'));
   const { folder } = options;
   const disk = new Disk(t, options);
@@ -92,14 +92,14 @@ test('a new life writes to the copy that has replaced the folder of the last one
   assert.deepEqual(state.entries, entries(1, 4, 1));
 });
 
-test('a new life is served after all writes of the last one', async (t) => {
+test('pending writes from before a node restart never land after writes of the restarted node', async (t) => {
   const disk = new Disk(t, dataOptions(temporaryFolder(t)));
   for (let round = 0; round < 10; round += 1) {
     const before = disk.attachClient();
     const from = (await before.load()).entries.length;
     before.close();
     const last = disk.attach();
-    // A real life has one write under way; this many make sure that the kill interrupts some.
+    // A real node has one write in flight. Twenty make sure that the kill interrupts some.
     for (let at = 1; at <= 20; at += 1) {
       postWrite(last, from + at, 1, 'x'.repeat(10_000));
     }
@@ -115,7 +115,7 @@ test('a new life is served after all writes of the last one', async (t) => {
   }
 });
 
-test('the port of the last life is closed', async (t) => {
+test('attaching a new client disconnects the previous one, whose writes are no longer confirmed', async (t) => {
   const disk = new Disk(t, dataOptions(temporaryFolder(t)));
   const failures: LetoError[] = [];
   const client = disk.attachClient((error) => failures.push(error));
@@ -148,7 +148,7 @@ test('a long log is loaded in messages of a bounded size', async (t) => {
   assert.equal(reply.part.runs.buffer.byteLength, reply.part.runs.length);
 });
 
-test('refused data is reported to the supervisor and to the node, with its code', async (t) => {
+test('damaged data is reported to both the supervisor and the node as LETO_DATA_DAMAGED', async (t) => {
   const options = dataOptions(temporaryFolder(t));
   await withData(options, async () => {});
   rmSync(join(options.folder, 'raft-log'), { recursive: true });
@@ -179,7 +179,7 @@ function breakDisk(folder: string): () => void {
   };
 }
 
-test('after a failed write nothing is confirmed any more (P4)', async (t) => {
+test('after a failed write, no later write is confirmed', async (t) => {
   const options = dataOptions(temporaryFolder(t));
   const disk = new Disk(t, options);
   let fail: (error: LetoError) => void = () => {};
@@ -215,7 +215,7 @@ test('after a failed write nothing is confirmed any more (P4)', async (t) => {
   assert.ok(log.length >= confirmed, `${log.length} of ${confirmed}`);
 });
 
-test('a write that Raft would never make fails the disk thread', async (t) => {
+test('a write that leaves a gap in the log fails with an assertion error', async (t) => {
   const disk = new Disk(t, dataOptions(temporaryFolder(t)));
   const port = disk.attach();
   postWrite(port, 5, 1);
@@ -224,7 +224,7 @@ test('a write that Raft would never make fails the disk thread', async (t) => {
   assert.equal(reply.error.code, 'LETO_ASSERTION');
 });
 
-test('a close waits for the write under way', async (t) => {
+test('closing the disk waits for the in-flight write', async (t) => {
   for (let round = 0; round < 10; round += 1) {
     const options = dataOptions(temporaryFolder(t));
     const disk = new Disk(t, options);
@@ -245,7 +245,7 @@ test('a node is notified when its disk is closed', async (t) => {
   assert.equal((await gone).code, 'LETO_DISK_FAILED');
 });
 
-test('the mark counts each write before it is confirmed, and the identity those of a killed node', async (t) => {
+test('the synced mark is updated before each write is confirmed, and node.json gets the write count even after a node kill', async (t) => {
   const folder = temporaryFolder(t);
   const disk = new Disk(t, dataOptions(folder));
   const port = disk.attach();
@@ -259,7 +259,7 @@ test('the mark counts each write before it is confirmed, and the identity those 
   assert.equal(JSON.parse(readFileSync(join(folder, 'node.json'), 'utf8')).writes, 70);
 });
 
-test('a log continues across segments, large writes and snapshots', async (t) => {
+test('the log is read back intact across segment boundaries, large writes and a snapshot', async (t) => {
   const options = dataOptions(temporaryFolder(t));
   const disk = new Disk(t, options);
   const client = disk.attachClient();
@@ -273,7 +273,7 @@ test('a log continues across segments, large writes and snapshots', async (t) =>
   assert.deepEqual((await withData(options, ({ store }) => store.load())).entries, log.slice(20));
 });
 
-test('a write in flight at a stop is stored, but not confirmed', async (t) => {
+test('a write in flight when the node stops is stored but not confirmed', async (t) => {
   const disk = new Disk(t, dataOptions(temporaryFolder(t)));
   const client = disk.attachClient();
   client.persist(logWrite(hardState(1), entries(1, 1, 1)), () => assert.fail('it was confirmed'));
@@ -281,7 +281,7 @@ test('a write in flight at a stop is stored, but not confirmed', async (t) => {
   assert.deepEqual((await disk.attachClient().load()).entries, entries(1, 1, 1));
 });
 
-test('a real failure of a write is reported, and nothing is confirmed (P4)', {
+test('a write that fails with a real ENOSPC is reported and not confirmed', {
   skip: process.platform !== 'linux' && 'it needs /dev/full',
 }, async (t) => {
   const options = dataOptions(temporaryFolder(t));

@@ -32,14 +32,14 @@ export class Disk {
     });
   }
 
-  /** Attaches a new life. Returns the node's end of its port. */
+  /** Attaches a new incarnation of the node, and returns the node's end of the port. */
   attach(): MessagePort {
     const { port1, port2 } = new MessageChannel();
     this.#port.postMessage({ type: 'attach', port: port2 }, [port2]);
     return port1;
   }
 
-  /** Attaches a new life with a client in this thread. */
+  /** Attaches a new incarnation of the node, with a DiskClient in this thread. */
   attachClient(onFailed: (error: LetoError) => void = unexpected): DiskClient {
     const client = new DiskClient(this.attach(), onFailed);
     this.#clients.push(client);

@@ -1,4 +1,7 @@
-/** A store drops a node's own snapshot when it cannot write it, and keeps the log and the previous snapshot. */
+/**
+ * Tests that a store abandons a node's own snapshot when it cannot write it, and keeps the log and
+ * the previous snapshot.
+ */
 
 import assert from 'node:assert/strict';
 import { existsSync } from 'node:fs';
@@ -60,13 +63,13 @@ function lackRoomOnce(t: TestContext): void {
 }
 
 const failures: Record<string, (t: TestContext, store: DiskStore) => unknown> = {
-  'too little room': lackRoomOnce,
+  'running low on disk space': lackRoomOnce,
   'a failed write': (t) => failCalls(t, { call: 'writeSync', code: 'EIO', path: /./, times: 1 }),
   'an injected fault': (_, store) => store.setFault({ type: 'failing' }),
 };
 
 for (const [what, fail] of Object.entries(failures)) {
-  test(`after ${what}, an optional snapshot is deleted and the next one succeeds`, async (t) => {
+  test(`after ${what}, a partly written optional snapshot is deleted and the next one succeeds`, async (t) => {
     const { folder, store } = await open(t);
     const before = await store.load();
     const file = join(folder, 'raft-log', 'snapshot-0.chunks');
@@ -84,7 +87,7 @@ for (const [what, fail] of Object.entries(failures)) {
   });
 }
 
-test('the entries beside a dropped snapshot are written, or fail the store', async (t) => {
+test('log entries written together with an abandoned snapshot are still persisted, or the write fails', async (t) => {
   const { store } = await open(t);
   lackRoomOnce(t);
   assert.equal(await writeChunk(store, 0, entries(10, 1, 1)), 'failed');
@@ -93,7 +96,7 @@ test('the entries beside a dropped snapshot are written, or fail the store', asy
   await assert.rejects(writeChunk(store, 0, entries(11, 1, 1)), { code: 'LETO_DISK_FAILED' });
 });
 
-test('a lying disk that drops a snapshot keeps the file of the durable one', async (t) => {
+test('abandoning a snapshot on a disk that fakes fsync keeps the chunk file of the last synced snapshot', async (t) => {
   const { store } = await open(t);
   store.setFault({ type: 'lying' });
   for (const write of snapshotAt(3)) await store.persist(write);

@@ -112,8 +112,8 @@ export function markIn(folder: string): string {
 }
 
 /**
- * Call it before a write. The function that it returns puts the mark of that time into a later image of the folder,
- * as a crash in the middle of the write leaves it.
+ * Call this before a write. The returned function restores the synced mark from that moment into a
+ * later image of the folder, which is what a crash during the write leaves behind.
  */
 export function beforeWrite(folder: string): (image: string) => string {
   const mark = readFileSync(markIn(folder));
@@ -124,8 +124,8 @@ export function beforeWrite(folder: string): (image: string) => string {
 }
 
 /**
- * Copies what a kill at this moment would leave on the disk. The log renames and deletes segments in the background, so
- * the copy begins anew when that has happened meanwhile.
+ * Copies the files as a kill at this moment would leave them. The log renames and deletes segments
+ * in the background, so the copy starts over if that happens meanwhile.
  */
 export function crashImage(folder: string, image: string): string {
   for (;;) {
@@ -163,7 +163,7 @@ export function imageOf(folder: string): string[] {
     });
 }
 
-/** Changes fields of the line of JSON with which a file begins, and keeps its checksum right. */
+/** Changes fields in the JSON line at the start of a file, and updates its checksum. */
 export function replaceFields(path: string, change: object): void {
   const text = readFileSync(path, 'latin1');
   const end = text.indexOf('\n');

@@ -1,4 +1,7 @@
-/** Values that look like records of the log or of LevelDB are not read as such, while real damage is still refused. */
+/**
+ * Tests that user values which look like log or LevelDB records are not read as records, and that
+ * real damage is still rejected.
+ */
 
 import assert from 'node:assert/strict';
 import { readFileSync, statSync, truncateSync, writeFileSync } from 'node:fs';
@@ -26,7 +29,7 @@ function load(folder: string) {
   return withData(dataOptions(folder), ({ store }) => store.load());
 }
 
-/** Returns what a kill leaves of the data that `write` creates. */
+/** Runs `write` on a new store, and returns a copy of its folder as a kill would leave it. */
 function killedAfter(t: TestContext, write: (store: DiskStore, folder: string) => Promise<void>) {
   const folder = join(temporaryFolder(t), 'n1');
   return withData(dataOptions(folder), async ({ store }) => {
@@ -44,7 +47,10 @@ async function install(store: DiskStore, state: string): Promise<void> {
   for (const write of snapshotWrites(last, [state], last)) await store.persist(write);
 }
 
-/** Returns a value full of records that have the store's magic number and a number just ahead, at every alignment. */
+/**
+ * Returns a value full of fake records, at every alignment, with the store's magic number and a
+ * record number slightly ahead of the real one.
+ */
 function forgedValue({ storeId }: DiskStore, length: number): string {
   const write = { hardState: hardState(9), runs: [] };
   const { bytes } = new RecordEncoder(storeMarkOf(storeId)).encode(
@@ -62,7 +68,7 @@ function change(path: string, edit: (bytes: Buffer) => Buffer): void {
   writeFileSync(path, edit(readFileSync(path)));
 }
 
-test('forged records in a reused segment are ignored after a stop and after a kill', async (t) => {
+test('values that look like log records in a reused segment are ignored after a stop and after a kill', async (t) => {
   const folder = join(temporaryFolder(t), 'n1');
   await withData(dataOptions(folder), async ({ store }) => {
     for (const length of [200_000, 1e6, 4e6, 1e6]) await append(store, forgedValue(store, length));
@@ -85,10 +91,10 @@ test('forged records in a reused segment are ignored after a stop and after a ki
 });
 
 for (const [part, from] of [
-  ['head', 0],
+  ['header', 0],
   ['entries', 4096],
 ] as const) {
-  test(`forged records are ignored in a write that is torn in its ${part}`, async (t) => {
+  test(`values that look like log records are ignored in a write that is torn in its ${part}`, async (t) => {
     const killed = await killedAfter(t, async (store, folder) => {
       const interrupt = beforeWrite(folder);
       await append(store, forgedValue(store, 20_000));
@@ -99,7 +105,7 @@ for (const [part, from] of [
   });
 }
 
-test('damaged entries before a real record are refused, even if the mark counts neither', async (t) => {
+test('a damaged record followed by a valid one is rejected, even if the synced mark covers neither', async (t) => {
   const killed = await killedAfter(t, async (store, folder) => {
     const interrupt = beforeWrite(folder);
     for (const value of ['x'.repeat(999), '']) await append(store, value);
@@ -109,7 +115,7 @@ test('damaged entries before a real record are refused, even if the mark counts 
   await assert.rejects(load(killed), /record 1 .* is damaged, and record 2 follows/);
 });
 
-test('records of LevelDB inside a torn snapshot are ignored', async (t) => {
+test('values that look like LevelDB records inside a torn snapshot are ignored', async (t) => {
   const killed = await killedAfter(t, async (store, folder) => {
     await append(store);
     const interrupt = beforeWrite(folder);
@@ -122,7 +128,7 @@ test('records of LevelDB inside a torn snapshot are ignored', async (t) => {
   assert.deepEqual([state.snapshot.index, state.entries], [0, entries(1, 1, 1)]);
 });
 
-test('a damaged header that hides later writes of LevelDB is refused, even if the mark is damaged too', async (t) => {
+test('a damaged LevelDB record header followed by later writes is rejected, even if the synced mark is damaged too', async (t) => {
   let headerAt = 0;
   const killed = await killedAfter(t, async (store, folder) => {
     headerAt = statSync(databaseLogIn(folder)).size;

@@ -37,7 +37,7 @@ function smallDisk(t: TestContext, size: string): [folder: string, makeRoom: () 
   return [folder, () => assert.ok(mount('-o', 'remount,size=64m', 'tmpfs', folder))];
 }
 
-/** Gives all free space to the file at `path`. */
+/** Fills all free space by appending to the file at `path`. */
 function fill(path: string): void {
   const { bavail, bsize } = statfsSync(dirname(path));
   appendFileSync(path, Buffer.alloc(bavail * bsize, 1));
@@ -70,7 +70,7 @@ function* logWrites(first = 1): Generator<Persist> {
   }
 }
 
-/** Checks that the data cannot be opened while there is no room, at either of two starts. */
+/** Checks that two consecutive starts both fail to open the data while the disk is full. */
 async function checkRefused(folder: string): Promise<void> {
   for (let start = 1; start <= 2; start += 1) {
     await assert.rejects(DataFolder.open(dataOptions(folder)), {
@@ -81,8 +81,8 @@ async function checkRefused(folder: string): Promise<void> {
 }
 
 /**
- * Checks that the data can be opened and read while there is no room for another segment, at either of
- * two starts, and that writes still fail.
+ * Checks, on two consecutive starts, that the data can be opened and read while there is no space
+ * for another segment, and that writes still fail.
  */
 async function checkStillFull(folder: string, confirmed: number): Promise<void> {
   for (let start = 1; start <= 2; start += 1) {
@@ -95,7 +95,7 @@ async function checkStillFull(folder: string, confirmed: number): Promise<void> 
 }
 
 for (const size of ['1m', '3m', '9m']) {
-  test(`a log on a disk of ${size} that becomes full loses no confirmed write (P4)`, {
+  test(`no confirmed write is lost when the log fills a disk of size ${size}`, {
     skip,
   }, async (t) => {
     const [disk, makeRoom] = smallDisk(t, size);
@@ -115,7 +115,7 @@ for (const size of ['1m', '3m', '9m']) {
   });
 }
 
-test('a snapshot that does not fit on the disk leaves the old one (S6)', { skip }, async (t) => {
+test('a snapshot that does not fit on the disk leaves the previous snapshot intact', { skip }, async (t) => {
   const [disk, makeRoom] = smallDisk(t, '5m');
   const folder = join(disk, 'n1');
   const data = await DataFolder.open(dataOptions(folder));
@@ -145,7 +145,7 @@ test('a snapshot that does not fit on the disk leaves the old one (S6)', { skip 
   assert.deepEqual(after.snapshot, point(9, 1));
 });
 
-test('a start on a full disk deletes spare segments', {
+test('a store opens on a full disk by deleting its spare segments', {
   skip,
 }, async (t) => {
   const [disk] = smallDisk(t, '3m');
@@ -160,7 +160,7 @@ test('a start on a full disk deletes spare segments', {
 /** The file in which release 0.2.0 leaves a first snapshot that did not fit. */
 const remains = join('raft-log', 'snapshot-1.chunks');
 
-test('up starts all nodes on a disk that the unfinished snapshot of one has filled', {
+test('leto-cluster up starts all nodes when an unfinished snapshot of one node has filled the disk', {
   skip,
 }, async (t) => {
   const [disk] = smallDisk(t, '5m');
@@ -187,7 +187,7 @@ test('leto starts on a disk that its unfinished snapshot has filled', { skip }, 
   }
 });
 
-test('a stop without room for its snapshot leaves room for the next start', { skip }, async (t) => {
+test('a node that cannot fit its snapshot on shutdown deletes the partial file and can restart', { skip }, async (t) => {
   const [dataDir] = smallDisk(t, '8m');
   const options = { nodes: 1, dataDir, ...steadyTiming };
   const value = 'x'.repeat(3 * 2 ** 20);

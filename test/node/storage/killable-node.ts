@@ -1,6 +1,6 @@
 /**
- * The thread of a node that node-kills.nightly.test.ts kills: it writes without pause, with a synced write
- * always under way.
+ * The node thread that node-kills.nightly.test.ts kills. It writes continuously, so a synced write
+ * is always in flight.
  */
 
 import assert from 'node:assert/strict';
@@ -11,10 +11,10 @@ import { entries, hardState, logWrite } from './fixtures.js';
 /** The workerData of the thread. */
 export interface KillableNodeData {
   readonly port: MessagePort;
-  /** One shared number: the last index that was confirmed in any life. */
+  /** One shared number: the last index confirmed to any incarnation of the node. */
   readonly confirmed: Int32Array;
   readonly life: number;
-  /** The number of confirmed writes after which it hangs in a loop, during the next write. */
+  /** After this many confirmed writes, the thread hangs in a loop during the next write. */
   readonly hangAfter: number;
 }
 

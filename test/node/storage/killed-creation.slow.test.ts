@@ -1,4 +1,4 @@
-/** Kills the creation of a data folder, with a process for each moment. */
+/** Kills a process at varying moments while it creates a data folder. */
 
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
@@ -9,13 +9,14 @@ import { temporaryFolder } from '../../helpers/resources.js';
 import { dataOptions, withData } from './fixtures.js';
 import { startWriter } from './start-writer.js';
 
-test('a creation that is killed at any moment is finished by the next start', async (t) => {
+test('a data folder whose creation is killed at any moment is completed on the next start', async (t) => {
   let interrupted = 0;
-  // On a busy machine this process may look so late that all the first kills come after a creation.
+  // On a busy machine the first kills may all come after the creation has finished, so allow extra
+  // rounds.
   for (let round = 0; round < 16 || (interrupted === 0 && round < 160); round += 1) {
     const options = dataOptions(join(temporaryFolder(t), 'n1'));
     const writer = startWriter(t, options);
-    // The folder is the first thing that appears; from then on the kill comes later each round.
+    // The folder appears first. After that, the kill comes a little later in each round.
     while (!existsSync(options.folder)) await new Promise((resolve) => setImmediate(resolve));
     for (let wait = 0; wait < (round % 16) * 4; wait += 1) readdirSync(options.folder);
     writer.kill('SIGKILL');

@@ -1,4 +1,6 @@
-/** Asks another process whether LevelDB's lock is held, which is all that an earlier release knows. */
+/**
+ * Checks from another process whether LevelDB's lock is held. Earlier releases use only this lock.
+ */
 
 import { execFile } from 'node:child_process';
 import { createRequire } from 'node:module';

@@ -30,12 +30,12 @@ export class MemoryStore implements LogStore {
     return this.#state;
   }
 
-  /** The chunks of the snapshot in force. */
+  /** The chunks of the current snapshot. */
   get chunks(): readonly SnapshotChunk[] {
     return this.#chunks;
   }
 
-  /** Writes as `persist` does, but synchronously. Entries replace all from their first index on. */
+  /** Like `persist`, but synchronous. New entries replace the log from their first index on. */
   write(persist: Persist): void {
     this.#check(persist);
     const hardState = persist.hardState ?? this.#state.hardState;
@@ -47,7 +47,7 @@ export class MemoryStore implements LogStore {
     if (install) this.#install(install);
   }
 
-  /** Loses the entries after an index, as a disk that lied does. */
+  /** Drops the entries after an index, as a disk that fakes fsync would. */
   loseAfter(index: number): void {
     const { entries } = this.#state;
     this.#state = { ...this.#state, entries: entries.filter((entry) => entry.index <= index) };

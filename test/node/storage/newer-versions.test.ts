@@ -1,6 +1,6 @@
 /**
- * Data of a newer version is reported as newer by everything that reads it, and is left as it is. The same bytes
- * with a wrong checksum are damage.
+ * Tests that every reader reports data from a newer version as newer and leaves it unchanged. The
+ * same bytes with a wrong checksum are reported as damaged.
  */
 
 import assert from 'node:assert/strict';
@@ -32,10 +32,13 @@ import {
 
 const source = { takenAt: '2026-01-02T03:04:05.000Z', writtenBy: '9.0.0' };
 const emptySnapshot = new StateMachine().beginSnapshot().take(1024).data;
-/** A snapshot begins with its version, after the length of that. */
+/** A snapshot starts with its version as a length-prefixed string. */
 const newerSnapshot = '\x0299 and what only that version knows';
 
-/** Writes a snapshot and an entry after it, and leaves a snapshot unfinished, which a start would delete. */
+/**
+ * Writes a snapshot and an entry after it, plus an unfinished snapshot that a normal start would
+ * delete.
+ */
 async function writeData(
   t: TestContext,
   snapshot = emptySnapshot,
@@ -85,7 +88,10 @@ function raiseFile(path: string, isWhole: boolean): void {
   writeFileSync(path, header, { flag: existsSync(path) ? 'r+' : 'w' });
 }
 
-/** LevelDB moves its write-ahead log to a table when it is opened again. */
+/**
+ * Writes a meta record of version 99. With `isInTable`, reopens LevelDB, which moves its
+ * write-ahead log into a table.
+ */
 async function raiseMeta(folder: string, isWhole: boolean, isInTable: boolean): Promise<void> {
   const database = await openDatabase(join(folder, 'raft-log'), { createIfMissing: false });
   await database.batch([
@@ -98,16 +104,16 @@ async function raiseMeta(folder: string, isWhole: boolean, isInTable: boolean): 
 }
 
 const raises: Record<string, (folder: string, isWhole: boolean) => void | Promise<void>> = {
-  'an identity': (folder, isWhole) => raiseLine(join(folder, 'node.json'), isWhole),
-  'an identity beside another layout': (folder, isWhole) => {
+  'node.json': (folder, isWhole) => raiseLine(join(folder, 'node.json'), isWhole),
+  'node.json in an unknown folder layout': (folder, isWhole) => {
     raiseLine(join(folder, 'node.json'), isWhole);
     renameSync(join(folder, 'raft-log'), join(folder, 'elsewhere'));
   },
   'a meta record in the write-ahead log': (folder, isWhole) => raiseMeta(folder, isWhole, false),
   'a meta record in a table': (folder, isWhole) => raiseMeta(folder, isWhole, true),
   'a segment of the log': (folder, isWhole) => raiseFile(segmentIn(folder, 1), isWhole),
-  'a segment after the log': (folder, isWhole) => raiseFile(segmentIn(folder, 2), isWhole),
-  'the synced mark': (folder, isWhole) => raiseFile(markIn(folder), isWhole),
+  'a spare segment': (folder, isWhole) => raiseFile(segmentIn(folder, 2), isWhole),
+  'the synced mark file': (folder, isWhole) => raiseFile(markIn(folder), isWhole),
   'the chunk file of the snapshot': (folder, isWhole) =>
     raiseFile(join(folder, 'raft-log', 'snapshot-1.chunks'), isWhole),
   'the chunk file of the next snapshot': (folder, isWhole) =>
@@ -118,7 +124,7 @@ const newer = { code: 'LETO_DATA_FOREIGN', message: /^(?!.*damaged).*\b99\b.*new
 const damaged = { code: 'LETO_DATA_DAMAGED', message: / is damaged: / };
 
 for (const [what, raise] of Object.entries(raises)) {
-  test(`${what} of a newer version is reported as newer, and no byte changes`, async (t) => {
+  test(`${what} with a newer format version is reported as newer and left unchanged`, async (t) => {
     const folder = await writeData(t);
     await raise(folder, true);
     const before = imageOf(folder);
@@ -126,14 +132,14 @@ for (const [what, raise] of Object.entries(raises)) {
     assert.deepEqual(imageOf(folder), before);
   });
 
-  test(`${what} with a damaged version is reported as damaged`, async (t) => {
+  test(`${what} with a corrupted version field is reported as damaged`, async (t) => {
     const folder = await writeData(t);
     await raise(folder, false);
     for (const read of readers) await assert.rejects(read(t, folder), damaged);
   });
 }
 
-test('the offline readers report a snapshot, an entry or a rule set of a newer version', async (t) => {
+test('offline verify and backup reject a snapshot, entry or rule set from a newer version', async (t) => {
   const sound = await writeData(t);
   for (const read of readers) await read(t, sound);
   const command = { spec: assertPresent(findCommand('del'), 'there is no DEL'), args: ['key'] };
@@ -158,7 +164,7 @@ const backups: Record<string, [snapshot: string, raise: (path: string) => void, 
 };
 
 for (const [what, [snapshot, raise, error]] of Object.entries(backups)) {
-  test(`a backup ${what} is reported as such, and nothing is restored`, async (t) => {
+  test(`restoring a backup ${what} fails with the matching error and writes nothing`, async (t) => {
     const folder = temporaryFolder(t);
     const path = join(folder, 'backup');
     const writer = await BackupWriter.create(path, { replaces: false });

@@ -1,4 +1,4 @@
-/** Kills the thread of a node many times while its disk thread lives on. */
+/** Kills the thread of a node many times while its disk thread keeps running. */
 
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
@@ -11,7 +11,10 @@ import type { KillableNodeData } from './killable-node.js';
 
 const lives = 200;
 
-/** Every kill comes while a synced write is under way; each tenth node hangs in a loop as well. */
+/**
+ * Every kill happens while a synced write is in flight. Every tenth incarnation also hangs in a
+ * loop.
+ */
 test(`none of ${lives} kills of a node's thread loses a confirmed write`, async (t) => {
   const options = dataOptions(temporaryFolder(t));
   const disk = new Disk(t, options);
@@ -31,7 +34,10 @@ test(`none of ${lives} kills of a node's thread loses a confirmed write`, async 
   assert.deepEqual(log, entries(1, log.length, 1));
 });
 
-/** Runs one life until it is killed; resolves to the last index that it found on its disk. */
+/**
+ * Runs one incarnation of the node until it is killed, and resolves with the last index that it
+ * loaded from disk.
+ */
 async function liveAndDie(
   t: TestContext,
   disk: Disk,

@@ -38,13 +38,13 @@ const removals: Record<string, (folder: string) => void> = {
   'a replaced folder': replace,
   'a replaced segment': (folder) => replace(segmentIn(folder, 1)),
   'a deleted segment': (folder) => rmSync(segmentIn(folder, 1)),
-  'a deleted identity': (folder) => rmSync(join(folder, 'node.json')),
+  'a deleted node.json': (folder) => rmSync(join(folder, 'node.json')),
   'a deleted snapshot': (folder) => rmSync(join(folder, 'raft-log', 'snapshot-1.chunks')),
-  'a deleted log of LevelDB': (folder) => rmSync(logPathsIn(join(folder, 'raft-log'))[0] ?? ''),
+  'a deleted LevelDB write-ahead log': (folder) => rmSync(logPathsIn(join(folder, 'raft-log'))[0] ?? ''),
 };
 
 for (const [what, remove] of Object.entries(removals)) {
-  test(`${what} is noticed`, async (t) => {
+  test(`checkInPlace detects ${what} while the data is open`, async (t) => {
     const folder = join(temporaryFolder(t), 'n1');
     const data = await DataFolder.open(dataOptions(folder));
     atEnd(t, () => data.close({ keepsIdentity: true }));
@@ -56,7 +56,7 @@ for (const [what, remove] of Object.entries(removals)) {
   });
 }
 
-test('files that cannot be looked at do not count as removed', async (t) => {
+test('checkInPlace does not report files as removed when stat or readdir fails', async (t) => {
   await withData(dataOptions(temporaryFolder(t)), async (data) => {
     const failures = [
       failCalls(t, { call: 'statSync', code: 'EIO', path: /raft-log/ }),
@@ -68,7 +68,7 @@ test('files that cannot be looked at do not count as removed', async (t) => {
   });
 });
 
-test('a node whose folder was moved stops, says why, and restarts once the folder is back', async () => {
+test('a node whose data folder is moved stops with an error, and can restart once the folder is back', async () => {
   await using cluster = await startCluster({ nodes: 1 });
   await write(cluster, 'n1', 'key', 'kept');
   const folder = join(cluster.dataDir, 'n1');

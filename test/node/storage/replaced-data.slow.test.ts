@@ -1,4 +1,7 @@
-/** Puts an older copy in the place of a node's open data, which POSIX systems allow. Nothing may change the copy. */
+/**
+ * Replaces a node's open data folder with an older copy, which POSIX systems allow. The node must
+ * never modify that copy.
+ */
 
 import assert from 'node:assert/strict';
 import { cpSync, existsSync } from 'node:fs';
@@ -25,7 +28,10 @@ import { replacements } from './replacements.js';
 
 const replaced = { code: 'LETO_DISK_FAILED', message: /^\S+ was deleted, moved or replaced/ };
 
-/** Opens data that has a copy. `putBack` returns the image of the copy in its new place. */
+/**
+ * Opens a data folder that has a backup copy. `putBack` moves the copy into place and returns a
+ * listing of its files.
+ */
 async function openWithCopy(t: TestContext, replace: (copy: string, folder: string) => void) {
   const root = temporaryFolder(t);
   const [folder, copy] = [join(root, 'n1'), join(root, 'copy')];
@@ -48,11 +54,11 @@ const refusedWrites: Record<string, (store: DiskStore) => Promise<unknown>> = {
   'a new segment': (store) =>
     store.persist(logWrite(null, entries(1, 1, 2, 'x'.repeat(segmentBytesMin)))),
   'a snapshot in LevelDB': (store) => snapshot(store, ['small']),
-  'a snapshot in a file': (store) => snapshot(store, ['x'.repeat(databaseBytesMax), 'filed']),
+  'a snapshot in a chunk file': (store) => snapshot(store, ['x'.repeat(databaseBytesMax), 'filed']),
 };
 
 for (const [how, replace] of Object.entries(replacements)) {
-  test(`a copy that was ${how} is noticed, and is sound after a close`, async (t) => {
+  test(`replacing open data with a copy (${how}) is detected, and closing leaves the copy intact`, async (t) => {
     const { folder, data, putBack } = await openWithCopy(t, replace);
     await data.store.persist(logWrite(hardState(2), []));
     const image = putBack();
@@ -63,7 +69,7 @@ for (const [how, replace] of Object.entries(replacements)) {
   });
 
   for (const [what, write] of Object.entries(refusedWrites)) {
-    test(`${what} is not written into a copy that was ${how}`, async (t) => {
+    test(`writing ${what} fails after open data is replaced with a copy (${how})`, async (t) => {
       const { folder, data, putBack } = await openWithCopy(t, replace);
       await data.store.persist(logWrite(hardState(2), []));
       const image = putBack();
@@ -73,7 +79,7 @@ for (const [how, replace] of Object.entries(replacements)) {
     });
   }
 
-  test(`a segment is not prepared in a copy that was ${how}`, async (t) => {
+  test(`no spare segment is created after open data is replaced with a copy (${how})`, async (t) => {
     const { folder, data, putBack } = await openWithCopy(t, replace);
     const overHalf = 'x'.repeat(segmentBytesMin * 0.6);
     await data.store.persist(logWrite(hardState(2), entries(1, 1, 2, overHalf)));
@@ -84,7 +90,7 @@ for (const [how, replace] of Object.entries(replacements)) {
   });
 
   for (const end of ['flush', 'discardUnsynced', 'close'] as const) {
-    test(`${end} of a lying disk leaves alone a copy that was ${how}`, async (t) => {
+    test(`${end} on a disk that fakes fsync does not modify a copy that replaced the open data (${how})`, async (t) => {
       const { folder, data, putBack } = await openWithCopy(t, replace);
       await data.store.persist(logWrite(hardState(2), []));
       data.store.setFault({ type: 'lying' });

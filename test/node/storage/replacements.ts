@@ -1,4 +1,4 @@
-/** The ways in which a user puts a copy of a folder in its place. */
+/** The ways in which a user may replace a folder with a copy of it. */
 
 import {
   cpSync,

@@ -1,6 +1,6 @@
 /**
- * Tears, damages and removes what a data folder keeps of its log, and checks what the next start finds
- * or refuses. Damage to the database is in damage.slow.test.ts.
+ * Tears, corrupts and removes the log segments in a data folder, and checks what the next start
+ * finds or rejects. Damage to the database is tested in damage.slow.test.ts.
  */
 
 import assert from 'node:assert/strict';
@@ -22,7 +22,7 @@ import {
   segmentIn,
 } from './fixtures.js';
 
-/** A folder as a kill before the sync of its last write has left it, and the same folder after a clean end. */
+/** Two versions of one data folder: killed before its last write was synced, and closed cleanly. */
 interface Written {
   readonly killed: string;
   readonly closed: string;
@@ -87,7 +87,7 @@ async function checkRefused(folder: string, what: RegExp): Promise<void> {
   }
 }
 
-test('a write that a kill has torn at any byte is dropped', async (t) => {
+test('a log record torn by a kill is dropped, wherever it was cut', async (t) => {
   const { killed, stateBeforeLastWrite, last } = await writeLog(t, 3000);
   const length = last.to - last.from;
   for (const kept of [0, 3, 4, 23, 24, 30, 100, 3000, length - 100, length - 1]) {
@@ -104,7 +104,7 @@ test('a torn write is dropped even when a later part of it reached the disk', as
   }
 });
 
-test('a log that goes on after a torn write does not find it again', async (t) => {
+test('a torn record does not reappear after new entries are appended', async (t) => {
   const { killed, stateBeforeLastWrite, last } = await writeLog(t, 3000);
   const segment = readFileSync(segmentIn(killed, 1));
   writeFileSync(segmentIn(killed, 1), segment.fill(0, last.to - 8, last.to));
@@ -119,7 +119,7 @@ test('a log that goes on after a torn write does not find it again', async (t) =
   }
 });
 
-test('each flipped bit of the log is refused, except in a last write that may be torn', async (t) => {
+test('a flipped bit in any log record is rejected, except in a last record that may be torn', async (t) => {
   const { killed, closed, state, stateBeforeLastWrite, last } = await writeLog(t, 5);
   for (let at = 0; at < last.to; at += 7) {
     const flip = (segment: Buffer) => {
@@ -137,7 +137,7 @@ test('each flipped bit of the log is refused, except in a last write that may be
   }
 });
 
-test('damage in the middle of the log is refused, and the message names the place', async (t) => {
+test('damage in the middle of the log is rejected with an error that names the record and the segment', async (t) => {
   const { killed, closed } = await writeLog(t, 3000);
   const words =
     /raft-log is damaged: record 1 in 00000001\.segment is damaged, and record 2 follows/;
@@ -169,7 +169,7 @@ async function writeSegments(t: TestContext): Promise<string> {
 }
 
 for (const number of [1, 2, 3]) {
-  test(`a missing segment is refused: ${number} of 3`, async (t) => {
+  test(`a log is rejected when segment ${number} of 3 is missing`, async (t) => {
     const folder = await writeSegments(t);
     rmSync(segmentIn(folder, number));
     await checkRefused(
@@ -178,14 +178,14 @@ for (const number of [1, 2, 3]) {
     );
   });
 
-  test(`a segment that was cut short is refused: ${number} of 3`, async (t) => {
+  test(`a log is rejected when segment ${number} of 3 is truncated`, async (t) => {
     const folder = await writeSegments(t);
     truncateSync(segmentIn(folder, number), 100_000);
     await checkRefused(folder, new RegExp(`0000000${number}\\.segment is cut short`));
   });
 }
 
-test('without a mark, a segment that ends in or after a record that had room is refused', async (t) => {
+test('a truncated segment is detected even without the synced mark file', async (t) => {
   const folder = await writeSegments(t);
   rmSync(markIn(folder));
   const segment = readFileSync(segmentIn(folder, 2));
@@ -196,7 +196,7 @@ test('without a mark, a segment that ends in or after a record that had room is 
   }
 });
 
-test('a half-made segment that release eeee35a has used stays sound', async (t) => {
+test('a partly preallocated segment that an older release wrote to still loads', async (t) => {
   const folder = join(temporaryFolder(t), 'n1');
   const log = entries(1, 3, 1, 'x'.repeat(100_000));
   const data = await DataFolder.open(dataOptions(folder));

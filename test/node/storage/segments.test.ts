@@ -1,4 +1,7 @@
-/** Tests how a DiskStore writes its segments: what one write costs, and how segments come and go. */
+/**
+ * Tests how DiskStore writes its segments: the cost of one write, and how segments are created and
+ * reused.
+ */
 
 import assert from 'node:assert/strict';
 import { existsSync, fstatSync, readdirSync, readFileSync, statSync } from 'node:fs';
@@ -31,13 +34,13 @@ async function openNew(t: TestContext): Promise<{ folder: string; data: DataFold
   return { folder, data: await DataFolder.open(dataOptions(folder)) };
 }
 
-test('a write is one record, one sync and then the mark, and LevelDB has no part in it', async (t) => {
+test('each write appends one record, syncs once and then updates the synced mark, without using LevelDB', async (t) => {
   const { folder, data } = await openNew(t);
   const writes = countCalls(t, 'writeSync');
   const marks = new Set<string>();
   let syncs = 0;
   countCalls(t, 'fdatasyncSync').mockImplementation((fd: number) => {
-    // The mark is synced too, once a second.
+    // Count only syncs of the segment. The synced mark is also synced, once a second.
     if (fstatSync(fd).ino !== statSync(segmentIn(folder, 1)).ino) return;
     syncs += 1;
     assert.equal(writes.callCount() % 2, 1, 'the mark is written before the sync');
@@ -68,7 +71,7 @@ test('a log is read in parts of a bounded size', async (t) => {
   await data.close();
 });
 
-/** Appends `count` entries of one MiB, one a write, and returns the next index. */
+/** Appends `count` entries of 1 MiB, one per write, and returns the next index. */
 async function fill(store: DiskStore, first: number, count: number): Promise<number> {
   for (let index = first; index < first + count; index += 1) {
     await store.persist(logWrite(hardState(1), entries(index, 1, 1, 'x'.repeat(mebibyte))));
@@ -80,7 +83,7 @@ function segmentsIn(folder: string): string[] {
   return readdirSync(join(folder, 'raft-log', 'segments')).sort();
 }
 
-test('segments before a snapshot are used again, and their old records never come back', async (t) => {
+test('segments covered by a snapshot are reused, and their old records do not reappear', async (t) => {
   const { folder, data } = await openNew(t);
   let next = 1;
   for (let round = 1; round <= 4; round += 1) {
@@ -101,7 +104,7 @@ test('segments before a snapshot are used again, and their old records never com
   assert.deepEqual(new Set(megabytes), new Set([4 * mebibyte]));
 });
 
-test('an entry larger than a segment makes a segment grow, and only that one', async (t) => {
+test('an entry larger than a segment enlarges only the segment that holds it', async (t) => {
   const { folder, data } = await openNew(t);
   const large = entries(2, 1, 1, 'x'.repeat(20 * mebibyte));
   const log = [...entries(1, 1, 1), ...large, ...entries(3, 1, 1)];
@@ -114,7 +117,7 @@ test('an entry larger than a segment makes a segment grow, and only that one', a
   assert.deepEqual((await withData(dataOptions(folder), ({ store }) => store.load())).entries, log);
 });
 
-test('a run that was cut by a new leader is read without its removed entries', async (t) => {
+test('entries overwritten by a new leader do not reappear when the log is read', async (t) => {
   const { folder, data } = await openNew(t);
   await data.store.persist(logWrite(hardState(1), entries(1, 9, 1)));
   await data.store.persist(logWrite(hardState(2), entries(4, 1, 2)));
@@ -126,7 +129,7 @@ test('a run that was cut by a new leader is read without its removed entries', a
   assert.deepEqual(state.entries, expected);
 });
 
-test('entries that a snapshot of the leader has replaced do not come back', async (t) => {
+test('entries replaced by a snapshot from the leader do not reappear after a restart', async (t) => {
   const { folder, data } = await openNew(t);
   await data.store.persist(logWrite(hardState(1), entries(1, 9, 1)));
   for (const write of snapshotWrites(point(5, 1), ['state'])) await data.store.persist(write);
@@ -139,7 +142,7 @@ test('entries that a snapshot of the leader has replaced do not come back', asyn
   assert.deepEqual(log, entries(6, 1, 2));
 });
 
-test('a store takes one write at a time', async (t) => {
+test('a second write is rejected while the first is still in progress', async (t) => {
   const { data } = await openNew(t);
   data.store.setFault({ type: 'slow', delayMs: 1 });
   const write = data.store.persist(logWrite(hardState(1), entries(1, 1, 1)));

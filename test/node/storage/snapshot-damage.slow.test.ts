@@ -61,7 +61,10 @@ async function contentIn(folder: string): Promise<Content> {
   }
 }
 
-/** A log with two snapshots of its own, an abandoned one between them, and one of a leader. */
+/**
+ * A sequence of writes with three local snapshots, an abandoned snapshot, and a snapshot from a
+ * leader.
+ */
 const history: readonly Persist[] = [
   logWrite(hardState(1, 'n1'), entries(1, 6, 1)),
   logWrite(null, entries(7, 6, 1)),
@@ -86,7 +89,7 @@ function contentsAfter(initial: DurableState, writes: readonly Persist[]): Conte
   return contents;
 }
 
-test('a kill after any write leaves the state after that write (S5)', async (t) => {
+test('after a kill following any write, the store reopens with exactly the writes so far', async (t) => {
   const parent = temporaryFolder(t);
   const folder = join(parent, 'n1');
   const data = await DataFolder.open(dataOptions(folder));
@@ -110,7 +113,7 @@ function logFile(folder: string): string {
   return join(log, names.sort().at(-1) ?? '');
 }
 
-test('a kill during a write of a snapshot leaves the state before it (S5, S6)', async (t) => {
+test('a kill while a snapshot is being installed leaves the previous state', async (t) => {
   const parent = temporaryFolder(t);
   const folder = join(parent, 'n1');
   const data = await DataFolder.open(dataOptions(folder));
@@ -205,7 +208,7 @@ const damages: readonly [what: string, words: RegExp, damage: (db: Database) => 
 ];
 
 for (const [what, words, damage] of damages) {
-  test(`a snapshot ${what} is refused, now and at the next start (S6)`, async (t) => {
+  test(`a snapshot ${what} is refused, now and at the next start`, async (t) => {
     const location = await withSnapshot(t);
     await withDatabase(location, damage);
     for (let start = 1; start <= 2; start += 1) {
@@ -217,7 +220,7 @@ for (const [what, words, damage] of damages) {
   });
 }
 
-test('a meta record from before an installation is refused', async (t) => {
+test('a stale meta record from before the latest snapshot is rejected as damage', async (t) => {
   const location = await withSnapshot(t);
   const old = await withDatabase(location, (database) => database.get(metaKey));
   const store = await DiskStore.open(location);
@@ -231,7 +234,7 @@ test('a meta record from before an installation is refused', async (t) => {
   });
 });
 
-test('chunks of an unfinished snapshot, which release 0.2.0 leaves in LevelDB, are dropped in one synced batch', async (t) => {
+test('unfinished snapshot chunks left in LevelDB by release 0.2.0 are deleted in one synced batch', async (t) => {
   const location = await withSnapshot(t);
   const store = await DiskStore.open(location);
   const before = await contentOf(store);
@@ -259,7 +262,7 @@ test('chunks of an unfinished snapshot, which release 0.2.0 leaves in LevelDB, a
   );
 });
 
-test('an installed snapshot leaves no record of the old one', async (t) => {
+test('installing a snapshot deletes all LevelDB records of the previous one', async (t) => {
   const location = await withSnapshot(t);
   const store = await DiskStore.open(location);
   for (const write of snapshotWrites(point(9, 1), ['new'])) await store.persist(write);

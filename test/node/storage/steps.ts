@@ -17,7 +17,7 @@ export type Step =
   | Append
   | Vote
   | Snapshot
-  /** Writes the next chunk of the snapshot under way. */
+  /** Writes the next chunk of the snapshot in progress. */
   | { readonly type: 'chunk' }
   | { readonly type: 'reopen' | 'kill' | 'lie' | 'endLie' | 'loseLies' };
 
@@ -34,7 +34,10 @@ export interface Vote {
   readonly votedFor: string | null;
 }
 
-/** Begins a snapshot, of this node within its log, or of a leader perhaps beyond its end. */
+/**
+ * Begins a snapshot: either a local one within the log, or one from a leader that may lie beyond
+ * the log's end.
+ */
 export interface Snapshot {
   readonly type: 'snapshot';
   readonly isLeaders: boolean;

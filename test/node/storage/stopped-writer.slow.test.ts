@@ -1,6 +1,7 @@
 /**
- * Stops a busy process at arbitrary instants, and copies its data: that is what `kill -9` would leave then. No copy may
- * count as damaged, and our reader of LevelDB's files must find in each what LevelDB finds.
+ * Stops a busy process at arbitrary moments and copies its data, which is what `kill -9` would
+ * leave behind. No copy may be reported as damaged, and our LevelDB file reader must find the same
+ * records in it as LevelDB does.
  */
 
 import assert from 'node:assert/strict';
@@ -18,7 +19,9 @@ import { dataOptions, withData } from './fixtures.js';
 
 const imageCount = 25;
 
-/** A thread stops only when its system call has returned. */
+/**
+ * Checks that all threads have stopped. A thread stops only after its current system call returns.
+ */
 function isStopped(pid: number): boolean {
   const tasks = `/proc/${pid}/task`;
   return readdirSync(tasks).every((id) =>
@@ -41,7 +44,7 @@ async function checkImage(image: string, confirmed: number): Promise<void> {
   assert.equal(base.index + entries.length, lastIndex);
 }
 
-test('what a kill leaves at any instant is sound, and holds all that was confirmed', async (t) => {
+test('data copied from a writer stopped at any moment is valid and contains every confirmed write', async (t) => {
   const parent = temporaryFolder(t);
   const [folder, image, output] = [
     join(parent, 'n1'),
@@ -59,7 +62,7 @@ test('what a kill leaves at any instant is sound, and holds all that was confirm
   for (let round = 0; round < imageCount; round += 1) {
     for (const before = confirmed(); confirmed() === before; await delay(1))
       assert.equal(writer.exitCode, null);
-    // This chooses the instant, and waits for nothing.
+    // This delay varies the moment of the stop. It does not wait for any event.
     await delay((round * 7) % 40);
     writer.kill('SIGSTOP');
     while (!isStopped(writer.pid ?? 0)) await delay(1);

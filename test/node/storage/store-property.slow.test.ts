@@ -1,4 +1,4 @@
-/** Compares DiskStore with MemoryStore after random writes, lies, restarts and kills. */
+/** Compares DiskStore with MemoryStore after random writes, faked fsyncs, restarts and kills. */
 
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
@@ -19,10 +19,10 @@ class Pair {
   #data: DataFolder;
   #twin: MemoryStore;
   #durable: Persist[] = [];
-  /** The writes that a lying disk has only confirmed. */
+  /** The writes that a lying disk has confirmed but not synced. */
   #lies: Persist[] = [];
   #isLying = false;
-  /** The writes that remain of the snapshot under way. */
+  /** The remaining writes of the snapshot in progress. */
   #chunks: Persist[] = [];
 
   private constructor(
@@ -133,7 +133,7 @@ class Pair {
   }
 }
 
-test('after any writes, lies, restarts and kills both stores hold the same state', async (t) => {
+test('DiskStore matches MemoryStore after random writes, faked fsyncs, restarts and kills', async (t) => {
   const parent = temporaryFolder(t);
   let folders = 0;
   const newFolder = () => {

@@ -1,4 +1,7 @@
-/** An error of the system is never damage, and never makes data look unused. Clutter is neither. */
+/**
+ * Tests that OS errors are never reported as damage and never make data look unused, and that files
+ * such as .DS_Store are ignored.
+ */
 
 import assert from 'node:assert/strict';
 import { existsSync, mkdirSync, truncateSync, writeFileSync } from 'node:fs';
@@ -30,7 +33,7 @@ function levelError(text: string, code = 'LEVEL_IO_ERROR'): Error {
   return Object.assign(new Error(text), { code });
 }
 
-test('of the errors of LevelDB, only corruption is damage', () => {
+test('only LevelDB corruption errors are reported as LETO_DATA_DAMAGED', () => {
   for (const [cause, code] of [
     [levelError('IO error: /x/LOCK: Permission denied'), 'LETO_DATA_UNWRITABLE'],
     [levelError('IO error: /x/000005.ldb: No space left on device'), 'LETO_DATA_UNWRITABLE'],
@@ -46,7 +49,7 @@ test('of the errors of LevelDB, only corruption is damage', () => {
   }
 });
 
-test('a file that cannot be read is not damaged, and is read once it can be', async (t) => {
+test('a temporary read error is not reported as damage, and the data loads once it clears', async (t) => {
   const folder = await usedFolder(t);
   const before = imageOf(folder);
   for (const [call, code, path] of [
@@ -70,7 +73,7 @@ test('a file that cannot be read is not damaged, and is read once it can be', as
   assert.deepEqual(await entriesIn(folder), written);
 });
 
-test('data whose lock cannot be tested does not count as unused', async (t) => {
+test('data is not treated as unused when its lock cannot be checked', async (t) => {
   const folder = await usedFolder(t);
   for (const code of ['EPERM', 'ENOENT']) {
     const failing = [
@@ -84,7 +87,7 @@ test('data whose lock cannot be tested does not count as unused', async (t) => {
   }
 });
 
-test('data is deleted without a temporary folder', async (t) => {
+test('unused data can be deleted even when the system temp folder is read-only', async (t) => {
   const folder = await usedFolder(t);
   failCalls(t, { call: 'mkdtemp', code: 'EROFS', path: /(?<!raft-log.)leto-lock-/ });
   await deleteUnusedData(folder);
@@ -98,7 +101,7 @@ test('damage is reported even if the lock cannot be tested', async (t) => {
   await assert.rejects(entriesIn(folder), { code: 'LETO_DATA_DAMAGED' });
 });
 
-test('data is created while a virus scanner holds each new file', async (t) => {
+test('creating a data folder retries when a virus scanner briefly locks new files', async (t) => {
   const held = failCalls(t, { call: 'renameSync', code: 'EPERM', path: /\.new/, times: 2 });
   const native = Level.prototype as unknown as { _open(): Promise<void> };
   const refuse = () => Promise.reject(levelError('IO error: RenameFile 000001.dbtmp CURRENT: ?'));
@@ -107,7 +110,7 @@ test('data is created while a virus scanner holds each new file', async (t) => {
   assert.equal(held.count, 2);
 });
 
-test('clutter in any folder of a node is no segment and no damage', async (t) => {
+test('stray files such as .DS_Store in a data folder are ignored', async (t) => {
   const folder = join(temporaryFolder(t), 'n1');
   mkdirSync(join(folder, 'lost+found'), { recursive: true });
   await usedFolder(t, folder);

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { closeSync, openSync } from 'node:fs';
 import { devNull } from 'node:os';
 
-/** Leaves this process without a file descriptor. Returns what gives them back. */
+/** Uses up all file descriptors of this process. Returns a function that releases them. */
 export function takeAllDescriptors(): () => void {
   const taken: number[] = [];
   try {

@@ -60,7 +60,7 @@ test('data of version 0.1.0 is upgraded at the first start, and used from then o
   assert.deepEqual(state.entries, [...written.entries.slice(0, 6), ...more]);
 });
 
-test('the offline check describes data of version 0.1.0, and does not upgrade it', async (t) => {
+test('verifyFolder reads data of version 0.1.0 without upgrading it', async (t) => {
   const folder = oldFolder(t);
   const names = readdirSync(folder, { recursive: true }).map(String);
   const { identity, hardState, lastIndex, base } = await verifyFolder(folder);
@@ -69,7 +69,7 @@ test('the offline check describes data of version 0.1.0, and does not upgrade it
   assert.deepEqual(readdirSync(folder, { recursive: true }), names);
 });
 
-/** Copies the log, but fails before the batch that makes the copy count. */
+/** Copies the log to segments, but fails before the LevelDB batch that commits the copy. */
 async function interruptBeforeBatch(folder: string): Promise<void> {
   const batch = mock.method(Level.prototype, 'batch', () => Promise.reject(new Error('killed')));
   await assert.rejects(DiskStore.open(join(folder, 'raft-log')), /killed/);
@@ -95,7 +95,7 @@ const interruptions: readonly [after: string, interrupt: (folder: string) => Pro
   ],
   ['the whole log is copied', interruptBeforeBatch],
   [
-    'the copy counts',
+    'the copied log is committed',
     async (folder) => {
       const identity = readFileSync(join(folder, 'node.json'));
       await withData(dataOptions(folder), async () => {});
@@ -112,7 +112,9 @@ for (const [after, interrupt] of interruptions) {
   });
 }
 
-/** Checks that an old log is refused twice, since the first refusal has left it as it was. */
+/**
+ * Checks that an old log is rejected twice, which shows that the first attempt left it unchanged.
+ */
 async function checkRefused(
   t: TestContext,
   runs: readonly (readonly Entry[])[],
@@ -126,7 +128,7 @@ async function checkRefused(
   }
 }
 
-test('a long log of version 0.1.0 is upgraded whole', async (t) => {
+test('a long log of version 0.1.0 is upgraded without losing entries', async (t) => {
   const location = join(temporaryFolder(t), 'log');
   const log = [...entries(1, 5000, 1, 'x'.repeat(1000)), ...entries(5001, 9, 2)];
   await writeVersion1Database(location, [log.slice(0, 10), log.slice(10, 4000), log.slice(4000)]);
@@ -148,7 +150,7 @@ test('a damaged log of version 0.1.0 is refused, and left as it is', async (t) =
   });
 });
 
-test('each flipped byte of a log of version 0.1.0 is refused', async (t) => {
+test('a log of version 0.1.0 with a flipped byte in any record is rejected', async (t) => {
   const location = join(temporaryFolder(t), 'log');
   await writeVersion1Database(location, [entries(1, 1, 1), entries(2, 1, 1)]);
   const database = await openDatabase(location, { createIfMissing: false });

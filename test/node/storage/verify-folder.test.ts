@@ -36,7 +36,7 @@ async function writeData(t: TestContext): Promise<string> {
   return folder;
 }
 
-test('sound data is described, and no byte, time or mode changes', async (t) => {
+test('verifyFolder describes valid data without changing any file', async (t) => {
   const folder = await writeData(t);
   const before = imageOf(folder);
   const { identity, configuration, ...data } = await verifyFolder(folder);
@@ -49,7 +49,7 @@ test('sound data is described, and no byte, time or mode changes', async (t) => 
 });
 
 const damages: readonly [what: string, damage: (folder: string) => void, message: RegExp][] = [
-  ['without its identity', (folder) => rmSync(join(folder, 'node.json')), /node\.json is damaged/],
+  ['without node.json', (folder) => rmSync(join(folder, 'node.json')), /node\.json is damaged/],
   [
     'without its database',
     (folder) => rmSync(join(folder, 'raft-log'), { recursive: true }),
@@ -74,7 +74,7 @@ const damages: readonly [what: string, damage: (folder: string) => void, message
 ];
 
 for (const [what, damage, message] of damages) {
-  test(`a folder ${what} is refused as damaged, and not changed`, async (t) => {
+  test(`verifyFolder reports a folder ${what} as damaged and leaves it unchanged`, async (t) => {
     const folder = await writeData(t);
     damage(folder);
     const before = imageOf(folder);

@@ -20,13 +20,13 @@ export function copyVersion1Folder(target: string): void {
   cpSync(fileURLToPath(folder), target, { recursive: true });
 }
 
-/** What a test may change in the meta record, to contradict the log. */
+/** Fields of the meta record that a test may override so that they contradict the log. */
 export interface Version1Claims {
   readonly currentTerm?: number;
   readonly lastIndex?: number;
 }
 
-/** Creates a database that holds these runs, with a meta record that matches them. */
+/** Creates a database that holds these batches of entries, with a matching meta record. */
 export async function writeVersion1Database(
   location: string,
   runs: readonly (readonly Entry[])[],

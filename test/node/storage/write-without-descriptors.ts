@@ -1,6 +1,6 @@
 /**
- * Fills a store while this process has no file descriptor left, and frees them once the store says
- * that it waits. descriptor-shortage.slow.test.ts runs it under a low limit.
+ * Writes to a store while this process has no free file descriptors, and releases them once the
+ * store reports that it is waiting. descriptor-shortage.slow.test.ts runs this under a low limit.
  */
 
 import assert from 'node:assert/strict';

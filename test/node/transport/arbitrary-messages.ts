@@ -112,7 +112,7 @@ const arbitraries: { readonly [T in PeerMessage['type']]: fc.Arbitrary<PeerMessa
     fc.record({ snapshotIndex: index, nextChunk: number }),
   ),
   TimeoutNow: message('TimeoutNow', fc.record({})),
-  // In term 0 it would be the prefix of the next message.
+  // Exclude term 0, in which a LongTurn is decoded as a prefix of the next message.
   LongTurn: message('LongTurn', fc.record({ forMs: fc.nat() })).filter(({ term }) => term > 0),
   Publish: message('Publish', fc.record({ isSharded: fc.boolean(), channel: data, text: data })),
   Digests: message(

@@ -1,4 +1,4 @@
-/** Lets a test wait for a condition, which is checked after every change that it reports. */
+/** Lets a test wait for a condition, which is rechecked after every reported change. */
 
 // The real timers, taken before a test mocks them.
 const { setTimeout, clearTimeout } = globalThis;
@@ -6,7 +6,7 @@ const { setTimeout, clearTimeout } = globalThis;
 /** A wait that takes longer fails the test, instead of letting it hang. */
 const timeoutMs = 60_000;
 
-/** Checks the conditions that are waited for whenever `happened` is called. */
+/** Rechecks all pending conditions whenever `happened` is called. */
 export class Changes {
   readonly #checks = new Set<() => void>();
 

@@ -12,7 +12,7 @@ import { append, mebibyte, receiver, sender, vote } from './messages.js';
 /** Starts and links the nodes of one kind of transport, and closes them after the test. */
 export interface Network {
   start(endpoint: Endpoint): Promise<Transport>;
-  /** Links the current lives of both nodes. */
+  /** Links the current incarnations of both nodes. */
   link(a: NodeId, b: NodeId): void;
 }
 
@@ -42,12 +42,12 @@ const facts: readonly [fact: string, check: (pair: Pair) => Promise<void>][] = [
       (pair) => carryEntry(pair, bytes),
     ],
   ),
-  ['a full window of entries and the largest entry can be sent together', carryWindow],
+  ['entries of 4, 3 and 64 MiB sent in one batch all arrive', carryWindow],
   ['messages to an unknown peer are silently dropped', dropForUnknownPeer],
   ['a peer that closes is reported lost once, and messages to it are dropped', losePeer],
   ['a closed transport reports no lost peer, and neither sends nor receives', fallSilent],
-  ['a peer that restarts sends and receives again, in each of its lives', liveAgain],
-  ['a new link to the same life replaces the old one, and no peer is reported lost', linkAgain],
+  ['a peer can send and receive again after each restart', liveAgain],
+  ['linking to a running peer again replaces the old link, and no peer is reported lost', linkAgain],
 ];
 
 /** Defines the tests of one kind of transport. */

@@ -7,7 +7,7 @@ import type { Message, NodeId } from '../../../src/core/raft/index.js';
 import type { TransportHandlers } from '../../../src/node/transport/index.js';
 import { Changes } from './changes.js';
 
-/** One life of a node on the network. */
+/** One incarnation of a node on the network. */
 export class Endpoint implements TransportHandlers {
   readonly messages: Message[] = [];
   readonly lost: NodeId[] = [];

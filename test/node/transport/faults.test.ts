@@ -13,7 +13,7 @@ import { PortNetwork } from './port-network.js';
 const other = nodeId('n3');
 const sound = { cut: false, drop: 0, delayMs: 0, jitterMs: 0 };
 
-testTransport('FaultyTransport is a transport', (t) => {
+testTransport('FaultyTransport satisfies the Transport contract', (t) => {
   const ports = new PortNetwork(t);
   return {
     start: async (endpoint) =>
@@ -22,7 +22,7 @@ testTransport('FaultyTransport is a transport', (t) => {
   };
 });
 
-/** Records the messages that are sent on, and the virtual time of each. */
+/** A fake inner transport that records the messages that it gets, and the virtual time of each. */
 class Wire implements Transport {
   readonly batches: (readonly Message[])[] = [];
   readonly atMs: number[] = [];
@@ -85,7 +85,7 @@ test('without a fault a batch is passed on unchanged', (t) => {
   assert.equal(wire.batches[0], batch);
 });
 
-test('a cut link drops everything until it is healed, and other links do not', async (t) => {
+test('a cut link drops all messages until it is healed, and other links are unaffected', async (t) => {
   const { wire, transport, break: break_, heal, pass } = start(t);
   break_({ cut: true });
   assert.ok(transport.isCut(receiver));
@@ -100,7 +100,7 @@ test('a cut link drops everything until it is healed, and other links do not', a
   assert.deepEqual(wire.terms, [2, 4]);
 });
 
-test('a lossy link loses about its share, and passes the rest on at once and in order', (t) => {
+test('a lossy link drops about the configured fraction of messages and delivers the rest immediately, in order', (t) => {
   const { wire, transport, break: break_ } = start(t);
   break_({ drop: 0.3 });
   transport.send(votes(1000));
@@ -112,7 +112,7 @@ test('a lossy link loses about its share, and passes the rest on at once and in 
   );
 });
 
-test('a link with drop 1 loses everything, and one with drop 0 nothing', (t) => {
+test('a drop rate of 1 loses every message, and a drop rate of 0 loses none', (t) => {
   const { wire, transport, break: break_ } = start(t);
   break_({ drop: 1 });
   transport.send(votes(1000));
@@ -138,7 +138,7 @@ test('a slow link delivers everything in order, exactly after its delay', (t) =>
   assert.deepEqual(wire.atMs, [550, 600, 600, 600, 650]);
 });
 
-test('with jitter messages may overtake each other, but none is lost, early or too late', (t) => {
+test('jitter reorders messages but delivers all of them within the delay range', (t) => {
   const { wire, transport, break: break_, pass } = start(t);
   break_({ delayMs: 20, jitterMs: 30 });
   transport.send(votes(200));
@@ -166,7 +166,7 @@ test('a message that is sent later but due sooner is delivered sooner', (t) => {
   assert.deepEqual(wire.terms, [2, 1]);
 });
 
-test('a delay is in virtual time: at an eighth of the speed it takes eight times as long', (t) => {
+test('link delays use virtual time, so they take eight times as long at one-eighth speed', (t) => {
   const { wire, transport, break: break_, pass } = start(t, 0.125);
   break_({ delayMs: 20 });
   transport.send([vote(1)]);
@@ -215,7 +215,7 @@ test('delayed messages stay delayed when the link is healed', (t) => {
   assert.deepEqual(wire.terms, [2, 1]);
 });
 
-test('slow links hold a bounded number of messages, and lose more', (t) => {
+test('a slow link drops messages beyond its queue length limit', (t) => {
   const { wire, transport, break: break_, pass } = start(t);
   break_({ delayMs: 20 });
   for (const round of [1, 2]) {
@@ -225,7 +225,7 @@ test('slow links hold a bounded number of messages, and lose more', (t) => {
   }
 });
 
-test('slow links hold a bounded size of entries, and lose more until there is room', (t) => {
+test('a slow link drops messages beyond its byte limit until the queue drains', (t) => {
   const { wire, transport, break: break_, pass } = start(t);
   break_({ delayMs: 20 });
   const half = append(delayedBytesMax / 2 - mebibyte);
@@ -237,7 +237,7 @@ test('slow links hold a bounded size of entries, and lose more until there is ro
   }
 });
 
-test('closing drops the delayed messages and closes the transport behind it', async (t) => {
+test('closing drops the delayed messages and closes the wrapped transport', async (t) => {
   const { wire, transport, break: break_, pass } = start(t);
   break_({ delayMs: 20 });
   transport.send([vote(1)]);
@@ -247,7 +247,7 @@ test('closing drops the delayed messages and closes the transport behind it', as
   assert.ok(wire.isClosed);
 });
 
-test('the listener is told once per message that it was sent on or lost', (t) => {
+test('the listener is called once per message, when it is delivered or lost', (t) => {
   mock.timers.enable({ apis: ['setTimeout'] });
   t.after(() => mock.timers.reset());
   const clock = { nowMs: 0, speed: 1 };
@@ -280,7 +280,7 @@ test('the listener is told once per message that it was sent on or lost', (t) =>
   ]);
 });
 
-test('a message that becomes due while its timer is set gets no negative delay', async (t) => {
+test('the timer for an already overdue message is set with a delay of 0, not a negative one', async (t) => {
   const timers = t.mock.method(globalThis, 'setTimeout');
   let nowMs = 0;
   const clock = {

@@ -55,7 +55,7 @@ test('frames are decoded from single bytes', () => {
   );
 });
 
-test('a frame with one wrong byte is damaged', () => {
+test('a frame with one corrupted byte throws LETO_DATA_DAMAGED', () => {
   fc.assert(
     fc.property(fc.uint8Array({ minLength: 1 }), fc.nat(), fc.nat(254), (payload, at, change) => {
       const bytes = framed(payload);
@@ -66,13 +66,13 @@ test('a frame with one wrong byte is damaged', () => {
   );
 });
 
-test('a frame that is too long is damaged as soon as its header is read', () => {
+test('an oversized frame is rejected as soon as its header is read', () => {
   const header = encodeFrame(new Uint8Array(1001)).subarray(0, 8);
   assert.throws(() => [...new FrameDecoder(1000).decode(header)], damaged);
   assert.deepEqual([...new FrameDecoder(1001).decode(header)], []);
 });
 
-test('the limit can be raised after a frame, for the next ones in the same chunk', () => {
+test('raising the size limit after one frame applies to the next frame in the same chunk', () => {
   const decoder = new FrameDecoder(10);
   const bytes = Buffer.concat([framed(Buffer.alloc(10)), framed(Buffer.alloc(5000))]);
   const lengths: number[] = [];
@@ -83,10 +83,10 @@ test('the limit can be raised after a frame, for the next ones in the same chunk
   assert.deepEqual(lengths, [10, 5000]);
 });
 
-test('an entry with the largest command of a client fits in a frame', () => {
+test('a log entry with the largest allowed client command fits in one frame', () => {
   const spec = findCommand('mset');
   assert.ok(spec);
-  // Encoded, the longest command is one of arguments whose lengths just need two bytes.
+  // The encoding is longest when each argument is just long enough to need a two-byte length.
   const arg = 'x'.repeat(128);
   const args = Array.from({ length: 2 * Math.floor((commandBytesMax - 4) / 256) }, () => arg);
   const session = { id: 'x'.repeat(sessionIdBytesMax), serial: Number.MAX_SAFE_INTEGER };

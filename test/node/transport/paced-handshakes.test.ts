@@ -1,4 +1,7 @@
-/** Tests that a server begins few TLS handshakes at a time, and only those whose first message is complete. */
+/**
+ * Tests that a server starts only a few TLS handshakes at a time, and only once their first message
+ * is complete.
+ */
 
 import assert from 'node:assert/strict';
 import { createServer } from 'node:net';
@@ -11,7 +14,7 @@ const record = Buffer.from([0x16, 3, 1, 0, 2, 7, 8]);
 
 const turn = () => new Promise(setImmediate);
 
-test('of many handshakes that arrive at once a few begin in each turn', async (t) => {
+test('at most four TLS handshakes start per event loop turn when many clients connect together', async (t) => {
   const begun: PassThrough[] = [];
   const own = endWithTest(
     t,
@@ -31,7 +34,7 @@ test('of many handshakes that arrive at once a few begin in each turn', async (t
   assert.deepEqual(begun[0]?.read(), record);
 });
 
-test('a handshake begins when its first message is complete, and never for a client that leaves', async (t) => {
+test('a TLS handshake starts only when its first record is complete, and never for a client that disconnects before that', async (t) => {
   const begun: PassThrough[] = [];
   const own = endWithTest(
     t,

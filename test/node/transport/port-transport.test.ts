@@ -28,7 +28,7 @@ function* waiting(port: MessagePort): Generator<Uint8Array> {
   }
 }
 
-test('messages sent to a peer together are one frame, which is a string', (t) => {
+test('a batch of messages to one peer is posted as a single string frame', (t) => {
   const { transport, port } = linked(t);
   transport.send([vote(1), append(10), append(20_000)]);
   const [frame, ...others] = [...waiting(port)];
@@ -36,7 +36,7 @@ test('messages sent to a peer together are one frame, which is a string', (t) =>
   assert.equal(typeof frame, 'string');
 });
 
-test('the queue for a peer that hangs is bounded, and the rest is lost', (t) => {
+test('the send queue for an unresponsive peer is bounded, and excess messages are dropped', (t) => {
   const { transport, port } = linked(t);
   const message = append(mebibyte);
   for (let count = 0; count < 300; count += 1) transport.send([message]);
@@ -58,7 +58,7 @@ test('a peer that keeps reading can be sent any number of bytes', async (t) => {
   assert.equal(peer.messages.length, 200);
 });
 
-test('the port of the last life is closed when the next one is linked', async (t) => {
+test('linking a restarted peer closes its previous port', async (t) => {
   const { endpoint, transport, port } = linked(t);
   const isClosed = new Promise((resolve) => port.once('close', resolve));
   const { port1, port2 } = endWithTest(t, new MessageChannel());
@@ -69,7 +69,7 @@ test('the port of the last life is closed when the next one is linked', async (t
   assert.deepEqual(endpoint.lost, []);
 });
 
-test('the end of the link to one peer does not affect the others', async (t) => {
+test('closing the link to one peer does not affect the others', async (t) => {
   const { endpoint, transport, port } = linked(t);
   const third = nodeId('n3');
   const { port1, port2 } = endWithTest(t, new MessageChannel());

@@ -1,4 +1,7 @@
-/** The bytes of a dialling node, and a bare client of a Raft port that sends what a test wants. */
+/**
+ * Builds the bytes that a dialling node sends, and provides a raw Raft port client that sends
+ * whatever a test gives it.
+ */
 
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';

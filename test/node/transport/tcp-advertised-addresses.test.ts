@@ -1,6 +1,6 @@
 /**
- * Tests what a hello says about a node: its addresses and its history. Also tests the end of
- * redialling, after a peer has left.
+ * Tests what a node announces in its hello (the first frame of a connection): its addresses and
+ * whether it has any history. Also tests that redialling stops after a peer has left.
  */
 
 import assert from 'node:assert/strict';
@@ -65,7 +65,7 @@ async function startNode(
   return endWithTest(t, TcpTransport.listen({ ...options, advertisedAddresses: where }, endpoint));
 }
 
-test('a peer announces its addresses, unless a supervisor distributes them', async (t) => {
+test('a peer announces its addresses in the handshake if it has any to advertise', async (t) => {
   const listener = new Listener(receiver);
   const { port } = await startNode(t, listener, null);
   const nowhere = { ...addresses, resp: null, http: null };
@@ -81,7 +81,7 @@ test('a peer announces its addresses, unless a supervisor distributes them', asy
   ]);
 });
 
-test('a peer that replaces its connection has not disconnected, one that closes it has', async (t) => {
+test('onPeerDisconnected fires when a peer closes its connection, but not when it replaces it', async (t) => {
   const listener = new Listener(receiver);
   const { port } = await startNode(t, listener, null);
   const caller = await startNode(t, new Endpoint(sender), addresses);
@@ -100,7 +100,7 @@ test('a peer is dialled at each of its addresses in turn', async (t) => {
   const [a, b] = [new Endpoint(sender), new Endpoint(receiver)];
   const [fromA, { port }] = [await network.start(a), await network.start(b)];
   const taken = await network.start(new Endpoint(other));
-  // Nobody listens at the first address any more, and another node at the second.
+  // Nothing listens at the first address, and a different node listens at the second.
   const left = await startNode(t, new Endpoint(nodeId('left')), null);
   await left.close();
   const [nobody, wrong, right] = [left, taken, { port }].map((at) => ({ host, port: at.port }));
@@ -113,7 +113,7 @@ test('a peer is dialled at each of its addresses in turn', async (t) => {
   assert.ok(fromA.isLinked(receiver));
 });
 
-test('a peer claims its history anew in each hello', async (t) => {
+test('a peer sends its current history claim (whether it has data) in every handshake', async (t) => {
   const listener = new Listener(receiver);
   const { port } = await startNode(t, listener, null);
   const asking = { isBlank: true, isAwaitingClaim: true };
@@ -130,7 +130,7 @@ test('a peer claims its history anew in each hello', async (t) => {
   assert.deepEqual(claims, [asking, claim]);
 });
 
-test('a hello with an invalid address is cut off', async (t) => {
+test('a handshake with an invalid address closes the connection', async (t) => {
   const listener = new Listener(receiver);
   const { port } = await startNode(t, listener, null);
   for (const wrong of [
@@ -145,7 +145,7 @@ test('a hello with an invalid address is cut off', async (t) => {
   assert.deepEqual(listener.met, []);
 });
 
-test('a hello with a truncated address is cut off', async (t) => {
+test('a handshake with a truncated address closes the connection', async (t) => {
   const { port } = await startNode(t, new Listener(receiver), null);
   const writer = new ByteWriter();
   writer.bytes('leto-raft');
@@ -170,7 +170,8 @@ test('stopRedialing keeps the connection until the peer closes it', async (t) =>
   const { port } = fromB;
   await fromB.close();
   await a.lostPeers(1);
-  // While another peer is dialled four times, this one would have been dialled too.
+  // In the time that it takes to dial another peer four times, a redial of this peer would also
+  // have happened.
   const called: string[] = [];
   const changes = new Changes();
   const server = createServer((socket) => {

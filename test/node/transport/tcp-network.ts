@@ -10,7 +10,7 @@ export const clusterId = 'the cluster of this test';
 export const host = '127.0.0.1';
 /** No protection at all. */
 export const open: Protection = { secret: null, tls: null };
-/** A node that supports and uses the first rule set. */
+/** Options for a node that supports and uses rule set 1. */
 export const firstRules = { ruleSetMax: 1, currentRuleSet: () => 1 };
 
 /** The history claim of a node that has a term. */
@@ -28,7 +28,7 @@ export class TcpNetwork implements Network {
     });
   }
 
-  /** Starts a node; `port` may be that of its last life. */
+  /** Starts a node. `port` may be the port of its previous incarnation. */
   async start(endpoint: Endpoint, port = 0): Promise<TcpTransport> {
     const options = {
       id: endpoint.id,

@@ -1,6 +1,6 @@
 /**
- * Connects strangers and faulty peers to a Raft port, and checks that they are cut off and do not
- * disturb others.
+ * Connects unrelated clients and faulty peers to a Raft port, and checks that they are disconnected
+ * without affecting other peers.
  */
 
 import assert from 'node:assert/strict';
@@ -45,21 +45,21 @@ const other = nodeId('n5');
 
 const strangers: readonly [who: string, says: readonly (Buffer | string)[]][] = [
   ['a node of another cluster', [helloFrame({ clusterId: 'another', from: other }), said(7)]],
-  ['a node that looks for another node', [helloFrame({ to: nodeId('n9'), from: other }), said(7)]],
+  ['a node that dials the wrong node id', [helloFrame({ to: nodeId('n9'), from: other }), said(7)]],
   ['a node of another version', [helloOfVersion(1), said(7)]],
-  ['a client that sends a frame without a hello', [said(7)]],
+  ['a client that sends a frame without a handshake', [said(7)]],
   ['a client that speaks RESP', ['*2\r\n$3\r\nGET\r\n$1\r\na\r\n']],
   ['a client that speaks RESP, inline', ['PING\r\nPING\r\n']],
   ['a browser', ['GET / HTTP/1.1\r\nHost: localhost\r\n\r\n']],
   ['a client that speaks TLS', [Buffer.from('16030100c8010000c40303', 'hex')]],
   ['a client that sends garbage', [Buffer.alloc(64, 0xff)]],
-  ['a node whose hello is too long', [framed(Buffer.alloc(1025))]],
-  ['a node whose hello fails its checksum', [damaged(helloFrame({ from: other }))]],
-  ['a node whose hello is cut short', [framed(Buffer.from('\x09leto-raft'))]],
+  ['a node whose handshake is too long', [framed(Buffer.alloc(1025))]],
+  ['a node whose handshake fails its checksum', [damaged(helloFrame({ from: other }))]],
+  ['a node whose handshake is truncated', [framed(Buffer.from('\x09leto-raft'))]],
 ];
 
 for (const [who, says] of strangers) {
-  test(`${who} is cut off and ignored, and does not affect other peers`, async (t) => {
+  test(`${who} is disconnected from the Raft port without affecting other peers`, async (t) => {
     const { endpoint, port, peer } = await node(t);
     const stranger = await Caller.connect(t, port);
     stranger.say(...says);
@@ -75,11 +75,11 @@ const faults: readonly [what: string, frame: Buffer][] = [
   ['fails its checksum', damaged(said(7))],
   ['is too long', encodeFrame(Buffer.alloc(4)).fill(0xff)],
   ['holds no message', framed(nobody)],
-  ['holds a message that is cut short', framed(Uint8Array.from([5, 1, 1]))],
+  ['holds a truncated message', framed(Uint8Array.from([5, 1, 1]))],
 ];
 
 for (const [what, frame] of faults) {
-  test(`a peer whose frame ${what} is cut off, and may connect again`, async (t) => {
+  test(`a peer whose frame ${what} is disconnected and can reconnect`, async (t) => {
     const { endpoint, port, peer } = await node(t);
     peer.say(frame);
     await peer.closed();
@@ -90,7 +90,7 @@ for (const [what, frame] of faults) {
   });
 }
 
-test('a new connection of a peer replaces its last one', async (t) => {
+test('a new connection from a peer replaces its previous one', async (t) => {
   const { endpoint, port, peer } = await node(t);
   const again = await Caller.connect(t, port);
   again.say(helloFrame(), said(2));
@@ -100,7 +100,7 @@ test('a new connection of a peer replaces its last one', async (t) => {
   await endpoint.heardTerm(3);
 });
 
-test('a peer may send its bytes in any pieces', async (t) => {
+test('a handshake and messages that arrive byte by byte are decoded', async (t) => {
   const { endpoint, port } = await node(t);
   const caller = await Caller.connect(t, port);
   const bytes = Buffer.concat([helloFrame({ from: other }), said(2), said(3)]);
@@ -116,7 +116,7 @@ test('a peer may send its bytes in any pieces', async (t) => {
   );
 });
 
-test('the rest of a frame is dropped when a peer closes in the middle of it', async (t) => {
+test('a partial frame is dropped when the peer closes the connection', async (t) => {
   const { endpoint, port } = await node(t);
   const caller = await Caller.connect(t, port);
   caller.say(helloFrame({ from: other }), said(2), said(3).subarray(0, 9));
@@ -129,7 +129,7 @@ test('the rest of a frame is dropped when a peer closes in the middle of it', as
 const patience = { timeout: 60_000 };
 
 test(
-  'a connection without a complete hello is closed after 5 s, even if bytes trickle in',
+  'a connection without a complete handshake is closed after 5 s, even if bytes trickle in',
   patience,
   async (t) => {
     mock.timers.enable({ apis: ['setTimeout'] });
@@ -150,7 +150,7 @@ test(
   },
 );
 
-test('any number of silent strangers do not keep a peer out', async (t) => {
+test('200 silent connections do not prevent a real peer from connecting', async (t) => {
   const { endpoint, port, peer } = await node(t);
   await Promise.all(Array.from({ length: 200 }, () => Caller.connect(t, port)));
   const caller = await Caller.connect(t, port);

@@ -26,10 +26,10 @@ const protection = knows(secret);
 const mismatches: readonly [what: string, caller: Protection, called: Protection, why: RegExp][] = [
   ['without the secret', open, protection, /^cannot connect to n2: it requires a secret; /],
   ['with another secret', knows('another secret'), protection, /: its secret differs; /],
-  ['with a secret where there is none', protection, open, /: it has no secret; /],
+  ['with a secret that dials a peer without one', protection, open, /: it has no secret; /],
 ];
 
-/** Makes a node redial without delay, and counts the times. */
+/** Makes a node redial without delay, and counts its redials. */
 function hurry(t: TestContext) {
   const { setTimeout: realSetTimeout } = globalThis;
   const changes = new Changes();
@@ -40,14 +40,15 @@ function hurry(t: TestContext) {
     changes.happened();
     return realSetTimeout(callback, 0);
   });
-  // The reason is reported again after a long-lived connection, which a busy machine can cause.
+  // Freeze the clock: the reason is reported again after a long-lived connection, which a busy
+  // machine could cause.
   mock.method(performance, 'now', () => 0);
   t.after(() => mock.restoreAll());
   return { redialled: (count: number) => changes.until(() => redials >= count) };
 }
 
 for (const [what, caller, called, why] of mismatches) {
-  test(`a node ${what} is always refused, and told once why`, async (t) => {
+  test(`a node ${what} is rejected on every redial, and reports the reason once`, async (t) => {
     const { redialled } = hurry(t);
     const { a, b, fromA, call } = await callingPair(t, caller, called);
     call();
@@ -59,7 +60,7 @@ for (const [what, caller, called, why] of mismatches) {
   });
 }
 
-test('neither the secret nor anything that can be replayed is on the wire', async (t) => {
+test('the secret never appears on the wire, and a replayed connection is rejected', async (t) => {
   const { b, fromA, call, port } = await callingPair(t, protection, protection);
   const said: Uint8Array[] = [];
   const middle = await relay(t, port, (payload) => {
@@ -78,7 +79,10 @@ test('neither the secret nor anything that can be replayed is on the wire', asyn
   assert.equal(b.messages.length, 2, 'the replay is not received and does not evict the node');
 });
 
-/** The number of the first frame with messages; before it are the hello and the proof. */
+/**
+ * The number of the first frame that carries messages. The hello and the proof of the secret come
+ * before it.
+ */
 const firstMessage = 2;
 
 function flipped(payload: Uint8Array): Uint8Array {
@@ -99,7 +103,7 @@ const tamperings: readonly [what: string, tamper: Tampering][] = [
 ];
 
 for (const [what, tamper] of tamperings) {
-  test(`a frame that a man in the middle ${what} is not received`, async (t) => {
+  test(`the connection is dropped when a man in the middle ${what} a frame`, async (t) => {
     const { a, b, fromA, call, port } = await callingPair(t, protection, protection);
     const middle = await relay(t, port, tamper);
     call(middle.port);
@@ -113,7 +117,7 @@ for (const [what, tamper] of tamperings) {
 
 const introductions: readonly [who: string, says: readonly Buffer[]][] = [
   ['has no secret', [helloFrame(), framed(frameOf(vote(9)))]],
-  ['guesses', [helloFrame({}, makeNonce()), framed(makeNonce()), framed(frameOf(vote(9)))]],
+  ['guesses the proof', [helloFrame({}, makeNonce()), framed(makeNonce()), framed(frameOf(vote(9)))]],
   ['sends a message instead of a proof', [helloFrame({}, makeNonce()), framed(frameOf(vote(9)))]],
 ];
 
@@ -149,7 +153,7 @@ async function impostor(t: TestContext, answer: (frame: Buffer, number: number) 
   return { port: await listen(endWithTest(t, server), { host, port: 0, flag: '--port' }), heard };
 }
 
-test('an impostor that echoes the proof gets no message', async (t) => {
+test('a fake server that echoes the proof of the secret back receives no Raft messages', async (t) => {
   const { port, heard } = await impostor(t, (frame, number) =>
     number % 2 === 0
       ? encodeHelloAnswer({ type: 'nonce', bytes: makeNonce() })
@@ -165,7 +169,7 @@ test('an impostor that echoes the proof gets no message', async (t) => {
   assert.deepEqual(a.lost, []);
 });
 
-test('an impostor that asks for no proof gets no message from a node with a secret', async (t) => {
+test('a fake server that skips authentication receives no Raft messages from a node with a secret', async (t) => {
   const { port, heard } = await impostor(t, () => encodeHelloAnswer({ type: 'pulse' }));
   mock.timers.enable({ apis: ['setTimeout'] });
   t.after(() => mock.timers.reset());
@@ -177,7 +181,7 @@ test('an impostor that asks for no proof gets no message from a node with a secr
   fromA.send([vote(1)]);
   await changes.until(() => heard.length > 0);
   mock.timers.tick(5000);
-  // The connection is given up, and the impostor is dialled again after a delay.
+  // The node abandons the connection and dials the impostor again after a delay.
   while (heard.length < 2) {
     mock.timers.tick(20);
     await new Promise((resolve) => setImmediate(resolve));
@@ -185,7 +189,7 @@ test('an impostor that asks for no proof gets no message from a node with a secr
   assert.ok(heard.every((frame) => frame.includes('leto-raft')));
 });
 
-test('small and large messages arrive sealed', async (t) => {
+test('small and large messages arrive intact when a secret is set', async (t) => {
   const { b, fromA, call } = await callingPair(t, protection, protection);
   call();
   const sent = [append(4 * mebibyte, 1), vote(2), append(64 * mebibyte, 3), vote(4)];

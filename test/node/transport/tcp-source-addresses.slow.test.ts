@@ -7,10 +7,10 @@ import { receiver, vote } from './messages.js';
 import { Caller, framed, frameOf, helloFrame } from './raw-peer.js';
 import { TcpNetwork } from './tcp-network.js';
 
-/** Other systems have only 127.0.0.1. */
+/** Systems other than Linux have only 127.0.0.1 on the loopback interface. */
 const addresses = { skip: process.platform === 'linux' ? false : 'loopback has one address here' };
 
-test('many connections from one address evict none from another', addresses, async (t) => {
+test('a flood of connections from one IP address does not evict a pending handshake from another', addresses, async (t) => {
   const endpoint = new Endpoint(receiver);
   const { port } = await new TcpNetwork(t).start(endpoint);
   const slow = await Caller.connect(t, port, '127.0.0.2');

@@ -45,7 +45,7 @@ const mismatches: readonly [
     /: it closes the connection; check that both nodes use TLS/,
   ],
   [
-    'with TLS where there is none',
+    'with TLS that dials a peer without TLS',
     async (t) => [await oneAuthority(t), open],
     /: it closes the connection; check that both nodes use TLS/,
   ],
@@ -59,7 +59,7 @@ const mismatches: readonly [
     async (t) => {
       const [own, other] = [await oneAuthority(t), await oneAuthority(t)];
       assert.ok(own.tls && other.tls);
-      // It trusts the certificate of its peer, but has none that its peer trusts.
+      // The caller trusts its peer's certificate, but the peer does not trust the caller's.
       return [{ ...own, tls: { ...own.tls, ca: other.tls.ca } }, other];
     },
     /: (it closes the connection; |the TLS handshake failed)/,
@@ -67,7 +67,7 @@ const mismatches: readonly [
 ];
 
 for (const [what, protections, why] of mismatches) {
-  test(`a node ${what} is refused, and told why`, openssl, async (t) => {
+  test(`a node ${what} fails to connect and reports the reason`, openssl, async (t) => {
     const { a, b, fromA, call } = await callingPair(t, ...(await protections(t)));
     call();
     fromA.send([vote(1)]);
@@ -76,7 +76,7 @@ for (const [what, protections, why] of mismatches) {
   });
 }
 
-test('a client without a certificate is cut off and ignored', openssl, async (t) => {
+test('a client without a certificate is disconnected and its messages are ignored', openssl, async (t) => {
   const protection = await oneAuthority(t);
   const { b, port } = await callingPair(t, protection, protection);
   const stranger = endWithTest(t, connect({ host, port, rejectUnauthorized: false }));
@@ -105,7 +105,7 @@ test('an unfinished TLS handshake is aborted after 5 s', openssl, async (t) => {
   await b.heardTerm(2);
 });
 
-test('silent strangers do not keep a peer out of a port with TLS', openssl, async (t) => {
+test('200 silent connections do not prevent a real peer from connecting over TLS', openssl, async (t) => {
   const protection = await oneAuthority(t);
   const { b, fromA, call, port } = await callingPair(t, protection, protection);
   const strangers = await Promise.all(Array.from({ length: 200 }, () => Caller.connect(t, port)));

@@ -56,7 +56,7 @@ function openSockets(): string[] {
   return process.getActiveResourcesInfo().filter((name) => name.startsWith('TCP'));
 }
 
-test('a peer that restarts on the same port is found again without a new link', async (t) => {
+test('a peer that restarts on the same port is reconnected automatically', async (t) => {
   const network = new TcpNetwork(t);
   const [a, b] = [new Endpoint(sender), new Endpoint(receiver)];
   const fromA = await network.start(a);
@@ -118,16 +118,17 @@ test('a peer that has not started yet is dialled until it has', async (t) => {
   assert.deepEqual(a.lost, [], 'a peer that was never connected cannot be lost');
 });
 
-test('a peer that refuses is dialled less and less often', async (t) => {
+test('redials to a peer that keeps closing the connection back off to at most 1 s', async (t) => {
   const delaysMs: number[] = [];
   const { setTimeout: realSetTimeout } = globalThis;
   mock.method(globalThis, 'setTimeout', (callback: () => void, delayMs: number) => {
-    // Longer timers limit a connection; they do not delay the next.
+    // Longer timers are connection timeouts, not redial delays.
     if (delayMs > 1000) return realSetTimeout(callback, delayMs);
     delaysMs.push(delayMs);
     return realSetTimeout(callback, 0);
   });
-  // After a connection that lasted, a peer is dialled often again, and a busy machine makes them last.
+  // Freeze the clock: a long-lived connection resets the backoff, and a busy machine could cause
+  // one.
   mock.method(performance, 'now', () => 0);
   t.after(() => mock.restoreAll());
   const changes = new Changes();
@@ -141,7 +142,7 @@ test('a peer that refuses is dialled less and less often', async (t) => {
   assert.ok(delaysMs.slice(8, 12).every((delayMs) => delayMs >= 500 && delayMs <= 1000));
 });
 
-test('the queue for a peer that reads nothing is bounded, and the rest is lost', async (t) => {
+test('the send queue for a peer that does not read is bounded, and excess messages are dropped', async (t) => {
   const decoder = new FrameDecoder(frameBytesMax);
   const changes = new Changes();
   let slow: Socket | null = null;
@@ -194,7 +195,7 @@ test('the error for a taken port names the port and the option to change', async
   });
 });
 
-test('the error for an address of another machine names the reason', async (t) => {
+test('listening on a non-local address fails with an error that names EADDRNOTAVAIL', async (t) => {
   const start = listen(endWithTest(t, createServer()), {
     host: '192.0.2.1',
     port: 0,

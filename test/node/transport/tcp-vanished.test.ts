@@ -1,4 +1,7 @@
-/** Tests how both ends notice that the other has vanished without closing: pulses and deadlines. */
+/**
+ * Tests how both ends detect a peer that has vanished without closing the connection, using pulses
+ * (keep-alive frames) and timeouts.
+ */
 
 import assert from 'node:assert/strict';
 import { createServer, type Socket } from 'node:net';
@@ -35,7 +38,7 @@ async function silentPeer(t: TestContext) {
   return { port, called };
 }
 
-test('a peer whose pulses stop is lost, and dialled again', async (t) => {
+test('a peer that stops sending keep-alive frames is reported lost and redialled', async (t) => {
   t.mock.timers.enable({ apis: ['setInterval'] });
   const a = new Endpoint(sender);
   const fromA = await new TcpNetwork(t).start(a);
@@ -43,7 +46,7 @@ test('a peer whose pulses stop is lost, and dialled again', async (t) => {
   fromA.link(receiver, { host, port });
   const peer = await called(1);
   peer.write(framed(encodeHelloAnswer({ type: 'pulse' })));
-  // Two turns later the pulse has been received.
+  // Wait two event loop turns for the pulse to be received.
   await turn();
   await turn();
   for (let looks = 0; a.lost.length === 0; looks += 1) {
@@ -56,7 +59,7 @@ test('a peer whose pulses stop is lost, and dialled again', async (t) => {
   await called(2);
 });
 
-test('a pulse is sent on admission, and then every second', async (t) => {
+test('a keep-alive frame is sent when a peer is accepted, and then every second', async (t) => {
   t.mock.timers.enable({ apis: ['setInterval'] });
   const endpoint = new Endpoint(receiver);
   const { port } = await new TcpNetwork(t).start(endpoint);
@@ -76,7 +79,7 @@ test('a pulse is sent on admission, and then every second', async (t) => {
   }
 });
 
-test('a node keeps the connection to a peer that only sends pulses', async (t) => {
+test('a node keeps the connection to a peer that sends only keep-alive frames', async (t) => {
   t.mock.timers.enable({ apis: ['setInterval'] });
   const network = new TcpNetwork(t);
   const [a, b] = [new Endpoint(sender), new Endpoint(receiver)];
@@ -94,7 +97,7 @@ test('a node keeps the connection to a peer that only sends pulses', async (t) =
   assert.deepEqual(a.lost, []);
 });
 
-test('a peer that does not answer within 5 s is given up, and dialled again', async (t) => {
+test('a connection whose handshake is not answered within 5 s is closed and redialled', async (t) => {
   t.mock.timers.enable({ apis: ['setTimeout'] });
   const { port, called } = await silentPeer(t);
   const a = new Endpoint(sender);

@@ -1,4 +1,4 @@
-/** Tests which versions of the protocol and of the rules a node accepts from its peers. */
+/** Tests which protocol versions and rule sets a node accepts from its peers. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -11,7 +11,10 @@ import { receiver, sender, vote } from './messages.js';
 import { Caller, framed, frameOf, helloFrame } from './raw-peer.js';
 import { atWork, clusterId, host, open } from './tcp-network.js';
 
-/** Returns a hello as version 6 writes it, with another number at its start or more numbers at its end. */
+/**
+ * Returns a hello in the format of protocol version 6, with the given version number and extra
+ * numbers appended.
+ */
 function helloOf(version: number, ...added: number[]): Uint8Array {
   const writer = new ByteWriter();
   writer.bytes('leto-raft');
@@ -21,12 +24,12 @@ function helloOf(version: number, ...added: number[]): Uint8Array {
   return writer.take();
 }
 
-test('a hello begins with all that version 6 reads', () => {
+test('the handshake starts with the fields of protocol version 6, so older nodes can read it', () => {
   const hello = { clusterId, from: sender, to: receiver, advertisedAddresses: null, ...atWork };
   assert.deepEqual(encodeHello({ ...hello, ruleSetMax: 3 }, null), helloOf(6, 7, 3));
 });
 
-test('the previous and the next release are accepted, and no others', () => {
+test('handshakes from the previous and the next protocol version are accepted, and others are rejected', () => {
   const ruleSetMaxIn = (hello: Uint8Array) => decodeHello(hello, clusterId, receiver).ruleSetMax;
   assert.equal(ruleSetMaxIn(helloOf(6)), 1);
   assert.equal(ruleSetMaxIn(helloOf(7, 8, 2, 99)), 2);
@@ -34,7 +37,7 @@ test('the previous and the next release are accepted, and no others', () => {
   assert.throws(() => ruleSetMaxIn(helloOf(8, 9, 2)), { reason: 'version' });
 });
 
-test('a node that lacks the current rule set is refused, also on a connection from before', async (t) => {
+test('a peer that does not support the current rule set version is disconnected, even if already connected', async (t) => {
   const endpoint = new Endpoint(receiver);
   const place = { id: receiver, clusterId, host, port: 0, flag: '-raftbind' };
   const claims = { advertisedAddresses: null, protection: open, historyClaim: () => atWork };

@@ -2,9 +2,9 @@ import { testTransport } from './contract.js';
 import { PortNetwork } from './port-network.js';
 import { TcpNetwork } from './tcp-network.js';
 
-testTransport('PortTransport is a transport', (t) => new PortNetwork(t));
-testTransport('TcpTransport is a transport', (t) => new TcpNetwork(t));
+testTransport('PortTransport satisfies the Transport contract', (t) => new PortNetwork(t));
+testTransport('TcpTransport satisfies the Transport contract', (t) => new TcpNetwork(t));
 testTransport(
-  'TcpTransport with a secret is a transport',
+  'TcpTransport with a secret satisfies the Transport contract',
   (t) => new TcpNetwork(t, { secret: 'the secret of this test', tls: null }),
 );

@@ -25,7 +25,7 @@ function read(frame: Uint8Array): PeerMessage[] {
 const damaged = { name: 'LetoError', code: 'LETO_DATA_DAMAGED' };
 
 for (const [type, messages] of messageArbitraries) {
-  test(`${type} is read as it was written`, () => {
+  test(`${type} survives encoding and decoding`, () => {
     fc.assert(
       fc.property(messages, (message) => {
         assert.deepEqual(read(frameOf(message)), [message]);
@@ -42,7 +42,7 @@ test('a frame holds any number of messages, in their order', () => {
   );
 });
 
-test('the fields of a disk test arrive, and an earlier release reads a LongTurn of term 0 instead', () => {
+test('the diskTest and isTestingDisk fields round-trip, and diskTest is encoded as a term-0 LongTurn for older releases', () => {
   const request = raft.appendEntries(sender, receiver, 3);
   const reply = raft.appendEntriesReply(sender, receiver, 3);
   const marked = [
@@ -60,7 +60,7 @@ test('sender and receiver of a message come from the link, not from the frame', 
   assert.equal(message?.to, sender);
 });
 
-test('a message that is cut short anywhere is damaged', () => {
+test('decoding a truncated message throws LETO_DATA_DAMAGED', () => {
   fc.assert(
     fc.property(anyMessage, fc.nat(), (message, at) => {
       const frame = frameOf(message);
@@ -69,7 +69,7 @@ test('a message that is cut short anywhere is damaged', () => {
   );
 });
 
-test('arbitrary bytes are either messages or damaged', () => {
+test('arbitrary bytes either decode as messages or throw LETO_DATA_DAMAGED', () => {
   const noise = fc.oneof(
     fc.uint8Array({ maxLength: 80 }),
     fc
@@ -93,7 +93,7 @@ test('arbitrary bytes are either messages or damaged', () => {
   );
 });
 
-test('a message of an unknown type is damaged', () => {
+test('decoding a message of an unknown type throws LETO_DATA_DAMAGED', () => {
   for (const type of [0, 12, 100, 255]) {
     assert.throws(() => read(Uint8Array.from([type, 1, 1, 1, 1])), damaged);
   }
@@ -106,10 +106,10 @@ const flags = [
     at: 4,
   },
   { what: 'voteGranted', message: raft.requestVoteReply(sender, receiver, 1, false), at: 2 },
-  { what: 'a proof', message: raft.readIndex(sender, receiver, 1, 5), at: 3 },
-  { what: 'a missing index', message: raft.readIndexReply(sender, receiver, 1, 5, null), at: 3 },
+  { what: 'the ReadIndex proof', message: raft.readIndex(sender, receiver, 1, 5), at: 3 },
+  { what: 'the optional index of ReadIndexReply', message: raft.readIndexReply(sender, receiver, 1, 5, null), at: 3 },
   {
-    what: 'a rejection',
+    what: 'the rejection of AppendEntriesReply',
     message: raft.appendEntriesReply(sender, receiver, 1, {
       rejection: raft.rejection(6, { term: null, index: 4 }),
     }),
@@ -118,7 +118,7 @@ const flags = [
 ];
 
 for (const { what, message, at } of flags) {
-  test(`${what} has one byte for each of its values, and any other is damaged`, () => {
+  test(`an invalid tag byte for ${what} throws LETO_DATA_DAMAGED`, () => {
     const frame = frameOf(message);
     assert.deepEqual(read(frame), [message]);
     frame[at] = 7;
@@ -126,7 +126,7 @@ for (const { what, message, at } of flags) {
   });
 }
 
-test('a configuration with too many members is damaged', () => {
+test('decoding a snapshot configuration with more than 64 members throws LETO_DATA_DAMAGED', () => {
   const voters = Array.from({ length: 65 }, (_, at) => nodeId(`n${at}`));
   const fields = { last: [5, 1], chunk: chunkOf(['ab']), learners: [] } as const;
   const most = raft.installSnapshot(sender, receiver, 1, { ...fields, voters: voters.slice(1) });
@@ -135,7 +135,10 @@ test('a configuration with too many members is damaged', () => {
   assert.throws(() => read(frameOf(tooMany)), damaged);
 });
 
-/** These bytes change only with the version in the hello, because nodes of different builds may run side by side. */
+/**
+ * These bytes may change only together with the protocol version, because nodes of different builds
+ * may run side by side.
+ */
 const forms: readonly [PeerMessage, readonly number[]][] = [
   [raft.preVote(sender, receiver, 3, [300, 2]), [1, 3, 0xac, 2, 2]],
   [raft.preVoteReply(sender, receiver, 3, true), [2, 3, 1]],
@@ -195,7 +198,7 @@ const forms: readonly [PeerMessage, readonly number[]][] = [
 ];
 
 for (const [message, bytes] of forms) {
-  test(`the bytes of ${message.type} are ${bytes.join(' ')}`, () => {
+  test(`${message.type} is encoded as the bytes ${bytes.join(' ')}`, () => {
     assert.deepEqual([...frameOf(message)], bytes);
   });
 }

@@ -1,4 +1,4 @@
-/** Tests of the measurement of one load, against a fake server. */
+/** Tests the measurement of one benchmark cell (one load configuration) against a fake server. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -19,13 +19,13 @@ async function measure(change: Partial<BenchCell>, react: (args: string[]) => Re
   return { figures, commands: node.commands };
 }
 
-test('there are sixteen different cells', () => {
+test('the benchmark has sixteen distinct load configurations', () => {
   assert.equal(benchCells.length, 16);
   assert.equal(new Set(benchCells.map((each) => JSON.stringify(each))).size, 16);
   assert.deepEqual(benchCells.at(-1), { op: 'get', clients: 200, pipeline: 64, valueBytes: 1024 });
 });
 
-test('throughput counts commands, and latency is measured per pipeline', async () => {
+test('a benchmark run sends whole pipelines and reports throughput and latency percentiles', async () => {
   const member = new FakeMember('n1');
   const { figures, commands } = await measure({}, (args) => member.answer(args));
   assert.ok(commands.length > 0);
@@ -37,7 +37,7 @@ test('throughput counts commands, and latency is measured per pipeline', async (
   assert.ok((figures.p99Ms ?? 0) >= (figures.p50Ms ?? 0));
 });
 
-test('each SET has another value, which does not compress', async () => {
+test('each benchmark SET uses a unique, incompressible value', async () => {
   const member = new FakeMember('n1');
   const change = { valueBytes: 1024, pipeline: 100 };
   const { commands } = await measure(change, (args) => member.answer(args));
@@ -48,7 +48,7 @@ test('each SET has another value, which does not compress', async () => {
   assert.ok(deflateSync(bytes).length >= bytes.length);
 });
 
-test('GET reads keys that exist, with values of the size of the cell', async () => {
+test('a GET benchmark reads existing keys with values of the configured size', async () => {
   const member = new FakeMember('n1');
   const sizes = new Set<number>();
   await measure({ op: 'get', valueBytes: 1024 }, (args) => {
@@ -59,21 +59,21 @@ test('GET reads keys that exist, with values of the size of the cell', async () 
   assert.deepEqual([...sizes], [1024]);
 });
 
-test('refused pipelines are counted, but not measured', async () => {
+test('rejected pipelines are counted but excluded from throughput and latency', async () => {
   const { figures } = await measure({}, () => errorReply('not leader'));
   assert.ok(figures.refused > 0);
   const { opsPerSecond, p50Ms, p99Ms } = figures;
   assert.deepEqual([opsPerSecond, p50Ms, p99Ms], [0, null, null]);
 });
 
-test('a permanent refusal ends the cell', async () => {
+test('a non-retryable error such as OOM aborts the benchmark run', async () => {
   const refuse = () => errorReply('OOM command not allowed');
   for (const op of ['set', 'get'] as const) {
     await assert.rejects(measure({ op }, refuse), { code: 'LETO_NODE_STATE', message: /OOM/ });
   }
 });
 
-test('a percentile is the value of the nearest rank', () => {
+test('percentile uses the nearest-rank method', () => {
   const values = Array.from({ length: 100 }, (_, at) => 100 - at);
   assert.deepEqual(
     [0.5, 0.99, 1].map((share) => percentile(values, share)),

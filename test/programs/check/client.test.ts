@@ -12,7 +12,9 @@ import { Workload } from '../../../src/programs/check/workload.js';
 import { clusterView, nodeView } from '../../core/control/fixtures.js';
 import { FakeNode } from './fake-node.js';
 
-/** Draws the longest times, so that no client gives up before an answer on a busy machine. */
+/**
+ * Always returns the longest timeout, so that no client gives up before a reply on a busy machine.
+ */
 class PatientPrng extends Prng {
   override between(_min: number, max: number): number {
     return max;
@@ -42,7 +44,7 @@ function isWrite([name]: readonly string[]): boolean {
   return name !== 'GET';
 }
 
-test('a client that learns the address of the leader writes there from then on', async () => {
+test('a client that is redirected to the leader sends all later writes there', async () => {
   await using leader = await FakeNode.listen(() => okReply);
   const { host, port } = leader.address;
   const redirect = errorReply(`not leader, leader is n1 at ${host}:${port}`);
@@ -55,14 +57,14 @@ test('a client that learns the address of the leader writes there from then on',
   assert.ok(leader.commands.every(isWrite));
 });
 
-test('a client reads on all nodes', async () => {
+test('a client spreads its reads over all nodes', async () => {
   await using one = await FakeNode.listen(() => okReply);
   await using other = await FakeNode.listen(() => okReply);
   await runUntil(60, [one, other], false);
   for (const node of [one, other]) assert.ok(node.commands.some(([name]) => name === 'GET'));
 });
 
-test('a probe reads each acknowledged write at once, on another node and as another process', async () => {
+test('with probesWrites, each acknowledged write is immediately read back under a separate process id', async () => {
   await using one = await FakeNode.listen(() => okReply);
   await using other = await FakeNode.listen(() => okReply);
   const { history } = await runUntil(60, [one, other], true);

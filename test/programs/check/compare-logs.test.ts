@@ -56,7 +56,7 @@ test('a gap on one node makes every later entry differ', () => {
   ]);
 });
 
-test('entries that only a snapshot holds are not compared, and the range shows it', () => {
+test('compacted entries are skipped, and the reported range covers only the compared ones', () => {
   const logs = new LogComparison();
   const full = entries(1, [1, 1, 2]);
   const slices = [sliceOf('n1', full), sliceOf('n2', full.slice(2), 3)];
@@ -64,7 +64,7 @@ test('entries that only a snapshot holds are not compared, and the range shows i
   assert.deepEqual(logs.range, { from: 3, to: 3 });
 });
 
-test('an entry that a node claims to have and does not show is a difference', () => {
+test('an entry missing from a log despite its firstLogIndex is reported as a difference', () => {
   const full = entries(1, [1, 1, 2]);
   const slices = [sliceOf('n1', full), sliceOf('n2', full.slice(2), 2)];
   assert.deepEqual(new LogComparison().compareRange(slices, 1, 3), [
@@ -72,7 +72,7 @@ test('an entry that a node claims to have and does not show is a difference', ()
   ]);
 });
 
-test('logs that are only in snapshots have no compared range', () => {
+test('the compared range is null when one node has compacted all the entries', () => {
   const logs = new LogComparison();
   assert.deepEqual(
     logs.compareRange([sliceOf('n1', [], 4), sliceOf('n2', entries(1, [1, 1, 1]))], 1, 3),
@@ -81,12 +81,12 @@ test('logs that are only in snapshots have no compared range', () => {
   assert.equal(logs.range, null);
 });
 
-test('an entry that all nodes lack is missing', () => {
+test('an entry that no node has is reported as missing', () => {
   const slices = [sliceOf('n1', entries(1, [1])), sliceOf('n2', entries(1, [1]))];
   assert.deepEqual(new LogComparison().compareRange(slices, 1, 2), ['no node has entry 2']);
 });
 
-test('terms that fall along a log are a difference, even if all nodes agree', () => {
+test('a decreasing term in a log is reported even if all nodes agree', () => {
   const logs = new LogComparison();
   assert.deepEqual(logs.compareRange([sliceOf('n1', entries(1, [3]))], 1, 1), []);
   assert.deepEqual(logs.compareRange([sliceOf('n1', entries(2, [2]))], 2, 2), [

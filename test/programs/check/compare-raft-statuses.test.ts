@@ -21,7 +21,7 @@ function raftStatus(node: string, change: Partial<RaftStatus> = {}): RaftStatus 
   };
 }
 
-test('nodes in the same state have no differences, wherever their logs begin', () => {
+test('nodes in the same state have no differences, even if firstLogIndex differs', () => {
   const other = raftStatus('n2', { firstLogIndex: 5, voters: ['n2', 'n1'] });
   assert.deepEqual(compareRaftStatuses([raftStatus('n1'), other]), []);
 });
@@ -42,7 +42,7 @@ const differing: readonly (readonly [Partial<RaftStatus>, expected: readonly str
 ];
 
 for (const [change, expected] of differing) {
-  test(`a node with ${JSON.stringify(change)} differs`, () => {
+  test(`a node with ${JSON.stringify(change)} is reported as different`, () => {
     assert.deepEqual(compareRaftStatuses([raftStatus('n1'), raftStatus('n2', change)]), expected);
   });
 }

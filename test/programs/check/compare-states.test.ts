@@ -8,18 +8,18 @@ import { compareSizes, compareValues, Differences } from '../../../src/programs/
 const entries = stressEntries(7, 10);
 const values = entries.map(({ value }) => value);
 
-test('every entry has its own key and value, and the same ones each time', () => {
+test('stressEntries generates unique, deterministic keys and values', () => {
   const many = stressEntries(0, 2000);
   assert.equal(new Set(many.map(({ key }) => key)).size, 2000);
   assert.equal(new Set(many.map(({ value }) => value)).size, 2000);
   assert.deepEqual(many.slice(7, 10), entries);
 });
 
-test('inserted values have no differences', () => {
+test('compareValues finds no differences when all values match', () => {
   assert.deepEqual(compareValues('n2', values, entries), []);
 });
 
-test('a missing key, a wrong value and a short answer are reported with node and key', () => {
+test('a missing key, a wrong value and a too-short reply are each reported with the node and key', () => {
   assert.deepEqual(compareValues('n2', values.with(1, null as never), entries), [
     'n2: key entry:8 is missing',
   ]);
@@ -35,7 +35,7 @@ test('a wrong number of keys is reported', () => {
   assert.deepEqual(compareSizes('n3', 11, 10), ['n3: 11 keys, not 10']);
 });
 
-test('a long list of differences is cut short, with the number of the others', () => {
+test('a list of more than 20 differences is truncated with a count of the rest', () => {
   const differences = new Differences();
   differences.add(...Array.from({ length: 15 }, (_, at) => `a${at}`));
   assert.equal(differences.summary.length, 15);

@@ -1,4 +1,4 @@
-/** Tests of when the keys of a run may and must expire. */
+/** Tests the time window in which the checker allows, and requires, a key to expire. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -13,7 +13,10 @@ import { set } from '../../core/linearizability/operations.js';
 const msNs = 1e6;
 const always: readonly SpeedChange[] = [{ fromNs: 0, speed: 1 }];
 
-/** A write of a lock at 1 s, and other writes every 10 ms that last 1 ms, but not in the pause. */
+/**
+ * Returns the expiry window of a lock written at 1 s. Other writes happen every 10 ms and take 1
+ * ms, except during the pause.
+ */
 function expiryOf(
   ttlMs: number,
   speeds: readonly SpeedChange[] = always,
@@ -29,15 +32,15 @@ function expiryOf(
   return { fromMs: (expiry?.fromNs ?? 0) / msNs, toMs: (expiry?.toNs ?? 0) / msNs };
 }
 
-test('a key may expire half a second early, and must be gone a second after its deadline', () => {
+test('the checker allows a key to expire from 0.5 s before its deadline until 1 s after it', () => {
   assert.deepEqual(expiryOf(2000), { fromMs: 2500, toMs: 4001 });
 });
 
-test('the time without an acknowledged write does not count', () => {
+test('a period without acknowledged writes extends the latest allowed expiry time', () => {
   assert.deepEqual(expiryOf(2000, always, [2000, 5000]), { fromMs: 2500, toMs: 7011 });
 });
 
-test('slow time does not count, and makes no key expire early', () => {
+test('a period of slowed cluster time extends the latest allowed expiry time but not the earliest', () => {
   const speeds = [
     ...always,
     { fromNs: 1500 * msNs, speed: 0.1 },
@@ -48,7 +51,7 @@ test('slow time does not count, and makes no key expire early', () => {
   assert.ok(toMs >= 5000 && toMs <= 5030, `${toMs}`);
 });
 
-test('a key may expire at any time from a stop on, since steps move time', () => {
+test('once cluster time is stopped, a key may expire at any moment, because stepping can advance time', () => {
   const stopped = { fromNs: 1500 * msNs, speed: 0 };
   assert.equal(expiryOf(2000, [...always, stopped]).fromMs, 1500);
   const before = { fromNs: 500 * msNs, speed: 0 };
@@ -56,11 +59,11 @@ test('a key may expire at any time from a stop on, since steps move time', () =>
   assert.equal(expiryOf(2000, [...always, before, { fromNs: 600 * msNs, speed: 1 }]).fromMs, 2500);
 });
 
-test('the time in which faults change does not count', () => {
+test('a period in which faults are being changed extends the latest allowed expiry time', () => {
   const changes = [{ fromNs: 2000 * msNs, toNs: 5000 * msNs }];
   assert.deepEqual(expiryOf(2000, always, [0, 0], changes), { fromMs: 2500, toMs: 7011 });
 });
 
-test('a key that is due after the history need not expire in it', () => {
+test('a key whose deadline is after the end of the history is not required to expire', () => {
   assert.equal(expiryOf(20_000).toMs, 0);
 });

@@ -1,6 +1,6 @@
 /**
- * A fake member of a cluster: it holds keys and a log, and can lie about them. fake-node.ts is the
- * server below it.
+ * A fake cluster member that holds keys and a log, and can misreport them. fake-node.ts is the
+ * server that it runs on.
  */
 
 import {
@@ -13,7 +13,7 @@ import {
 import { findCommand, StateMachine } from '../../../src/core/kv/index.js';
 import { FakeNode } from './fake-node.js';
 
-/** What a fake member reports about itself instead of the truth. */
+/** False values that a fake member reports about itself. */
 export interface Fiction {
   readonly term?: number;
   readonly firstLogIndex?: number;

@@ -17,7 +17,7 @@ import { type FaultName, faultGenerators, faultNames } from '../../../src/progra
 import type { ClusterUnderTest } from '../../../src/programs/check/index.js';
 import { clusterView, faultyLinksAfter, nodeView } from '../../core/control/fixtures.js';
 
-/** The states in which an intent is possible, and the state that it leads to. */
+/** For each action on a node: the states in which it is allowed, and the resulting state. */
 const transitions: Readonly<Record<string, readonly [from: readonly NodeState[], to: NodeState]>> =
   {
     kill: [['running', 'paused'], 'dead'],
@@ -29,7 +29,10 @@ const transitions: Readonly<Record<string, readonly [from: readonly NodeState[],
 
 const linkIntents: readonly string[] = ['cut', 'partition', 'isolate', 'heal', 'link'];
 
-/** A cluster whose view changes at once with each intent, by the rules of a real cluster. */
+/**
+ * A fake cluster whose view changes immediately with each action, following the rules of a real
+ * cluster.
+ */
 class FakeCluster implements ClusterUnderTest {
   view: ClusterView = clusterView();
   members = 3;
@@ -96,7 +99,7 @@ function assertWhole({ view, members, slowDisks }: FakeCluster): void {
   assert.deepEqual({ members, slowDisks }, { members: 3, slowDisks: 0 });
 }
 
-test('all faults together leave no warning behind', async (t) => {
+test('running all fault types together emits no Node process warning', async (t) => {
   const warnings: Error[] = [];
   const take = (warning: Error) => warnings.push(warning);
   process.on('warning', take);
@@ -110,7 +113,7 @@ test('all faults together leave no warning behind', async (t) => {
 });
 
 for (const name of faultNames) {
-  test(`${name} is injected and undone`, async () => {
+  test(`the ${name} fault is injected and then undone`, async () => {
     const cluster = new FakeCluster();
     await runFaults(cluster, [name], 100);
     const types = new Set(cluster.intents.map(({ type }) => type));
@@ -133,7 +136,7 @@ for (const name of faultNames) {
   });
 }
 
-test('all faults together are undone completely', async () => {
+test('the cluster returns to its initial state after all fault types run together', async () => {
   const cluster = new FakeCluster();
   const counts = await runFaults(cluster, faultNames, 50);
   assertWhole(cluster);
@@ -174,7 +177,7 @@ test('a node that cannot restart ends the run with its error', async () => {
   await assert.rejects(runFaults(cluster, ['kill'], 10), { code: 'LETO_DATA_DAMAGED' });
 });
 
-test('only running nodes are targets, and a single node has no links', () => {
+test('no pause fault is generated without running nodes, and no network fault for a single node', () => {
   const prng = new Prng(1);
   const dead = { state: 'dead', report: null } as const;
   const allDead = clusterView(...['n1', 'n2', 'n3'].map((id) => nodeView(id, dead)));

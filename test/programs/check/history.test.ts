@@ -34,7 +34,7 @@ test('a written history is read back unchanged', () => {
   assert.deepEqual(readHistory(text), history);
 });
 
-test('a write with a lifetime tells when the key expires', () => {
+test('a write with a TTL is recorded with ttl_ms and its expiry window', () => {
   const { ttl_ms, expires_ns } = JSON.parse(toHistoryLine(expiring(set('a', 1, 2), 3, 4)));
   assert.deepEqual({ ttl_ms, expires_ns }, { ttl_ms: 1, expires_ns: [3, 4] });
 });

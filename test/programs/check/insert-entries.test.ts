@@ -37,7 +37,7 @@ test('all entries are inserted once, in batches, with progress for each batch', 
   assert.equal(done.at(-1), options.entries);
 });
 
-test('clients follow refusals to the leader, and skip dead nodes', async () => {
+test('clients follow redirects to the leader and skip dead nodes', async () => {
   const member = new FakeMember('n2');
   await using leader = await member.listen();
   const { host, port } = leader.address;
@@ -48,8 +48,8 @@ test('clients follow refusals to the leader, and skip dead nodes', async () => {
 });
 
 const failures: readonly (readonly [what: string, Reaction])[] = [
-  ['an unknown outcome', errorReply('UNCERTAIN leadership lost')],
-  ['no leader', errorReply('CLUSTERDOWN no leader')],
+  ['an UNCERTAIN error', errorReply('UNCERTAIN leadership lost')],
+  ['a CLUSTERDOWN error', errorReply('CLUSTERDOWN no leader')],
   ['a closed connection', 'hang up'],
   ['an invalid reply', 'garbage'],
 ];
@@ -69,7 +69,7 @@ for (const [what, reaction] of failures) {
   });
 }
 
-test('a permanent refusal stops all clients', async () => {
+test('a non-retryable error such as OOM stops all clients', async () => {
   let count = 0;
   const react = (): Reply => {
     count += 1;
@@ -82,7 +82,7 @@ test('a permanent refusal stops all clients', async () => {
   });
 });
 
-test('the signal stops the clients even when no node can be reached', async () => {
+test('aborting the signal stops the clients even when no node is reachable', async () => {
   const stopping = new AbortController();
   const inserting = insert([await deadAddress()], stopping.signal);
   stopping.abort(new Error('enough'));

@@ -1,4 +1,4 @@
-/** Tests of the short names by which a history shows large values. */
+/** Tests the short names that stand for large values in a history. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -12,12 +12,12 @@ const bytes = 300_001;
 const name = nameLargeValue('v17', bytes);
 const sent = toSentValue(name);
 
-test('a large value is sent in full, and read back by its name', () => {
+test('a large value expands from its short name and is shortened back to the same name', () => {
   assert.equal(sent.length, bytes);
   assert.equal(toShortValue(sent), name);
 });
 
-test('small values stand in a history as they are', () => {
+test('small values are recorded in the history unchanged', () => {
   for (const value of ['', 'v17', 'x'.repeat(2000)]) {
     assert.equal(toSentValue(value), value);
     assert.equal(toShortValue(value), value);
@@ -32,11 +32,11 @@ const damaged: readonly (readonly [name: string, value: string])[] = [
   ['the end is missing', sent.slice(0, -1)],
   ['two parts are exchanged', [parts[0], parts[2], parts[1], sent.slice(-1)].join('')],
   ['a part belongs to another value', sent.slice(0, partBytes) + other.slice(partBytes)],
-  ['the first byte is another', `w${sent.slice(1)}`],
+  ['the first byte is changed', `w${sent.slice(1)}`],
 ];
 
 for (const [what, value] of damaged) {
-  test(`a damaged value is unlike every written one: ${what}`, () => {
+  test(`a corrupted large value does not shorten to the name of a valid one: ${what}`, () => {
     const shown = toShortValue(value);
     assert.ok(shown.length < 100);
     assert.doesNotMatch(shown, /^v\d+(\*\d+)?$/);

@@ -59,7 +59,7 @@ for (const [op, value, reply, sent, result] of commands) {
   });
 }
 
-test('a lifetime is sent with the write', async () => {
+test('an operation with a TTL is sent with PX', async () => {
   assert.deepEqual(commandOf({ ...planOf('cas', 'v'), ttlMs: 900 }), [
     'SET',
     'k',
@@ -80,7 +80,7 @@ const refusals = [
 ];
 
 for (const text of refusals) {
-  test(`a refusal means that the write did not happen: ${text}`, async () => {
+  test(`a write is recorded as failed after the error: ${text}`, async () => {
     const { operation } = await perform(errorReply(text), 'set', 'v');
     assert.equal(operation?.ok, false);
     assert.equal(operation.result, text);
@@ -97,20 +97,20 @@ const unclearReactions: readonly Reaction[] = [
 ];
 
 for (const reaction of unclearReactions) {
-  test(`the write may still happen: ${typeof reaction === 'string' ? reaction : JSON.stringify(reaction)}`, async () => {
+  test(`a write is recorded with an unknown outcome after: ${typeof reaction === 'string' ? reaction : JSON.stringify(reaction)}`, async () => {
     const { operation } = await perform(reaction, 'set', 'v');
     assert.equal(operation?.ok, null);
   });
 }
 
-test('incr of a value that is not a number is answered with an error', async () => {
+test('an INCR error for a non-numeric value is recorded as a completed operation', async () => {
   const text = 'ERR value is not an integer or out of range';
   const { operation } = await perform(errorReply(text), 'incr');
   assert.equal(operation?.ok, true);
   assert.equal(operation.result, text);
 });
 
-test('after an unknown outcome a requester continues as another process on a new connection', async () => {
+test('after an unknown outcome, a requester reconnects and records later operations under a new process id', async () => {
   const reactions: Reaction[] = [okReply, 'hang up', okReply, errorReply('not leader'), okReply];
   await using node = await FakeNode.listen(() => reactions.shift() ?? 'garbage');
   const recorder = new HistoryRecorder();
@@ -137,7 +137,7 @@ test('nothing is recorded when the node cannot be reached', async () => {
   assert.deepEqual(recorder.history, []);
 });
 
-test('the address of the leader is read from a refusal', () => {
+test('parseLeaderAddress reads the address from "not leader" and MOVED errors', () => {
   const address = { host: '127.0.0.1', port: 5381 };
   assert.deepEqual(parseLeaderAddress('not leader, leader is n3 at 127.0.0.1:5381'), address);
   assert.deepEqual(parseLeaderAddress('MOVED 12 127.0.0.1:5381'), address);

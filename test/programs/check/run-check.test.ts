@@ -1,4 +1,4 @@
-/** Tests of whole check runs, against fake nodes that may lie. */
+/** Tests whole check runs against fake nodes that may return wrong data. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -58,7 +58,7 @@ async function checkNodes(
   }
 }
 
-test('a run ends when the signal aborts, reads every key, and is linearizable', async () => {
+test('a run against correct nodes stops on abort, reads every key at the end, and is linearizable', async () => {
   const machine = new StateMachine();
   const react = (args: string[]) => run(machine, args);
   const { history, tally, gap, ...rest } = await checkNodes([react, react], 500);
@@ -117,7 +117,7 @@ test('crashed nodes are listed with their reasons', async () => {
   assert.deepEqual(crashes, ['n2 crashed: out of memory']);
 });
 
-test('an error of the fault runner ends the load', async () => {
+test('an error from the fault injector aborts the check run', async () => {
   const machine = new StateMachine();
   const dispatch = async () => {
     throw new LetoError('LETO_CLUSTER_GONE', 'the cluster hung up');
@@ -128,7 +128,7 @@ test('an error of the fault runner ends the load', async () => {
   await assert.rejects(check, { code: 'LETO_CLUSTER_GONE' });
 });
 
-test('the longest time without a write includes the beginning and the end', () => {
+test('the longest gap between writes includes the time before the first write and after the last', () => {
   const longestGapMs = (history: readonly Operation[], endMs: number) => {
     const inNs = history.map((each) => ({ ...each, endNs: each.endNs * 1e6 }));
     return new WriteGaps().longest(inNs, endMs * 1e6).longestMsWithoutWrite;
@@ -140,7 +140,7 @@ test('the longest time without a write includes the beginning and the end', () =
   assert.equal(longestGapMs([get('a', 12, 13)], 50), 50);
 });
 
-test('only the time without a connected majority inside the longest gap counts', () => {
+test('longestGapMsWithoutMajority counts only the time without a connected majority inside the longest write gap', () => {
   const gaps = new WriteGaps();
   const observe = (atMs: number, second: NodeState, cut = false) => {
     const nodes = [

@@ -24,7 +24,7 @@ class FakeCluster implements ClusterUnderTest {
   readonly intents: string[] = [];
   readonly members: FakeMember[] = ['n1', 'n2', 'n3'].map((id) => new FakeMember(id));
   emit: (event: ClusterEvent) => void = () => {};
-  /** Is called with each intent before it takes effect. */
+  /** Called with each action before it takes effect. */
   onIntent: (intent: Intent) => void = () => {};
   /** The id that an added node gets. */
   addedId = 'n4';
@@ -86,7 +86,7 @@ class FakeCluster implements ClusterUnderTest {
     await this.#listen(member);
   }
 
-  /** Serves a member; every member receives each write at once. */
+  /** Starts the server of a member. Every write is applied to all members immediately. */
   async #listen(member: FakeMember): Promise<void> {
     const react = (args: string[]) => {
       if (args[0] !== 'SET') return member.answer(args);
@@ -124,7 +124,7 @@ test('nodes are compared after the inserts, after a restart, and after the loss 
   assert.equal(cluster.hasData, false);
 });
 
-test('a key that is lost in the restart ends the run with the difference', async (t) => {
+test('a key lost in the restart is reported and ends the stress run', async (t) => {
   await using cluster = await FakeCluster.start(t);
   cluster.onIntent = ({ type }) => {
     if (type === 'restart') cluster.members[2]?.machine.store.delete('entry:3');
@@ -137,7 +137,7 @@ test('a key that is lost in the restart ends the run with the difference', async
   assert.equal(cluster.hasData, true);
 });
 
-test('a node that comes back under its old id without its disk is a failure', async (t) => {
+test('the stress run fails if a node rejoins under its old id after losing its disk', async (t) => {
   await using cluster = await FakeCluster.start(t);
   cluster.addedId = 'n2';
   const { stages, failures } = await run(cluster);
@@ -147,7 +147,7 @@ test('a node that comes back under its old id without its disk is a failure', as
   ]);
 });
 
-test('refused intents and crashed nodes are failures of the run', async (t) => {
+test('failed cluster actions and node crashes are reported as failures of the stress run', async (t) => {
   await using cluster = await FakeCluster.start(t);
   cluster.onIntent = ({ type }) => {
     if (type !== 'add') return;
@@ -158,7 +158,7 @@ test('refused intents and crashed nodes are failures of the run', async (t) => {
   assert.deepEqual(failures, ['n3 crashed: out of memory', 'no leader could addVoter in 60 s']);
 });
 
-test('the signal ends a run between two steps', async (t) => {
+test('aborting the signal stops a stress run before its next step', async (t) => {
   await using cluster = await FakeCluster.start(t);
   const stopping = new AbortController();
   cluster.onIntent = () => stopping.abort(new Error('enough'));

@@ -1,4 +1,4 @@
-/** Tests of the verification of equal nodes, against fake members that may differ. */
+/** Tests the check that all nodes hold the same data, against fake members that may differ. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -28,7 +28,7 @@ async function verifyWith(
   await using two = await FakeNode.listen(react);
   await using three = await filled('n3').listen();
   const nodes = [one, two, three];
-  // When one reader fails, the others would go on retrying.
+  // Abort at the end, because the other readers would keep retrying after one fails.
   const ended = new AbortController();
   const { signal } = ended;
   const readers = nodes.map(({ address }, at) => new NodeReader(`n${at + 1}`, address, signal));
@@ -54,7 +54,7 @@ test('equal nodes have no differences in any key or entry', async () => {
   assert.deepEqual([...steps], ['comparing logs', 'comparing states']);
 });
 
-test('a missing key on one node is found, and so is its number of keys', async () => {
+test('a key missing on one node is reported along with the wrong key count', async () => {
   const member = filled('n2');
   member.machine.store.delete('entry:700');
   const { differences } = await verifyWith(member);
@@ -68,7 +68,7 @@ test('a key that was never inserted is found', async () => {
   assert.deepEqual(differences, ['n2: 1201 keys, not 1200']);
 });
 
-test('a different log entry is found beyond the first range', async () => {
+test('a differing log entry is found beyond the first batch of compared entries', async () => {
   const { differences } = await verifyWith(
     filled('n2', { forged: { index: 1100, command: 'DEL entry:1099' } }),
   );
@@ -76,13 +76,13 @@ test('a different log entry is found beyond the first range', async () => {
   assert.match(differences[0] ?? '', /^n2: entry 1100 is "DEL entry:1099" of term 1, not "SET /);
 });
 
-test('entries that a snapshot holds on one node are not in the compared range', async () => {
+test('entries that one node has compacted are excluded from the compared range', async () => {
   const { log, differences } = await verifyWith(filled('n2', { firstLogIndex: 1151 }));
   assert.deepEqual(differences, []);
   assert.deepEqual(log, { from: 1151, to: entryCount });
 });
 
-test('a read without an answer is retried', async () => {
+test('a read that fails with UNCERTAIN is retried', async () => {
   const member = filled('n2');
   let refusals = 0;
   const react = (args: string[]): Reply => {
@@ -94,7 +94,7 @@ test('a read without an answer is retried', async () => {
   assert.equal(refusals, 2);
 });
 
-test('a permanent refusal or an unexpected reply ends the verification', async () => {
+test('a non-retryable error or an unexpected reply aborts the verification', async () => {
   const member = filled('n2');
   await assert.rejects(
     verifyWith(member, () => errorReply('NOAUTH Authentication required.')),

@@ -13,7 +13,7 @@ function draw(count: number, keyCount: number, prefix = '') {
   return { workload, plans: Array.from({ length: count }, () => workload.draw(prng)) };
 }
 
-test('each kind of key gets its own kinds of operations', () => {
+test('register, counter, append and lock keys each get their own set of operations', () => {
   const { plans } = draw(9000, 4);
   const kinds = new Map<string, Set<string>>();
   for (const { op, key } of plans) {
@@ -32,13 +32,13 @@ test('no value is written twice', () => {
   assert.equal(new Set(values).size, values.length);
 });
 
-test('locks have a lifetime, and no other keys', () => {
+test('only lock acquisitions have a TTL', () => {
   const { plans } = draw(9000, 4);
   for (const { op, key, ttlMs } of plans)
     assert.equal(ttlMs !== undefined, op === 'cas' && key.startsWith('l'));
 });
 
-test('some values are so large that they are cut into several entries of the log', () => {
+test('a few generated values are large enough to be split across several log entries', () => {
   const values = draw(9000, 4).plans.map(({ value }) => toSentValue(value ?? '').length);
   const large = values.filter((bytes) => bytes > defaultRaftOptions.commandBytesPerEntryMax);
   assert.ok(large.length > 0 && large.length < 0.01 * values.length, `${large.length}`);

@@ -1,4 +1,7 @@
-/** The parts of a copy that need no server: the argument, unusual sources, and the count of keys. */
+/**
+ * Tests the parts of export and import that need no server: the argument, unusual sources, and the
+ * key count.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -15,7 +18,7 @@ import { KeyReader } from '../../../src/programs/export/key-reader.js';
 import { KeyTally } from '../../../src/programs/export/key-tally.js';
 import type { CopyStep } from '../../../src/programs/export/steps.js';
 
-test('an argument is a URL or a file, and what may be a mistyped URL is neither', () => {
+test('readUrlOrFile tells Redis URLs from file paths, and rejects malformed URLs without printing passwords', () => {
   const address = { host: '::1', port: 6379, usesTls: true, user: 'a@b' };
   assert.deepEqual(readUrlOrFile('rediss://a%40b@[::1]/0'), address);
   for (const file of ['data.resp', 'C:\\data.resp', './host:6379', 'redis'])
@@ -35,7 +38,10 @@ test('an argument is a URL or a file, and what may be a mistyped URL is neither'
   }
 });
 
-/** Reads the key `k` from a server that answers each command with the next of its replies, and then with the last. */
+/**
+ * Reads the key `k` from a fake server. Each command gets the next reply from its list, and the
+ * last reply repeats.
+ */
 async function stepsFrom(replies: Record<string, RespReply[]>): Promise<CopyStep[]> {
   const answer = ([name = '']: readonly string[]) => {
     const isLength = /LEN$|^EXISTS$/.test(name);
@@ -50,7 +56,7 @@ async function stepsFrom(replies: Record<string, RespReply[]>): Promise<CopyStep
 
 const texts = (...words: string[]) => arrayReply(words.map(bulkReply));
 
-test('a module type and the TTL of a hash field are reported, not dropped', async () => {
+test('keys of module types and TTLs of hash fields are reported as unsupported instead of silently dropped', async () => {
   const PTTL = [integerReply(-1)];
   assert.deepEqual(await stepsFrom({ TYPE: [bulkReply('ReJSON-RL')], PTTL }), [
     { what: 'keys of type ReJSON-RL', name: 'k' },
@@ -67,7 +73,7 @@ test('a module type and the TTL of a hash field are reported, not dropped', asyn
   ]);
 });
 
-test('a key that changes its type while it is read is read again, with its TTL as a date', async () => {
+test('a key that changes type while being read is read again, and its TTL is copied as PEXPIREAT', async () => {
   const steps = await stepsFrom({
     TYPE: [bulkReply('list'), bulkReply('string')],
     LRANGE: [errorReply('WRONGTYPE')],
@@ -87,7 +93,7 @@ test('a key that expires after its value was read does not become permanent', as
   assert.deepEqual((await stepsFrom(replies)).at(-1), ['PEXPIREAT', 'k', '1']);
 });
 
-test('a target must hold the keys that cannot have expired yet', () => {
+test('KeyTally counts the keys that have expired by a given time and those that must still exist', () => {
   const tally = new KeyTally(100_000);
   for (const dateMs of [1, 103_000, 110_500, 200_000, 2 ** 60]) {
     tally.addKey();

@@ -1,4 +1,7 @@
-/** A seeded dataset with every type and its awkward cases, and what a real Redis itself says about it. */
+/**
+ * A seeded dataset with every data type and its edge cases, and a description of it obtained from a
+ * real Redis.
+ */
 
 import type { Redis } from 'ioredis';
 import { Prng } from '../../../src/core/base/index.js';
@@ -7,7 +10,7 @@ type Word = string | number | Buffer;
 type Call = [name: string, ...words: Word[]];
 
 const databases = [0, 3, 15];
-/** In the year 2100. */
+/** A Unix time in the year 2100, in milliseconds. */
 const farMs = 4_102_444_800_123;
 const scores = ['inf', '-inf', '0.1', '1e-310', '1.7976931348623157e308', '9007199254740993'];
 const library = `#!lua name=shop
@@ -96,7 +99,9 @@ export async function fillWithDataset(redis: Redis, seed: number): Promise<void>
 /** The fields of XINFO that describe a stream's memory layout, or when a consumer was last seen. */
 const unmovedFields = /^(radix-tree-.*|seen-time|active-time)$/;
 
-/** Takes the dates out of a reply, since they are compared with a tolerance. */
+/**
+ * Moves the timestamps out of a reply and into `dates`, because they are compared with a tolerance.
+ */
 function withoutDates(reply: unknown, dates: number[]): unknown {
   if (Array.isArray(reply)) {
     const kept = reply.filter((_, at) => !unmovedFields.test(String(reply[at - 1])));
@@ -107,7 +112,10 @@ function withoutDates(reply: unknown, dates: number[]): unknown {
   return 'a date';
 }
 
-/** DEBUG DIGEST covers keys, values and whether they expire, but no dates, groups or functions. */
+/**
+ * Describes all data in a server. DEBUG DIGEST covers keys, values and whether they expire; expiry
+ * times, consumer groups and functions are read separately.
+ */
 export async function describeDataset(redis: Redis) {
   const dates: number[] = [];
   const content = [await redis.call('debug', 'digest'), await redis.call('function', 'list')];

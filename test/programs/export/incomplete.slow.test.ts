@@ -1,4 +1,7 @@
-/** What a copy cannot read or verify is refused or named, whatever words the server has for it. */
+/**
+ * Tests that a copy either fails or warns about anything that it cannot read or verify, however the
+ * server words its errors.
+ */
 
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
@@ -34,7 +37,7 @@ function denying(pattern: RegExp): Rewrite {
 }
 
 interface Case {
-  /** Commands for the source and the target before the copy, and for the source in the middle of it. */
+  /** Commands to run on the source and the target before the copy, and on the source during it. */
   readonly source?: string;
   readonly target?: string;
   readonly meanwhile?: string;
@@ -44,66 +47,66 @@ interface Case {
 
 const otherDatabase = 'MOVE a 3';
 const cases: Record<string, Case> = {
-  'a save': { meanwhile: 'SAVE', says: exact },
-  'a write and a save': { meanwhile: 'SET a 2; SAVE', says: changed },
-  'a write, a save and a reset': { meanwhile: 'SET a 2; SAVE; CONFIG RESETSTAT', says: changed },
-  'a write without statistics': { meanwhile: 'SET a 2', proxy: denying(/^INFO c/), says: changed },
-  'a save without statistics': { meanwhile: 'SAVE', proxy: denying(/^COMMAND/), says: unverified },
-  'no INFO': { proxy: denying(/^INFO/), says: unverified },
-  'no INFO or HELLO': { proxy: denying(/^(INFO|HELLO)/), says: /whether it is a replica/ },
-  'no optional commands': {
+  'succeeds without a warning when the source only runs SAVE meanwhile': { meanwhile: 'SAVE', says: exact },
+  'warns when the source is written to and saved meanwhile': { meanwhile: 'SET a 2; SAVE', says: changed },
+  'warns about a concurrent write even after SAVE and CONFIG RESETSTAT': { meanwhile: 'SET a 2; SAVE; CONFIG RESETSTAT', says: changed },
+  'warns about a concurrent write when INFO commandstats is denied': { meanwhile: 'SET a 2', proxy: denying(/^INFO c/), says: changed },
+  'warns that it cannot detect changes after a SAVE when COMMAND is denied': { meanwhile: 'SAVE', proxy: denying(/^COMMAND/), says: unverified },
+  'warns that it cannot detect changes when INFO is denied': { proxy: denying(/^INFO/), says: unverified },
+  'warns that the source may be a replica when INFO and HELLO are denied': { proxy: denying(/^(INFO|HELLO)/), says: /whether it is a replica/ },
+  'succeeds when all optional commands are denied': {
     proxy: denying(/^(RAFT|HELLO|CONFIG|SELECT|FUNCTION|FT|HPTTL|PEXPIRETIME|TIME|MEMORY|COMMAND)/),
     says: exact,
   },
-  'a forbidden database': {
+  'fails when a database with keys cannot be selected': {
     source: otherDatabase,
     proxy: denying(/^SELECT [^0]/),
     says: refused('"db3"'),
   },
-  'no SELECT or INFO': {
+  'fails when SELECT and INFO are denied': {
     source: otherDatabase,
     proxy: denying(/^(SELECT|INFO)/),
     says: refused('databases from 1 on'),
   },
-  'hidden functions': {
+  'fails when the source has functions but denies FUNCTION': {
     source: `FUNCTION LOAD ${library}`,
     proxy: denying(/^FUNCTION/),
     says: refused('functions'),
   },
-  'hidden TTLs of fields': {
+  'fails when the source has hash field TTLs but denies HPTTL': {
     proxy: (line) =>
       line === 'INFO' ? ['ECHO', 'db0:keys=2,expires=0,subexpiry=1'] : denying(/^HPTTL/)(line),
     says: refused('TTLs of hash fields'),
   },
-  'no SCAN': { proxy: denying(/^SCAN/), says: refused('refused SCAN') },
-  'no LLEN': { proxy: denying(/^LLEN/), says: refused('refused LLEN') },
-  'a filtered SCAN': {
+  'fails when SCAN is denied': { proxy: denying(/^SCAN/), says: refused('refused SCAN') },
+  'fails when LLEN is denied': { proxy: denying(/^LLEN/), says: refused('refused LLEN') },
+  'fails when SCAN hides some keys': {
     proxy: (line) => (line.startsWith('SCAN') ? [...line.split(' '), 'MATCH', 'a'] : null),
     says: refused('did not yield all'),
   },
-  'a shortened stream': {
+  'warns when XRANGE returns only part of a stream': {
     source: 'DEL b; XADD b * f 1; XADD b * f 2',
     proxy: (line) => (line.startsWith('XRANGE') ? line.split(' ').with(-1, '1') : null),
     says: changed,
   },
-  'an expired key': {
+  'skips an expired key without a warning': {
     source: 'DEBUG SET-ACTIVE-EXPIRE 0; SET c 1 PX 1; DEBUG SLEEP 0.01',
     says: exact,
   },
-  'another process behind the address': {
+  'fails when the run_id of the source changes meanwhile': {
     proxy: (line) => (line === 'INFO' ? ['ECHO', `run_id:${process.hrtime.bigint()}`] : null),
     says: refused('restarted'),
   },
-  'a forbidden key': { source: 'ACL SETUSER default resetkeys ~a', says: refused('NOPERM') },
-  'a key that the target forbids': {
+  'fails when the ACL of the source denies a key': { source: 'ACL SETUSER default resetkeys ~a', says: refused('NOPERM') },
+  'fails when the ACL of the target denies a key': {
     target: 'ACL SETUSER default resetkeys ~a',
     says: refused('DEL of "b"'),
   },
-  'a command that the target forbids': {
+  'fails when the ACL of the target denies a command': {
     target: 'ACL SETUSER default -rpush',
     says: refused('RPUSH of "b"'),
   },
-  'a small target': {
+  'fails when the data exceeds maxmemory on the target': {
     source: 'SETRANGE a 9000000 x',
     target: 'CONFIG SET maxmemory 8mb',
     says: refused('maxmemory'),
@@ -111,7 +114,7 @@ const cases: Record<string, Case> = {
 };
 
 for (const [name, { source, target, meanwhile, proxy, says }] of Object.entries(cases)) {
-  test(`a copy with ${name}`, { skip }, async (t) => {
+  test(`a copy ${name}`, { skip }, async (t) => {
     const [from, to] = [await startRedis(t, '--enable-debug-command', 'yes'), await startRedis(t)];
     const run = async ({ client }: typeof from, lines = 'PING') => {
       for (const [command = '', ...words] of lines.split('; ').map((line) => line.split(' ')))
@@ -130,7 +133,7 @@ for (const [name, { source, target, meanwhile, proxy, says }] of Object.entries(
   });
 }
 
-test('a replica is named, and refused only if its link is known to be down', {
+test('copying from a replica gives a warning, and fails only if its master link is known to be down', {
   skip,
 }, async (t) => {
   const master = await startRedis(t, '--repl-diskless-sync', 'no');
@@ -151,14 +154,14 @@ test('a replica is named, and refused only if its link is known to be down', {
   assert.match(await copy(t, breaking, to.port), refused('master is down'));
 });
 
-test('a shard is refused even without INFO and HELLO', { skip }, async (t) => {
+test('a Redis Cluster node is rejected even when INFO and HELLO are denied', { skip }, async (t) => {
   const busPort = `${await reservePorts(1)}`;
   const shard = await startRedis(t, '--cluster-enabled', 'yes', '--cluster-port', busPort);
   const port = await startProxy(t, shard.port, denying(/^(INFO|HELLO)/));
   await assert.rejects(openServer(t, port), /node of a Redis Cluster/);
 });
 
-test('a leto follower yields current data or none, even with local reads', { skip }, async (t) => {
+test('copying from a leto follower never yields stale data, even with --reads local', { skip }, async (t) => {
   const { succeeds, cluster, secondPort } = await startProgram(t, '--reads', 'local');
   const to = await startRedis(t);
   await succeeds('transfer', 'n1');
@@ -169,7 +172,7 @@ test('a leto follower yields current data or none, even with local reads', { ski
   assert.match(await copy(t, secondPort, to.port), /^copied 3$|the target was not changed$/);
 });
 
-test('many small keys that cannot fit a cluster are refused first', { skip }, async (t) => {
+test('an import of many small keys that exceed --max-memory is rejected before anything is written', { skip }, async (t) => {
   const { cluster } = await startProgram(t, '-n', '1', '--max-memory', '1mb');
   const from = await startRedis(t, '--enable-debug-command', 'yes');
   await from.client.call('debug', 'populate', 7400);

@@ -1,4 +1,4 @@
-/** What export and import refuse, and what they say when they cannot finish. */
+/** Tests what export and import reject, and their messages when they cannot finish. */
 
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -13,7 +13,7 @@ import { startProgram, startRedis } from './servers.js';
 
 const skip = missing('redis-server');
 
-test('a wrong server or file is refused before anything is written', { skip }, async (t) => {
+test('import and export reject an unsuitable server or file before writing anything', { skip }, async (t) => {
   const { program, succeeds, fails, cluster, secondPort } = await startProgram(t, '-n', '2');
   const at = (name: string) => join(program.home, name);
   writeFileSync(at('sentinel.conf'), '');
@@ -62,7 +62,7 @@ test('a wrong server or file is refused before anything is written', { skip }, a
     );
 });
 
-test('what an older server cannot take is refused, or left out with a warning', {
+test('exporting functions to a server without FUNCTION fails, or warns with --skip-unsupported', {
   skip,
 }, async (t) => {
   const { succeeds, fails, cluster } = await startProgram(t, '-n', '1');
@@ -77,7 +77,7 @@ test('what an older server cannot take is refused, or left out with a warning', 
   assert.deepEqual(await old.client.xrange('events', '-', '+'), [['5-1', ['f', 'v']]]);
 });
 
-test('an ACL user gets in by TLS with a password that no output shows', {
+test('import logs in as an ACL user over TLS and never prints the password', {
   skip: skip || (await lacksTls()),
 }, async (t) => {
   const { program, succeeds, fails, cluster } = await startProgram(t, '-n', '1');
@@ -104,7 +104,7 @@ test('an ACL user gets in by TLS with a password that no output shows', {
   assert.equal(await cluster.client.get('greeting'), 'hello');
 });
 
-test('an import that ends half-way says so, and is completed with --force', { skip }, async (t) => {
+test('an interrupted import reports an incomplete copy and can be rerun with --force', { skip }, async (t) => {
   const { program, succeeds, cluster } = await startProgram(t, '-n', '1');
   const redis = await startRedis(t, '--enable-debug-command', 'yes');
   await redis.client.call('debug', 'populate', 20_000);
@@ -114,7 +114,8 @@ test('an import that ends half-way says so, and is completed with --force', { sk
   };
   for (const [reason, end] of Object.entries(endings)) {
     await cluster.client.flushall();
-    // Each of the import's twenty or more batches waits for a sync, so it cannot finish before it is ended.
+    // Slow the disk: each of the import's twenty or more batches waits for a sync, so it cannot
+    // finish before it is interrupted.
     await succeeds('disk', 'n1', 'slow', '500');
     const child = program.start('import', redis.url, '--force');
     const stderr = child.stderr?.toArray();

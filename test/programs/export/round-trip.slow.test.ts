@@ -1,4 +1,7 @@
-/** Data goes from a real Redis through a cluster to another, which is compared with the first by Redis's own means. */
+/**
+ * Copies data from a real Redis through a cluster to a second Redis, and compares the two with
+ * Redis's own commands.
+ */
 
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
@@ -13,7 +16,7 @@ import { startProgram, startRedis } from './servers.js';
 
 const skip = missing('redis-server') || missing('redis-cli');
 const debugs = ['--enable-debug-command', 'yes'];
-/** Dates pass through the clocks of three processes. */
+/** The tolerance for timestamps, which are converted between the clocks of three processes. */
 const dateErrorMsMax = 1000;
 
 async function assertSameData(copy: Redis, original: Redis): Promise<void> {
@@ -26,7 +29,7 @@ async function assertSameData(copy: Redis, original: Redis): Promise<void> {
   );
 }
 
-test('a dataset is equal after its way from Redis to a cluster and back, also by a file', {
+test('a dataset is unchanged after import from Redis and export back, both directly and through a file', {
   skip,
 }, async (t) => {
   const { program, succeeds, cluster, secondPort } = await startProgram(t, '-n', '2');
@@ -65,7 +68,7 @@ test('a dataset is equal after its way from Redis to a cluster and back, also by
   assert.deepEqual([await use(cluster), await use(copy)], [expected, expected]);
 });
 
-test('an export is of one moment while money moves between keys', { skip }, async (t) => {
+test('an export is a consistent point-in-time copy while transactions keep running', { skip }, async (t) => {
   const { succeeds, cluster } = await startProgram(t, '-n', '1');
   const target = await startRedis(t);
   const accounts = Array.from({ length: 10_000 }, (_, at) => `account:${at}`);

@@ -1,4 +1,7 @@
-/** How a copy between two real servers deals with their clocks, and with keys that are missing at the end. */
+/**
+ * Tests how a copy between two real servers handles clock differences, and keys that are missing at
+ * the end.
+ */
 
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
@@ -25,7 +28,7 @@ test('a key keeps its TTL when the clock of the source is an hour behind', { ski
   assert.equal(await to.client.pexpiretime('lock'), `${farMs + 3_600_000}`);
 });
 
-test('a missing key fails the count, unless it has expired on the way', { skip }, async (t) => {
+test('the final key count check fails for a missing key, but not for one that expired during the copy', { skip }, async (t) => {
   const [from, to] = [await openRedis(t), await openRedis(t)];
   const target = await ServerTarget.open(to.server, false);
   await target.begin(new ServerSource(from.server, 0));

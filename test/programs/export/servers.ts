@@ -18,7 +18,7 @@ interface TestServer {
   readonly client: Redis;
 }
 
-/** The client waits until the port is open. */
+/** Creates a client that keeps retrying until the port is open. */
 function serverAt(t: Ending, port: number): TestServer {
   const client = new Redis({
     port,
@@ -53,7 +53,7 @@ export async function openServer(t: Ending, port: number, label = 'it'): Promise
   return server;
 }
 
-/** Returns the command to send in place of `line`, or null to send that. */
+/** Returns the command to send instead of `line`, or null to send `line` unchanged. */
 export type Rewrite = (line: string) => Promise<string[] | null> | string[] | null;
 
 /** Starts a proxy that changes commands, as a hosted service may, and returns its port. */
