@@ -106,7 +106,7 @@ export function isPure(file: string): boolean {
 }
 
 /** True if the file is CPU-bound in its main thread, or is in the quick tier. */
-export function computes(file: string): boolean {
+export function isCpuBound(file: string): boolean {
   return tierOf(file) === 'quick' || [...pureFolders, 'sim', 'harness'].includes(folderOf(file));
 }
 

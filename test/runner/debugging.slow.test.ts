@@ -86,52 +86,59 @@ function builtLineOf(mapUrl: URL, file: string, line: number): number {
   });
 }
 
-test("a source breakpoint pauses a node's thread and blocks the test until it resumes", options, async (t) => {
-  const folder = project(t, { 'e2e/a': startsCluster });
-  // This first run writes V8's code cache. The threads must still be debuggable when they load the
-  // bundle from it.
-  assert.equal((await start(t, folder).ended).code, 0);
-  const run = start(t, folder, ['--inspect-brk=0', 'e2e']);
-  const { inspector, socket } = await Inspector.connect(t, (await run.printed(/ws:\S+/))[0]);
-  const bundle = pathToFileURL(join(root, 'dist/app/node/node.cjs'));
-  const line = lineOf(election, 'function voteRefusal(') + 1;
-  const lineNumber = builtLineOf(new URL(`${bundle}.map`), election, line);
-  const maps = new Set<string>();
-  const stops = new EventEmitter();
-  await attachToThreads(inspector, async (thread) => {
-    thread.on('Debugger.scriptParsed', ({ url, sourceMapURL }) => {
-      if (url === bundle.href) maps.add(sourceMapURL);
+test(
+  "a source breakpoint pauses a node's thread and blocks the test until it resumes",
+  options,
+  async (t) => {
+    const folder = project(t, { 'e2e/a': startsCluster });
+    // This first run writes V8's code cache. The threads must still be debuggable when they load the
+    // bundle from it.
+    assert.equal((await start(t, folder).ended).code, 0);
+    const run = start(t, folder, ['--inspect-brk=0', 'e2e']);
+    const { inspector, socket } = await Inspector.connect(t, (await run.printed(/ws:\S+/))[0]);
+    const bundle = pathToFileURL(join(root, 'dist/app/node/node.cjs'));
+    const line = lineOf(election, 'function voteRefusal(') + 1;
+    const lineNumber = builtLineOf(new URL(`${bundle}.map`), election, line);
+    const maps = new Set<string>();
+    const stops = new EventEmitter();
+    await attachToThreads(inspector, async (thread) => {
+      thread.on('Debugger.scriptParsed', ({ url, sourceMapURL }) => {
+        if (url === bundle.href) maps.add(sourceMapURL);
+      });
+      thread.on('Debugger.paused', ({ hitBreakpoints, callFrames: [frame] }) => {
+        const isTaken = hitBreakpoints?.length > 0 && stops.emit('stop', thread, frame);
+        if (!isTaken) void thread.ask('Debugger.resume');
+      });
+      await thread.ask('Debugger.enable');
+      await thread.ask('Debugger.setBreakpointByUrl', { url: bundle.href, lineNumber });
     });
-    thread.on('Debugger.paused', ({ hitBreakpoints, callFrames: [frame] }) => {
-      const isTaken = hitBreakpoints?.length > 0 && stops.emit('stop', thread, frame);
-      if (!isTaken) void thread.ask('Debugger.resume');
+    await inspector.ask('Debugger.enable');
+    await Promise.all([
+      once(inspector, 'Debugger.paused'),
+      inspector.ask('Runtime.runIfWaitingForDebugger'),
+    ]);
+    await inspector.ask('Debugger.resume');
+
+    const [thread, { functionName, callFrameId }] = await once(stops, 'stop');
+    assert.equal(functionName, 'voteRefusal');
+    assert.deepEqual([...maps], ['node.cjs.map']);
+    const expression = 'message.term';
+    const { result } = await thread.ask('Debugger.evaluateOnCallFrame', {
+      callFrameId,
+      expression,
     });
-    await thread.ask('Debugger.enable');
-    await thread.ask('Debugger.setBreakpointByUrl', { url: bundle.href, lineNumber });
-  });
-  await inspector.ask('Debugger.enable');
-  await Promise.all([
-    once(inspector, 'Debugger.paused'),
-    inspector.ask('Runtime.runIfWaitingForDebugger'),
-  ]);
-  await inspector.ask('Debugger.resume');
+    assert.ok(result.value >= 1);
+    const mainStack = async () =>
+      (await inspector.ask('Runtime.evaluate', { expression: 'new Error().stack' })).result.value;
+    while (!/Atomics\.wait.*breakpoints\.cjs/s.test(await mainStack()));
 
-  const [thread, { functionName, callFrameId }] = await once(stops, 'stop');
-  assert.equal(functionName, 'voteRefusal');
-  assert.deepEqual([...maps], ['node.cjs.map']);
-  const expression = 'message.term';
-  const { result } = await thread.ask('Debugger.evaluateOnCallFrame', { callFrameId, expression });
-  assert.ok(result.value >= 1);
-  const mainStack = async () =>
-    (await inspector.ask('Runtime.evaluate', { expression: 'new Error().stack' })).result.value;
-  while (!/Atomics\.wait.*breakpoints\.cjs/s.test(await mainStack()));
-
-  void thread.ask('Debugger.resume');
-  await run.printed(/Waiting for the debugger to disconnect/);
-  socket.close();
-  const { code, output } = await run.ended;
-  assert.equal(code, 0, output);
-});
+    void thread.ask('Debugger.resume');
+    await run.printed(/Waiting for the debugger to disconnect/);
+    socket.close();
+    const { code, output } = await run.ended;
+    assert.equal(code, 0, output);
+  },
+);
 
 test('with --inspect-thread, a debugger attaches to the thread that stops', options, async (t) => {
   const code = `import { Worker } from 'node:worker_threads';

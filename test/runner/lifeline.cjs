@@ -4,7 +4,7 @@
  * with `up -d` leaves its process group, so group signals do not reach it.
  */
 
-const lookIntervalMs = 250;
+const pollIntervalMs = 250;
 const owner = Number(process.env.TEST_OWNER_PID);
 
 if (owner && require('node:worker_threads').isMainThread) {
@@ -14,5 +14,5 @@ if (owner && require('node:worker_threads').isMainThread) {
     } catch (error) {
       if (error.code === 'ESRCH') process.kill(process.pid, 'SIGKILL');
     }
-  }, lookIntervalMs).unref();
+  }, pollIntervalMs).unref();
 }

@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import { resolve } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
-import { computes } from './choose-files.js';
+import { isCpuBound } from './choose-files.js';
 import { FileRun, type Report } from './report.js';
 import type { Message } from './reporter.js';
 
@@ -110,7 +110,7 @@ function startTests(files: readonly string[], rules: FileRules): ChildProcess {
   const compiled = files.map((file) => resolve('dist/test', file.replace(/ts$/, 'js')));
   const flags = [
     `--test-reporter=${reporter}`,
-    ...(files.every(computes) ? fastHeapFlags : []),
+    ...(files.every(isCpuBound) ? fastHeapFlags : []),
     ...(rules.nodeFlags ?? []),
   ];
   const env = { ...process.env, ...rules.env };

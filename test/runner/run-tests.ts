@@ -13,7 +13,7 @@ import { Report } from './report.js';
  * The number of concurrent processes. It keeps all cores busy while some tests wait. With more,
  * nodes could go without CPU time for longer than an election timeout.
  */
-const jobsAtOnce = Math.min(Math.ceil(1.5 * availableParallelism()), 16);
+const concurrency = Math.min(Math.ceil(1.5 * availableParallelism()), 16);
 
 /** Scripts that must have run before some slow tests, and the files that need each. */
 const preparations: Readonly<Record<string, RegExp>> = {
@@ -26,7 +26,7 @@ const preparations: Readonly<Record<string, RegExp>> = {
  * These files run last, one at a time: they treat every election as a bug, and concurrent tests
  * could stall a leader.
  */
-const filesAlone = ['product/e2e/long-commands.slow.test.ts'];
+const serialFiles = ['product/e2e/long-commands.slow.test.ts'];
 
 /** The folder to which each process and thread writes V8's coverage data. */
 const rawCoverage = 'coverage/raw';
@@ -86,13 +86,13 @@ async function runGroups(
   report: Report,
 ): Promise<void> {
   const run = (group: string[]) => runFiles(group, rulesOf(group[0] ?? '', options), report);
-  const others = files.filter((file) => !filesAlone.includes(file));
+  const others = files.filter((file) => !serialFiles.includes(file));
   const waiting = options.sharesProcesses ? groupsOf(others) : others.map((file) => [file]);
   const work = async () => {
     for (let group = waiting.shift(); group; group = waiting.shift()) await run(group);
   };
-  await Promise.all(Array.from({ length: options.debugging ? 1 : jobsAtOnce }, work));
-  for (const file of files.filter((name) => filesAlone.includes(name))) await run([file]);
+  await Promise.all(Array.from({ length: options.debugging ? 1 : concurrency }, work));
+  for (const file of files.filter((name) => serialFiles.includes(name))) await run([file]);
 }
 
 function rulesOf(file: string, { filterFlags, debugging, hasCoverage }: Options): FileRules {

@@ -98,8 +98,14 @@ function* scenarios(): Generator<[fact: string, writes: readonly Write[]]> {
 }
 
 function* refusals(): Generator<[fact: string, refused: Write]> {
-  yield ['entries that would leave a gap in the log are rejected', { hardState: null, entries: run(5, 1, 1) }];
-  yield ['a write at an index covered by the snapshot is rejected', { hardState: null, entries: run(0, 1, 1) }];
+  yield [
+    'entries that would leave a gap in the log are rejected',
+    { hardState: null, entries: run(5, 1, 1) },
+  ];
+  yield [
+    'a write at an index covered by the snapshot is rejected',
+    { hardState: null, entries: run(0, 1, 1) },
+  ];
   yield [
     'an entry with a term above currentTerm is rejected',
     { hardState: vote(2, null), entries: run(4, 2, 3) },

@@ -20,11 +20,14 @@ const kibibyte = 1024;
 
 export function* snapshotTests(): Generator<SnapshotTest> {
   yield ['the initial snapshot of a new store has no chunks', checkFirstSnapshot];
-  yield ['a snapshot becomes current only when its last chunk is written', checkComingIntoForce];
+  yield [
+    'a snapshot becomes current only when its last chunk is written',
+    checkInstalledByLastChunk,
+  ];
   for (let base = 0; base <= 7; base += 1) {
     yield [
       `a log compacted up to index ${base} can be reloaded and appended to`,
-      (open) => checkCut(open, base),
+      (open) => checkCompaction(open, base),
     ];
   }
   for (const index of [5, 9, 20]) {
@@ -35,8 +38,11 @@ export function* snapshotTests(): Generator<SnapshotTest> {
   }
   yield ['a write may hold a chunk together with term, vote and entries', checkChunkWithEntries];
   yield ['a write may hold several chunks', checkSeveralChunks];
-  yield ['chunk 0 begins a new snapshot and discards the staged chunks', checkNewBeginning];
-  yield ['each of several consecutive snapshots replaces the previous one', checkSuccession];
+  yield ['chunk 0 begins a new snapshot and discards the staged chunks', checkRestartAtChunkZero];
+  yield [
+    'each of several consecutive snapshots replaces the previous one',
+    checkConsecutiveSnapshots,
+  ];
   yield ['a partly written snapshot is discarded on restart', checkDropped];
   yield ['many large chunks are read back unchanged', checkBytes];
   for (const [fact, refused] of refusals()) yield [fact, (open) => checkRefusal(open, refused)];
@@ -48,7 +54,7 @@ async function checkFirstSnapshot(open: OpenStore): Promise<void> {
   await store.close();
 }
 
-async function checkComingIntoForce(open: OpenStore): Promise<void> {
+async function checkInstalledByLastChunk(open: OpenStore): Promise<void> {
   const store = await withLog(open);
   const before = await store.load();
   const pieces = ['one', 'two', 'three'];
@@ -69,7 +75,7 @@ async function checkComingIntoForce(open: OpenStore): Promise<void> {
   await checkAfterRestart(open, after, pieces);
 }
 
-async function checkCut(open: OpenStore, base: number): Promise<void> {
+async function checkCompaction(open: OpenStore, base: number): Promise<void> {
   const cutAt = base === 0 ? genesis.base : point(base, 1);
   const store = await withLog(open);
   await writeAll(store, snapshotWrites(point(7, 1), ['state'], cutAt));
@@ -161,7 +167,7 @@ async function checkSeveralChunks(open: OpenStore): Promise<void> {
   await checkAfterRestart(open, expected, pieces);
 }
 
-async function checkNewBeginning(open: OpenStore): Promise<void> {
+async function checkRestartAtChunkZero(open: OpenStore): Promise<void> {
   const store = await withLog(open);
   const abandoned = snapshotWrites(point(4, 1), ['a', 'b', 'c', 'd', 'e', 'f'], point(4, 1));
   await writeAll(store, abandoned.slice(0, 5));
@@ -178,7 +184,7 @@ async function checkNewBeginning(open: OpenStore): Promise<void> {
   await checkAfterRestart(open, expected, ['only']);
 }
 
-async function checkSuccession(open: OpenStore): Promise<void> {
+async function checkConsecutiveSnapshots(open: OpenStore): Promise<void> {
   const store = await withLog(open);
   for (let index = 1; index <= 6; index += 1) {
     const pieces = Array.from({ length: 7 - index }, (_, at) => `${index}.${at}`);
@@ -238,7 +244,10 @@ function* refusals(): Generator<[fact: string, refused: Persist]> {
   ];
   yield ['a chunk without bytes is refused', chunkWrite({ data: '', checksum: 0 }, null)];
   yield ['a chunk with a wrong checksum is refused', chunkWrite({ checksum: 17 }, null)];
-  yield ['a last chunk that does not install its snapshot is rejected', chunkWrite({ isLast: true }, null)];
+  yield [
+    'a last chunk that does not install its snapshot is rejected',
+    chunkWrite({ isLast: true }, null),
+  ];
   yield ['installing a snapshot before its last chunk is rejected', chunkWrite({}, good)];
   const installs: [fact: string, install: SnapshotInstall][] = [
     ['installing the current snapshot again is rejected', { ...good, snapshot: point(3, 1) }],
@@ -246,9 +255,18 @@ function* refusals(): Generator<[fact: string, refused: Persist]> {
     ['a snapshot of a later term than currentTerm is refused', { ...good, snapshot: point(5, 2) }],
     ['compacting the log beyond the snapshot index is rejected', { ...good, base: point(6, 1) }],
     ['moving the compaction point backwards is rejected', { ...good, base: point(1, 1) }],
-    ['keeping a log that ends before the new snapshot is rejected', { ...good, snapshot: point(10, 1) }],
-    ['discarding the log with a compaction point below the snapshot index is rejected', { ...good, keepsLog: false }],
-    ['a compaction point with the index of the snapshot but another term is rejected', { ...good, base: point(5, 0), keepsLog: false }],
+    [
+      'keeping a log that ends before the new snapshot is rejected',
+      { ...good, snapshot: point(10, 1) },
+    ],
+    [
+      'discarding the log with a compaction point below the snapshot index is rejected',
+      { ...good, keepsLog: false },
+    ],
+    [
+      'a compaction point with the index of the snapshot but another term is rejected',
+      { ...good, base: point(5, 0), keepsLog: false },
+    ],
   ];
   for (const [fact, install] of installs) yield [fact, chunkWrite({ isLast: true }, install)];
   const entries = run(10, 1, 1);

@@ -44,7 +44,11 @@ const wrong: readonly (readonly [what: string, text: string, error: string])[] =
   ['an argument count with a leading zero', '*01\r\n', 'invalid multibulk length'],
   ['an argument count of -0', '*-0\r\n', 'invalid multibulk length'],
   ['a non-numeric argument count', '*abc\r\n', 'invalid multibulk length'],
-  ['an argument count without LF (which Redis accepts)', '*1\r$4\r\nPING\r\n', 'invalid multibulk length'],
+  [
+    'an argument count without LF (which Redis accepts)',
+    '*1\r$4\r\nPING\r\n',
+    'invalid multibulk length',
+  ],
   ['a count line of 70 KiB', `*${line70KiB}`, 'too big mbulk count string'],
   ['a negative length', '*1\r\n$-5\r\n', 'invalid bulk length'],
   ['a null argument', '*1\r\n$-1\r\n', 'invalid bulk length'],

@@ -89,7 +89,7 @@ test('a flood of requests is spread over several event loop turns', async (t) =>
   assert.ok(node.handlers.batches.length > 2);
 });
 
-test('requests that take several turns are handled in their order of arrival', async (t) => {
+test('requests spread over several event loop turns are handled in their order of arrival', async (t) => {
   const node = drive(t);
   const client = connection('local');
   const sent = Array.from({ length: 20_000 }, () => request(client, `mget ${'a '.repeat(50)}a`));
@@ -137,7 +137,7 @@ function stall(ms: number): void {
   while (performance.now() < endMs);
 }
 
-test('timers fire without any other input', async (t) => {
+test('the election timer fires even when no input arrives', async (t) => {
   const node = drive(t, [n1, n2, n3]);
   node.clock.advance(600);
   while (node.replica.raftState.role !== 'preCandidate') await turnOfTheLoop();
@@ -190,7 +190,7 @@ test('a snapshot is written chunk by chunk, and the snapshot command is answered
   assert.deepEqual(chunks, [...Array(chunks.length - 1).fill(false), true]);
 });
 
-test('a chunk that Raft requests is read from disk and then sent', async (t) => {
+test('a snapshot chunk that Raft requests is read from disk and then sent', async (t) => {
   const node = drive(t, [n1, n2, n3], { trailingBytesMax: 0 });
   await lead(node);
   node.driver.message(appendEntriesReply(n3, n1, 1, { match: 1 }));
@@ -404,7 +404,7 @@ test('the duration of a disk write is measured in cluster time and excludes cloc
 });
 
 for (const name of ['eval', 'eval_ro'])
-  test(`on a slow machine, a pipeline of ${name} is spread over many turns`, async (t) => {
+  test(`on a slow machine, a pipeline of ${name} is spread over many event loop turns`, async (t) => {
     const node = drive(t);
     await lead(node);
     let nowMs = performance.now();

@@ -8,7 +8,7 @@ import { reservePorts } from '../../helpers/ports.js';
 import { endWithTest } from '../../helpers/resources.js';
 import { settings } from '../server/test-node.js';
 import { Changes } from '../transport/changes.js';
-import { firstRules, open } from '../transport/tcp-network.js';
+import { firstRuleSet, open } from '../transport/tcp-network.js';
 
 const host = '127.0.0.1';
 const resp = { host, port: 6379 };
@@ -40,7 +40,7 @@ async function threeMembers(t: TestContext) {
     const listening = TcpTransport.listen(
       {
         ...options,
-        ...firstRules,
+        ...firstRuleSet,
         advertisedAddresses: { raft, resp, http: null },
         historyClaim: () => claim,
         protection: open,

@@ -108,7 +108,7 @@ test('after a stall, queued heartbeats are handled before the election timer fir
   assert.deepEqual(ofType(handlers.messages, 'PreVote'), []);
 });
 
-test('an idle node holds messages as soon as the shared clock stops', async (t) => {
+test('an idle node starts holding back incoming messages as soon as the cluster clock is paused', async (t) => {
   const { driver, clock, held } = await idle(t, 'follower');
   clock.setSpeed(0);
   driver.receive(heartbeat);

@@ -12,7 +12,7 @@ import { countUp } from './count-up.js';
 
 const vote = (term: number) => requestVote(n2, n1, term, [0, 0]);
 
-test('messages at two nodes are numbered in their order of arrival', () => {
+test('messages held at different nodes share one numbering, in order of arrival', () => {
   const takeNumber = countUp();
   const [a, b] = [new HeldMessages(takeNumber), new HeldMessages(takeNumber)];
   a.add(vote(1));

@@ -29,7 +29,7 @@ test('a notification is sent only when the time of the next timer changes', (t) 
   assert.equal(posts.length, 2);
 });
 
-test('nothing is sent after stop', (t) => {
+test('a pending notification is cancelled by stop', (t) => {
   const { posts, notice } = newNotice(t);
   notice.messageHeld();
   notice.stop();

@@ -26,7 +26,7 @@ function textOf(line: string): string {
 
 const warned = exampleEvent('warned');
 
-test('lines about connections are sent together, every 100 ms', (t) => {
+test('log lines about connections are forwarded in batches every 100 ms', (t) => {
   const { posts, forwarder } = start(t);
   forwarder.observe({ type: 'clientConnected', client: 1, from: '127.0.0.1:9' });
   forwarder.observe({ type: 'clientDisconnected', client: 1 });

@@ -59,7 +59,7 @@ test('a member is dialled at its advertised address first, then at its configure
   assert.deepEqual(take(), ['stop n2', 'link n2 a:2']);
 });
 
-test('a member that comes back without HTTP loses its HTTP address', () => {
+test('the HTTP address of a member is forgotten when it reconnects without one', () => {
   const { links, resp, http } = start();
   links.handlePeerConnected(n2, at(7));
   assert.deepEqual(http.get(n2), { host: 'd', port: 7 });

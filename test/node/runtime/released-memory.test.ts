@@ -35,7 +35,9 @@ for (const [what, excerptOf] of Object.entries(excerpts)) {
   });
 }
 
-test('IdleCollector frees unreferenced memory on an idle thread', { timeout: 30_000 }, async (t) => {
+test('IdleCollector frees unreferenced memory on an idle thread', {
+  timeout: 30_000,
+}, async (t) => {
   const before = usedHeapBytes();
   t.mock.timers.enable({ apis: ['setInterval'] });
   const collector = new IdleCollector();

@@ -27,7 +27,7 @@ test('SNAPSHOT is answered when the snapshot is on disk and the log is compacted
   const other = await node.connect(t);
   assert.equal(await other.ask('ping'), '+PONG');
   assert.equal(client.received, '');
-  node.mendDisk();
+  node.resumeDisk();
   assert.equal(await client.value(), '+OK');
   assert.equal(node.replica.raftState.snapshot.index, 2);
   assert.deepEqual(await client.ask('raft log'), []);
@@ -81,7 +81,7 @@ test('the node keeps working when a client disconnects during its SNAPSHOT', asy
   await other.ask('ping');
   client.socket.resetAndDestroy();
   await node.until(() => node.service.connections.size === 1);
-  node.mendDisk();
+  node.resumeDisk();
   assert.equal(await other.ask('set a b'), '+OK');
 });
 

@@ -71,7 +71,7 @@ test('CLIENT PAUSE replies only after in-flight writes have finished', async (t)
   other.send('set a 2');
   await node.until(() => node.service.clientPause.postponedCount === 1);
   assert.equal(own.received, '');
-  node.mendDisk();
+  node.resumeDisk();
   assert.deepEqual([await own.value(), await own.ask('get a')], ['+OK', '1']);
 });
 
@@ -84,7 +84,7 @@ test('CLIENT PAUSE replies when its timeout expires, even if a write is still in
   );
   assert.equal(await own.ask('client pause 1 write'), '+OK');
   assert.equal(await own.ask('client pause 0'), '+OK');
-  node.mendDisk();
+  node.resumeDisk();
   assert.equal(await other.value(), '+OK');
 });
 

@@ -114,7 +114,7 @@ test('HELLO with 25,000 options does not use excessive CPU time', async (t) => {
   assert.ok(process.cpuUsage(before).user < 20_000_000);
 });
 
-test('connections are numbered from 1', async (t) => {
+test('CLIENT ID numbers connections from 1', async (t) => {
   const node = await startLeader(t);
   const ids: Value[] = [];
   for (let at = 0; at < 3; at += 1) ids.push(await (await node.connect(t)).ask('client id'));
@@ -151,7 +151,7 @@ test('a jump of the system clock does not change the age or idle time in CLIENT 
   assert.match(String(await client.ask('client info')), / age=\d idle=\d /);
 });
 
-test('a closed connection is not listed', async (t) => {
+test('CLIENT LIST omits closed connections', async (t) => {
   const node = await startLeader(t);
   const [one, two] = [await node.connect(t), await node.connect(t)];
   await one.ask('quit');

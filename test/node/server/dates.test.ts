@@ -39,19 +39,19 @@ const conversation: readonly [line: string, reply: Value][] = [
  * Freezes `Date.now` to match the nodes' manual clocks. This works because the nodes run in this
  * thread.
  */
-function stopCalendar(t: TestContext): void {
+function freezeDate(t: TestContext): void {
   t.mock.method(Date, 'now', () => 1_700_000_000_000);
 }
 
 test('a follower forwards commands with absolute expiry times, also in transactions and scripts', async (t) => {
-  stopCalendar(t);
+  freezeDate(t);
   const { nodes } = await startElected(t, { settings: { follower: 'proxy' } });
   const client = await nodes[1].connect(t);
   for (const [line, reply] of conversation) assert.deepEqual(await client.ask(line), reply, line);
 });
 
 test('TIME in a script returns the wall-clock time', async (t) => {
-  stopCalendar(t);
+  freezeDate(t);
   const client = await (await startLeader(t)).connect(t);
   const line = "eval return(redis.call('time')) 0";
   assert.deepEqual(await client.ask(line), ['1700000000', '0']);

@@ -40,7 +40,7 @@ test('a protocol error is sent after the replies to earlier commands', async (t)
   client.write(`${setA}*x\r\n`);
   assert.equal(await (await node.connect(t)).ask('ping'), '+PONG');
   assert.equal(client.received, '');
-  node.mendDisk();
+  node.resumeDisk();
   const answers = '+OK\r\n-ERR Protocol error: invalid multibulk length\r\n';
   assert.equal(await client.closed(), answers);
 });
@@ -88,7 +88,7 @@ test('a client that half-closes after complete commands still gets their replies
   node.isDiskWorking = false;
   client.socket.end(setA + encodeRequest(['get', 'a']), 'latin1');
   assert.equal(await (await node.connect(t)).ask('ping'), '+PONG');
-  node.mendDisk();
+  node.resumeDisk();
   assert.equal(await client.closed(), '+OK\r\n$1\r\nb\r\n');
 });
 
@@ -129,7 +129,7 @@ test('a connection reset does not cancel an in-flight write or affect other clie
   await other.ask('ping');
   client.socket.resetAndDestroy();
   await node.until(() => node.service.connections.size === 1);
-  node.mendDisk();
+  node.resumeDisk();
   assert.equal(await other.ask('get a'), 'b');
 });
 
@@ -142,7 +142,7 @@ test('queued commands of a closed connection are not run', async (t) => {
   await node.until(() => [...node.service.connections].some(isFull));
   client.socket.resetAndDestroy();
   await node.until(() => node.service.connections.size === 1);
-  node.mendDisk();
+  node.resumeDisk();
   for (let at = 0; at < 20; at += 1) await other.ask('set done yes');
   assert.equal(await other.ask('get n'), '1024', 'the commands that were in progress');
 });
@@ -181,7 +181,7 @@ test('a graceful stop replies to in-flight commands and runs no new ones', async
   const finished = node.server.finishRequests();
   assert.deepEqual([await idle.closed(), await waiting.closed()], ['', '']);
   busy.send('set a 3');
-  node.mendDisk();
+  node.resumeDisk();
   assert.equal(await busy.closed(), '+OK\r\n$1\r\n1\r\n');
   await finished;
   assert.equal(node.replica.machine.store.value('a'), '1');

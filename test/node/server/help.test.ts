@@ -40,7 +40,7 @@ const calls: Readonly<Record<string, string>> = {
  * These subcommands exist but cannot succeed on an idle single-node cluster. Other tests cover
  * their success.
  */
-const unmetNeeds: Readonly<Record<string, RegExp>> = {
+const expectedErrors: Readonly<Record<string, RegExp>> = {
   'cluster failover': /to a replica/,
   'latency graph': /No samples/,
   'raft join': /only the supervisor adds/,
@@ -69,7 +69,8 @@ for (const { name, subcommands = {}, isContainer, help } of commandTable.listed(
       client.write(encodeRequest([name, word, ...args.map((arg) => values[arg] ?? arg)]));
       const reply = await client.value();
       const isError = typeof reply === 'string' && reply.startsWith('-');
-      if (!isError || unmetNeeds[`${name} ${word}`]?.test(reply)) working.push(word.toUpperCase());
+      if (!isError || expectedErrors[`${name} ${word}`]?.test(reply))
+        working.push(word.toUpperCase());
     }
     assert.deepEqual(listed.sort(), working.sort());
     const untried = Object.keys(subcommands).filter(

@@ -112,7 +112,7 @@ test('a read with relaxed=true is served locally and may be stale', async (t) =>
 test("HTTP reads use the node's configured read mode", async (t) => {
   const cluster = await startElected(t, { settings: { reads: 'local' } });
   const [, follower] = await httpOf(t, cluster);
-  cluster.loses = () => true;
+  cluster.shouldDrop = () => true;
   assert.equal((await follower.ask('GET /db/a')).status, 404);
 });
 
@@ -120,7 +120,7 @@ test('a write that no quorum confirms in time is answered with 504', async (t) =
   const cluster = await startElected(t, { raft: { checkQuorum: false } });
   const [http] = await httpOf(t, cluster);
   const [leader] = cluster.nodes;
-  cluster.loses = () => true;
+  cluster.shouldDrop = () => true;
   const { lastIndex } = leader.replica.raftState.log;
   const asked = http.ask('POST /db/a', 'x');
   await leader.until(() => leader.replica.raftState.log.lastIndex > lastIndex);

@@ -154,7 +154,7 @@ test('a connection with too many unanswered requests is closed', async (t) => {
   const client = await http.connect();
   client.write(`GET /set?key=a&value=b HTTP/1.1\r\n${head}\r\n`.repeat(11));
   assert.equal(await client.closed(), '');
-  node.mendDisk();
+  node.resumeDisk();
   assert.equal((await http.ask('GET /healthz')).status, 200);
 });
 
@@ -167,7 +167,10 @@ test('a URL that is too long is refused', async (t) => {
 const invalidRequests: readonly (readonly [what: string, bytes: string])[] = [
   ['a RESP command', '*1\r\n$4\r\nPING\r\n'],
   ['a TLS handshake', '\x16\x03\x01\x02\x00\x01\x00\x01\xfc\x03\x03'],
-  ['a request with two Content-Length headers', `PUT /db/a HTTP/1.1\r\n${head}Content-Length: 1\r\nContent-Length: 2\r\n\r\nxx`],
+  [
+    'a request with two Content-Length headers',
+    `PUT /db/a HTTP/1.1\r\n${head}Content-Length: 1\r\nContent-Length: 2\r\n\r\nxx`,
+  ],
   [
     'a request with both Content-Length and chunked encoding',
     `PUT /db/a HTTP/1.1\r\n${head}Content-Length: 1\r\nTransfer-Encoding: chunked\r\n\r\n0\r\n\r\n`,
@@ -205,7 +208,7 @@ test('requests in progress are answered when a node stops gracefully', async (t)
   await node.until(() => node.replica.raftState.log.lastIndex === 2);
   http.server.stopListening();
   const left = http.server.untilClientsLeave();
-  node.mendDisk();
+  node.resumeDisk();
   assert.equal((await asked).status, 200);
   await left;
   await assert.rejects(http.ask('GET /healthz'), { code: 'ECONNREFUSED' });

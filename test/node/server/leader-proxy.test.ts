@@ -354,13 +354,13 @@ test('a command that gets "not leader" for 5 s fails with CLUSTERDOWN', async (t
 });
 
 /** The errors for a command that was sent but can no longer get its real reply. */
-const fates = [
-  { line: 'set a b', reply: uncertain, fate: 'UNCERTAIN' },
-  { line: 'get a', reply: noLeader, fate: 'CLUSTERDOWN' },
+const finalErrors = [
+  { line: 'set a b', reply: uncertain, errorName: 'UNCERTAIN' },
+  { line: 'get a', reply: noLeader, errorName: 'CLUSTERDOWN' },
 ];
 
-for (const { line, reply, fate } of fates) {
-  test(`a forwarded "${line}" that gets no valid RESP reply within 5 s fails with ${fate}`, async (t) => {
+for (const { line, reply, errorName } of finalErrors) {
+  test(`a forwarded "${line}" that gets no valid RESP reply within 5 s fails with ${errorName}`, async (t) => {
     const watch = stopwatch(t);
     const leader = await FakeLeader.start(t);
     const sent = proxyTo(t, leader.address).forward(line);
@@ -370,7 +370,7 @@ for (const { line, reply, fate } of fates) {
     assert.deepEqual(await sent.settled(), reply);
   });
 
-  test(`"${line}" sent to an unresponsive leader fails with ${fate} if a new leader appears only after 5 s`, async (t) => {
+  test(`"${line}" sent to an unresponsive leader fails with ${errorName} if a new leader appears only after 5 s`, async (t) => {
     const watch = stopwatch(t);
     const [hanging, leader] = [await FakeLeader.start(t), await FakeLeader.start(t)];
     const { context, forward } = proxyTo(t, hanging.address);

@@ -135,7 +135,7 @@ test('the server stops reading from a client when large replies queue up behind 
   for (let at = 0; at < 20; at += 1) await other.ask('ping');
   const readBytes = connection?.socket.bytesRead ?? 0;
   assert.ok(readBytes < 16 * mebibyte, `${readBytes} bytes were read`);
-  node.mendDisk();
+  node.resumeDisk();
   assert.equal(await client.line(), '+OK');
   for (let at = 0; at < 50; at += 1) assert.equal(String(await client.value()).length, mebibyte);
 });
@@ -159,7 +159,7 @@ test('when clients use too much memory, the client with the most pending reply b
   await greedy.closed();
   assert.ok(node.service.clientMemory.bytes < others + 3 * mebibyte);
   node.service.clientMemory.replace(others, 0);
-  node.mendDisk();
+  node.resumeDisk();
   assert.equal(await modest.line(), '+OK');
   assert.equal(String(await modest.value()).length, mebibyte);
   assert.equal(await small.ask('ping'), '+PONG');

@@ -126,7 +126,7 @@ test('the old leader owns the slots until a new one is elected, and Sentinel fai
   const [old, next, other] = cluster.nodes;
   const events = await listen(t, cluster.nodes, other);
   const client = await other.connect(t);
-  cluster.loses = () => true;
+  cluster.shouldDrop = () => true;
   other.clock.advance(settings.electionTimeoutMsMax);
   await other.until(() => other.replica.raftState.leaderId === null);
   assert.equal(((await client.ask('cluster slots')) as unknown[][][])[0]?.[2]?.[1], old.port);

@@ -12,7 +12,10 @@ import { startLeader } from './test-node.js';
 const other = '10.0.0.2';
 
 /** Sets up an address that has just used all of its password attempts, with a manual clock. */
-function guessed(context: { readonly mock: typeof import('node:test').mock }, from = '10.0.0.1') {
+function throttledAddress(
+  context: { readonly mock: typeof import('node:test').mock },
+  from = '10.0.0.1',
+) {
   context.mock.timers.enable({ apis: ['setTimeout'] });
   let nowMs = 1000;
   const guesses = new PasswordGuesses(() => nowMs);
@@ -37,7 +40,7 @@ function guessed(context: { readonly mock: typeof import('node:test').mock }, fr
 }
 
 test('after many wrong passwords, further attempts from that address are throttled but other addresses are not', (t) => {
-  const { guesses, seen, wait, pass } = guessed(t);
+  const { guesses, seen, wait, pass } = throttledAddress(t);
   assert.equal(guesses.turnOf('10.0.0.1'), 'later');
   assert.equal(guesses.turnOf(other), 'now');
   for (const name of ['a', 'b', 'c']) wait(name);
@@ -50,7 +53,7 @@ test('after many wrong passwords, further attempts from that address are throttl
 });
 
 test('a correct password or a disconnected client does not use up a throttled attempt', (t) => {
-  const { seen, wait, pass } = guessed(t);
+  const { seen, wait, pass } = throttledAddress(t);
   wait('gone', false, true);
   wait('right', true);
   wait('wrong');
@@ -60,14 +63,14 @@ test('a correct password or a disconnected client does not use up a throttled at
 });
 
 test('the queue of throttled password attempts is limited per address', (t) => {
-  const { guesses, wait } = guessed(t);
+  const { guesses, wait } = throttledAddress(t);
   for (let count = 0; count < waitingMax; count += 1) wait('x');
   assert.equal(guesses.turnOf('10.0.0.1'), 'never');
   assert.equal(guesses.turnOf(other), 'now');
 });
 
 test('IPv6 addresses in the same /64 share one limit on password attempts', (t) => {
-  const { guesses } = guessed(t, '2001:db8::1');
+  const { guesses } = throttledAddress(t, '2001:db8::1');
   assert.equal(guesses.turnOf('2001:db8:0:0:7::2'), 'later');
   assert.equal(guesses.turnOf('2001:db8:0:1::1'), 'now');
 });

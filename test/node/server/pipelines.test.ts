@@ -20,7 +20,7 @@ test('the reply to a fast command such as PING waits for earlier replies in the 
   // After a round trip of another client, the first client's bytes have been read.
   const other = await node.connect(t);
   assert.equal(await other.ask('ping'), '+PONG');
-  node.mendDisk();
+  node.resumeDisk();
   const [set, ping, get, echo, unknown, incr, id] = await client.values(7);
   assert.deepEqual([set, ping, get, echo, incr, id], ['+OK', '+PONG', '1', 'x', 2, 1]);
   assert.match(String(unknown), /^-ERR unknown command/);
@@ -37,7 +37,7 @@ test('no write is answered before it is on disk', async (t) => {
   const other = await node.connect(t);
   await other.ask('ping');
   assert.equal(client.received, '');
-  node.mendDisk();
+  node.resumeDisk();
   assert.deepEqual(await client.values(2), ['+OK', '+PONG']);
 });
 

@@ -27,7 +27,7 @@ test('a follower forwards writes to the leader, in RESP2 and RESP3', async (t) =
   assert.equal(await client.ask('incrby a x'), '-ERR value is not an integer or out of range');
 });
 
-test('a forwarded reply has the types that RESP3 has and RESP2 lacks', async (t) => {
+test('forwarded replies keep RESP3 types such as doubles, sets and maps', async (t) => {
   const { nodes } = await proxying(t);
   const client = await nodes[1].connect(t);
   await client.ask('hello 3');
@@ -72,11 +72,11 @@ test('a read on a follower sees an earlier forwarded write from the same connect
   const client = await follower.connect(t);
   // The leader's disk is slow, which delays the write but not the read index.
   leader.isDiskWorking = false;
-  cluster.loses = isAcknowledgement;
+  cluster.shouldDrop = isAcknowledgement;
   client.send('set a new', 'get a');
   await leader.until(() => leader.replica.raftState.log.lastIndex === 3);
-  cluster.loses = () => false;
-  leader.mendDisk();
+  cluster.shouldDrop = () => false;
+  leader.resumeDisk();
   const beats = beat(cluster);
   t.after(() => clearInterval(beats));
   assert.deepEqual(await client.values(2), ['+OK', 'new']);

@@ -20,14 +20,14 @@ test('WAIT returns the number of followers that have stored the writes of the co
   assert.match(String(await other.ask('wait 1 0')), /^-ERR WAIT cannot be used/);
 });
 
-test("WAITAOF also waits for the leader's disk, which a majority need not include", async (t) => {
+test("WAITAOF waits for the leader's own disk even after the followers have committed the write", async (t) => {
   const [leader, follower] = (await startElected(t)).nodes;
   const [client, other] = [await leader.connect(t), await follower.connect(t)];
   leader.isDiskWorking = false;
   client.send('set k 1', 'waitaof 0 2 0', 'waitaof 1 0 10', 'waitaof 1 2 0');
   assert.deepEqual(await client.values(3), ['+OK', [0, 2], [0, 2]]);
   await leader.until(() => leader.service.replicaWaits.size === 1);
-  leader.mendDisk();
+  leader.resumeDisk();
   assert.deepEqual(await client.value(), [1, 2]);
   assert.match(String(await client.ask('waitaof 2 0 0')), /^-ERR value is out of range/);
   other.send(
@@ -52,7 +52,7 @@ test('WAIT ends when enough followers have the write, on CLIENT UNBLOCK, or when
   client.send('set k 1', 'wait 2 9000000000000000');
   assert.equal(await client.value(), '+OK');
   await leader.until(() => replicaWaits.size === 1);
-  cluster.loses = () => false;
+  cluster.shouldDrop = () => false;
   leader.clock.advance(50);
   assert.equal(await client.value(), 2);
   client.send('client id', 'wait 3 0', 'get k');

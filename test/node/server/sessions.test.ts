@@ -30,7 +30,7 @@ test('RAFT SESSION applies to its own connection only', async (t) => {
   assert.equal(await other.ask('incr n'), 2, 'the retry may come on another connection');
 });
 
-test('in a pipeline each command has the session set before it', async (t) => {
+test('each pipelined command uses the RAFT SESSION that precedes it', async (t) => {
   const client = await (await startLeader(t)).connect(t);
   const lines = [1, 2, 2, 3].flatMap((serial) => [`raft session c ${serial}`, 'incr n']);
   client.send(...lines);

@@ -7,7 +7,7 @@ import { TestNode, type TestNodeOptions } from './test-node.js';
 export class TestCluster {
   readonly nodes: readonly [TestNode, TestNode, TestNode];
   /** Returns true for a message that should be dropped. */
-  loses: (message: Message) => boolean = () => false;
+  shouldDrop: (message: Message) => boolean = () => false;
 
   constructor(nodes: TestCluster['nodes']) {
     this.nodes = nodes;
@@ -24,12 +24,12 @@ export class TestCluster {
 
   /** Drops all messages to and from `id`. */
   isolate(id: NodeId): void {
-    this.loses = ({ from, to }) => from === id || to === id;
+    this.shouldDrop = ({ from, to }) => from === id || to === id;
   }
 
-  carry(messages: readonly Message[]): void {
+  deliver(messages: readonly Message[]): void {
     for (const message of messages) {
-      if (this.loses(message)) continue;
+      if (this.shouldDrop(message)) continue;
       setImmediate(() => {
         this.node(message.to)?.service.health.heard(message);
         this.node(message.to)?.driver.message(message);
@@ -47,7 +47,7 @@ export async function startCluster(
       ...options,
       settings: { ...options.settings, id, prngSeed: Number(id.slice(1)) },
       voters: [n1, n2, n3],
-      send: (messages) => cluster.carry(messages),
+      send: (messages) => cluster.deliver(messages),
     });
   const cluster: TestCluster = new TestCluster([await start(n1), await start(n2), await start(n3)]);
   return cluster;

@@ -165,7 +165,7 @@ export class TestNode {
   }
 
   /** Lets the disk work again and finishes the waiting writes. */
-  mendDisk(): void {
+  resumeDisk(): void {
     this.isDiskWorking = true;
     for (const write of this.#writes.splice(0)) write();
   }

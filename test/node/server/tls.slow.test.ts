@@ -20,7 +20,7 @@ async function identity(t: TestContext): Promise<TlsSettings> {
 }
 
 /** Resolves with the bytes that a socket receives until it is closed. */
-function heardOn(t: TestContext, socket: Socket): Promise<string> {
+function readUntilClosed(t: TestContext, socket: Socket): Promise<string> {
   let heard = '';
   socket.on('data', (chunk) => {
     heard += chunk;
@@ -30,38 +30,38 @@ function heardOn(t: TestContext, socket: Socket): Promise<string> {
   return new Promise((resolve) => socket.once('close', () => resolve(heard)));
 }
 
-function sayPlain(t: TestContext, port: number, text: string): Promise<string> {
+function sendPlain(t: TestContext, port: number, text: string): Promise<string> {
   const socket = endWithTest(t, connectPlain(port, '127.0.0.1'));
   socket.write(text);
-  return heardOn(t, socket);
+  return readUntilClosed(t, socket);
 }
 
-function sayByTls(t: TestContext, port: number, text: string, options: ConnectionOptions) {
+function sendOverTls(t: TestContext, port: number, text: string, options: ConnectionOptions) {
   const settings = { port, host: '127.0.0.1', rejectUnauthorized: false, ...options };
   const socket = endWithTest(t, connect(settings));
   socket.write(text);
-  return heardOn(t, socket);
+  return readUntilClosed(t, socket);
 }
 
 test('a RESP port with TLS serves clients with a certificate of its CA', openssl, async (t) => {
   const tls = await identity(t);
   const { port } = await startLeader(t, { settings: { tls } });
   assert.equal(
-    await sayByTls(t, port, 'PING\r\nQUIT\r\n', toTlsDialOptions(tls)),
+    await sendOverTls(t, port, 'PING\r\nQUIT\r\n', toTlsDialOptions(tls)),
     '+PONG\r\n+OK\r\n',
   );
   const foreign = toTlsDialOptions(await identity(t));
   for (const options of [{}, { ...foreign, ca: tls.ca }, { maxVersion: 'TLSv1.1' as const }]) {
-    assert.equal(await sayByTls(t, port, 'PING\r\n', options), '');
+    assert.equal(await sendOverTls(t, port, 'PING\r\n', options), '');
   }
-  assert.ok(!(await sayPlain(t, port, 'PING\r\nPING\r\n')).includes('PONG'));
+  assert.ok(!(await sendPlain(t, port, 'PING\r\nPING\r\n')).includes('PONG'));
   assert.equal(
-    await sayByTls(t, port, 'PING\r\nQUIT\r\n', toTlsDialOptions(tls)),
+    await sendOverTls(t, port, 'PING\r\nQUIT\r\n', toTlsDialOptions(tls)),
     '+PONG\r\n+OK\r\n',
   );
 });
 
-/** Starts a TLS client that sends only its first handshake message until `goOn` is called. */
+/** Starts a TLS client that sends only its first handshake message until `finishHandshake` is called. */
 async function beginHandshake(t: TestContext, port: number, tls: TlsSettings) {
   const wire = endWithTest(
     t,
@@ -73,26 +73,30 @@ async function beginHandshake(t: TestContext, port: number, tls: TlsSettings) {
     connect({ socket, ...toTlsDialOptions(tls) }).on('error', () => {}),
   );
   await once(wire, 'readable');
-  return { wire, goOn: () => wire.on('data', (chunk) => socket.push(chunk)) };
+  return { wire, finishHandshake: () => wire.on('data', (chunk) => socket.push(chunk)) };
 }
 
-test('a node can stop while TLS handshakes are abandoned or still in progress', openssl, async (t) => {
-  const tls = await identity(t);
-  const node = await startLeader(t, { settings: { tls } });
-  const begin = () => beginHandshake(t, node.port, tls);
-  const [abandoned, late] = await Promise.all([begin(), begin()]);
-  const closed = [abandoned, late].map(({ wire }) => new Promise((end) => wire.on('close', end)));
-  abandoned.wire.resume().end();
-  const stopped = node.stop();
-  late.goOn();
-  await Promise.all([stopped, ...closed]);
-  assert.deepEqual([abandoned.wire.destroyed, late.wire.destroyed], [true, true]);
-});
+test(
+  'a node can stop while TLS handshakes are abandoned or still in progress',
+  openssl,
+  async (t) => {
+    const tls = await identity(t);
+    const node = await startLeader(t, { settings: { tls } });
+    const begin = () => beginHandshake(t, node.port, tls);
+    const [abandoned, late] = await Promise.all([begin(), begin()]);
+    const closed = [abandoned, late].map(({ wire }) => new Promise((end) => wire.on('close', end)));
+    abandoned.wire.resume().end();
+    const stopped = node.stop();
+    late.finishHandshake();
+    await Promise.all([stopped, ...closed]);
+    assert.deepEqual([abandoned.wire.destroyed, late.wire.destroyed], [true, true]);
+  },
+);
 
 test('a TLS client on a plain RESP port is disconnected', async (t) => {
   const { port } = await startLeader(t);
-  assert.equal(await sayByTls(t, port, 'PING\r\n', {}), '');
-  assert.equal(await sayPlain(t, port, 'PING\r\nQUIT\r\n'), '+PONG\r\n+OK\r\n');
+  assert.equal(await sendOverTls(t, port, 'PING\r\n', {}), '');
+  assert.equal(await sendPlain(t, port, 'PING\r\nQUIT\r\n'), '+PONG\r\n+OK\r\n');
 });
 
 const close = 'Host: localhost\r\nConnection: close\r\n';
@@ -101,30 +105,34 @@ test('an HTTP port with TLS serves clients with a certificate of its CA', openss
   const tls = await identity(t);
   const { port } = await HttpNode.start(t, await startLeader(t, { settings: { tls } }));
   const get = `GET /healthz HTTP/1.1\r\n${close}\r\n`;
-  assert.match(await sayByTls(t, port, get, toTlsDialOptions(tls)), /^HTTP\/1.1 200 OK\r\n/);
-  assert.equal(await sayByTls(t, port, get, {}), '');
-  assert.ok(!(await sayPlain(t, port, get)).includes('200 OK'));
+  assert.match(await sendOverTls(t, port, get, toTlsDialOptions(tls)), /^HTTP\/1.1 200 OK\r\n/);
+  assert.equal(await sendOverTls(t, port, get, {}), '');
+  assert.ok(!(await sendPlain(t, port, get)).includes('200 OK'));
   const own = `GET /db/a HTTP/1.1\r\n${close}Origin: https://localhost\r\n\r\n`;
-  assert.match(await sayByTls(t, port, own, toTlsDialOptions(tls)), /^HTTP\/1.1 404 /);
+  assert.match(await sendOverTls(t, port, own, toTlsDialOptions(tls)), /^HTTP\/1.1 404 /);
 });
 
-test('a follower with TLS redirects to https and forwards commands over TLS', openssl, async (t) => {
-  const tls = await identity(t);
-  const { nodes } = await startElected(t, { settings: { tls } });
-  const [leader, follower] = nodes;
-  const http = await HttpNode.start(t, follower);
-  http.server.addresses.set(leader.id, { host: '127.0.0.1', port: 1 });
-  const put = `PUT /db/a HTTP/1.1\r\n${close}Content-Length: 0\r\n\r\n`;
-  const answer = await sayByTls(t, http.port, put, toTlsDialOptions(tls));
-  assert.match(answer, /\r\nlocation: https:\/\/127\.0\.0\.1:1\/db\/a\r\n/i);
-  const proxied = 'RAFT FOLLOWER PROXY\r\nSET a 1\r\nQUIT\r\n';
-  assert.equal(
-    await sayByTls(t, follower.port, proxied, toTlsDialOptions(tls)),
-    '+OK\r\n+OK\r\n+OK\r\n',
-  );
-});
+test(
+  'a follower with TLS redirects to https and forwards commands over TLS',
+  openssl,
+  async (t) => {
+    const tls = await identity(t);
+    const { nodes } = await startElected(t, { settings: { tls } });
+    const [leader, follower] = nodes;
+    const http = await HttpNode.start(t, follower);
+    http.server.addresses.set(leader.id, { host: '127.0.0.1', port: 1 });
+    const put = `PUT /db/a HTTP/1.1\r\n${close}Content-Length: 0\r\n\r\n`;
+    const answer = await sendOverTls(t, http.port, put, toTlsDialOptions(tls));
+    assert.match(answer, /\r\nlocation: https:\/\/127\.0\.0\.1:1\/db\/a\r\n/i);
+    const proxied = 'RAFT FOLLOWER PROXY\r\nSET a 1\r\nQUIT\r\n';
+    assert.equal(
+      await sendOverTls(t, follower.port, proxied, toTlsDialOptions(tls)),
+      '+OK\r\n+OK\r\n+OK\r\n',
+    );
+  },
+);
 
 test('a TLS client on a plain HTTP port is disconnected', async (t) => {
   const { port } = await HttpNode.start(t, await startLeader(t));
-  assert.equal(await sayByTls(t, port, 'GET / HTTP/1.1\r\n\r\n', {}), '');
+  assert.equal(await sendOverTls(t, port, 'GET / HTTP/1.1\r\n\r\n', {}), '');
 });

@@ -9,7 +9,7 @@ import { startElected } from './test-cluster.js';
 import { startLeader } from './test-node.js';
 
 /** Sends each command in turn and compares its reply with the expected one. */
-async function converse(
+async function checkReplies(
   ask: (line: string) => Promise<unknown>,
   conversation: readonly (readonly [line: string, reply: unknown])[],
 ): Promise<void> {
@@ -20,7 +20,7 @@ const aborted = '-EXECABORT Transaction discarded because of previous errors.';
 
 test('EXEC runs the commands since MULTI, and returns their replies', async (t) => {
   const client = await (await startLeader(t)).connect(t);
-  await converse(
+  await checkReplies(
     (line) => client.ask(line),
     [
       ['multi', '+OK'],
@@ -80,7 +80,7 @@ for (const [line, reply] of refusals) {
 
 test('after a failed SELECT, data commands are rejected until a valid SELECT', async (t) => {
   const client = await (await startLeader(t)).connect(t);
-  await converse(
+  await checkReplies(
     (line) => client.ask(line),
     [
       ['set a 0', '+OK'],
@@ -98,7 +98,7 @@ test('after a failed SELECT, data commands are rejected until a valid SELECT', a
 
 test('EXEC or DISCARD without MULTI, and nested MULTI, are errors', async (t) => {
   const client = await (await startLeader(t)).connect(t);
-  await converse(
+  await checkReplies(
     (line) => client.ask(line),
     [
       ['exec', '-ERR EXEC without MULTI'],
@@ -125,7 +125,7 @@ test('a pipeline of transactions and reads keeps its order', async (t) => {
 test('a session makes the whole transaction run once', async (t) => {
   const client = await (await startLeader(t)).connect(t);
   for (let tries = 0; tries < 2; tries += 1) {
-    await converse(
+    await checkReplies(
       (line) => client.ask(line),
       [
         ['raft session s 1', '+OK'],
@@ -158,7 +158,7 @@ test('a transaction above the size limit is aborted entirely', async (t) => {
 test('EXEC runs nothing when a watched key has changed', async (t) => {
   const node = await startLeader(t);
   const [client, other] = [await node.connect(t), await node.connect(t)];
-  await converse(
+  await checkReplies(
     (line) => client.ask(line),
     [
       ['set a 30', '+OK'],
@@ -166,7 +166,7 @@ test('EXEC runs nothing when a watched key has changed', async (t) => {
     ],
   );
   assert.equal(await other.ask('set b 1'), '+OK');
-  await converse(
+  await checkReplies(
     (line) => client.ask(line),
     [
       ['multi', '+OK'],
@@ -200,7 +200,7 @@ test('EXEC aborts if the client read a changed value of a watched key, even if t
 
 test('EXEC runs when the watched keys are unchanged or no longer watched', async (t) => {
   const client = await (await startLeader(t)).connect(t);
-  await converse(
+  await checkReplies(
     (line) => client.ask(line),
     [
       ['watch a', '+OK'],
@@ -236,7 +236,7 @@ test('EXEC runs nothing when WATCH was refused', async (t) => {
   const client = await (await startLeader(t)).connect(t);
   assert.equal(await client.ask(`set large ${'x'.repeat(1024 * 1024 + 1)}`), '+OK');
   assert.match(String(await client.ask('watch large')), /^-ERR the values are too large to watch/);
-  await converse(
+  await checkReplies(
     (line) => client.ask(line),
     [
       ['multi', '+OK'],
@@ -247,7 +247,7 @@ test('EXEC runs nothing when WATCH was refused', async (t) => {
   );
 });
 
-test('the log shows the commands of a transaction', async (t) => {
+test('RAFT LOG shows the commands of a transaction', async (t) => {
   const client = await (await startLeader(t)).connect(t);
   for (const line of ['watch a', 'multi', 'set a 1', 'get b', 'exec']) await client.ask(line);
   assert.match(String(await client.ask('raft log')), /MULTI SET a 1; GET b,applied$/);

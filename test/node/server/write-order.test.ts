@@ -81,7 +81,7 @@ test('a deposed leader forwards its uncommitted write to the new leader before t
   // Let the voter's election timeout pass, so that it may vote for another node.
   voter.clock.advance(settings.electionTimeoutMsMin);
   await next.lead();
-  cluster.loses = () => false;
+  cluster.shouldDrop = () => false;
   next.clock.advance(settings.heartbeatIntervalMs);
   assert.deepEqual(await client.values(2), [1, 2]);
   const reader = await leader.connect(t);
@@ -144,7 +144,7 @@ test('a leader that removes itself completes its pending client writes through t
   // The followers store the writes that follow the removal, but the leader only receives their
   // acknowledgements of the removal.
   const held: Message[] = [];
-  cluster.loses = (message) => message.to === n1 && held.push(message) > 0;
+  cluster.shouldDrop = (message) => message.to === n1 && held.push(message) > 0;
   operator.send('leave n1 force');
   await next.until(() => held.length === 2 && log.lastIndex === removalIndex);
   const acknowledgements = [...held];

@@ -63,13 +63,13 @@ async function withFirst(t: TestContext) {
 test('a kill after any chunk write leaves the last complete snapshot readable, even when a chunk file is reused', async (t) => {
   const { folder, options } = await withFirst(t);
   await withData(options, async (data) => {
-    let inForce = first;
+    let current = first;
     for (const [at, pieces] of [large('four', 'five', 'six'), large('seven', 'eight')].entries()) {
       for (const write of snapshotWrites(point(2 + at, 1), pieces)) {
         await data.store.persist(write);
-        if (write.snapshot?.install) inForce = pieces;
+        if (write.snapshot?.install) current = pieces;
         const image = crashImage(folder, join(temporaryFolder(t), 'image'));
-        assert.deepEqual(await withData(dataOptions(image), piecesOf), inForce);
+        assert.deepEqual(await withData(dataOptions(image), piecesOf), current);
       }
     }
   });

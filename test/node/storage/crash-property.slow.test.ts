@@ -158,23 +158,23 @@ async function checkFlipped(image: string, state: DurableState, crash: Crash): P
 /** Makes the writes, and then crashes a copy of the folder in the middle of the last one. */
 async function checkCrash(
   data: DataFolder,
-  twin: MemoryStore,
+  model: MemoryStore,
   folder: string,
   marks: Buffer[],
   crash: Crash,
 ): Promise<void> {
   let last: { state: DurableState; segments: Segments; persist: Persist } | null = null;
   for (const next of crash.writes) {
-    for (const persist of writesOf(twin.state, next).filter((each) => !isEmpty(each))) {
-      last = { state: twin.state, segments: segmentsOf(folder), persist };
+    for (const persist of writesOf(model.state, next).filter((each) => !isEmpty(each))) {
+      last = { state: model.state, segments: segmentsOf(folder), persist };
       marks.push(readFileSync(markIn(folder)));
-      twin.write(persist);
+      model.write(persist);
       await data.store.persist(persist);
     }
   }
   // Snapshots are not stored in the log, and have separate tests.
   if (last === null || last.persist.snapshot) return;
-  const states = { before: last.state, after: twin.state };
+  const states = { before: last.state, after: model.state };
   const image = crashImage(folder, `${folder}-image`);
   const copy = crashImage(image, `${folder}-flipped`);
   loseBackgroundWrites(image, marks, crash);
@@ -190,9 +190,9 @@ test('a torn write is rolled back on restart, and a flipped bit is either detect
     folders += 1;
     const folder = join(parent, `${folders}`);
     const data = await DataFolder.open(dataOptions(folder));
-    const twin = new MemoryStore(await data.store.load());
+    const model = new MemoryStore(await data.store.load());
     const marks: Buffer[] = [];
-    for (const crash of crashes) await checkCrash(data, twin, folder, marks, crash);
+    for (const crash of crashes) await checkCrash(data, model, folder, marks, crash);
     await data.close();
     rmSync(folder, { recursive: true });
   };

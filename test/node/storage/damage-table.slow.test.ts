@@ -55,7 +55,12 @@ const secondRun = [...appends(6, 7), ...snapshotAt(8), logWrite(hardState(2, 'n3
 
 const ends = [
   { how: 'a clean stop', isKilled: false, hasMark: true, last: [] },
-  { how: 'a clean stop of an older release that writes no synced mark', isKilled: false, hasMark: false, last: [] },
+  {
+    how: 'a clean stop of an older release that writes no synced mark',
+    isKilled: false,
+    hasMark: false,
+    last: [],
+  },
   { how: 'a kill that follows a vote', isKilled: true, hasMark: true, last: [] },
   { how: 'a kill that follows a snapshot', isKilled: true, hasMark: true, last: snapshotAt(11) },
 ];

@@ -105,25 +105,33 @@ test('a lock on a deleted folder does not block a new folder at the same path', 
 
 const onLinux = { skip: process.platform !== 'linux' };
 
-test('the abstract socket name of a folder lock is padded to full length, so all Node versions bind the same address', onLinux, async (t) => {
-  const folder = temporaryFolder(t);
-  const { dev, ino } = statSync(folder, { bigint: true });
-  const claim = await claimFolder(folder);
-  const names = readFileSync('/proc/net/unix', 'latin1').split(/\s/);
-  await claim?.release();
-  assert.ok(names.includes(`@leto-folder-${dev}-${ino}`.padEnd(108, '.')));
-});
+test(
+  'the abstract socket name of a folder lock is padded to full length, so all Node versions bind the same address',
+  onLinux,
+  async (t) => {
+    const folder = temporaryFolder(t);
+    const { dev, ino } = statSync(folder, { bigint: true });
+    const claim = await claimFolder(folder);
+    const names = readFileSync('/proc/net/unix', 'latin1').split(/\s/);
+    await claim?.release();
+    assert.ok(names.includes(`@leto-folder-${dev}-${ino}`.padEnd(108, '.')));
+  },
+);
 
-test('if the lock socket cannot be created, the data folder is protected by the LevelDB lock alone', onLinux, async (t) => {
-  const folder = newFolder(t);
-  t.mock.method(Server.prototype, 'listen', () => {
-    throw Object.assign(new Error('unknown error'), { code: 'UNKNOWN' });
-  });
-  await withData(dataOptions(folder), async () => {
-    await checkRefused(folder);
-    assert.equal(await isLevelLocked(folder), true);
-  });
-});
+test(
+  'if the lock socket cannot be created, the data folder is protected by the LevelDB lock alone',
+  onLinux,
+  async (t) => {
+    const folder = newFolder(t);
+    t.mock.method(Server.prototype, 'listen', () => {
+      throw Object.assign(new Error('unknown error'), { code: 'UNKNOWN' });
+    });
+    await withData(dataOptions(folder), async () => {
+      await checkRefused(folder);
+      assert.equal(await isLevelLocked(folder), true);
+    });
+  },
+);
 
 test('another process is locked out even after the LevelDB LOCK file is read or deleted', async (t) => {
   const folder = newFolder(t);

@@ -32,7 +32,7 @@ test('a second persist call before the first is confirmed throws', async (t) => 
   assert.throws(again, { code: 'LETO_ASSERTION' });
 });
 
-test('a failure is reported once, and nothing is confirmed after it', async (t) => {
+test('a disk failure is reported once, and no write is confirmed after it', async (t) => {
   const failures: Error[] = [];
   const { client, port, disk } = connect(t, (error) => failures.push(error));
   client.persist(logWrite(hardState(1), []), () => assert.fail());

@@ -55,10 +55,10 @@ class Disk {
     this.#send({ type: 'fault', fault });
   }
 
-  begin(onFailed: (error: LetoError) => void = unexpected): Life {
+  begin(onFailed: (error: LetoError) => void = unexpected): Incarnation {
     const { port1, port2 } = endWithTest(this.#t, new MessageChannel());
     this.#send({ type: 'attach', port: port2 });
-    return new Life(port1, port2, onFailed);
+    return new Incarnation(port1, port2, onFailed);
   }
 
   async close(): Promise<void> {
@@ -71,7 +71,7 @@ class Disk {
   }
 }
 
-class Life {
+class Incarnation {
   readonly client: DiskClient;
   readonly #port: MessagePort;
   readonly #diskPort: MessagePort;
@@ -191,11 +191,11 @@ test('a disk that fakes fsync confirms writes and reads them back, but loses the
 test('clearing the fake-fsync fault after a kill does not bring back the unsynced writes', async (t) => {
   const options = dataOptions(temporaryFolder(t));
   const disk = new Disk(t, options);
-  const life = disk.begin();
-  await persisted(life.client, logWrite(hardState(1), entries(1, 2, 1)));
+  const node = disk.begin();
+  await persisted(node.client, logWrite(hardState(1), entries(1, 2, 1)));
   disk.setFault({ type: 'lying' });
-  await persisted(life.client, logWrite(null, entries(3, 2, 1)));
-  await life.kill();
+  await persisted(node.client, logWrite(null, entries(3, 2, 1)));
+  await node.kill();
   disk.setFault({ type: 'ok' });
   const next = disk.begin();
   assert.deepEqual((await next.client.load()).entries, entries(1, 2, 1));
@@ -206,10 +206,10 @@ test('clearing the fake-fsync fault after a kill does not bring back the unsynce
 
 test('a node restart discards unsynced writes even if the disk did not notice the kill', async (t) => {
   const disk = new Disk(t, dataOptions(temporaryFolder(t)));
-  const life = disk.begin(() => {});
-  await life.client.load();
+  const node = disk.begin(() => {});
+  await node.client.load();
   disk.setFault({ type: 'lying' });
-  await persisted(life.client, logWrite(hardState(1), entries(1, 2, 1)));
+  await persisted(node.client, logWrite(hardState(1), entries(1, 2, 1)));
   const next = disk.begin();
   assert.deepEqual((await next.client.load()).entries, []);
   next.client.close();
@@ -218,12 +218,12 @@ test('a node restart discards unsynced writes even if the disk did not notice th
 for (const fault of [{ type: 'ok' }, { type: 'slow', delayMs: 1 }, { type: 'full' }] as const) {
   test(`a disk that fakes fsync flushes its confirmed writes when its fault changes to "${fault.type}"`, async (t) => {
     const disk = new Disk(t, dataOptions(temporaryFolder(t)));
-    const life = disk.begin();
-    await life.client.load();
+    const node = disk.begin();
+    await node.client.load();
     disk.setFault({ type: 'lying' });
-    await persisted(life.client, logWrite(hardState(1), entries(1, 2, 1)));
+    await persisted(node.client, logWrite(hardState(1), entries(1, 2, 1)));
     disk.setFault(fault);
-    await life.kill();
+    await node.kill();
     const next = disk.begin();
     assert.deepEqual((await next.client.load()).entries, entries(1, 2, 1));
     next.client.close();
@@ -245,11 +245,11 @@ test('a disk that fakes fsync flushes its confirmed writes before it closes', as
   for (const end of ['the node ends first', 'the disk is closed first']) {
     const options = dataOptions(temporaryFolder(t));
     const disk = new Disk(t, options);
-    const life = disk.begin(() => {});
-    await life.client.load();
+    const node = disk.begin(() => {});
+    await node.client.load();
     disk.setFault({ type: 'lying' });
-    await persisted(life.client, logWrite(hardState(1), entries(1, 2, 1)));
-    if (end === 'the node ends first') await life.end();
+    await persisted(node.client, logWrite(hardState(1), entries(1, 2, 1)));
+    if (end === 'the node ends first') await node.end();
     await disk.close();
     assert.deepEqual((await stateIn(options)).entries, entries(1, 2, 1), end);
   }

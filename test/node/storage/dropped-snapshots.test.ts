@@ -54,7 +54,7 @@ async function secondChunkOf(store: DiskStore, index: number) {
   return (await store.readSnapshotChunk(index as LogIndex, 1))?.data;
 }
 
-function lackRoomOnce(t: TestContext): void {
+function reportLowSpaceOnce(t: TestContext): void {
   countCalls(t, 'statfsSync').mockImplementationOnce(() => ({
     blocks: 999,
     bavail: 9,
@@ -63,7 +63,7 @@ function lackRoomOnce(t: TestContext): void {
 }
 
 const failures: Record<string, (t: TestContext, store: DiskStore) => unknown> = {
-  'running low on disk space': lackRoomOnce,
+  'running low on disk space': reportLowSpaceOnce,
   'a failed write': (t) => failCalls(t, { call: 'writeSync', code: 'EIO', path: /./, times: 1 }),
   'an injected fault': (_, store) => store.setFault({ type: 'failing' }),
 };
@@ -89,7 +89,7 @@ for (const [what, fail] of Object.entries(failures)) {
 
 test('log entries written together with an abandoned snapshot are still persisted, or the write fails', async (t) => {
   const { store } = await open(t);
-  lackRoomOnce(t);
+  reportLowSpaceOnce(t);
   assert.equal(await writeChunk(store, 0, entries(10, 1, 1)), 'failed');
   assert.deepEqual((await store.load()).entries, entries(3, 8, 1));
   store.setFault({ type: 'full' });
@@ -100,7 +100,7 @@ test('abandoning a snapshot on a disk that fakes fsync keeps the chunk file of t
   const { store } = await open(t);
   store.setFault({ type: 'lying' });
   for (const write of snapshotAt(3)) await store.persist(write);
-  lackRoomOnce(t);
+  reportLowSpaceOnce(t);
   assert.equal(await writeChunk(store, 0), 'failed');
   await store.discardUnsynced();
   assert.equal(await secondChunkOf(store, 2), 'of 2');

@@ -115,7 +115,9 @@ for (const size of ['1m', '3m', '9m']) {
   });
 }
 
-test('a snapshot that does not fit on the disk leaves the previous snapshot intact', { skip }, async (t) => {
+test('a snapshot that does not fit on the disk leaves the previous snapshot intact', {
+  skip,
+}, async (t) => {
   const [disk, makeRoom] = smallDisk(t, '5m');
   const folder = join(disk, 'n1');
   const data = await DataFolder.open(dataOptions(folder));
@@ -187,7 +189,9 @@ test('leto starts on a disk that its unfinished snapshot has filled', { skip }, 
   }
 });
 
-test('a node that cannot fit its snapshot on shutdown deletes the partial file and can restart', { skip }, async (t) => {
+test('a node that cannot fit its snapshot on shutdown deletes the partial file and can restart', {
+  skip,
+}, async (t) => {
   const [dataDir] = smallDisk(t, '8m');
   const options = { nodes: 1, dataDir, ...steadyTiming };
   const value = 'x'.repeat(3 * 2 ** 20);

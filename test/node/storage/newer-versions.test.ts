@@ -71,20 +71,20 @@ const readers: readonly Reader[] = [
 ];
 
 /** Appends the checksum, or a wrong one. */
-function withChecksum(bytes: Buffer, isWhole: boolean): Buffer {
+function withChecksum(bytes: Buffer, hasValidChecksum: boolean): Buffer {
   const checksum = Buffer.alloc(4);
-  checksum.writeUInt32LE(isWhole ? crc32c(bytes) : 0);
+  checksum.writeUInt32LE(hasValidChecksum ? crc32c(bytes) : 0);
   return Buffer.concat([bytes, checksum]);
 }
 
-function raiseLine(path: string, isWhole: boolean): void {
+function setJsonVersion(path: string, hasValidChecksum: boolean): void {
   const text = readFileSync(path, 'latin1');
-  if (isWhole) replaceFields(path, { formatVersion: 99 });
+  if (hasValidChecksum) replaceFields(path, { formatVersion: 99 });
   else writeFileSync(path, text.replace(/"formatVersion":\d+/, '"formatVersion":99'), 'latin1');
 }
 
-function raiseFile(path: string, isWhole: boolean): void {
-  const header = withChecksum(Buffer.from('leto-version\x63\0\0\0'), isWhole);
+function setFileVersion(path: string, hasValidChecksum: boolean): void {
+  const header = withChecksum(Buffer.from('leto-version\x63\0\0\0'), hasValidChecksum);
   writeFileSync(path, header, { flag: existsSync(path) ? 'r+' : 'w' });
 }
 
@@ -92,41 +92,58 @@ function raiseFile(path: string, isWhole: boolean): void {
  * Writes a meta record of version 99. With `isInTable`, reopens LevelDB, which moves its
  * write-ahead log into a table.
  */
-async function raiseMeta(folder: string, isWhole: boolean, isInTable: boolean): Promise<void> {
+async function setMetaVersion(
+  folder: string,
+  hasValidChecksum: boolean,
+  isInTable: boolean,
+): Promise<void> {
   const database = await openDatabase(join(folder, 'raft-log'), { createIfMissing: false });
   await database.batch([
     { type: 'del', key: Buffer.from('gone') },
     { type: 'put', key: Buffer.from('a new kind of record'), value: Buffer.alloc(100_000) },
-    { type: 'put', key: metaKey, value: withChecksum(Buffer.from([99, 1, 2, 3]), isWhole) },
+    {
+      type: 'put',
+      key: metaKey,
+      value: withChecksum(Buffer.from([99, 1, 2, 3]), hasValidChecksum),
+    },
   ]);
   await database.close();
   if (isInTable) await database.open().then(() => database.close());
 }
 
-const raises: Record<string, (folder: string, isWhole: boolean) => void | Promise<void>> = {
-  'node.json': (folder, isWhole) => raiseLine(join(folder, 'node.json'), isWhole),
-  'node.json in an unknown folder layout': (folder, isWhole) => {
-    raiseLine(join(folder, 'node.json'), isWhole);
+const versionChanges: Record<
+  string,
+  (folder: string, hasValidChecksum: boolean) => void | Promise<void>
+> = {
+  'node.json': (folder, hasValidChecksum) =>
+    setJsonVersion(join(folder, 'node.json'), hasValidChecksum),
+  'node.json in an unknown folder layout': (folder, hasValidChecksum) => {
+    setJsonVersion(join(folder, 'node.json'), hasValidChecksum);
     renameSync(join(folder, 'raft-log'), join(folder, 'elsewhere'));
   },
-  'a meta record in the write-ahead log': (folder, isWhole) => raiseMeta(folder, isWhole, false),
-  'a meta record in a table': (folder, isWhole) => raiseMeta(folder, isWhole, true),
-  'a segment of the log': (folder, isWhole) => raiseFile(segmentIn(folder, 1), isWhole),
-  'a spare segment': (folder, isWhole) => raiseFile(segmentIn(folder, 2), isWhole),
-  'the synced mark file': (folder, isWhole) => raiseFile(markIn(folder), isWhole),
-  'the chunk file of the snapshot': (folder, isWhole) =>
-    raiseFile(join(folder, 'raft-log', 'snapshot-1.chunks'), isWhole),
-  'the chunk file of the next snapshot': (folder, isWhole) =>
-    raiseFile(join(folder, 'raft-log', 'snapshot-0.chunks'), isWhole),
+  'a meta record in the write-ahead log': (folder, hasValidChecksum) =>
+    setMetaVersion(folder, hasValidChecksum, false),
+  'a meta record in a table': (folder, hasValidChecksum) =>
+    setMetaVersion(folder, hasValidChecksum, true),
+  'a segment of the log': (folder, hasValidChecksum) =>
+    setFileVersion(segmentIn(folder, 1), hasValidChecksum),
+  'a spare segment': (folder, hasValidChecksum) =>
+    setFileVersion(segmentIn(folder, 2), hasValidChecksum),
+  'the synced mark file': (folder, hasValidChecksum) =>
+    setFileVersion(markIn(folder), hasValidChecksum),
+  'the chunk file of the snapshot': (folder, hasValidChecksum) =>
+    setFileVersion(join(folder, 'raft-log', 'snapshot-1.chunks'), hasValidChecksum),
+  'the chunk file of the next snapshot': (folder, hasValidChecksum) =>
+    setFileVersion(join(folder, 'raft-log', 'snapshot-0.chunks'), hasValidChecksum),
 };
 
 const newer = { code: 'LETO_DATA_FOREIGN', message: /^(?!.*damaged).*\b99\b.*newer version/ };
 const damaged = { code: 'LETO_DATA_DAMAGED', message: / is damaged: / };
 
-for (const [what, raise] of Object.entries(raises)) {
+for (const [what, setVersion] of Object.entries(versionChanges)) {
   test(`${what} with a newer format version is reported as newer and left unchanged`, async (t) => {
     const folder = await writeData(t);
-    await raise(folder, true);
+    await setVersion(folder, true);
     const before = imageOf(folder);
     for (const read of readers) await assert.rejects(read(t, folder), newer);
     assert.deepEqual(imageOf(folder), before);
@@ -134,7 +151,7 @@ for (const [what, raise] of Object.entries(raises)) {
 
   test(`${what} with a corrupted version field is reported as damaged`, async (t) => {
     const folder = await writeData(t);
-    await raise(folder, false);
+    await setVersion(folder, false);
     for (const read of readers) await assert.rejects(read(t, folder), damaged);
   });
 }
@@ -157,13 +174,16 @@ test('offline verify and backup reject a snapshot, entry or rule set from a newe
 });
 
 const newerBackup = { ...newer, message: /backup .*newer version.* use leto 9\.0\.0 or a later/ };
-const backups: Record<string, [snapshot: string, raise: (path: string) => void, error: object]> = {
-  'of a newer version': [emptySnapshot, (path) => raiseLine(path, true), newerBackup],
+const backups: Record<
+  string,
+  [snapshot: string, setVersion: (path: string) => void, error: object]
+> = {
+  'of a newer version': [emptySnapshot, (path) => setJsonVersion(path, true), newerBackup],
   'with a snapshot of a newer version': [newerSnapshot, () => {}, newerBackup],
-  'with a damaged version': [emptySnapshot, (path) => raiseLine(path, false), damaged],
+  'with a damaged version': [emptySnapshot, (path) => setJsonVersion(path, false), damaged],
 };
 
-for (const [what, [snapshot, raise, error]] of Object.entries(backups)) {
+for (const [what, [snapshot, setVersion, error]] of Object.entries(backups)) {
   test(`restoring a backup ${what} fails with the matching error and writes nothing`, async (t) => {
     const folder = temporaryFolder(t);
     const path = join(folder, 'backup');
@@ -171,7 +191,7 @@ for (const [what, [snapshot, raise, error]] of Object.entries(backups)) {
     await writer.begin({ ...point(1, 1), ...source });
     for (const chunk of chunksOf([snapshot])) await writer.add(chunk);
     await writer.finish();
-    raise(path);
+    setVersion(path);
     const before = imageOf(folder);
     await assert.rejects(
       restoreBackup(path, () => [dataOptions(join(folder, 'n1'))]),

@@ -9,19 +9,19 @@ import { Disk } from './disk.js';
 import { dataOptions, entries, withData } from './fixtures.js';
 import type { KillableNodeData } from './killable-node.js';
 
-const lives = 200;
+const killCount = 200;
 
 /**
  * Every kill happens while a synced write is in flight. Every tenth incarnation also hangs in a
  * loop.
  */
-test(`none of ${lives} kills of a node's thread loses a confirmed write`, async (t) => {
+test(`none of ${killCount} kills of a node's thread loses a confirmed write`, async (t) => {
   const options = dataOptions(temporaryFolder(t));
   const disk = new Disk(t, options);
   const confirmed = new Int32Array(new SharedArrayBuffer(4));
-  for (let life = 1; life <= lives; life += 1) {
+  for (let life = 1; life <= killCount; life += 1) {
     const confirmedBefore = Atomics.load(confirmed, 0);
-    const loaded = await liveAndDie(t, disk, confirmed, life);
+    const loaded = await runUntilKilled(t, disk, confirmed, life);
     assert.ok(loaded >= confirmedBefore, `life ${life}: ${loaded} of ${confirmedBefore}`);
   }
   await disk.close();
@@ -30,7 +30,7 @@ test(`none of ${lives} kills of a node's thread loses a confirmed write`, async 
     ['opened', 'closed'],
   );
   const { entries: log } = await withData(options, ({ store }) => store.load());
-  assert.ok(log.length >= Atomics.load(confirmed, 0) && log.length > lives);
+  assert.ok(log.length >= Atomics.load(confirmed, 0) && log.length > killCount);
   assert.deepEqual(log, entries(1, log.length, 1));
 });
 
@@ -38,7 +38,7 @@ test(`none of ${lives} kills of a node's thread loses a confirmed write`, async 
  * Runs one incarnation of the node until it is killed, and resolves with the last index that it
  * loaded from disk.
  */
-async function liveAndDie(
+async function runUntilKilled(
   t: TestContext,
   disk: Disk,
   confirmed: Int32Array,

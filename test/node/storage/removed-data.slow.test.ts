@@ -40,7 +40,8 @@ const removals: Record<string, (folder: string) => void> = {
   'a deleted segment': (folder) => rmSync(segmentIn(folder, 1)),
   'a deleted node.json': (folder) => rmSync(join(folder, 'node.json')),
   'a deleted snapshot': (folder) => rmSync(join(folder, 'raft-log', 'snapshot-1.chunks')),
-  'a deleted LevelDB write-ahead log': (folder) => rmSync(logPathsIn(join(folder, 'raft-log'))[0] ?? ''),
+  'a deleted LevelDB write-ahead log': (folder) =>
+    rmSync(logPathsIn(join(folder, 'raft-log'))[0] ?? ''),
 };
 
 for (const [what, remove] of Object.entries(removals)) {

@@ -80,11 +80,11 @@ const history: readonly Persist[] = [
 
 /** Returns the content of a MemoryStore before the first write and after each. */
 function contentsAfter(initial: DurableState, writes: readonly Persist[]): Content[] {
-  const twin = new MemoryStore(initial);
-  const contents: Content[] = [{ state: twin.state, chunks: [] }];
+  const model = new MemoryStore(initial);
+  const contents: Content[] = [{ state: model.state, chunks: [] }];
   for (const persist of writes) {
-    twin.write(persist);
-    contents.push({ state: twin.state, chunks: twin.chunks });
+    model.write(persist);
+    contents.push({ state: model.state, chunks: model.chunks });
   }
   return contents;
 }

@@ -17,7 +17,7 @@ class Pair {
   readonly #initial: DurableState;
   #folder: string;
   #data: DataFolder;
-  #twin: MemoryStore;
+  #model: MemoryStore;
   #durable: Persist[] = [];
   /** The writes that a lying disk has confirmed but not synced. */
   #lies: Persist[] = [];
@@ -35,7 +35,7 @@ class Pair {
     this.#initial = initial;
     this.#folder = folder;
     this.#data = data;
-    this.#twin = new MemoryStore(initial);
+    this.#model = new MemoryStore(initial);
   }
 
   static async open(newFolder: () => string): Promise<Pair> {
@@ -45,7 +45,7 @@ class Pair {
   }
 
   async take(next: Step): Promise<void> {
-    const { state } = this.#twin;
+    const { state } = this.#model;
     switch (next.type) {
       case 'append':
         return this.#write(toAppend(state, this.#committed, next));
@@ -66,7 +66,7 @@ class Pair {
   }
 
   async check(): Promise<void> {
-    const { state, chunks } = this.#twin;
+    const { state, chunks } = this.#model;
     const { store } = this.#data;
     assert.deepEqual(await store.load(), state);
     const { index } = state.snapshot;
@@ -84,11 +84,11 @@ class Pair {
   /** Entries up to this index are in a snapshot, or soon will be, and must not be replaced. */
   get #committed(): number {
     const install = this.#chunks.at(-1)?.snapshot?.install;
-    return install?.keepsLog ? install.snapshot.index : this.#twin.state.snapshot.index;
+    return install?.keepsLog ? install.snapshot.index : this.#model.state.snapshot.index;
   }
 
   async #write(persist: Persist): Promise<void> {
-    this.#twin.write(persist);
+    this.#model.write(persist);
     await this.#data.store.persist(persist);
     (this.#isLying ? this.#lies : this.#durable).push(persist);
   }
@@ -110,7 +110,7 @@ class Pair {
     if (type === 'kill') await this.#kill();
     if (type === 'reopen') await this.#reopen(this.#folder);
     if (type === 'endLie' || type === 'reopen') this.#durable.push(...this.#lies);
-    else this.#twin = this.#replayed();
+    else this.#model = this.#replayed();
     this.#lies = [];
     this.#isLying = this.#isLying && type === 'loseLies';
   }
@@ -127,9 +127,9 @@ class Pair {
   }
 
   #replayed(): MemoryStore {
-    const twin = new MemoryStore(this.#initial);
-    for (const persist of this.#durable) twin.write(persist);
-    return twin;
+    const model = new MemoryStore(this.#initial);
+    for (const persist of this.#durable) model.write(persist);
+    return model;
   }
 }
 

@@ -33,21 +33,24 @@ async function startPair(network: Network): Promise<Pair> {
 }
 
 const facts: readonly [fact: string, check: (pair: Pair) => Promise<void>][] = [
-  ['messages arrive unchanged and in order', comeInOrder],
-  ['a link carries messages both ways', carryBothWays],
-  ['each of several peers gets its own messages', reachEachPeer],
+  ['messages arrive unchanged and in order', checkOrder],
+  ['a link carries messages both ways', checkBothDirections],
+  ['each of several peers gets its own messages', checkSeveralPeers],
   ...[0, 16 * 1024 - 100, 16 * 1024, mebibyte, 64 * mebibyte].map(
-    (bytes): [string, typeof comeInOrder] => [
+    (bytes): [string, typeof checkOrder] => [
       `an entry of ${bytes} bytes arrives, and so does the next message`,
-      (pair) => carryEntry(pair, bytes),
+      (pair) => checkEntrySize(pair, bytes),
     ],
   ),
-  ['entries of 4, 3 and 64 MiB sent in one batch all arrive', carryWindow],
-  ['messages to an unknown peer are silently dropped', dropForUnknownPeer],
-  ['a peer that closes is reported lost once, and messages to it are dropped', losePeer],
-  ['a closed transport reports no lost peer, and neither sends nor receives', fallSilent],
-  ['a peer can send and receive again after each restart', liveAgain],
-  ['linking to a running peer again replaces the old link, and no peer is reported lost', linkAgain],
+  ['entries of 4, 3 and 64 MiB sent in one batch all arrive', checkLargeBatch],
+  ['messages to an unknown peer are silently dropped', checkUnknownPeer],
+  ['a peer that closes is reported lost once, and messages to it are dropped', checkLostPeer],
+  ['a closed transport reports no lost peer, and neither sends nor receives', checkClosedTransport],
+  ['a peer can send and receive again after each restart', checkRestarts],
+  [
+    'linking to a running peer again replaces the old link, and no peer is reported lost',
+    checkRelink,
+  ],
 ];
 
 /** Defines the tests of one kind of transport. */
@@ -59,52 +62,52 @@ export function testTransport(name: string, makeNetwork: (t: TestContext) => Net
   });
 }
 
-async function comeInOrder({ b, fromA }: Pair): Promise<void> {
+async function checkOrder({ b, fromA }: Pair): Promise<void> {
   const sent = fc.sample(fc.array(anyMessage, { minLength: 1, maxLength: 20 }), 100);
   for (const messages of sent) fromA.send(messages);
   const all = sent.flat();
-  assert.deepEqual(await b.heard(all.length), all);
+  assert.deepEqual(await b.received(all.length), all);
 }
 
-async function carryBothWays({ a, b, fromA, fromB }: Pair): Promise<void> {
+async function checkBothDirections({ a, b, fromA, fromB }: Pair): Promise<void> {
   fromA.send([vote(1)]);
   fromB.send([vote(2, receiver, sender)]);
-  assert.deepEqual(await b.heard(1), [vote(1)]);
-  assert.deepEqual(await a.heard(1), [vote(2, receiver, sender)]);
+  assert.deepEqual(await b.received(1), [vote(1)]);
+  assert.deepEqual(await a.received(1), [vote(2, receiver, sender)]);
 }
 
-async function reachEachPeer({ network, b, fromA }: Pair): Promise<void> {
+async function checkSeveralPeers({ network, b, fromA }: Pair): Promise<void> {
   const c = new Endpoint(nodeId('n3'));
   await network.start(c);
   network.link(sender, c.id);
   const toC = (term: number) => vote(term, sender, c.id);
   fromA.send([vote(1), toC(2), vote(3), toC(4)]);
-  assert.deepEqual(await b.heard(2), [vote(1), vote(3)]);
-  assert.deepEqual(await c.heard(2), [toC(2), toC(4)]);
+  assert.deepEqual(await b.received(2), [vote(1), vote(3)]);
+  assert.deepEqual(await c.received(2), [toC(2), toC(4)]);
 }
 
-async function carryEntry({ b, fromA }: Pair, bytes: number): Promise<void> {
+async function checkEntrySize({ b, fromA }: Pair, bytes: number): Promise<void> {
   fromA.send([append(bytes)]);
-  assert.deepEqual(await b.heard(1), [append(bytes)]);
+  assert.deepEqual(await b.received(1), [append(bytes)]);
   fromA.send([vote(2)]);
-  await b.heardTerm(2);
+  await b.receivedTerm(2);
 }
 
-async function carryWindow({ b, fromA }: Pair): Promise<void> {
+async function checkLargeBatch({ b, fromA }: Pair): Promise<void> {
   const sent = [append(4 * mebibyte, 1), append(3 * mebibyte, 2), append(64 * mebibyte, 3)];
   fromA.send(sent);
-  assert.deepEqual(await b.heard(3), sent);
+  assert.deepEqual(await b.received(3), sent);
 }
 
-async function dropForUnknownPeer({ b, fromA }: Pair): Promise<void> {
+async function checkUnknownPeer({ b, fromA }: Pair): Promise<void> {
   fromA.send([vote(1, sender, nodeId('n9')), vote(2)]);
-  assert.deepEqual(await b.heard(1), [vote(2)]);
+  assert.deepEqual(await b.received(1), [vote(2)]);
 }
 
-async function losePeer({ a, b, fromA, fromB }: Pair): Promise<void> {
+async function checkLostPeer({ a, b, fromA, fromB }: Pair): Promise<void> {
   fromA.send([vote(1)]);
   fromB.send([vote(1, receiver, sender)]);
-  await Promise.all([a.heard(1), b.heard(1)]);
+  await Promise.all([a.received(1), b.received(1)]);
   await fromB.close();
   await a.lostPeers(1);
   fromA.send([append(mebibyte), vote(2)]);
@@ -112,9 +115,9 @@ async function losePeer({ a, b, fromA, fromB }: Pair): Promise<void> {
   assert.deepEqual(a.lost, [receiver]);
 }
 
-async function fallSilent({ a, b, fromA, fromB }: Pair): Promise<void> {
+async function checkClosedTransport({ a, b, fromA, fromB }: Pair): Promise<void> {
   fromA.send([vote(1)]);
-  await b.heard(1);
+  await b.received(1);
   await fromA.close();
   fromA.send([vote(2)]);
   fromB.send([vote(3, receiver, sender)]);
@@ -123,28 +126,28 @@ async function fallSilent({ a, b, fromA, fromB }: Pair): Promise<void> {
   assert.equal(b.messages.length, 1);
 }
 
-async function liveAgain({ network, a, fromA, fromB }: Pair): Promise<void> {
-  let life = fromB;
+async function checkRestarts({ network, a, fromA, fromB }: Pair): Promise<void> {
+  let incarnation = fromB;
   for (const term of [1, 2, 3]) {
-    life.send([vote(term, receiver, sender)]);
-    await a.heardTerm(term);
-    await life.close();
+    incarnation.send([vote(term, receiver, sender)]);
+    await a.receivedTerm(term);
+    await incarnation.close();
     await a.lostPeers(term);
     const b = new Endpoint(receiver);
-    life = await network.start(b);
+    incarnation = await network.start(b);
     network.link(sender, receiver);
     fromA.send([vote(term)]);
-    await b.heardTerm(term);
+    await b.receivedTerm(term);
   }
   assert.equal(a.lost.length, 3);
 }
 
-async function linkAgain({ network, a, b, fromA, fromB }: Pair): Promise<void> {
+async function checkRelink({ network, a, b, fromA, fromB }: Pair): Promise<void> {
   fromA.send([vote(1)]);
-  await b.heardTerm(1);
+  await b.receivedTerm(1);
   network.link(sender, receiver);
   fromA.send([vote(2)]);
   fromB.send([vote(2, receiver, sender)]);
-  await Promise.all([b.heardTerm(2), a.heardTerm(2)]);
+  await Promise.all([b.receivedTerm(2), a.receivedTerm(2)]);
   assert.deepEqual([...a.lost, ...b.lost], []);
 }

@@ -25,13 +25,13 @@ export class Endpoint implements TransportHandlers {
     this.#changes.happened();
   }
 
-  async heard(count: number): Promise<readonly Message[]> {
+  async received(count: number): Promise<readonly Message[]> {
     await this.#changes.until(() => this.messages.length >= count);
     return this.messages;
   }
 
   /** Resolves when the last message received has this term. */
-  async heardTerm(term: number): Promise<void> {
+  async receivedTerm(term: number): Promise<void> {
     await this.#changes.until(() => this.messages.at(-1)?.term === term);
   }
 

@@ -5,10 +5,10 @@ import { type Protection, TcpTransport } from '../../../src/node/transport/index
 import { Changes } from './changes.js';
 import { Endpoint } from './endpoint.js';
 import { receiver, sender } from './messages.js';
-import { atWork, clusterId, firstRules, host } from './tcp-network.js';
+import { clusterId, firstRuleSet, hasHistory, host } from './tcp-network.js';
 
 /** An endpoint that also records why its peer cannot be reached. */
-export class Refused extends Endpoint {
+export class DialingEndpoint extends Endpoint {
   readonly reasons: string[] = [];
   readonly #changes = new Changes();
 
@@ -29,10 +29,10 @@ export async function start(t: TestContext, endpoint: Endpoint, protection: Prot
   const transport = await TcpTransport.listen(
     {
       ...options,
-      ...firstRules,
+      ...firstRuleSet,
       advertisedAddresses: null,
       protection,
-      historyClaim: () => atWork,
+      historyClaim: () => hasHistory,
     },
     endpoint,
   );
@@ -42,7 +42,7 @@ export async function start(t: TestContext, endpoint: Endpoint, protection: Prot
 
 /** Starts two nodes, each with its own protection. `call` makes the first dial the second. */
 export async function callingPair(t: TestContext, caller: Protection, called: Protection) {
-  const [a, b] = [new Refused(sender), new Endpoint(receiver)];
+  const [a, b] = [new DialingEndpoint(sender), new Endpoint(receiver)];
   const [fromA, toB] = [await start(t, a, caller), await start(t, b, called)];
   const call = (port = toB.port) => fromA.link(receiver, { host, port });
   return { a, b, fromA, call, port: toB.port };

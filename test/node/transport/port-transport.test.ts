@@ -52,7 +52,7 @@ test('a peer that keeps reading can be sent any number of bytes', async (t) => {
   other.link(sender, port);
   for (let term = 1; term <= 200; term += 1) {
     transport.send([append(mebibyte, term)]);
-    await peer.heardTerm(term);
+    await peer.receivedTerm(term);
     await setImmediate();
   }
   assert.equal(peer.messages.length, 200);

@@ -12,7 +12,7 @@ import { encodeFrame } from '../../../src/node/transport/tcp-frames.js';
 import { encodeHello, type Hello } from '../../../src/node/transport/tcp-hello.js';
 import { writeMessage } from '../../../src/node/transport/wire.js';
 import { receiver, sender } from './messages.js';
-import { atWork, clusterId, host } from './tcp-network.js';
+import { clusterId, hasHistory, host } from './tcp-network.js';
 
 /** Returns the frame of a payload. */
 export function framed(payload: Uint8Array): Buffer {
@@ -21,7 +21,7 @@ export function framed(payload: Uint8Array): Buffer {
 
 /** Returns the frame of a valid hello from `sender` to `receiver`, with changes. */
 export function helloFrame(hello: Partial<Hello> = {}, nonce: Buffer | null = null): Buffer {
-  const usual = { clusterId, from: sender, to: receiver, advertisedAddresses: null, ...atWork };
+  const usual = { clusterId, from: sender, to: receiver, advertisedAddresses: null, ...hasHistory };
   return framed(encodeHello({ ...usual, ruleSetMax: 1, ...hello }, nonce));
 }
 
@@ -38,7 +38,7 @@ function withData(message: Message, data: string): AppendEntries {
 }
 
 /** A bare connection to a Raft port. */
-export class Caller {
+export class RawClient {
   readonly socket: Socket;
   readonly #closed: Promise<unknown>;
 
@@ -49,15 +49,15 @@ export class Caller {
     this.#closed = new Promise((resolve) => socket.once('close', resolve));
   }
 
-  static async connect(t: TestContext, port: number, localAddress = host): Promise<Caller> {
+  static async connect(t: TestContext, port: number, localAddress = host): Promise<RawClient> {
     const socket = connect({ host, port, noDelay: true, localAddress });
-    const caller = new Caller(socket);
+    const caller = new RawClient(socket);
     t.after(() => socket.destroy());
     await once(socket, 'connect');
     return caller;
   }
 
-  say(...pieces: readonly (Uint8Array | string)[]): void {
+  write(...pieces: readonly (Uint8Array | string)[]): void {
     for (const piece of pieces) this.socket.write(piece);
   }
 

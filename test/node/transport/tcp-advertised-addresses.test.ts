@@ -19,8 +19,8 @@ import { atEnd, endWithTest } from '../../helpers/resources.js';
 import { Changes } from './changes.js';
 import { Endpoint } from './endpoint.js';
 import { receiver, sender, vote } from './messages.js';
-import { Caller, framed, helloFrame } from './raw-peer.js';
-import { atWork, clusterId, firstRules, host, open, TcpNetwork } from './tcp-network.js';
+import { framed, helloFrame, RawClient } from './raw-peer.js';
+import { clusterId, firstRuleSet, hasHistory, host, open, TcpNetwork } from './tcp-network.js';
 
 const addresses: AdvertisedAddresses = {
   raft: { host: 'raft.example', port: 15_379 },
@@ -50,7 +50,7 @@ async function startNode(
   t: TestContext,
   endpoint: Endpoint,
   where: AdvertisedAddresses | null,
-  historyClaim: TcpTransportOptions['historyClaim'] = () => atWork,
+  historyClaim: TcpTransportOptions['historyClaim'] = () => hasHistory,
 ) {
   const options = {
     id: endpoint.id,
@@ -60,7 +60,7 @@ async function startNode(
     flag: '-raftbind',
     protection: open,
     historyClaim,
-    ...firstRules,
+    ...firstRuleSet,
   };
   return endWithTest(t, TcpTransport.listen({ ...options, advertisedAddresses: where }, endpoint));
 }
@@ -73,11 +73,11 @@ test('a peer announces its addresses in the handshake if it has any to advertise
     const caller = await startNode(t, new Endpoint(sender), where);
     caller.link(receiver, { host, port });
     caller.send([vote(term + 1)]);
-    await listener.heardTerm(term + 1);
+    await listener.receivedTerm(term + 1);
   }
   assert.deepEqual(listener.met, [
-    [sender, addresses, atWork],
-    [sender, nowhere, atWork],
+    [sender, addresses, hasHistory],
+    [sender, nowhere, hasHistory],
   ]);
 });
 
@@ -88,7 +88,7 @@ test('onPeerDisconnected fires when a peer closes its connection, but not when i
   for (const term of [1, 2]) {
     caller.reconnect(receiver, { host, port });
     caller.send([vote(term)]);
-    await listener.heardTerm(term);
+    await listener.receivedTerm(term);
   }
   await caller.close();
   await listener.changes.until(() => listener.gone.length > 0);
@@ -109,7 +109,7 @@ test('a peer is dialled at each of its addresses in turn', async (t) => {
   fromA.link(receiver, nobody, wrong, right);
   const sending = setInterval(() => fromA.send([vote(1)]), 10);
   atEnd(t, () => clearInterval(sending));
-  await b.heardTerm(1);
+  await b.receivedTerm(1);
   assert.ok(fromA.isLinked(receiver));
 });
 
@@ -121,11 +121,11 @@ test('a peer sends its current history claim (whether it has data) in every hand
   const caller = await startNode(t, new Endpoint(sender), addresses, () => claim);
   caller.link(receiver, { host, port });
   caller.send([vote(1)]);
-  await listener.heardTerm(1);
+  await listener.receivedTerm(1);
   claim = { isBlank: true, isAwaitingClaim: false };
   caller.reconnect(receiver, { host, port });
   caller.send([vote(2)]);
-  await listener.heardTerm(2);
+  await listener.receivedTerm(2);
   const claims = listener.met.map(([, , received]) => received);
   assert.deepEqual(claims, [asking, claim]);
 });
@@ -138,8 +138,8 @@ test('a handshake with an invalid address closes the connection', async (t) => {
     { host: '', port: 1 },
     { host: 'a\r\nlocation: b', port: 1 },
   ]) {
-    const caller = await Caller.connect(t, port);
-    caller.say(helloFrame({ advertisedAddresses: { ...addresses, raft: wrong } }));
+    const caller = await RawClient.connect(t, port);
+    caller.write(helloFrame({ advertisedAddresses: { ...addresses, raft: wrong } }));
     await caller.closed();
   }
   assert.deepEqual(listener.met, []);
@@ -152,8 +152,8 @@ test('a handshake with a truncated address closes the connection', async (t) => 
   writer.varint(3);
   for (const text of [clusterId, sender, receiver, '']) writer.bytes(text);
   writer.varint(15_379);
-  const caller = await Caller.connect(t, port);
-  caller.say(framed(writer.take()));
+  const caller = await RawClient.connect(t, port);
+  caller.write(framed(writer.take()));
   await caller.closed();
 });
 
@@ -163,10 +163,10 @@ test('stopRedialing keeps the connection until the peer closes it', async (t) =>
   const [fromA, fromB] = [await network.start(a), await network.start(b)];
   network.link(sender, receiver);
   fromA.send([vote(1)]);
-  await b.heardTerm(1);
+  await b.receivedTerm(1);
   fromA.stopRedialing(receiver);
   fromA.send([vote(2)]);
-  await b.heardTerm(2);
+  await b.receivedTerm(2);
   const { port } = fromB;
   await fromB.close();
   await a.lostPeers(1);

@@ -11,10 +11,10 @@ export const host = '127.0.0.1';
 /** No protection at all. */
 export const open: Protection = { secret: null, tls: null };
 /** Options for a node that supports and uses rule set 1. */
-export const firstRules = { ruleSetMax: 1, currentRuleSet: () => 1 };
+export const firstRuleSet = { ruleSetMax: 1, currentRuleSet: () => 1 };
 
 /** The history claim of a node that has a term. */
-export const atWork = { isBlank: false, isAwaitingClaim: false };
+export const hasHistory = { isBlank: false, isAwaitingClaim: false };
 
 /** Links nodes by TCP. A node that restarts gets another port, unless it is given one. */
 export class TcpNetwork implements Network {
@@ -38,8 +38,8 @@ export class TcpNetwork implements Network {
       flag: '--raft-port',
       advertisedAddresses: null,
       protection: this.#protection,
-      historyClaim: () => atWork,
-      ...firstRules,
+      historyClaim: () => hasHistory,
+      ...firstRuleSet,
     };
     const transport = await TcpTransport.listen(options, endpoint);
     this.#transports.set(endpoint.id, transport);

@@ -10,10 +10,10 @@ import { ByteWriter } from '../../../src/node/codec/index.js';
 import { encodeFrame } from '../../../src/node/transport/tcp-frames.js';
 import { Endpoint } from './endpoint.js';
 import { receiver, sender, vote } from './messages.js';
-import { Caller, framed, frameOf, helloFrame } from './raw-peer.js';
+import { framed, frameOf, helloFrame, RawClient } from './raw-peer.js';
 import { TcpNetwork } from './tcp-network.js';
 
-function said(term: number): Buffer {
+function voteFrame(term: number): Buffer {
   return framed(frameOf(vote(term)));
 }
 
@@ -21,9 +21,9 @@ function said(term: number): Buffer {
 async function node(t: TestContext) {
   const endpoint = new Endpoint(receiver);
   const { port } = await new TcpNetwork(t).start(endpoint);
-  const peer = await Caller.connect(t, port);
-  peer.say(helloFrame(), said(1));
-  await endpoint.heardTerm(1);
+  const peer = await RawClient.connect(t, port);
+  peer.write(helloFrame(), voteFrame(1));
+  await endpoint.receivedTerm(1);
   return { endpoint, port, peer };
 }
 
@@ -44,10 +44,13 @@ const nobody = Uint8Array.from([99, 1, 1]);
 const other = nodeId('n5');
 
 const strangers: readonly [who: string, says: readonly (Buffer | string)[]][] = [
-  ['a node of another cluster', [helloFrame({ clusterId: 'another', from: other }), said(7)]],
-  ['a node that dials the wrong node id', [helloFrame({ to: nodeId('n9'), from: other }), said(7)]],
-  ['a node of another version', [helloOfVersion(1), said(7)]],
-  ['a client that sends a frame without a handshake', [said(7)]],
+  ['a node of another cluster', [helloFrame({ clusterId: 'another', from: other }), voteFrame(7)]],
+  [
+    'a node that dials the wrong node id',
+    [helloFrame({ to: nodeId('n9'), from: other }), voteFrame(7)],
+  ],
+  ['a node of another version', [helloOfVersion(1), voteFrame(7)]],
+  ['a client that sends a frame without a handshake', [voteFrame(7)]],
   ['a client that speaks RESP', ['*2\r\n$3\r\nGET\r\n$1\r\na\r\n']],
   ['a client that speaks RESP, inline', ['PING\r\nPING\r\n']],
   ['a browser', ['GET / HTTP/1.1\r\nHost: localhost\r\n\r\n']],
@@ -61,18 +64,18 @@ const strangers: readonly [who: string, says: readonly (Buffer | string)[]][] = 
 for (const [who, says] of strangers) {
   test(`${who} is disconnected from the Raft port without affecting other peers`, async (t) => {
     const { endpoint, port, peer } = await node(t);
-    const stranger = await Caller.connect(t, port);
-    stranger.say(...says);
+    const stranger = await RawClient.connect(t, port);
+    stranger.write(...says);
     await stranger.closed();
-    peer.say(said(2));
-    await endpoint.heardTerm(2);
+    peer.write(voteFrame(2));
+    await endpoint.receivedTerm(2);
     assert.equal(endpoint.messages.length, 2);
     assert.deepEqual(endpoint.lost, []);
   });
 }
 
 const faults: readonly [what: string, frame: Buffer][] = [
-  ['fails its checksum', damaged(said(7))],
+  ['fails its checksum', damaged(voteFrame(7))],
   ['is too long', encodeFrame(Buffer.alloc(4)).fill(0xff)],
   ['holds no message', framed(nobody)],
   ['holds a truncated message', framed(Uint8Array.from([5, 1, 1]))],
@@ -81,31 +84,31 @@ const faults: readonly [what: string, frame: Buffer][] = [
 for (const [what, frame] of faults) {
   test(`a peer whose frame ${what} is disconnected and can reconnect`, async (t) => {
     const { endpoint, port, peer } = await node(t);
-    peer.say(frame);
+    peer.write(frame);
     await peer.closed();
-    const again = await Caller.connect(t, port);
-    again.say(helloFrame(), said(2));
-    await endpoint.heardTerm(2);
+    const again = await RawClient.connect(t, port);
+    again.write(helloFrame(), voteFrame(2));
+    await endpoint.receivedTerm(2);
     assert.equal(endpoint.messages.length, 2);
   });
 }
 
 test('a new connection from a peer replaces its previous one', async (t) => {
   const { endpoint, port, peer } = await node(t);
-  const again = await Caller.connect(t, port);
-  again.say(helloFrame(), said(2));
-  await endpoint.heardTerm(2);
+  const again = await RawClient.connect(t, port);
+  again.write(helloFrame(), voteFrame(2));
+  await endpoint.receivedTerm(2);
   await peer.closed();
-  again.say(said(3));
-  await endpoint.heardTerm(3);
+  again.write(voteFrame(3));
+  await endpoint.receivedTerm(3);
 });
 
 test('a handshake and messages that arrive byte by byte are decoded', async (t) => {
   const { endpoint, port } = await node(t);
-  const caller = await Caller.connect(t, port);
-  const bytes = Buffer.concat([helloFrame({ from: other }), said(2), said(3)]);
-  for (const byte of bytes) caller.say(Uint8Array.of(byte));
-  await endpoint.heardTerm(3);
+  const caller = await RawClient.connect(t, port);
+  const bytes = Buffer.concat([helloFrame({ from: other }), voteFrame(2), voteFrame(3)]);
+  for (const byte of bytes) caller.write(Uint8Array.of(byte));
+  await endpoint.receivedTerm(3);
   assert.deepEqual(
     endpoint.messages.map(({ from, term }) => [from, term]),
     [
@@ -118,9 +121,9 @@ test('a handshake and messages that arrive byte by byte are decoded', async (t) 
 
 test('a partial frame is dropped when the peer closes the connection', async (t) => {
   const { endpoint, port } = await node(t);
-  const caller = await Caller.connect(t, port);
-  caller.say(helloFrame({ from: other }), said(2), said(3).subarray(0, 9));
-  await endpoint.heardTerm(2);
+  const caller = await RawClient.connect(t, port);
+  caller.write(helloFrame({ from: other }), voteFrame(2), voteFrame(3).subarray(0, 9));
+  await endpoint.receivedTerm(2);
   caller.socket.end();
   await caller.closed();
   assert.equal(endpoint.messages.length, 2);
@@ -135,27 +138,27 @@ test(
     mock.timers.enable({ apis: ['setTimeout'] });
     t.after(() => mock.timers.reset());
     const { endpoint, port, peer } = await node(t);
-    const stranger = await Caller.connect(t, port);
+    const stranger = await RawClient.connect(t, port);
     const hello = helloFrame({ from: other });
     for (let at = 0; at < 4; at += 1) {
-      stranger.say(hello.subarray(at, at + 1));
+      stranger.write(hello.subarray(at, at + 1));
       // After this round trip, the stranger is connected and its byte has been read.
-      peer.say(said(2 + at));
-      await endpoint.heardTerm(2 + at);
+      peer.write(voteFrame(2 + at));
+      await endpoint.receivedTerm(2 + at);
       mock.timers.tick(1300);
     }
     await stranger.closed();
-    peer.say(said(9));
-    await endpoint.heardTerm(9);
+    peer.write(voteFrame(9));
+    await endpoint.receivedTerm(9);
   },
 );
 
 test('200 silent connections do not prevent a real peer from connecting', async (t) => {
   const { endpoint, port, peer } = await node(t);
-  await Promise.all(Array.from({ length: 200 }, () => Caller.connect(t, port)));
-  const caller = await Caller.connect(t, port);
-  caller.say(helloFrame({ from: other }), said(2));
-  await endpoint.heardTerm(2);
-  peer.say(said(3));
-  await endpoint.heardTerm(3);
+  await Promise.all(Array.from({ length: 200 }, () => RawClient.connect(t, port)));
+  const caller = await RawClient.connect(t, port);
+  caller.write(helloFrame({ from: other }), voteFrame(2));
+  await endpoint.receivedTerm(2);
+  peer.write(voteFrame(3));
+  await endpoint.receivedTerm(3);
 });

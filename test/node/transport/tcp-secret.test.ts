@@ -11,26 +11,26 @@ import { makeNonce } from '../../../src/node/transport/tcp-proof.js';
 import { endWithTest } from '../../helpers/resources.js';
 import { Changes } from './changes.js';
 import { append, mebibyte, receiver, vote } from './messages.js';
-import { callingPair, Refused, start } from './pair.js';
-import { Caller, framed, frameOf, helloFrame } from './raw-peer.js';
+import { callingPair, DialingEndpoint, start } from './pair.js';
+import { framed, frameOf, helloFrame, RawClient } from './raw-peer.js';
 import { relay, type Tampering } from './relay.js';
 import { host, open } from './tcp-network.js';
 
-function knows(secret: string): Protection {
+function withSecret(secret: string): Protection {
   return { secret, tls: null };
 }
 
 const secret = 'the secret of this test';
-const protection = knows(secret);
+const protection = withSecret(secret);
 
 const mismatches: readonly [what: string, caller: Protection, called: Protection, why: RegExp][] = [
   ['without the secret', open, protection, /^cannot connect to n2: it requires a secret; /],
-  ['with another secret', knows('another secret'), protection, /: its secret differs; /],
+  ['with another secret', withSecret('another secret'), protection, /: its secret differs; /],
   ['with a secret that dials a peer without one', protection, open, /: it has no secret; /],
 ];
 
 /** Makes a node redial without delay, and counts its redials. */
-function hurry(t: TestContext) {
+function skipRedialDelays(t: TestContext) {
   const { setTimeout: realSetTimeout } = globalThis;
   const changes = new Changes();
   let redials = 0;
@@ -49,7 +49,7 @@ function hurry(t: TestContext) {
 
 for (const [what, caller, called, why] of mismatches) {
   test(`a node ${what} is rejected on every redial, and reports the reason once`, async (t) => {
-    const { redialled } = hurry(t);
+    const { redialled } = skipRedialDelays(t);
     const { a, b, fromA, call } = await callingPair(t, caller, called);
     call();
     fromA.send([vote(1)]);
@@ -69,13 +69,13 @@ test('the secret never appears on the wire, and a replayed connection is rejecte
   });
   call(middle.port);
   fromA.send([vote(1)]);
-  await b.heardTerm(1);
+  await b.receivedTerm(1);
   assert.ok(!Buffer.concat(middle.heard).includes(secret));
-  const replayer = await Caller.connect(t, port);
-  replayer.say(...said.map(framed));
+  const replayer = await RawClient.connect(t, port);
+  replayer.write(...said.map(framed));
   await replayer.closed();
   fromA.send([vote(2)]);
-  await b.heardTerm(2);
+  await b.receivedTerm(2);
   assert.equal(b.messages.length, 2, 'the replay is not received and does not evict the node');
 });
 
@@ -117,7 +117,10 @@ for (const [what, tamper] of tamperings) {
 
 const introductions: readonly [who: string, says: readonly Buffer[]][] = [
   ['has no secret', [helloFrame(), framed(frameOf(vote(9)))]],
-  ['guesses the proof', [helloFrame({}, makeNonce()), framed(makeNonce()), framed(frameOf(vote(9)))]],
+  [
+    'guesses the proof',
+    [helloFrame({}, makeNonce()), framed(makeNonce()), framed(frameOf(vote(9)))],
+  ],
   ['sends a message instead of a proof', [helloFrame({}, makeNonce()), framed(frameOf(vote(9)))]],
 ];
 
@@ -126,12 +129,12 @@ for (const [who, says] of introductions) {
     const { a, b, fromA, call, port } = await callingPair(t, protection, protection);
     call();
     fromA.send([vote(1)]);
-    await b.heardTerm(1);
-    const impostor = await Caller.connect(t, port);
-    impostor.say(...says);
+    await b.receivedTerm(1);
+    const impostor = await RawClient.connect(t, port);
+    impostor.write(...says);
     await impostor.closed();
     fromA.send([vote(2)]);
-    await b.heardTerm(2);
+    await b.receivedTerm(2);
     assert.deepEqual(b.messages, [vote(1), vote(2)]);
     assert.deepEqual(a.lost, []);
   });
@@ -159,7 +162,7 @@ test('a fake server that echoes the proof of the secret back receives no Raft me
       ? encodeHelloAnswer({ type: 'nonce', bytes: makeNonce() })
       : encodeHelloAnswer({ type: 'proof', bytes: frame }),
   );
-  const a = new Refused(vote(1).from);
+  const a = new DialingEndpoint(vote(1).from);
   const fromA = await start(t, a, protection);
   fromA.link(receiver, { host, port });
   fromA.send([vote(1)]);
@@ -173,7 +176,7 @@ test('a fake server that skips authentication receives no Raft messages from a n
   const { port, heard } = await impostor(t, () => encodeHelloAnswer({ type: 'pulse' }));
   mock.timers.enable({ apis: ['setTimeout'] });
   t.after(() => mock.timers.reset());
-  const fromA = await start(t, new Refused(vote(1).from), protection);
+  const fromA = await start(t, new DialingEndpoint(vote(1).from), protection);
   const changes = new Changes();
   const look = setInterval(changes.happened, 1);
   t.after(() => clearInterval(look));
@@ -194,5 +197,5 @@ test('small and large messages arrive intact when a secret is set', async (t) =>
   call();
   const sent = [append(4 * mebibyte, 1), vote(2), append(64 * mebibyte, 3), vote(4)];
   fromA.send(sent);
-  assert.deepEqual(await b.heard(4), sent);
+  assert.deepEqual(await b.received(4), sent);
 });

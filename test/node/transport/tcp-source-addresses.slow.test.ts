@@ -4,21 +4,25 @@ import { test } from 'node:test';
 import { nodeId } from '../../../src/core/raft/index.js';
 import { Endpoint } from './endpoint.js';
 import { receiver, vote } from './messages.js';
-import { Caller, framed, frameOf, helloFrame } from './raw-peer.js';
+import { framed, frameOf, helloFrame, RawClient } from './raw-peer.js';
 import { TcpNetwork } from './tcp-network.js';
 
 /** Systems other than Linux have only 127.0.0.1 on the loopback interface. */
 const addresses = { skip: process.platform === 'linux' ? false : 'loopback has one address here' };
 
-test('a flood of connections from one IP address does not evict a pending handshake from another', addresses, async (t) => {
-  const endpoint = new Endpoint(receiver);
-  const { port } = await new TcpNetwork(t).start(endpoint);
-  const slow = await Caller.connect(t, port, '127.0.0.2');
-  const hello = helloFrame({ from: nodeId('n5') });
-  slow.say(hello.subarray(0, 5));
-  for (let wave = 0; wave < 4; wave += 1) {
-    await Promise.all(Array.from({ length: 64 }, () => Caller.connect(t, port)));
-  }
-  slow.say(hello.subarray(5), framed(frameOf(vote(2))));
-  await endpoint.heardTerm(2);
-});
+test(
+  'a flood of connections from one IP address does not evict a pending handshake from another',
+  addresses,
+  async (t) => {
+    const endpoint = new Endpoint(receiver);
+    const { port } = await new TcpNetwork(t).start(endpoint);
+    const slow = await RawClient.connect(t, port, '127.0.0.2');
+    const hello = helloFrame({ from: nodeId('n5') });
+    slow.write(hello.subarray(0, 5));
+    for (let wave = 0; wave < 4; wave += 1) {
+      await Promise.all(Array.from({ length: 64 }, () => RawClient.connect(t, port)));
+    }
+    slow.write(hello.subarray(5), framed(frameOf(vote(2))));
+    await endpoint.receivedTerm(2);
+  },
+);

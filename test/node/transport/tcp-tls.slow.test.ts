@@ -9,7 +9,7 @@ import { endWithTest } from '../../helpers/resources.js';
 import { missing } from '../../helpers/tools.js';
 import { append, mebibyte, vote } from './messages.js';
 import { callingPair } from './pair.js';
-import { Caller, framed, frameOf, helloFrame } from './raw-peer.js';
+import { framed, frameOf, helloFrame, RawClient } from './raw-peer.js';
 import { host, open } from './tcp-network.js';
 
 const openssl = { skip: missing('openssl') };
@@ -30,7 +30,7 @@ test('messages arrive over TLS, with and without a secret', openssl, async (t) =
     call();
     const sent = [vote(1), append(4 * mebibyte, 2), vote(3)];
     fromA.send(sent);
-    assert.deepEqual(await b.heard(3), sent);
+    assert.deepEqual(await b.received(3), sent);
   }
 });
 
@@ -76,43 +76,53 @@ for (const [what, protections, why] of mismatches) {
   });
 }
 
-test('a client without a certificate is disconnected and its messages are ignored', openssl, async (t) => {
-  const protection = await oneAuthority(t);
-  const { b, port } = await callingPair(t, protection, protection);
-  const stranger = endWithTest(t, connect({ host, port, rejectUnauthorized: false }));
-  stranger.on('error', () => {});
-  stranger.resume();
-  const closed = new Promise((resolve) => stranger.once('close', resolve));
-  stranger.write(helloFrame());
-  stranger.write(framed(frameOf(vote(9))));
-  await closed;
-  assert.deepEqual(b.messages, []);
-});
+test(
+  'a client without a certificate is disconnected and its messages are ignored',
+  openssl,
+  async (t) => {
+    const protection = await oneAuthority(t);
+    const { b, port } = await callingPair(t, protection, protection);
+    const stranger = endWithTest(t, connect({ host, port, rejectUnauthorized: false }));
+    stranger.on('error', () => {});
+    stranger.resume();
+    const closed = new Promise((resolve) => stranger.once('close', resolve));
+    stranger.write(helloFrame());
+    stranger.write(framed(frameOf(vote(9))));
+    await closed;
+    assert.deepEqual(b.messages, []);
+  },
+);
 
 test('an unfinished TLS handshake is aborted after 5 s', openssl, async (t) => {
   const protection = await oneAuthority(t);
   mock.timers.enable({ apis: ['setTimeout'] });
   t.after(() => mock.timers.reset());
   const { b, fromA, call, port } = await callingPair(t, protection, protection);
-  const stranger = await Caller.connect(t, port);
-  stranger.say(Buffer.from('160301', 'hex'));
+  const stranger = await RawClient.connect(t, port);
+  stranger.write(Buffer.from('160301', 'hex'));
   call();
   fromA.send([vote(1)]);
-  await b.heardTerm(1);
+  await b.receivedTerm(1);
   mock.timers.tick(5000);
   await stranger.closed();
   fromA.send([vote(2)]);
-  await b.heardTerm(2);
+  await b.receivedTerm(2);
 });
 
-test('200 silent connections do not prevent a real peer from connecting over TLS', openssl, async (t) => {
-  const protection = await oneAuthority(t);
-  const { b, fromA, call, port } = await callingPair(t, protection, protection);
-  const strangers = await Promise.all(Array.from({ length: 200 }, () => Caller.connect(t, port)));
-  call();
-  fromA.send([vote(1)]);
-  await b.heardTerm(1);
-  await Promise.all(strangers.slice(0, 100).map((stranger) => stranger.closed()));
-  fromA.send([vote(2)]);
-  await b.heardTerm(2);
-});
+test(
+  '200 silent connections do not prevent a real peer from connecting over TLS',
+  openssl,
+  async (t) => {
+    const protection = await oneAuthority(t);
+    const { b, fromA, call, port } = await callingPair(t, protection, protection);
+    const strangers = await Promise.all(
+      Array.from({ length: 200 }, () => RawClient.connect(t, port)),
+    );
+    call();
+    fromA.send([vote(1)]);
+    await b.receivedTerm(1);
+    await Promise.all(strangers.slice(0, 100).map((stranger) => stranger.closed()));
+    fromA.send([vote(2)]);
+    await b.receivedTerm(2);
+  },
+);

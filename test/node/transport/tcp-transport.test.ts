@@ -10,10 +10,10 @@ import { endWithTest } from '../../helpers/resources.js';
 import { Changes } from './changes.js';
 import { Endpoint } from './endpoint.js';
 import { append, mebibyte, receiver, sender, vote } from './messages.js';
-import { atWork, clusterId, firstRules, host, open, TcpNetwork } from './tcp-network.js';
+import { clusterId, firstRuleSet, hasHistory, host, open, TcpNetwork } from './tcp-network.js';
 
 /** Starts a server that poses as a peer. Returns its port. */
-async function pretender(t: TestContext, welcome: (socket: Socket) => void) {
+async function fakePeer(t: TestContext, welcome: (socket: Socket) => void) {
   const server = createServer((socket) => {
     socket.on('error', () => {});
     welcome(socket);
@@ -32,8 +32,8 @@ async function linkPair(t: TestContext, a: Endpoint, b: Endpoint) {
     flag: '--raft-port',
     advertisedAddresses: null,
     protection: open,
-    historyClaim: () => atWork,
-    ...firstRules,
+    historyClaim: () => hasHistory,
+    ...firstRuleSet,
   };
   const fromA = await endWithTest(t, TcpTransport.listen({ ...options, id: sender }, a));
   const fromB = await endWithTest(t, TcpTransport.listen({ ...options, id: receiver }, b));
@@ -46,7 +46,7 @@ test('closing leaves no socket open', patience, async (t) => {
   const [a, b] = [new Endpoint(sender), new Endpoint(receiver)];
   const { fromA, fromB } = await linkPair(t, a, b);
   fromA.send([vote(1)]);
-  await b.heardTerm(1);
+  await b.receivedTerm(1);
   assert.ok(openSockets().length >= 4);
   await Promise.all([fromA.close(), fromB.close()]);
   while (openSockets().length > 0) await turn();
@@ -63,13 +63,13 @@ test('a peer that restarts on the same port is reconnected automatically', async
   const first = await network.start(b);
   network.link(sender, receiver);
   fromA.send([vote(1)]);
-  await b.heardTerm(1);
+  await b.receivedTerm(1);
   await first.close();
   await a.lostPeers(1);
   const second = new Endpoint(receiver);
   const { port } = await network.start(second, first.port);
   assert.equal(port, first.port);
-  const isHeard = second.heardTerm(2).then(() => true);
+  const isHeard = second.receivedTerm(2).then(() => true);
   while (!(await Promise.race([isHeard, turn()]))) fromA.send([vote(2)]);
   assert.deepEqual(a.lost, [receiver]);
 });
@@ -81,10 +81,10 @@ test('a peer is dialled at its new address while the old one is still connected'
   const oldAddress = { host, port: (await endWithTest(t, network.start(old))).port };
   fromA.link(receiver, oldAddress);
   fromA.send([vote(1)]);
-  await old.heardTerm(1);
+  await old.receivedTerm(1);
   fromA.link(receiver, { host, port: (await network.start(moved)).port }, oldAddress);
   fromA.send([vote(2)]);
-  const heardBy = (endpoint: Endpoint) => endpoint.heardTerm(2).then(() => endpoint);
+  const heardBy = (endpoint: Endpoint) => endpoint.receivedTerm(2).then(() => endpoint);
   assert.equal(await Promise.race([old, moved].map(heardBy)), moved);
 });
 
@@ -92,10 +92,10 @@ test('a connection to a fallback address is kept when the same addresses are giv
   const network = new TcpNetwork(t);
   const b = new Endpoint(receiver);
   const fromA = await network.start(new Endpoint(sender));
-  const refusing = { host, port: await pretender(t, (socket) => socket.destroy()) };
+  const refusing = { host, port: await fakePeer(t, (socket) => socket.destroy()) };
   const fallback = { host, port: (await network.start(b)).port };
   fromA.link(receiver, refusing, fallback);
-  const isHeard = b.heardTerm(1).then(() => true);
+  const isHeard = b.receivedTerm(1).then(() => true);
   while (!(await Promise.race([isHeard, turn()]))) fromA.send([vote(1)]);
   fromA.link(receiver, refusing, fallback);
   assert.ok(fromA.isLinked(receiver));
@@ -113,7 +113,7 @@ test('a peer that has not started yet is dialled until it has', async (t) => {
   await early.close();
   fromA.link(receiver, { host, port: early.port });
   await network.start(b, early.port);
-  const isHeard = b.heardTerm(1).then(() => true);
+  const isHeard = b.receivedTerm(1).then(() => true);
   while (!(await Promise.race([isHeard, turn()]))) fromA.send([vote(1)]);
   assert.deepEqual(a.lost, [], 'a peer that was never connected cannot be lost');
 });
@@ -132,7 +132,7 @@ test('redials to a peer that keeps closing the connection back off to at most 1 
   mock.method(performance, 'now', () => 0);
   t.after(() => mock.restoreAll());
   const changes = new Changes();
-  const port = await pretender(t, (socket) => socket.once('data', () => socket.destroy()));
+  const port = await fakePeer(t, (socket) => socket.once('data', () => socket.destroy()));
   const transport = await new TcpNetwork(t).start(new Endpoint(sender));
   transport.link(receiver, { host, port });
   const look = setInterval(changes.happened, 1);
@@ -147,7 +147,7 @@ test('the send queue for a peer that does not read is bounded, and excess messag
   const changes = new Changes();
   let slow: Socket | null = null;
   let heardBytes = 0;
-  const port = await pretender(t, (socket) => {
+  const port = await fakePeer(t, (socket) => {
     slow = socket.pause();
     changes.happened();
   });
@@ -177,7 +177,7 @@ test('the send queue for a peer that does not read is bounded, and excess messag
 test('bytes from a server that is not a Raft node are ignored', async (t) => {
   const banner = 'SSH-2.0-other\r\n'.repeat(10_000);
   const a = new Endpoint(sender);
-  const port = await pretender(t, (socket) => socket.end(banner));
+  const port = await fakePeer(t, (socket) => socket.end(banner));
   const transport = await new TcpNetwork(t).start(a);
   transport.link(receiver, { host, port });
   await a.lostPeers(1);
@@ -230,6 +230,6 @@ test('no message overtakes a long frame whose decoding is deferred', patience, a
   const { fromA } = await linkPair(t, a, b);
   const messages = [vote(1), append(2 * mebibyte, 2), append(mebibyte / 2, 3), vote(4)];
   for (const message of messages) fromA.send([message]);
-  assert.deepEqual(await b.heard(messages.length), messages);
+  assert.deepEqual(await b.received(messages.length), messages);
   assert.equal(deferred.length, 1);
 });

@@ -12,7 +12,7 @@ import { endWithTest } from '../../helpers/resources.js';
 import { Changes } from './changes.js';
 import { Endpoint } from './endpoint.js';
 import { receiver, sender, vote } from './messages.js';
-import { Caller, framed, helloFrame } from './raw-peer.js';
+import { framed, helloFrame, RawClient } from './raw-peer.js';
 import { host, TcpNetwork } from './tcp-network.js';
 
 function turn(): Promise<void> {
@@ -63,7 +63,7 @@ test('a keep-alive frame is sent when a peer is accepted, and then every second'
   t.mock.timers.enable({ apis: ['setInterval'] });
   const endpoint = new Endpoint(receiver);
   const { port } = await new TcpNetwork(t).start(endpoint);
-  const caller = await Caller.connect(t, port);
+  const caller = await RawClient.connect(t, port);
   const changes = new Changes();
   const pulse = framed(encodeHelloAnswer({ type: 'pulse' }));
   let heard = Buffer.alloc(0);
@@ -71,7 +71,7 @@ test('a keep-alive frame is sent when a peer is accepted, and then every second'
     heard = Buffer.concat([heard, chunk]);
     changes.happened();
   });
-  caller.say(helloFrame());
+  caller.write(helloFrame());
   for (const count of [1, 2, 3]) {
     await changes.until(() => heard.length >= count * pulse.length);
     assert.deepEqual(heard, Buffer.concat(Array(count).fill(pulse)));
@@ -88,7 +88,7 @@ test('a node keeps the connection to a peer that sends only keep-alive frames', 
   network.link(sender, receiver);
   for (const term of [1, 2, 3, 4, 5]) {
     fromA.send([vote(term)]);
-    await b.heardTerm(term);
+    await b.receivedTerm(term);
     for (let seconds = 0; seconds < 10; seconds += 1) {
       t.mock.timers.tick(1000);
       for (let turns = 0; turns < 3; turns += 1) await turn();

@@ -8,8 +8,8 @@ import { decodeHello, encodeHello } from '../../../src/node/transport/tcp-hello.
 import { endWithTest } from '../../helpers/resources.js';
 import { Endpoint } from './endpoint.js';
 import { receiver, sender, vote } from './messages.js';
-import { Caller, framed, frameOf, helloFrame } from './raw-peer.js';
-import { atWork, clusterId, host, open } from './tcp-network.js';
+import { framed, frameOf, helloFrame, RawClient } from './raw-peer.js';
+import { clusterId, hasHistory, host, open } from './tcp-network.js';
 
 /**
  * Returns a hello in the format of protocol version 6, with the given version number and extra
@@ -25,7 +25,7 @@ function helloOf(version: number, ...added: number[]): Uint8Array {
 }
 
 test('the handshake starts with the fields of protocol version 6, so older nodes can read it', () => {
-  const hello = { clusterId, from: sender, to: receiver, advertisedAddresses: null, ...atWork };
+  const hello = { clusterId, from: sender, to: receiver, advertisedAddresses: null, ...hasHistory };
   assert.deepEqual(encodeHello({ ...hello, ruleSetMax: 3 }, null), helloOf(6, 7, 3));
 });
 
@@ -40,21 +40,21 @@ test('handshakes from the previous and the next protocol version are accepted, a
 test('a peer that does not support the current rule set version is disconnected, even if already connected', async (t) => {
   const endpoint = new Endpoint(receiver);
   const place = { id: receiver, clusterId, host, port: 0, flag: '-raftbind' };
-  const claims = { advertisedAddresses: null, protection: open, historyClaim: () => atWork };
+  const claims = { advertisedAddresses: null, protection: open, historyClaim: () => hasHistory };
   let ruleSet = 1;
   const options = { ...place, ...claims, ruleSetMax: 2, currentRuleSet: () => ruleSet };
   const { port } = await endWithTest(t, TcpTransport.listen(options, endpoint));
-  const earlier = await Caller.connect(t, port);
-  earlier.say(framed(helloOf(6)), framed(frameOf(vote(1))));
-  await endpoint.heardTerm(1);
+  const earlier = await RawClient.connect(t, port);
+  earlier.write(framed(helloOf(6)), framed(frameOf(vote(1))));
+  await endpoint.receivedTerm(1);
   ruleSet = 2;
-  earlier.say(framed(frameOf(vote(2))));
+  earlier.write(framed(frameOf(vote(2))));
   await earlier.closed();
-  const later = await Caller.connect(t, port);
-  later.say(framed(helloOf(6)));
+  const later = await RawClient.connect(t, port);
+  later.write(framed(helloOf(6)));
   await later.closed();
-  const upgraded = await Caller.connect(t, port);
-  upgraded.say(helloFrame({ ruleSetMax: 2 }), framed(frameOf(vote(3))));
-  await endpoint.heardTerm(3);
+  const upgraded = await RawClient.connect(t, port);
+  upgraded.write(helloFrame({ ruleSetMax: 2 }), framed(frameOf(vote(3))));
+  await endpoint.receivedTerm(3);
   assert.equal(endpoint.messages.length, 2);
 });

@@ -107,7 +107,11 @@ const flags = [
   },
   { what: 'voteGranted', message: raft.requestVoteReply(sender, receiver, 1, false), at: 2 },
   { what: 'the ReadIndex proof', message: raft.readIndex(sender, receiver, 1, 5), at: 3 },
-  { what: 'the optional index of ReadIndexReply', message: raft.readIndexReply(sender, receiver, 1, 5, null), at: 3 },
+  {
+    what: 'the optional index of ReadIndexReply',
+    message: raft.readIndexReply(sender, receiver, 1, 5, null),
+    at: 3,
+  },
   {
     what: 'the rejection of AppendEntriesReply',
     message: raft.appendEntriesReply(sender, receiver, 1, {

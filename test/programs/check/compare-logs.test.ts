@@ -47,7 +47,7 @@ for (const [what, others, expected] of differing) {
   });
 }
 
-test('a gap on one node makes every later entry differ', () => {
+test('after a gap in one log, every later entry is reported as missing', () => {
   const [one, , three] = entries(1, [1, 1, 2]) as [LoggedEntry, LoggedEntry, LoggedEntry];
   const slices = [sliceOf('n1', entries(1, [1, 1, 2])), sliceOf('n2', [one, three])];
   assert.deepEqual(new LogComparison().compareRange(slices, 1, 3), [

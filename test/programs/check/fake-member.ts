@@ -14,7 +14,7 @@ import { findCommand, StateMachine } from '../../../src/core/kv/index.js';
 import { FakeNode } from './fake-node.js';
 
 /** False values that a fake member reports about itself. */
-export interface Fiction {
+export interface FalseReport {
   readonly term?: number;
   readonly firstLogIndex?: number;
   /** A false command for the entry of that index. */
@@ -26,11 +26,11 @@ export class FakeMember {
   readonly machine = new StateMachine();
   readonly log: string[] = [];
   readonly id: string;
-  readonly #fiction: Fiction;
+  readonly #falseReport: FalseReport;
 
-  constructor(id: string, fiction: Fiction = {}) {
+  constructor(id: string, falseReport: FalseReport = {}) {
     this.id = id;
-    this.#fiction = fiction;
+    this.#falseReport = falseReport;
   }
 
   listen(): Promise<FakeNode> {
@@ -44,12 +44,12 @@ export class FakeMember {
   }
 
   get #firstLogIndex(): number {
-    return this.#fiction.firstLogIndex ?? 1;
+    return this.#falseReport.firstLogIndex ?? 1;
   }
 
   #raftStatus(): Reply {
     const last = integerReply(this.log.length);
-    const term = integerReply(this.#fiction.term ?? 1);
+    const term = integerReply(this.#falseReport.term ?? 1);
     const facts: readonly (readonly [string, Reply])[] = [
       ['id', bulkReply(this.id)],
       ['term', term],
@@ -65,7 +65,7 @@ export class FakeMember {
   }
 
   #entries([, from, to]: readonly string[]): Reply {
-    const { forged } = this.#fiction;
+    const { forged } = this.#falseReport;
     const kept = this.log.map((command, at) => ({ index: at + 1, command }));
     const asked = kept.filter(
       ({ index }) => index >= Number(from) && index <= Number(to) && index >= this.#firstLogIndex,

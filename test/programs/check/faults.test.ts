@@ -46,7 +46,7 @@ class FakeCluster implements ClusterUnderTest {
   async dispatch(intent: Intent) {
     this.intents.push(intent);
     const transition = transitions[intent.type];
-    if (transition && 'target' in intent) this.#changeLives(intent, ...transition);
+    if (transition && 'target' in intent) this.#changeStates(intent, ...transition);
     else if (linkIntents.includes(intent.type)) this.#changeLinks(intent as LinkIntent);
     else if (intent.type === 'speed') this.view = { ...this.view, speed: intent.factor };
     else this.#count(intent);
@@ -55,7 +55,7 @@ class FakeCluster implements ClusterUnderTest {
 
   readonly onEvent = () => () => {};
 
-  #changeLives(
+  #changeStates(
     intent: Parameters<typeof resolveTarget>[1],
     from: readonly NodeState[],
     state: NodeState,
@@ -94,7 +94,7 @@ async function runFaults(cluster: ClusterUnderTest, names: readonly FaultName[],
   return runner.counts;
 }
 
-function assertWhole({ view, members, slowDisks }: FakeCluster): void {
+function assertNoFaults({ view, members, slowDisks }: FakeCluster): void {
   assert.deepEqual(view, clusterView());
   assert.deepEqual({ members, slowDisks }, { members: 3, slowDisks: 0 });
 }
@@ -132,14 +132,14 @@ for (const name of faultNames) {
     };
     assert.deepEqual([...types].sort(), expected[name]);
     assert.ok(cluster.intents.length >= 100);
-    assertWhole(cluster);
+    assertNoFaults(cluster);
   });
 }
 
 test('the cluster returns to its initial state after all fault types run together', async () => {
   const cluster = new FakeCluster();
   const counts = await runFaults(cluster, faultNames, 50);
-  assertWhole(cluster);
+  assertNoFaults(cluster);
   assert.deepEqual(Object.keys(counts), faultNames);
 });
 

@@ -7,13 +7,13 @@ import { NodeReader } from '../../../src/programs/check/node-reader.js';
 import { stressEntries } from '../../../src/programs/check/stress-entries.js';
 import type { StressProgress } from '../../../src/programs/check/stress-progress.js';
 import { verify } from '../../../src/programs/check/verify.js';
-import { FakeMember, type Fiction } from './fake-member.js';
+import { FakeMember, type FalseReport } from './fake-member.js';
 import { FakeNode, type Reaction } from './fake-node.js';
 
 const entryCount = 1200;
 
-function filled(id: string, fiction: Fiction = {}): FakeMember {
-  const member = new FakeMember(id, fiction);
+function filled(id: string, falseReport: FalseReport = {}): FakeMember {
+  const member = new FakeMember(id, falseReport);
   for (const { key, value } of stressEntries(0, entryCount)) member.answer(['SET', key, value]);
   return member;
 }
@@ -61,7 +61,7 @@ test('a key missing on one node is reported along with the wrong key count', asy
   assert.deepEqual(differences, ['n2: key entry:700 is missing', 'n2: 1199 keys, not 1200']);
 });
 
-test('a key that was never inserted is found', async () => {
+test('an extra key on one node is reported as a wrong key count', async () => {
   const member = filled('n2');
   member.machine.store.set('stray', 'x');
   const { differences } = await verifyWith(member);

@@ -26,7 +26,7 @@ test('register, counter, append and lock keys each get their own set of operatio
   assert.deepEqual([...(kinds.get('l') ?? [])].sort(), ['cas', 'del', 'get', 'set']);
 });
 
-test('no value is written twice', () => {
+test('the workload never writes the same value twice', () => {
   const values = draw(3000, 5).plans.flatMap(({ value }) => (value === null ? [] : [value]));
   assert.ok(values.length > 500);
   assert.equal(new Set(values).size, values.length);
@@ -44,7 +44,7 @@ test('a few generated values are large enough to be split across several log ent
   assert.ok(large.length > 0 && large.length < 0.01 * values.length, `${large.length}`);
 });
 
-test('a key is replaced after 400 operations, and every key that was used is listed', () => {
+test('the workload retires a key after 400 operations and lists every key that it used', () => {
   const { workload, plans } = draw(5000, 3, 'run:');
   const counts = new Map<string, number>();
   for (const { key } of plans) counts.set(key, (counts.get(key) ?? 0) + 1);

@@ -97,14 +97,14 @@ export async function fillWithDataset(redis: Redis, seed: number): Promise<void>
 }
 
 /** The fields of XINFO that describe a stream's memory layout, or when a consumer was last seen. */
-const unmovedFields = /^(radix-tree-.*|seen-time|active-time)$/;
+const ignoredFields = /^(radix-tree-.*|seen-time|active-time)$/;
 
 /**
  * Moves the timestamps out of a reply and into `dates`, because they are compared with a tolerance.
  */
 function withoutDates(reply: unknown, dates: number[]): unknown {
   if (Array.isArray(reply)) {
-    const kept = reply.filter((_, at) => !unmovedFields.test(String(reply[at - 1])));
+    const kept = reply.filter((_, at) => !ignoredFields.test(String(reply[at - 1])));
     return kept.map((item) => withoutDates(item, dates));
   }
   if (!/^\d{13}$/.test(String(reply))) return reply;

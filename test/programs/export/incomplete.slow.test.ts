@@ -47,13 +47,36 @@ interface Case {
 
 const otherDatabase = 'MOVE a 3';
 const cases: Record<string, Case> = {
-  'succeeds without a warning when the source only runs SAVE meanwhile': { meanwhile: 'SAVE', says: exact },
-  'warns when the source is written to and saved meanwhile': { meanwhile: 'SET a 2; SAVE', says: changed },
-  'warns about a concurrent write even after SAVE and CONFIG RESETSTAT': { meanwhile: 'SET a 2; SAVE; CONFIG RESETSTAT', says: changed },
-  'warns about a concurrent write when INFO commandstats is denied': { meanwhile: 'SET a 2', proxy: denying(/^INFO c/), says: changed },
-  'warns that it cannot detect changes after a SAVE when COMMAND is denied': { meanwhile: 'SAVE', proxy: denying(/^COMMAND/), says: unverified },
-  'warns that it cannot detect changes when INFO is denied': { proxy: denying(/^INFO/), says: unverified },
-  'warns that the source may be a replica when INFO and HELLO are denied': { proxy: denying(/^(INFO|HELLO)/), says: /whether it is a replica/ },
+  'succeeds without a warning when the source only runs SAVE meanwhile': {
+    meanwhile: 'SAVE',
+    says: exact,
+  },
+  'warns when the source is written to and saved meanwhile': {
+    meanwhile: 'SET a 2; SAVE',
+    says: changed,
+  },
+  'warns about a concurrent write even after SAVE and CONFIG RESETSTAT': {
+    meanwhile: 'SET a 2; SAVE; CONFIG RESETSTAT',
+    says: changed,
+  },
+  'warns about a concurrent write when INFO commandstats is denied': {
+    meanwhile: 'SET a 2',
+    proxy: denying(/^INFO c/),
+    says: changed,
+  },
+  'warns that it cannot detect changes after a SAVE when COMMAND is denied': {
+    meanwhile: 'SAVE',
+    proxy: denying(/^COMMAND/),
+    says: unverified,
+  },
+  'warns that it cannot detect changes when INFO is denied': {
+    proxy: denying(/^INFO/),
+    says: unverified,
+  },
+  'warns that the source may be a replica when INFO and HELLO are denied': {
+    proxy: denying(/^(INFO|HELLO)/),
+    says: /whether it is a replica/,
+  },
   'succeeds when all optional commands are denied': {
     proxy: denying(/^(RAFT|HELLO|CONFIG|SELECT|FUNCTION|FT|HPTTL|PEXPIRETIME|TIME|MEMORY|COMMAND)/),
     says: exact,
@@ -97,7 +120,10 @@ const cases: Record<string, Case> = {
     proxy: (line) => (line === 'INFO' ? ['ECHO', `run_id:${process.hrtime.bigint()}`] : null),
     says: refused('restarted'),
   },
-  'fails when the ACL of the source denies a key': { source: 'ACL SETUSER default resetkeys ~a', says: refused('NOPERM') },
+  'fails when the ACL of the source denies a key': {
+    source: 'ACL SETUSER default resetkeys ~a',
+    says: refused('NOPERM'),
+  },
   'fails when the ACL of the target denies a key': {
     target: 'ACL SETUSER default resetkeys ~a',
     says: refused('DEL of "b"'),
@@ -154,14 +180,18 @@ test('copying from a replica gives a warning, and fails only if its master link 
   assert.match(await copy(t, breaking, to.port), refused('master is down'));
 });
 
-test('a Redis Cluster node is rejected even when INFO and HELLO are denied', { skip }, async (t) => {
+test('a Redis Cluster node is rejected even when INFO and HELLO are denied', {
+  skip,
+}, async (t) => {
   const busPort = `${await reservePorts(1)}`;
   const shard = await startRedis(t, '--cluster-enabled', 'yes', '--cluster-port', busPort);
   const port = await startProxy(t, shard.port, denying(/^(INFO|HELLO)/));
   await assert.rejects(openServer(t, port), /node of a Redis Cluster/);
 });
 
-test('copying from a leto follower never yields stale data, even with --reads local', { skip }, async (t) => {
+test('copying from a leto follower never yields stale data, even with --reads local', {
+  skip,
+}, async (t) => {
   const { succeeds, cluster, secondPort } = await startProgram(t, '--reads', 'local');
   const to = await startRedis(t);
   await succeeds('transfer', 'n1');
@@ -172,7 +202,9 @@ test('copying from a leto follower never yields stale data, even with --reads lo
   assert.match(await copy(t, secondPort, to.port), /^copied 3$|the target was not changed$/);
 });
 
-test('an import of many small keys that exceed --max-memory is rejected before anything is written', { skip }, async (t) => {
+test('an import of many small keys that exceed --max-memory is rejected before anything is written', {
+  skip,
+}, async (t) => {
   const { cluster } = await startProgram(t, '-n', '1', '--max-memory', '1mb');
   const from = await startRedis(t, '--enable-debug-command', 'yes');
   await from.client.call('debug', 'populate', 7400);

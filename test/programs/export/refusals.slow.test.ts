@@ -13,7 +13,9 @@ import { startProgram, startRedis } from './servers.js';
 
 const skip = missing('redis-server');
 
-test('import and export reject an unsuitable server or file before writing anything', { skip }, async (t) => {
+test('import and export reject an unsuitable server or file before writing anything', {
+  skip,
+}, async (t) => {
   const { program, succeeds, fails, cluster, secondPort } = await startProgram(t, '-n', '2');
   const at = (name: string) => join(program.home, name);
   writeFileSync(at('sentinel.conf'), '');
@@ -104,7 +106,9 @@ test('import logs in as an ACL user over TLS and never prints the password', {
   assert.equal(await cluster.client.get('greeting'), 'hello');
 });
 
-test('an interrupted import reports an incomplete copy and can be rerun with --force', { skip }, async (t) => {
+test('an interrupted import reports an incomplete copy and can be rerun with --force', {
+  skip,
+}, async (t) => {
   const { program, succeeds, cluster } = await startProgram(t, '-n', '1');
   const redis = await startRedis(t, '--enable-debug-command', 'yes');
   await redis.client.call('debug', 'populate', 20_000);

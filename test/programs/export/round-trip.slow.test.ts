@@ -68,7 +68,9 @@ test('a dataset is unchanged after import from Redis and export back, both direc
   assert.deepEqual([await use(cluster), await use(copy)], [expected, expected]);
 });
 
-test('an export is a consistent point-in-time copy while transactions keep running', { skip }, async (t) => {
+test('an export is a consistent point-in-time copy while transactions keep running', {
+  skip,
+}, async (t) => {
   const { succeeds, cluster } = await startProgram(t, '-n', '1');
   const target = await startRedis(t);
   const accounts = Array.from({ length: 10_000 }, (_, at) => `account:${at}`);

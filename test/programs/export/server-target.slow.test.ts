@@ -28,7 +28,9 @@ test('a key keeps its TTL when the clock of the source is an hour behind', { ski
   assert.equal(await to.client.pexpiretime('lock'), `${farMs + 3_600_000}`);
 });
 
-test('the final key count check fails for a missing key, but not for one that expired during the copy', { skip }, async (t) => {
+test('the final key count check fails for a missing key, but not for one that expired during the copy', {
+  skip,
+}, async (t) => {
   const [from, to] = [await openRedis(t), await openRedis(t)];
   const target = await ServerTarget.open(to.server, false);
   await target.begin(new ServerSource(from.server, 0));
