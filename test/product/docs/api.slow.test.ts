@@ -1,4 +1,7 @@
-/** What the comments of the public library promise: each member has an example that compiles, and its errors. */
+/**
+ * Checks the doc comments of the public library: each member has an example that compiles, and
+ * lists its errors.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -7,10 +10,10 @@ import { compile } from './compile-blocks.js';
 
 const members = (await Api.read()).members();
 
-/** They end whatever goes wrong. */
+/** These methods succeed whatever goes wrong, so they have no errors to document. */
 const neverFail = /\.(close|\[asyncDispose\])$/;
 
-/** What the examples speak of. */
+/** Declares the variables that the examples use without defining them. */
 const surroundings = `
 import { createWorld, foldTelemetry, isReady, leaderOf, replayWorld, type ClusterView, type World } from 'leto-cluster/world';
 import { connectCluster, startCluster, type Cluster, type ClusterNode } from 'leto-cluster';
@@ -24,13 +27,13 @@ declare const entry: Entry, from: LogIndex, message: Message, ids: readonly Node
 declare const replica: Replica, machine: StateMachine, spec: CommandSpec;
 `;
 
-test('every function and method of the library has a comment and an example', () => {
+test('every public function and method of the library has a doc comment with an example', () => {
   assert.ok(members.length > 0);
   const silent = members.filter(({ summary, examples }) => !summary || examples.length === 0);
   assert.deepEqual(silent.map(({ name }) => name).sort(), []);
 });
 
-test('every method that may fail later says with which errors', () => {
+test('every async library method except close() lists its errors in its doc comment', () => {
   const silent = members.filter(({ isAsync, throws }) => isAsync && throws.length === 0);
   assert.deepEqual(
     silent.map(({ name }) => name).filter((name) => !neverFail.test(name)),
@@ -38,7 +41,7 @@ test('every method that may fail later says with which errors', () => {
   );
 });
 
-test('every example of the library compiles under strict', () => {
+test("every example in the library's doc comments compiles in strict mode", () => {
   const examples = members.flatMap(({ name, examples }) =>
     examples.map((code, at) => {
       const lines = code.split('\n').filter((line) => !/^(```|import )/.test(line));
@@ -51,7 +54,7 @@ test('every example of the library compiles under strict', () => {
   assert.deepEqual(complaints, [], text);
 });
 
-test('what a cluster and a world hold can be named', () => {
+test('the library exports the types of cluster views and of answers from a simulated world', () => {
   const named = `
 import type * as leto from 'leto-cluster';
 import type * as worlds from 'leto-cluster/world';

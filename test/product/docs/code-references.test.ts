@@ -1,4 +1,7 @@
-/** Checks what the contributors' documents say about the code, and the sections that comments refer to. */
+/**
+ * Checks that the files and names in the contributor guides exist, and that the doc sections cited
+ * in source comments exist.
+ */
 
 import assert from 'node:assert/strict';
 import { existsSync } from 'node:fs';
@@ -10,7 +13,9 @@ import { anchorsIn } from './links.js';
 
 const guides = documents().filter((name) => /^(src|test|docs\/internals)\/|^CONTRIB/.test(name));
 
-/** A guide names a path from its own folder, or from the root. */
+/**
+ * Resolves a path in a guide, which is relative to the guide's folder or to the repository root.
+ */
 function resolve(guide: string, path: string): string | undefined {
   return [join(dirname(guide), path), path].find((file) => existsSync(join(root, file)));
 }
@@ -30,7 +35,7 @@ test('every source file and folder that a guide for contributors names exists', 
   assert.deepEqual(missing, []);
 });
 
-test('whatever a guide places as "`name` in `file`" is declared in that file', () => {
+test('when a contributor guide says "`name` in `file`", that file declares the name', () => {
   const places = guides.flatMap((guide) =>
     [...readDocument(guide).matchAll(/`(\w+)`\sin\s`([\w./-]+\.tsx?)`/g)].map(
       ([, name = '', path = '']) => ({ guide, name, file: resolve(guide, path) }),
@@ -43,7 +48,7 @@ test('whatever a guide places as "`name` in `file`" is declared in that file', (
   );
 });
 
-test('every section of a document that a comment refers to exists', () => {
+test('every docs/page.md#section reference in a source comment points to an existing heading', () => {
   const references = ['src', 'test']
     .flatMap(sourceFiles)
     .flatMap((file) =>

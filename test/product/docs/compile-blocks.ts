@@ -3,7 +3,7 @@ import ts from 'typescript';
 import { root } from '../style/source-files.js';
 import type { Block } from './markdown.js';
 
-/** What a reader who copies the block has: a strict project of modules on the oldest Node. */
+/** The settings of a typical reader: a strict ES module project on the oldest supported Node. */
 const options: ts.CompilerOptions = {
   strict: true,
   noEmit: true,
@@ -13,14 +13,14 @@ const options: ts.CompilerOptions = {
   module: ts.ModuleKind.NodeNext,
   moduleResolution: ts.ModuleResolutionKind.NodeNext,
   types: ['node'],
-  // The types as the compiler wrote them last. The package ships them joined.
+  // These are the declarations from the last build. The package ships them bundled.
   paths: {
     'leto-cluster': [join(root, 'dist/src/programs/library/index.d.ts')],
     'leto-cluster/*': [join(root, 'dist/src/programs/library/*.d.ts')],
   },
 };
 
-/** Blocks that go on where the one before ended are one program with it. */
+/** Joins each block that is marked `continues` to the previous block, to form whole programs. */
 export function programsIn(blocks: readonly Block[]): Block[] {
   const programs: Block[] = [];
   for (const block of blocks.filter(({ language }) => language === 'ts')) {
@@ -31,7 +31,7 @@ export function programsIn(blocks: readonly Block[]): Block[] {
   return programs;
 }
 
-/** Compiles a block as a file of this package, and returns what the compiler complains of. */
+/** Compiles a block as a file of this package, and returns the compiler's errors. */
 export function compile(block: Block): string[] {
   const file = join(root, 'block-of-a-document.ts');
   const host = ts.createCompilerHost(options);

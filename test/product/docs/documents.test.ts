@@ -6,7 +6,7 @@ import { root } from '../style/source-files.js';
 import { blocksOfDocument, documents, readDocument, recipes } from './documents.js';
 import { anchorsIn, linksIn, withoutCode } from './links.js';
 
-test('a recipe in a document is word for word the one that is tested', () => {
+test('every JavaScript block in the docs is an exact copy of a tested file in examples/', () => {
   const tested = recipes();
   const blocks = documents()
     .flatMap(blocksOfDocument)
@@ -16,7 +16,7 @@ test('a recipe in a document is word for word the one that is tested', () => {
   assert.deepEqual(others, [], 'copy the text of an example');
 });
 
-test('every shell block of the documents is walked, or says why not', () => {
+test('every shell block in the docs is marked to be run by a test, or gives a reason not to run it', () => {
   const silent = documents()
     .flatMap(blocksOfDocument)
     .filter(({ language, use }) => /^(sh|console|bash)$/.test(language) && use.type === 'none')
@@ -24,7 +24,7 @@ test('every shell block of the documents is walked, or says why not', () => {
   assert.deepEqual(silent, [], 'put <!-- walk: name --> or <!-- not run: reason --> above it');
 });
 
-test('every file of the project that a document names is there', () => {
+test('every repository path mentioned in the docs exists', () => {
   const missing = documents().flatMap((name) =>
     [...pathsIn(readDocument(name))]
       .filter((path) => !existsSync(join(root, path)))
@@ -33,7 +33,7 @@ test('every file of the project that a document names is there', () => {
   assert.deepEqual(missing, []);
 });
 
-test('every link of a document leads to a file', () => {
+test('every relative link in the docs points to an existing file', () => {
   const broken = documents().flatMap((name) =>
     linksOfDocument(name)
       .filter(({ file }) => !existsSync(join(root, file)))
@@ -42,7 +42,7 @@ test('every link of a document leads to a file', () => {
   assert.deepEqual(broken, []);
 });
 
-test('every link to a heading of a document leads to that heading', () => {
+test('every #anchor link in the docs points to an existing heading', () => {
   const anchors = new Map(documents().map((name) => [name, anchorsIn(readDocument(name))]));
   const broken = documents().flatMap((name) =>
     linksOfDocument(name)
@@ -63,7 +63,10 @@ function linksOfDocument(name: string) {
   return linksIn(name, readDocument(name));
 }
 
-/** Paths in code marks, from the root; src/README.md names the files of src without it. */
+/**
+ * Yields the repository paths that appear as inline code. src/README.md omits the `src/` prefix, so
+ * its paths do not match.
+ */
 function* pathsIn(text: string): Generator<string> {
   const outside = withoutCode(text);
   for (const [, path = ''] of outside.matchAll(/`((?:src|test|docs|bin)\/[\w./-]+)`/g)) yield path;

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { filesIn, root } from '../style/source-files.js';
 import { type Block, blocksOf } from './markdown.js';
 
-/** Every document of the project, as a path from the root. */
+/** Returns the path of every Markdown document, relative to the repository root. */
 export function documents(): string[] {
   const nested = ['docs', 'src', 'test'].flatMap((folder) => filesIn(folder));
   return [...readdirSync(root), ...nested, 'examples/README.md', 'starters/README.md']
@@ -19,7 +19,7 @@ export function blocksOfDocument(name: string): Block[] {
   return blocksOf(name, readDocument(name));
 }
 
-/** The text of every recipe in the folder of examples. */
+/** Returns the text of every JavaScript file in examples/. */
 export function recipes(): string[] {
   return filesIn('examples')
     .filter((name) => name.endsWith('.js'))

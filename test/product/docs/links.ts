@@ -14,7 +14,7 @@ export function withoutCode(text: string): string {
   return text.replace(/^(`{3,})[\s\S]*?^\1$/gm, '');
 }
 
-/** Returns the links and images of the text of a file, except those to other sites. */
+/** Returns the targets of the links and images in a file's text, except external ones. */
 export function linksIn(file: string, text: string): Link[] {
   return [...withoutCode(text).matchAll(/\]\(([^)\s]+)[^)]*\)/g)]
     .map(([, target = '']) => target)
@@ -25,7 +25,10 @@ export function linksIn(file: string, text: string): Link[] {
     });
 }
 
-/** Returns what may follow `#` in a link to this text. A repeated heading gets a number, as on GitHub. */
+/**
+ * Returns the anchors that a link to this text may use. A repeated heading gets a number, as on
+ * GitHub.
+ */
 export function anchorsIn(text: string): ReadonlySet<string> {
   const found = new Set(['']);
   for (const [, heading = ''] of withoutCode(text).matchAll(/^#+ (.+)$/gm)) {

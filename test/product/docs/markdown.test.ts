@@ -27,7 +27,7 @@ a;
 \`\`\`
 `;
 
-test('each block has its language, its line and its use', () => {
+test("blocksOf returns each code block's language, line number and marker comment", () => {
   const blocks = blocksOf('a.md', document);
   assert.deepEqual(
     blocks.map(({ language, line, use }) => [language, line, use]),
@@ -40,7 +40,7 @@ test('each block has its language, its line and its use', () => {
   );
 });
 
-test('a command has the lines that follow as its output, and no remark', () => {
+test('commandsOf pairs each command with its output lines and strips trailing comments', () => {
   const [walk] = blocksOf('a.md', document);
   assert.ok(walk);
   assert.deepEqual(commandsOf(walk), [
@@ -49,7 +49,7 @@ test('a command has the lines that follow as its output, and no remark', () => {
   ]);
 });
 
-test('a block without an end is an error that names its line', () => {
+test('blocksOf throws an error with the line number for an unclosed code block', () => {
   assert.throws(
     () => blocksOf('a.md', 'text\n```ts\nconst a = 1;'),
     /a\.md:2: the block has no end/,

@@ -1,11 +1,11 @@
-/** Reads the fenced blocks of a Markdown document, and what the document says about each. */
+/** Parses the fenced code blocks of a Markdown document, and the marker comment above each. */
 
 /**
- * What is done with a block. The comment directly above its fence says so:
+ * How the tests use a block, as set by the comment directly above its fence:
  * - `<!-- walk: name -->`: the commands of all blocks of this walk run in order, in one folder;
  *   `<!-- walk: name, after: command -->` runs that command first, as the text around the block says;
- * - `<!-- continues -->`: TypeScript that goes on where the block before ended;
- * - `<!-- not run: reason -->`: nothing.
+ * - `<!-- continues -->`: TypeScript that continues the previous block;
+ * - `<!-- not run: reason -->`: the block is not tested.
  */
 export type BlockUse =
   | { readonly type: 'walk'; readonly name: string; readonly after: string | null }
@@ -15,7 +15,7 @@ export type BlockUse =
 
 export interface Block {
   readonly file: string;
-  /** Of its first line, from 1 on. */
+  /** The number of the block's first line, counted from 1. */
   readonly line: number;
   readonly language: string;
   readonly use: BlockUse;
@@ -54,7 +54,7 @@ interface Command {
   readonly output: readonly string[];
 }
 
-/** `$ ` begins a command, which goes on after a backslash; a `#` behind two spaces begins a remark. */
+/** Parses a shell block. `$ ` starts a command, and a `#` after two spaces starts a comment. */
 export function commandsOf(block: Block): Command[] {
   const commands: Command[] = [];
   let words: string | null = null;

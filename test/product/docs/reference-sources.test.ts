@@ -1,4 +1,7 @@
-/** Tests what the generated pages cannot get by an import: the comments on error codes, and reads of the environment. */
+/**
+ * Checks two sources of the generated reference that cannot be imported: the comments on error
+ * codes, and the environment variables that the code reads.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -7,12 +10,12 @@ import { errorExplanations } from '../../../tools/reference/errors.js';
 import { sourceFiles } from '../style/source-files.js';
 import { readDocument } from './documents.js';
 
-test('every error code says what happened and what to do', () => {
+test('the comment on every error code says what happened and what to do', () => {
   const silent = errorExplanations().filter(({ text }) => !/\. .+\.$/.test(text));
   assert.deepEqual(silent, []);
 });
 
-test('the page of the environment has every variable that the product reads', () => {
+test('the reference lists every environment variable that the source code reads', () => {
   const files = [...sourceFiles('src'), 'bin/leto.js', 'bin/leto-cluster.js'];
   const read = files.flatMap((file) =>
     variablesIn(readDocument(file)).map((name) => ({ file, name })),
@@ -22,13 +25,13 @@ test('the page of the environment has every variable that the product reads', ()
   assert.deepEqual(missing, [], 'add it to tools/reference/environment.ts');
 });
 
-test('a read of the environment is found in each of its forms', () => {
+test('variablesIn finds environment reads by property, index, destructuring and tmpdir()', () => {
   const source = `const key = 'B'; process.env.A; process.env[key]; process.env['C']; tmpdir();
     spawn({ ...process.env }); const { D } = process.env;`;
   assert.deepEqual(variablesIn(source), ['A', 'B', 'C', 'process.env', 'TMPDIR']);
 });
 
-/** Functions of Node that read a variable. */
+/** Node functions that read an environment variable. */
 const indirectReads = { tmpdir: 'TMPDIR', homedir: 'HOME', getColorDepth: 'TERM' };
 
 /** A read whose name cannot be determined is returned as it is written, so that it counts as undocumented. */

@@ -1,4 +1,4 @@
-/** The pages of the documentation site, before VitePress makes HTML of them. */
+/** Checks the Markdown pages of the documentation site, before VitePress renders them to HTML. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -13,7 +13,7 @@ const anchors = new Map(pages.map(({ path, text }) => [`${path}.md`, anchorsIn(t
 
 test('the code of the site type-checks', () => checkTypes('tools/site'));
 
-test('every link of the site leads to a page, and to a heading on it', () => {
+test('every internal link of the site points to an existing page and heading', () => {
   const broken = pages.flatMap(({ path, text }) =>
     linksIn(`${path}.md`, text)
       .filter(({ file, anchor }) => !file.startsWith('images/') && !anchors.get(file)?.has(anchor))
@@ -22,7 +22,7 @@ test('every link of the site leads to a page, and to a heading on it', () => {
   assert.deepEqual(broken, []);
 });
 
-test('the sidebar leads to every page but the first one and those of the code', () => {
+test('the sidebar lists every page except the home page and the source code pages', () => {
   const listed = sidebar.flatMap(({ items }) => items.map(({ link }) => link.slice(1)));
   const missing = pages
     .map(({ path }) => path)
@@ -30,7 +30,7 @@ test('the sidebar leads to every page but the first one and those of the code', 
   assert.deepEqual(missing, []);
 });
 
-test('the links of the first page and of the navigation bar lead to pages', () => {
+test('the links on the home page and in the navigation bar point to existing pages', () => {
   const texts = [homePage().text, readDocument('docs/.vitepress/config.js')];
   const links = texts.flatMap((text) => [...text.matchAll(/\blink"?: ['"]\/([^'"]+)/g)]);
   assert.ok(links.length > 0);
@@ -38,12 +38,12 @@ test('the links of the first page and of the navigation bar lead to pages', () =
   assert.deepEqual(broken, []);
 });
 
-test('no page has a hidden path, which VitePress would skip', () => {
+test("no page's path has a part that starts with a dot, which VitePress would skip", () => {
   const hidden = pages.map(({ path }) => path).filter((path) => /(^|\/)\./.test(path));
   assert.deepEqual(hidden, []);
 });
 
-test('no page has text that VitePress would take for a tag or an expression', () => {
+test('no page has text that VitePress would parse as an HTML tag or a Vue expression', () => {
   const known = /^<(\/?a\b|br>|!--|LiveCluster )/;
   const taken = pages.flatMap(({ path, text }) => {
     const words = withoutCode(text).replace(/^ {4}.*|(`+)(?!`).+?\1/gm, '');

@@ -13,39 +13,39 @@ import { type Block, commandsOf } from './markdown.js';
 
 const execute = promisify(execFile);
 
-/** A node that does not serve by then fails the walk. */
+/** The test fails if a node is not ready within this time. */
 const readyMsMax = 60_000;
-/** Between two looks at a node that starts. */
+/** The polling interval while a node starts. */
 const lookIntervalMs = 50;
-/** Ports that a cluster counts up from one stay neighbours; a walk has so many places for them. */
+/** A cluster uses consecutive ports, so each documented port maps to a range of this many. */
 const neighboursMax = 10;
 
-/** How a node says that it does not lead now. */
+/** Matches the errors of a node that is not the leader at the moment. */
 const leaderless = /\bnot (current )?leader\b|\b(BUSY|CLUSTERDOWN|UNCERTAIN)\b/i;
-/** How often a block is walked when elections come in between. */
+/** The maximum number of attempts at a block when elections interfere. */
 const attemptsMax = 5;
 
-/** `leto-cluster up` and `leto` use these ports unless they are told otherwise. */
+/** The default ports of `leto-cluster up` and `leto`. */
 const usualPort = 5379;
 const usualRaftPort = 15379;
 
-/** A port of a document: in an address, after an option for a port, or of a URL. */
+/** Matches a port number in a document: in an address, in a URL, or after a port option. */
 const portForm = /(?<=(?:^|[\s"':,/])(?:[\w.-]*):|-p |-http-port |-port )\d{4,5}(?=\D|$)/g;
 
-/** These stay in front until they are stopped, each in a terminal of its own. */
+/** Matches commands that stay in the foreground, so a reader needs another terminal for each. */
 const inFront =
   /^(leto (?!.*-(verify|backup|init|h|-help)\b)|leto-cluster (up(?!.* -d)\b|(events|logs).* -f\b))/;
 
 /**
- * Walks through the shell blocks of a document as a reader would, in a folder and a home of its
- * own: whatever stays in front runs beside, and every other command must print what the document
- * says. The ports of the document are free ones here.
+ * Runs the shell blocks of a document as a reader would, in a temporary working and home folder.
+ * Foreground commands keep running in parallel, and every other command must print the documented
+ * output. The document's ports are mapped to free ones.
  */
 export class Walk {
   readonly #folder: string;
   readonly #ports = new Map<number, number>();
   readonly #running: { readonly words: string; readonly child: ChildProcess }[] = [];
-  /** How many of them have been ready. */
+  /** The number of running commands that have already become ready. */
   #readyCount = 0;
 
   private constructor(folder: string) {
@@ -59,7 +59,8 @@ export class Walk {
     await walk.#addTool('leto', `exec ${process.execPath} ${join(root, 'bin/leto.js')} "$@"`);
     const cluster = join(root, 'bin/leto-cluster.js');
     await walk.#addTool('leto-cluster', `exec ${process.execPath} ${cluster} "$@"`);
-    // Without a terminal redis-cli prints bare values and curl its progress; a reader sees neither.
+    // Without a terminal, redis-cli prints raw values and curl prints its progress. A reader at a
+    // terminal sees neither.
     await walk.#addTool('redis-cli', 'PATH="$READERS_PATH" exec redis-cli --no-raw "$@"');
     await walk.#addTool('curl', 'PATH="$READERS_PATH" exec curl -s "$@"');
     await walk.#mapPorts(`:${usualPort} :${usualRaftPort}`);
@@ -73,9 +74,9 @@ export class Walk {
   }
 
   /**
-   * Returns how what was printed differs from what the document says; empty where it does not. On a busy
-   * machine an election can make another node the leader than the document supposes. The block is then
-   * walked again.
+   * Runs a block, and returns the differences between its actual and its documented output. On a
+   * busy machine, an election can produce a different leader than the document assumes. The block
+   * is then run again.
    */
   async take(block: Block): Promise<string[]> {
     const after = block.use.type === 'walk' ? block.use.after : null;
@@ -102,7 +103,8 @@ export class Walk {
       await this.#untilReady();
       const printed = await this.#run(command);
       const expected = output.map((text) => this.#withOwnPorts(text)).join('\n');
-      // A command without output in the document may print what the reader need not see.
+      // If the document shows no output for a command, any output but a leadership error is
+      // accepted.
       if (printed === expected || (expected === '' && !leaderless.test(printed))) continue;
       differences.push(`${block.file}:${line}: ${words}\n  says ${expected}\n  prints ${printed}`);
     }
@@ -110,7 +112,7 @@ export class Walk {
     return differences;
   }
 
-  /** Hands leadership to the node at the usual port, as often as it takes. */
+  /** Transfers leadership to the node on the default port, and retries until that node leads. */
   async #letFirstNodeLead(): Promise<void> {
     const words = this.#running.find((one) => one.words.startsWith('leto '))?.words ?? '';
     const [, http] = /^leto -p (\d+)/.exec(words) ?? [];
@@ -154,7 +156,7 @@ export class Walk {
     return mapped + this.#missingPorts(mapped);
   }
 
-  /** Options for the ports that a command leaves to the defaults: others may use those. */
+  /** Returns flags that set the ports which a command omits, as the defaults may be in use. */
   #missingPorts(command: string): string {
     if (/^leto-cluster up\b/.test(command) && !/ (-p|--port) /.test(command)) {
       return ` -p ${this.#own(usualPort)}`;
@@ -207,7 +209,9 @@ export class Walk {
     }
   }
 
-  /** A node that serves linearizable reads knows its leader, and is a member. */
+  /**
+   * A node is ready when it serves linearizable reads: it is then a member and knows its leader.
+   */
   async #isReady(words: string): Promise<boolean> {
     const [, http] = /(?:-http :|^leto -p )(\d+)/.exec(words) ?? [];
     if (/^leto-cluster (events|logs)/.test(words)) return true;
@@ -221,7 +225,7 @@ export class Walk {
   }
 }
 
-/** Returns where a `leto` that was started with these words serves Redis clients. */
+/** Returns the Redis port of a `leto` that was started with this command line. */
 function respPortOf(words: string): string {
   return /-listen \S*:(\d+)/.exec(words)?.[1] ?? String(usualPort);
 }

@@ -1,6 +1,6 @@
 /**
- * The workshop and its worksheet print the questions of lessons, and this compares them. Set UPDATE_WORKSHOP=1 to write
- * them anew, and review the diff.
+ * Checks that the workshop and its worksheet match the lessons whose questions they print. Set
+ * UPDATE_WORKSHOP=1 to regenerate them, and review the diff.
  */
 
 import assert from 'node:assert/strict';
@@ -21,7 +21,7 @@ const printers: Readonly<Record<string, (steps: readonly Step[]) => string>> = {
 };
 
 for (const [file, print] of Object.entries(printers)) {
-  test(`${file} has the questions of its lessons`, () => {
+  test(`${file} is up to date with the questions in the built-in lessons`, () => {
     const path = join(root, file);
     const text = readFileSync(path, 'utf8');
     assert.ok([...text.matchAll(printedPart)].length > 0);

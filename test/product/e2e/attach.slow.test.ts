@@ -22,7 +22,7 @@ function attach(t: TestContext): Terminal {
   return terminal;
 }
 
-test('attach shows a cluster of another process, and leaves it running', options, async (t) => {
+test('attach shows a cluster run by another process, and quitting leaves the cluster running', options, async (t) => {
   const port = String(await reservePorts(3));
   assert.equal((await program.run('up', '-d', '-p', port, ...steadyFlags)).code, 0);
   const terminal = attach(t);

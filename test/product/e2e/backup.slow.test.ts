@@ -1,4 +1,4 @@
-/** Backups of running and of stopped nodes, and new clusters that begin with them. */
+/** Backups of running and of stopped nodes, and new clusters restored from them. */
 
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
@@ -17,7 +17,7 @@ import { steadyFlags } from '../../helpers/timing.js';
 
 const backupAttemptsMax = 10;
 
-/** Takes a backup, and another one when an election was in its way, which is all that a user can do. */
+/** Takes a backup, and retries if an election interfered, as a user would. */
 async function backUp(run: () => LetoProcess): Promise<LetoProcess> {
   let backup = run();
   for (let attempt = 1; attempt < backupAttemptsMax; attempt += 1) {
@@ -28,7 +28,7 @@ async function backUp(run: () => LetoProcess): Promise<LetoProcess> {
   return backup;
 }
 
-test('three nodes are backed up under load, all are lost, and a new cluster has every write', async (t) => {
+test('a backup taken under load restores all earlier acknowledged writes after every node is lost', async (t) => {
   const { nodes, first, second, third } = await LetoNodes.three(t);
   const load = new WriteLoad(async () => nodes.respPort(await nodes.leader(1)), 4);
   await load.acknowledged(300);
@@ -70,7 +70,7 @@ test('three nodes are backed up under load, all are lost, and a new cluster has 
   await nodes.httpAnswers(3, [200, value], `/db/${key}`);
 });
 
-test('leto-cluster: a backup of one node becomes a cluster of three', async (t) => {
+test('leto-cluster restores the backup of a one-node cluster into a three-node cluster', async (t) => {
   const program = await Program.create(t);
   const port = await reservePorts(4);
   const file = join(program.home, 'backup');
@@ -97,7 +97,7 @@ test('leto-cluster: a backup of one node becomes a cluster of three', async (t) 
   }
 });
 
-test('a backup that a signal ends leaves no file', async (t) => {
+test('a backup interrupted by SIGINT exits with code 130 and leaves no partial file', async (t) => {
   const silentMember = endWithTest(t, createServer()).listen(0, '127.0.0.1');
   await once(silentMember, 'listening');
   const { port } = silentMember.address() as AddressInfo;

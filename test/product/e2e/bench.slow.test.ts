@@ -11,7 +11,7 @@ import { endWithTest, fileEnding, temporaryFolder } from '../../helpers/resource
 
 const program = Program.create(fileEnding());
 
-test('bench measures loads, also of another server, failover, memory and the first write', async (t) => {
+test('bench reports throughput (also for an --against server), failover, memory and startup time', async (t) => {
   const other = await endWithTest(
     t,
     LocalCluster.start({ name: 'bench-other', port: 0, nodes: 1 }),
@@ -31,7 +31,7 @@ test('bench measures loads, also of another server, failover, memory and the fir
       assert.ok(['set', 'get'].includes(op) && [64, 1024].includes(valueBytes));
       assert.ok(clients >= 1 && pipeline >= 1);
     }
-    // In so short a time an election may refuse all that a cell sends.
+    // In such a short run, an election may fail every request of one load configuration.
     assert.ok(throughput.some(({ opsPerSecond }: { opsPerSecond: number }) => opsPerSecond > 0));
   }
   assert.equal(report.failover.kills, 10);
@@ -48,7 +48,7 @@ test('bench measures loads, also of another server, failover, memory and the fir
   assert.match(lines.join('\n'), /\nfailover: median \d+ ms, maximum \d+ ms of 10 kills\n/);
 });
 
-test('bench refuses a file for its figures before it measures', async (t) => {
+test('bench rejects a --save path that is unwritable or holds other content, before measuring', async (t) => {
   const folder = temporaryFolder(t);
   const unwritable = await program.run('bench', '--save', folder);
   assert.deepEqual([unwritable.code, unwritable.stdout], [1, '']);
@@ -61,7 +61,7 @@ test('bench refuses a file for its figures before it measures', async (t) => {
   assert.equal(await readFile(foreign, 'utf8'), 'my notes\n');
 });
 
-test('bench --seconds out of range is wrong usage', async () => {
+test('bench exits with code 2 when --seconds is out of range', async () => {
   const { code, stderr } = await program.run('bench', '--seconds', '0');
   assert.equal(code, 2);
   assert.match(stderr, /^leto-cluster: .*a number from 0\.1 to 60, in seconds\.\n$/);

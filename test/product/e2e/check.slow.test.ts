@@ -1,4 +1,4 @@
-/** `leto-cluster check` as a process, on its own cluster and on a running one. */
+/** `leto-cluster check` as a process, on a cluster that it starts and on a running one. */
 
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
@@ -16,7 +16,7 @@ const program = Program.create(fileEnding());
 
 const bounds = { configurationsMax: 2_000_000, isOverdue: () => false };
 
-test('the answers to clients are linearizable while nodes are killed under load', async () => {
+test('check reports a linearizable history while nodes are killed under load', async () => {
   const file = join(program.home, 'history.jsonl');
   const load = ['--seed', '11', '--probe', '--transport', 'tcp'];
   const flags = [...load, '--faults', 'kill', '--history', file, '--json'];
@@ -56,7 +56,7 @@ test('check finds that local reads are not linearizable', async () => {
   assert.match(stdout, /no order of these operations explains their answers.*:\n {2}\d+\.\d+ to /);
 });
 
-test('check --attach judges a running cluster, and heals it at the end', async () => {
+test('check --attach tests a running cluster, and leaves all nodes running afterwards', async () => {
   const port = String(await reservePorts(3));
   assert.equal((await program.run('up', '-d', '--port', port)).code, 0);
   const flags = ['--seconds', '3', '--faults', 'kill,pause', '--clients', '3'];

@@ -29,7 +29,7 @@ before(async () => {
 const cli = { skip: missing('redis-cli') };
 
 test(
-  'redis-cli: a write is OK on the leader, and its value is read on every node',
+  'redis-cli: a value written on the leader can be read on every node',
   cli,
   async () => {
     assert.equal(await redisCli(leaderPort, 'set', 'a', 'b'), 'OK');
@@ -39,7 +39,7 @@ test(
   },
 );
 
-test('redis-cli: a follower names the leader and its address', cli, async () => {
+test("redis-cli: a follower rejects a write with the leader's id and address", cli, async () => {
   const { leader } = cluster.status();
   const expected = `not leader, leader is ${leader} at 127.0.0.1:${leaderPort}`;
   assert.equal(await redisCli(followerPort, 'set', 'a', 'c'), expected);
@@ -67,7 +67,7 @@ test('redis-benchmark completes, with and without pipelines', benchmark, async (
   }
 });
 
-test('ioredis with its defaults: ready check, pipelines, binary values', async (t) => {
+test('ioredis works with default options: ready check, pipelines, binary values', async (t) => {
   const client = endWithTest(t, new Redis(leaderPort, '127.0.0.1'));
   const binary = Buffer.from(Array.from({ length: 256 }, (_, byte) => byte));
   await client.set(binary, binary);
@@ -82,7 +82,7 @@ test('ioredis with its defaults: ready check, pipelines, binary values', async (
   await client.quit();
 });
 
-test('node-redis with its defaults: RESP3 handshake, pipelines, errors', async (t) => {
+test('node-redis works with default options: RESP3 handshake, pipelines, errors', async (t) => {
   const client = endWithTest(t, createClient({ url: `redis://127.0.0.1:${leaderPort}` }));
   await client.connect();
   assert.equal(await client.set('n', '41'), 'OK');
@@ -93,7 +93,7 @@ test('node-redis with its defaults: RESP3 handshake, pipelines, errors', async (
   await client.close();
 });
 
-test('a large value is written, and read on every node', async (t) => {
+test('an 8 MiB value written on the leader can be read on every node', async (t) => {
   const client = endWithTest(t, new Redis(leaderPort, '127.0.0.1'));
   const large = Buffer.alloc(8 * 1024 * 1024, 'x');
   await client.set('large', large);

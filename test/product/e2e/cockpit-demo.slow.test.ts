@@ -1,4 +1,4 @@
-/** Two demonstrations for an audience, driven by keys in a real terminal with five nodes. */
+/** Two classroom demonstrations, driven by key presses in a real terminal with five nodes. */
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
@@ -22,7 +22,7 @@ before(async () => {
   program = Program.create(file);
   const size = { columns: 120, rows: 40 };
   const env = { NO_COLOR: undefined };
-  // An audience sees the product's default timing.
+  // Use the product's default timing, because that is what an audience sees.
   cockpit = await Cockpit.open(file, { program, nodes: 5, ...size, env, timing: [] });
 });
 
@@ -34,7 +34,7 @@ test(
   async () => {
     let minority: string[] = [];
     await cockpit.untilReady();
-    // Slow time, so that the leader still leads when it is cut off and written to.
+    // Slow the clock down, so that the leader has not yet stepped down when the writes arrive.
     await cockpit.isSeen(/ {2}0\.5x/, '1', '[');
     await cockpit.isSeen(/ {2}0\.2x/, '[');
     await cockpit.isSeen(/ {2}0\.1x/, '[');
@@ -96,14 +96,17 @@ test('an election can be stepped through, message by message', options, async ()
   await cockpit.does('speed 1', 'Space');
 });
 
-/** Steps, and waits for the effect. */
+/** Runs one held event, and waits until the view reflects it. */
 async function step(): Promise<void> {
   const before = cockpit.view().held;
   cockpit.press('n');
   await cockpit.until(({ held }) => held !== before);
 }
 
-/** Steps until the screen shows such a message as the next one. The screen follows the view with a delay. */
+/**
+ * Steps until the screen shows a message of this type as the next event. The screen lags behind the
+ * view.
+ */
 async function stepTo(type: MessageNote['type']): Promise<void> {
   const line = new RegExp(`next +n\\d → n\\d +${type} `);
   while (!line.test(cockpit.terminal.screen())) {
@@ -113,7 +116,7 @@ async function stepTo(type: MessageNote['type']): Promise<void> {
   }
 }
 
-test('Ctrl-C ends the program, and nothing was written to stderr', options, async () => {
+test('Ctrl-C exits with code 0 and an empty stderr', options, async () => {
   await cockpit.isSeen(/ended with 0/, 'C-c');
   assert.equal(readFileSync(`${program.home}/stderr`, 'utf8'), '');
 });

@@ -33,7 +33,7 @@ const follower = () => cockpit.view().nodes.find(({ id }) => id !== cockpit.lead
 const happened = (event: string, id: string | null) =>
   cockpit.view().events.some((one) => one.event === event && one.node === id);
 
-test('arrows and j, k select a node', options, async () => {
+test('the arrow keys, j and k select a node', options, async () => {
   await cockpit.select('n1');
   await cockpit.isSeen(selected('n2'), 'j');
   await cockpit.isSeen(selected('n3'), 'Down');
@@ -43,7 +43,7 @@ test('arrows and j, k select a node', options, async () => {
   await cockpit.isSeen(selected('n1'), 'Left');
 });
 
-test('x kills, r restarts the selected node, and only when it is dead', options, async () => {
+test('x kills the selected node, and r restarts it only if it is dead', options, async () => {
   const id = follower();
   await cockpit.select(id);
   await cockpit.does(`kill ${id}`, 'x');
@@ -94,7 +94,7 @@ test('c cuts and heals a link, i isolates a node, h heals all links', options, a
   await cuts(0);
 });
 
-test('D breaks and repairs a disk', options, async () => {
+test("D makes a node's disk slow, and restores it", options, async () => {
   await cockpit.isSeen(/set the disk of n1 to: \[1 ok\] +2 slow/, 'D');
   await cockpit.does('disk n1 slow 100', '2');
   await cockpit.until(() => happened('diskChanged', 'n1'));
@@ -102,7 +102,7 @@ test('D breaks and repairs a disk', options, async () => {
 });
 
 test(
-  'P partitions by groups, C cuts one way, l loses messages, u undoes each',
+  'P partitions the nodes, C cuts a link one way, l makes a link lossy, and u undoes a change',
   options,
   async () => {
     const faults = () => JSON.stringify(cockpit.view().links.map(({ from, to }) => [from, to]));
@@ -134,7 +134,7 @@ test(
     await cockpit.isSeen(/2 links? lossy|1 link lossy/);
     await cockpit.does('undo.*', 'u');
     await links([]);
-    // The line can be typed into a shell, where `undo` takes no arguments.
+    // The screen shows a command that works in a shell, where `undo` takes no arguments.
     assert.match(cockpit.terminal.screen(), lastAction('undo'));
   },
 );
@@ -160,21 +160,22 @@ async function step(): Promise<void> {
 }
 
 /**
- * Presses a key that only messages obey until a message has obeyed it. The first held event may be a timer, and it
- * may run before the key arrives.
+ * Presses a key that only applies to messages, and retries until it acts on one. The first held
+ * event may be a timer, or may run before the key press arrives.
  */
 async function actOnMessage(key: string, verb: string): Promise<void> {
   await retryUntil('a key met a timer instead of a message', async () => {
     do await step();
     while (cockpit.view().held[0]?.type !== 'message');
     if (await cockpit.tries(`${verb} \\w+`, key)) return true;
-    // Any key clears the refusal, which the next step would take for its own.
+    // Any key clears the error line, which the next step would otherwise mistake for its own
+    // result.
     await cockpit.isSeen(/Next: press n/, '4');
     return false;
   });
 }
 
-test('while time is stopped a held event is chosen, delayed, lost and run', options, async () => {
+test('while time is stopped, b delays a pending message, Backspace drops one, and Enter runs an event', options, async () => {
   await cockpit.untilReady();
   await cockpit.isSeen(/time is stopped: n runs the first of these/, '4', 'Space');
   await actOnMessage('b', 'delay');
@@ -184,7 +185,7 @@ test('while time is stopped a held event is chosen, delayed, lost and run', opti
   await cockpit.isSeen(/^(?!.* Messages )/s, '1', 'Escape');
 });
 
-test('[ and ] change the speed, space stops time, n steps', options, async () => {
+test('[ and ] change the speed, Space stops time, and n runs the next pending event', options, async () => {
   const speed = (wanted: number) => cockpit.until((view) => view.speed === wanted);
   await cockpit.does('speed 0.5', '[');
   await speed(0.5);
@@ -209,7 +210,7 @@ test('T aligns the election timers, and L kills the leader', options, async () =
 });
 
 test(
-  'a adds a voter, d removes it after a question; A adds a learner, V promotes it',
+  'a adds a voter, A adds a learner, V promotes it, and d removes a node after confirmation',
   options,
   async () => {
     await cockpit.doesWhenReady('add', 'a');
@@ -234,7 +235,7 @@ test(
   },
 );
 
-test(': sends a command to the selected node, arrows recall the last one', options, async () => {
+test('the : prompt sends a Redis command to the selected node, and Up recalls the last command', options, async () => {
   await cockpit.untilReady();
   await cockpit.select(cockpit.leader());
   const written = await cockpit.isSeen(
@@ -249,14 +250,14 @@ test(': sends a command to the selected node, arrows recall the last one', optio
   assert.match(await cockpit.isSeen(/> get a +│\n│ ("b c"|✗)/, 'Enter'), /> get a +│\n│ "b c"/);
 });
 
-test('space shows the held events, also right after a command', options, async () => {
+test('Space stops time and opens the Messages panel, even right after a Redis command', options, async () => {
   await cockpit.does('speed 0', 'Space');
   const screen = cockpit.terminal.screen();
   await cockpit.does('speed 1', 'Space');
   assert.match(screen, /╭ Messages /);
 });
 
-test(': takes verbs with completion, and > sends any word to the node', options, async () => {
+test('the : prompt runs subcommands with Tab completion, and the > prompt sends a Redis command', options, async () => {
   const id = follower();
   await cockpit.isSeen(/leto-cluster pause _ n1 n2 n3 leader/, ':', 'pa', 'Tab', 'u', 'Tab');
   await cockpit.does(`pause ${id}`, id, 'Enter');
@@ -267,11 +268,11 @@ test(': takes verbs with completion, and > sends any word to the node', options,
   await cockpit.isSeen(/LEADER[\s\S]*╭ Client /, 'Escape');
 });
 
-test('w writes to the leader until it is pressed again', options, async () => {
+test('w starts continuous writes to the leader, and pressing w again stops them', options, async () => {
   await cockpit.untilReady();
   await cockpit.isSeen(/writes succeed[\s\S]* \d+ writes acknowledged/, 'w');
   await cockpit.isSeen(/^.*accepts writes[\s\S]* \d+ writes acknowledged, all read back/, 'w');
-  // The writer has one key, and the other is `a`.
+  // The write load uses one key. The other key is `a`, from an earlier test.
   await cockpit.until(({ nodes }) => nodes.every(({ report }) => report?.keys === 2));
 });
 
@@ -299,7 +300,7 @@ test(
   },
 );
 
-test('/ filters events by words, and keys in the inspector by prefix', options, async () => {
+test("/ filters the events panel by text, and the inspector's keys by prefix", options, async () => {
   await cockpit.isSeen(/events matching killed[\s\S]*n\d was killed/, '5', '/', 'killed');
   const screen = await cockpit.isSeen(noPrompt, 'Enter');
   assert.doesNotMatch(screen, /is a candidate/);
@@ -311,8 +312,8 @@ test('/ filters events by words, and keys in the inspector by prefix', options, 
   assert.match(unfiltered, /2 keys ─/);
 });
 
-test('the scroll keys reach the oldest entries, and the newest again', options, async () => {
-  // On a busy machine the start may have been disturbed, and then all of it is listed.
+test('the scroll keys move to the oldest events and back to the newest', options, async () => {
+  // On a busy machine the startup may log extra events, so look up which one is the oldest.
   const [run] = eventRuns(cockpit.view().events, '');
   assert.ok(run);
   const oldest = new RegExp(runWords(run).text.split(':')[0] ?? '');
@@ -327,7 +328,7 @@ test('the scroll keys reach the oldest entries, and the newest again', options, 
   await cockpit.isSeen(/▶ Logs (─+╮\n│ index)?[ \d]+[^[\n]*\n/, 'Escape');
 });
 
-test('? shows the keys of the focused panel', options, async () => {
+test('? shows the key bindings of the focused panel', options, async () => {
   for (const [at, panel] of [
     'nodes',
     'log',
@@ -349,7 +350,7 @@ test('Ctrl-L redraws the screen after another program wrote to it', options, asy
 });
 
 test(
-  'every panel fits the screen in each size, and NO_COLOR removes all colours',
+  'every panel fits at 60x15 and 120x40, and NO_COLOR removes all colours',
   options,
   async () => {
     for (const [columns, rows] of [
@@ -371,7 +372,7 @@ test(
   },
 );
 
-test('q stops the cluster, and every key has been pressed', options, async () => {
+test('q stops the cluster after confirmation, and this file has tested every key binding', options, async () => {
   await cockpit.isSeen(/stop the cluster\?/, 'q');
   await cockpit.isSeen(/ended with 0/, 'y');
   assert.equal((await program.run('status')).code, 3);
@@ -385,7 +386,7 @@ test('q stops the cluster, and every key has been pressed', options, async () =>
     Esc: 'Escape',
     'Ctrl-L': 'C-l',
     'Ctrl-C': 'q',
-    // Tested in terminal.slow.test.ts, with a shell to go back to.
+    // Ctrl-Z is tested in terminal.slow.test.ts, which has a shell to return to.
     'Ctrl-Z': 'q',
   };
   const keys = keyBindings('cluster', 'terminal').flatMap((binding) =>

@@ -67,7 +67,7 @@ export class Cockpit {
     return this.terminal.shows(pattern);
   }
 
-  /** Resolves when the view fulfils the condition. */
+  /** Resolves when the cluster view satisfies the condition. */
   async until(holds: (view: ClusterView) => boolean): Promise<void> {
     while (!holds(this.view())) await turn();
   }
@@ -90,7 +90,7 @@ export class Cockpit {
     this.press(...keys);
     for (;;) {
       if (refusal.test(await this.terminal.shows(outcome))) return false;
-      // The screen alone cannot distinguish an action from an equal one before it.
+      // The screen alone cannot distinguish this action from an identical earlier one.
       if (this.view().lastAct !== before) return true;
       await turn();
     }

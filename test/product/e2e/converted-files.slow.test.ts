@@ -1,4 +1,7 @@
-/** Every kind of file that the programs read, after git or an editor converted it: it is read, or the cause is named. */
+/**
+ * Converts the line endings or the encoding of every kind of file that the programs read, as git or
+ * an editor might. The file must still be readable, or the error must name the conversion.
+ */
 
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -17,7 +20,7 @@ import { reservePorts } from '../../helpers/ports.js';
 import { Program } from '../../helpers/program.js';
 import { fixtureBytes } from '../releases/format-fixtures.js';
 
-/** Each conversion, of bytes as Latin-1, and the words that name it. */
+/** Each conversion (on bytes held as a Latin-1 string), and the text expected in its error. */
 const conversions: [(bytes: string) => string, RegExp][] = [
   [(bytes) => bytes.replaceAll('\r\n', '\n'), /line ends/],
   [(bytes) => bytes.replace(/\r?\n/g, '\r\n'), /line ends/],
@@ -75,7 +78,7 @@ function readersIn(folder: string, run: Run): Record<string, (file: string) => u
   };
 }
 
-test('a converted text file is read, and a converted binary file is refused with the cause', async (t) => {
+test('after a change of line endings or encoding, text files still load and binary files fail with the cause', async (t) => {
   const program = Program.create(t);
   const at = (name: string) => join(program.home, name);
   const run: Run = async (...words) => {

@@ -1,4 +1,4 @@
-/** A cluster with one damaged node starts without it, and the repair that it names works. */
+/** A cluster starts without a node whose data is damaged, and the suggested repair works. */
 
 import assert from 'node:assert/strict';
 import { rmSync } from 'node:fs';
@@ -18,7 +18,7 @@ interface StatusDocument {
   readonly links: readonly { readonly from: string; readonly to: string }[];
 }
 
-test('`up -d` runs without a damaged node, exits with 4, and remove and add replace it', async (t) => {
+test('`up -d` starts without a damaged node and exits with code 4, and the suggested repair works', async (t) => {
   const program = Program.create(t);
   const dataDir = join(program.home, 'data');
   const start = ['up', '-d', '--port', '0', '--data-dir', dataDir, '--json', ...steadyFlags];
@@ -49,7 +49,7 @@ test('`up -d` runs without a damaged node, exits with 4, and remove and add repl
   );
   const effects = { isolate: 'running', pause: 'paused', kill: 'dead' };
   for (const [verb, state] of Object.entries(effects)) {
-    // The fault before may have deposed the leader.
+    // The previous fault may have deposed the leader.
     await until(async () => JSON.parse((await program.run('status', '--json')).stdout).ready);
     const met = JSON.parse((await program.run(verb, 'leader', '--json')).stdout);
     assert.deepEqual([met.verb, met.nodes.length], [verb, 1]);

@@ -1,6 +1,6 @@
 /**
- * The files of the folder `deploy` for systemd and Compose: what they start runs, under the conditions that they
- * are for. Kubernetes is in kubernetes.nightly.test.ts.
+ * Tests the systemd and Compose files in `deploy` under the conditions they are meant for. The
+ * Kubernetes manifest is tested in kubernetes.nightly.test.ts.
  */
 
 import assert from 'node:assert/strict';
@@ -21,20 +21,20 @@ function deployed(name: string): string {
   return readFileSync(join(root, 'deploy', name), 'utf8');
 }
 
-/** Resolves with the body and the status of the answer, or with the empty string. */
+/** Resolves with the response's body and status code, or with an empty string if curl fails. */
 async function curl(within: readonly string[], ...words: string[]): Promise<string> {
   const [program = '', ...rest] = [...within, 'curl', '--noproxy', '*', '-w', ' %{http_code}'];
   return (await run(program, [...rest, ...words]).catch(() => ({ stdout: '' }))).stdout;
 }
 
-test('systemd accepts the unit', { skip: missing('systemd-analyze') }, (t) => {
+test('systemd-analyze accepts deploy/leto.service', { skip: missing('systemd-analyze') }, (t) => {
   const unit = join(temporaryFolder(t), 'leto.service');
   writeFileSync(unit, deployed('leto.service'));
   const { status, stderr } = spawnSync('systemd-analyze', ['verify', unit], { encoding: 'utf8' });
   assert.deepEqual([status, stderr], [0, '']);
 });
 
-test('with the settings for systemd, a first node that loses its disk joins again', {
+test('with deploy/leto.conf, the bootstrap node rejoins the cluster after losing its disk', {
   skip: missing('curl') || withoutHosts(),
 }, async (t) => {
   const folder = temporaryFolder(t, 'machines');
@@ -77,7 +77,7 @@ test('with the settings for systemd, a first node that loses its disk joins agai
   await ask('/readyz', / 503$/);
 });
 
-test('other machines may use any name for probes and protected metrics, and loopback may not', {
+test('/healthz and password-protected /metrics accept any Host header, except over loopback', {
   skip: missing('curl') || withoutHosts(),
 }, async (t) => {
   const folder = temporaryFolder(t, 'names');
@@ -104,7 +104,7 @@ test('other machines may use any name for probes and protected metrics, and loop
   assert.equal(await statuses(2, '127.0.0.1', guarded), '403 403 403');
 });
 
-test('Compose builds the image once, and pulls none', { skip: missing('docker-compose') }, () => {
+test('compose.yaml builds the image in one service and never pulls it', { skip: missing('docker-compose') }, () => {
   const words = ['--file', join(root, 'deploy/compose.yaml'), 'config', '--format', 'json'];
   const { services } = JSON.parse(execFileSync('docker-compose', words, { encoding: 'utf8' }));
   const images = Object.values<Record<string, unknown>>(services).map(
@@ -113,7 +113,7 @@ test('Compose builds the image once, and pulls none', { skip: missing('docker-co
   assert.deepEqual(images, ['leto never true', 'leto never false', 'leto never false']);
 });
 
-test('git and Docker ignore the secrets of Compose', { skip: missing('git') }, () => {
+test('.gitignore and .dockerignore cover the secret files of compose.yaml', { skip: missing('git') }, () => {
   const files = [...deployed('compose.yaml').matchAll(/^ {4}file: (.+)$/gm)];
   assert.equal(files.length, 2);
   const ignored = readFileSync(join(root, '.dockerignore'), 'utf8').split('\n');
@@ -123,7 +123,7 @@ test('git and Docker ignore the secrets of Compose', { skip: missing('git') }, (
   }
 });
 
-test('the pods run the image of this version', () => {
+test('the image tag in kubernetes.yaml matches the version in package.json', () => {
   const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
   assert.equal(/image: (.*)/.exec(deployed('kubernetes.yaml'))?.[1], `leto:${version}`);
 });

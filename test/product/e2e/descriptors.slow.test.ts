@@ -1,4 +1,6 @@
-/** A low limit on open files: clients take what is left, never what disks and peers need. */
+/**
+ * Under a low open-file limit, clients must not use up the descriptors that disks and peers need.
+ */
 
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
@@ -27,7 +29,7 @@ async function statusOf(program: Program): Promise<Status> {
   return JSON.parse((await program.run('status', '--json')).stdout);
 }
 
-/** Connects, and resolves with the first answer; the client then stays. */
+/** Connects, sends PING and resolves with the first reply. The connection stays open. */
 async function firstAnswer(port: number, t: TestContext): Promise<string> {
   const socket = endWithTest(t, connect({ host: '127.0.0.1', port }));
   socket.on('error', () => {});
@@ -40,7 +42,7 @@ async function firstAnswer(port: number, t: TestContext): Promise<string> {
   return answer;
 }
 
-test('more clients than files cost no node its disk, its peers or its restart', async (t) => {
+test('clients beyond the open-file limit are refused, and nodes keep running and can restart', async (t) => {
   const program = Program.create(t);
   const port = await reservePorts(3);
   await upWithFewFiles(program, t, '--port', `${port}`, ...steadyFlags);
@@ -64,7 +66,7 @@ test('more clients than files cost no node its disk, its peers or its restart', 
   );
 });
 
-test(`nine nodes with a data folder serve with ${openFilesMax} files`, async (t) => {
+test(`a nine-node cluster with a data folder accepts writes under a limit of ${openFilesMax} open files`, async (t) => {
   const dataDir = temporaryFolder(t);
   const program = Program.create(t);
   const port = await reservePorts(9);

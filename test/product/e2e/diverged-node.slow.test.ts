@@ -1,4 +1,7 @@
-/** Follows docs/operating/backups.md after a planted bug has let one node compute another value than the others. */
+/**
+ * Follows the recovery steps in docs/operating/backups.md after an injected bug makes one node
+ * compute a different value than the others.
+ */
 
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
@@ -10,7 +13,7 @@ import { clusterPorts } from '../../helpers/ports.js';
 import { Program } from '../../helpers/program.js';
 import { steadyFlags } from '../../helpers/timing.js';
 
-/** The first thread that rounds a certain number gets it wrong, and no other ever does. */
+/** The first thread that rounds 4711.5 gets a wrong result. All later calls are correct. */
 const plantedBug = `
 const { floor } = Math;
 Math.floor = (number) => {
@@ -24,7 +27,7 @@ Math.floor = (number) => {
 };`;
 
 for (const transport of ['message-port', 'tcp']) {
-  test(`over ${transport}, a node whose state differs stops, says why, and is replaced`, async (t) => {
+  test(`${transport}: a node whose state diverges from the majority stops with an error and can be replaced`, async (t) => {
     const program = Program.create(t);
     const preload = join(program.home, 'bug.cjs');
     writeFileSync(preload, plantedBug);

@@ -1,4 +1,4 @@
-/** A command that fails leaves everything as it was: stopped clusters, their names and folders. */
+/** A failed command changes nothing: stopped clusters keep their names and folders. */
 
 import assert from 'node:assert/strict';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -24,7 +24,7 @@ async function listed(program: Program): Promise<Line[]> {
   }));
 }
 
-/** Names and folders do not depend on the size of a cluster, and one node starts fastest. */
+/** These tests do not depend on the cluster size, and a single node starts fastest. */
 const upAlone = ['up', '-d', '-n', '1', '--port', '0'];
 
 /** Returns a program with a stopped cluster, and the data folder of that cluster. */
@@ -45,7 +45,7 @@ async function takenPort(t: TestContext): Promise<string> {
   return String(port);
 }
 
-test('an `up` that fails does not forget a stopped cluster', async (t) => {
+test('a failed `up` keeps a stopped cluster of the same name listed and restartable', async (t) => {
   const [program, dataDir] = await withStopped(t);
   const stopped = [{ name: 'default', state: 'stopped', dataDir }];
   const recording = join(program.home, 'run.jsonl');
@@ -73,7 +73,7 @@ test('an `up` that fails does not forget a stopped cluster', async (t) => {
   assert.deepEqual(await listed(program), []);
 });
 
-test('an `up` that fails leaves no folder, and empties none that it was given', async (t) => {
+test('a failed `up` removes a data folder that it created, and leaves an existing one empty', async (t) => {
   const program = Program.create(t);
   const port = await takenPort(t);
   const fresh = join(program.home, 'fresh');
@@ -88,7 +88,7 @@ test('an `up` that fails leaves no folder, and empties none that it was given', 
   assert.equal(existsSync(join(program.home, 'home')), false);
 });
 
-test('an `up` that fails leaves the ready-file of another cluster', async (t) => {
+test('a failed `up` does not touch the --ready-file of another cluster', async (t) => {
   const program = Program.create(t);
   const file = join(program.home, 'ready.json');
   writeFileSync(file, 'theirs');
@@ -99,7 +99,7 @@ test('an `up` that fails leaves the ready-file of another cluster', async (t) =>
   assert.deepEqual(readdirSync(program.home), ['ready.json']);
 });
 
-test('a file that cannot be written is told before the work begins', async (t) => {
+test('an unwritable --history, --report or --ready-file is reported before any work starts', async (t) => {
   const program = Program.create(t);
   const file = join(program.home, 'missing', 'file');
   for (const args of [
@@ -114,7 +114,7 @@ test('a file that cannot be written is told before the work begins', async (t) =
   }
 });
 
-test('a command that fails leaves the file that it would have written', async (t) => {
+test('a failed `check` neither creates nor overwrites its --history file', async (t) => {
   const program = Program.create(t);
   const [present, absent] = [join(program.home, 'present'), join(program.home, 'absent')];
   writeFileSync(present, 'mine');
@@ -126,7 +126,7 @@ test('a command that fails leaves the file that it would have written', async (t
   assert.equal(existsSync(absent), false);
 });
 
-test('a temporary cluster gives its name back to the stopped one', async (t) => {
+test('a stopped cluster is listed again after a temporary cluster of the same name ends', async (t) => {
   const [program, dataDir] = await withStopped(t);
   const stopped = [{ name: 'default', state: 'stopped', dataDir }];
   assert.equal((await program.run(...upAlone)).code, 0);
@@ -140,7 +140,7 @@ test('a temporary cluster gives its name back to the stopped one', async (t) => 
   assert.equal(existsSync(dataDir), false);
 });
 
-test('destroy leaves the data that a cluster of another name uses', async (t) => {
+test('destroy refuses to delete a data folder that another running cluster uses', async (t) => {
   const [program, dataDir] = await withStopped(t);
   const other = ['--name', 'other'];
   const up = await program.run('up', '-d', '--port', '0', '--data-dir', dataDir, ...other);
@@ -153,7 +153,7 @@ test('destroy leaves the data that a cluster of another name uses', async (t) =>
   assert.equal(existsSync(dataDir), false);
 });
 
-test('an unusable home folder is one line, whatever the verb', async (t) => {
+test('an unusable LETO_CLUSTER_HOME fails `up` with a one-line error, while ps, down and destroy succeed', async (t) => {
   const program = Program.create(t);
   const file = join(program.home, 'home');
   writeFileSync(file, 'a file');

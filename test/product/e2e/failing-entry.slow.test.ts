@@ -1,4 +1,7 @@
-/** Follows docs/operating/backups.md after a planted bug has let one entry stop every node. */
+/**
+ * Follows the recovery steps in docs/operating/backups.md after an injected bug makes one log entry
+ * crash every node.
+ */
 
 import assert from 'node:assert/strict';
 import { existsSync, writeFileSync } from 'node:fs';
@@ -10,7 +13,10 @@ import { reservePorts } from '../../helpers/ports.js';
 import { Program } from '../../helpers/program.js';
 import { steadyFlags } from '../../helpers/timing.js';
 
-/** Makes the host throw when a script calls one certain command. The message quotes a value, as V8's often do. */
+/**
+ * Makes Node throw when a script calls one particular command. The message quotes a value, as V8's
+ * often do.
+ */
 const plantedBug = `
 const { toLowerCase } = String.prototype;
 String.prototype.toLowerCase = function planted() {
@@ -18,7 +24,7 @@ String.prototype.toLowerCase = function planted() {
   return toLowerCase.call(this);
 };`;
 
-test('an entry that stops every node is named, and the state before it is restored', async (t) => {
+test('when a log entry crashes the nodes, the error gives its index and -before-index recovers the earlier state', async (t) => {
   const program = Program.create(t);
   const [preload, data, file, rescued] = ['bug.cjs', 'data', 'backup', 'rescued'].map((name) =>
     join(program.home, name),

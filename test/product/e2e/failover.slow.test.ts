@@ -1,4 +1,4 @@
-/** Writes while leaders are killed or stopped again and again. */
+/** Writes continue while leaders are repeatedly killed or stopped. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -17,7 +17,7 @@ testKilledLeaders('message-port', 20, {});
 testKilledLeaders('tcp', 20);
 testKillOfAll('tcp');
 
-test('leaders are stopped gracefully under writes, and no write is left uncertain (3.10)', async () => {
+test('stopping leaders gracefully under load leaves no write with an unknown outcome (3.10)', async () => {
   await using cluster = await LocalCluster.start({ ...steadyTiming, ...(await clusterPorts()) });
   await cluster.waitForReady();
   const load = new WriteLoad(leaderIn(cluster), 4);

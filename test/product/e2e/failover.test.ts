@@ -1,4 +1,4 @@
-/** A few kills under writes. failover.slow.test.ts has many. */
+/** Kills a few nodes under write load. failover.slow.test.ts kills many more. */
 
 import { testKilledLeaders, testKillOfAll } from './kills.js';
 

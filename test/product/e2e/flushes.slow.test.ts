@@ -15,7 +15,7 @@ import { atEnd, endWithTest } from '../../helpers/resources.js';
 const fileOf = (path: string) => fileURLToPath(new URL(`../../../../${path}`, import.meta.url));
 const allKinds = ['batch', 'file', 'folder'];
 
-/** Runs Node with `args`. `kinds` returns what its threads have flushed so far. */
+/** Runs Node with `args`. `kinds` returns the kinds of flush that its threads have made so far. */
 function run(t: TestContext, ...args: string[]) {
   const { home: cwd, env } = Program.create(t);
   const FLUSH_NOTES = join(cwd, 'flushes');
@@ -47,7 +47,7 @@ for (const [options, expected] of [
   ['{ flush: true }', allKinds],
   ["{ dataDir: 'kept', flush: false }", allKinds],
 ] as const) {
-  test(`startCluster(${options}) flushes ${expected.join(', ') || 'nothing'}, also after a temporary cluster`, async (t) => {
+  test(`startCluster(${options}) ${expected.length > 0 ? 'flushes its data' : 'flushes nothing'} to disk, even after a temporary cluster ran in the same process`, async (t) => {
     const script = `(async () => { for (const options of [{}, ${options}]) {
       const cluster = await require(process.argv[1]).startCluster({ nodes: 1, ...options });
       for (const verb of ['snapshot', 'kill', 'restart']) await cluster[verb]('n1');
@@ -60,9 +60,9 @@ for (const [options, expected] of [
 }
 
 for (const line of ['up --headless --port 0 -n 1 --flush', 'bench', 'check', 'stress'])
-  test(`${line} flushes`, (t) => assertFlushes(t, programFile, ...line.split(' ')));
+  test(`leto-cluster ${line} flushes log batches, files and folders to disk`, (t) => assertFlushes(t, programFile, ...line.split(' ')));
 
-test('leto flushes', async (t) => {
+test('leto flushes log batches, files and folders to disk', async (t) => {
   const port = await reservePorts(2);
   const node = ['-id', 'n1', '-listen', `127.0.0.1:${port}`, '-raftbind', `127.0.0.1:${port + 1}`];
   await assertFlushes(t, fileOf('bin/leto.js'), ...node, '-raftdir', 'kept');

@@ -1,7 +1,7 @@
 /**
- * Clients that find the leader by themselves, through a kill of the leader: those of Redis Cluster and
- * of Redis Sentinel, with their defaults, and plain ones that a follower forwards. Every acknowledged
- * write must be there, and none twice.
+ * Tests clients that follow the leader through a failover: Redis Cluster and Redis Sentinel clients
+ * with default options, and plain clients whose commands a follower forwards. Every acknowledged
+ * write must be applied exactly once.
  */
 
 import assert from 'node:assert/strict';
@@ -30,7 +30,7 @@ async function startFor(t: TestContext, follower: FollowerMode) {
   };
 }
 
-/** Counts to 100, one acknowledged write after the other; the leader dies after the tenth. */
+/** Increments a counter until 100 writes are acknowledged, and kills the leader after the tenth. */
 async function countThroughFailover(client: Counter, killLeader: () => Promise<unknown>) {
   let uncertain = 0;
   for (let acknowledged = 1; acknowledged <= 100; ) {
@@ -46,7 +46,7 @@ async function countThroughFailover(client: Counter, killLeader: () => Promise<u
   }
 }
 
-test('ioredis as a client of Redis Cluster', async (t) => {
+test('ioredis in Cluster mode follows a failover without losing or repeating a write', async (t) => {
   const { ports, killLeader } = await startFor(t, 'moved');
   const client = new ClusterClient(ports.map((port) => ({ host, port })));
   t.after(() => client.disconnect());
@@ -54,7 +54,7 @@ test('ioredis as a client of Redis Cluster', async (t) => {
   await countThroughFailover(client, killLeader);
 });
 
-test('node-redis as a client of Redis Cluster', async (t) => {
+test('node-redis in Cluster mode follows a failover without losing or repeating a write', async (t) => {
   const { ports, killLeader } = await startFor(t, 'moved');
   const client = createCluster({
     rootNodes: ports.map((port) => ({ url: `redis://${host}:${port}` })),
@@ -65,7 +65,7 @@ test('node-redis as a client of Redis Cluster', async (t) => {
   await countThroughFailover({ incr: (key) => client.incr(key) as Promise<number> }, killLeader);
 });
 
-test('ioredis as a client of Redis Sentinel', async (t) => {
+test('ioredis in Sentinel mode follows a failover without losing or repeating a write', async (t) => {
   const { ports, killLeader } = await startFor(t, 'readonly');
   const client = endWithTest(
     t,
@@ -79,7 +79,7 @@ test('ioredis as a client of Redis Sentinel', async (t) => {
   await countThroughFailover(client, killLeader);
 });
 
-test('a plain client of a leader that loses its leadership, which notices nothing', async (t) => {
+test('in proxy mode, a client of a leader that is deposed sees no errors', async (t) => {
   const cluster = await endWithTest(
     t,
     LocalCluster.start({ ...steadyTiming, port: 0, follower: 'proxy' }),
@@ -104,7 +104,7 @@ test('a plain client of a leader that loses its leadership, which notices nothin
   await open;
 });
 
-test('plain clients of a node that begins to lead, which notice nothing', async (t) => {
+test('in proxy mode, clients of a follower that becomes leader see no errors, even during BLPOP', async (t) => {
   const cluster = await endWithTest(
     t,
     LocalCluster.start({ ...steadyTiming, port: 0, follower: 'proxy' }),
@@ -131,7 +131,7 @@ test('plain clients of a node that begins to lead, which notice nothing', async 
   );
 });
 
-test('a plain client of a follower that forwards, which notices nothing', async (t) => {
+test('in proxy mode, a client of a follower sees no errors when the leader is killed', async (t) => {
   const cluster = await endWithTest(
     t,
     LocalCluster.start({ ...steadyTiming, port: 0, follower: 'proxy' }),

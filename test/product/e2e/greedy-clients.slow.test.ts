@@ -1,4 +1,4 @@
-/** Clients that take all they can get must not cost the leader its term, nor others their writes. */
+/** Clients that flood the leader must not cause an election or make other clients' writes fail. */
 
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
@@ -24,7 +24,7 @@ async function connectTo(port: number, t: TestContext): Promise<Socket> {
   return socket;
 }
 
-/** Sends the bytes and resolves when the last command, an ECHO of this call's own, is answered. */
+/** Sends the pipeline followed by `ECHO mark`, and resolves when the ECHO is answered. */
 async function sendPipeline(socket: Socket, pipeline: string, mark: string): Promise<void> {
   socket.write(pipeline + encodeRequest(['echo', mark]), 'latin1');
   let tail = '';
@@ -44,7 +44,7 @@ const pipelines = {
   'empty lines': '\r\n'.repeat(20),
 };
 
-test('greedy pipelines and idle connections change no term and stop no writes', async (t) => {
+test('floods of pipelined commands and idle connections cause no election and no failed write', async (t) => {
   const options = { port: 0, electionTimeoutMs: [600, 1200] } as const;
   const cluster = await endWithTest(t, LocalCluster.start(options));
   await cluster.waitForReady();
@@ -75,7 +75,7 @@ test('greedy pipelines and idle connections change no term and stop no writes', 
   await load.stop();
 });
 
-/** Returns the first message of a TLS client, which costs a server much and its sender nothing. */
+/** Returns a TLS ClientHello, which is cheap to send and expensive for a server to answer. */
 async function clientHello(t: TestContext): Promise<Buffer> {
   const server = endWithTest(t, createServer());
   await once(server.listen(0, '127.0.0.1'), 'listening');
@@ -86,7 +86,7 @@ async function clientHello(t: TestContext): Promise<Buffer> {
   return hello;
 }
 
-test('a thousand TLS handshakes at once change no term', {
+test('1,000 concurrent TLS handshakes cause no election', {
   skip: missing('openssl'),
 }, async (t) => {
   const tls = await (await Authority.create(t)).identity('nodes');

@@ -1,6 +1,7 @@
 /**
- * Loaded into a program by hanging-disk.slow.test.ts. Makes each flush of a file stick in a system call, by opening the
- * named pipe `HANGING_PIPE`, which has no writer. It first creates a file beside the pipe to say so.
+ * Loaded into a program by hanging-disk.slow.test.ts. Makes each file flush block in a system call,
+ * by opening the named pipe `HANGING_PIPE`, which has no writer. Before blocking, it creates a
+ * marker file beside the pipe.
  */
 
 import fs from 'node:fs';

@@ -1,4 +1,4 @@
-/** Signals end the programs even while a thread is stuck in a flush. */
+/** Signals terminate the programs even while a thread is stuck in a flush. */
 
 import assert from 'node:assert/strict';
 import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
@@ -14,7 +14,9 @@ import { missing } from '../../helpers/tools.js';
 const letoFile = fileURLToPath(new URL('../../../../bin/leto.js', import.meta.url));
 const needs = { skip: missing('mkfifo') };
 
-/** Runs Node with a disk that hangs once `hang` is called. That resolves when a thread is stuck. */
+/**
+ * Runs Node with a disk that hangs once `hang` is called. `hang` resolves when a thread is stuck.
+ */
 function run(t: TestContext, ...args: string[]) {
   const { home: cwd, env } = Program.create(t);
   const [HANGING_PIPE, TMPDIR] = [join(cwd, 'pipe'), join(cwd, 'tmp')];
@@ -41,13 +43,13 @@ function hasEnded(child: ChildProcess): boolean {
   return child.exitCode !== null || child.signalCode !== null;
 }
 
-/** Signals that arrive together count as one, so this sends as many as it takes. */
+/** Repeats the signal until the child exits, because signals that arrive together count as one. */
 function signalUntilEnded(child: ChildProcess, signal: NodeJS.Signals): Promise<void> {
   return until(() => !child.kill(signal) || hasEnded(child));
 }
 
 for (const signal of ['SIGTERM', 'SIGINT'] as const) {
-  test(`repeating ${signal} ends leto while a flush hangs`, needs, async (t) => {
+  test(`repeated ${signal} terminates leto while a disk flush hangs`, needs, async (t) => {
     const nodes = await LetoNodes.create(t);
     const ports = ['-listen', `:${nodes.respPort(1)}`, '-raftbind', `:${nodes.raftPort(1)}`];
     const { start, hang } = run(t, letoFile, '-id', 'id1', '-raftdir', 'data', ...ports);
@@ -59,7 +61,7 @@ for (const signal of ['SIGTERM', 'SIGINT'] as const) {
   });
 }
 
-test('repeating a signal ends `up` while a flush hangs, and deletes its data', needs, async (t) => {
+test('repeated SIGHUP terminates `up` while a disk flush hangs, and its temporary data is deleted', needs, async (t) => {
   const nodes = await LetoNodes.create(t);
   const flags = ['--nodes', '1', '--flush', '--port', `${nodes.respPort(1)}`];
   const { start, hang, cwd, temporary } = run(
@@ -81,7 +83,7 @@ test('repeating a signal ends `up` while a flush hangs, and deletes its data', n
 });
 
 test(
-  'one signal ends a backup while its flush hangs, and deletes the partial file',
+  'a single SIGINT terminates a backup whose flush hangs, and the partial file is deleted',
   needs,
   async (t) => {
     const nodes = await LetoNodes.create(t);

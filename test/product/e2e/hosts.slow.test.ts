@@ -26,11 +26,11 @@ const keyCount = 6;
 /** This many answers under a fault show that the cluster serves clients. */
 const answersMin = 100;
 const patienceMs = 3000;
-/** Nobody slows these nodes down. */
+/** The nodes' clocks run at normal speed throughout. */
 const speeds = [{ fromNs: 0, speed: 1 }];
 const bounds = { configurationsMax: 2_000_000, isOverdue: () => false };
 
-/** Three `leto` nodes as in Leto's README, each on a host of its own. */
+/** Three `leto` nodes as in Leto's README, each on a separate host. */
 class LetoHosts {
   readonly hosts: Hosts;
   readonly addresses: readonly Address[];
@@ -60,7 +60,7 @@ class LetoHosts {
     return nodes;
   }
 
-  /** Resolves with the leader's host when all these hosts name it and it is not `before`. */
+  /** Resolves with the leader's host once all these hosts agree on a leader other than `before`. */
   async leader(hosts: readonly number[], before = 0): Promise<number> {
     for (;;) {
       const leaders = new Set(await Promise.all(hosts.map((host) => this.leaderKnownTo(host))));
@@ -70,19 +70,19 @@ class LetoHosts {
     }
   }
 
-  /** Resolves when the host has noticed that it does not hear this leader. Another may lead by then. */
+  /** Resolves when the host no longer reports this leader. Another node may lead by then. */
   async untilLost(host: number, leader: number): Promise<void> {
     await until(async () => (await this.leaderKnownTo(host)) !== leader);
   }
 
-  /** Resolves with the leader that the host names; null when it knows none. */
+  /** Resolves with the leader that the host reports, or with null if it knows none. */
   async leaderKnownTo(host: number): Promise<number | null> {
     const reply = await this.#askForLeader(this.addresses[host - 1] as Address);
     const [id] = reply.type === 'array' ? reply.items : [];
     return id?.type === 'bulk' ? Number(id.bytes.slice('id'.length)) : null;
   }
 
-  /** Asks again when a busy machine delays the answer for too long. */
+  /** Sends RAFT LEADER, and retries if the request times out on a busy machine. */
   async #askForLeader(address: Address): Promise<RespReply> {
     for (;;) {
       const connection = await ClientConnection.open(address, patienceMs).catch(() => null);
@@ -183,7 +183,7 @@ const networkFaults: Readonly<Record<string, NetworkFault>> = {
   },
 };
 
-test('Leto: three hosts stay linearizable while their network is cut in four ways', {
+test('leto on three hosts stays linearizable under four kinds of network partition', {
   skip: withoutHosts(),
 }, async (t) => {
   const nodes = await LetoHosts.start(t);

@@ -1,6 +1,6 @@
 /**
- * Hosts with an address each on this machine, for tests that cut the network. Needs root and
- * iproute2.
+ * Simulates hosts with separate IP addresses on this machine, for tests that cut the network. Needs
+ * root and iproute2.
  */
 
 import { execFile, spawnSync } from 'node:child_process';
@@ -64,12 +64,12 @@ export class Hosts {
     return addressOf(host);
   }
 
-  /** The words that make a command run on that host when they precede it. */
+  /** Returns the prefix that makes a command run on this host. */
   on(host: number): readonly string[] {
     return ['ip', 'netns', 'exec', namespaceOf(host)];
   }
 
-  /** Tells all hosts which names lead to which host, also those whose processes run already. */
+  /** Maps names to hosts in /etc/hosts of every host. Running processes see the change too. */
   async name(hostsByName: Readonly<Record<string, number>>): Promise<void> {
     const lines = Object.entries(hostsByName).map(([name, host]) => `${addressOf(host)} ${name}\n`);
     for (const namespace of this.numbers.map(namespaceOf)) {
@@ -79,7 +79,7 @@ export class Hosts {
     }
   }
 
-  /** Loses what `from` sends to `to`; the other direction is not affected. */
+  /** Drops the packets from `from` to `to`. The other direction is not affected. */
   async cut(from: number, to: number): Promise<void> {
     await link(from, to, unusedHardwareAddress);
   }

@@ -1,4 +1,4 @@
-/** The HTTP ports of `leto-cluster up --http-port`, asked by curl and fetch. */
+/** The HTTP ports of `leto-cluster up --http-port`, tested with curl and fetch. */
 
 import assert from 'node:assert/strict';
 import { readFile, writeFile } from 'node:fs/promises';
@@ -17,7 +17,7 @@ const program = Program.create(fileEnding());
 
 type Ask = (method: string, url: string, body?: string) => Promise<HttpReply>;
 
-/** Asks with `curl -L`, as a user types it; the status is 0 when there is no answer. */
+/** Sends the request with `curl -L`, as a user would. The status is 0 if there is no response. */
 const askByCurl: Ask = (method, url, body) => {
   const data = body === undefined ? [] : ['--data-binary', body];
   return curl('-L', '-X', method, ...data, url);
@@ -42,7 +42,7 @@ async function status(): Promise<Status> {
 }
 
 for (const [name, ask, skip] of asks) {
-  test(`${name}: a write at one node is read at all nodes, also after the leader is killed`, {
+  test(`${name}: an HTTP write to a follower can be read on all nodes, also after the leader is killed`, {
     skip,
   }, async (t) => {
     const readyFile = join(program.home, `ready-${name}.json`);
@@ -85,7 +85,7 @@ for (const [name, ask, skip] of asks) {
   });
 }
 
-test('a follower replies raft.Server: Not current leader, with the URL of the leader', async (t) => {
+test('a follower answers an HTTP write with a 307 redirect to the leader', async (t) => {
   t.after(() => program.run('down', '--all'));
   const ports = await reservePorts(6);
   const passwordFile = join(program.home, 'password');
@@ -108,7 +108,7 @@ test('a follower replies raft.Server: Not current leader, with the URL of the le
   assert.equal((await fetch(location, { ...request, headers })).status, 200);
 });
 
-test('an HTTP port in use is one clear error line', async (t) => {
+test('up prints a one-line error if the HTTP port is in use or overlaps the Redis ports', async (t) => {
   t.after(() => program.run('down', '--all'));
   const ports = await reservePorts(3);
   const same = ['-n', '1', '-p', `${ports}`, '--http-port', `${ports}`];

@@ -1,4 +1,4 @@
-/** Keyspace events that are turned on at the start: in the library, with `up` and with `leto`. */
+/** Keyspace events enabled at startup: in the library, with `up` and with `leto`. */
 
 import assert from 'node:assert/strict';
 import { writeFile } from 'node:fs/promises';
@@ -28,7 +28,7 @@ async function lettersAt(t: TestContext, port: number): Promise<string | undefin
   return (reply as string[])[1];
 }
 
-/** Subscribes to an event, and returns a list that grows by the key of each one. */
+/** Subscribes to an event type, and returns a list that collects the key of each event. */
 async function listen(listener: Redis, event: string): Promise<string[]> {
   const keys: string[] = [];
   listener.on('message', (_, key) => keys.push(key));
@@ -37,7 +37,7 @@ async function listen(listener: Redis, event: string): Promise<string[]> {
 }
 
 for (const engine of ['raft', 'sentinel'] as const) {
-  test(`on ${engine}, keyspace events go on after a failover, and a restarted node has them on`, {
+  test(`${engine} engine: keyspace events continue after a failover, and stay enabled on a restarted node`, {
     skip: engine === 'sentinel' && missing('redis-server'),
   }, async (t) => {
     const cluster = await start(t, { engine, notifyKeyspaceEvents: 'Ex' });
@@ -68,7 +68,7 @@ test('an added node publishes keyspace events', async (t) => {
   await until(() => keys.includes('new'));
 });
 
-test('a restarted node does not publish the events of its log again', async (t) => {
+test('a restarted node does not republish keyspace events while it replays its log', async (t) => {
   const cluster = await start(t, { notifyKeyspaceEvents: 'E$' });
   const client = cluster.client();
   await client.set('old', 1);
@@ -86,14 +86,14 @@ test('a restarted node does not publish the events of its log again', async (t) 
   assert.deepEqual(keys, ['new']);
 });
 
-test('startCluster names the option whose letters are wrong', async (t) => {
+test('startCluster rejects invalid notifyKeyspaceEvents flags with LETO_BAD_OPTION', async (t) => {
   await assert.rejects(start(t, { notifyKeyspaceEvents: 'expired' }), {
     code: 'LETO_BAD_OPTION',
     message: /^`notifyKeyspaceEvents` is "expired"; use only the letters /,
   });
 });
 
-test('up takes --notify-keyspace-events', async (t) => {
+test('up --notify-keyspace-events applies the setting to every node', async (t) => {
   const program = Program.create(t);
   await program.run('up', '-d', '--port', '0', ...steadyFlags, '--notify-keyspace-events', 'KEA');
   const { nodes } = JSON.parse((await program.run('status', '--json')).stdout);

@@ -37,7 +37,7 @@ test('kill -9 of the whole program during writes loses no acknowledged write', a
   assert.equal((await program.run('destroy')).code, 0);
 });
 
-test('the next start of the same name deletes the temporary data of a killed program', async () => {
+test('after kill -9 of a temporary cluster, `up` with the same name starts with a new data folder', async () => {
   const port = String(await reservePorts(3));
   const { child, status } = await startReady('temporary', '-n', '1', '--port', port);
   child.kill('SIGKILL');
@@ -49,7 +49,10 @@ test('the next start of the same name deletes the temporary data of a killed pro
   await program.run('down');
 });
 
-/** Starts a cluster in the foreground. A killed program leaves its ready-file, so each needs another name. */
+/**
+ * Starts a cluster in the foreground. Each call needs a different `fileName`, because a killed
+ * program leaves its ready-file behind.
+ */
 async function startReady(fileName: string, ...flags: string[]) {
   const readyFile = join(program.home, `${fileName}.json`);
   const child = program.start('up', '--headless', '--ready-file', readyFile, ...flags);

@@ -1,4 +1,4 @@
-/** Tests of writes while nodes are killed, for both tiers. */
+/** Tests of writes while nodes are killed, shared by the fast and the slow test tier. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -20,7 +20,7 @@ export function testKilledLeaders(
   rounds: number,
   timing: ClusterOptions = steadyTiming,
 ): void {
-  test(`${transport}: ${rounds} leaders are killed under writes, and no acknowledged write is lost`, async () => {
+  test(`${transport}: killing the leader ${rounds} times under load loses no acknowledged write`, async () => {
     await using cluster = await LocalCluster.start({
       ...timing,
       ...(await clusterPorts()),
@@ -43,7 +43,7 @@ export function testKilledLeaders(
 }
 
 export function testKillOfAll(transport: TransportKind): void {
-  test(`${transport}: all nodes are killed under writes, and no acknowledged write is lost`, async () => {
+  test(`${transport}: killing all nodes under load loses no acknowledged write`, async () => {
     await using cluster = await LocalCluster.start({
       ...steadyTiming,
       ...(await clusterPorts()),

@@ -1,4 +1,4 @@
-/** deploy/kubernetes.yaml and the commands of its manual, against a real API server. */
+/** Tests deploy/kubernetes.yaml and the documented commands against a real API server. */
 
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
@@ -19,29 +19,31 @@ const apply = 'kubectl apply -f deploy/kubernetes.yaml';
 const five = ['leto-0', 'leto-1', 'leto-2', 'leto-3', 'leto-4'];
 const four = five.slice(0, 4);
 
-test('Kubernetes', { skip }, async (t) => {
+test('the Kubernetes manifest and the documented commands work against a real API server', { skip }, async (t) => {
   const hosts = await Hosts.create(t, 7);
   const api = await ApiServer.start(t, hosts.on(1));
   await t.test('a new cluster', async (t) => {
     await api.run('label', 'namespace/default', 'pod-security.kubernetes.io/enforce=restricted');
     const operator = new Operator(t, api, 'default', hosts);
-    await step(t, 'starts under the restricted profile', operator, create);
-    await step(t, 'answers all published queries', operator, () => scrape(t, operator, hosts));
-    await step(t, 'grows, and keeps its size when the file is applied', operator, grow);
-    await step(t, 'replaces the volume of the first pod', operator, replace);
-    await step(t, 'shrinks, and takes a removed pod back', operator, shrink);
-    await step(t, 'stays down without a majority of its volumes', operator, loseMajority);
-    await step(t, 'is restored from the volume that is left', operator, restore);
+    await step(t, 'starts under the restricted Pod Security profile', operator, create);
+    await step(t, 'has data for every documented Prometheus query', operator, () => scrape(t, operator, hosts));
+    await step(t, 'scales up, and keeps its size when the manifest is reapplied', operator, grow);
+    await step(t, 'recovers when the volume of the first pod is replaced', operator, replace);
+    await step(t, 'scales down, and lets a removed pod rejoin', operator, shrink);
+    await step(t, 'stays down after a majority of its volumes is lost', operator, loseMajority);
+    await step(t, 'can be restored from a surviving volume', operator, restore);
   });
-  await t.test('a cluster of the released file', async (t) => {
+  await t.test("a cluster created from an earlier release's manifest", async (t) => {
     await api.run('create', 'namespace', 'released');
     const operator = new Operator(t, api, 'released', hosts);
-    await step(t, 'splits when it is applied again and scaled', operator, split);
-    await step(t, 'is upgraded, and shuts out the other cluster', operator, upgrade);
+    await step(t, 'splits into two clusters when it is scaled up', operator, split);
+    await step(t, "rejects the second cluster's pod after an upgrade", operator, upgrade);
   });
 });
 
-/** Each step builds on the one before, so the first failure ends the story. */
+/**
+ * Runs one step as a subtest. Each step builds on the previous one, so a failure skips the rest.
+ */
 async function step(
   t: TestContext,
   title: string,
@@ -64,7 +66,7 @@ async function allHoldTheBalance(operator: Operator, pods: readonly string[]): P
   await operator.untilReply('leto-0', 'raft status', voters);
 }
 
-/** The command that creates the cluster. */
+/** Runs the documented command that creates the cluster. */
 function init(operator: Operator): Promise<string> {
   const command = documentedCommands('Create the').find(({ words }) => words.includes('init.sh'));
   return operator.type(command?.words ?? '');
@@ -145,7 +147,7 @@ async function split(operator: Operator): Promise<void> {
   const released = execFileSync('git', ['show', 'eeee35a:deploy/kubernetes.yaml'], { cwd: root });
   writeFileSync(join(operator.folder, 'released.yaml'), released);
   await operator.type(documentedCommands('Create the cluster')[0]?.words ?? '');
-  // A first `apply` leaves JOIN empty, just as a later one does.
+  // In the old manifest, every `apply` leaves JOIN empty, so a new pod starts a second cluster.
   await operator.type('kubectl apply -f released.yaml');
   await operator.type('kubectl scale statefulset/leto --replicas=4');
   await operator.untilReady(...four);

@@ -1,4 +1,7 @@
-/** The programs on the disks of laptops: without LevelDB, among clutter, with few descriptors, and writing to devices. */
+/**
+ * Tests the programs under typical laptop conditions: a missing LevelDB binary, stray OS files, a
+ * low open-file limit, and output to devices.
+ */
 
 import assert from 'node:assert/strict';
 import { execFileSync, spawnSync } from 'node:child_process';
@@ -19,7 +22,9 @@ import { endWithTest, temporaryFolder } from '../../helpers/resources.js';
 
 const fileOf = (path: string) => fileURLToPath(new URL(`../../../../${path}`, import.meta.url));
 const letoFile = fileOf('bin/leto.js');
-/** Shorter than any of the waits that these failures must not cause. */
+/**
+ * Shorter than any timeout that these failures could run into, so a slow failure fails the test.
+ */
 const runMsMax = 25_000;
 
 function run(program: Program, words: readonly string[], env: NodeJS.ProcessEnv = {}) {
@@ -41,7 +46,7 @@ async function leaveData(program: Program): Promise<void> {
   await succeed(program, 'down');
 }
 
-test('without a binary of LevelDB, all that needs it says so in one line', async (t) => {
+test('without a LevelDB binary, every command that needs it fails with a one-line error', async (t) => {
   const program = Program.create(t);
   await leaveData(program);
   const port = await reservePorts(2);
@@ -59,7 +64,7 @@ test('without a binary of LevelDB, all that needs it says so in one line', async
     [letoFile, '-raftdir', 'old/n1', '-backup', 'new'],
     ['-e', start, fileOf('dist/app/library/index.cjs')],
   ]) {
-    // The package looks for its binaries in this folder.
+    // classic-level looks for its binaries in this folder, which has none.
     const env = { CLASSIC_LEVEL_PREBUILD: program.home };
     const { status, stderr } = run(program, [process.execPath, ...words], env);
     assert.equal(status, 1, `${words}: ${stderr}`);
@@ -76,7 +81,7 @@ function addClutter(folder: string): string {
   return folder;
 }
 
-test('a folder with clutter takes a new cluster or a restore, and destroy removes it', async (t) => {
+test('stray OS files such as .DS_Store in a data folder do not disturb up, restore or destroy', async (t) => {
   const program = Program.create(t);
   const home = addClutter(join(program.home, 'home'));
   const old = addClutter(join(program.home, 'old'));
@@ -103,7 +108,7 @@ function upWithLimit(program: Program, limit: number, ...args: string[]) {
   ]);
 }
 
-test('3, 5 and 9 nodes serve with 256 descriptors', async (t) => {
+test('clusters of 3, 5 and 9 nodes serve clients under a limit of 256 open files', async (t) => {
   const program = Program.create(t);
   for (const nodes of ['3', '5', '9']) {
     const { status, stdout, stderr } = upWithLimit(program, 256, '-n', nodes, '--json');
@@ -117,7 +122,7 @@ test('3, 5 and 9 nodes serve with 256 descriptors', async (t) => {
   }
 });
 
-test('a limit under which no client could be served is named in one line', async (t) => {
+test('up fails with a one-line ulimit hint if the open-file limit is too low to serve clients', async (t) => {
   const program = Program.create(t);
   await leaveData(program);
   for (const [limit, ...args] of [
@@ -132,7 +137,7 @@ test('a limit under which no client could be served is named in one line', async
   }
 });
 
-test('leto names a limit that is too low, too', async (t) => {
+test('leto fails with a one-line ulimit hint if the open-file limit is too low', async (t) => {
   const words = ['sh', '-c', 'ulimit -n 40 && exec "$0" "$@"', process.execPath, letoFile];
   const port = await reservePorts(2);
   const node = ['-id', 'n1', '-listen', `127.0.0.1:${port}`, '-raftbind', `127.0.0.1:${port + 1}`];
@@ -141,7 +146,7 @@ test('leto names a limit that is too low, too', async (t) => {
   assert.match(stderr, /^leto: cannot start 1 node: .*ulimit -n 4096.*\n$/);
 });
 
-test('a pipe as ready file is written, and neither renamed nor deleted', async (t) => {
+test('ReadyFile writes to a named pipe without replacing or deleting it', async (t) => {
   const folder = temporaryFolder(t);
   const pipe = join(folder, 'pipe');
   execFileSync('mkfifo', [pipe]);
@@ -154,7 +159,7 @@ test('a pipe as ready file is written, and neither renamed nor deleted', async (
   assert.deepEqual(readdirSync(folder), ['pipe']);
 });
 
-test('an output file may be standard output, but a backup may be no pipe', async (t) => {
+test('an output file can be /dev/stdout, but backup refuses to write to a named pipe', async (t) => {
   const program = Program.create(t);
   const url = new URL('../../../src/programs/cli/shell/output-file.js', import.meta.url);
   const write = `import('${url}').then(async ({ OutputFile }) => {
@@ -168,13 +173,13 @@ test('an output file may be standard output, but a backup may be no pipe', async
   assert.ok(statSync(pipe).isFIFO());
 });
 
-test('a rename that is refused for good fails with the error of the system', async (t) => {
+test('renamePath retries an EPERM error 10 times, and then rejects with it', async (t) => {
   const failing = failCalls(t, { call: 'renameSync', code: 'EPERM', path: /^from$/ });
   await assert.rejects(renamePath('from', 'to'), { code: 'EPERM' });
   assert.equal(failing.count, 11);
 });
 
-test('the record of a cluster that cannot be read does not count as damaged', async (t) => {
+test('an EBUSY error on home.json is reported as an access error, not as corruption', async (t) => {
   failCalls(t, { call: 'readFile', code: 'EBUSY', path: /home\.json$/ });
   await assert.rejects(checkHomeVersion('held'), {
     code: 'LETO_DATA_UNWRITABLE',

@@ -1,4 +1,4 @@
-/** Values of 64 MiB beside the small writes of another client. */
+/** Writes a 64 MiB value while another client sends small writes. */
 
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
@@ -18,8 +18,8 @@ async function connectedTo(port: number, t: TestContext): Promise<Redis> {
 }
 
 for (const transport of ['message-port', 'tcp'] as TransportKind[]) {
-  test(`${transport}: small writes go on while a value of 64 MiB is stored, in the same term`, async (t) => {
-    // Other tests use the processors too, so a heartbeat may be late for a reason that is not in question.
+  test(`${transport}: storing a 64 MiB value causes no election, and small writes continue`, async (t) => {
+    // Use long timeouts, because other tests compete for the CPU and may delay a heartbeat.
     const options = { port: 0, transport, electionTimeoutMs: [1500, 3000] } as const;
     const cluster = await endWithTest(t, LocalCluster.start(options));
     await cluster.waitForReady();

@@ -1,4 +1,4 @@
-/** A lesson below the panels of its cluster or below its slides, in a real terminal. */
+/** Lessons in a real terminal, shown below the cluster's panels or as slides. */
 
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -59,7 +59,7 @@ function run(terminal: Terminal, line: string): void {
 }
 
 test(
-  'a student types a command as shown, uses another shell and the keys, goes back, and leaves',
+  'a student can complete steps from the prompt, another shell or a shortcut, then go back and quit',
   options,
   async () => {
     const { terminal, program, lesson } = open();
@@ -86,7 +86,7 @@ test(
 );
 
 test(
-  'with --auto a presenter goes on with space, and an old report is not lost',
+  'lesson asks before overwriting a report, and Space advances a step with --auto',
   options,
   async () => {
     const { terminal, program, lesson } = open();
@@ -107,7 +107,7 @@ test(
 );
 
 test(
-  'on a slide a student types a command, visits the dashboard and kills a node',
+  'in a slide lesson, a student can type a command, switch to the dashboard and kill a node',
   options,
   async () => {
     const directed = lessonText

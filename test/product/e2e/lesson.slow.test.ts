@@ -1,4 +1,4 @@
-/** All lessons with --auto on real clusters, and a lesson with a student. */
+/** Runs all lessons with --auto on real clusters, and some with a simulated student. */
 
 import assert from 'node:assert/strict';
 import { readFile, writeFile } from 'node:fs/promises';
@@ -25,12 +25,15 @@ function notesIn(stdout: string): TimedLessonEvent[] {
     .map((line) => JSON.parse(line) as TimedLessonEvent);
 }
 
-/** The titles of steps that were complete before anything was done. */
+/** Returns the titles of the steps that were already complete when they started. */
 function earlySteps(notes: readonly TimedLessonEvent[]): string[] {
   return notes.flatMap((note) => (note.type === 'step' && note.isComplete ? note.title : []));
 }
 
-/** Runs a lesson with --auto to its end. It controls time, so a busy machine changes nothing. */
+/**
+ * Runs a lesson to its end with --auto. The lesson controls time, so a busy machine does not affect
+ * the result.
+ */
 async function notesOfWhole(name: string, file: string): Promise<TimedLessonEvent[]> {
   const flags = ['--auto', '--json', '--report', file, '--name', name];
   const { code, stdout, stderr } = await program.run('lesson', name, ...flags);
@@ -58,7 +61,7 @@ describe('lessons', { concurrency: 2 }, () => {
   for (const lesson of lessons) {
     const { name, steps } = lesson;
     const skip = needsRedis(lesson) && missing('redis-server');
-    test(`${name} completes with --auto, and each step has its evidence`, { skip }, async () => {
+    test(`lesson ${name} completes with --auto, and its report lists the evidence for each step`, { skip }, async () => {
       const file = join(program.home, `${name}.md`);
       const notes = await notesOfWhole(name, file);
       const evidence = notes.flatMap((note) => (note.type === 'evidence' ? [note.text] : []));
@@ -72,7 +75,7 @@ describe('lessons', { concurrency: 2 }, () => {
   }
 });
 
-test('the lesson lost-entry shows UNCERTAIN to the client of the lost entry', async () => {
+test('in the lost-entry lesson, the client whose write is lost gets an UNCERTAIN error', async () => {
   const { stdout } = await program.run('lesson', 'lost-entry', '--auto');
   assert.match(stdout, /\(error\) UNCERTAIN /);
   assert.match(
@@ -86,7 +89,7 @@ test('the lesson lost-entry shows UNCERTAIN to the client of the lost entry', as
   );
 });
 
-test('with --web the lesson is given on a page, whose address is printed', async () => {
+test('lesson --web prints the URL of its page and runs to the end', async () => {
   const flags = ['--web', '--auto', '--pace', '0', '--json', '--name', 'page'];
   const { code, stdout, stderr } = await program.run('lesson', 'first-write', ...flags);
   assert.equal(code, 0, stderr + stdout);
@@ -95,14 +98,14 @@ test('with --web the lesson is given on a page, whose address is printed', async
   assert.ok(end?.type === 'end' && end.outcome.type === 'done');
 });
 
-test('a student presses Enter, runs a verb elsewhere, and leaves with Ctrl-C', async () => {
+test('a lesson advances on Enter or on a command from another shell, and Ctrl-C writes a partial report', async () => {
   const file = join(program.home, 'student.md');
   // In this version of the lesson, the student kills the leader.
   const lesson = join(program.home, 'election.md');
   await writeFile(lesson, fixtureText('37d78a9', 'lesson-election.md'));
   const { child, closed, says, output } = startLesson(lesson, '--json', '--report', file);
   await says(/"type":"step","number":1/);
-  // A lesson has its own timing.
+  // A lesson sets its own election timeouts, so there may be no leader at this moment.
   await retryUntil('there was no leader', async () => {
     const { code, stderr } = await program.run('--name', 'lesson', 'kill', 'leader');
     if (stderr.includes('there is no leader now')) return false;
@@ -128,7 +131,7 @@ test('a student presses Enter, runs a verb elsewhere, and leaves with Ctrl-C', a
   assert.equal((await program.run('status', '--name', 'lesson')).code, 3);
 });
 
-test('a write that a student sends from another terminal is answered in a later step', async () => {
+test("a write sent to a lesson's cluster from another terminal gets its reply in a later step", async () => {
   const { child, closed, says } = startLesson('first-write', '--json', '--name', 'other');
   await says(/"type":"step","number":1/);
   child.stdin?.write('\n');
@@ -144,7 +147,7 @@ test('a write that a student sends from another terminal is answered in a later 
   await closed;
 });
 
-test('lesson list has all lessons in teaching order', async () => {
+test('`lesson list` prints all lessons in teaching order', async () => {
   const { code, stdout } = await program.run('lesson', 'list');
   assert.equal(code, 0);
   const names = stdout.split('\n').flatMap((line) => line.split(' ')[0] || []);
@@ -156,7 +159,7 @@ test('lesson list has all lessons in teaching order', async () => {
   );
 });
 
-test('lesson list says which lesson needs Redis', async () => {
+test('`lesson list` marks the lessons that need Redis', async () => {
   const { stdout } = await program.run('lesson', 'list');
   assert.deepEqual(stdout.match(/^\S+(?=.* \(needs Redis\)$)/gm), ['why-raft']);
   const listed: { name: string; needsRedis: boolean }[] = JSON.parse(
@@ -168,7 +171,7 @@ test('lesson list says which lesson needs Redis', async () => {
   );
 });
 
-test('an unknown lesson and the end of the input are wrong usage', async () => {
+test('lesson exits with code 2 for an unknown lesson, or if stdin is closed without --auto', async () => {
   const unknown = await program.run('lesson', 'paxos');
   assert.equal(unknown.code, 2);
   assert.match(

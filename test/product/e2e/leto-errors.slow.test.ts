@@ -1,4 +1,4 @@
-/** `leto` processes: data folders, errors, and the end. */
+/** Startup errors, data folders and shutdown of `leto` processes. */
 
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
@@ -12,7 +12,7 @@ import { LetoNodes, LetoProcess, until } from '../../helpers/leto.js';
 import { atEnd, endWithTest, temporaryFolder } from '../../helpers/resources.js';
 import { cannotMount, mount } from '../../helpers/small-disk.js';
 
-test('data of another cluster cannot join, and stays usable', async (t) => {
+test("a node with another cluster's data cannot join, and its data stays usable", async (t) => {
   const nodes = await LetoNodes.create(t);
   nodes.run(1);
   await nodes.leader(1);
@@ -26,7 +26,7 @@ test('data of another cluster cannot join, and stays usable', async (t) => {
   assert.equal(await nodes.leader(2), 2);
 });
 
-test('Leto: a port in use is one clear error line that names the flag, and no panic', async (t) => {
+test('leto reports a port in use with a one-line error that names the flag', async (t) => {
   const nodes = await LetoNodes.create(t);
   nodes.run(1);
   await nodes.leader(1);
@@ -37,11 +37,11 @@ test('Leto: a port in use is one clear error line that names the flag, and no pa
     const message = `leto: port ${taken} is in use by another program; choose another ${flag}\n`;
     assert.ok(node.log.endsWith(message), node.log);
   }
-  // What failed has left no data, which would belong to a cluster of its own.
+  // The failed starts must have left no data, or node 2 would now belong to a separate cluster.
   await nodes.join(2, 1);
 });
 
-test('raftd: the data is readable for its user only, and is in -raftdir itself', async (t) => {
+test('leto stores its data directly in -raftdir, accessible only to the owner', async (t) => {
   const nodes = await LetoNodes.create(t);
   const node = nodes.run(1);
   await nodes.leader(1);
@@ -84,7 +84,7 @@ test('-verify describes the data of a folder, and exits with 1 when it is in use
   assert.equal(damaged.stdout, '');
 });
 
-test('a second process on a folder is refused, and the first keeps running', async (t) => {
+test('a second leto process on the same data folder is refused, and the first keeps running', async (t) => {
   const nodes = await LetoNodes.create(t);
   const first = nodes.run(1);
   await nodes.leader(1);
@@ -98,7 +98,7 @@ test('a second process on a folder is refused, and the first keeps running', asy
   assert.equal(await nodes.ask(1, 'get', 'a'), '1');
 });
 
-test('data of an unknown format version is not opened', async (t) => {
+test('leto refuses to open data with an unknown format version', async (t) => {
   const nodes = await LetoNodes.create(t);
   const node = nodes.run(1);
   await nodes.leader(1);
@@ -113,7 +113,7 @@ test('data of an unknown format version is not opened', async (t) => {
   assert.match(refused.log, /^leto: \S+node\.json has format version 99, but this program .*\n$/m);
 });
 
-test('a full disk ends its node with one error line, and the other two keep working', {
+test('a node with a full disk exits with a one-line error, and the other two keep working', {
   skip: cannotMount(),
 }, async (t) => {
   const nodes = await LetoNodes.create(t);
@@ -145,7 +145,7 @@ test('a full disk ends its node with one error line, and the other two keep work
   await nodes.answers(2, 'on', 'get', 'a');
 });
 
-test('raftd: -h prints the usage; a wrong flag is one line on stderr that names it, and exits with 2', async (t) => {
+test('leto -h prints the usage, and an unknown flag exits with code 2 and a one-line error', async (t) => {
   const help = new LetoProcess(t, ['-h']);
   assert.equal(await help.ended(), 0);
   assert.match(help.stdout, /^Usage of leto:\n {2}-advertise/);
@@ -159,7 +159,7 @@ test('raftd: -h prints the usage; a wrong flag is one line on stderr that names 
   assert.equal(wrong.stdout, '');
 });
 
-test('a node that still asks to join can be stopped', async (t) => {
+test('SIGINT stops a node cleanly while it is still retrying its join', async (t) => {
   const nodes = await LetoNodes.create(t);
   const server = endWithTest(
     t,
@@ -171,7 +171,7 @@ test('a node that still asks to join can be stopped', async (t) => {
   assert.equal(await node.end('SIGINT'), 0);
 });
 
-test('without -raftdir the data is in the current folder', async (t) => {
+test('without -raftdir, leto stores its data in the current folder', async (t) => {
   const nodes = await LetoNodes.create(t);
   const cwd = join(nodes.folder, 'here');
   await mkdir(cwd);
@@ -182,7 +182,7 @@ test('without -raftdir the data is in the current folder', async (t) => {
   assert.deepEqual((await readdir(cwd)).sort(), ['node.json', 'raft-log']);
 });
 
-test('a leader whose successor is gone stops nevertheless, at a first or a second signal', async (t) => {
+test('a leader with no live follower to hand over to exits with code 0 after one or two SIGTERMs', async (t) => {
   const nodes = await LetoNodes.create(t);
   for (const signalCount of [1, 2]) {
     const one = nodes.run(1);

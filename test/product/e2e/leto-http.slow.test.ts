@@ -36,7 +36,7 @@ test('an HTTP write at a follower is redirected to the leader, and reaches every
   const refused = await ask(nodes.httpPort(1), 'GET /db/a', undefined, foreign);
   assert.equal(refused.status, 403);
 
-  await t.test('curl -L follows the redirection', { skip: missing('curl') }, async () => {
+  await t.test('curl -L follows the redirect to the leader', { skip: missing('curl') }, async () => {
     const url = `http://localhost:${nodes.httpPort(3)}/db/a`;
     await retryUntil(
       'an HTTP request was refused',
@@ -47,7 +47,7 @@ test('an HTTP write at a follower is redirected to the leader, and reaches every
       async () => (await curl('-L', url)).body === 'two',
     );
   });
-  await t.test('the error of a port in use names the flag', async () => {
+  await t.test('the error for an HTTP port in use names the -http flag', async () => {
     const port = nodes.httpPort(1);
     const node = nodes.run(4, '-http', `:${port}`);
     assert.equal(await node.ended(), 1);
@@ -56,7 +56,7 @@ test('an HTTP write at a follower is redirected to the leader, and reaches every
   });
 });
 
-test('a follower says that its leader has no HTTP, and redirects to it once it has', async (t) => {
+test('a follower answers HTTP writes with 503 while the leader has no HTTP port, and redirects once it has one', async (t) => {
   const nodes = await LetoNodes.create(t);
   const first = nodes.run(1);
   await nodes.leader(1);

@@ -1,4 +1,4 @@
-/** `leto` processes that move to other addresses, and still find each other. */
+/** `leto` processes that restart at new addresses, and still find each other. */
 
 import assert from 'node:assert/strict';
 import { existsSync } from 'node:fs';
@@ -9,7 +9,7 @@ import { reservePorts } from '../../helpers/ports.js';
 
 const numbers = [1, 2, 3] as const;
 
-/** Three nodes with a key, and other addresses for them. */
+/** Starts three nodes that hold one key, and reserves new addresses for them. */
 async function threeToMove(t: TestContext) {
   const { nodes, first, second, third } = await LetoNodes.three(t);
   await nodes.command(1, 'set', 'a', '1');
@@ -55,7 +55,7 @@ async function kill(processes: readonly LetoProcess[]): Promise<void> {
   await Promise.all(processes.map((process) => process.end('SIGKILL')));
 }
 
-test('three nodes that move one by one keep a leader, their data, and the addresses', async (t) => {
+test("three nodes restarted one by one on new ports keep their data and learn each other's addresses", async (t) => {
   const { nodes, processes, run, respPort, raftPort, knows, holds } = await threeToMove(t);
   const respPorts = numbers.map((number) => nodes.respPort(number));
   const raftPorts = numbers.map((number) => nodes.raftPort(number));
@@ -73,11 +73,11 @@ test('three nodes that move one by one keep a leader, their data, and the addres
   await holds();
 });
 
-test('nodes that move faster than addresses are logged find each other by -join', async (t) => {
+test('nodes that change ports before the new addresses are committed find each other with -join', async (t) => {
   const { processes, run, holds, respPort, raftPort, knows } = await threeToMove(t);
   for (const number of numbers) {
     await processes[number - 1]?.end('SIGTERM');
-    // The next one may stop before anybody has logged, or even heard, where this one is.
+    // The next node may stop before any member has logged, or even received, this node's address.
     const hint = number === 1 ? [] : ['-join', `:${respPort(1)}`];
     await run(number, ...hint).says(/is running/);
   }
@@ -86,17 +86,17 @@ test('nodes that move faster than addresses are logged find each other by -join'
   for (const number of numbers) await knows(respPort(number), raftPorts);
 });
 
-test('after all nodes have moved at once, -join says where to look for a member', async (t) => {
+test('after all nodes change ports at the same time, they find each other with -join', async (t) => {
   const { processes, run, holds, respPort } = await threeToMove(t);
   await kill(processes);
-  // The member named by -join starts last, and none of the others could find it.
+  // The member that -join points to starts last, and the others have no other way to find it.
   run(1, '-join', `:${respPort(3)}`);
   run(2, '-join', `:${respPort(3)}`);
   run(3);
   await holds();
 });
 
-test('a node that reaches no member says in its log whom it called, and where', async (t) => {
+test('a node that cannot reach any member logs the ids and addresses that it tried', async (t) => {
   const { nodes, processes, run } = await threeToMove(t);
   await kill(processes);
   const alone = run(1);
@@ -106,7 +106,7 @@ test('a node that reaches no member says in its log whom it called, and where', 
   }
 });
 
-test('a node that the cluster refuses leaves no data, so that the next try may correct its id', async (t) => {
+test('a rejected join leaves no data folder, so the node can retry with a different id', async (t) => {
   const nodes = await LetoNodes.create(t);
   nodes.run(1);
   await nodes.leader(1);

@@ -1,4 +1,4 @@
-/** A `leto` process whose own log disagrees with the cluster about its membership. */
+/** Tests a `leto` process whose log disagrees with the cluster about its own membership. */
 
 import assert from 'node:assert/strict';
 import { rm, writeFile } from 'node:fs/promises';
@@ -13,7 +13,7 @@ import { steadyTimeouts } from '../../helpers/timing.js';
 
 const host = '127.0.0.1';
 const steady = ['-election-timeout', steadyTimeouts.electionTimeoutMs.join('-')];
-/** A log of which the gate lets too little through for a promotion. */
+/** A log so long that the gate blocks it before the learner can catch up and be promoted. */
 const longLog = { entries: 3000, valueBytes: 2000 };
 const gateBytesMax = 2_000_000;
 
@@ -47,7 +47,10 @@ async function fillLog(t: TestContext, nodes: LetoNodes, log = longLog): Promise
   });
 }
 
-/** Stands before a node's Raft port, and passes only the beginning of the log until it is opened. */
+/**
+ * Starts a proxy in front of a node's Raft port. It forwards only the first part of the log until
+ * `open` is called.
+ */
 async function gateBefore(t: TestContext, port: number) {
   let bytesLeft = gateBytesMax;
   const stalled = new Set<Socket>();
@@ -81,7 +84,10 @@ async function beginJoin(t: TestContext, nodes: LetoNodes, number: number, ...fl
   return { joiner, gate };
 }
 
-/** Leaves id3 as a learner that is down. Kills the voters too, whose leader would go on promoting id3 for a minute. */
+/**
+ * Leaves id3 as a stopped learner. Also kills the voters, because their leader would keep trying to
+ * promote id3 for a minute.
+ */
 async function interruptJoin(t: TestContext) {
   const { nodes, get, viaFirst } = await startVoters(t, 2);
   const { joiner, gate } = await beginJoin(t, nodes, 3, ...viaFirst);
@@ -111,14 +117,14 @@ const starts: Record<string, (nodes: LetoNodes) => Promise<string[]>> = {
 };
 
 for (const [how, flagsFor] of Object.entries(starts)) {
-  test(`an interrupted join is finished at a start ${how}`, async (t) => {
+  test(`a node finishes an interrupted join when it is restarted ${how}`, async (t) => {
     const { nodes, runVoters } = await interruptJoin(t);
     await runVoters();
     await assertJoins(nodes, 3, nodes.run(3, ...(await flagsFor(nodes))));
   });
 }
 
-test('an interrupted join is finished when the cluster comes back later', async (t) => {
+test('a node finishes an interrupted join once the other members are back up', async (t) => {
   const { nodes, viaFirst, runVoters } = await interruptJoin(t);
   const alone = nodes.run(3);
   await alone.says(/reaches no member: start it again with -join/);
@@ -129,7 +135,7 @@ test('an interrupted join is finished when the cluster comes back later', async 
   await assertJoins(nodes, 3, again);
 });
 
-test('an interrupted join does not go on in another cluster', async (t) => {
+test('a node with an interrupted join refuses to continue it in a different cluster', async (t) => {
   const { nodes } = await interruptJoin(t);
   const again = nodes.run(3, '-join', `:${nodes.respPort(4)}`);
   await again.says(/is running/);
@@ -138,14 +144,14 @@ test('an interrupted join does not go on in another cluster', async (t) => {
   assert.deepEqual(await fieldOf(nodes, 4, 'learners'), []);
 });
 
-test('a join that the cluster no longer knows of begins again', async (t) => {
+test('a node that was removed during an interrupted join joins again when restarted with -join', async (t) => {
   const { nodes, viaFirst, runVoters } = await interruptJoin(t);
   await runVoters();
   await nodes.command(1, 'leave', 'id3');
   await assertJoins(nodes, 3, nodes.run(3, ...viaFirst));
 });
 
-test('a LEAVE ends a join that is being finished', async (t) => {
+test('LEAVE cancels the join of a node that is still catching up', async (t) => {
   const { nodes, gate, viaFirst, runVoters } = await interruptJoin(t);
   await runVoters();
   const again = nodes.run(3, ...viaFirst, ...gate.flags);
@@ -160,7 +166,7 @@ test('a LEAVE ends a join that is being finished', async (t) => {
   assert.deepEqual(await fieldOf(nodes, await nodes.leader(1), 'learners'), []);
 });
 
-test('a join is finished through another member when the leader at -join dies', async (t) => {
+test('a join completes through another member when the leader given in -join is killed', async (t) => {
   const { nodes, get } = await startVoters(t, 3);
   const leader = await nodes.leader(1);
   const { joiner, gate } = await beginJoin(t, nodes, 4, '-join', `:${nodes.respPort(leader)}`);
@@ -170,9 +176,9 @@ test('a join is finished through another member when the leader at -join dies', 
   await assertJoins(nodes, 4, joiner);
 });
 
-test('a node that was promoted before it heard of that catches up as a voter', async (t) => {
+test('a node that restarts before it learns of its promotion catches up as a voter', async (t) => {
   const { nodes, viaFirst } = await startVoters(t, 2);
-  // The leader counts a learner's lag in entries.
+  // The leader measures a learner's lag in entries, so a few large ones do not delay promotion.
   await fillLog(t, nodes, { entries: 10, valueBytes: 500_000 });
   const gate = await gateBefore(t, nodes.raftPort(3));
   const joiner = await nodes.join(3, 1, ...gate.flags);
@@ -184,7 +190,7 @@ test('a node that was promoted before it heard of that catches up as a voter', a
   assert.doesNotMatch(joiner.log, /has left/);
 });
 
-test('a node that replays the addition and removal of its predecessor joins all the same', async (t) => {
+test('a node joins even though its log shows the removal of an earlier node with the same id', async (t) => {
   const { nodes, get, viaFirst } = await startVoters(t, 2);
   await nodes.command(1, 'leave', 'id2');
   await get(2).end('SIGKILL');
@@ -198,7 +204,7 @@ test('a node that replays the addition and removal of its predecessor joins all 
   assert.doesNotMatch(joiner.log, /has left/);
 });
 
-test('a node that was removed while it was down says so, and JOIN brings it back', async (t) => {
+test('a node that was removed while it was down logs its removal, and JOIN adds it back', async (t) => {
   const { nodes, get, viaFirst } = await startVoters(t, 3);
   await get(3).end('SIGTERM');
   await nodes.command(1, 'leave', 'id3');
@@ -214,7 +220,7 @@ test('a node that was removed while it was down says so, and JOIN brings it back
   assert.equal(again.log.match(/has left/g)?.length, 1);
 });
 
-test('a node that knows of its removal stays out despite -join, but not with -cluster-id', async (t) => {
+test('a node that knows it was removed rejoins when restarted with -cluster-id, but not with -join alone', async (t) => {
   const { nodes, get, viaFirst } = await startVoters(t, 2);
   await nodes.command(1, 'leave', 'id2');
   await get(2).says(/has left/);
@@ -242,7 +248,7 @@ test('a node that was removed and added again while it was down becomes a voter'
   await assertJoins(nodes, 3, nodes.run(3));
 });
 
-test('a removed node that may not ask the members says why', async (t) => {
+test('a removed node with the wrong password logs why it cannot confirm its membership', async (t) => {
   const { nodes, get } = await startVoters(t, 3);
   await get(3).end('SIGTERM');
   await nodes.command(1, 'leave', 'id3');
@@ -251,7 +257,7 @@ test('a removed node that may not ask the members says why', async (t) => {
   await nodes.run(3, '-password-file', file).says(/cannot confirm its membership.*AUTH/);
 });
 
-test('a static member that was removed while it was down says so', async (t) => {
+test('a --cluster member that was removed while it was down logs its removal after a restart', async (t) => {
   const nodes = await LetoNodes.create(t);
   const run = (number: number) =>
     nodes.runStatic(number, '-listen', `:${nodes.respPort(number)}`, ...steady);

@@ -15,7 +15,10 @@ import { missing } from '../../helpers/tools.js';
 
 const run = promisify(execFile);
 
-/** The first creates the cluster; the second joins through the first, the third through the second. */
+/**
+ * Starts three nodes. The first creates the cluster, the second joins through the first, and the
+ * third joins through the second.
+ */
 async function three(nodes: LetoNodes) {
   const first = nodes.run(1);
   await nodes.leader(1);
@@ -43,7 +46,7 @@ async function secretFiles(t: TestContext) {
   };
 }
 
-test('three nodes with a secret and a password refuse a node with another secret', async (t) => {
+test('a cluster with a shared secret refuses a node with a different secret, and logs no secrets', async (t) => {
   const { secretFile, otherFile, passwordFile } = await secretFiles(t);
   const flags = ['-secret-file', secretFile, '-password-file', passwordFile];
   const nodes = await LetoNodes.create(t, { flags, client: { password } });
@@ -60,7 +63,7 @@ test('three nodes with a secret and a password refuse a node with another secret
   }
 });
 
-test('a node without the password is told so, and does not join', async (t) => {
+test("a node without the cluster's password fails to join, with a NOAUTH error", async (t) => {
   const { secretFile, passwordFile } = await secretFiles(t);
   const access = { flags: ['-secret-file', secretFile], client: { password } };
   const nodes = await LetoNodes.create(t, access);
@@ -79,7 +82,7 @@ async function threeByTls(t: TestContext) {
   const [cert, key, ca] = await Promise.all(
     [files.cert, files.key, files.ca].map((file) => readFile(file, 'utf8')),
   );
-  // A certificate of the CA is enough; the name in it is not checked.
+  // Any certificate signed by the CA is accepted, so the name in it is not checked.
   const tls = { cert, key, ca, checkServerIdentity: () => undefined } as object;
   const flags = ['-tls-cert', files.cert, '-tls-key', files.key, '-tls-ca', files.ca];
   const nodes = await LetoNodes.create(t, { flags, client: { tls } });
@@ -87,7 +90,7 @@ async function threeByTls(t: TestContext) {
 }
 
 test(
-  'three nodes speak TLS to each other and to ioredis, and refuse plain connections',
+  'three nodes use TLS between each other and with ioredis, and refuse plaintext connections',
   openssl,
   async (t) => {
     const { nodes, first } = await threeByTls(t);
@@ -102,7 +105,7 @@ test(
 const redisCli = { skip: openssl.skip || missing('redis-cli') || (await lacksTls()) };
 
 test(
-  'redis-cli --tls is served with a certificate of the CA, and refused without one',
+  'redis-cli --tls works with a client certificate signed by the CA, and is refused without one',
   redisCli,
   async (t) => {
     const { nodes, files } = await threeByTls(t);

@@ -12,7 +12,7 @@ import { connectTo } from '../../helpers/load.js';
 import { endWithTest } from '../../helpers/resources.js';
 import { missing } from '../../helpers/tools.js';
 
-test('SIGHUP renews certificates, password and log level, and ends no connection and no node', {
+test('SIGHUP reloads certificates, password and log level without dropping connections', {
   skip: missing('openssl'),
 }, async (t) => {
   const authority = await Authority.create(t);

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { LetoNodes, LetoProcess, patiently } from '../../helpers/leto.js';
 
-/** Starts all three members; each waits until the others run too. */
+/** Starts all three members. Each one waits until the others are running. */
 async function startAll(t: TestContext) {
   const nodes = await LetoNodes.create(t);
   const processes = new Map<number, LetoProcess>();
@@ -21,7 +21,7 @@ async function startAll(t: TestContext) {
   return { nodes, get };
 }
 
-test("goraft's kvapi: /set works on any node, /get on all, and a majority keeps working", async (t) => {
+test("goraft's HTTP API: /set and /get work on every node, and with only two of three nodes up", async (t) => {
   const { nodes, get } = await startAll(t);
   for (const number of [1, 2, 3]) {
     const path = `/set?key=k${number}&value=v${number}`;
@@ -40,7 +40,7 @@ test("goraft's kvapi: /set works on any node, /get on all, and a majority keeps 
   assert.equal((await nodes.http(3, '/set?key=k2&value=again')).status, 200);
 });
 
-test('a member that lost its folder is refused, and comes back with LEAVE and -join', async (t) => {
+test('a member that lost its data folder refuses to start, and rejoins after LEAVE and -join', async (t) => {
   const { nodes, get } = await startAll(t);
   assert.equal((await nodes.http(1, '/set?key=a&value=1')).status, 200);
   await get(2).end('SIGKILL');
@@ -65,7 +65,7 @@ test('a member that lost its folder is refused, and comes back with LEAVE and -j
   assert.equal((await nodes.http(2, '/get?key=a')).text, '1');
 });
 
-test('data of one list is not opened with another list, and a waiting member can be stopped', async (t) => {
+test('leto refuses data from a different --cluster list, and SIGINT stops a member that waits for its peers', async (t) => {
   const { nodes, get } = await startAll(t);
   assert.equal(await get(1).end('SIGTERM'), 0);
   const other = ['--cluster', `1,:${nodes.raftPort(1)};2,:${nodes.raftPort(2)}`];
@@ -77,7 +77,7 @@ test('data of one list is not opened with another list, and a waiting member can
   assert.equal(await waiting.end('SIGINT'), 0);
 });
 
-test('a missing parameter is reported with the text of goraft and exit code 2', async (t) => {
+test("a missing --node flag prints goraft's error message and exits with code 2", async (t) => {
   const node = new LetoProcess(t, ['--cluster', '1,:3031', '--http', ':2021']);
   assert.equal(await node.ended(), 2);
   assert.match(node.log, /^leto: Missing required parameter: --node \$index\n/);

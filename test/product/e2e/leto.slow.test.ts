@@ -5,13 +5,13 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { LetoNodes, retryUntil } from '../../helpers/leto.js';
 
-test('raftd: nodes with data come back after a kill of all, with -join or without', async (t) => {
+test('after all nodes are killed, they restart with their data, with or without -join', async (t) => {
   const { nodes, first, second, third } = await LetoNodes.three(t);
   const keys = Array.from({ length: 30 }, (_, at) => `key${at}`);
   for (const key of keys) await nodes.command(1, 'set', key, key);
   await Promise.all([first, second, third].map((node) => node.end('SIGKILL')));
   nodes.run(1);
-  // The member named by -join is not up yet, and need not be.
+  // The member that -join points to is not up yet, which must not matter.
   nodes.run(2, '-join', `:${nodes.respPort(3)}`);
   nodes.run(3);
   for (const number of [1, 2, 3]) {
@@ -20,7 +20,7 @@ test('raftd: nodes with data come back after a kill of all, with -join or withou
   }
 });
 
-test('Leto: JOIN of a member changes nothing, LEAVE removes a node or the leader, JOIN brings it back', async (t) => {
+test('LEAVE removes a follower or the leader, JOIN adds a node back, and repeating either is harmless', async (t) => {
   const { nodes, first, second, third } = await LetoNodes.three(t);
   const address = `127.0.0.1:${nodes.raftPort(3)}`;
   assert.equal(await nodes.askPatiently(2, 'join', address, 'id3'), 'OK');
@@ -38,7 +38,7 @@ test('Leto: JOIN of a member changes nothing, LEAVE removes a node or the leader
   assert.deepEqual(status[status.indexOf('voters') + 1], [`id${one}`, `id${two}`]);
 });
 
-test('a node that joins late is sent the snapshot', async (t) => {
+test('a node that joins after a snapshot receives the existing data', async (t) => {
   const nodes = await LetoNodes.create(t);
   nodes.run(1);
   await nodes.leader(1);
@@ -49,7 +49,7 @@ test('a node that joins late is sent the snapshot', async (t) => {
   await nodes.answers(2, '1', 'get', 'a');
 });
 
-test('a member comes back only with its data, and is found on another port', async (t) => {
+test('a member cannot rejoin with an empty data folder, but can restart on other ports with its data', async (t) => {
   const { nodes, third } = await LetoNodes.three(t);
   assert.equal(await third.end('SIGTERM'), 0);
   const elsewhere = ['-raftdir', join(nodes.folder, 'elsewhere')];

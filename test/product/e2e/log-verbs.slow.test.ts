@@ -18,7 +18,7 @@ async function done(...args: string[]): Promise<string> {
   return stdout;
 }
 
-test('log shows entries, logs shows the lines of a node and its death, and both report errors', async (t) => {
+test("log, why and logs print a node's entries, an entry's history and a node's log lines, and reject bad arguments", async (t) => {
   const port = String(await reservePorts(3));
   const status = JSON.parse(await done('up', '-d', '-p', port, '--json', ...steadyFlags)) as Status;
   const leader = status.leader ?? '';

@@ -1,4 +1,4 @@
-/** Commands that look at a hundred thousand members, which hold up a node for long where the machine is slow. */
+/** Commands over 100,000 members, which block a node for a long time on a slow machine. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -10,7 +10,7 @@ import { endWithTest } from '../../helpers/resources.js';
 const size = 100_000;
 const membersPerCommand = 10_000;
 
-test('no client deposes a leader by long commands', async (t) => {
+test('slow commands on sorted sets of 100,000 members cause no election', async (t) => {
   const cluster = await endWithTest(t, LocalCluster.start({ port: 0 }));
   await keepsTerm(cluster, async (port) => {
     const client = endWithTest(t, openClient(port));

@@ -1,4 +1,4 @@
-/** Tests what real nodes tell Redis clients about members that are dead, paused or cut off. */
+/** Tests what real nodes report to Redis clients about dead, paused or partitioned members. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -10,7 +10,7 @@ import { missing, redisCli } from '../../helpers/tools.js';
 
 const skip = missing('redis-cli');
 
-/** Resolves when each of the nodes at `ports` says that exactly the nodes at `down` have failed. */
+/** Resolves when every node in `ports` reports exactly the nodes in `down` as failed. */
 function untilDown(ports: readonly number[], down: readonly number[]): Promise<void> {
   return until(async () => {
     const replies = await Promise.all(ports.map((port) => redisCli(port, 'cluster', 'nodes')));
@@ -20,7 +20,7 @@ function untilDown(ports: readonly number[], down: readonly number[]): Promise<v
 }
 
 for (const transport of ['message-port', 'tcp'] as const) {
-  test(`the leader and a follower see a third node fail and return, over ${transport}`, {
+  test(`${transport}: CLUSTER NODES flags a killed, paused or isolated node as failed until it recovers`, {
     skip,
   }, async (t) => {
     const cluster = await endWithTest(t, startCluster({ follower: 'moved', transport }));
@@ -41,7 +41,7 @@ for (const transport of ['message-port', 'tcp'] as const) {
   });
 }
 
-test('a leader in DEBUG SLEEP is replaced, and CLUSTER FAILOVER FORCE needs no live leader', {
+test('a leader blocked in DEBUG SLEEP is replaced, and CLUSTER FAILOVER FORCE works while the leader is dead', {
   skip,
 }, async (t) => {
   const cluster = await endWithTest(t, startCluster({ follower: 'moved' }));
@@ -60,7 +60,7 @@ test('a leader in DEBUG SLEEP is replaced, and CLUSTER FAILOVER FORCE needs no l
 });
 
 for (const cause of ['FAILOVER', 'a graceful stop']) {
-  test(`${cause} hands over to a live follower, although a dead one has the same log`, {
+  test(`${cause} transfers leadership to a live follower, not to an equally up-to-date dead one`, {
     skip,
   }, async (t) => {
     const cluster = await endWithTest(

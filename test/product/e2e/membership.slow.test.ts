@@ -18,7 +18,7 @@ async function untilSame(cluster: LocalCluster): Promise<void> {
 }
 
 for (const transport of ['message-port', 'tcp'] as TransportKind[]) {
-  test(`${transport}: a cluster grows from 1 to 5 nodes and shrinks to 3 under writes, and loses none (4.1)`, async () => {
+  test(`${transport}: growing from 1 to 5 nodes and shrinking to 3 under load loses no acknowledged write (4.1)`, async () => {
     await using cluster = await LocalCluster.start({
       ...steadyTiming,
       port: 0,
@@ -53,7 +53,7 @@ for (const transport of ['message-port', 'tcp'] as TransportKind[]) {
   });
 }
 
-test('a removed node comes back with its data, and catches up from a snapshot', async () => {
+test('a removed node can be added again, and catches up after the others have taken snapshots', async () => {
   await using cluster = await LocalCluster.start({ ...steadyTiming, port: 0 });
   await cluster.waitForReady();
   const load = new WriteLoad(leaderIn(cluster), 4);

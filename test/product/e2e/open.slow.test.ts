@@ -1,4 +1,4 @@
-/** `--open` leads a browser to the page, and tells the page's secret to nobody else. */
+/** `--open` opens the page in a browser without exposing the page's secret to other users. */
 
 import assert from 'node:assert/strict';
 import { type ChildProcess, spawn } from 'node:child_process';
@@ -11,15 +11,15 @@ import { reservePorts } from '../../helpers/ports.js';
 import { fileAppears, Program, programFile } from '../../helpers/program.js';
 import { type Ending, endWithTest, fileEnding } from '../../helpers/resources.js';
 
-// Other systems open files by other programs.
+// Other systems use a program other than xdg-open to open files.
 const options = { skip: process.platform === 'linux' ? false : 'the fake browser needs Linux' };
 
 const program = Program.create(fileEnding());
-/** Where the program keeps the file that leads to the page. */
+/** The folder for the temporary file that redirects the browser to the page. */
 const temporary = join(program.home, 'tmp');
 mkdirSync(temporary);
 
-/** Starts the program with this shell script as the one that opens files. It runs in `folder`. */
+/** Starts the program with this shell script as its `xdg-open`. The script runs in `folder`. */
 function startWithOpener(
   t: Ending,
   folder: string,
@@ -35,7 +35,10 @@ function startWithOpener(
   return endWithTest(t, spawn(process.execPath, [programFile, ...args], { env }));
 }
 
-/** Goes on reading afterwards: a cluster ends when nobody reads what it prints. */
+/**
+ * Waits for matching output. Keeps reading afterwards, because a cluster stops when its stdout is
+ * closed.
+ */
 async function untilPrinted(child: ChildProcess, text: RegExp): Promise<string> {
   let printed = '';
   let isClosed = false;
@@ -51,7 +54,7 @@ async function untilPrinted(child: ChildProcess, text: RegExp): Promise<string> 
 }
 
 test(
-  'each verb with a page opens it by a private file, which is gone at the end',
+  "--open passes the page's secret URL to the browser in a private file, which is deleted on exit",
   options,
   async (t) => {
     const run = join(program.home, 'run.jsonl');
@@ -84,7 +87,7 @@ test(
   },
 );
 
-test('without a browser the page is there, and its address says what to do', options, async (t) => {
+test("without a browser, --open prints the page's URL with a hint, and the lesson still runs", options, async (t) => {
   const words = ['lesson', 'first-write', '--open', '--auto', '--pace', '0'];
   const folder = join(program.home, 'none');
   const child = startWithOpener(t, folder, 'exit 3', ...words);

@@ -1,4 +1,4 @@
-/** Tests that a message which is published at one node of a real cluster is heard at the others. */
+/** Tests that a message published on one node of a real cluster is delivered on the others. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -9,7 +9,7 @@ import { endWithTest } from '../../helpers/resources.js';
 import { steadyTiming } from '../../helpers/timing.js';
 
 for (const transport of ['message-port', 'tcp'] as const) {
-  test(`a message is heard at every node that the network reaches, over ${transport}`, async (t) => {
+  test(`${transport}: a published message reaches subscribers on all nodes, except across a cut link`, async (t) => {
     const cluster = await endWithTest(
       t,
       LocalCluster.start({ ...steadyTiming, port: 0, transport }),
@@ -24,7 +24,7 @@ for (const transport of ['message-port', 'tcp'] as const) {
       listener.on('message', (channel, message) => heard[at]?.add(`${channel}: ${message}`));
       await listener.subscribe('news');
     }
-    /** Repeats the message, since one is lost while nodes connect to each other. */
+    /** Publishes repeatedly, because messages are lost while the nodes are still connecting. */
     const publish = (message: string, isHeard: () => boolean) =>
       until(async () => {
         await publisher.publish('news', message);

@@ -1,6 +1,6 @@
 /**
- * The question of a student who did not watch: which entry vanished, who had it, what was its
- * client told, and why had it to be so? The terminal alone answers it, with one command or one key.
+ * A student who was not watching wants to know which entry was dropped, which nodes had it, what
+ * its client got as a reply, and why. One command or one key in the terminal must answer that.
  */
 
 import assert from 'node:assert/strict';
@@ -36,7 +36,9 @@ async function set(port: number, value: string): Promise<string> {
   }
 }
 
-/** n1 leads and is cut off with a write; another leader writes; the links heal. */
+/**
+ * Isolates the leader n1 with an uncommitted write, writes to the next leader, and heals the links.
+ */
 before(async () => {
   const port = await reservePorts(3);
   await done('up', '-d', '-p', String(port), ...steadyFlags);
@@ -60,7 +62,7 @@ before(async () => {
 /** The numbers differ from run to run: times, ports, terms and indexes. */
 const withoutNumbers = (text: string) => text.trim().replaceAll(/(?<!n)\d+/g, '#');
 
-test('why tells which entry vanished, word for word as the tour shows', async () => {
+test('`why` explains a dropped log entry exactly as docs/tour.md shows', async () => {
   const history = await done('why');
   const [block] = blocksOfDocument('docs/tour.md').filter(({ text }) =>
     text.startsWith('$ leto-cluster why\n'),
@@ -71,7 +73,7 @@ test('why tells which entry vanished, word for word as the tour shows', async ()
     assert.match(history, fact);
 });
 
-test('on the screen one key tells the same to someone who has just come', {
+test('after `attach`, pressing Enter explains an entry that was dropped earlier', {
   skip: missing('tmux'),
   timeout: 120_000,
 }, async (t) => {

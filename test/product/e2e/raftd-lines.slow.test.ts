@@ -1,4 +1,4 @@
-/** The command lines of raftd's README, typed with `leto`. */
+/** The command lines from raftd's README, run with `leto`. */
 
 import assert from 'node:assert/strict';
 import { writeFile } from 'node:fs/promises';
@@ -10,7 +10,10 @@ import { reserveRaftdPorts } from '../../helpers/ports.js';
 import { atEnd, temporaryFolder } from '../../helpers/resources.js';
 import { missing } from '../../helpers/tools.js';
 
-/** Runs lines with raftd's ports, such as 4001 and 4201, on ports that are free. */
+/**
+ * Returns helpers that run command lines with raftd's ports, such as 4001 and 4201, mapped to free
+ * ones.
+ */
 async function terminals(t: TestContext) {
   const cwd = temporaryFolder(t, 'raftd');
   const shift = (await reserveRaftdPorts(4)) - 4001;
@@ -54,7 +57,7 @@ test('three nodes join by HTTP addresses, and restart without -join in another o
   await answers('localhost:4004/db/foo', 'bar');
 });
 
-test('a join by the HTTP address needs the same password and TLS as any other', {
+test("joining through an HTTP address requires the cluster's password and TLS settings", {
   skip: missing('openssl'),
 }, async (t) => {
   const { cwd, leto } = await terminals(t);

@@ -1,4 +1,4 @@
-/** What real nodes say about their health: in `/readyz`, in the status and to `attach --join`. */
+/** The health that real nodes report in `/readyz`, in the status and to `attach --join`. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -22,7 +22,7 @@ async function askN3(cluster: Cluster, path: string): Promise<string> {
   return response.text();
 }
 
-test('a follower is not ready before it has installed the snapshot that it needs', async () => {
+test("/readyz on a lagging follower succeeds only after it has installed the leader's snapshot", async () => {
   await using cluster = await ledByN1();
   await cluster.stop('n3');
   for (let key = 0; key < 60; key += 1) await write(cluster, 'n1', `k${key}`, 'x'.repeat(100_000));
@@ -34,7 +34,7 @@ test('a follower is not ready before it has installed the snapshot that it needs
   assert.equal(JSON.parse(await askN3(cluster, '/status')).snapshotIndex, snapshotIndex);
 });
 
-test('a follower whose disk hangs is unhealthy everywhere, until the disk is repaired', async (t) => {
+test('a follower with a hung disk is unhealthy in status, /readyz and attach until the disk recovers', async (t) => {
   await using cluster = await ledByN1();
   const address = { host: '127.0.0.1', port: cluster.status().nodes[0]?.respPort ?? 0 };
   const access = { password: null, passwordAlias: null, tls: null };

@@ -27,7 +27,7 @@ function eventsOf(stdout: string): ClusterEvent[] {
 }
 
 test(
-  'up --record records a run, replay --json prints it, and report draws it',
+  'up --record records a run, replay --json prints its events, and report renders it as HTML',
   options,
   async () => {
     const ready = join(program.home, 'ready.json');
@@ -84,7 +84,7 @@ test('a killed program leaves a readable recording', options, async () => {
 });
 
 test(
-  'a recording never replaces a file, and an unusable path starts no cluster',
+  'up --record exits with code 1 if the file already exists or cannot be created',
   options,
   async () => {
     const taken = join(program.home, 'taken.jsonl');
@@ -115,7 +115,7 @@ test('a cluster that fails to start leaves no recording', options, async (t) => 
   assert.ok(!existsSync(path));
 });
 
-test('a file that is not a recording is refused with one error line', options, async () => {
+test('replay and report reject invalid files and flags with a one-line error', options, async () => {
   const foreign = join(program.home, 'foreign.jsonl');
   await writeFile(foreign, '{"hello":"world"}\n');
   const refusals: readonly (readonly [args: readonly string[], code: number, says: RegExp])[] = [

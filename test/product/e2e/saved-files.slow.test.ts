@@ -1,4 +1,7 @@
-/** The programs with files as people save and name them: other encodings, pipes, devices and `~`. */
+/**
+ * Tests the programs with files as users save and name them: other encodings, pipes, devices and
+ * `~`.
+ */
 
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
@@ -16,7 +19,7 @@ import { releaseBuild } from '../releases/release-build.js';
 const password = 'sesame';
 const utf16 = 'UTF-16 LE with a mark';
 
-/** Returns the flags for a password and a secret that were saved in this form. */
+/** Saves a password and a secret in this encoding, and returns the flags for the two files. */
 function filesIn(t: TestContext, form: string): string[] {
   const folder = temporaryFolder(t);
   return Object.entries({ password, secret: 'a secret of this test' }).flatMap(([name, text]) => {
@@ -25,7 +28,7 @@ function filesIn(t: TestContext, form: string): string[] {
   });
 }
 
-test('nodes whose files were saved differently join, forward and take the typed password', async (t) => {
+test('nodes whose password and secret files use different encodings form a working cluster', async (t) => {
   const nodes = await LetoNodes.create(t, { flags: ['-follower', 'proxy'], client: { password } });
   const first = nodes.run(1, ...filesIn(t, 'UTF-8'), '-http', `:${nodes.httpPort(1)}`);
   await nodes.leader(1);
@@ -38,7 +41,7 @@ test('nodes whose files were saved differently join, forward and take the typed 
   for (const { log } of [first, second, third]) assert.doesNotMatch(log, /sesame|secret differs/);
 });
 
-test('a password that ACL removes is gone in both readings', async (t) => {
+test('ACL SETUSER removes a password from a file with a BOM in both forms, with and without the BOM', async (t) => {
   const raw = `\ufeff${password}`;
   for (const [rules, accepted] of [
     [['>new', `<${password}`], ['new']],
@@ -59,7 +62,7 @@ test('a password that ACL removes is gone in both readings', async (t) => {
   }
 });
 
-test('a node joins an earlier release that reads the same UTF-16 secret', async (t) => {
+test('a node can join a node of an earlier release when both read the same UTF-16 secret file', async (t) => {
   const flags = [...filesIn(t, 'UTF-8 with a mark').slice(0, 2), ...filesIn(t, utf16).slice(2)];
   const nodes = await LetoNodes.create(t, { flags, client: { password: `\ufeff${password}` } });
   nodes.runProgram(join(await releaseBuild('eeee35a'), 'bin', 'leto.js'), 1);
@@ -69,7 +72,7 @@ test('a node joins an earlier release that reads the same UTF-16 secret', async 
   await until(async () => (await nodes.leader(2)) > 0);
 });
 
-test('a node keeps the data that a release stored under the literal value of a setting', async (t) => {
+test('leto keeps using a data folder whose name an earlier release read with a trailing # comment', async (t) => {
   const nodes = await LetoNodes.create(t);
   const ports = `listen :${nodes.respPort(1)}\nraftbind :${nodes.raftPort(1)}`;
   writeFileSync(join(nodes.folder, 'leto.conf'), `id id1\n${ports}\nraftdir . # my keys\n`);
@@ -96,7 +99,7 @@ function shell(folder: string, lines: string) {
   return spawnSync('bash', ['-c', script], { cwd: folder, env, encoding: 'utf8', timeout: 60_000 });
 }
 
-test('a huge file, an endless device and an endless pipe are refused in one line', (t) => {
+test('an oversized input file, /dev/zero and an endless pipe are rejected with a one-line error', (t) => {
   const folder = temporaryFolder(t);
   writeFileSync(join(folder, 'huge'), '', { mode: 0o600 });
   truncateSync(join(folder, 'huge'), 3 * 1024 ** 3);
@@ -116,13 +119,13 @@ test('a huge file, an endless device and an endless pipe are refused in one line
   }
 });
 
-test('settings and secrets may come from pipes', (t) => {
+test('leto can read its settings and its secret from pipes', (t) => {
   const line =
     'echo horse | leto -config <(echo id = a; echo listen 10.0.0.1:1) -secret-file /dev/stdin';
   assert.match(shell(temporaryFolder(t), line).stderr, /stdin holds fewer than 16 characters/);
 });
 
-test('up expands ~ in its paths, and takes both readings of its password file', async (t) => {
+test('up expands ~ in paths, and accepts a password from a BOM file with or without the BOM', async (t) => {
   const folder = temporaryFolder(t, 'h');
   const port = await reservePorts(1);
   const [, passwordFile] = filesIn(t, 'UTF-8 with a mark');

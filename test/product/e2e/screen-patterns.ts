@@ -2,10 +2,10 @@
 
 export const allServing = /accepts writes, (\d) of \1 nodes/;
 
-/** The line of keys, which a prompt replaces with its own. */
+/** Matches the line of key hints, which is replaced while a prompt is open. */
 export const noPrompt = /\? help {2}q quit/;
 
-/** Matches the mark of the selected node, on its card or its row. */
+/** Matches the marker of the selected node, on its card or its row. */
 export function selected(id: string): RegExp {
   return new RegExp(`▸${id} `);
 }

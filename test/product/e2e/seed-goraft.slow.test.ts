@@ -1,5 +1,6 @@
 /**
- * What users of goraft know from its README and met as problems, with `leto` in place of its kvapi.
+ * Runs the examples from goraft's README, and checks problems that its users have had, with `leto`
+ * in place of its kvapi.
  */
 
 import assert from 'node:assert/strict';
@@ -26,7 +27,7 @@ async function start(t: TestContext, ...members: [number, ...number[]]) {
   return { nodes, run, get, leader, followers };
 }
 
-test("goraft's caveat: with one of two nodes dead, writes are refused in time, until it is back", async (t) => {
+test('with one of two nodes dead, writes fail instead of hanging, and succeed once the node is back', async (t) => {
   const { nodes, run, get } = await start(t, 1, 2);
   assert.equal((await nodes.http(1, '/set?key=a&value=1')).status, 200);
   const leader = await nodes.leader(1);
@@ -38,7 +39,7 @@ test("goraft's caveat: with one of two nodes dead, writes are refused in time, u
     nodes.ask(leader, 'set', 'a', '2'),
     fetch(`${url}/set?key=b&value=2`, { redirect: 'manual' }),
   ]);
-  // After an election just before the kill, it names the dead leader for a moment.
+  // If an election happened just before the kill, the node may briefly redirect to the dead leader.
   assert.match(String(byResp), /^(UNCERTAIN|not leader)/);
   assert.ok([307, 503, 504].includes(byHttp.status), String(byHttp.status));
   await nodes.answers(leader, 'not leader', 'set', 'a', '3');
@@ -67,28 +68,30 @@ async function socketCount(pid: number): Promise<number> {
 }
 
 const idleMs = 2000;
-/** Three listening sockets, one to and one from each peer, and what clients have left open. */
+/**
+ * Allows for three listening sockets, two connections per peer, and some that clients left open.
+ */
 const socketsMax = 20;
 
-test('problems that users of goraft met', async (t) => {
-  // The README of goraft begins with id 0, which its program refuses.
+test('leto does not have the known problems of goraft', async (t) => {
+  // The ids start at 0, as in goraft's README. goraft's own program rejects that id.
   const { nodes, get, leader, followers } = await start(t, 0, 1, 2);
   const [one] = followers as [number, number];
   const all = [leader, ...followers];
 
-  await t.test('goraft: 0 is an id', async () => {
+  await t.test('goraft: 0 is accepted as a node id', async () => {
     const { id } = JSON.parse((await nodes.http(0, '/status')).text);
     assert.equal(id, '0');
   });
 
-  await t.test('goraft: a missing key is 404 on every node, relaxed or not', async () => {
+  await t.test('goraft: a missing key returns 404, with or without relaxed=true', async () => {
     for (const number of all) {
       assert.equal((await nodes.http(number, '/get?key=missing')).status, 404);
       assert.equal((await nodes.http(number, '/get?key=missing&relaxed=true')).status, 404);
     }
   });
 
-  await t.test('goraft: a follower answers /get, and sends /set on to the leader', async () => {
+  await t.test('goraft: a follower answers /get, and redirects /set to the leader', async () => {
     await retryUntil('the leader changed', async () => {
       const leads = await nodes.leader(0);
       const follower = all.find((number) => number !== leads) as number;
@@ -99,7 +102,7 @@ test('problems that users of goraft met', async (t) => {
     for (const number of all) assert.equal((await nodes.http(number, '/get?key=a')).text, '1');
   });
 
-  await t.test('goraft: a value of more than 112 bytes does not end the process', async () => {
+  await t.test('goraft: a value of more than 112 bytes does not crash the node', async () => {
     for (const bytes of [113, 1025, 2 * 1024 * 1024]) {
       const body = 'x'.repeat(bytes);
       assert.equal((await nodes.http(one, `/db/${bytes}`, { method: 'POST', body })).status, 200);
@@ -108,7 +111,7 @@ test('problems that users of goraft met', async (t) => {
     }
   });
 
-  await t.test('goraft: peers keep their connections open', { skip: noProcesses }, async () => {
+  await t.test('goraft: 100 writes do not leak sockets between peers', { skip: noProcesses }, async () => {
     const { pid } = get(one);
     for (let count = 0; count < 100; count += 1) await nodes.command(one, 'set', 'a', `${count}`);
     await until(async () => (await socketCount(pid)) <= socketsMax);
@@ -117,7 +120,8 @@ test('problems that users of goraft met', async (t) => {
   await t.test('goraft: idle nodes do not keep a core busy', { skip: noProcesses }, async () => {
     const pids = all.map((number) => get(number).pid);
     const before = await Promise.all(pids.map(cpuMs));
-    // A busy machine gives them less CPU time, so this can only pass wrongly, never fail wrongly.
+    // A busy machine gives the nodes less CPU time, so load can cause a false pass but never a
+    // false failure.
     await setTimeout(idleMs);
     const after = await Promise.all(pids.map(cpuMs));
     for (const [at, pid] of pids.entries()) {
@@ -130,7 +134,7 @@ test('problems that users of goraft met', async (t) => {
 test('goraft: a value of the maximum size, 64 MiB, survives a restart', async (t) => {
   const { nodes, run, get } = await start(t, 1);
   const body = Buffer.alloc(64 * 1024 * 1024, 'leto').toString();
-  // On a busy machine the write may take longer than a client may wait: it is uncertain at first.
+  // On a busy machine the write may time out with 504, and still be applied afterwards.
   const url = `http://127.0.0.1:${nodes.httpPort(1)}/db/large`;
   const { status } = await fetch(url, { method: 'POST', body });
   assert.ok([200, 504].includes(status), String(status));

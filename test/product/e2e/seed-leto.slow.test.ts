@@ -1,4 +1,7 @@
-/** What users of Leto know from its README and met as problems, with `leto` in its place. */
+/**
+ * Runs the examples from Leto's README, and checks problems that its users have had, with `leto` in
+ * its place.
+ */
 
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
@@ -13,7 +16,7 @@ import { missing, redisCli } from '../../helpers/tools.js';
 const cli = { skip: missing('redis-cli') };
 
 test(
-  "the walk through Leto's README: SET, GET, DELETE, JOIN, LEAVE, SNAPSHOT, stop of the leader",
+  "the examples in Leto's README work: SET, GET, DELETE, JOIN, LEAVE, SNAPSHOT and stopping the leader",
   cli,
   async (t) => {
     const { nodes, first, second, third } = await LetoNodes.three(t);
@@ -58,7 +61,10 @@ test(
   },
 );
 
-/** True when the process led at the end: on a busy machine another may lead by then. */
+/**
+ * Returns whether the process was leader when it ended. On a busy machine, another node may have
+ * taken over.
+ */
 function wasLeader({ log }: LetoProcess): boolean {
   return log.match(/won the election|follows|stepped down/g)?.at(-1) === 'won the election';
 }
@@ -107,7 +113,7 @@ async function connectToAll(t: TestContext, nodes: LetoNodes) {
   return { clients, one, answerTo, atLeader };
 }
 
-test('problems that clients of Leto met', async (t) => {
+test('leto does not have the known problems of the original Leto', async (t) => {
   const { nodes, first } = await LetoNodes.three(t, '-trace');
   const { clients, one, answerTo, atLeader } = await connectToAll(t, nodes);
   await t.test('Leto: a missing key is null, not an empty string', async () => {
@@ -125,7 +131,7 @@ test('problems that clients of Leto met', async (t) => {
     });
   });
 
-  await t.test('Leto: a value may be any bytes, UTF-8 or not, on every node', async () => {
+  await t.test('Leto: binary values that are not UTF-8 are read back on every node', async () => {
     for (const value of values) {
       assert.equal(await atLeader((leader) => leader.set(value, value)), 'OK');
       for (const client of clients) {
@@ -143,7 +149,7 @@ test('problems that clients of Leto met', async (t) => {
     }
   });
 
-  await t.test('Leto: the 13 bytes that ended its process close only the connection', async () => {
+  await t.test('Leto: a huge multibulk length closes the connection without a crash', async () => {
     assert.equal(attack.length, 13);
     const error = '-ERR Protocol error: invalid multibulk length\r\n';
     assert.equal(await talk(t, nodes.respPort(1), attack, null), error);
@@ -184,20 +190,20 @@ test('problems that clients of Leto met', async (t) => {
   );
 });
 
-test('Leto: a deleted key does not come back on a node that installs a snapshot', async (t) => {
+test('a deleted key stays deleted on a node that catches up from a snapshot', async (t) => {
   const { nodes, third } = await LetoNodes.three(t);
   await nodes.command(1, 'set', 'deleted', 'old');
   await nodes.answers(3, 'old', 'get', 'deleted');
   await third.end('SIGKILL');
   await nodes.command(1, 'del', 'deleted');
-  // More than a leader keeps of its log, before a snapshot, for lagging nodes.
+  // Write more than the leader keeps of its log before a snapshot for lagging nodes.
   for (let part = 0; part < 9; part += 1) {
     await nodes.command(1, 'set', `large${part}`, 'x'.repeat(1024 * 1024));
   }
-  // Either may lead when the third is back.
+  // Either node may be the leader when the third comes back, so both need a snapshot.
   for (const number of [1, 2]) {
     await nodes.answers(number, 9, 'dbsize');
-    // It may have taken one by itself after so many writes.
+    // After this many writes, the node may already have taken a snapshot automatically.
     await retryUntil('a snapshot was refused', async () =>
       /^(OK|nothing new)/.test(`${await nodes.ask(number, 'snapshot')}`),
     );
@@ -209,7 +215,7 @@ test('Leto: a deleted key does not come back on a node that installs a snapshot'
   assert.equal(await nodes.askPatiently(3, 'dbsize'), 9);
 });
 
-test('Leto: SIGTERM and SIGINT stop a node gracefully, and nothing is lost', async (t) => {
+test('SIGTERM and SIGINT stop leto gracefully without losing data', async (t) => {
   const nodes = await LetoNodes.create(t);
   const signals = ['SIGTERM', 'SIGINT'] as const;
   for (const [before, signal] of signals.entries()) {
@@ -222,7 +228,7 @@ test('Leto: SIGTERM and SIGINT stop a node gracefully, and nothing is lost', asy
   }
 });
 
-test('Leto: a missing -id is one clear error line, and no panic', async (t) => {
+test('leto without -id exits with code 2 and a one-line error', async (t) => {
   const node = new LetoProcess(t, []);
   assert.equal(await node.ended(), 2);
   assert.match(

@@ -1,4 +1,7 @@
-/** What users of raftd know from its README and met as problems, with `leto` in its place. */
+/**
+ * Runs the examples from raftd's README, and checks problems that its users have had, with `leto`
+ * in its place.
+ */
 
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
@@ -27,7 +30,7 @@ async function three(t: TestContext) {
   return { nodes, run, processes, urls: [1, 2, 3].map((number) => urlOf(nodes, number)) };
 }
 
-/** Repeats a request during an election, which is all that a user can do. */
+/** Retries a request that fails during an election, as a user would. */
 async function patiently(...words: string[]): Promise<HttpReply> {
   let reply: HttpReply = { status: 0, body: '' };
   await retryUntil('an HTTP request was refused', async () => {
@@ -39,7 +42,7 @@ async function patiently(...words: string[]): Promise<HttpReply> {
 
 const written = { status: 200, body: '' };
 
-test("the walk through raftd's README: POST, GET on all, kill -9 of the leader, and its return", {
+test("the examples in raftd's README work: POST, GET on every node, and killing and restarting the leader", {
   skip,
 }, async (t) => {
   const { nodes, run, urls, processes } = await three(t);
@@ -76,7 +79,7 @@ test("the walk through raftd's README: POST, GET on all, kill -9 of the leader, 
   assert.deepEqual(await patiently(`${urlOf(nodes, killed)}/db/foo`), expected);
 });
 
-test('problems that clients of raftd met', { skip }, async (t) => {
+test('leto does not have the known problems of raftd', { skip }, async (t) => {
   const { nodes, processes, run, urls } = await three(t);
   const [one, two, three_] = urls as [string, string, string];
 
@@ -112,7 +115,7 @@ test('problems that clients of raftd met', { skip }, async (t) => {
     }
   });
 
-  await t.test('raftd: a killed node comes back from a snapshot', async () => {
+  await t.test('raftd: a killed node restarts from its snapshot', async () => {
     assert.equal(await nodes.ask(1, 'snapshot'), 'OK');
     await processes[0]?.end('SIGKILL');
     const again = run(1, '-join', `:${nodes.respPort(2)}`);

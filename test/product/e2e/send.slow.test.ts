@@ -6,7 +6,7 @@ import { Program, programFile } from '../../helpers/program.js';
 import { steadyFlags } from '../../helpers/timing.js';
 import { execute } from '../package/packed.js';
 
-test('send prints replies as redis-cli does, and fails when one is an error', async (t) => {
+test('send prints replies like redis-cli, and exits with code 1 on an error reply', async (t) => {
   const program = Program.create(t);
   const file = join(program.home, 'password');
   writeFileSync(file, 'pässword\n', { mode: 0o600 });
@@ -37,7 +37,7 @@ test('send prints replies as redis-cli does, and fails when one is an error', as
   assert.match((await program.run('send', 'n1', 'get', 'a')).stdout, /^\(error\) NOAUTH/);
 });
 
-test('the command that a lesson shows does the same in a shell, whatever the words are', async (t) => {
+test('a command printed by a lesson works in a shell, even with quotes and shell metacharacters', async (t) => {
   const program = Program.create(t);
   const file = join(program.home, 'words.md');
   const value = "$(pwd)`pwd`;日本'";

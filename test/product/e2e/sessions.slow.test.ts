@@ -13,7 +13,7 @@ import { steadyTiming } from '../../helpers/timing.js';
 const patienceMs = 60_000;
 const once = encodeRequest(['RAFT', 'SESSION', 'shop-7', '1']) + encodeRequest(['INCR', 'orders']);
 
-test('goraft: an INCR repeated after a lost reply is applied once (6.3)', async (t) => {
+test('with RAFT SESSION, an INCR retried after a lost reply and a failover is applied once (6.3)', async (t) => {
   await using cluster = await LocalCluster.start({ ...steadyTiming, port: 0 });
   await cluster.waitForReady();
   const leader = leaderOf(cluster.view());

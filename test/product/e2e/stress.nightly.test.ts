@@ -12,7 +12,7 @@ const program = Program.create(fileEnding());
 
 const small = ['--entries', '1500', '--clients', '3', '--batch', '64'];
 
-test('goraft: stress finds nodes equal after inserts, a restart, and the loss of a disk', async () => {
+test('stress confirms that all nodes agree after inserts, after a restart and after a lost disk', async () => {
   const { code, stdout, stderr } = await program.run('stress', ...small);
   assert.equal(code, 0, stderr + stdout);
   assert.match(stdout, /^after the inserts: all committed up to \d+ in term \d+$/m);
@@ -26,13 +26,13 @@ test('goraft: stress finds nodes equal after inserts, a restart, and the loss of
   assert.match(stderr, /^inserting 100 %$/m);
 });
 
-test('stress finds nodes equal whose first entries have left the memory without a snapshot', async () => {
+test('stress confirms that all nodes agree after their oldest log entries are evicted from memory', async () => {
   const { code, stdout, stderr } = await program.run('stress', '--entries', '100000');
   assert.equal(code, 0, stderr + stdout);
   assert.match(stdout, /\(earlier ones have left the memory\); 100000 keys with their values$/m);
 });
 
-test('stress --json over tcp, with four nodes and a data folder that is kept', async () => {
+test('stress --json reports each stage of a four-node TCP run, and keeps --data-dir', async () => {
   const dataDir = join(program.home, 'kept');
   const place = ['--transport', 'tcp', '-n', '4', '--data-dir', dataDir];
   const { code, stdout, stderr } = await program.run('stress', ...small, ...place, '--json');
@@ -69,7 +69,7 @@ test('stress stops gracefully at SIGINT', async () => {
   assert.match(stderr, /^leto-cluster: stopped before all nodes were compared$/m);
 });
 
-test('goraft: stress does not touch existing data', async () => {
+test('stress refuses a non-empty --data-dir and leaves its files alone', async () => {
   const dataDir = join(program.home, 'precious');
   await mkdir(dataDir);
   await writeFile(join(dataDir, 'file'), 'mine');

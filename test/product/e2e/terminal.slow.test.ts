@@ -1,4 +1,4 @@
-/** `leto-cluster up` in a real terminal: resizing, leaving, and the restored screen. */
+/** `leto-cluster up` in a real terminal: resizing, quitting, and restoring the screen. */
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
@@ -60,7 +60,7 @@ function acknowledgedOn(screen: string): number {
   return Number(/(\d+) writes? acknowledged/.exec(screen)?.[1]);
 }
 
-test('the terminal UI works in a real terminal, driven by its keys', options, async (t) => {
+test('the terminal UI handles key presses and resizing in a real terminal, and restores it on exit', options, async (t) => {
   const terminal = await open(t, 80, 24);
   const leader = (await status()).leader ?? '';
 
@@ -107,7 +107,7 @@ test('the terminal UI works in a real terminal, driven by its keys', options, as
 });
 
 test(
-  'verbs from another terminal leave no stale line, and `down` restores the screen',
+  'commands from another terminal update the UI without stale messages, and `down` restores the screen',
   options,
   async (t) => {
     const terminal = await open(t, 120, 40);
@@ -140,7 +140,7 @@ y
 exit
 `;
 
-test('a pasted shell session changes nothing, in a prompt neither', options, async (t) => {
+test('pasted text triggers no shortcuts and runs no commands, even in a prompt', options, async (t) => {
   const terminal = await open(t, 80, 24);
   const before = await status();
   terminal.paste(shellSession);
@@ -164,7 +164,7 @@ test('a pasted shell session changes nothing, in a prompt neither', options, asy
   await terminal.shows(/ended with 0/);
 });
 
-test('q asks before temporary data with keys in them are deleted', options, async (t) => {
+test('q asks for confirmation before it deletes a temporary cluster that holds keys', options, async (t) => {
   const terminal = await open(t, 80, 24);
   const { leader } = await status();
   terminal.keys(...Array.from({ length: Number(leader?.slice(1)) - 1 }, () => 'j'));
@@ -186,7 +186,7 @@ test('q asks before temporary data with keys in them are deleted', options, asyn
 });
 
 test(
-  'Ctrl-Z and SIGTSTP give the terminal to the shell, and fg brings it back',
+  'Ctrl-Z and SIGTSTP suspend the terminal UI, and fg resumes it',
   options,
   async (t) => {
     const terminal = await open(t, 80, 24);
@@ -207,7 +207,7 @@ test(
   },
 );
 
-test('after kill -9 the documented line restores the terminal', options, async (t) => {
+test('after kill -9, `reset; tput rmcup` restores the terminal', options, async (t) => {
   const terminal = await open(t, 80, 24);
   signal('SIGKILL');
   await terminal.shows(/ended with 137/);
@@ -218,7 +218,7 @@ test('after kill -9 the documented line restores the terminal', options, async (
   assert.deepEqual(terminal.modes(), { isAlternate: false, hasCursor: true, hasMouse: false });
 });
 
-test('Ctrl-C quits like q', options, async (t) => {
+test('Ctrl-C quits the terminal UI with exit code 0', options, async (t) => {
   const terminal = await open(t, 60, 15);
   terminal.keys('C-c');
   await terminal.shows(/ended with 0/);

@@ -1,4 +1,4 @@
-/** A real terminal of a given size: tmux, with a server of its own. */
+/** A real terminal of a given size, run by a separate tmux server. */
 
 import { execFileSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
@@ -6,14 +6,17 @@ import { writeFileSync } from 'node:fs';
 import { setTimeout as pause } from 'node:timers/promises';
 import { atEnd, type Ending } from '../../helpers/resources.js';
 
-/** Each look at the screen starts a process, which takes CPU time from the program under test. */
+/**
+ * The polling interval. Each screen capture starts a process, which takes CPU time from the program
+ * under test.
+ */
 const lookIntervalMs = 25;
 
 /** In the host's locale, the terminal UI might draw in ASCII. */
 const utf8Locale = { LC_ALL: 'C.UTF-8' };
 
 export class Terminal {
-  /** No name is used twice: a server that is still ending would take the new session with it. */
+  /** The name is unique, because a server that is still shutting down would kill a new session. */
   readonly #server = `leto-test-${randomUUID()}`;
 
   constructor(t: Ending, columns: number, rows: number, env: NodeJS.ProcessEnv) {
@@ -30,7 +33,7 @@ export class Terminal {
     this.#tmux('send-keys', '-t', '0', ...keys);
   }
 
-  /** Pastes text, which tmux marks if the program has asked for it. */
+  /** Pastes text, as a bracketed paste if the program has enabled that mode. */
   paste(text: string): void {
     this.#tmux('set-buffer', text);
     this.#tmux('paste-buffer', '-p', '-t', '0');
@@ -44,7 +47,7 @@ export class Terminal {
     return this.#tmux('capture-pane', '-t', '0', '-p');
   }
 
-  /** Returns what a program may have left behind in the terminal. */
+  /** Returns the terminal modes that a program may have failed to reset. */
   modes(): Readonly<Record<'isAlternate' | 'hasCursor' | 'hasMouse', boolean>> {
     const format = '#{alternate_on} #{cursor_flag} #{mouse_any_flag}';
     const flags = this.#tmux('display-message', '-p', '-t', '0', format).trim().split(' ');

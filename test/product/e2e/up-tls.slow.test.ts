@@ -1,4 +1,7 @@
-/** The ports of `leto-cluster up --tls-cert --tls-key --tls-ca`, asked by redis-cli, ioredis and curl. */
+/**
+ * The ports of `leto-cluster up --tls-cert --tls-key --tls-ca`, tested with redis-cli, ioredis and
+ * curl.
+ */
 
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
@@ -15,7 +18,7 @@ import { missing } from '../../helpers/tools.js';
 
 const skip = missing('openssl') || missing('redis-cli') || missing('curl') || (await lacksTls());
 
-test('up --tls-cert serves all clients by TLS, and status says so', { skip }, async (t) => {
+test('up with TLS flags serves redis-cli, ioredis and curl over TLS, and prints TLS URLs', { skip }, async (t) => {
   const program = Program.create(t);
   const { cert, key, ca } = await (await Authority.create(t)).sign('nodes');
   const ports = await reservePorts(6);

@@ -1,4 +1,4 @@
-/** Data of older versions. The folder `leto-0.1.0` holds what a `leto` of version 0.1.0 has written. */
+/** Data from older versions. The folder `leto-0.1.0` was written by `leto` version 0.1.0. */
 
 import assert from 'node:assert/strict';
 import { cp } from 'node:fs/promises';
@@ -9,7 +9,7 @@ import { LetoNodes } from '../../helpers/leto.js';
 
 const oldData = fileURLToPath(new URL('../../../../test/product/e2e/leto-0.1.0', import.meta.url));
 
-test('a node goes on with the data of version 0.1.0: its snapshot, its log and its members', async (t) => {
+test('a node starts from the snapshot, log and membership written by version 0.1.0', async (t) => {
   const nodes = await LetoNodes.create(t);
   await cp(oldData, join(nodes.folder, 'id1'), { recursive: true });
   const backup = nodes.run(1, '-backup', join(nodes.folder, 'backup'));

@@ -1,6 +1,7 @@
 /**
- * Pipelines of clients whose nodes pass writes on to the leader, while leadership changes or fails to.
- * Each client's writes must take effect in the order in which it sent them, and once.
+ * Pipelined writes that followers forward to the leader, during successful and failed leadership
+ * transfers. Each client's writes must take effect exactly once, in the order in which they were
+ * sent.
  */
 
 import assert from 'node:assert/strict';
@@ -12,13 +13,13 @@ import { retryUntil } from '../../helpers/leto.js';
 import { turn } from '../../helpers/load.js';
 import { endWithTest } from '../../helpers/resources.js';
 
-/** More than a node sends to the leader at once, so that some always wait behind them. */
+/** More in-flight writes than a node forwards at a time, so that some are always queued. */
 const openMax = 400;
 
-/** What became of a write: its reply, or the error that its client got. */
+/** The outcome of a write: its reply, or the kind of error that its client got. */
 type Fate = number | 'open' | 'refused' | 'uncertain';
 
-/** Appends the numbers from 0 on to a list of its own, many at a time, until `check` is called. */
+/** Appends 0, 1, 2, ... to a separate list, with many writes in flight, until `check` is called. */
 class Writer {
   readonly #client: Redis;
   readonly #list: string;
@@ -33,13 +34,13 @@ class Writer {
     this.#done = this.#write();
   }
 
-  /** Resolves when so many more writes have been answered. */
+  /** Resolves when `count` more writes have been answered. */
   async answered(count: number): Promise<void> {
     const goal = this.#fates.length - this.#openCount + count;
     while (this.#fates.length - this.#openCount < goal) await turn();
   }
 
-  /** Stops to write, and checks what is in the list. */
+  /** Stops writing, and checks the contents of the list. */
   async check(): Promise<void> {
     this.#isOn = false;
     await this.#done;
@@ -47,7 +48,7 @@ class Writer {
     assert.equal(new Set(numbers).size, numbers.length, 'a write has taken effect twice');
     const certain = numbers.filter((number) => this.#fates[number] !== 'uncertain');
     const expected = [...this.#fates.keys()].filter((n) => typeof this.#fates[n] === 'number');
-    // The lists are too long to be shown.
+    // Report only the first difference, because the lists are too long to print.
     const wrongAt = expected.findIndex((number, at) => certain[at] !== number);
     const found = certain.slice(wrongAt, wrongAt + 5).join();
     assert.equal(wrongAt, -1, `${found} in ${this.#list} instead of ${expected[wrongAt]}`);
@@ -74,7 +75,7 @@ class Writer {
   }
 }
 
-/** Transfers the leadership to a node, which may be too late to take over within the short timeout. */
+/** Transfers leadership to a node. Retries, because the node may miss the short timeout. */
 function transferTo(cluster: LocalCluster, id: string): Promise<void> {
   const leads = async () => (await leaderAfter(cluster, null)) === id;
   return retryUntil('a transfer failed', async () => {
@@ -85,7 +86,7 @@ function transferTo(cluster: LocalCluster, id: string): Promise<void> {
 
 const failuresPerLeader = 3;
 
-test('writes that are passed on keep their order through transfers', async (t) => {
+test('writes forwarded to the leader keep their order across leadership transfers', async (t) => {
   // Each transfer that is made to fail lasts an election timeout.
   const options = { port: 0, follower: 'proxy', electionTimeoutMs: [100, 200] } as const;
   const cluster = await endWithTest(t, LocalCluster.start(options));

@@ -1,6 +1,6 @@
 /**
- * A web shop on BullMQ, sessions and a rate limiter, with customers who order all the time. It knows one
- * Redis port. It counts what customers were told, and what is stored afterwards.
+ * A web shop that uses BullMQ, sessions and a rate limiter on a single Redis port, with customers
+ * who order continuously. It compares the confirmations that customers got with the stored data.
  */
 
 import { promisify } from 'node:util';
@@ -19,13 +19,15 @@ const oneDayS = 86_400;
 interface Figures {
   /** The orders that were confirmed to customers. */
   confirmed: number;
-  /** The requests without a confirmation, whatever became of them. */
+  /** The requests that got no confirmation, whether or not they took effect. */
   failed: number;
   /** The longest time between two confirmations. */
   gapMsMax: number;
-  /** What was confirmed and is not there: orders that were never packed, visits, points of the limiter. */
+  /**
+   * Confirmed effects that are missing: orders that were never packed, visits, and limiter points.
+   */
   lost: number;
-  /** What was done more often than once. */
+  /** Effects that were applied more than once. */
   twice: number;
 }
 
@@ -74,7 +76,7 @@ export class Shop {
         await limiter.consume(customer);
         await queue.add('pack', { order });
         session.views = (session.views ?? 0) + 1;
-        // express-session saves by itself too, but answers 200 even when that has failed.
+        // Save explicitly: express-session's automatic save responds with 200 even if it fails.
         await promisify(session.save.bind(session))();
         response.json({ order, visits: session.views } satisfies Confirmation);
       },
@@ -82,7 +84,9 @@ export class Shop {
     return new Shop(await serve(t, app), limiter, packed);
   }
 
-  /** Lets the customers leave, waits until all orders are packed, and counts what is wrong. */
+  /**
+   * Stops the customers, waits until all orders are packed, and counts lost and duplicated work.
+   */
   async close(): Promise<Figures> {
     this.#isOpen = false;
     await Promise.all(this.#customers);
@@ -95,7 +99,7 @@ export class Shop {
     return figures;
   }
 
-  /** One customer orders again and again, with the cookie of the first visit. */
+  /** Places orders in a loop for one customer, with the session cookie from the first visit. */
   async #shop(customer: string): Promise<void> {
     let cookie = '';
     let visits = 0;
@@ -121,7 +125,7 @@ export class Shop {
     this.#compare(points, visits, failed);
   }
 
-  /** Counts what is missing or surplus. Requests that failed may have had an effect or not. */
+  /** Counts missing and extra effects. A failed request may or may not have taken effect. */
   #compare(stored: number, confirmed: number, failed: number): void {
     this.figures.lost += Math.max(0, confirmed - stored);
     this.figures.twice += Math.max(0, stored - confirmed - failed);
@@ -136,5 +140,5 @@ export class Shop {
   }
 }
 
-/** How long all that was ordered may take to be packed after the last order. */
+/** The time allowed for packing the remaining orders after the last one is placed. */
 const packingMsMax = 60_000;

@@ -1,4 +1,4 @@
-/** Caches and key-value stores: what was stored is there, until it expires or is deleted. */
+/** Tests of cache and key-value libraries: a stored value stays until it expires or is deleted. */
 
 import assert from 'node:assert/strict';
 import KeyvRedis from '@keyv/redis';

@@ -1,4 +1,4 @@
-/** What applications do with the clients themselves. */
+/** Tests that use the Redis client libraries directly. */
 
 import assert from 'node:assert/strict';
 import { Redis as Valkey } from 'iovalkey';
@@ -80,7 +80,7 @@ export const iovalkey: Program = async (t, { port, killLeader }) => {
   ]);
 };
 
-/** Two clients add to one account, and neither overwrites what the other has seen. */
+/** Two clients increment one account with WATCH and MULTI, and no update is lost. */
 export const watch: Program = async (t, target) => {
   const depositCount = 10;
   const deposit = async () => {

@@ -8,10 +8,13 @@ import { documentedCell, documentedTable, measureTable } from './failovers/table
 
 const skip = missing('redis-server') || (!pythonWithRedis && 'python3-redis is not installed');
 
-/** A client that should recover has all the time it needs. One that should be stuck is watched only briefly. */
+/**
+ * A client that should recover gets plenty of time. A client that should be stuck is observed only
+ * briefly.
+ */
 const patienceMs = { recovers: 60_000, stuck: 2000 };
 
-test('clients get through faults as the docs say', { skip }, async () => {
+test('each Redis client recovers from each fault, or gets stuck, as docs/guides/clients.md says', { skip }, async () => {
   const measured = await measureTable((row, setup, fault) =>
     documentedCell(row, setup, fault)?.startsWith('stuck') ? patienceMs.stuck : patienceMs.recovers,
   );

@@ -1,4 +1,4 @@
-/** Job queues: each job is done once, also those that wait, fail or depend on others. */
+/** Tests of job queues: each job completes once, including delayed, retried and dependent jobs. */
 
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
@@ -24,8 +24,9 @@ class Runs {
   }
 
   /**
-   * Fails unless `retried` ran twice, and every other job once. A client of Sentinel sends again what a dead
-   * leader has not answered, so a queue may run such a job twice, as it does on Redis.
+   * Fails unless `retried` ran twice and every other job once. The check is skipped with Sentinel:
+   * a client resends the commands that a dead leader did not answer, so a job may run twice, as it
+   * can on Redis.
    */
   check(retried: string, { sentinels }: Target): void {
     const expected = [...this.#counts.keys()].map((job) => [job, job === retried ? 2 : 1]);
@@ -46,7 +47,7 @@ export const bullmq: Program = async (t, target) => {
   };
   const worker = closeAtEnd(t, new Worker('mail', work, { connection, concurrency: 5 }));
   worker.on('error', () => {});
-  // Each job that is waited for adds some.
+  // Each awaited job adds listeners.
   queue.setMaxListeners(listenersMax);
   events.setMaxListeners(listenersMax);
   const jobs = await queue.addBulk(

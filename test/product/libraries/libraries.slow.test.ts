@@ -1,6 +1,6 @@
 /**
- * Popular libraries on a cluster, unchanged. Each program runs on Redis, where it is installed, and then on
- * a cluster whose leader dies meanwhile.
+ * Runs popular libraries, unchanged, against a cluster. Each program runs on Redis, if it is
+ * installed, and then on a cluster whose leader is killed midway.
  */
 
 import assert from 'node:assert/strict';
@@ -43,7 +43,7 @@ const programs: Readonly<Record<string, Program>> = {
   bullmq,
 };
 
-/** Those that allow for clients which lose their connection together with the leader. */
+/** The programs that tolerate losing their connection when the leader dies. */
 const reconnecting: Readonly<Record<string, Program>> = { bull, bullmq };
 
 const file = fileEnding();
@@ -54,13 +54,13 @@ async function runOnRedis() {
 }
 
 /**
- * An election takes a tenth of this. On a machine that is so busy, commands may be refused that waited for a
- * leader for too long, and that says nothing about a library.
+ * An election normally takes 10% of this. If one takes longer, the machine is so busy that commands
+ * may time out while they wait for a leader, which is not the library's fault.
  */
 const electionMsMax = 2000;
 const attemptsMax = 2;
 
-/** Runs the programs at a follower, which passes on what the leader must do. */
+/** Runs the programs against a follower, which forwards commands to the leader. */
 async function runAtFollower() {
   for (let attempt = 1; ; attempt += 1) {
     const cluster = await endWithTest(file, startCluster({ ...steadyTiming, follower: 'proxy' }));
@@ -70,7 +70,7 @@ async function runAtFollower() {
     assert.ok(port);
     assert.ok(leader);
     const gap = new LeaderlessTime(() => cluster.status().leader !== null);
-    // By its name, since the programs' own node may lead by then, and must live on.
+    // Kill the original leader by id, because the programs' node may lead by then and must survive.
     const killLeader = () => cluster.kill(leader);
     const outcomes = await runTogether(programs, { port, sentinels: null, killLeader });
     const longestMs = gap.end();
@@ -111,9 +111,9 @@ async function runWithSentinel() {
 }
 
 const servers = [
-  ['works on Redis', programs, missing('redis-server'), runOnRedis],
-  ['works on a cluster whose leader dies', programs, false, runAtFollower],
-  ['finds the next leader by Redis Sentinel', reconnecting, false, runWithSentinel],
+  ['works on a real Redis server', programs, missing('redis-server'), runOnRedis],
+  ['keeps working through a follower when the leader is killed', programs, false, runAtFollower],
+  ['finds the new leader through the Sentinel protocol', reconnecting, false, runWithSentinel],
 ] as const;
 
 for (const [does, those, skip, runAll] of servers) {

@@ -1,4 +1,4 @@
-/** Limiters: clients get as much as they may have, and no more. */
+/** Tests of rate limiters: clients get their full quota, and no more. */
 
 import assert from 'node:assert/strict';
 import Bottleneck from 'bottleneck';
@@ -62,8 +62,9 @@ export const rateLimitRedis: Program = async (t, target) => {
 };
 
 /**
- * Bottleneck drops a limiter that is silent for a second and runs no job, and on Redis 7 that limiter never comes back.
- * So each of the two runs one job throughout, and the pages share the other two places.
+ * Bottleneck drops a limiter that is silent for a second and runs no job, and on Redis 7 that
+ * limiter never comes back. Each of the two limiters therefore runs one endless job, and the page
+ * jobs share the other two slots.
  */
 export const bottleneck: Program = async (t, { port, killLeader }) => {
   const open = () => {

@@ -1,4 +1,4 @@
-/** Locks: of clients that add one to a number without INCR, none overwrites what another wrote. */
+/** Tests of lock libraries: clients increment a counter with GET and SET, and no update is lost. */
 
 /// <reference path="./redlock5.d.ts" />
 import assert from 'node:assert/strict';
@@ -15,10 +15,13 @@ const rounds = 5;
 const lockMs = 120_000;
 const patient = { retryCount: 10_000, retryDelay: 10, retryJitter: 10 };
 
-/** Runs a piece of work while no other client runs one. */
+/** Runs `work` while holding the lock. */
 type Exclusively = (work: () => Promise<void>) => Promise<unknown>;
 
-/** Lets several clients count at once, each by a read and a write; the leader dies meanwhile. */
+/**
+ * Has several clients increment a counter concurrently with GET and SET, and kills the leader
+ * midway.
+ */
 async function countTogether(
   t: Ending,
   target: Target,

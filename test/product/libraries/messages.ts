@@ -1,4 +1,4 @@
-/** Messages between clients: what is published reaches all who listen, each message once. */
+/** Tests of messaging: each published message reaches every subscriber exactly once. */
 
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
@@ -16,7 +16,7 @@ import {
   type Target,
 } from './target.js';
 
-/** Starts a server of its own on the shared Redis, and returns a client in the room `news`. */
+/** Starts a separate socket.io server on the shared Redis, with one client in the room `news`. */
 async function enterRoom(t: Ending, target: Target) {
   const [publisher, subscriber] = [connect(t, target), connect(t, target)];
   const server = closeAtEnd(t, new Server({ adapter: createAdapter(publisher, subscriber) }));
@@ -37,7 +37,7 @@ export const socketIo: Program = async (t, target) => {
     while (rooms.some(({ heard }) => heard.length < count)) await turn();
   };
   const [first, second] = rooms;
-  // It rejects when the other server does not answer within 5 s.
+  // fetchSockets rejects if the other server does not answer within 5 s.
   const socketsSeen = () => first.server.in('news').fetchSockets();
   while ((await socketsSeen().catch(() => [])).length < 2) await turn();
   first.server.to('news').emit('headline', 'one');

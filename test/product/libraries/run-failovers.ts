@@ -2,7 +2,7 @@
 
 import { documentTable, measureTable } from './failovers/table.js';
 
-/** Several times as long as the slowest client that recovers needs. */
+/** Several times the recovery time of the slowest client. */
 const patienceMs = 30_000;
 
 const table = await measureTable(() => patienceMs);

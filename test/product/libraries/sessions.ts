@@ -1,4 +1,4 @@
-/** Sessions of a web application: a user stays logged in. */
+/** Tests web sessions: a user stays logged in through a failover. */
 
 import assert from 'node:assert/strict';
 import { RedisStore } from 'connect-redis';

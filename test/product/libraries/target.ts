@@ -1,6 +1,6 @@
 /**
- * The servers that the programs of this folder run on: a Redis, which says what is right, and a cluster
- * whose leader dies while the program runs.
+ * The servers that the programs in this folder run against: a real Redis as the reference, and a
+ * cluster whose leader is killed while the program runs.
  */
 
 import { spawn } from 'node:child_process';
@@ -17,20 +17,22 @@ import { atEnd, type Ending, Endings, endWithTest } from '../../helpers/resource
 export const host = '127.0.0.1';
 
 export interface Target {
-  /** Where a client that knows of no other node connects. */
+  /** The port for clients that connect to a single node. */
   readonly port: number;
-  /** Set when clients find the leader by Redis Sentinel, and so lose their connection to a dead one. */
+  /**
+   * Set if clients find the leader through Redis Sentinel. They lose their connection when it dies.
+   */
   readonly sentinels: readonly Address[] | null;
-  /** Ends the leader, if there is one. Each program calls it once, while it has work under way. */
+  /** Kills the leader, if there is one. Each program calls this once, with work in flight. */
   readonly killLeader: () => Promise<void>;
 }
 
-/** A target whose leader dies as soon as it is told. */
+/** A target whose `killLeader` acts immediately, without waiting for the other programs. */
 type KillableTarget = Omit<Target, 'killLeader'> & {
   readonly killLeader: () => Promise<unknown>;
 };
 
-/** A program that does with a library what its users do, and throws when the outcome is wrong. */
+/** A program that uses a library in a typical way, and throws if the outcome is wrong. */
 export type Program = (t: Ending, target: Target) => Promise<void>;
 
 export async function startRedis(t: Ending): Promise<number> {
@@ -44,14 +46,14 @@ export async function startRedis(t: Ending): Promise<number> {
 }
 
 /**
- * How long all programs of a server may take. Clients connect again for ever, so that a program may hang; and the
- * three servers of libraries.slow.test.ts must be through before the file times out.
+ * The time limit for all programs on one server. Clients reconnect forever, so a program may hang,
+ * and the three servers of libraries.slow.test.ts must finish before the file times out.
  */
 const programsMsMax = 140_000;
 
 /**
- * Runs all programs at once on one server. When each has called `killLeader` or ended, the leader
- * is killed, once for all of them. Resolves with the outcomes; a program that hangs has failed.
+ * Runs all programs concurrently on one server. The leader is killed once, when every program has
+ * called `killLeader` or ended. Resolves with the outcomes. A program that hangs counts as failed.
  */
 export async function runTogether(
   programs: Readonly<Record<string, Program>>,
@@ -101,13 +103,15 @@ export function urlOf({ port }: Target): string {
   return `redis://${host}:${port}`;
 }
 
-/** Closes what has an orderly end beside an abrupt one, which `endWithTest` would choose. */
+/** Closes a resource gracefully at the end. `endWithTest` would choose its abrupt shutdown. */
 export function closeAtEnd<R extends { close(): unknown }>(t: Ending, resource: R): R {
   atEnd(t, () => resource.close());
   return resource;
 }
 
-/** Returns how ioredis finds the leader, with the options that its documentation gives for Sentinel. */
+/**
+ * Returns the ioredis options for finding the leader. Those for Sentinel follow its documentation.
+ */
 export function leaderOptions({ port, sentinels }: Target) {
   if (!sentinels) return { host, port };
   const reconnectOnError = ({ message }: Error) => (message.startsWith('READONLY') ? 2 : false);

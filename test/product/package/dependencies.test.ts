@@ -1,4 +1,4 @@
-/** `npm ls` and `npm audit` tell users the truth: what runs at run time is declared, and is not bundled. */
+/** Keeps `npm ls` and `npm audit` accurate: runtime dependencies must be declared, not bundled. */
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
@@ -43,7 +43,7 @@ function bundles(names: readonly string[]): string[] {
   return found;
 }
 
-test('the bundles import exactly the dependencies and the peers', () => {
+test('the bundles import exactly the packages in dependencies and peerDependencies', () => {
   const packages = bundles(entries)
     .flatMap(importsOf)
     .filter((name) => !/^(\.|node:)/.test(name))
@@ -51,7 +51,7 @@ test('the bundles import exactly the dependencies and the peers', () => {
   assert.deepEqual([...new Set(packages)].sort(), declaredPackages);
 });
 
-test('the bundles hold only our own code', () => {
+test('the Node bundles contain no third-party code', () => {
   // esbuild names each source file in a comment.
   const sources = bundles(entries).flatMap((code) => code.match(/^\/\/ \S+\.\w+$/gm) ?? []);
   assert.ok(sources.length > 0);
@@ -62,7 +62,7 @@ test('the bundles hold only our own code', () => {
   );
 });
 
-test("a node's bundle is ASCII, since one other character doubles its size in each thread", () => {
+test('node.cjs is pure ASCII, because one other character would double its memory use in each thread', () => {
   assert.deepEqual(
     bundles(['node/node.cjs'])
       .join('')
@@ -71,7 +71,7 @@ test("a node's bundle is ASCII, since one other character doubles its size in ea
   );
 });
 
-test('the pure entry points import nothing of Node or npm, so a browser loads them', () => {
+test('the raft, replica and world entry points import no Node or npm modules, so browsers can load them', () => {
   const pure = bundles(pureEntries);
   assert.deepEqual(
     pure.flatMap(importsOf).filter((name) => !name.startsWith('.')),
@@ -79,7 +79,7 @@ test('the pure entry points import nothing of Node or npm, so a browser loads th
   );
 });
 
-test('the page carries the licenses of the code in it', () => {
+test('the web page includes the licenses of its bundled packages', () => {
   const { html } = pageDocument();
   for (const name of ['leto-cluster', 'react', 'react-dom', 'scheduler', 'uqr'])
     assert.match(html, new RegExp(`^${name} \\d\\S+\\n\\n.*(MIT|Copyright)`, 'm'), name);

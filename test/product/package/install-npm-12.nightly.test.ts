@@ -1,4 +1,4 @@
-/** npm 12 refuses git URLs and blocks install scripts, unless it is told otherwise. */
+/** By default, npm 12 refuses git URLs and blocks install scripts. */
 
 import { testInstalls } from './installs.js';
 

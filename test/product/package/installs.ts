@@ -1,6 +1,7 @@
 /**
- * Installs the working tree in each way that the manual names, with the real npm, and runs the main job. Packages come
- * from npm's cache or the registry, as with `npm ci`. The paths contain spaces.
+ * Installs the working tree with the real npm in each way that the manual describes, and then runs
+ * a write and a read. Packages come from npm's cache or the registry, as with `npm ci`. The paths
+ * contain spaces.
  */
 
 import assert from 'node:assert/strict';
@@ -63,7 +64,7 @@ async function versionOfNpm(): Promise<number> {
   return Number.parseInt((await shell('npm --version', folder)).stdout, 10);
 }
 
-/** Returns the declarations that a built package lacks. */
+/** Returns the type declaration files that are missing from a built package. */
 function missingTypesIn(packageFolder: string): string[] {
   return declarations.filter((name) => !existsSync(join(packageFolder, 'dist/app/library', name)));
 }
@@ -115,7 +116,7 @@ await cluster.close();`;
 
 /** The tests run in order: the clone is installed, packed and linked first. */
 function testClone(): void {
-  test('npm ci in a clone builds the programs and no declarations, and warns of nothing', async (t) => {
+  test('npm ci in a clone builds working programs, without type declarations or install-script warnings', async (t) => {
     const { stderr } = await shell('npm ci', repository);
     assert.doesNotMatch(stderr, /install-scripts/);
     const bin = (name: string) => `node "${join(repository, 'bin', name)}"`;
@@ -124,7 +125,7 @@ function testClone(): void {
     assert.deepEqual(missingTypesIn(repository), declarations);
   });
 
-  test('npm link puts the programs on the PATH, and builds the declarations', async () => {
+  test('npm link puts the programs on the PATH, and builds the type declarations', async () => {
     await shell('npm link', repository);
     assert.match((await shell('leto-cluster --version', folder)).stdout, /^\d/);
     if ((await versionOfNpm()) >= 12) await shell('npm run prepare', repository);
@@ -132,7 +133,7 @@ function testClone(): void {
     await shell(`npm uninstall --global --prefix "${prefix}" leto-cluster`, folder);
   });
 
-  test('both ways to pack give the declarations, and never write to package.json', async () => {
+  test('npm pack includes the type declarations, and neither it nor `npm run pack` modifies package.json', async () => {
     const { mtimeMs } = statSync(join(repository, 'package.json'));
     const plain = await shell(`npm pack --silent --pack-destination "${folder}"`, repository);
     await unpack(join(folder, plain.stdout.trim()), join(folder, 'plain'));
@@ -145,7 +146,7 @@ function testClone(): void {
 }
 
 function testSource(kind: keyof typeof sources): void {
-  test(`a ${kind} in a project runs the programs and the library, and has types`, async (t) => {
+  test(`installing from a ${kind} into a project provides the programs, the library and its types`, async (t) => {
     const cwd = newFolder(`project with ${kind}`);
     writeFileSync(join(cwd, 'package.json'), '{}');
     writeFileSync(join(cwd, 'job.mjs'), libraryJob);
@@ -155,7 +156,7 @@ function testSource(kind: keyof typeof sources): void {
     assert.deepEqual(missingTypesIn(join(cwd, 'node_modules/leto-cluster')), []);
   });
 
-  test(`a ${kind} that is installed globally runs the programs`, async (t) => {
+  test(`installing globally from a ${kind} provides working programs`, async (t) => {
     const cwd = newFolder(`global ${kind}`);
     // The second install replaces the first, as an upgrade does.
     await shell(`npm install ${flags[kind]} --global --prefix "${prefix}" ${sources[kind]}`, cwd);
@@ -187,7 +188,7 @@ export function testInstalls(npmVersion: number | null): void {
     testSource('tarball');
     testSource('git URL');
 
-    test('installing the tarball runs no script, so npm has none to warn about', () => {
+    test("the tarball's package.json has no install scripts for npm to warn about", () => {
       const file = join(folder, 'project with tarball/node_modules/leto-cluster/package.json');
       const { scripts } = JSON.parse(readFileSync(file, 'utf8'));
       const atInstall = ['preinstall', 'install', 'postinstall', 'prepare'];

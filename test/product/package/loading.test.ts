@@ -17,7 +17,7 @@ function packagesOf(files: readonly string[]): string[] {
   return [...new Set(files.map((file) => file.replace(/\/.*/, '')))].sort();
 }
 
-test('--help loads no package for threads, sockets or screens, and React would be its production build', async () => {
+test("--help loads only commander, and selects React's production build for later use", async () => {
   const files = await filesLoadedBy(`
     process.argv = ['node', 'leto-cluster', '--help'];
     import('./bin/leto-cluster.js');
@@ -26,7 +26,7 @@ test('--help loads no package for threads, sockets or screens, and React would b
   assert.ok(files.includes('react/cjs/react.production.js'));
 });
 
-test('importing the library loads only what checks its options, and leaves the environment alone', async () => {
+test('importing the library loads only valibot, and does not change NODE_ENV', async () => {
   const files = await filesLoadedBy(`
     require('leto-cluster');
     require('node:assert').equal(process.env.NODE_ENV, 'development')`);

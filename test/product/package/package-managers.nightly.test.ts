@@ -1,6 +1,7 @@
 /**
- * Installs the tarball with pnpm, Yarn and Bun, as docs/guides/install.md says, and runs a failover. Each of them comes
- * from its makers' npm package, and keeps its caches in a temporary folder.
+ * Installs the tarball with pnpm, Yarn and Bun, as docs/guides/install.md says, and runs a
+ * failover. Each package manager comes from its official npm package, and keeps its caches in a
+ * temporary folder.
  */
 
 import assert from 'node:assert/strict';
@@ -96,7 +97,10 @@ function shellIn(cwd: string, tools: string) {
     );
 }
 
-/** Installs a package manager, and with it the tarball in a new project. Returns that project's shell. */
+/**
+ * Installs a package manager, and uses it to install the tarball in a new project. Returns that
+ * project's shell.
+ */
 async function installWith(t: TestContext, { name, version, add, exec }: Manager) {
   assert.ok(readDocument('docs/guides/install.md').includes(`\`${add}\``), `document ${add}`);
   const parent = temporaryFolder(t, 'manager');
@@ -125,7 +129,7 @@ describe('other package managers', { skip: offline() }, () => {
   for (const manager of nodeManagers) {
     const { name, version, run } = manager;
     const skip = name === 'pnpm' && version === '11' && isNodeTooOld && 'pnpm 11 needs Node 22';
-    test(`the tarball survives a failover after an install with ${name}@${version}`, {
+    test(`after installing the tarball with ${name}@${version}, a failover script runs successfully`, {
       skip,
     }, async (t) => {
       const shell = await installWith(t, manager);

@@ -19,18 +19,18 @@ before(async () => {
   await unpack(tarball, unpacked);
 });
 
-test('every kind of resolution finds the code and the types of the package', async () => {
+test("the package's code and types resolve in every module resolution mode", async () => {
   const data = await readFile(tarball);
   const { messages } = await publint({ pack: { tarball: new Uint8Array(data).buffer } });
   assert.deepEqual(messages, []);
   const analysis = await checkPackage(createPackageFromTarballData(data));
   assert.ok(analysis.types);
-  // The pure core is modules only, which `require` takes from Node 20.19 on.
+  // The pure core ships only as ES modules, which `require` can load from Node 20.19 on.
   const problems = analysis.problems.filter(({ kind }) => kind !== 'CJSResolvesToESM');
   assert.deepEqual(problems, []);
 });
 
-test('the package has no source maps, and no code that looks for one', () => {
+test('the package contains no source maps and no references to them', () => {
   const built = join(unpacked, 'dist/app');
   const names = readdirSync(built, { recursive: true, encoding: 'utf8' });
   const code = names.filter((name) => /\.c?js$/.test(name));
@@ -43,7 +43,7 @@ test('the package has no source maps, and no code that looks for one', () => {
   );
 });
 
-test('links of the README, and links between the pages of the manual, lead to shipped files', () => {
+test("links in the README and between the manual's pages point to files in the package", () => {
   const manual = join(unpacked, 'docs');
   const pages = readdirSync(manual, { recursive: true, encoding: 'utf8' })
     .filter((name) => name.endsWith('.md'))
@@ -67,7 +67,7 @@ function linkedFiles(document: string): string[] {
 const compiler = join(root, 'test/node_modules/typescript/bin/tsc');
 const strictWithoutNode = ['--strict', '--noEmit', '--module', 'nodenext', '--typeRoots', 'none'];
 
-/** It uses every export of release 7d4de23. */
+/** A program that uses every export of release 7d4de23. */
 const oldProgram = `
 import {
   type Cluster, type ClusterEvent, type ClusterOptions, type ClusterView, ControlClient, ControlServer,
@@ -102,7 +102,7 @@ export const disk: DiskThread = new DiskThread(new URL('file:///disk-worker.js')
 });
 `;
 
-test('a recipe passes and an old program compiles in a project that has the packed package', async () => {
+test('with the packed package, the node-test example passes and a program written for 0.1.0 compiles', async () => {
   const project = await createProject('node-test', folder, tarball);
   const env = { ...process.env, NODE_TEST_CONTEXT: undefined };
   const { stdout } = await executeLine('npm test', { cwd: project, env });

@@ -1,4 +1,4 @@
-/** Packs this package as `npm run pack` does, but from what is built already, and gives it to projects. */
+/** Packs the existing build as `npm run pack` does, and installs the tarball in test projects. */
 
 import { exec, execFile, spawnSync } from 'node:child_process';
 import { mkdirSync, readFileSync, symlinkSync } from 'node:fs';
@@ -15,7 +15,7 @@ const manifest: Record<'dependencies' | 'peerDependencies', object> = JSON.parse
   readFileSync(join(root, 'package.json'), 'utf8'),
 );
 
-/** The packages that package.json asks a user's project to have. */
+/** The dependencies and peer dependencies in package.json. */
 export const declaredPackages = Object.keys({
   ...manifest.dependencies,
   ...manifest.peerDependencies,
@@ -28,7 +28,10 @@ export function offline(): string | false {
   return status === 0 ? false : 'the npm registry cannot be reached';
 }
 
-/** As in a user's terminal: without the variables and the PATH entries that `npm test` has added. */
+/**
+ * Returns the environment of a user's terminal, without the variables and PATH entries that `npm
+ * test` adds.
+ */
 export function terminalEnvironment(firstOnPath: readonly string[]): NodeJS.ProcessEnv {
   const variables = Object.entries(process.env).filter(([name]) => !/^(npm_|path$)/i.test(name));
   const path = (process.env.PATH ?? '').split(delimiter);
@@ -40,7 +43,10 @@ export function terminalEnvironment(firstOnPath: readonly string[]): NodeJS.Proc
   };
 }
 
-/** Shares npm's downloads with `cache`, but not what npx installs or npm logs, which would stay behind. */
+/**
+ * Links npm's download cache into `cache`. npx installs and npm logs stay separate, so that the
+ * test leaves none behind.
+ */
 export async function shareDownloads(cache: string): Promise<void> {
   const { stdout } = await executeLine('npm config get cache');
   const downloads = join(stdout.trim(), '_cacache');

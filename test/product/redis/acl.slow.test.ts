@@ -1,4 +1,4 @@
-/** Sends the same calls about users to a node and to redis-server 7.0, and compares all replies. */
+/** Sends the same ACL commands to a node and to redis-server 7.0, and compares all replies. */
 
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
@@ -11,11 +11,11 @@ const skip = missing('redis-server');
 const redis = skip ? null : RedisPeer.start({ after });
 
 /**
- * Each line is a call; a word in quotes may hold blanks. A refused AUTH is followed by a good one, since only Redis
- * lets the earlier user go on.
+ * Each line is a command, in which a quoted word may contain spaces. A failed AUTH is followed by a
+ * successful one, because only Redis keeps the previous user logged in after a failure.
  */
 const dialogues: Readonly<Record<string, string>> = {
-  'what commands do to keys': `
+  'COMMAND GETKEYSANDFLAGS': `
     command getkeysandflags set a 1
     command getkeysandflags set a 1 get
     command getkeysandflags getset a 1
@@ -69,7 +69,7 @@ const dialogues: Readonly<Record<string, string>> = {
     command getkeysandflags fcall_ro x 1 a
     command getkeysandflags ping
     command getkeysandflags nonsense a`,
-  'nobody has changed anything': `
+  'ACL and AUTH commands with only the default user': `
     acl whoami
     acl list
     acl users
@@ -89,7 +89,7 @@ const dialogues: Readonly<Record<string, string>> = {
     acl setuser
     acl dryrun nobody get a
     acl log reset`,
-  'rules are added to a user': `
+  'ACL SETUSER with valid rules': `
     acl setuser ann
     acl getuser ann
     acl setuser ann on >sesame ~k* %R~r* %W~w* %RW~b &news +@read
@@ -104,7 +104,7 @@ const dialogues: Readonly<Record<string, string>> = {
     acl setuser ann reset
     acl users
     acl setuser "a b"`,
-  'rules are wrong': `
+  'ACL SETUSER with invalid rules': `
     acl setuser ann nonsense
     acl setuser ann +nothing
     acl setuser ann +@nothing
@@ -118,7 +118,7 @@ const dialogues: Readonly<Record<string, string>> = {
     acl setuser ann (+get
     acl setuser ann (nonsense)
     acl getuser ann`,
-  'a selector allows what the user lacks': `
+  'a user with ACL selectors': `
     acl setuser ann on nopass +get ~a (+set ~b) "(+@read" "~c)"
     acl getuser ann
     acl list
@@ -132,7 +132,7 @@ const dialogues: Readonly<Record<string, string>> = {
     acl dryrun ann get
     acl setuser ann clearselectors
     acl dryrun ann set b 1`,
-  'keys are read and written': `
+  'ACL DRYRUN with read-only and write-only key patterns': `
     acl setuser ann on nopass +@all %R~r %W~w ~b
     acl dryrun ann get r
     acl dryrun ann get w
@@ -164,7 +164,7 @@ const dialogues: Readonly<Record<string, string>> = {
     acl dryrun ann xgroup create x g 0
     acl dryrun ann watch x
     acl dryrun ann mset w 1 x 1`,
-  'a client is refused': `
+  'commands that the user has no permission for': `
     acl setuser ann on >sesame ~k* &news* +@all -@dangerous -incr +config|get
     set k1 1
     auth ann wrong
@@ -200,7 +200,7 @@ const dialogues: Readonly<Record<string, string>> = {
     eval "return 1" 1 x
     auth default x
     acl whoami`,
-  'a user is off': `
+  'AUTH as a disabled user': `
     acl setuser ann off nopass +@all ~*
     auth ann x
     auth default x
@@ -212,7 +212,7 @@ const dialogues: Readonly<Record<string, string>> = {
 };
 
 for (const [when, dialogue] of Object.entries(dialogues)) {
-  test(`Redis replies the same when ${when}`, { skip }, async (t) => {
+  test(`replies match those of Redis for ${when}`, { skip }, async (t) => {
     const peer = await redis;
     assert.ok(peer);
     const ours = await RedisPeer.connect(t, (await startLeader(t)).port);
@@ -232,7 +232,7 @@ for (const [when, dialogue] of Object.entries(dialogues)) {
   });
 }
 
-test('Redis puts commands into the same categories', { skip }, async (t) => {
+test('commands belong to the same ACL categories as in Redis', { skip }, async (t) => {
   const peer = await redis;
   assert.ok(peer);
   const ours = await RedisPeer.connect(t, (await startLeader(t)).port);

@@ -1,4 +1,4 @@
-/** The calls on bits of strings that the differential test draws. High offsets make long strings. */
+/** Generates bitmap commands for the differential test. High offsets create long strings. */
 
 import { fc } from '../../helpers/fast-check.js';
 import { call, integer, key, maybe, member, some, word } from './calls.js';

@@ -1,4 +1,4 @@
-/** The random calls that are compared with Redis, in groups that work on the same keys. */
+/** The random commands that are compared with Redis, in groups that work on the same keys. */
 
 import { bitmapCalls } from './bitmap-calls.js';
 import {
@@ -15,10 +15,10 @@ import { databaseCalls, dateCalls, keyCalls, stringCalls } from './string-calls.
 
 export const callGroups = {
   strings: stringCalls,
-  dates: dateCalls,
+  'expiry times': dateCalls,
   bitmaps: bitmapCalls,
   hyperloglogs: hyperLogLogCalls,
-  places: geoCalls,
+'geospatial indexes': geoCalls,
   keys: keyCalls,
   databases: databaseCalls,
   functions: functionCalls,
@@ -26,7 +26,7 @@ export const callGroups = {
   lists: listCalls,
   sets: setCalls,
   'sorted sets': sortedSetCalls,
-  'sorted sets by member': lexicalCalls,
+  'sorted sets in lexicographic order': lexicalCalls,
   streams: streamCalls,
   'consumer groups': streamGroupCalls,
 };

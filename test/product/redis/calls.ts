@@ -1,16 +1,21 @@
-/** Draws calls of commands for the differential test, with arguments that are often valid. */
+/** Generates random commands for the differential test, with arguments that are usually valid. */
 
 import { fc } from '../../helpers/fast-check.js';
 
 type Word = fc.Arbitrary<string>;
 
-/** A call, and in which groups its reply is unordered: 0 when its order counts. */
+/**
+ * A command. If the order of its reply is unspecified, `unordered` is the size of the groups to
+ * sort (2 for pairs). It is 0 if the order matters.
+ */
 export interface Call {
   readonly words: readonly string[];
   readonly unordered: number;
 }
 
-/** Few names, so that calls meet; each key mostly holds one type, and sometimes another. */
+/**
+ * Uses few key names, so that commands hit the same keys. Occasionally picks a key of another type.
+ */
 export const keyOf = (type: string): Word =>
   fc.oneof(
     { weight: 20, arbitrary: fc.constantFrom(`${type}1`, `${type}2`, `${type}3`) },
@@ -39,12 +44,12 @@ export const float = fc.oneof(
   { weight: 1, arbitrary: fc.constantFrom('inf', '-inf', 'nan', 'x', '', '-0', '1e400') },
 );
 
-/** Returns a word that is in upper case at times. */
+/** Generates one of the words, sometimes in upper case. */
 export function word(...words: readonly string[]): Word {
   return fc.constantFrom(...words, ...words.map((each) => each.toUpperCase()));
 }
 
-/** Returns a part of a call that is there at times. */
+/** Generates an optional part of a command. */
 export function maybe(...parts: readonly Word[]): fc.Arbitrary<string[]> {
   return fc.oneof(fc.constant<string[]>([]), fc.tuple(...parts));
 }
@@ -55,7 +60,7 @@ export function some(part: Word, maxLength = 4): fc.Arbitrary<string[]> {
 
 type Part = Word | fc.Arbitrary<readonly string[]>;
 
-/** Draws a call of a command. A part may be one word or several. */
+/** Generates a command. A part may be one word or several. */
 export function call(name: string, ...parts: readonly Part[]): fc.Arbitrary<Call> {
   return unorderedCall(0, name, ...parts);
 }

@@ -1,4 +1,4 @@
-/** The calls on hashes, lists, sets and sorted sets that the differential test draws. */
+/** Generates hash, list, set and sorted set commands for the differential test. */
 
 import { fc } from '../../helpers/fast-check.js';
 import { call, float, integer, key, maybe, member, some, unorderedCall, word } from './calls.js';
@@ -6,7 +6,9 @@ import { call, float, integer, key, maybe, member, some, unorderedCall, word } f
 const pairs = fc.array(fc.tuple(member, member), { minLength: 1, maxLength: 3 });
 const scored = fc.array(fc.tuple(float, member), { minLength: 1, maxLength: 3 });
 const flat = (drawn: fc.Arbitrary<[string, string][]>) => drawn.map((each) => each.flat());
-/** As many as there are at most, so that a random reply is the whole collection. */
+/**
+ * 1000 exceeds the size of any collection, so a command that picks random members returns them all.
+ */
 const all = fc.constantFrom('1000', '0', '', 'x');
 
 export const hashCalls = [
@@ -139,7 +141,7 @@ export const sortedSetCalls = [
   call('zintercard', ...combined, maybe(word('limit'), integer)),
 ];
 
-/** Members in an order of their own need equal scores. */
+/** Lexicographic ranges are only defined when all scores are equal. */
 export const lexicalCalls = [
   call(
     'zadd',

@@ -1,6 +1,6 @@
 /**
- * Sends the same random calls to the state machine and to redis-server 7.0, and compares all replies to
- * the byte. `CALLS=100000 npm test -- redis/differential` sends more than usual.
+ * Sends the same random commands to the state machine and to redis-server 7.0, and compares all
+ * replies byte for byte. `CALLS=100000 npm test -- redis/differential` sends more than usual.
  */
 
 import assert from 'node:assert/strict';
@@ -12,7 +12,7 @@ import type { Call } from './calls.js';
 import { MachinePeer, RedisPeer } from './peers.js';
 import { replyText } from './reply-text.js';
 
-/** The calls of all tests together. */
+/** The total number of commands across all tests. */
 const callCount = Number(process.env.CALLS ?? 5000);
 const callsPerRun = 30;
 
@@ -21,7 +21,7 @@ const redis = skip ? null : RedisPeer.start({ after });
 const machine = new MachinePeer();
 
 for (const [what, calls] of Object.entries(callGroups)) {
-  test(`Redis replies the same to calls on ${what}`, { skip }, async () => {
+  test(`replies match those of Redis for random commands on ${what}`, { skip }, async () => {
     const drawn = fc.array(fc.oneof(...calls), { minLength: 1, maxLength: callsPerRun });
     const numRuns = Math.ceil((2 * callCount) / callsPerRun / Object.keys(callGroups).length);
     await fc.assert(fc.asyncProperty(drawn, fc.constantFrom(2, 3), compare), {

@@ -1,4 +1,4 @@
-/** The calls on HyperLogLogs and places that the differential test draws. */
+/** Generates HyperLogLog and geospatial commands for the differential test. */
 
 import { fc } from '../../helpers/fast-check.js';
 import { call, key, maybe, member, some, word } from './calls.js';
@@ -18,7 +18,7 @@ export const hyperLogLogCalls = [
   call('type', key.string),
 ];
 
-/** Without -0, which only Redis shows in errors. */
+/** Formats a coordinate. Avoids -0, because only Redis prints its sign in error messages. */
 const digitsOf = (degrees: number) => degrees.toFixed(6).replace(/^-0\.0+$/, '0');
 
 const longitude = fc.oneof(

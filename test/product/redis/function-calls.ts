@@ -1,9 +1,9 @@
-/** The calls on libraries of functions that the differential test draws. */
+/** Generates FUNCTION and FCALL commands for the differential test. */
 
 import { fc } from '../../helpers/fast-check.js';
 import { call, integer, key, maybe, member, unorderedCall, word } from './calls.js';
 
-/** The functions of a library, in Lua; each line stands for itself. */
+/** Lua bodies of function libraries. Each line is a complete body. */
 const bodies = [
   "redis.register_function('echo', function(keys, args) return {keys, args} end)",
   "redis.register_function('write', function(keys, args) return redis.call('set', keys[1], args[1]) end)",

@@ -58,7 +58,10 @@ async function heardFromRedis(steps: readonly Step[], letters: string) {
   return heard.slice(0, steps.length);
 }
 
-/** A message does not name its class, so this repeats the steps with each class alone to find it. */
+/**
+ * A notification does not include its event class, so this reruns the steps with one class at a
+ * time to find it.
+ */
 async function eventsInRedis(steps: readonly Step[]): Promise<string[][]> {
   const kindByName = new Map<string, string>();
   for (const kind of kinds)
@@ -69,12 +72,12 @@ async function eventsInRedis(steps: readonly Step[]): Promise<string[][]> {
   );
 }
 
-/** Redis removes a key that is stored with a past date only when it is next looked up. */
+/** Redis deletes a key that was stored with an expiry time in the past only on the next lookup. */
 function lookUp(words: readonly string[]): readonly string[] {
   return ['exists', words[1] ?? ''];
 }
 
-test('the events that the quick test expects are those of Redis', { skip }, async () => {
+test('Redis sends exactly the keyspace events that our unit tests expect', { skip }, async () => {
   const heard = await eventsInRedis(eventCases.map(({ words }) => [words, lookUp(words)]));
   assert.deepEqual(
     eventCases.map(({ words }, at) => ({ words, events: heard[at] })),
@@ -82,7 +85,10 @@ test('the events that the quick test expects are those of Redis', { skip }, asyn
   );
 });
 
-/** With `hasTtls`, each key gets a TTL before the call, and a `persist` event afterwards shows that it has kept it. */
+/**
+ * With `hasTtls`, each key gets a TTL before the command. A `persist` event afterwards shows that
+ * the key kept it.
+ */
 function stepOf({ words }: Call, hasTtls: boolean): Step {
   const keys = hasTtls ? words.filter((word) => /^[a-z]+[1-3]$/.test(word)) : [];
   return [
@@ -108,7 +114,7 @@ async function compare(calls: readonly Call[], hasTtls: boolean): Promise<void> 
 }
 
 for (const [what, calls] of Object.entries(callGroups)) {
-  test(`Redis sends the same events and keeps the same TTLs for calls on ${what}`, {
+  test(`keyspace events and TTLs match those of Redis for random commands on ${what}`, {
     skip,
   }, async () => {
     const drawn = fc.array(fc.oneof(...calls), {

@@ -1,6 +1,7 @@
 /**
- * Compares the replies that clients parse with those of redis-server 7.0 or 7.2: the leader and a proxy with a master,
- * and a follower in each other mode with a replica.
+ * Compares the replies that clients parse with those of redis-server 7.0 or 7.2. Our leader and a
+ * follower in proxy mode are compared with a master, and a follower in any other mode with a
+ * replica.
  */
 
 import assert from 'node:assert/strict';
@@ -41,7 +42,7 @@ async function startServers() {
   );
   const library =
     "#!lua name=l\nredis.register_function{function_name='r', callback=function() return 1 end, flags={'no-writes'}}";
-  // Once there is a user, followers log in at the leader under a name of their own.
+  // Once an ACL user exists, followers authenticate to the leader under a separate name.
   const data = [
     ...wordsIn('acl setuser ann on nopass, zadd z 1 a, set k 1'),
     ['function', 'load', library],
@@ -73,9 +74,9 @@ function textOf(reply: ReplyTree | undefined): string {
   return reply.line.replace(/^(\$\d+\r\n|=\d+\r\n...:)(.*)\r\n$/s, '$2');
 }
 
-/** Returns the type of each part of a reply by its path. Lists count by their first item, and records by all. */
+/** Returns the RESP type of each part of a reply, by its path. */
 function typesOf(reply: ReplyTree, path = ''): [path: string, type: string][] {
-  // Clients read a verbatim string as any other.
+  // Clients treat a verbatim string like any other string.
   if ('line' in reply) return [[path, reply.line.charAt(0).replace('=', '$')]];
   const { header, items } = reply;
   const isMap = header.startsWith('%');
@@ -86,7 +87,7 @@ function typesOf(reply: ReplyTree, path = ''): [path: string, type: string][] {
   return [[path, header.charAt(0)], ...parts];
 }
 
-/** Returns for each field of a text whether its value is a number. */
+/** Returns, for each field in a text, whether its value is a number. */
 function fieldsOf(text: string, separator: string, sign: string): Map<string, boolean> {
   const fields = text.split(separator).filter((field) => !/^(#|$)/.test(field));
   return new Map(
@@ -98,7 +99,7 @@ function fieldsOf(text: string, separator: string, sign: string): Map<string, bo
   );
 }
 
-/** Of these we have every part that Redis has. */
+/** Commands for which our reply has every part that Redis's has. */
 const complete =
   wordsIn(`hello, time, acl whoami, acl log 1, acl users, acl cat string, acl genpass, client id
   client getname, client getredir, client trackinginfo, config get maxmemory databases save appendonly
@@ -106,14 +107,14 @@ const complete =
   latency histogram time, memory usage k, memory doctor, pubsub channels, pubsub numsub a, pubsub numpat
   pubsub shardchannels, pubsub shardnumsub a, function list, function stats, script exists a, module list, lastsave
   dbsize, object encoding k, zscore z a, zscan z 0, scan 0 match k, lolwut`);
-/** Of these we lack parts, but those that we have are as in Redis. */
+/** Commands for which our reply omits some parts, but the rest must match Redis. */
 const partial = wordsIn(
   'memory stats, command info get, command docs get, acl getuser ann, config get *',
 );
 
 function assertSameTypes(words: Words, own: ReplyTree, other: ReplyTree): void {
   const types = new Map(typesOf(own));
-  // The buckets of a histogram depend on the speed.
+  // Which histogram buckets exist depends on timing.
   const mayLack = partial.includes(words) || words[1] === 'histogram';
   for (const [path, type] of typesOf(other))
     if (types.has(path) || !mayLack)
@@ -121,7 +122,7 @@ function assertSameTypes(words: Words, own: ReplyTree, other: ReplyTree): void {
 }
 
 for (const place of ['leader', ...followerModes]) {
-  test(`replies have the types of Redis: ${place}`, { skip }, async (t) => {
+  test(`replies to introspection commands have the same RESP types as in Redis (${place === 'leader' ? place : `follower in ${place} mode`})`, { skip }, async (t) => {
     const { ours, theirs } = await connectBoth(t, place);
     for (const protocol of ['2', '3']) {
       const start = wordsIn(`hello ${protocol}, acl log reset, auth nobody x, auth default x`);
@@ -134,7 +135,7 @@ for (const place of ['leader', ...followerModes]) {
     }
   });
 
-  test(`CLIENT LIST, INFO, SLOWLOG and MONITOR have the form of Redis: ${place}`, {
+  test(`CLIENT LIST, INFO, SLOWLOG and MONITOR have the same format as in Redis (${place === 'leader' ? place : `follower in ${place} mode`})`, {
     skip,
   }, async (t) => {
     const { ours, theirs } = await connectBoth(t, place);
@@ -170,7 +171,7 @@ for (const place of ['leader', ...followerModes]) {
   });
 }
 
-test('COMMAND gives the arity and the key positions of Redis', { skip }, async (t) => {
+test('COMMAND reports the same arity and key positions as Redis', { skip }, async (t) => {
   const { ours, theirs } = await connectBoth(t, 'leader');
   const [own, other] = await Promise.all(
     [ours, theirs].map(async (peer) => {
@@ -182,7 +183,7 @@ test('COMMAND gives the arity and the key positions of Redis', { skip }, async (
     }),
   );
   const differing = [...(own ?? [])].filter(([name, row]) => row !== (other?.get(name) ?? row));
-  // Redis gives shard channels the positions of keys.
+  // Redis reports shard channels as keys.
   const newer = (await theirs.version()).startsWith('7.0.') ? ['zrank', 'zrevrank'] : [];
   assert.deepEqual(differing.map(([name]) => name).sort(), [
     'spublish',
@@ -196,7 +197,7 @@ function itemsOf(reply: ReplyTree | undefined): readonly ReplyTree[] {
   return reply && 'items' in reply ? reply.items : [];
 }
 
-/** What the drawn calls miss, or leave to chance. */
+/** Commands that the random generator omits, or only sometimes produces. */
 const furtherCalls = [
   ...wordsIn(`script flush, script kill, script help, function list, function stats, function kill, function help
     xgroup help, fcall r 0, publish c m, spublish c m, touch k, watch k, unwatch, select 0, ping, echo a`),
@@ -205,7 +206,7 @@ const furtherCalls = [
 ];
 
 for (const mode of followerModes.filter((each) => each !== 'proxy')) {
-  test(`a follower serves whatever a replica serves: ${mode}`, { skip }, async (t) => {
+  test(`a follower in ${mode} mode serves every command that a Redis replica serves`, { skip }, async (t) => {
     const { ours, theirs } = await connectBoth(t, mode);
     const drawer = new CommandDrawer(new Prng(1));
     const drawn = [...formsByName.keys()]

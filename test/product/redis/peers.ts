@@ -21,7 +21,7 @@ export class RedisPeer {
     this.#socket = socket;
   }
 
-  /** Connects to a server that runs already, ours or Redis. */
+  /** Connects to a server that is already running: one of our nodes, or Redis. */
   static async connect(t: Ending, port: number): Promise<RedisPeer> {
     const socket = endWithTest(t, connect(port, '127.0.0.1'));
     await once(socket, 'connect');
@@ -59,12 +59,14 @@ export class RedisPeer {
     return /redis_version:([0-9.]+)/.exec(JSON.stringify(info))?.[1] ?? '';
   }
 
-  /** Sends commands at once, and returns a reply for each. */
+  /** Sends the commands as a pipeline, and returns one reply for each. */
   ask(commands: readonly Words[]): Promise<ReplyTree[]> {
     return this.#converse(commands, (replies) => replies.length >= commands.length);
   }
 
-  /** Sends commands at once, and returns all that comes until a last reply. */
+  /**
+   * Sends the commands as a pipeline, and returns the replies received once one matches `isLast`.
+   */
   until(commands: readonly Words[], isLast: (reply: ReplyTree) => boolean): Promise<ReplyTree[]> {
     return this.#converse(commands, (replies) => replies.some(isLast));
   }
@@ -91,11 +93,11 @@ function encode(words: Words): string {
   return `*${words.length}\r\n${words.map((word) => `$${word.length}\r\n${word}\r\n`).join('')}`;
 }
 
-/** The state machine behind the encoder of replies, without a cluster. */
+/** The state machine and the reply encoder, without a cluster. */
 export class MachinePeer {
   #client = new MachineClient();
 
-  /** Starts empty, under the latest rule set that replies as this version of Redis does. */
+  /** Resets to an empty state, under the latest rule set that matches this version of Redis. */
   reset(version: string): void {
     const isOld = version.startsWith('7.0.');
     this.#client = new MachineClient(

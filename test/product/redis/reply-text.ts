@@ -1,13 +1,16 @@
-/** Reads replies of RESP2 and RESP3 from one text, and prints them so that unordered ones compare. */
+/**
+ * Parses RESP2 and RESP3 replies, and prints them in a form that lets unordered replies be
+ * compared.
+ */
 
-/** A reply as it was sent, or its parts. */
+/** A simple reply as it was sent, or an aggregate with its items. */
 export type ReplyTree =
   | { readonly line: string }
   | { readonly header: string; readonly items: readonly ReplyTree[] };
 
 const aggregateItems: Readonly<Record<string, number>> = { '*': 1, '~': 1, '>': 1, '%': 2 };
 
-/** Splits a text into its replies. What is incomplete stays as the rest. */
+/** Splits a text into complete replies. An incomplete reply at the end is returned as `rest`. */
 export function splitReplies(text: string): {
   readonly replies: ReplyTree[];
   readonly rest: string;
@@ -44,7 +47,7 @@ function readReply(text: string, at: number): { reply: ReplyTree; end: number } 
   return { reply: { header: line, items }, end };
 }
 
-/** Prints a reply; `unordered` sorts its items, in groups of so many that belong together. */
+/** Prints a reply. If `unordered` is not 0, its items are sorted in groups of that size. */
 export function replyText(reply: ReplyTree, unordered = 0): string {
   if ('line' in reply) return JSON.stringify(reply.line);
   const items = reply.items.map((item) => replyText(item));

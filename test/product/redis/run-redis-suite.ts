@@ -1,7 +1,7 @@
 /**
- * Runs Redis's own test suite against a cluster, in the mode for servers that it has not started:
- * `npm run tool -- redis-suite <path of the source of Redis> [unit ...]`. It needs `tclsh`, and prints for each
- * unit how many tests pass, and which do not. docs/reference/compatibility.md says why.
+ * Runs Redis's own test suite against a cluster, in the suite's external-server mode: `npm run tool
+ * -- redis-suite <path of the source of Redis> [unit ...]`. It needs `tclsh`, and prints for each
+ * unit how many tests pass, and which fail. docs/reference/compatibility.md explains the failures.
  */
 
 import { spawn } from 'node:child_process';
@@ -13,16 +13,20 @@ import { startCluster } from '../../../src/programs/library/index.js';
 import { reservePorts } from '../../helpers/ports.js';
 import { type Ending, Endings, endWithTest, temporaryFolder } from '../../helpers/resources.js';
 
-/** A unit that prints nothing for this long hangs, and is ended. A whole unit may take far longer. */
+/** A unit that prints nothing for this long is killed as hung. A whole unit may take far longer. */
 const silenceMsMax = 600_000;
-/** Slow tests, and those of what a cluster has in another way: see docs/reference/compatibility.md. */
+/**
+ * Excludes slow tests, and tests of features that work differently here: see
+ * docs/reference/compatibility.md.
+ */
 const leftOutTags = '-slow -needs:debug -needs:repl -large-memory';
-/** How values are held in memory, which Redis shows by OBJECT ENCODING and DEBUG DIGEST. */
+/** Ignores checks of the in-memory representation, made with OBJECT ENCODING and DEBUG DIGEST. */
 const ignored = ['--ignore-encoding', '--ignore-digest'];
 
 /**
- * The first one needs another `maxmemory`, and without it leaves a transaction open, in which all later tests fail. The
- * others wait for ever for what MONITOR does not show: the commands that a script calls.
+ * The first test needs to change `maxmemory`. When that fails, it leaves a transaction open, which
+ * breaks all later tests. The others wait forever for the commands of a script, which our MONITOR
+ * does not show.
  */
 const skipped = [
   'EXEC fails if there are errors while queueing commands #2',
@@ -30,25 +34,28 @@ const skipped = [
   'MONITOR can log commands issued by functions',
 ].flatMap((title) => ['--skiptest', title]);
 
-/** How many ports the suite tries for itself. */
+/** The number of ports that the suite tries for its own use. */
 const suitePortsMax = 32;
 
 const [source, ...wanted] = process.argv.slice(2);
 if (source === undefined) throw new Error('give the path of the source of Redis 7.0.15 or 7.2.6');
 
-/** Returns the units of the suite, without those that start servers of their own. */
+/** Returns the suite's units, except those that start their own servers. */
 function unitsIn(path: string): string[] {
   const text = readFileSync(join(path, 'tests/test_helper.tcl'), 'utf8');
   const list = /set ::all_tests \{([^}]*)\}/.exec(text)?.[1] ?? '';
   return list.split(/\s+/).filter((unit) => unit.startsWith('unit/') && !/cluster/.test(unit));
 }
 
-/** Where the suite sets what a unit asks for, or up to which size Redis packs a collection. */
+/**
+ * Matches CONFIG SET calls that apply a unit's overrides, or set the size limits of compact
+ * encodings.
+ */
 const settings = /r config set (\$param \$val\b|\w+-(max|compress)-\S+ [^\s\]};]+)/g;
 
 /**
- * Copies the suite, and lets it go on when such a parameter cannot be set, since few of its tests depend on
- * that. Returns the folder.
+ * Copies the suite and patches it to continue when one of these parameters cannot be set, because
+ * few of its tests depend on them. Returns the folder of the copy.
  */
 function copySuite(t: Ending, path: string): string {
   const folder = temporaryFolder(t, 'redis-suite');
@@ -62,7 +69,7 @@ function copySuite(t: Ending, path: string): string {
   return folder;
 }
 
-/** Returns what the suite prints for a unit, as far as it came. */
+/** Runs a unit and returns its output lines, even if it did not finish. */
 async function run(folder: string, unit: string, port: number): Promise<string[]> {
   const place = ['--host', '127.0.0.1', '--port', `${port}`, '--baseport', `${basePort}`];
   const choice = ['--single', unit, '--tags', leftOutTags, '--durable', ...ignored, ...skipped];
@@ -77,7 +84,7 @@ async function run(folder: string, unit: string, port: number): Promise<string[]
     output += chunk;
     timer.refresh();
   });
-  // It starts a process of its own, which has to end with it.
+  // Kill the whole process group, because the suite starts a child process.
   const end = () => process.kill(-(suite.pid as number), 'SIGKILL');
   const timer = setTimeout(end, silenceMsMax);
   process.once('exit', end);
@@ -91,12 +98,12 @@ async function run(folder: string, unit: string, port: number): Promise<string[]
 for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => process.exit(1));
 
 const endings = new Endings();
-// The suite is about commands. With one node each of its writes, which follow one another, waits for less.
+// A single node is enough to test commands, and makes the suite's sequential writes faster.
 const cluster = await endWithTest(endings, startCluster({ nodes: 1 }));
 await cluster.waitForReady();
 const { port } = await cluster.leader();
 const folder = copySuite(endings, source);
-/** The parts of the suite talk to each other at one of the ports before this one. */
+/** The suite's processes communicate through one of the ports below this one. */
 const basePort = (await reservePorts(suitePortsMax)) + suitePortsMax;
 let [allPassed, allFailed] = [0, 0];
 for (const unit of wanted.length > 0 ? wanted : unitsIn(source)) {

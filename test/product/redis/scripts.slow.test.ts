@@ -1,4 +1,4 @@
-/** Asks redis-server for the replies that test/core/lua/probes claims to be Redis's. */
+/** Checks the expected replies in test/core/lua/probes against a real redis-server. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -6,11 +6,11 @@ import { probeFiles, readProbes, showTree } from '../../core/lua/probes.js';
 import { missing } from '../../helpers/tools.js';
 import { RedisPeer } from './peers.js';
 
-test('Redis gives the replies that scripts are tested against', {
+test('real Redis returns the replies that our Lua script tests expect', {
   skip: missing('redis-server'),
 }, async (t) => {
   const redis = await RedisPeer.start(t);
-  // A flush of the scripts also undoes what one of them has set in a library.
+  // SCRIPT FLUSH also undoes a script's changes to a Lua library.
   const reset = [['flushall'], ['script', 'flush']];
   for (const { words, reply } of probeFiles.flatMap(readProbes)) {
     const [, , found] = await redis.ask([...reset, words]);

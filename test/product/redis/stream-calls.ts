@@ -1,4 +1,7 @@
-/** The calls on streams that the differential test draws. Their times differ, so no reply may show one. */
+/**
+ * Generates stream commands for the differential test. The servers' clocks differ, so no reply may
+ * contain a time.
+ */
 
 import { fc } from '../../helpers/fast-check.js';
 import { call, integer, keyOf, maybe, member, some, word } from './calls.js';

@@ -1,4 +1,4 @@
-/** The calls on strings and on keys of any type that the differential test draws. */
+/** Generates string and generic key commands for the differential test. */
 
 import { fc } from '../../helpers/fast-check.js';
 import { call, float, integer, key, maybe, member, some, unorderedCall, word } from './calls.js';
@@ -32,7 +32,7 @@ export const stringCalls = [
   call('lcs', key.string, key.string, maybe(word('len')), maybe(word('idx'))),
 ];
 
-/** Dates that are long past or far away, at which both servers agree whatever the time is. */
+/** Expiry times far in the past or future, on which both servers agree regardless of the clock. */
 const date = fc.constantFrom(
   '4000000000',
   '4000000001',
@@ -103,12 +103,12 @@ export const keyCalls = [
   call('persist', any),
   call('dbsize'),
   unorderedCall(1, 'keys', fc.constantFrom('*', '*1', 'h?sh[1-2]', '\\*', 'l*t*')),
-  // REFCOUNT depends on whether Redis made the value by COPY.
+  // REFCOUNT is omitted, because it depends on whether Redis created the value with COPY.
   call('object', word('encoding', 'nothing'), fc.constantFrom('hash1', 'set1', 'none')),
   call(
     'sort',
     any,
-    // Without a star, BY leaves a set in an order that only Redis knows. So do equal weights with ALPHA.
+    // The order of a set is unspecified after BY without a `*`, and for equal weights with ALPHA.
     fc.oneof(maybe(word('by'), sortingPattern), maybe(word('alpha'))),
     maybe(word('limit'), integer, integer),
     maybe(word('get'), pattern),

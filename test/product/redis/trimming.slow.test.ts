@@ -1,4 +1,7 @@
-/** Compares the lengths that trimming with `~` leaves with those of redis-server, for entries of many shapes. */
+/**
+ * Compares stream lengths after trimming with `~` with those in redis-server, for entries of many
+ * shapes.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -10,7 +13,7 @@ import { RedisPeer } from './peers.js';
 
 const entryCount = 300;
 
-/** Texts and integers on both sides of each size at which Redis changes their encoding. */
+/** Strings and integers on both sides of each size at which Redis changes their encoding. */
 const value = fc.oneof(
   fc.constantFrom(0, 20, 63, 64, 125, 126, 200).map((length) => 'x'.repeat(length)),
   fc.constantFrom(7n, 12n, 15n, 23n, 31n, 63n).chain((bits) => {
@@ -40,7 +43,7 @@ const stream = fc.record({
   trimsEvery: fc.constantFrom(1, 7, 140),
 });
 
-test('trimming with ~ leaves as many entries as in Redis', {
+test('approximate stream trimming (~) keeps as many entries as Redis does', {
   skip: missing('redis-server'),
 }, async (t) => {
   const redis = await RedisPeer.start(t);

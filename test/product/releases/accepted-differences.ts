@@ -1,6 +1,6 @@
 /**
- * Where today's build may differ from what the tests of earlier releases expect. Each difference is an edit of those
- * tests, so that the rest of a test still runs.
+ * The accepted differences between the current build and what the tests of earlier releases expect.
+ * Each one is an edit to those tests, so that the rest of the test still runs.
  */
 
 /** The first 0.1.0, the second 0.1.0, 0.2.0 and 0.3.0. */
@@ -15,7 +15,7 @@ interface Difference {
   readonly edit: Edit;
 }
 
-/** A program can notice these, and each corrects a wrong result. */
+/** Changes that a program can notice. Each one corrects a wrong result. */
 const corrections: readonly Difference[] = [
   {
     release: '7d4de23',
@@ -51,8 +51,9 @@ const corrections: readonly Difference[] = [
 ];
 
 /**
- * These correct nothing: the second 0.1.0 broke programs that were written against the first. Programs written since
- * then rely on the new behaviour, so neither can be changed back. Nothing may be added here.
+ * Breaking changes that fixed nothing: the second 0.1.0 broke programs written against the first.
+ * Later programs rely on the new behaviour, so neither change can be reverted. Do not add to this
+ * list.
  */
 const breaks: readonly Difference[] = [
   {
@@ -74,7 +75,10 @@ const breaks: readonly Difference[] = [
   },
 ];
 
-/** These change nothing that worked. The test relied on an internal step, or on the absence of something that was added. */
+/**
+ * Changes that break no working program. The test relied on an internal step, or on the absence of
+ * a later feature.
+ */
 const harmless: readonly Difference[] = [
   ...(['e392ceda', 'bcf2ca57'] as const).map(
     (release): Difference => ({
@@ -101,7 +105,10 @@ const harmless: readonly Difference[] = [
   },
 ];
 
-/** Help and messages for people say the same in other words. Their exit codes, statuses and JSON fields are unchanged. */
+/**
+ * Reworded help texts and human-readable messages. Exit codes, statuses and JSON fields are
+ * unchanged.
+ */
 const rewordings: Readonly<Record<Release, readonly Edit[]>> = {
   '7d4de23': [
     // Usage errors

@@ -1,4 +1,7 @@
-/** The commands of the applied logs: all commands and Lua libraries, on small and large keys, and at the limits. */
+/**
+ * The commands in the applied-log fixtures: all commands and Lua libraries, on small and large
+ * keys, and at the limits.
+ */
 
 import { probeFiles, readProbes } from '../../core/lua/probes.js';
 import { fc } from '../../helpers/fast-check.js';
@@ -18,7 +21,7 @@ const fill = (body: string, count = 1500): Words => [
   '0',
 ];
 
-/** The cost of a command on more than 1,024 elements is estimated in another way. */
+/** Commands on more than 1,024 elements use a different cost estimate. */
 const largeKeys = [
   fill("redis.call('rpush', 'list1', i % 50) redis.call('sadd', 'set1', i)"),
   fill("redis.call('hset', 'hash1', i, i) redis.call('zadd', 'zset1', i % 7, i)"),
@@ -28,7 +31,7 @@ const largeKeys = [
 
 const repeated = (count: number, ...words: string[]) => Array<string[]>(count).fill(words).flat();
 
-/** What these leave behind depends on where exactly a limit ends them. */
+/** The state after these commands depends on exactly where a limit aborts them. */
 const atLimits = [
   ...largeKeys,
   fill("redis.call('incr', 'until the steps end') local text = ('x'):rep(50000)", 1e9),
@@ -43,7 +46,7 @@ const atLimits = [
   ['transaction', '0', '2', 'incr', 'refused', ...repeated(2797, '2', 'smembers', 'set1')],
 ];
 
-/** Returns the commands of each log by its name. */
+/** Returns the commands of each log, by the log's name. */
 export function commandsOfLogs(): Map<string, readonly Words[]> {
   const logs = new Map<string, readonly Words[]>();
   const others = {

@@ -1,4 +1,7 @@
-/** The fixture of a log with what a release made of each entry. run-write-applied-log.ts writes it. */
+/**
+ * An applied-log fixture: a log with the result of each entry in a release.
+ * run-write-applied-log.ts writes these.
+ */
 
 import { createHash } from 'node:crypto';
 import { fileURLToPath } from 'node:url';
@@ -8,7 +11,7 @@ import { encodeReply } from '../../../src/node/resp/index.js';
 /** A log that begins with an empty state. */
 export interface AppliedLog {
   readonly name: string;
-  /** `steps` is what the entry was charged, which decides where a script or a transaction is ended. */
+  /** `steps` is the entry's cost, which decides where a script or a transaction is aborted. */
   readonly entries: readonly (readonly [data: string, reply: string, steps: number])[];
   /** The state after the last entry. */
   readonly snapshot: string;

@@ -1,4 +1,7 @@
-/** Every verb that needs a running cluster, between this build and the real programs of each release. */
+/**
+ * Runs every subcommand that needs a running cluster, mixing this build with the real programs of
+ * each release.
+ */
 
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
@@ -11,7 +14,7 @@ import { Program, programFile } from '../../helpers/program.js';
 import { endWithTest } from '../../helpers/resources.js';
 import { releaseBuild } from './release-build.js';
 
-/** In this order each one succeeds, whichever node leads at first. */
+/** In this order, every command succeeds regardless of which node leads at the start. */
 const verbLines = [
   'status',
   'events',
@@ -54,7 +57,9 @@ async function programOf(commit: string | null): Promise<string> {
   return commit === null ? programFile : join(await releaseBuild(commit), 'bin', 'leto-cluster.js');
 }
 
-/** Starts a cluster with the program of one commit, to be used with that of another. Null is this build. */
+/**
+ * Starts a cluster with one commit's program, to be controlled by another's. Null means this build.
+ */
 async function upWith(t: TestContext, cluster: string | null, client: string | null) {
   const [clusterFile, clientFile] = [await programOf(cluster), await programOf(client)];
   const { env, home: cwd } = Program.create(t);
@@ -91,7 +96,7 @@ async function assertListsStopsAndDestroys({ up, run, dataDir }: Pair): Promise<
   assert.equal(existsSync(dataDir), false);
 }
 
-/** Returns the number of a message that waits in stopped time. */
+/** Returns the number of a message that is held while time is stopped. */
 async function heldMessage(t: TestContext): Promise<number> {
   const client = await endWithTest(t, ControlClient.connect('default'));
   for (;;) {
@@ -104,7 +109,7 @@ async function heldMessage(t: TestContext): Promise<number> {
   }
 }
 
-test('at a cluster of 7d4de23 each verb says in one line to restart it', async (t) => {
+test('against a cluster started by release 7d4de23, subcommands fail with a one-line request to restart it', async (t) => {
   const pair = await upWith(t, '7d4de23', null);
   for (const line of [...verbLines, 'attach --web', 'events -f', 'logs n1 -f']) {
     const { code, stdout, stderr } = await pair.run(line.replace('<message>', '1'));
@@ -122,7 +127,7 @@ for (const [cluster, client] of [
   ['f3c0a47', null],
   [null, 'f3c0a47'],
 ] as const) {
-  test(`each verb of ${client ?? 'this build'} works at a cluster of ${cluster ?? 'this build'}`, async (t) => {
+  test(`the CLI of ${client ? `release ${client}` : 'this build'} controls a cluster started by ${cluster ? `release ${cluster}` : 'this build'}`, async (t) => {
     const pair = await upWith(t, cluster, client);
     for (const line of verbLines) {
       const number = line.includes('<message>') ? await heldMessage(t) : 0;

@@ -1,21 +1,25 @@
 /**
- * What run-write-fixtures.ts writes to a fixture, feature by feature. Each feature is written twice: before the
- * snapshot, and after it, so that the snapshot and the log both hold it. A later release adds its features here.
+ * The data that run-write-fixtures.ts writes to a fixture, by feature. Each feature is written
+ * before and after the snapshot, so that both the snapshot and the log contain it. Add the features
+ * of a new release here.
  */
 
 import { createHash } from 'node:crypto';
 import { placeHash, shardCount, shardOf } from '../../../src/core/kv/hashing/shards.js';
 import { manyPrefix, type Words } from './stored-state.js';
 
-/** A command as its words, or as a line in which spaces separate them. */
+/** A command, as an array of words or as a space-separated line. */
 type Line = string | Words;
 
-/** `s` before the snapshot, `t` in the tail of the log. The names of what is written begin with it. */
+/**
+ * `s` before the snapshot, `t` in the tail of the log. It is the prefix of the names that are
+ * written.
+ */
 export type Phase = 's' | 't';
 
 interface Feature {
   readonly writes: (p: Phase) => readonly Line[];
-  /** Commands by the name of what they show; see stored-state.ts. */
+  /** Named commands that reveal state which no key shows. See stored-state.ts. */
   readonly probes?: (p: Phase) => Record<string, readonly Line[]>;
 }
 
@@ -25,14 +29,19 @@ function range(count: number): string[] {
   return Array.from({ length: count }, (_, at) => `${at}`);
 }
 
-/** Returns a value that compresses well, though its pieces cannot change places unnoticed. */
+/**
+ * Returns a value that compresses well, but whose pieces are numbered so that reordering is
+ * detected.
+ */
 export function largeValue(kilobytes: number): string {
   return range(kilobytes / 4)
     .map((number) => number.padEnd(4096, '.'))
     .join('');
 }
 
-/** A store packs keys only in maps that hold many, so some of these are chosen to crowd the last map. */
+/**
+ * The store only packs shards that hold many keys, so some keys are chosen to fill the last shard.
+ */
 function manyKeys(): string[] {
   const names = range(150_000).map((number) => manyPrefix + number);
   return names.filter((name, at) => at < 4100 || shardOf(placeHash(name)) === shardCount - 1);
@@ -83,7 +92,10 @@ const features = {
       [`retry ${p}`]: [`raft session ${p}-client 7`, `incrby ${p}:once 5`],
     }),
   },
-  /** Longer than one entry, and than the part of a snapshot that the database holds. */
+  /**
+   * A value that is larger than one log entry, and than the part of a snapshot kept in the
+   * database.
+   */
   large: { writes: (p) => [['set', `${p}:large`, largeValue(400)]] },
   many: {
     writes: (p) => {
@@ -152,7 +164,7 @@ const features = {
       [`login ${p}`]: [`auth ${p}-reader ${p}-password`, `get ${p}:text`],
     }),
   },
-  /** What eeee35a accepted, but could not read from its own snapshots. */
+  /** ACL rules that eeee35a accepted, but could not read back from its own snapshots. */
   awkward: {
     writes: (p) => [
       ['acl', 'setuser', `${p}-app`, 'on', '>pw', '(~cache:(eu):* +get)', '(&a) +get|))'],
@@ -184,7 +196,7 @@ function moreStrings(p: Phase): Line[] {
   ];
 }
 
-/** Here and in `sets`, the big ones have the other encoding of their type. */
+/** Here and in `sets`, the `big-` keys are large enough to use their type's other encoding. */
 function listsAndHashes(p: Phase): Line[] {
   return [
     `rpush ${p}:list d b a c b e`,

@@ -1,7 +1,8 @@
 /**
- * A fixture of stored data, which the build of an earlier commit has written: `<name>.br` in
- * fixtures/<commit>/data, and beside it `<name>.json` with the state that the build reported. The archive holds the
- * folder `data`, and perhaps a backup of the same state. run-write-fixtures.ts writes fixtures, and they never change.
+ * A data fixture written by the build of an earlier commit: `<name>.br` in fixtures/<commit>/data,
+ * and next to it `<name>.json` with the state that the build reported. The archive holds the folder
+ * `data`, and optionally a backup of the same state. run-write-fixtures.ts writes the fixtures, and
+ * they never change.
  */
 
 import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
@@ -26,13 +27,16 @@ export interface DataFixture {
   readonly state: StoredState;
 }
 
-/** Files by their paths, with slashes between the names. */
+/** File contents by path, with forward slashes. */
 type Files = Map<string, Buffer>;
 
-/** An archive is a line of JSON with these, then the stored bytes of each file. Zeros at its end are not stored. */
+/**
+ * An archive is one JSON line that lists these, followed by the bytes of each file without its
+ * trailing zeros.
+ */
 type Listed = [path: string, bytes: number, storedBytes: number];
 
-/** LevelDB's lock and its log output are no data. */
+/** LevelDB's lock file and its own logs are not data. */
 const ignoredNames = ['LOCK', 'LOG', 'LOG.old'];
 
 export function dataFixtures(): DataFixture[] {
@@ -66,7 +70,7 @@ export function saveFixture({ commit, name, ...content }: DataFixture, files: Fi
   });
   const list = Buffer.from(`${JSON.stringify(stored.map(({ listed }) => listed))}\n`);
   const archive = Buffer.concat([list, ...stored.map(({ bytes }) => bytes)]);
-  // The largest window, since the nodes of a cluster hold nearly the same bytes.
+  // Use the largest window, because the nodes of a cluster hold nearly the same bytes.
   const params = { [constants.BROTLI_PARAM_LGWIN]: constants.BROTLI_MAX_WINDOW_BITS };
   const path = join(fixtures, commit, 'data', name);
   mkdirSync(dirname(path), { recursive: true });
@@ -74,7 +78,7 @@ export function saveFixture({ commit, name, ...content }: DataFixture, files: Fi
   writeFileSync(`${path}.json`, toLines(content));
 }
 
-/** Writes each array in one line, so that a key takes one. */
+/** Formats JSON with each array on one line, so that each key takes one line. */
 function toLines(value: unknown, indent = ''): string {
   if (typeof value !== 'object' || Array.isArray(value)) return JSON.stringify(value);
   const fields = Object.entries(value ?? {}).map(

@@ -1,4 +1,7 @@
-/** The data and the backups of the latest release open whole. earlier-data.slow.test.ts opens those of other builds. */
+/**
+ * The data and backups of the latest release load completely. earlier-data.slow.test.ts covers the
+ * other builds.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -9,7 +12,7 @@ import { knownVersions, versionsIn } from './stored-versions.js';
 
 testDataFixtures((commit) => commit === latestRelease);
 
-test('the fixtures hold every version of every format that this build reads', async (t) => {
+test('every storage format version that this build can read has a fixture', async (t) => {
   const found = new Set<string>();
   for (const fixture of dataFixtures()) {
     for (const version of await versionsIn(unpack(t, fixture))) found.add(version);

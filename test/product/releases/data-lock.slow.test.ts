@@ -1,4 +1,4 @@
-/** The data of a cluster has one owner among threads, copies of the package, programs and releases. */
+/** A cluster's data is locked against other threads, package copies, processes and releases. */
 
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
@@ -36,7 +36,7 @@ function startScript(folder: string, dataDir: string, report: string): string {
     .then((outcome) => ${report}(outcome))`;
 }
 
-/** Resolves with all that a process has printed. */
+/** Runs Node, and resolves with its stdout and stderr. */
 async function run(...args: string[]): Promise<string> {
   const { stdout, stderr } = await promisify(execFile)(process.execPath, args).catch((end) => end);
   return `${stdout}${stderr}`.trim();
@@ -46,7 +46,7 @@ function startInProcess(folder: string, dataDir: string): Promise<string> {
   return run('-e', startScript(folder, dataDir, 'console.log'));
 }
 
-/** Installs the package again, with a native module of its own. */
+/** Creates a second copy of the package, with a separate copy of the native module. */
 function copyPackage(t: TestContext): string {
   const copy = temporaryFolder(t);
   const copied = ['level', 'classic-level'];
@@ -66,7 +66,7 @@ async function checkProgramsRefused(t: TestContext, dataDir: string): Promise<vo
   assert.equal(await startInProcess(root, dataDir), locked);
 }
 
-test('a cluster keeps its data against threads, another copy of the package and other processes', async (t) => {
+test('a running cluster locks its data against other threads, package copies and processes', async (t) => {
   const dataDir = join(temporaryFolder(t), 'data');
   const first = await start(t, root, dataDir);
   symlinkSync(dataDir, `${dataDir}-link`, 'junction');
@@ -89,7 +89,7 @@ test('a cluster keeps its data against threads, another copy of the package and 
   assert.equal(existsSync(dataDir), false);
 });
 
-test('a cluster of release eeee35a keeps its data, and the mark stays true after it has run', async (t) => {
+test('this build respects the data lock of release eeee35a, and the two can use a folder in turn', async (t) => {
   const dataDir = join(temporaryFolder(t), 'data');
   const release = await releaseBuild('eeee35a');
   const old = await start(t, release, dataDir);

@@ -1,4 +1,7 @@
-/** Runs the programs of an earlier build in a folder, for run-write-fixtures.ts. It uses only what all builds have. */
+/**
+ * Runs the programs of an earlier build in a folder, for run-write-fixtures.ts. It uses only
+ * features that all builds have.
+ */
 
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -27,7 +30,7 @@ export class EarlierBuild {
     this.#options = { cwd: this.folder, env };
   }
 
-  /** Runs a program to its end; rejects when it fails. */
+  /** Runs a program to completion, and rejects if it fails. */
   async run(program: ProgramName, line: string): Promise<void> {
     await promisify(execFile)(process.execPath, this.#argsOf(program, line), this.#options);
   }
@@ -48,7 +51,7 @@ export class EarlierBuild {
     if (child.exitCode !== null) throw new Error(`${program} has ended: ${output}`);
   }
 
-  /** Ends all programs as `kill -9` does. */
+  /** Kills all programs with SIGKILL. */
   async kill(): Promise<void> {
     for (const kill of this.#kills.splice(0)) await kill();
   }

@@ -1,4 +1,4 @@
-/** What the builds before the latest release have stored opens whole, and their logs replay. */
+/** The data of builds before the latest release loads completely, and their logs replay. */
 
 import { latestRelease } from './format-fixtures.js';
 import { testDataFixtures } from './open-fixtures.js';

@@ -1,4 +1,4 @@
-/** A file that `export` wrote opens whole, and no file that is damaged or foreign opens at all. */
+/** Files written by `export` load completely, and damaged or unrelated files are rejected. */
 
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
@@ -28,7 +28,7 @@ function opener(t: TestContext): (text: string) => Promise<string[]> {
 }
 
 for (const commit of ['34a1317', 'e392ced', 'f3c0a47']) {
-  test(`an export of ${commit} yields all its commands`, async (t) => {
+  test(`ExportReader reads every command of an export written by commit ${commit}`, async (t) => {
     const text = exportOf(commit);
     const lines = await opener(t)(text);
     assert.equal(lines.length, text.match(/\r\n\*\d+\r\n/g)?.slice(1).length);
@@ -40,7 +40,7 @@ for (const commit of ['34a1317', 'e392ced', 'f3c0a47']) {
   });
 }
 
-test('an export that is cut off, changed or extended is refused when it is opened', async (t) => {
+test('a truncated, modified or extended export is rejected as damaged when it is opened', async (t) => {
   const open = opener(t);
   const damaged = [
     fixture.replace('low', 'lov'),
@@ -53,7 +53,7 @@ test('an export that is cut off, changed or extended is refused when it is opene
   for (const text of damaged) await assert.rejects(open(text), { code: 'LETO_DATA_DAMAGED' });
 });
 
-test('a newer export and other kinds of file are told apart', async (t) => {
+test('ExportReader gives distinct errors for a newer export, an RDB file, a backup and plain RESP', async (t) => {
   const open = opener(t);
   await assert.rejects(
     open(fixture.replace('"formatVersion":1,"takenAt"', '"formatVersion":99,"takenA"')),
@@ -65,7 +65,7 @@ test('a newer export and other kinds of file are told apart', async (t) => {
   await assert.rejects(open('*1\r\n$4\r\nPING\r\n'), /use redis-cli --pipe/);
 });
 
-test('a command that is no data is refused, even with the right checksum', async (t) => {
+test('an export that contains FLUSHALL is rejected, even with a valid checksum', async (t) => {
   const file = join(temporaryFolder(t), 'export');
   const writer = await ExportWriter.create(file, { replaces: false, writtenBy: '' });
   await writer.begin();

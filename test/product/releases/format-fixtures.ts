@@ -1,11 +1,11 @@
-/** Reads the files in `fixtures` that a release wrote or read. They are never written anew. */
+/** Reads the files in `fixtures` that a release wrote or read. They are never regenerated. */
 
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 
 const fixtures = new URL('../../../../test/product/releases/fixtures/', import.meta.url);
 
-/** The quick tier opens the data of this commit, and the slow tier that of all others. */
+/** The fast test tier opens the data of this commit, and the slow tier that of all others. */
 export const latestRelease = 'f3c0a47';
 
 export function fixtureBytes(commit: string, name: string): Buffer {

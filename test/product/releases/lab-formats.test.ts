@@ -1,6 +1,7 @@
 /**
- * A challenge link and a saved failure hold steps, and today's code replays them. When a test here fails, a change
- * to the harness, the paper's Raft or an opening has altered what users have kept: leave the fixture.
+ * Challenge links and saved failures contain steps that the current code replays. If a test here
+ * fails, a change to the harness, the paper's Raft or a challenge's opening steps has broken what
+ * users saved. Do not change the fixture.
  */
 
 import assert from 'node:assert/strict';
@@ -31,7 +32,7 @@ const failures = [
   fixtureText('f3c0a47', 'failure.html.gz'),
 ];
 
-test('each link to a solved challenge wins at its step, and is shared again as it was', () => {
+test('saved links to solved lab challenges still win at the same step, and re-encode unchanged', () => {
   assert.ok(links.length > 0);
   for (const [link, { step }] of links) {
     const position = fromChallengeLink(`${link.replaceAll('&', '&amp;')}).`);
@@ -42,7 +43,7 @@ test('each link to a solved challenge wins at its step, and is shared again as i
   }
 });
 
-test('a bad link to a challenge says what is wrong', () => {
+test('a malformed challenge link is rejected with a specific error', () => {
   const start = '#challenge=vote-restriction&v=1&steps=';
   const cases = [
     ['#challenge=votes', /there is no challenge "votes"/],
@@ -56,7 +57,7 @@ test('a bad link to a challenge says what is wrong', () => {
   assert.throws(() => fromChallengeLink('#v=99'), newerError);
 });
 
-test('a saved failure still does its harm, and a newer one is called newer', () => {
+test('saved lab failures still replay to a lost write, and a newer format version is rejected', () => {
   for (const failure of failures) {
     const trace = traceOfFailureDocument(failure);
     assert.ok(trace);
@@ -67,7 +68,7 @@ test('a saved failure still does its harm, and a newer one is called newer', () 
   }
 });
 
-test('the solution of 0.2.0 serves a read after the steps of a failure that 0.2.0 saved', async (t) => {
+test('the lab solution from 0.2.0 serves a read after replaying a failure saved by 0.2.0', async (t) => {
   const saved = traceOfFailureDocument(fixtureText('e392ced', 'failure.html.gz'));
   assert.ok(saved);
   const trace = { ...saved, steps: [...saved.steps, { type: 'calm', goal: 'read' } as const] };
@@ -75,7 +76,7 @@ test('the solution of 0.2.0 serves a read after the steps of a failure that 0.2.
   assert.ok(passed);
 });
 
-test('a saved failure of version 2 delivers its custom message', () => {
+test('a lab failure saved in format version 2, with a custom message, still replays to a lost write', () => {
   const trace = traceOfFailureDocument(fixtureText('0.3.0', 'failure-without-player.html'));
   assert.ok(trace);
   const VotesForAnyLog = class extends ForwardingRaft {
@@ -85,7 +86,7 @@ test('a saved failure of version 2 delivers its custom message', () => {
   assert.ok(harms.some(({ losesWrite }) => losesWrite));
 });
 
-test('a saved failure of version 3 takes and installs its snapshot', () => {
+test('a lab failure saved in format version 3, with a snapshot, still replays to a Log Matching violation', () => {
   const trace = traceOfFailureDocument(fixtureText('5c039a4', 'failure-without-player.html'));
   assert.ok(trace);
   const KeepsAnySuffix = class extends SnapshotRaft {

@@ -1,4 +1,4 @@
-/** Nodes that were written against a release get the same grade today. */
+/** Lab solutions written against an earlier release still get the same grade. */
 
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
@@ -20,12 +20,12 @@ for (const [commit, language] of [
 ] as const) {
   const skip = skips[language];
 
-  test(`the solution of ${commit} in ${language} passes every stage`, { skip }, async (t) => {
+  test(`the ${language} lab solution from release ${commit} still passes every grading stage`, { skip }, async (t) => {
     const grade = await checkLab(releasedStarter(t, commit, language, 'solution'));
     assert.deepEqual([grade.failure, grade.passed, grade.stages.length], [null, true, 4]);
   });
 
-  test(`the solution of ${commit} in ${language} works with the upgraded plumbing`, {
+  test(`the ${language} lab solution from release ${commit} still works after its starter files are upgraded`, {
     skip,
   }, async (t) => {
     const program = releasedStarter(t, commit, language, 'solution');
@@ -35,7 +35,7 @@ for (const [commit, language] of [
     assert.equal((await replayLab({ ...program, trace })).failure, null);
   });
 
-  test(`the empty starter of ${commit} in ${language} speaks the protocol, and elects nobody`, {
+  test(`the unimplemented ${language} starter from release ${commit} runs, and fails grading for lack of progress`, {
     skip,
   }, async (t) => {
     const { failure } = await checkLab(releasedStarter(t, commit, language, 'raft'));

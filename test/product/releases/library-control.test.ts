@@ -30,7 +30,7 @@ async function until(holds: () => boolean): Promise<void> {
   while (!holds()) await turn();
 }
 
-test('a view at a distance becomes what the view here is', async (t) => {
+test("the view watched through ControlClient follows the cluster's own view", async (t) => {
   const client = await endWithTest(t, ControlClient.connect(name));
   const distant = await client.watch();
   assert.equal(distant.view().cluster, name);
@@ -58,7 +58,7 @@ test('a view at a distance becomes what the view here is', async (t) => {
   await until(() => cluster.view().rates.length === 0);
 });
 
-test('a node is asked from a distance, and refuses there as it does here', async (t) => {
+test("ControlClient can query a node's entries and log lines, and rejects an unknown node", async (t) => {
   const client = await endWithTest(t, ControlClient.connect(name));
   const { entries } = await client.ask({ type: 'log', node: 'n1', from: 1, to: 1 });
   assert.equal(entries[0]?.command, 'no-op');

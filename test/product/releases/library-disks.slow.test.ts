@@ -23,7 +23,7 @@ for (const { type, says } of [
   { type: 'full', says: /space/ },
   { type: 'failing', says: /disk/ },
 ] as const) {
-  test(`a node whose disk is ${type} crashes and says so, each time, until its disk is mended`, async () => {
+  test(`a node with a ${type} disk crashes with an error after every restart, until the disk is repaired`, async () => {
     await using cluster = await startCluster({ ...steadyTiming, port: 0 });
     await cluster.waitForReady();
     const broken = 'n2';
@@ -31,7 +31,7 @@ for (const { type, says } of [
     await writeAnyhow(cluster, 'first', 'value');
     await untilDead(cluster, broken);
     assert.match(cluster.status().nodes[1]?.error ?? '', says);
-    // It may crash before it serves clients, or right after.
+    // The node may crash before it starts serving clients, or right after.
     await cluster.restart(broken).catch(() => {});
     await writeAnyhow(cluster, 'second', 'value');
     await untilDead(cluster, broken);
@@ -41,7 +41,7 @@ for (const { type, says } of [
   });
 }
 
-test('with slow disks a leader is elected, and commits', async () => {
+test('a cluster with slow disks elects a leader and commits writes', async () => {
   await using cluster = await startCluster({ ...steadyTiming, port: 0 });
   await cluster.waitForReady();
   for (const id of ['n1', 'n2', 'n3']) await cluster.disk(id, { type: 'slow', delayMs: 50 });
@@ -53,7 +53,7 @@ test('with slow disks a leader is elected, and commits', async () => {
   await assertEqualLogs(cluster);
 });
 
-test('a lying disk loses an acknowledged write at the next kill, and an honest one does not', async () => {
+test('a disk that fakes fsync loses an acknowledged write on a kill, and a normal disk does not', async () => {
   await using cluster = await startCluster({ nodes: 1, port: 0 });
   const get = (key: string) => withClient(cluster, 'n1', (client) => client.get(key));
   const liveAgain = async () => {
@@ -75,12 +75,13 @@ test('a lying disk loses an acknowledged write at the next kill, and an honest o
   assert.equal(await get('truth'), 'value');
 });
 
-test('a node that has lost what its disk lied about is given it again by the next leader', async () => {
+test('a node that lost entries to a faked fsync gets them back from the next leader', async () => {
   await using cluster = await startCluster({ ...steadyTiming, port: 0 });
   await cluster.waitForReady();
   await cluster.disk('n1', { type: 'lying' });
   await writeAnyhow(cluster, 'key', 'value');
-  // Otherwise those who never had it could elect a leader together with the one that forgot it.
+  // Wait for all nodes to have the write. Otherwise a node without it could elect a leader together
+  // with the node that lost it.
   await assertEqualLogs(cluster);
   await cluster.kill('n1');
   await cluster.restart('n1');
@@ -92,7 +93,7 @@ test('a node that has lost what its disk lied about is given it again by the nex
   assert.equal(await withClient(cluster, 'n1', (client) => client.get('key')), 'value');
 });
 
-test('bad faults are refused with a code, and change nothing', async () => {
+test('disk() rejects an unknown node or a negative delay, and changes nothing', async () => {
   await using cluster = await startCluster({ nodes: 1, port: 0 });
   await assert.rejects(cluster.disk('n2', { type: 'full' }), { code: 'LETO_NO_SUCH_NODE' });
   const tooSlow = { type: 'slow', delayMs: -1 } as const;

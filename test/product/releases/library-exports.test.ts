@@ -1,4 +1,7 @@
-/** What release 7d4de23 exported and had no test for, run against today's package: see library-helpers.ts. */
+/**
+ * Tests the exports that release 7d4de23 had no tests for, against the current package: see
+ * library-helpers.ts.
+ */
 
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
@@ -10,7 +13,7 @@ import { pathToFileURL } from 'node:url';
 import { endWithTest, temporaryFolder } from '../../helpers/resources.js';
 import { leto, patienceMs, startCluster } from './library-helpers.js';
 
-test('every option is accepted, and listeners hear what an intent does', async (t) => {
+test('startCluster accepts all options of the first release, and dispatch() notifies listeners', async (t) => {
   const dataDir = join(temporaryFolder(t), 'data');
   await using cluster = await startCluster({
     ...{ name: 'old', nodes: 1, port: 0, raftPort: 0, httpPort: 0, transport: 'tcp', dataDir },
@@ -28,7 +31,7 @@ test('every option is accepted, and listeners hear what an intent does', async (
   assert.ok(heard.has('change') && heard.has('later 0'));
 });
 
-test('a served cluster is known in the home folder until it is forgotten', async (t) => {
+test('a cluster served by ControlServer stays listed in the home folder until forgetCluster', async (t) => {
   const home = temporaryFolder(t);
   process.env.LETO_CLUSTER_HOME = home;
   const dataDir = join(temporaryFolder(t), 'data');
@@ -53,7 +56,7 @@ test('a served cluster is known in the home folder until it is forgotten', async
   await assert.rejects(leto.ControlClient.connect('old'), isUnknown);
 });
 
-test('a disk thread opens the data of a node, and keeps a second one out', async (t) => {
+test("DiskThread opens a node's data, and a second DiskThread gets LETO_DATA_LOCKED", async (t) => {
   const entry = pathToFileURL(createRequire(import.meta.url).resolve('leto-cluster'));
   const worker = new URL('../storage/disk-worker.js', entry);
   const folder = join(temporaryFolder(t), 'n1');

@@ -20,7 +20,7 @@ async function startReady(nodes = 3): Promise<Cluster> {
   return cluster;
 }
 
-test('messages are told while somebody watches, of lives that begin meanwhile too', async () => {
+test('watch() reports message traffic until it is stopped, including that of a restarted node', async () => {
   await using cluster = await startReady();
   assert.deepEqual([cluster.view().notes, cluster.view().rates], [[], []]);
   const seen: Telemetry['type'][] = [];
@@ -45,7 +45,7 @@ test('messages are told while somebody watches, of lives that begin meanwhile to
   assert.equal(seen.length, before);
 });
 
-test('messages on a cut link are told as lost', async () => {
+test('watch() reports messages on a cut link as lost', async () => {
   await using cluster = await startReady();
   const leader = await leaderAfter(cluster, null);
   const [other = ''] = othersThan(cluster, leader);
@@ -57,7 +57,7 @@ test('messages on a cut link are told as lost', async () => {
   stop();
 });
 
-test('two watch as one does, and the last to go ends it', async () => {
+test('with two watchers, traffic reporting continues until the last one stops', async () => {
   await using cluster = await startReady(1);
   const [first, second] = [cluster.watch(() => {}), cluster.watch(() => {})];
   first();
@@ -68,7 +68,7 @@ test('two watch as one does, and the last to go ends it', async () => {
   assert.ok(!speaks());
 });
 
-test('a node reports its disk, and those who watch see its election timer', async () => {
+test('while watched, nodes report their fsync latency and followers their election timer', async () => {
   await using cluster = await startReady();
   const stop = cluster.watch(() => {});
   const shows = () =>
@@ -80,7 +80,7 @@ test('a node reports its disk, and those who watch see its election timer', asyn
   stop();
 });
 
-test('a node answers for itself, without Raft', async () => {
+test("ask() returns a node's local log and keys, even when the node is isolated", async () => {
   await using cluster = await startReady();
   const leader = await leaderAfter(cluster, null);
   await write(cluster, leader, 'city', 'Bern');
@@ -97,7 +97,7 @@ test('a node answers for itself, without Raft', async () => {
   assert.deepEqual(keys, { pairs: [{ key: 'city', value: 'Basel' }], count: 1 });
 });
 
-test('what can not be answered is refused, with what to do', async () => {
+test('ask() rejects for an unknown, paused or dead node, a bad range, or a closed cluster', async () => {
   await using cluster = await startReady();
   const log = (node: string, from: number | null = null) =>
     cluster.ask({ type: 'log', node, from, to: 1 });
@@ -111,7 +111,7 @@ test('what can not be answered is refused, with what to do', async () => {
   await assert.rejects(log('n1'), { code: 'LETO_CLUSTER_GONE' });
 });
 
-test("a node's log tells what happens to it and who comes and goes, past its death", async () => {
+test("a node's log lines record starts, clients and faults, and survive a kill", async () => {
   await using cluster = await startReady();
   const heard: string[] = [];
   const stop = cluster.onLines('n2', (lines) => heard.push(...lines));

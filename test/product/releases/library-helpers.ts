@@ -1,7 +1,7 @@
 /**
- * What the files library-*.test.ts share. They are the tests of the library of release 7d4de23, and stand for
- * the programs that were written against it. So they keep the calls of that release and load the built package
- * by its name. Change a message in them when it is reworded, but never a call.
+ * Helpers for the files library-*.test.ts. Those are the library tests of release 7d4de23, and
+ * represent the programs written against it. They therefore keep that release's calls and load the
+ * built package by name. Update an expected message when it is reworded, but never change a call.
  */
 
 import assert from 'node:assert/strict';
@@ -12,14 +12,14 @@ import type * as library from '../../../src/programs/library/index.js';
 import { openClient, turn } from '../../helpers/load.js';
 import { countRetry } from '../../helpers/retries.js';
 
-/** The types come from the source, since the tests do not build the declarations of the package. */
+/** The types come from the source, because the tests do not build the package's declarations. */
 export const leto: typeof library = createRequire(import.meta.url)('leto-cluster');
 export const { startCluster } = leto;
 export type Cluster = library.Cluster;
 
 export const patienceMs = 60_000;
 
-/** The id of the node that leads, once it is another than `before`. */
+/** Resolves with the leader's id once it differs from `before`. */
 export async function leaderAfter(cluster: Cluster, before: string | null): Promise<string> {
   const id = () => leaderOf(cluster.view())?.id ?? before;
   await cluster.waitUntil(() => id() !== before, patienceMs, 'a leader');
@@ -55,7 +55,9 @@ export async function write(cluster: Cluster, id: string, key: string, value: st
   });
 }
 
-/** By whoever leads, again and again until it is acknowledged: links may be slow or lossy. */
+/**
+ * Writes to the current leader, and retries until it succeeds, because links may be slow or lossy.
+ */
 export async function writeAnyhow(cluster: Cluster, key: string, value: string): Promise<void> {
   for (let look = 0; look < looksMax; look += 1) {
     try {
@@ -72,7 +74,7 @@ export async function writeAnyhow(cluster: Cluster, key: string, value: string):
 
 const looksMax = 2000;
 
-/** Every node comes to have the same log, and all of it in effect. */
+/** Asserts that all nodes eventually have the same log, fully committed and applied. */
 export async function assertEqualLogs(cluster: Cluster): Promise<void> {
   await cluster.waitForReady(patienceMs);
   let logs = await logsOf(cluster);
@@ -83,7 +85,7 @@ export async function assertEqualLogs(cluster: Cluster): Promise<void> {
   for (const log of logs) assert.equal(log, logs[0]);
 }
 
-/** An entry a line. */
+/** Returns each node's log as text, with one entry per line. */
 function logsOf(cluster: Cluster): Promise<string[]> {
   const logOf = async (client: Redis) => {
     const entries = (await client.call('raft', 'log')) as unknown[][];

@@ -8,7 +8,7 @@ import { steadyTiming } from '../../helpers/timing.js';
 import { ask } from '../../node/server/http-node.js';
 import { startCluster } from './library-helpers.js';
 
-test('there is no HTTP unless it is asked for', async () => {
+test('nodes have no HTTP port unless `httpPort` is set', async () => {
   await using cluster = await startCluster({ ...steadyTiming, port: 0 });
   assert.deepEqual(
     cluster.status().nodes.map(({ httpPort }) => httpPort),
@@ -16,7 +16,7 @@ test('there is no HTTP unless it is asked for', async () => {
   );
 });
 
-test('HTTP ports are counted up from the first, and kept through restarts', async () => {
+test('nodes get consecutive HTTP ports starting at `httpPort`, and keep them across restarts', async () => {
   const httpPort = await reservePorts(3);
   await using cluster = await startCluster({ ...steadyTiming, port: 0, httpPort });
   await cluster.waitForReady();
@@ -27,7 +27,7 @@ test('HTTP ports are counted up from the first, and kept through restarts', asyn
   assert.deepEqual(ports(), [httpPort, httpPort + 1, httpPort + 2]);
 });
 
-test('free ports stay the node’s own, and a member that is added has one', async () => {
+test('with `httpPort: 0`, nodes keep their HTTP port across restarts, and an added node gets one', async () => {
   await using cluster = await startCluster({ ...steadyTiming, port: 0, httpPort: 0 });
   await cluster.waitForReady();
   const ports = () => cluster.status().nodes.map((node) => node.httpPort ?? 0);
@@ -44,7 +44,7 @@ test('free ports stay the node’s own, and a member that is added has one', asy
   assert.equal(headers.location, `http://127.0.0.1:${leader?.httpPort}/db/a`);
 });
 
-test('a node tells by HTTP what the cluster tells of it', async () => {
+test("GET /status on a node matches that node's entry in cluster.status()", async () => {
   await using cluster = await startCluster({
     ...steadyTiming,
     nodes: 3,
@@ -66,14 +66,14 @@ test('a node tells by HTTP what the cluster tells of it', async () => {
   }
 });
 
-test('an HTTP port that is taken is named, with the option that chooses another', async (t) => {
+test('an HTTP port in use rejects with LETO_PORT_TAKEN and a hint to change `httpPort`', async (t) => {
   const port = await holdPort(t, (await reservePorts(2)) + 1);
   const message = `port ${port} is in use by another program; choose another \`httpPort\``;
   const start = startCluster({ nodes: 2, port: 0, httpPort: port - 1 });
   await assert.rejects(start, { code: 'LETO_PORT_TAKEN', message });
 });
 
-test('a leader that is stopped kindly answers no HTTP client with doubt', async () => {
+test('while a leader stops gracefully, every HTTP write gets 200 or a redirect', async () => {
   await using cluster = await startCluster({ ...steadyTiming, port: 0, httpPort: 0 });
   await cluster.waitForReady();
   const leader = leaderOf(cluster.view());

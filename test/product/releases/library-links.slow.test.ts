@@ -16,7 +16,7 @@ import {
   writeAnyhow,
 } from './library-helpers.js';
 
-/** It may say why; it must not say OK. */
+/** Matches the errors that a write may get instead of OK. */
 const notAcknowledged = /UNCERTAIN|not leader/;
 
 type Fact = readonly [
@@ -25,19 +25,22 @@ type Fact = readonly [
   options?: ClusterOptions,
 ];
 
-/** Partitions end only by election timeouts, so they keep the short default. Slow and lossy links need longer ones. */
+/**
+ * The partition tests wait for election timeouts, so they keep the short default. Slow and lossy
+ * links need longer ones.
+ */
 const facts: readonly Fact[] = [
-  ['an isolated leader acknowledges nothing and steps down, and the others go on', isolateLeader],
-  ['of five nodes in groups of 2 and 3 only the three go on', splitFive, { nodes: 5 }],
-  ['a follower that hears no leader asks for votes, and the others go on', deafenFollower],
-  ['a node that is cut off stays so in its next life, and the others in theirs', isolateLives],
+  ['an isolated leader acknowledges nothing and steps down, and the others elect a new one', isolateLeader],
+  ['in a 2-3 partition of five nodes, only the majority accepts writes', splitFive, { nodes: 5 }],
+  ['a follower cut off from the leader starts PreVote, and writes continue', deafenFollower],
+  ['an isolated node stays isolated after it or its peers restart', isolateLives],
   [
-    'over links that take 100 ms and more a leader is elected, and commits',
+    'a cluster elects a leader and commits over links with 100 ms of delay',
     (cluster) => electOver(cluster, { delayMs: 100, jitterMs: 50 }),
     steadyTimeouts,
   ],
   [
-    'over links that lose three messages of ten a leader is elected, and commits',
+    'a cluster elects a leader and commits over links that drop 30% of messages',
     (cluster) => electOver(cluster, { drop: 0.3 }),
     steadyTimeouts,
   ],
@@ -121,7 +124,7 @@ async function electOver(cluster: Cluster, fault: Parameters<Cluster['link']>[2]
   await assertEqualLogs(cluster);
 }
 
-test('a node that comes under the name of one that was cut off and left has sound links', async () => {
+test('a new node does not inherit the link faults of a removed node with the same id', async () => {
   await using cluster = await startCluster({ ...steadyTiming, nodes: 4, port: 0 });
   await cluster.waitForReady();
   await cluster.isolate('n4');
@@ -131,7 +134,7 @@ test('a node that comes under the name of one that was cut off and left has soun
   await assertEqualLogs(cluster);
 });
 
-test('bad links are refused with a code, and change nothing', async () => {
+test('invalid cut, link, partition and isolate calls reject with an error code and change nothing', async () => {
   await using cluster = await startCluster({ port: 0 });
   await assert.rejects(cluster.cut('n1', 'n7'), { code: 'LETO_NO_SUCH_NODE' });
   await assert.rejects(cluster.cut('n1', 'n1'), { code: 'LETO_BAD_OPTION' });

@@ -23,9 +23,9 @@ function eventsOf(cluster: Cluster, id: string): string[] {
 }
 
 for (const transport of ['message-port', 'tcp'] as TransportKind[]) {
-  describe(`${transport}: pauses`, () => {
+  describe(`${transport}: pausing nodes`, () => {
     for (const reads of ['linearizable', 'lease'] as ReadMode[]) {
-      test(`a ${reads} read that waits in the socket of a paused leader does not come back stale`, async () => {
+      test(`a ${reads} read sent to a paused leader is not stale when the node resumes`, async () => {
         await using cluster = await startCluster({ ...steadyTimeouts, port: 0, transport, reads });
         await cluster.waitForReady();
         const old = await leaderAfter(cluster, null);
@@ -47,7 +47,7 @@ for (const transport of ['message-port', 'tcp'] as TransportKind[]) {
       });
     }
 
-    test('a paused node hears the others when it goes on, and has all that it missed', async () => {
+    test('a paused follower catches up on missed writes after it resumes', async () => {
       await using cluster = await startCluster({ ...steadyTimeouts, port: 0, transport });
       await cluster.waitForReady();
       const leader = await leaderAfter(cluster, null);
@@ -60,7 +60,7 @@ for (const transport of ['message-port', 'tcp'] as TransportKind[]) {
       assert.ok(own.indexOf('paused') < own.indexOf('resumed'));
     });
 
-    test('a paused node is killed, and lives again', async () => {
+    test('a paused node can be killed and restarted', async () => {
       await using cluster = await startCluster({ ...steadyTimeouts, port: 0, transport });
       await cluster.waitForReady();
       for (let life = 0; life < 3; life += 1) {
@@ -74,7 +74,7 @@ for (const transport of ['message-port', 'tcp'] as TransportKind[]) {
   });
 }
 
-test('what can not be paused or resumed is refused with a code, and says why', async () => {
+test('invalid pause, resume and restart calls reject with an error code and a reason', async () => {
   await using cluster = await startCluster({ ...steadyTimeouts, port: 0 });
   await cluster.waitForReady();
   const refused = (message: RegExp) => ({ code: 'LETO_NODE_STATE', message });
@@ -90,7 +90,7 @@ test('what can not be paused or resumed is refused with a code, and says why', a
   await assert.rejects(cluster.pause('n9'), { code: 'LETO_NO_SUCH_NODE' });
 });
 
-test('pauses and resumes in a hurry come out right', async () => {
+test('rapid overlapping pause and resume calls leave all nodes running with equal logs', async () => {
   await using cluster = await startCluster({ ...steadyTimeouts, port: 0 });
   for (let round = 0; round < 20; round += 1) {
     const pause = cluster.pause('n1');
@@ -102,7 +102,7 @@ test('pauses and resumes in a hurry come out right', async () => {
   await assertEqualLogs(cluster);
 });
 
-test('a cluster with a paused node is closed kindly: it goes on, and stops', async () => {
+test('close() resumes a paused node and then stops it gracefully', async () => {
   const cluster = await startCluster({ ...steadyTimeouts, port: 0 });
   await cluster.waitForReady();
   await cluster.pause('n2');
@@ -110,7 +110,7 @@ test('a cluster with a paused node is closed kindly: it goes on, and stops', asy
   assert.deepEqual(eventsOf(cluster, 'n2').slice(-3), ['paused', 'resumed', 'stopped']);
 });
 
-test('a cluster with a paused node is closed by force', async () => {
+test('close({ force: true }) kills a paused node', async () => {
   const cluster = await startCluster({ ...steadyTimeouts, port: 0 });
   await cluster.waitForReady();
   await cluster.pause('n2');
@@ -124,11 +124,11 @@ function threadResourceCount(): number {
   return process.getActiveResourcesInfo().filter((type) => threadResources.includes(type)).length;
 }
 
-test('a cluster that was broken in every way leaves no thread and no port behind', async () => {
+test('close() leaves no worker thread or MessagePort behind after many kinds of fault', async () => {
   const before = threadResourceCount();
   const cluster = await startCluster({ ...steadyTimeouts, port: 0 });
   await cluster.waitForReady();
-  // Since eeee35a the threads of an open cluster do not keep the process alive either.
+  // The threads of an open cluster do not keep the process alive either.
   assert.equal(threadResourceCount(), before);
   await cluster.link('n1', 'n2', { delayMs: 5000 });
   await cluster.isolate('n3');
@@ -140,7 +140,7 @@ test('a cluster that was broken in every way leaves no thread and no port behind
   assert.equal(threadResourceCount(), before);
 });
 
-test('a paused node takes no order, and is left alone where all are meant', async () => {
+test("snapshot() rejects for a paused node, and snapshot('all') skips it", async () => {
   await using cluster = await startCluster({ ...steadyTimeouts, port: 0 });
   await cluster.waitForReady();
   await cluster.pause('n2');

@@ -1,4 +1,4 @@
-/** Release 7d4de23 started a cluster however slowly its time ran: see library-helpers.ts. */
+/** In release 7d4de23, a cluster started however slow its clock was set: see library-helpers.ts. */
 
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
@@ -6,9 +6,9 @@ import { test } from 'node:test';
 import { temporaryFolder } from '../../helpers/resources.js';
 import { startCluster } from './library-helpers.js';
 
-test('a cluster starts although its next election is more than half a minute away', async (t) => {
+test('startCluster resolves even if a slowed clock delays the first election by over 30 seconds', async (t) => {
   const dataDir = join(temporaryFolder(t), 'data');
-  // Only a new cluster elects its leader at once.
+  // Create the data first, because a new cluster elects its leader immediately.
   await (await startCluster({ port: 0, dataDir })).close();
   await using cluster = await startCluster({
     port: 0,

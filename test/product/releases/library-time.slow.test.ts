@@ -32,7 +32,7 @@ function rolesOf(cluster: Cluster): string {
   return roles.join(', ');
 }
 
-/** The first of what waits, as `n1 <- PreVote` or `n1 timer`. */
+/** Describes the first held event, as in `n1 <- PreVote` or `n1 timer`. */
 function nextOf(cluster: Cluster): string {
   const [first] = cluster.view().held;
   if (!first) return 'nothing';
@@ -50,7 +50,7 @@ function eventsOf(cluster: Cluster, ...names: readonly ClusterEvent['event'][]):
 }
 
 for (const transport of transports) {
-  test(`${transport}: an election is taken message by message`, async () => {
+  test(`${transport}: with time stopped, step() advances an election one message at a time`, async () => {
     await using cluster = await readyCluster(transport);
     await cluster.speed(0);
     assert.equal(cluster.status().speed, 0);
@@ -83,7 +83,7 @@ for (const transport of transports) {
     await assertEqualLogs(cluster);
   });
 
-  test(`${transport}: a write is committed by the steps that bring it to a majority`, async () => {
+  test(`${transport}: with time stopped, a write is acknowledged only after step() delivers it to a majority`, async () => {
     await using cluster = await readyCluster(transport);
     const leader = await leaderAfter(cluster, null);
     await cluster.speed(0);
@@ -106,7 +106,7 @@ for (const transport of transports) {
   });
 
   for (const nodes of [3, 5]) {
-    test(`${transport}: with ${nodes} nodes timers that run out together split the vote`, async () => {
+    test(`${transport}: align() makes election timers expire together, which splits the vote among ${nodes} nodes`, async () => {
       await using cluster = await readyCluster(transport, nodes);
       const old = await leaderAfter(cluster, null);
       await cluster.align();
@@ -121,7 +121,7 @@ for (const transport of transports) {
   }
 }
 
-/** All campaigned in one term, and none of them won it. */
+/** Asserts that `count` nodes were candidates in the same term, and that none of them won it. */
 function assertSplit(cluster: Cluster, count: number): void {
   const lost = eventsOf(cluster, 'killed', 'paused', 'linkChanged').at(-1)?.at ?? '';
   const since = (name: ClusterEvent['event']) =>
@@ -133,7 +133,7 @@ function assertSplit(cluster: Cluster, count: number): void {
 }
 
 for (const loss of ['pause', 'isolate'] as const) {
-  test(`the vote is split too where the leader is lost by ${loss}`, async () => {
+  test(`align() also causes a split vote when the leader is lost through ${loss}()`, async () => {
     await using cluster = await readyCluster('message-port');
     const old = await leaderAfter(cluster, null);
     await cluster.align();
@@ -143,7 +143,7 @@ for (const loss of ['pause', 'isolate'] as const) {
   });
 }
 
-test('while time stands still the timers run out at once, and the steps split the vote', async () => {
+test('with time stopped, align() expires the election timers immediately, and stepping splits the vote', async () => {
   await using cluster = await readyCluster('message-port');
   const old = await leaderAfter(cluster, null);
   await cluster.speed(0);
@@ -157,7 +157,7 @@ test('while time stands still the timers run out at once, and the steps split th
   assertSplit(cluster, 2);
 });
 
-test('an alignment that waits ends with another leader', async () => {
+test('a pending align() is cancelled when leadership is transferred', async () => {
   await using cluster = await readyCluster('message-port');
   const old = await leaderAfter(cluster, null);
   await cluster.align();
@@ -170,7 +170,7 @@ test('an alignment that waits ends with another leader', async () => {
   assert.equal(leaderOf(cluster.view())?.id, next);
 });
 
-test('a node that begins while time stands still holds what comes, until time goes on', async () => {
+test('a node restarted while time is stopped holds incoming messages until step() delivers them', async () => {
   await using cluster = await readyCluster('message-port');
   const old = await leaderAfter(cluster, null);
   await cluster.speed(0);
@@ -186,7 +186,7 @@ test('a node that begins while time stands still holds what comes, until time go
   await assertEqualLogs(cluster);
 });
 
-test('a message on a slow link is a timer of its sender', async () => {
+test('with time stopped, a message on a delayed link appears as a timer on its sender', async () => {
   await using cluster = await readyCluster('message-port');
   const leader = await leaderAfter(cluster, null);
   const [a = ''] = othersThan(cluster, leader);
@@ -201,7 +201,7 @@ test('a message on a slow link is a timer of its sender', async () => {
   assert.equal(nextOf(cluster), `${a} <- AppendEntries`);
 });
 
-test('what is wrong with time is told: no step while it passes, no odd speed', async () => {
+test('step() rejects unless time is stopped and a node is running, and speed() rejects 1.5', async () => {
   await using cluster = await readyCluster('message-port');
   await assert.rejects(cluster.step(), {
     code: 'LETO_NODE_STATE',
@@ -213,7 +213,7 @@ test('what is wrong with time is told: no step while it passes, no odd speed', a
   await assert.rejects(cluster.step(), { code: 'LETO_NODE_STATE', message: /no node is running/ });
 });
 
-test('a cluster whose time stands still is closed in spite of a client that waits', async () => {
+test('close() completes while time is stopped and a client is waiting for a write', async () => {
   const cluster = await readyCluster('message-port');
   const leader = await leaderAfter(cluster, null);
   await cluster.speed(0);

@@ -1,4 +1,7 @@
-/** Tests that what an earlier build has stored opens in today's, whole. data-fixture.ts says what a fixture is. */
+/**
+ * Tests that data stored by earlier builds loads completely in this one. data-fixture.ts describes
+ * the fixtures.
+ */
 
 import assert from 'node:assert/strict';
 import { basename, join } from 'node:path';
@@ -31,7 +34,9 @@ async function checkState(port: number, expected: StoredState): Promise<void> {
   assert.deepEqual(await readState(port, expected.probes), expected);
 }
 
-/** Compares the state without the key that it then writes, so that it can be repeated. */
+/**
+ * Compares the state and then writes a key. It deletes that key first, so that it can be repeated.
+ */
 async function checkAndWrite(port: number, expected: StoredState): Promise<void> {
   await withConnection(port, async (ask) => {
     await ask('del', 'today');
@@ -70,10 +75,10 @@ async function withCluster(dataDir: string, leaders: readonly string[], use: Use
 
 function testData(fixture: DataFixture): void {
   const { commit, name, program, state } = fixture;
-  // The other fixtures are named after a version of a format.
+  // The other fixtures are named after a format version.
   const isOfRelease = name === 'leto' || name === 'cluster';
 
-  test(`the data "${name}" of ${commit} passes -verify, opens whole, and takes a write`, async (t) => {
+  test(`data folder "${name}" written by commit ${commit} passes -verify, loads completely and accepts writes`, async (t) => {
     const data = join(unpack(t, fixture), dataName);
     const run = (leaders: readonly string[], use: Use) =>
       program === 'leto' ? withLeto(t, ['-raftdir', data], use) : withCluster(data, leaders, use);
@@ -90,7 +95,7 @@ function testData(fixture: DataFixture): void {
 
 function testBackup(fixture: DataFixture): void {
   const { commit, name, state } = fixture;
-  test(`the backup "${name}" of ${commit} is restored whole, and takes a write`, async (t) => {
+  test(`backup "${name}" written by commit ${commit} restores completely and accepts writes`, async (t) => {
     const folder = unpack(t, fixture);
     const dataDir = join(folder, 'restored');
     await createClusterData({ dataDir, nodes: 1 }, (clusterId, nodes) =>
@@ -102,9 +107,9 @@ function testBackup(fixture: DataFixture): void {
   });
 }
 
-/** Defines the tests of the fixtures whose commit is chosen. */
+/** Defines the tests for the fixtures whose commit matches `isChosen`. */
 export function testDataFixtures(isChosen: (commit: string) => boolean): void {
-  // Clusters of one size follow each other, so that each takes over the threads of the one before.
+  // Sort by cluster size, so that each cluster can reuse the threads of the previous one.
   const fixtures = dataFixtures()
     .filter(({ commit }) => isChosen(commit))
     .sort(

@@ -1,6 +1,6 @@
 /**
- * What this build does with the clusters of other builds: their control socket, which a fake plays here,
- * their home.json and their cluster.json. control-socket.slow.test.ts has the real programs.
+ * How this build handles the clusters of other builds: their control socket (faked here), their
+ * home.json and their cluster.json. control-socket.slow.test.ts uses the real programs.
  */
 
 import assert from 'node:assert/strict';
@@ -34,7 +34,7 @@ function setHome(home: string): string {
   return join(folder, 'home.json');
 }
 
-/** Serves a control socket that knows these methods and `down`. Returns those that were called. */
+/** Serves a control socket with these methods and `down`. Returns a list that records the calls. */
 async function fakeCluster(t: TestContext, answers: Record<string, unknown>): Promise<string[]> {
   const called: string[] = [];
   const server = endWithTest(t, createServer());
@@ -70,7 +70,7 @@ function dataWith(t: TestContext, record: string): string {
 
 const kill = { type: 'kill', target: 'n1' } as const;
 
-test('a cluster that serves this version is used, whether it says so or not', async (t) => {
+test('ControlClient works with a compatible cluster, whether or not it reports its protocol versions', async (t) => {
   for (const versions of [{}, { versions: [2, 99] }]) {
     setHome(temporaryFolder(t));
     await fakeCluster(t, { ...versions, status: statusOf('eeee35a'), dispatch: ['n1'] });
@@ -80,7 +80,7 @@ test('a cluster that serves this version is used, whether it says so or not', as
   }
 });
 
-test('nothing is done to a cluster of 7d4de23 but to list it and to stop it', async (t) => {
+test('a cluster started by release 7d4de23 can only be listed and stopped', async (t) => {
   setHome(temporaryFolder(t));
   const called = await fakeCluster(t, { status: statusOf('7d4de23'), dispatch: null });
   const client = await endWithTest(t, ControlClient.connect(name));
@@ -92,7 +92,7 @@ test('nothing is done to a cluster of 7d4de23 but to list it and to stop it', as
   await client.down();
 });
 
-test('a cluster of a newer build is called newer, and can be listed and destroyed', async (t) => {
+test('a cluster started by a newer build rejects commands with an upgrade hint, but can be listed and destroyed', async (t) => {
   const program = Program.create(t);
   const homeFile = setHome(program.env.LETO_CLUSTER_HOME ?? '');
   const dataDir = dataWith(t, '{"formatVersion":99,"nodes":["n1"],"former":[]}');
@@ -112,7 +112,7 @@ test('a cluster of a newer build is called newer, and can be listed and destroye
   assert.deepEqual(new Set(called), new Set(['versions']));
 });
 
-test('the home.json and cluster.json of each release are read', async (t) => {
+test('home.json and cluster.json from releases 7d4de23 and eeee35a can still be read', async (t) => {
   for (const commit of ['7d4de23', 'eeee35a']) {
     writeFileSync(setHome(temporaryFolder(t)), fixtureText(commit, 'home.json'));
     assert.equal(stoppedDataDirOf(await readHomeRecord(name)), '/tmp/leto-demo');
@@ -122,7 +122,7 @@ test('the home.json and cluster.json of each release are read', async (t) => {
   }
 });
 
-test('a home.json has a version, and no cluster starts over a newer one', async (t) => {
+test('ControlServer.claim refuses to overwrite a home.json with a newer format version', async (t) => {
   const file = setHome(temporaryFolder(t));
   await writeHomeRecord(name, { pid: 1, dataDir: 'data', isTemporary: false });
   const newer = readFileSync(file, 'utf8').replace('"formatVersion":1', '"formatVersion":99');
@@ -133,7 +133,7 @@ test('a home.json has a version, and no cluster starts over a newer one', async 
   assert.equal(readFileSync(file, 'utf8'), newer);
 });
 
-test('a newer cluster.json is called newer, and stays unless it names its nodes', async (t) => {
+test('a cluster.json in an unknown newer format is neither opened nor deleted', async (t) => {
   const record = '{"formatVersion":99,"nodes":[{"id":"n1"}],"former":[]}';
   const dataDir = dataWith(t, record);
   await assert.rejects(openClusterFolder(planCluster({ dataDir })), newerError);

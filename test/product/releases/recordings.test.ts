@@ -1,6 +1,7 @@
 /**
- * Recordings of each version open whole. Both fixtures are a run with partitions, kills, a crash, pauses,
- * faults of links and disks, snapshots, transfers, changes of members and steps in stopped time.
+ * Recordings in each format version load completely. Both fixtures are a run with partitions,
+ * kills, a crash, pauses, link and disk faults, snapshots, transfers, membership changes and steps
+ * in stopped time.
  */
 
 import assert from 'node:assert/strict';
@@ -32,12 +33,12 @@ function eventsOf(recording: Recording): ClusterEvent[] {
   return summarize(recording).events.map(({ event }) => event);
 }
 
-/** Returns the events as they stand in the file. */
+/** Returns the events as they appear in the file. */
 function writtenEvents(text: string): Record<string, unknown>[] {
   return linesOf(text).flatMap(({ view, telemetry }) => view?.events ?? telemetry?.event ?? []);
 }
 
-/** Returns the head and first view of version 1, and other lines after them. */
+/** Returns the header and first view of the version 1 fixture, followed by `lines`. */
 function version1With(...lines: readonly object[]): string {
   const all = [...linesOf(version1).slice(0, 2), ...lines];
   return all.map((line) => `${JSON.stringify(line)}\n`).join('');
@@ -54,7 +55,7 @@ function oldEventLine(event: object, later?: number) {
 }
 
 for (const [at, text] of [version1, version2].entries()) {
-  test(`a recording of version ${at + 1} has a status at every moment, and a report`, () => {
+  test(`a version ${at + 1} recording yields a valid status at sampled times, and renders as a report`, () => {
     const recording = open(text);
     assert.equal(recording.head.version, at + 1);
     assert.equal(recording.durationMs, linesOf(text).at(-1).t);
@@ -68,11 +69,11 @@ for (const [at, text] of [version1, version2].entries()) {
   });
 }
 
-test('the events of version 2 are those of the file', () => {
+test('the events of a version 2 recording are read unchanged', () => {
   assert.deepEqual(eventsOf(open(version2)), writtenEvents(version2));
 });
 
-test('each event of version 1 keeps its facts, and gets an order and a sentence', () => {
+test('the events of a version 1 recording keep their fields when converted to the current format', () => {
   const events = eventsOf(open(version1));
   const written = writtenEvents(version1);
   assert.equal(events.length, written.length);
@@ -86,7 +87,7 @@ test('each event of version 1 keeps its facts, and gets an order and a sentence'
   }
 });
 
-test('the events of version 1 stand in the order in which that version showed them', () => {
+test('the events of a version 1 recording keep the order in which that version displayed them', () => {
   const [, { view }, ...lines] = linesOf(version1);
   const shown: ClusterEvent[] = view.events;
   for (const { telemetry } of lines.filter((line) => line.telemetry.type === 'event')) {
@@ -99,7 +100,7 @@ test('the events of version 1 stand in the order in which that version showed th
   );
 });
 
-test('version 1 shows faults of disks while they last, and held messages', () => {
+test('a version 1 recording shows disk faults for their duration, and messages held in stopped time', () => {
   const views = [...open(version1).moments()].map(({ view }) => view);
   const faults = views.map(({ faults }) => faults.disks.map(({ type }) => type).join());
   const changes = faults.filter((now, at) => now !== faults[at - 1]);
@@ -108,12 +109,12 @@ test('version 1 shows faults of disks while they last, and held messages', () =>
   assert.ok(held.length > 0 && held.every(({ number }) => number > 0));
 });
 
-test('version 1 says that it lacks the story of a dropped entry', () => {
+test('the history of a dropped entry in a version 1 recording has a note instead of details', () => {
   const { note } = entryHistoryInView(open(version1).viewAt(Number.POSITIVE_INFINITY), 3);
   assert.match(note ?? '', /^n1 dropped an entry at this index/);
 });
 
-test('after a gap in version 1, each event counts once and a missed disk fault shows', () => {
+test('after a gap in a version 1 recording, no event is duplicated and a missed disk fault is shown', () => {
   const warning = oldEvent('warned', { reason: 'a stranger called' });
   const missedEvent = oldEvent('diskChanged', { fault: 'slow', delayMs: 5 });
   const recording = open(
@@ -134,12 +135,12 @@ test('after a gap in version 1, each event counts once and a missed disk fault s
   assert.deepEqual(disks, [{ node: 'n1', type: 'slow', delayMs: 5 }]);
 });
 
-test("a file of version 1 that has today's events keeps them", () => {
+test('a recording labelled version 1 that holds current-format events keeps them unchanged', () => {
   const relabelled = version2.replace('"version":2', '"version":1');
   assert.deepEqual(eventsOf(open(relabelled)), writtenEvents(version2));
 });
 
-test('a damaged line of version 1 is named', () => {
+test('a damaged line in a version 1 recording is rejected with its line number', () => {
   const lines = [
     { t: firstMs, view: { events: [null] } },
     { t: firstMs, telemetry: { type: 'event' } },
@@ -154,6 +155,6 @@ test('a damaged line of version 1 is named', () => {
   }
 });
 
-test('a newer recording is called newer, whatever it holds', () => {
+test('a recording with a newer format version is rejected with an upgrade hint', () => {
   assert.throws(() => open('{"format":"leto-cluster recording","version":99}\n?\n'), newerError);
 });

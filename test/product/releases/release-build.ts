@@ -1,6 +1,7 @@
 /**
- * Builds an earlier commit from the history, so that tests can run its programs beside today's. It needs git and a
- * full clone. The build uses today's packages, and is kept in dist/releases for later runs.
+ * Builds an earlier commit from the git history, so that tests can run its programs next to the
+ * current ones. It needs git and a full clone. The build uses the current packages, and is cached
+ * in dist/releases.
  */
 
 import { execFile } from 'node:child_process';
@@ -21,7 +22,7 @@ export async function releaseBuild(commit: string): Promise<string> {
   const folder = join(builds, commit);
   if (existsSync(folder)) return folder;
   await mkdir(builds, { recursive: true });
-  // Test files run concurrently, so a build gets its name only when it is complete.
+  // Test files run concurrently, so build in a temporary folder and rename it when it is complete.
   const draft = await mkdtemp(`${folder}-`);
   try {
     await checkOut(commit, draft);
@@ -49,7 +50,7 @@ export async function checkOut(commit: string, folder: string): Promise<void> {
 /** Later commits run from a bundle, earlier ones from the output of the compiler. */
 async function compile(folder: string): Promise<void> {
   if (existsSync(join(folder, 'tools/bundle.mjs'))) {
-    // Some used rollup, which is among the packages of the tests.
+    // Some commits used rollup, which is one of the test packages.
     await symlink(join(root, 'test/node_modules'), join(folder, 'tools/node_modules'), 'junction');
     await run(process.execPath, ['tools/bundle.mjs'], { cwd: folder });
     return;

@@ -1,7 +1,7 @@
 /**
- * Runs an earlier release's own tests of the library and the command line against the current build. They stand for the
- * programs that were written against that release. Its public entry points are replaced by today's, and its tests
- * change only as accepted-differences.ts says.
+ * Runs an earlier release's own library and command-line tests against the current build. They
+ * represent the programs written against that release. Its public entry points are replaced by the
+ * current ones, and its tests are edited only as accepted-differences.ts lists.
  */
 
 import assert from 'node:assert/strict';
@@ -32,7 +32,10 @@ const reporter = new URL('../../runner/reporter.js', import.meta.url).href;
 /** A test file that takes longer counts as hanging. */
 const fileMsMax = 300_000;
 
-/** The tests of a release import the library from its sources, where it has moved twice. The first match counts. */
+/**
+ * A release's tests import the library from its sources, and that path has changed twice. The first
+ * match is used.
+ */
 const libraryEntries = ['src/programs/library/index', 'src/library/index', 'src/cluster/index'];
 
 const wantedFolder =
@@ -49,7 +52,7 @@ const leftOut: Readonly<Record<string, RegExp>> = {
   'library-*.test.ts are copies of these tests of 7d4de23': /^cluster\/(?!stop-snapshot)/,
   'they take many minutes': /\/(lesson|stress)\./,
 };
-/** Stands in for the check for tmux, so that the tests of the terminal UI in other files are skipped. */
+/** Replaces the check for tmux, so that terminal UI tests in other files are skipped. */
 const screenSkip = 'it reads the screen';
 
 /** Declares one test for each test file of the release. */
@@ -58,7 +61,7 @@ export async function testRelease(release: Release): Promise<void> {
   const files = testFilesIn(folder);
   assert.ok(files.length > 0);
   for (const file of files) {
-    test(`${file} of ${release} passes`, { skip: missing('redis-server') }, async (t) => {
+    test(`${file} from release ${release} passes against the current build`, { skip: missing('redis-server') }, async (t) => {
       const failures = await failuresOf(t, folder, file);
       assert.ok(failures.length === 0, `${failures.join('\n\n')}\n\n${advice}`);
     });
@@ -69,7 +72,7 @@ const advice =
   'If this corrects a wrong result of that release, or only rewords a message for people, list it in ' +
   'test/product/releases/accepted-differences.ts.';
 
-/** Returns a checkout of the release in which the programs and the library are today's. */
+/** Returns a checkout of the release in which the programs and the library are the current ones. */
 async function prepare(ending: Ending, release: Release): Promise<string> {
   // The checkout lies inside the project, so that it finds the project's packages.
   mkdirSync(join(root, 'dist/releases'), { recursive: true });

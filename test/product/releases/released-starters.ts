@@ -1,4 +1,7 @@
-/** The starters of the lab as releases wrote them. Students keep their copies, so these must go on working. */
+/**
+ * The lab starters as earlier releases generated them. Students keep their copies, so these must
+ * keep working.
+ */
 
 import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';

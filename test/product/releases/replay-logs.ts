@@ -1,7 +1,8 @@
 /**
- * A log replays to the same state in every later version. These logs were applied by the releases, and each entry must
- * have the same reply and the same cost today. If one differs, do not write the fixture again: keep the old behaviour
- * for the old rule set, and add a new one in src/core/kv/rule-sets.ts.
+ * A log must replay to the same state in every later version. These logs were applied by earlier
+ * releases, and each entry must still have the same reply and cost. If one differs, do not
+ * regenerate the fixture: keep the old behaviour for the old rule set, and add a new rule set in
+ * src/core/kv/rule-sets.ts.
  */
 
 import assert from 'node:assert/strict';
@@ -26,7 +27,7 @@ export const logsByCommit = new Map(
 export function testReplay(commit: string): void {
   const logs = logsByCommit.get(commit);
   assert.ok(logs, `${commit} has no applied logs`);
-  test(`the logs of ${commit} replay to the same replies, costs, state and digest`, () => {
+  test(`logs applied by commit ${commit} replay to the same replies, costs, state and digest`, () => {
     for (const { name, entries, snapshot, digest } of logs) {
       const machine = new StateMachine();
       for (const [data, reply, steps] of entries) {
@@ -36,7 +37,8 @@ export function testReplay(commit: string): void {
         assert.deepEqual(today, { entry, reply, steps });
       }
       if (digest !== undefined) assert.equal(machine.digest(), digest, `the digest after ${name}`);
-      // Both are restored, because the parts of a stream are cut by how it was built.
+      // Compare restored copies of both, because a stream's internal chunks depend on how it was
+      // built.
       const replayed = restore(slicesOf(machine.beginSnapshot(), 65_536));
       assert.deepEqual(stateOf(replayed), stateOf(restore([snapshot])), name);
     }

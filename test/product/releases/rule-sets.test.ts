@@ -1,4 +1,7 @@
-/** The rule sets stay as they were released. replay-logs.ts says what to do when a log replays differently. */
+/**
+ * Released rule sets must not change. replay-logs.ts says what to do when a log replays
+ * differently.
+ */
 
 import assert from 'node:assert/strict';
 import { existsSync } from 'node:fs';
@@ -13,7 +16,7 @@ import { logsByCommit, testReplay } from './replay-logs.js';
 
 testReplay(latestRelease);
 
-test('every released rule set has applied logs', () => {
+test("every released version of the state machine's rules has a log fixture to replay", () => {
   // Until this version is released, its rule set may still change.
   const isReleased = existsSync(join(root, 'test/product/releases/surface', version));
   const released = isReleased ? allRuleSets : allRuleSets.slice(0, -1);
@@ -28,7 +31,7 @@ test('every released rule set has applied logs', () => {
   });
 });
 
-test('the rule sets keep the limits that are too large for a fixture', () => {
+test('the 128 MiB limits of released rule sets, which no log fixture reaches, are unchanged', () => {
   assert.deepEqual(
     allRuleSets.slice(0, 2).map((rules) => [rules.grownBytesMax, rules.publishedBytesMax]),
     [

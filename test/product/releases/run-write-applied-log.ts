@@ -14,7 +14,7 @@ import { type AppliedLog, appliedLogsName, fixtures, replyText } from './applied
 import { commandsOfLogs } from './applied-log-commands.js';
 import { releaseBuild } from './release-build.js';
 
-/** Earlier commits lack some of it, and have another name for the state machine. */
+/** Earlier commits lack some of these exports, and name the state machine `Machine`. */
 type OldKv = Pick<typeof Kv, 'findCommand' | 'encodeCommand' | 'hasRightArity'> &
   Partial<typeof Kv> & { readonly Machine: typeof Kv.StateMachine };
 
@@ -35,7 +35,10 @@ const kv: OldKv = await import(pathToFileURL(outfile).href);
 
 const inScript = ['eval', 'return redis.pcall(unpack(ARGV))', '0'];
 
-/** Reads reach the log inside scripts and transactions. Writes come in all three ways. */
+/**
+ * Wraps some commands in a script or a transaction, which is how reads reach the log. Writes also
+ * appear unwrapped.
+ */
 function loggedForm(words: readonly string[], at: number): readonly string[] {
   const spec = kv.findCommand(words[0] ?? '');
   const isPlain = !kv.findCommand('eval') || spec?.group === 'scripting' || words.length > 100;

@@ -1,10 +1,10 @@
 /**
- * Lets the build of a commit write fixtures of data folders and backups (data-fixture.ts):
+ * Runs the build of a commit to write data folder and backup fixtures (data-fixture.ts):
  *
  *     node tools/transpile.mjs && node dist/test/product/releases/run-write-fixtures.js <commit> [<name of one fixture>]
  *
  * A commit that is not listed here counts as a release with all features of data-contents.ts. No `leto-cluster` or
- * `leto` is stopped cleanly: each fixture is what `kill -9` has left.
+ * `leto` is stopped cleanly: each fixture is the state after `kill -9`.
  */
 
 import assert from 'node:assert/strict';
@@ -29,18 +29,23 @@ import { versionsIn } from './stored-versions.js';
 
 interface Recipe {
   readonly features: readonly FeatureName[];
-  /** `leto` and a cluster of three also change their members. By default it is a cluster of one node. */
+  /**
+   * `leto` and `cluster` (three nodes) also change their membership. The default is a one-node
+   * cluster.
+   */
   readonly nodes?: 'leto' | 'cluster';
   /** When to take the snapshot: between two parts of a large command, or never. By default, between the phases. */
   readonly snapshot?: 'inCommand' | 'never';
   readonly hasBackup?: boolean;
-  /** True when the build cannot open the data again, so that it must write the backup before the kill. */
+  /**
+   * True if the build cannot reopen its own data, so the backup must be written before the kill.
+   */
   readonly isUnreadable?: boolean;
 }
 
 const basics: FeatureName[] = ['strings', 'lifetimes', 'sessions'];
 const typed: FeatureName[] = [...basics, 'types'];
-/** Those of the builds since 78518a3. */
+/** The features of the builds since 78518a3. */
 const untilUsers: FeatureName[] = [...typed, 'scripts', 'databases', 'functions', 'users'];
 
 function release(features: readonly FeatureName[], hasBackup: boolean): Record<string, Recipe> {
@@ -50,7 +55,7 @@ function release(features: readonly FeatureName[], hasBackup: boolean): Record<s
   };
 }
 
-/** A build writes the lowest version of a snapshot that can hold its state. */
+/** A build writes the lowest snapshot version that can represent its state. */
 const recipes: Record<string, Record<string, Recipe>> = {
   '7d4de23': release([...basics, 'large'], false),
   d13269b: { 'snapshot-2': { features: basics, snapshot: 'inCommand' } },
@@ -75,11 +80,11 @@ const recipes: Record<string, Record<string, Recipe>> = {
   },
 };
 
-/** What differs between the programs. */
+/** The operations that differ between `leto` and `leto-cluster`. */
 interface Nodes {
   readonly ports: readonly number[];
   start(): Promise<void>;
-  /** Takes a snapshot on all nodes, with changes of the members before and after it. */
+  /** Takes a snapshot on all nodes, with a membership change before and after it. */
   snapshot(): Promise<void>;
   /** Writes the backup after the kill. */
   backUp(): Promise<void>;
@@ -104,7 +109,7 @@ function letoNodes(build: EarlierBuild, port: number): Nodes {
 
 function clusterNodes(build: EarlierBuild, port: number, count: number): Nodes {
   const verb = (line: string) => build.run('leto-cluster', line);
-  // No election may come between the writes, however busy the machine is.
+  // Use a long timeout, so that no election interrupts the writes even on a busy machine.
   const up = `up --headless --data-dir ${dataName} --port ${port} --election-timeout 2000-4000`;
   return {
     ports: [0, 1, 2, 3].map((at) => port + at),
@@ -135,7 +140,7 @@ async function snapshotWithinCommand(build: EarlierBuild, port: number): Promise
     const applied = async () => (await raftStatus(ask)).lastApplied as number;
     const before = await applied();
     const written = withConnection(port, (other) => other('set', 'parts', largeValue(3072)));
-    // An entry for the log time may come first.
+    // An entry that only advances the log time may be applied first.
     await until(async () => (await applied()) > before + 1);
     await Promise.all([ask('snapshot'), written]);
   });

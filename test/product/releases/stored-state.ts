@@ -1,6 +1,6 @@
 /**
- * Reads the whole state of a cluster over RESP, from today's build and from those since the first release. The form depends
- * neither on the date nor on the order in which a build keeps things.
+ * Reads the whole state of a cluster over RESP, from any build since the first release. The result
+ * depends neither on the date nor on the order in which a build stores things.
  */
 
 import { createHash } from 'node:crypto';
@@ -11,7 +11,10 @@ export type Words = readonly string[];
 
 type Ask = (...words: Words) => Promise<unknown>;
 
-/** Commands for what no key shows, such as the reply that a session keeps, and the reply to the last one. */
+/**
+ * Commands that reveal state outside the keys, such as a session's cached reply, and the reply to
+ * the last of them.
+ */
 type Probe = readonly [commands: readonly Words[], reply: unknown];
 
 type Key = readonly [type: string, hoursLeft: number | null, value: unknown];
@@ -19,7 +22,7 @@ type Key = readonly [type: string, hoursLeft: number | null, value: unknown];
 export interface StoredState {
   readonly voters: readonly string[];
   readonly probes: Record<string, Probe>;
-  /** Those that hold keys. Keys that begin with `manyPrefix` share one line. */
+  /** The non-empty databases. Keys that begin with `manyPrefix` are merged into one item. */
   readonly databases: Record<string, { readonly size: number; readonly keys: Record<string, Key> }>;
 }
 
@@ -30,7 +33,10 @@ const hourMs = 3_600_000;
 /** A longer value is replaced by its digest. */
 const valueCharsMax = 1500;
 
-/** Calls `use` with a new connection. It speaks RESP2, which all builds know; an error reply rejects. */
+/**
+ * Calls `use` with a new connection. It uses RESP2, which all builds support. An error reply
+ * rejects.
+ */
 export async function withConnection<T>(port: number, use: (ask: Ask) => Promise<T>): Promise<T> {
   const client = new Redis(port, '127.0.0.1', {
     protocol: 2,
@@ -42,7 +48,7 @@ export async function withConnection<T>(port: number, use: (ask: Ask) => Promise
   client.on('error', () => {});
   try {
     await client.connect();
-    // ioredis reshapes the replies of some commands, but only of those in lower case.
+    // ioredis transforms the replies of some commands, but only if their name is in lower case.
     return await use(async (name = '', ...args) => {
       const bytes = args.map((arg) => Buffer.from(arg, 'latin1'));
       return toStrings(await client.callBuffer(name.toUpperCase(), ...bytes));
@@ -59,8 +65,9 @@ function toStrings(reply: unknown): unknown {
 }
 
 /**
- * Asks the leader. The probes come first, so that the keys show a retried write that ran again. `candidates` are
- * for a build without KEYS, which has only strings in one database: they must include all its keys.
+ * Reads the state from the leader. The probes run first, so that a retried write that was applied
+ * again shows in the keys. `candidates` is for builds without KEYS, which have only strings in one
+ * database. It must include all their keys.
  */
 export async function readState(
   port: number,
@@ -116,7 +123,10 @@ async function readKeys(ask: Ask, names: Words): Promise<Record<string, Key>> {
   return Object.fromEntries(keys);
 }
 
-/** Lifetimes pass only while a cluster runs, so their hours stay the same however old a fixture is. */
+/**
+ * TTLs only count down while a cluster runs, so the remaining hours do not depend on a fixture's
+ * age.
+ */
 async function readKey(ask: Ask, key: string): Promise<Key> {
   const type = (await ask('type', key).catch(orElse('string'))) as string;
   const leftMs = (await ask('pttl', key)) as number;
@@ -152,7 +162,7 @@ async function readStream(ask: Ask, key: string): Promise<unknown> {
   return Promise.all([counts.map((name) => stream[name]), ask('xrange', key, '-', '+'), ...groups]);
 }
 
-/** Returns what stands in for the reply to a command that an early build lacks. */
+/** Returns an error handler that substitutes `reply` if an early build lacks the command. */
 function orElse(reply: unknown): (error: Error) => unknown {
   return (error) => {
     if (error.message.startsWith('ERR unknown command')) return reply;

@@ -1,4 +1,4 @@
-/** The versions of the formats that stored data holds, and the latest ones that today's build reads. */
+/** The format versions found in stored data, and the latest ones that the current build reads. */
 
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -19,7 +19,7 @@ export function nodeFolders(folder: string): string[] {
     .map((path) => join(folder, dirname(path)));
 }
 
-/** Returns names such as `snapshot 4`. Only the entries that a start applies count. */
+/** Returns names such as `snapshot 4`. Only the log entries that are applied at startup count. */
 export async function versionsIn(folder: string): Promise<Set<string>> {
   const found = new Set<string>();
   const backup = join(folder, backupName);
@@ -48,7 +48,10 @@ function versionInLine(text: string): number {
   return JSON.parse(text.slice(0, text.indexOf('\n'))).formatVersion;
 }
 
-/** Returns the names of all versions. Those of the state machine are found by trying, so none can be forgotten. */
+/**
+ * Returns the names of all versions. The state machine's are found by probing, so none can be
+ * missed.
+ */
 export function knownVersions(): string[] {
   const header = encodeHeader({ index: beforeLog, term: noTerm, takenAt: '', writtenBy: '' });
   const latest = {
@@ -66,7 +69,10 @@ export function knownVersions(): string[] {
   );
 }
 
-/** `read` gets nothing but a version, and may fail for that: what counts is whether it calls the version newer. */
+/**
+ * Returns the latest version that `read` accepts. Its input is only a version, so errors other than
+ * "newer version" are ignored.
+ */
 function latestReadBy(read: (version: number) => unknown): number {
   for (let version = 1; version <= 0xff; version += 1) {
     try {

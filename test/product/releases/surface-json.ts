@@ -1,6 +1,6 @@
 /**
- * The part of the report that lists the fields of JSON outputs. They are read from the types of the values that
- * are printed, so a field is listed even if it is rarely there.
+ * The part of the surface report that lists the fields of JSON outputs. They are read from the
+ * types of the printed values, so a field is listed even if it is rarely present.
  */
 
 import { basename } from 'node:path';
@@ -8,8 +8,9 @@ import ts from 'typescript';
 import { isObject, variantsOf } from './surface-source.js';
 
 /**
- * What users call each output, by the file and the function that prints it. Outputs of one name have the same
- * fields. When a function moves or is renamed, change its key and keep the name.
+ * The user-facing name of each output, by the file and function that print it. Outputs with the
+ * same name have the same fields. When a function is moved or renamed, change its key and keep the
+ * name.
  */
 const outputNames: Readonly<Record<string, string>> = {
   'backup-verbs backup': 'backup',
@@ -45,7 +46,7 @@ const outputNames: Readonly<Record<string, string>> = {
   'write-page writePage': 'report',
 };
 
-/** The files that write JSON without `printJson`, and the calls that do. */
+/** The files that write JSON without `printJson`, and the calls that they use instead. */
 export const otherWriters: Readonly<Record<string, RegExp>> = {
   'src/programs/check/history.ts': /^JSON\.stringify$/,
   'src/programs/cli/leto/log.ts': /^this\.#logger\[/,
@@ -92,7 +93,7 @@ function functionAround(node: ts.Node): string | undefined {
   return ts.findAncestor(node, isNamed)?.name?.getText();
 }
 
-/** `outer` has the types around this one, at which a recursive type ends. */
+/** `outer` lists the enclosing types, so that recursion stops at a recursive type. */
 function fieldsOf(
   checker: ts.TypeChecker,
   type: ts.Type,

@@ -1,6 +1,7 @@
 /**
- * Finds what the declarations of a release have and today's lack. It compares by structure, so types that the
- * package does not export may be renamed. What was added does not count, unless a caller must now supply it.
+ * Finds breaking changes: things that a release's declarations have and the current ones lack.
+ * Types are compared structurally, so unexported types may be renamed. Additions do not count,
+ * unless a caller must now supply them.
  */
 
 import ts from 'typescript';
@@ -14,12 +15,12 @@ import {
 } from './surface-source.js';
 
 interface Loss {
-  /** The way from a type to what was lost, as in `.status().term`. */
+  /** The path from a type to the lost member, as in `.status().term`. */
   readonly path: string;
   readonly what: string;
-  /** The same for all paths to one loss. */
+  /** Identifies the loss. It is the same for all paths that lead to it. */
   readonly cause: string;
-  /** Of a new required property: the type that has it. */
+  /** For a new required property, the type that has it. */
   readonly demandedOf?: ts.Type;
 }
 
@@ -41,7 +42,8 @@ export function lossesOf(released: string, today: string): string[] {
     });
   const values = exported.filter((symbol) => !isTypeOnly(symbol));
   const ofValues = compare(values, (symbol) => checker.getTypeOfSymbol(symbol));
-  // What users get from the package and pass back to it, such as a view, may gain properties.
+  // A type that users get from the package and pass back to it, such as a view, may gain
+  // properties.
   const handedOut = new Set(comparison.outputs);
   const ofTypes = compare(exported, (symbol) => checker.getDeclaredTypeOfSymbol(symbol));
   return shortest([...ofTypes, ...ofValues])
@@ -64,12 +66,15 @@ function fewest(candidates: readonly Loss[][]): Loss[] | undefined {
   return candidates.toSorted((a, b) => a.length - b.length)[0];
 }
 
-/** These promise nothing that could be lost. */
+/** These types guarantee nothing, so they cannot lose anything. */
 const emptyPromises = ts.TypeFlags.Void | ts.TypeFlags.Any | ts.TypeFlags.Never;
 
-/** In its methods `before` is of the release, and `isInput` is true for what the user supplies. */
+/**
+ * In the methods, `before` is the released type, and `isInput` is true for values that the user
+ * supplies.
+ */
 class Comparison {
-  /** The types of the release that were met as results. */
+  /** The released types that have appeared as results. */
   readonly outputs = new Set<ts.Type>();
   readonly #program: ts.Program;
   readonly #checker: ts.TypeChecker;
@@ -86,7 +91,7 @@ class Comparison {
     const key = [this.#idOf(before), this.#idOf(now), isInput].join();
     const known = this.#known.get(key);
     if (known) return known;
-    // A recursive type ends here.
+    // Store an empty result first, so that a recursive type terminates.
     this.#known.set(key, []);
     const others = this.#variantsOf(now);
     const losses = shortest(
@@ -105,7 +110,7 @@ class Comparison {
     return { path, what, cause: [this.#idOf(owner), path, what].join() };
   }
 
-  /** A type parameter stands for all that it may be. */
+  /** Returns the members of a union, with each type parameter replaced by its constraint. */
   #variantsOf(type: ts.Type): ts.Type[] {
     return variantsOf(type).flatMap((variant) => {
       if (!(variant.flags & ts.TypeFlags.Instantiable)) return [variant];
@@ -114,7 +119,7 @@ class Comparison {
     });
   }
 
-  /** Compares one member of a union with the most similar one of today. */
+  /** Compares one member of a released union with the most similar current member. */
   #ofVariant(before: ts.Type, now: readonly ts.Type[], isInput: boolean): Loss[] {
     const checker = this.#checker;
     if (before.flags & emptyPromises || now.some(({ flags }) => flags & ts.TypeFlags.Any))
@@ -134,7 +139,7 @@ class Comparison {
     return [this.#lossOf(before, '', `is no longer ${name}`)];
   }
 
-  /** Returns the type of the property `type`, by which the members of a union are told apart. */
+  /** Returns the type of the property `type`, which is the discriminant of a union. */
   #tagOf(type: ts.Type): ts.Type | undefined {
     const property = type.getProperty('type');
     return property && this.#checker.getTypeOfSymbol(property);
@@ -142,7 +147,7 @@ class Comparison {
 
   #ofObject(before: ts.Type, now: ts.Type, isInput: boolean): Loss[] {
     if (!isInput) this.outputs.add(before);
-    // An instance of a class comes from the package, and is compared where it is a result.
+    // A class instance always comes from the package, so it is only compared where it is a result.
     else if (before.isClass()) return [];
     const [held, heldNow] = [this.#heldBy(before), this.#heldBy(now)];
     if (held) {
@@ -182,7 +187,8 @@ class Comparison {
       checker.getTypeOfSymbol(now),
       isInput,
     );
-    // Two properties that were both a string, and both are no longer, are two losses.
+    // Attribute the loss to this property, so that the same type change in two properties counts
+    // twice.
     const own = (loss: Loss) => this.#lossOf(before.valueDeclaration ?? before, '', loss.what);
     return below(
       step,

@@ -1,4 +1,7 @@
-/** The parts of the report about the two programs: their help, errors, variables and lessons. */
+/**
+ * The parts of the surface report about the two programs: their help, errors, variables and
+ * lessons.
+ */
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -9,7 +12,7 @@ import { usage } from '../../../src/programs/cli/leto/flags.js';
 import { exitCodeOf, exitCodes } from '../../../src/programs/cli/shell/exit-codes.js';
 import { root, sourceFiles } from '../style/source-files.js';
 
-/** Returns what each `--help` prints, by the words before that flag. */
+/** Returns the output of each `--help`, by command. */
 export function helpTexts(): Map<string, string> {
   const helpsOf = (command: Command, words: string): [string, string][] => {
     let help = '';

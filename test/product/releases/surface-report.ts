@@ -1,4 +1,7 @@
-/** Makes the report of the public surface from the code. surface.slow.test.ts says what it is for. */
+/**
+ * Generates the report of the public surface from the code. surface.slow.test.ts explains its
+ * purpose.
+ */
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -43,7 +46,7 @@ export async function makeReport(): Promise<SurfaceReport> {
   };
 }
 
-/** The only voter stays the leader however busy the machine is, and a learner is its peer. */
+/** Uses one voter, which stays leader even on a busy machine, and a learner as its peer. */
 async function serverLines(): Promise<{ resp: string[]; http: string[] }> {
   await using cluster = await startCluster({ nodes: 1, httpPort: 0, follower: 'moved' });
   await cluster.add({ learner: true });

@@ -1,9 +1,12 @@
-/** The part of the report about the ports of a node: what a running leader with one peer tells its clients. */
+/**
+ * The part of the surface report about a node's ports: what a running leader with one peer exposes
+ * to clients.
+ */
 
 import type { Redis } from 'ioredis';
 import { allCommands } from '../../../src/core/kv/index.js';
 
-/** Sections of INFO whose fields are named after what has happened. */
+/** INFO sections whose field names depend on past activity. */
 const changingSections = /^(Commandstats|Errorstats|Latencystats|Keyspace)\b/;
 
 /** COMMAND does not list these, but nodes of earlier releases forward them, so the node must still answer them. */
@@ -58,8 +61,8 @@ function keysOf(pairs: readonly unknown[]): unknown[] {
 }
 
 /**
- * Returns lines for the routes and the metrics. `source` is the text of the file that names the paths; the node
- * itself says which methods each allows.
+ * Returns lines for the routes and the metrics. The paths come from `source`, the text of the
+ * routes file. The running node reports which methods each path allows.
  */
 export async function httpLines(port: number, source: string): Promise<string[]> {
   const ask = async (method: string, path: string) => {

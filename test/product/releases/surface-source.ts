@@ -1,4 +1,7 @@
-/** The source as the compiler sees it. The report reads types from here, since those in dist may be stale. */
+/**
+ * Loads the source with the TypeScript compiler. The report reads types from here, because those in
+ * dist may be stale.
+ */
 
 import { dirname, join } from 'node:path';
 import ts from 'typescript';
@@ -22,8 +25,9 @@ const options: ts.CompilerOptions = {
 const parsed = new Map<string, ts.SourceFile | undefined>();
 
 /**
- * Returns a program of files, given by their paths from the root, and of all that they import. `texts` has
- * files that are not on the disk. Packages are left out, which saves seconds: their types are `any`.
+ * Returns a program of the given files (relative to the root) and everything they import. `texts`
+ * supplies files that are not on disk. Packages are not loaded, which saves seconds, so their types
+ * are `any`.
  */
 export function programOf(files: readonly string[], texts: Readonly<Record<string, string>> = {}) {
   const host = ts.createCompilerHost(options);

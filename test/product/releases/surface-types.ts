@@ -1,4 +1,4 @@
-/** The part of the report that tells what the package exports, and the declarations of it. */
+/** The part of the surface report that lists the package's exports and their declarations. */
 
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';

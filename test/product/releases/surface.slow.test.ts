@@ -1,7 +1,7 @@
 /**
- * The public surface: types, help texts, JSON fields, commands, routes and codes. The folder `surface` holds a
- * report of today's, so that every change shows in review. Each folder in it holds what one release published,
- * which must all still be there. Those folders are never written again.
+ * The public surface: types, help texts, JSON fields, commands, routes and codes. The folder `surface` holds the
+ * current report, so that every change shows in review. Each subfolder holds what one release published,
+ * all of which must still exist. The subfolders are never regenerated.
  *
  * - After a change: `UPDATE_SURFACE=1 npm test -- releases/surface`
  * - At a release: the same with `FREEZE_SURFACE=<version>`, which adds its folder.
@@ -19,7 +19,7 @@ import { makeReport, toText } from './surface-report.js';
 const folder = join(root, 'test/product/releases/surface');
 const update = 'UPDATE_SURFACE=1 npm test -- releases/surface';
 
-/** What a release published and eeee35a contradicts. CHANGELOG.md lists each under "Breaking". */
+/** Parts of a release's surface that eeee35a broke. CHANGELOG.md lists each under "Breaking". */
 const contradicted: Readonly<Record<string, RegExp>> = {
   '7d4de23': /\.reason is (no longer )?string$|\.event is "(clientCame|clientLeft|peerMet)"$/,
 };
@@ -54,7 +54,7 @@ function differences(before: string, now: string): string[] {
 }
 
 for (const [file, text] of Object.entries(files)) {
-  test(`the report in surface/${file} is up to date`, () => {
+  test(`the public API report surface/${file} is up to date`, () => {
     const reported = existsSync(join(folder, file)) ? read(file) : '';
     if (reported === text) return;
     const advice = `The public surface has changed. If that is intended, run this and commit the report: ${update}`;
@@ -65,7 +65,7 @@ for (const [file, text] of Object.entries(files)) {
 const releases = readdirSync(folder).filter((name) => !name.endsWith('.txt'));
 
 for (const release of new Set(['7d4de23', 'eeee35a', '0.2.0', '0.3.0', ...releases])) {
-  test(`all that release ${release} published is still there`, () => {
+  test(`every public type, flag, command and field of release ${release} still exists`, () => {
     const present = new Set(names);
     const published = read(release, 'names.txt').trimEnd().split('\n');
     const lost = [
@@ -102,13 +102,13 @@ const changes: readonly (readonly [from: string, to: string, ...losses: string[]
   ['timeoutMs?: number', '', 'Cluster.wait(timeoutMs) is gone'],
 ];
 
-test('a change of declarations is a loss only when it takes something away', () => {
+test('lossesOf reports breaking changes to type declarations, but not additions or internal renames', () => {
   for (const [from, to, ...losses] of changes) {
     assert.deepEqual(lossesOf(released, released.replaceAll(from, to)), losses, `${from} to ${to}`);
   }
 });
 
-test('the names in a help are its arguments, its flags and their choices', () => {
+test('namesInHelp extracts the arguments, flags and flag choices from a help text', () => {
   const help = `Usage: up [options] <a> [b]
 
 Options:

@@ -1,4 +1,7 @@
-/** Lessons, settings, saved figures and histories: those of releases are read, and newer ones called newer. */
+/**
+ * Lessons, settings, benchmark results and histories: files from releases are read, and newer
+ * versions are rejected.
+ */
 
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -35,7 +38,7 @@ function lessonWithVersion(version: string): string {
   return everyForm.replace('- nodes: 5', `- nodes: 5\n- version: ${version}`);
 }
 
-test('lessons of eeee35a are read, with every form of their language', () => {
+test('lesson files from release eeee35a still parse, including one that uses all of the syntax', () => {
   const conditionsOf = ({ steps }: Lesson) => steps.map(({ until }) => until.length);
   const lesson = lessonOf(everyForm);
   assert.deepEqual(lesson.settings, { nodes: 5, preVote: false, checkQuorum: false });
@@ -44,14 +47,14 @@ test('lessons of eeee35a are read, with every form of their language', () => {
   assert.deepEqual(conditionsOf(figure8), [2, 2, 2, 2, 2, 3, 3, 2]);
 });
 
-test('tabs, no-break spaces and capital letters in the names of items change no lesson', () => {
+test('a lesson parses the same with tabs, no-break spaces and upper-case item names', () => {
   const typed = everyForm.replace(/^- (\w+):/gm, (item) => item.toUpperCase());
   const shown = (text: string) => JSON.stringify(lessonOf(text));
   for (const space of ['\t', '\u00a0'])
     assert.equal(shown(typed.replaceAll(' ', space)), shown(everyForm));
 });
 
-test('a lesson may name its version, and a newer one gets no list of mistakes', () => {
+test('a lesson may declare its version, and a newer version gets an upgrade hint instead of syntax errors', () => {
   assert.equal(lessonOf(lessonWithVersion('1')).steps.length, 3);
   assert.throws(() => lessonOf('# New\n\n- colour: red\n- version: 99\n\n### More'), newerError);
   assert.throws(() => lessonOf(lessonWithVersion('0.1.0')), {
@@ -60,7 +63,7 @@ test('a lesson may name its version, and a newer one gets no list of mistakes', 
   });
 });
 
-test('settings of eeee35a are read, with or without a version', (t) => {
+test('a settings file from release eeee35a is read, with or without a version line', (t) => {
   const text = fixtureText('eeee35a', 'leto.conf');
   const expected = {
     id: 'id1',
@@ -75,7 +78,7 @@ test('settings of eeee35a are read, with or without a version', (t) => {
   assert.deepEqual(settingsOf(t, `version 1\n${text}`), expected);
 });
 
-test('newer settings are called newer, wherever their version stands', (t) => {
+test('a settings file with a newer version gets an upgrade hint, even after an unknown setting', (t) => {
   assert.throws(() => settingsOf(t, 'colour red\nversion 99\n'), newerError);
   assert.throws(() => settingsOf(t, 'version one'), {
     code: 'LETO_BAD_OPTION',
@@ -83,7 +86,7 @@ test('newer settings are called newer, wherever their version stands', (t) => {
   });
 });
 
-test('figures that eeee35a saved are read, and new ones follow in the same form', async (t) => {
+test('benchmark results saved by release eeee35a are read, and new ones are appended in the same format', async (t) => {
   const text = fixtureText('eeee35a', 'figures.jsonl');
   const file = fileWith(t, text);
   const saved = await SavedFigures.open(file);
@@ -93,7 +96,7 @@ test('figures that eeee35a saved are read, and new ones follow in the same form'
   assert.deepEqual(added, JSON.parse(text));
 });
 
-test('figures are read however they were saved, and new ones follow in the same encoding', async (t) => {
+test('saved benchmark results are read in any text encoding, and new ones are appended in that encoding', async (t) => {
   const text = fixtureText('eeee35a', 'figures.jsonl');
   const file = fileWith(t, '');
   const next = { ...JSON.parse(text), throughput: [] };
@@ -107,11 +110,11 @@ test('figures are read however they were saved, and new ones follow in the same 
   }
 });
 
-test('newer figures are called newer', async (t) => {
+test('benchmark results with a newer format version are rejected with an upgrade hint', async (t) => {
   await assert.rejects(SavedFigures.open(fileWith(t, '{"formatVersion":99}\n')), newerError);
 });
 
-test('histories of releases are read whole, and a newer one is called newer', () => {
+test('`check --history` files from earlier releases are read unchanged, and a newer version is rejected', () => {
   for (const commit of ['7d4de23', 'eeee35a']) {
     const text = fixtureText(commit, 'history.jsonl');
     const lines = text.trimEnd().split('\n');

@@ -1,4 +1,6 @@
-/** Upgrades clusters of `leto` processes that the releases run, as docs/operating/upgrade.md tells operators to. */
+/**
+ * Upgrades clusters of `leto` processes from earlier releases, following docs/operating/upgrade.md.
+ */
 
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
@@ -11,7 +13,7 @@ import { releaseBuild } from './release-build.js';
 
 const numbers = [1, 2, 3];
 
-/** Three nodes that begin with the program of a release. */
+/** Three nodes that start out running the program of an earlier release. */
 class MixedCluster {
   readonly processes = new Map<number, LetoProcess>();
 
@@ -69,7 +71,7 @@ class MixedCluster {
 }
 
 for (const commit of ['eeee35a', 'e392ced', 'f3c0a47']) {
-  test(`three nodes of ${commit} are upgraded one by one under writes, and one goes back in between`, async (t) => {
+  test(`a rolling upgrade from release ${commit} under load, with one rollback, loses no acknowledged write`, async (t) => {
     const secret = join(temporaryFolder(t), 'secret');
     writeFileSync(secret, 'the secret of this test, which is long enough', { mode: 0o600 });
     const cluster = await MixedCluster.start(t, commit, '-secret-file', secret);
@@ -93,7 +95,7 @@ for (const commit of ['eeee35a', 'e392ced', 'f3c0a47']) {
   });
 }
 
-test('a follower sees a node of eeee35a die, and a leader of eeee35a obeys SENTINEL FAILOVER', async (t) => {
+test('an upgraded follower detects a stopped node of release eeee35a, and takes over from an old leader on SENTINEL FAILOVER', async (t) => {
   const cluster = await MixedCluster.start(t, 'eeee35a');
   const { nodes } = cluster;
   await cluster.replace(2, 'new');
@@ -113,7 +115,7 @@ test('a follower sees a node of eeee35a die, and a leader of eeee35a obeys SENTI
   assert.equal(await nodes.leader(2), 2);
 });
 
-test('a node of 7d4de23 converts its data only when a majority runs the new version', async (t) => {
+test('a node upgraded from release 7d4de23 converts its data only once a majority runs the new version', async (t) => {
   const cluster = await MixedCluster.start(t, '7d4de23');
   const { nodes } = cluster;
   await nodes.command(1, 'set', 'greeting', 'hello');
@@ -132,7 +134,7 @@ test('a node of 7d4de23 converts its data only when a majority runs the new vers
   await nodes.answers(3, 'hello', 'get', 'greeting');
 });
 
-test('a node of 7d4de23 that knows none of the other voters converts its data for their leader', async (t) => {
+test('a node upgraded from release 7d4de23 converts its data and rejoins after all other voters were replaced', async (t) => {
   const cluster = await MixedCluster.start(t, '7d4de23');
   const { nodes } = cluster;
   await nodes.command(1, 'set', 'greeting', 'hello');

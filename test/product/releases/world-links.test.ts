@@ -1,6 +1,7 @@
 /**
- * A link holds a seed and acts, and today's code replays them. When a test here fails, a change has moved
- * the moment of every link that was shared: leave the fixture, and see src/engines/world/recipe.ts.
+ * A world link contains a seed and actions, which the current code replays. If a test here fails, a
+ * change has altered the state that every shared link leads to. Do not change the fixture, and see
+ * src/engines/world/recipe.ts.
  */
 
 import assert from 'node:assert/strict';
@@ -44,12 +45,12 @@ async function open(link: string): Promise<World> {
 }
 
 for (const [name, { link, moment }] of Object.entries(links)) {
-  test(`a link reaches its moment: ${name}`, async () => {
+  test(`a saved simulator link still replays to the same cluster state: ${name}`, async () => {
     assert.deepEqual(momentOf(await open(link)), moment);
   });
 }
 
-test('an old link reaches its moment when it is shared again', async () => {
+test('an old simulator link replays to the same cluster state after it is shared again', async () => {
   const [first] = Object.values(links);
   assert.ok(first);
   const { recipe } = await open(first.link);
@@ -57,7 +58,7 @@ test('an old link reaches its moment when it is shared again', async () => {
 });
 
 for (const commit of ['ba1587c', '23b6450', '34d4d37'])
-  test(`a lesson link of ${commit} reaches its step, with its predictions`, () => {
+  test(`a lesson link from commit ${commit} still decodes to the same step and quiz answers`, () => {
     const lesson = parseLesson(fixtureText(commit, 'lesson-quiz.md'), 'quiz', 'quiz');
     const bookmarks = Object.entries(JSON.parse(fixtureText(commit, 'lesson-links.json')));
     assert.ok(bookmarks.length > 0);
@@ -66,13 +67,13 @@ for (const commit of ['ba1587c', '23b6450', '34d4d37'])
     }
   });
 
-test('a new link has a version, and so has its recipe', async () => {
+test('a new simulator link carries a version, both in its URL and in its encoded run', async () => {
   const link = await linkToShare(createWorld().recipe);
   assert.match(link, /^#world=2\./);
   assert.equal(typeof (await fromWorldLink(link))?.recipe.version, 'number');
 });
 
-test('a newer link is called newer, whatever it holds', async () => {
+test('simulator and lesson links with a newer version are rejected with an upgrade hint', async () => {
   await assert.rejects(open(toWorldLink({ version: 99 } as WorldRecipe)), newerError);
   await assert.rejects(open('#world=99.x'), newerError);
   assert.throws(() => fromLessonLink('#lesson=x&v=99', []), newerError);

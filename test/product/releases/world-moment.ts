@@ -1,4 +1,4 @@
-/** What the maker of a world link has seen, and whoever opens the link must see too. */
+/** The state that the author of a world link saw, which anyone who opens the link must see too. */
 
 import type { World } from '../../../src/engines/world/index.js';
 

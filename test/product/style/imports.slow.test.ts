@@ -1,11 +1,14 @@
-/** The checks that follow imports through the whole project. They need the packages of test/package.json. */
+/**
+ * The checks that follow imports through the whole project. They need the packages in
+ * test/package.json.
+ */
 
 import { test } from 'node:test';
 import { checkTypes, runCheck } from './run-check.js';
 
 test('the tests and the tools type-check', () => checkTypes('test'));
 
-test('every import keeps to the layers', () =>
+test('every import follows the layer rules in layers.mjs', () =>
   runCheck(
     'test/node_modules/dependency-cruiser/bin/dependency-cruise.mjs',
     ...['--config', 'test/product/style/layers.mjs', 'src', 'test', 'bin'],

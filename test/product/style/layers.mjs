@@ -242,7 +242,7 @@ const forbidden = [
     from: { path: within(layer) },
     to: { path: '^src/', pathNot: within(layer, ...allowed) },
   })),
-  // The browser code of `web` has a second index, in page/.
+  // The browser code of `web` has a second index file, in page/.
   ...Object.keys(layers).map((layer) => ({
     name: `index-of-${layer}`,
     comment: `Import ${pathOf(layer)}/index.ts: export there what you need.`,

@@ -22,7 +22,7 @@ function foldersIn(...path: string[]): string[] {
     .sort();
 }
 
-test('the layer rules and the diagram have every group and folder', () => {
+test('layers.mjs and the diagram in src/README.md list every folder of src', () => {
   assert.deepEqual(Object.keys(rules.groups).sort(), foldersIn('src'));
   for (const [group, folders] of Object.entries(rules.groups)) {
     assert.deepEqual(Object.keys(folders).sort(), foldersIn('src', group));
@@ -30,7 +30,7 @@ test('the layer rules and the diagram have every group and folder', () => {
   }
 });
 
-test('the table has every folder, with the packages that it may use', () => {
+test('the table in src/README.md lists every folder with the npm packages that it may import', () => {
   const enforced = Object.entries(rules.groups).flatMap(([group, folders]) =>
     Object.keys(folders).map((folder) => {
       const packages = Object.keys(rules.homes).filter((name) =>
@@ -45,7 +45,7 @@ test('the table has every folder, with the packages that it may use', () => {
   );
 });
 
-test('the table names the subfolders of each folder, in import order where one is enforced', () => {
+test("the table in src/README.md lists each folder's subfolders, in import order where one is enforced", () => {
   for (const [, folder = '', contents = ''] of rows) {
     const named = [...(contents.match(/[\w-]+(?=\/)/g) ?? [])];
     const existing = foldersIn('src', folder);

@@ -1,18 +1,20 @@
 import ts from 'typescript';
 
-/** A place where a new variant of a union would be passed over in silence. */
+/** A place where a new variant of a union would be silently ignored. */
 interface OpenUnion {
   readonly file: string;
   readonly line: number;
   readonly text: string;
 }
 
-/** So many comparisons of one discriminant in a row are a chain, and not a question. */
+/**
+ * This many consecutive comparisons of one discriminant count as a chain that must be exhaustive.
+ */
 const chainLengthMin = 3;
 
 /**
  * Finds every switch over a union of literals, and every chain of ifs over one discriminant, that
- * does not end in `unreachable`. Where it does, a new variant breaks the build.
+ * does not end in `unreachable`. With that call, a new variant breaks the build.
  */
 export function findOpenUnions(program: ts.Program, isOurs: (file: string) => boolean) {
   const checker = program.getTypeChecker();
@@ -54,7 +56,9 @@ function endsInUnreachable(checker: ts.TypeChecker, { caseBlock }: ts.SwitchStat
   return last.statements.some((statement) => takesNever(checker, statement));
 }
 
-/** True where a call is given a value of which no variant is left: `unreachable(value)`. */
+/**
+ * True if `node` contains a call with an argument of type `never`, such as `unreachable(value)`.
+ */
 function takesNever(checker: ts.TypeChecker, node: ts.Node): boolean {
   if (ts.isCallExpression(node)) {
     const isNever = (argument: ts.Expression) =>
@@ -66,11 +70,11 @@ function takesNever(checker: ts.TypeChecker, node: ts.Node): boolean {
 
 interface Comparison {
   readonly statement: ts.IfStatement;
-  /** What is compared: `message.type`. */
+  /** The compared expression, such as `message.type`. */
   readonly subject: ts.Expression;
 }
 
-/** Chains of ifs that begin in `node`: else-ifs, or ifs one after the other in a block. */
+/** Returns the if chains that start in `node`: else-ifs, or a sequence of ifs in a block. */
 function chainsIn(checker: ts.TypeChecker, node: ts.Node): Comparison[][] {
   if (ts.isBlock(node) || ts.isSourceFile(node)) return chainsOf(checker, [...node.statements]);
   if (ts.isIfStatement(node) && !isElse(node)) return chainsOf(checker, elseIfsOf(node));
@@ -108,7 +112,7 @@ function chainsOf(checker: ts.TypeChecker, statements: readonly ts.Statement[]):
   return [...chains.values()].filter((chain) => chain.length >= chainLengthMin);
 }
 
-/** `subject` of `subject === 'literal'`, also where more is asked beside it. */
+/** Returns `subject` from `subject === 'literal'`, even if `&&` adds further conditions. */
 function discriminantIn(condition: ts.Expression): ts.Expression | null {
   if (!ts.isBinaryExpression(condition)) return null;
   const { left, right, operatorToken } = condition;

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { root, sourceFiles } from './source-files.js';
 
-test('only src/node/platform asks which system this is', () => {
+test('only src/node/platform checks which operating system is running', () => {
   const files = sourceFiles('src').filter((file) =>
     /process\.platform|\bis(Windows|MacOs)\b|['`]\/proc\//.test(
       readFileSync(join(root, file), 'utf8'),
@@ -15,9 +15,10 @@ test('only src/node/platform asks which system this is', () => {
   assert.deepEqual(others, []);
 });
 
-// On Windows, with a path that is not ASCII, they do nothing or abort the process: rmSync in Node 23.0 to 24.13
-// (nodejs/node#56049), and cpSync in Node 22 and 24 (nodejs/node#61878). Use rm, cp, unlinkSync or copyFileSync.
-test('what runs on Windows calls neither rmSync nor cpSync', () => {
+// On Windows, these functions do nothing or abort the process if the path is not ASCII: rmSync in
+// Node 23.0 to 24.13 (nodejs/node#56049), and cpSync in Node 22 and 24 (nodejs/node#61878). Use rm,
+// cp, unlinkSync or copyFileSync.
+test('code that runs on Windows avoids rmSync and cpSync, which fail there on non-ASCII paths', () => {
   const files = ['src', 'bin', 'starters', 'test/product/windows'].flatMap((folder) =>
     readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' })
       .filter((name) => /\.[cm]?[jt]sx?$/.test(name))
@@ -29,7 +30,7 @@ test('what runs on Windows calls neither rmSync nor cpSync', () => {
   assert.deepEqual(callers, []);
 });
 
-test('no example takes a port that macOS holds for AirPlay', () => {
+test('no example uses port 5000 or 7000, which macOS reserves for AirPlay', () => {
   const pages = readdirSync(join(root, 'docs'), { recursive: true, encoding: 'utf8' })
     .filter((name) => name.endsWith('.md'))
     .map((name) => join('docs', name));

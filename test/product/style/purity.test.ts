@@ -14,9 +14,9 @@ const banned: readonly { readonly word: RegExp; readonly instead: string }[] = [
   { word: /\bsetTimeout\b|\bsetInterval\b/, instead: 'keep a deadline and let `tick` look at it' },
 ];
 
-test('the pure folders know no clock, no chance and no promise', () => {
+test('the deterministic core and simulators use no clock, Math.random, timers or promises', () => {
   for (const file of pureFolders.flatMap((folder) => sourceFiles(`src/${folder}`))) {
-    // It only declares the interface that the engines implement.
+    // This file only declares the interface that the engines implement.
     if (file === 'src/core/control/view/cluster-handle.ts') continue;
     const lines = readFileSync(join(root, file), 'utf8').split('\n');
     for (const [at, line] of lines.entries()) {

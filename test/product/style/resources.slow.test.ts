@@ -1,7 +1,7 @@
 /**
- * A test that fails must let go of what it opened: a listener that stays open keeps its file from
- * ending. A port that a test uses must be its own: the neighbour of a port that the system gave
- * belongs to another program.
+ * A test must release its resources even when it fails, because an open listener keeps the test
+ * file from exiting. It must also reserve the ports that it uses, because the port next to a
+ * system-assigned one may belong to another program.
  */
 
 import assert from 'node:assert/strict';
@@ -11,7 +11,10 @@ import { test } from 'node:test';
 import ts from 'typescript';
 import { root, sourceFiles } from './source-files.js';
 
-/** What opens a resource, by the end of the module's name. A dot stands between class and method. */
+/**
+ * The functions that open a resource, by the end of their module's name. Methods are written
+ * `Class.method`.
+ */
 const openers: readonly (readonly [module: string, ...names: string[]])[] = [
   ['node:net', 'createServer', 'connect', 'createConnection'],
   ['node:tls', 'createServer', 'connect'],
@@ -47,7 +50,7 @@ function openersIn(file: ts.SourceFile): Set<string> {
   return found;
 }
 
-/** Returns how the file calls those of `names` that the binding imports, perhaps under another name. */
+/** Returns the local names of those `names` that this import binds, allowing for `as`. */
 function callsOf({ name, propertyName }: ts.ImportSpecifier, names: readonly string[]): string[] {
   return names.flatMap((opener) => {
     const [imported = '', ...method] = opener.split('.');
@@ -77,7 +80,7 @@ function isBoundLater(name: ts.Identifier): boolean {
   return new RegExp(`endWithTest\\(\\w+, ${name.text}\\)`).test(after.split('\n}\n')[0] ?? '');
 }
 
-/** Returns the places where a file opens something that no test's end closes. */
+/** Returns the places where a file opens a resource that is not closed when the test ends. */
 function unboundIn(name: string, text: string): string[] {
   const file = ts.createSourceFile(name, text, ts.ScriptTarget.ES2022, true);
   const names = openersIn(file);
@@ -96,7 +99,7 @@ function unboundIn(name: string, text: string): string[] {
   return places;
 }
 
-/** Returns the lines of a file that count from a port which the file did not reserve. */
+/** Returns the lines that do arithmetic on a port, in a file that reserves no ports. */
 function neighboursIn(name: string, text: string): string[] {
   if (/reservePorts\(/.test(text)) return [];
   return text.split('\n').flatMap((line, at) => {
@@ -107,20 +110,20 @@ function neighboursIn(name: string, text: string): string[] {
 
 const tests = sourceFiles('test').filter((file) => file.endsWith('.test.ts'));
 
-test('what a test opens is closed when the test ends', () => {
+test('every socket, process and cluster that a test opens is registered for cleanup', () => {
   assert.ok(tests.length > 100);
   const places = tests.flatMap((file) => unboundIn(file, readFileSync(join(root, file), 'utf8')));
   assert.deepEqual(places, [], 'use endWithTest(t, …) or `await using`');
 });
 
-test('a test counts only from ports that it reserved', () => {
+test('tests compute port numbers such as `port + 1` only from reserved ports', () => {
   const places = tests.flatMap((file) =>
     neighboursIn(file, readFileSync(join(root, file), 'utf8')),
   );
   assert.deepEqual(places, [], 'take them from reservePorts');
 });
 
-test('what is opened without an end is found, and what has one is not', () => {
+test('the cleanup check reports resources opened without endWithTest or `using`, and no others', () => {
   const text = `
     import { connect as dial, createServer } from 'node:net';
     import { startCluster } from '../../../src/programs/library/index.js';
@@ -145,7 +148,7 @@ test('what is opened without an end is found, and what has one is not', () => {
   ]);
 });
 
-test('the neighbour of a port is found, unless the file reserves its ports', () => {
+test('the port check reports `port - 1` unless the file calls reservePorts', () => {
   const text = 'startCluster({ port: port - 1 });';
   assert.deepEqual(neighboursIn('a.ts', text), ['a.ts:1 port - 1']);
   assert.deepEqual(neighboursIn('a.ts', `const port = await reservePorts(2);\n${text}`), []);

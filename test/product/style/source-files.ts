@@ -5,7 +5,10 @@ import { fileURLToPath } from 'node:url';
 /** The project's folder, with a separator at its end. */
 export const root = fileURLToPath(new URL('../../../../', import.meta.url));
 
-/** Every file below `folder` but those of installed packages, as a path from `base` with forward slashes. */
+/**
+ * Returns every file below `folder`, except in node_modules, as a path from `base` with forward
+ * slashes.
+ */
 export function filesIn(folder: string, base = root): string[] {
   return readdirSync(join(base, folder), { withFileTypes: true })
     .filter(({ name }) => name !== 'node_modules')

@@ -3,10 +3,10 @@ import { checkTypes } from './run-check.js';
 
 test('the source type-checks', () => checkTypes('test/product/style/tsconfig.source.json'));
 
-test('the pure folders type-check without the types of Node', () =>
+test("the I/O-free core and simulators type-check without Node's types", () =>
   checkTypes('test/product/style/tsconfig.pure.json'));
 
-test('both pages type-check with the types of a browser', async () => {
+test('the cluster and lab web pages type-check with browser types', async () => {
   await checkTypes('src/screens/web/page');
   await checkTypes('src/lab/page/browser');
 });

@@ -1,6 +1,7 @@
 /**
- * What a write costs in counts, which do not depend on the speed of the machine. A change that passes
- * a bound has made every write dearer: lower the cost, or say in the change why it is worth it.
+ * Measures the cost of a write in counts, which do not depend on the machine's speed. A change that
+ * exceeds a bound has made every write more expensive: lower the cost, or explain in the commit why
+ * it is worth it.
  */
 
 import assert from 'node:assert/strict';
@@ -15,7 +16,7 @@ import { fileEnding } from '../../helpers/resources.js';
 const alone = {
   syncsMax: 1.1,
   writtenBytesMax: 160,
-  /** One to each peer that it talks to, and one to its disk. */
+  /** One message to each peer that the node talks to, and one to its disk thread. */
   messagesOfLeaderMax: 3.2,
   messagesOfFollowerMax: 2.2,
   messagesOfDiskMax: 1.1,
@@ -30,12 +31,12 @@ const piped = {
   messagesOfLeaderMax: 3.2 / pipeline,
 };
 
-/** The cost of one write where so many come at once that only they count. */
+/** The cost of one write in a pipeline so deep that the overhead per batch is negligible. */
 const crowded = { pipeline: 500, allocatedBytesOfLeaderMax: 4000 };
 
 /**
- * How many messages and turns of its event loop a node needs for heartbeats and reports. The slower the
- * machine, the more of them come between two writes.
+ * The messages and event loop turns per millisecond that a node needs for heartbeats and reports.
+ * The slower the machine, the more of them fall between two writes.
  */
 const idleHopsPerMsMax = 0.1;
 
@@ -70,7 +71,9 @@ async function measure<M extends Measurement>(measurement: M, writes: number, at
   return end();
 }
 
-/** Returns the hops for one write: to other threads, and to the next turns of the own event loop. */
+/**
+ * Returns the hops per write: messages to other threads, and turns of the thread's own event loop.
+ */
 function hopsOf({ messages, immediates, elapsedMs }: ThreadCounts, writes: number) {
   const idleHops = elapsedMs * idleHopsPerMsMax;
   return { messages: (messages - idleHops) / writes, immediates: (immediates - idleHops) / writes };
@@ -92,12 +95,12 @@ function disksIn(results: ThreadResults<'counts'>): ThreadCounts[] {
   return ['n1', 'n2', 'n3'].map((id) => countsOf(results, `${id}-disk`));
 }
 
-test('a write that is sent alone is synced by a majority, and costs few syncs, bytes and hops', async () => {
+test('a sequential write is fsynced by a majority, within its budget of syncs, bytes and messages', async () => {
   const writes = 200;
   const results = await measure('counts', writes, 1);
   const disks = disksIn(results);
   const syncs = disks.map((disk) => disk.syncs);
-  // Which nodes are the majority may change with each write.
+  // The nodes that form the majority may differ for each write.
   const sum = syncs.reduce((total, count) => total + count, 0);
   assert.ok(sum >= 2 * writes, `${writes} writes were acknowledged after ${syncs} syncs`);
   assert.ok(Math.max(...syncs) <= alone.syncsMax * writes, `${syncs} syncs`);
@@ -113,7 +116,7 @@ test('a write that is sent alone is synced by a majority, and costs few syncs, b
   }
 });
 
-test('INFO counts the syncs and messages of a node', async () => {
+test("INFO raft counts a node's disk syncs and its sent and received messages", async () => {
   const writes = 20;
   const before = await readInfo();
   await write(writes, 1);
@@ -125,7 +128,7 @@ test('INFO counts the syncs and messages of a node', async () => {
   assert.ok(grown('raft_messages_received') >= writes);
 });
 
-test('writes in a pipeline share syncs and messages', async () => {
+test('pipelined writes are batched into shared disk syncs and peer messages', async () => {
   const writes = 200 * pipeline;
   const results = await measure('counts', writes, pipeline);
   for (const { syncs, writtenBytes } of disksIn(results)) {
@@ -136,7 +139,7 @@ test('writes in a pipeline share syncs and messages', async () => {
   assert.ok(messages <= piped.messagesOfLeaderMax, `${messages} messages`);
 });
 
-test('a write costs the leader little memory, which the garbage collector must free', async () => {
+test("the leader's heap allocation per write stays within its budget", async () => {
   const writes = 40 * crowded.pipeline;
   // V8 allocates more before it has optimized the code.
   await write(writes, crowded.pipeline);

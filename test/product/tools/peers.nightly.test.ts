@@ -1,4 +1,4 @@
-/** `npm run bench:peers`, in a size so small that only the form of its tables counts. */
+/** Runs `npm run bench:peers` at a tiny size, and checks only the shape of its tables. */
 
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
@@ -13,14 +13,14 @@ import { RedisPeer } from '../redis/peers.js';
 
 const script = fileURLToPath(new URL('../../../tools/peers/run-peers.js', import.meta.url));
 const tinySize = ['--rounds', '1', '--seconds', '0.01', '--keys', '100'];
-/** Speed does not count here, so two runs share the work. */
+/** Speed does not matter here, so two concurrent runs share the work. */
 const halves = [
   ['start', 'test', 'failover'],
   ['first', 'throughput', 'bullmq', 'restart', 'value'],
 ];
 const skip = missing('redis-server') || missing('etcd');
 
-test('every row has figures for us and for a peer, and nothing is left', { skip }, async (t) => {
+test("bench:peers prints our figure and a competitor's in every row, and leaves no files behind", { skip }, async (t) => {
   const folder = temporaryFolder(t);
   const options = { env: { ...process.env, TMPDIR: folder }, signal: t.signal };
   const runs = halves.map((sections) =>
@@ -37,16 +37,16 @@ test('every row has figures for us and for a peer, and nothing is left', { skip 
     const [label = '', ...cells] = row.slice(2, -2).split(' | ');
     const figures = cells.map((cell) => Number(cell.replaceAll(',', '')));
     assert.ok(figures.length >= 3, row);
-    // What is still held is a difference, which may be zero and then has no ratio.
+    // "Still held" is a difference, which may be zero and then has no ratio.
     if (label.startsWith('Still held')) assert.ok(figures.slice(0, 2).every(Number.isFinite), row);
-    // redis-server may need less CPU time for a few jobs than Linux counts.
+    // For so few jobs, redis-server may use less CPU time than Linux can measure.
     else if (label.startsWith('CPU time of the server')) assert.ok(Number(figures[0]) > 0, row);
     else assert.ok(Math.min(...figures) >= 0 && Math.min(...figures.slice(0, 2)) > 0, row);
   }
   assert.deepEqual(readdirSync(folder), []);
 });
 
-test('a given server that cannot run BullMQ gets dashes, and one that can keeps no jobs', {
+test('bench:peers --against shows a dash for a server that cannot run BullMQ, and cleans up its jobs on one that can', {
   skip: missing('redis-server'),
 }, async (t) => {
   const able = await RedisPeer.start(t);
@@ -64,7 +64,7 @@ test('a given server that cannot run BullMQ gets dashes, and one that can keeps 
   assert.deepEqual(await able.ask([['dbsize']]), [{ line: ':1' }]);
 });
 
-test('the deprecated --json and --save run the verb bench beside Redis', { skip }, async (t) => {
+test('the deprecated bench:peers flags --json and --save run `leto-cluster bench` against Redis', { skip }, async (t) => {
   const folder = temporaryFolder(t);
   const options = { env: { ...process.env, TMPDIR: folder }, signal: t.signal };
   const flags = ['--rounds', '1', '--seconds', '0.1', '--json', '--save', join(folder, 'saved')];

@@ -1,4 +1,4 @@
-/** A short soak on each transport, as part of the test suite. */
+/** A short soak test on each transport. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,4 +1,7 @@
-/** Runs the programs of the installed package for user-checks.mjs. It may use nothing else of this repository. */
+/**
+ * Runs the programs of the installed package for user-checks.mjs. It must not import other files of
+ * this repository.
+ */
 
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
@@ -16,7 +19,7 @@ export function takePorts(count) {
   return nextPort - count;
 }
 
-/** Resolves with the first truthy result of `look`. An error counts as not yet. */
+/** Resolves with the first truthy result of `look`. It retries after an error too. */
 export async function until(what, look) {
   const endMs = Date.now() + waitMsMax;
   let last;
@@ -46,7 +49,10 @@ export class User {
     });
   }
 
-  /** Starts Node. The child has its `output` so far, and `end()` kills it as the Task Manager would. */
+  /**
+   * Starts Node. The child collects its output in `output`, and `end()` kills it as the Task
+   * Manager would.
+   */
   startNode(...words) {
     const { home, temporary } = this;
     const folders = { HOME: home, USERPROFILE: home, TMPDIR: temporary, TEMP: temporary };

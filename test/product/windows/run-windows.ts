@@ -28,7 +28,8 @@ for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => stop.abor
 
 try {
   const isNative = isWindows || process.argv.includes('--native');
-  // The control sockets lie 82 bytes below the parent. A Mac's TMPDIR has 48, and a socket's path at most 103.
+  // A socket path has at most 103 bytes. The control sockets add 82 to the parent, and a Mac's
+  // TMPDIR has 48.
   const parent = isNative && !isWindows ? '/tmp' : tmpdir();
   const folder = temporaryFolder(endings, 'windows', parent);
   const machine = isNative
@@ -44,7 +45,10 @@ try {
   await endings.run();
 }
 
-/** Copies the packages from this clone, which needs no registry. LevelDB's package has the binaries of all systems. */
+/**
+ * Copies the packages from this clone, so no registry is needed. LevelDB's package includes the
+ * binaries for all systems.
+ */
 async function install(tarball: string, project: string): Promise<void> {
   const modules = join(project, 'node_modules');
   mkdirSync(modules, { recursive: true });
@@ -56,7 +60,7 @@ async function install(tarball: string, project: string): Promise<void> {
     await cp(join(root, 'test/product/windows', file), join(project, file));
 }
 
-/** Returns the folders of the dependencies, of ioredis, and of all that they need. */
+/** Returns the folders of the dependencies, of ioredis, and of their transitive dependencies. */
 function packagesAtRunTime(): Set<string> {
   const folders = new Set([root]);
   for (const folder of folders) {
@@ -77,7 +81,7 @@ function folderOfPackage(name: string, user: string): string {
 }
 
 async function runChecks({ node, env }: Machine, project: string): Promise<number> {
-  // Under Wine, Node cannot write to a pipe of Linux.
+  // Use a file, because Node under Wine cannot write to a Linux pipe.
   const outputPath = join(project, 'output.txt');
   const output = openSync(outputPath, 'w');
   const [program, ...words] = node;

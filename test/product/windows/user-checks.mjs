@@ -1,4 +1,7 @@
-/** What users do with the installed package, on any system. run-windows.ts copies this file into a project. */
+/**
+ * End-to-end checks of the installed package, on any system. run-windows.ts copies this file into a
+ * project.
+ */
 
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
@@ -24,13 +27,13 @@ async function ask(port, password, ...words) {
     .finally(() => client.disconnect());
 }
 
-/** Repeats a write until the cluster has a leader that takes it. */
+/** Retries a write until the cluster has a leader that accepts it. */
 function write(user, ...words) {
   return until('a write', () => user.verb('send', 'leader', ...words));
 }
 
 for (const transport of ['message-port', 'tcp']) {
-  test(`the library keeps a write through a failover, over ${transport}`, async (t) => {
+  test(`${transport}: a write through the library survives a failover`, async (t) => {
     const cluster = await startCluster({ transport, port: takePorts(3), raftPort: takePorts(3) });
     t.after(() => cluster.close());
     const client = cluster.client();
@@ -45,7 +48,7 @@ for (const transport of ['message-port', 'tcp']) {
   });
 }
 
-test('a program with many clusters ends by itself, and leaves no temporary folder', async (t) => {
+test('a script that starts several clusters exits without closing the last one, and leaves no temporary folder', async (t) => {
   const user = new User(t);
   const program = `import { startCluster } from 'leto-cluster';
     for (const nodes of [3, 5, 3, 1]) await (await startCluster({ nodes })).close();
@@ -55,7 +58,7 @@ test('a program with many clusters ends by itself, and leaves no temporary folde
   assert.deepEqual(readdirSync(user.temporary), []);
 });
 
-test('the verbs control a cluster in the background', async (t) => {
+test('leto-cluster subcommands control a cluster started with `up -d`', async (t) => {
   const user = new User(t);
   await user.verb('up', '-d', '--port', takePorts(4), '--record', 'run.jsonl');
   const second = await user.run('leto-cluster', 'up', '-d', '--port', 0);
@@ -105,7 +108,7 @@ test('data survives down, a killed process, and backup and restore', async (t) =
   assert.equal(await read(), '"2"\n(integer) 200000');
 });
 
-test('leto reads files from PowerShell and Notepad, and its data is verified and backed up', async (t) => {
+test('leto reads files saved by PowerShell and Notepad, and can verify, back up and restore its data', async (t) => {
   const user = new User(t);
   const port = takePorts(2);
   const password = Buffer.from('\ufeffhorse\r\n', 'utf16le');
@@ -132,7 +135,7 @@ test('leto reads files from PowerShell and Notepad, and its data is verified and
 });
 
 for (const lesson of ['election', 'snapshot']) {
-  test(`the lesson ${lesson} passes, and shows no command that needs a Unix shell`, async (t) => {
+  test(`the ${lesson} lesson completes, and prints no command that needs a Unix shell`, async (t) => {
     const user = new User(t);
     const output = await user.verb('lesson', lesson, '--auto', '--plain', '--report', 'report.md');
     assert.doesNotMatch(output, /printf|\/dev\/| \| redis-cli/);
@@ -140,7 +143,7 @@ for (const lesson of ['election', 'snapshot']) {
   });
 }
 
-test('the page is served, and kills a node', async (t) => {
+test('the web page is served, and its WebSocket can kill a node', async (t) => {
   const user = new User(t);
   const output = await user.verb('up', '-d', '--port', 0, '--web', takePorts(1));
   const { origin, hash } = new URL(/page: (\S+)/.exec(output)[1]);
@@ -156,7 +159,7 @@ test('the page is served, and kills a node', async (t) => {
   await until('the kill', async () => (await user.status()).nodes[1].state === 'dead');
 });
 
-test('the control socket is closed to those who cannot read its file', async (t) => {
+test('the control socket is inaccessible to users who cannot read its file', async (t) => {
   const user = new User(t);
   await user.verb('up', '-d', '--port', 0, '-n', 1);
   const path = join(user.home, '.leto-cluster/default/control.sock');
@@ -170,7 +173,7 @@ test('the control socket is closed to those who cannot read its file', async (t)
   assert.equal((await user.status()).nodes[0].state, 'running');
 });
 
-test('a port that is in use is named', async (t) => {
+test('up reports a port in use with a hint to change --port', async (t) => {
   const port = takePorts(1);
   const server = createServer().listen(port, '127.0.0.1');
   t.after(() => server.close());
@@ -179,7 +182,7 @@ test('a port that is in use is named', async (t) => {
   assert.match(output, new RegExp(`port ${port} is (in use|reserved).*choose another --port`));
 });
 
-test('lab check grades a node behind a script, saves its failure and leaves no process', async (t) => {
+test('lab check grades a node started by a wrapper script, saves its failure, and leaves no process running', async (t) => {
   const user = new User(t);
   const isWindows = process.platform === 'win32';
   const inHome = (name) => join(user.home, name);
@@ -197,7 +200,7 @@ test('lab check grades a node behind a script, saves its failure and leaves no p
 
   const hangs = `import fs from 'node:fs'; fs.writeFileSync('pid', String(process.pid)); console.log('hello'); for (;;);`;
   writeFileSync(inHome('raft.mjs'), hangs);
-  // The taskkill of Wine 8 cannot end a tree, so there the node runs without the script.
+  // Wine 8's taskkill cannot kill a process tree, so under Wine the node runs without the script.
   const direct = ['lab', 'check', '--', process.execPath, 'raft.mjs'];
   const stuck = await user.run('leto-cluster', ...(process.env.WINEPREFIX ? direct : words));
   assert.match(stuck.output, /print to stderr/);

@@ -15,7 +15,10 @@ export interface Machine {
   readonly env: NodeJS.ProcessEnv;
 }
 
-/** The oldest line that the package supports. Its libuv is also the strictest about deleting open files. */
+/**
+ * The oldest Node version that the package supports. Its libuv is also the strictest about deleting
+ * open files.
+ */
 const nodeVersion = '20';
 
 export async function startWine(owner: Ending, folder: string): Promise<Machine> {
@@ -31,11 +34,11 @@ export async function startWine(owner: Ending, folder: string): Promise<Machine>
     // No .NET, browser, desktop menus or crash dialog.
     WINEDLLOVERRIDES: 'mscoree=;mshtml=;winemenubuilder.exe=d;winedbg.exe=d',
   };
-  // Wine's server would keep a pipe open.
+  // Ignore the output, because Wine's server would keep a pipe open.
   const run = (program: string, ...words: string[]) =>
     once(spawn(program, words, { env, stdio: 'ignore' }), 'exit');
   atEnd(owner, async () => {
-    // Ends the programs of this prefix only.
+    // This kills only the programs of this Wine prefix.
     await run('wineserver', '-k');
     await run('wineserver', '-w');
   });
@@ -44,7 +47,7 @@ export async function startWine(owner: Ending, folder: string): Promise<Machine>
   await run('wineserver', '-w');
   await run('wine', 'winecfg', '-v', 'win10');
   await run('wineserver', '-w');
-  // On drive Z, programs would find Linux's /proc.
+  // Use drive C, because on drive Z programs would see Linux's /proc.
   return { drive: join(prefix, 'drive_c'), node: ['wine', nodeFile], env };
 }
 

@@ -7,7 +7,7 @@ import { temporaryFolder } from '../../helpers/resources.js';
 
 const mebibyte = 1024 * 1024;
 
-test('the log of a cluster in the background begins again at 8 MiB, and keeps the part before', (t) => {
+test("a background cluster's log is rotated to up.log.1 at 8 MiB", (t) => {
   const path = join(temporaryFolder(t), 'up.log');
   writeFileSync(path, 'small');
   const log = new BackgroundLog(path);

@@ -1,4 +1,4 @@
-/** The file of `leto -config`: what it may hold, and what is said about the rest. */
+/** The settings file of `leto -config`: its syntax and its error messages. */
 
 import assert from 'node:assert/strict';
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
@@ -10,7 +10,7 @@ import { parseFlags } from '../../../src/programs/cli/leto/flags.js';
 import { temporaryFolder } from '../../helpers/resources.js';
 import { savedForms } from '../../helpers/saved-forms.js';
 
-/** Returns the flags of a command line behind which stands a file with this text. */
+/** Returns the settings that result from a command line and a settings file with this text. */
 function read(
   t: TestContext,
   text: string | Buffer,
@@ -31,13 +31,13 @@ function read(
   return settings;
 }
 
-test('each line is a flag and its value; comments, blanks and quotes are not in the value', (t) => {
+test('each line sets one flag, and comments, surrounding spaces and quotes are stripped', (t) => {
   const text = '# id1\n\n  id id1\r\nraftdir  "/my data/id1"\nv\ndebug false\ncluster 1,:1;2,:2\n';
   const expected = { id: 'id1', raftdir: '/my data/id1', v: 'true', debug: '' };
   assert.deepEqual(read(t, text), { ...expected, cluster: '1,:1;2,:2' });
 });
 
-test('a flag of the command line counts more than the file', (t) => {
+test('a command-line flag overrides the settings file', (t) => {
   assert.deepEqual(read(t, 'id id1\nv', '-id id2 -v=false'), { id: 'id2', v: '' });
 });
 
@@ -61,7 +61,7 @@ const refusals: readonly [text: string, message: RegExp][] = [
   ['config other.conf', /leto\.conf:1: a file of settings cannot name another one$/],
 ];
 
-test('a line that is wrong is named with its number, an unknown name with the nearest one', (t) => {
+test('an invalid line is reported with its line number, and an unknown setting with the closest match', (t) => {
   for (const [text, message] of refusals) {
     assert.throws(() => read(t, text), { code: 'LETO_BAD_OPTION', message });
   }
@@ -97,12 +97,12 @@ const spellings: Readonly<Record<string, readonly string[]>> = {
   [join(homedir(), 'no such data')]: ['raftdir ~/no such data', 'raftdir "$HOME/no such data"'],
 };
 
-test('a path means the same in each style of writing', (t) => {
+test('a path setting parses the same with any style of separator, quotes and comment', (t) => {
   for (const [raftdir, texts] of Object.entries(spellings))
     for (const text of texts) assert.deepEqual(read(t, text), { raftdir }, text);
 });
 
-test('colons and semicolons stay in addresses, and switches take the usual words', (t) => {
+test('addresses keep their colons and semicolons, and boolean settings accept yes and off', (t) => {
   const text =
     'listen :1\nhttp: :2\njoin:3\nCLUSTER 1,:1 ; 2,:2;  3,:3 # all\nv = Yes\ndebug OFF\ntrace # all';
   assert.deepEqual(read(t, text), {
@@ -111,7 +111,7 @@ test('colons and semicolons stay in addresses, and switches take the usual words
   });
 });
 
-test('a file means the same however it was saved', (t) => {
+test('a settings file parses the same in any text encoding', (t) => {
   for (const [form, bytes] of savedForms('id id1\n# für alle\nraftdir “Bücher”\n'))
     assert.deepEqual(read(t, bytes), { id: 'id1', raftdir: 'Bücher' }, form);
 });
@@ -127,7 +127,7 @@ function putFile(path: string): void {
   writeFileSync(path, '');
 }
 
-test('a node stays in the folder that a release made from the literal value', (t) => {
+test('a path that an earlier release read literally, with its quotes or comment, is kept if it holds data', (t) => {
   workIn(t);
   const values = [
     'data # keys',
@@ -154,7 +154,7 @@ test('a node stays in the folder that a release made from the literal value', (t
   assert.equal(read(t, 'password-file pw #1')['password-file'], resolve('pw #1'));
 });
 
-test('when both readings hold data, the line is refused, and its advice selects either', (t) => {
+test('a raftdir line is rejected if both its literal and its parsed path hold data, and a full path resolves that', (t) => {
   workIn(t);
   putFile('data # keys/notes.txt');
   putFile('data/node.json');

@@ -36,7 +36,7 @@ const skip =
 const seed = '804613927';
 const nobody = 65534;
 
-/** They stand in for the network: each download is empty, and the package is this checkout. */
+/** Stubs that replace the network: each download is empty, and the package is this checkout. */
 const standIns = new Map([
   ['curl', `#!/bin/sh\nmkdir -p top/bin top/lib && tar -cz top`],
   [
@@ -51,14 +51,17 @@ const env = {
   SERVICE_TOKEN: 'secret',
 };
 
-/** Copies this Node with the libraries that it brings, because it may be where only root can run it. */
+/**
+ * Copies this Node and its bundled libraries, because it may be installed where only root can run
+ * it.
+ */
 function installNode(): void {
   const folder = join(cwd, 'source/tools/node');
   copyFileSync(process.execPath, join(folder, 'bin/node'));
   const libraries = spawnSync('ldd', [process.execPath], { encoding: 'utf8' }).stdout;
   for (const [path] of libraries.matchAll(/\S+\/bin\/\.\.\/lib\/\S+/g))
     copyFileSync(path, join(folder, 'lib', basename(path)));
-  // Such a Node also refuses to start if it may not read its own openssl.cnf.
+  // Such a Node also refuses to start if it cannot read its own openssl.cnf.
   const grader = read('source/grade.mjs').replace(
     "execPath, 'raft.mjs'",
     "execPath, '--openssl-config=/dev/null', 'raft.mjs'",
@@ -76,7 +79,8 @@ async function setUp(): Promise<void> {
   assert.match(early.stderr, /Put exactly one leto-cluster-\*\.tgz beside/);
   writeFileSync(join(cwd, 'source/leto-cluster-1.0.0.tgz'), '');
   writeFileSync(join(cwd, 'source/seed.txt'), `${seed}\r\n`);
-  // The autograder must not depend on the permissions that it finds.
+  // Make everything writable, to check that the autograder does not rely on the initial
+  // permissions.
   execFileSync('chmod', ['-R', 'a+rwX', cwd]);
   execFileSync('source/setup.sh', { cwd, env });
   installNode();
@@ -134,8 +138,8 @@ async function assertNoPoints(files: ReadonlyMap<string, string>, reason: RegExp
 
 if (!skip) before(setUp);
 
-describe("the autograder's points", { skip }, () => {
-  test('the Go solution earns all points, also inside a folder, and is compiled as nobody', async () => {
+describe('autograder scoring', { skip }, () => {
+  test('the Go solution earns full points, even in a subfolder, and is compiled as user nobody', async () => {
     await handIn(solution('go'), 'my raft');
     const { names, scores } = gradescope();
     assert.deepEqual(names, labStages);
@@ -143,7 +147,7 @@ describe("the autograder's points", { skip }, () => {
     assert.equal(statSync(join(cwd, 'submission/my raft/raft')).uid, nobody);
   });
 
-  test('both services pass the stages of a partial solution, and report its failure', async () => {
+  test('Gradescope and GitHub both credit the passed stages of a partial solution, and report its failure', async () => {
     await handIn(solution('js', 'this.log.push(', 'this.log.psuh('));
     const { scores, output } = gradescope();
     assert.deepEqual(scores, [20, 0, 0, 0, 0, 0]);
@@ -153,7 +157,7 @@ describe("the autograder's points", { skip }, () => {
     assert.match(stdout, /== election\nPassed.*psuh.*\n1 of 6 stages passed/s);
   });
 
-  test('the listed stages are run in the order of the lab, also one that the node lacks', async (t) => {
+  test("the configured stages run in the lab's order, and a stage that the node does not support scores 0", async (t) => {
     edit(t, 'grade.mjs', /points = \{.*?\}/s, 'points = { snapshots: 3, election: 2 }');
     const files = solution('js');
     const plumbing = files.get('plumbing.mjs')?.replace('hasSnapshots ? 3', 'hasSnapshots ? 2');
@@ -163,13 +167,13 @@ describe("the autograder's points", { skip }, () => {
     assert.match(output, /^Your node does not declare version 3/);
   });
 
-  test('the check on GitHub succeeds when all listed stages pass', async (t) => {
+  test('the GitHub workflow succeeds when all configured stages pass', async (t) => {
     edit(t, 'grade.mjs', /points = \{.*?\}/s, 'points = { election: 1 }');
     await handIn(solution('js'));
     assert.equal(github().status, 0);
   });
 
-  test('a submission that cannot run earns nothing, and is told why', async () => {
+  test('a submission that is incomplete or does not compile scores 0 with an explanation', async () => {
     await assertNoPoints(new Map(), /exactly one of raft\.mjs.*has 0/);
     await assertNoPoints(new Map([...solution('js'), ...solution('go')]), /has 2/);
     await assertNoPoints(new Map([['raft.py', '']]), /Hand in plumbing\.py as well/);
@@ -177,14 +181,14 @@ describe("the autograder's points", { skip }, () => {
     await assertNoPoints(solution('python', 'def ', 'de '), /SyntaxError/);
   });
 
-  test('a node that runs out of time still gets a result', async (t) => {
+  test('a submission that exceeds the time limit scores 0 with a timeout message', async (t) => {
     edit(t, 'grade.mjs', /checkSecondsMax = \d+/, 'checkSecondsMax = 1');
     await assertNoPoints(solution('js', 'run(Raft);', 'for (;;);'), /\b1 ?s\b/);
   });
 });
 
-describe("the autograder's user", { skip }, () => {
-  test("a node runs as nobody, and sees neither the service's variables nor the seed", async () => {
+describe('autograder sandbox', { skip }, () => {
+  test("a submission runs as user nobody, and sees neither the service's environment nor the seed", async () => {
     const code = `import { readFileSync } from 'node:fs';
       const grader = readFileSync('/proc/' + process.ppid + '/cmdline', 'utf8');
       console.error(process.getuid(), process.getgroups().join(), process.env.SERVICE_TOKEN);
@@ -192,7 +196,7 @@ describe("the autograder's user", { skip }, () => {
     await assertNoPoints(script(code), /65534 65534 undefined.*grade\.mjs submission results/s);
   });
 
-  test('a node cannot write the results, read the seed, or change or signal the grader', async () => {
+  test('a submission cannot write the results, read the seed, or modify or signal the grader', async () => {
     const code = `import fs from 'node:fs';
       const outcome = (act) => { try { act(); return 'done'; } catch ({ code }) { return code; } };
       console.error([
@@ -210,8 +214,8 @@ describe("the autograder's user", { skip }, () => {
   });
 });
 
-describe("the autograder's set-up", { skip }, () => {
-  test("Gradescope's trials follow the teacher's seed, and GitHub's do not", async (t) => {
+describe('autograder setup', { skip }, () => {
+  test("Gradescope's random trials are determined by the teacher's seed, and GitHub's are not", async (t) => {
     const code = `process.stdin.once('data', (line) => {
       console.error('drew', JSON.parse(line).random);
       process.exit(1);
@@ -225,7 +229,7 @@ describe("the autograder's set-up", { skip }, () => {
     assert.notEqual(drawn(gradescope().output), first);
   });
 
-  test('a seed that is missing, low or committed is refused, with what to do', async (t) => {
+  test('a seed that is missing, too small or readable by students is rejected with instructions', async (t) => {
     const setup = (...flags: string[]) =>
       execFileSync('source/setup.sh', flags, { cwd, env, stdio: 'pipe' });
     assert.throws(() => setup('--feedback'), /Students can read autograder\/seed\.txt\. Remove/);
@@ -238,7 +242,7 @@ describe("the autograder's set-up", { skip }, () => {
     assert.match(github().stdout, /0 of 6 stages passed/);
   });
 
-  test('a fault of the set-up gives no grade, rather than 0 points', async (t) => {
+  test('a broken grader setup fails without a result, instead of awarding 0 points', async (t) => {
     await handIn(solution('python'));
     edit(t, 'grade.mjs', "'python3'", "'no-such-python'");
     assert.throws(gradescope, /Install no-such-python in setup\.sh/);

@@ -1,4 +1,4 @@
-/** `lab init` writes a whole starter or nothing. */
+/** `lab init` writes either a complete starter or nothing. */
 
 import assert from 'node:assert/strict';
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -17,7 +17,7 @@ import { fileEnding } from '../../helpers/resources.js';
 
 const program = Program.create(fileEnding());
 
-test('a starter is written to a new folder, and the next commands are printed', async () => {
+test('lab init writes a starter into a new folder, and prints the commands to run next', async () => {
   const folder = join(program.home, 'new/my raft');
   const { code, stdout } = await program.run('lab', 'init', folder);
   assert.equal(code, 0);
@@ -25,7 +25,7 @@ test('a starter is written to a new folder, and the next commands are printed', 
   assert.match(stdout, /cd ['"].*my raft['"]\n.* lab check --stage election -- node raft\.mjs\n$/);
 });
 
-test('a folder may hold other files, but none is overwritten', async () => {
+test('lab init accepts a folder with other files, but never overwrites one', async () => {
   const dir = join(program.home, 'used');
   mkdirSync(dir);
   writeFileSync(join(dir, 'raft.mjs'), 'mine');
@@ -38,12 +38,12 @@ test('a folder may hold other files, but none is overwritten', async () => {
   assert.equal(readFileSync(join(dir, 'raft.mjs'), 'utf8'), 'mine');
 });
 
-test('the commands for Go compile first', async () => {
+test('lab init --lang go prints `go build` before the check command', async () => {
   const { stdout } = await program.run('lab', 'init', join(program.home, 'go'), '--lang', 'go');
   assert.match(stdout, /\n {2}go build\n.* -- \.\/raft\n$/);
 });
 
-test('an autograder comes with a starter, or joins one, and overwrites nothing', async () => {
+test('lab init --autograder adds the autograder to a new or existing starter, and overwrites nothing', async () => {
   const init = (name: string, ...flags: string[]) =>
     program.run('lab', 'init', join(program.home, name), '--json', ...flags);
   const added = [...autograderFiles().keys()];
@@ -58,7 +58,7 @@ test('an autograder comes with a starter, or joins one, and overwrites nothing',
   assert.equal(readFileSync(script, 'utf8'), 'mine');
 });
 
-test('an autograder has no seed, and the teacher is told to choose one', async () => {
+test('lab init --autograder writes no seed, and asks the teacher to choose one', async () => {
   const dir = join(program.home, 'seedless');
   const { stdout } = await program.run('lab', 'init', dir, '--autograder');
   assert.match(stdout, /secret number .* into autograder\/seed\.txt/);
@@ -66,7 +66,7 @@ test('an autograder has no seed, and the teacher is told to choose one', async (
   assert.match(readFileSync(join(dir, 'autograder/.gitignore'), 'utf8'), /^\/seed\.txt$/m);
 });
 
-test('an upgrade renews the plumbing, keeps the old one, and leaves the node alone', async () => {
+test("lab init --upgrade replaces the support files, backs up the old ones, and keeps the student's code", async () => {
   const dir = join(program.home, 'earlier');
   const upgrade = () => program.run('lab', 'init', dir, '--upgrade', '--json');
   const read = (name: string) => readFileSync(join(dir, name), 'utf8');
@@ -89,7 +89,7 @@ test('an upgrade renews the plumbing, keeps the old one, and leaves the node alo
   assert.deepEqual(JSON.parse((await upgrade()).stdout).files, []);
 });
 
-test('a write that fails leaves neither files nor folders', async () => {
+test('writeNewFiles leaves no files or folders behind when a write fails', async () => {
   const files = new Map(['a/b/first', 'second', 'a/../second'].map((name) => [name, '']));
   await assert.rejects(
     writeNewFiles(join(program.home, 'half/done'), files),
@@ -98,7 +98,7 @@ test('a write that fails leaves neither files nor folders', async () => {
   assert.equal(existsSync(join(program.home, 'half')), false);
 });
 
-test('each README has every stage, and names only what its starter has', () => {
+test("each starter's README covers every stage, and mentions only identifiers that exist in its code", () => {
   for (const language of starterLanguages) {
     const { files, program: command } = starterOf(language, false);
     const [readme = '', ...code] = files.values();
@@ -115,7 +115,7 @@ test('each README has every stage, and names only what its starter has', () => {
   }
 });
 
-test('a word is quoted for the shell of the system', () => {
+test('shellWord quotes an argument for a Unix or Windows shell when needed', () => {
   assert.equal(shellWord('über/raft-1', false), 'über/raft-1');
   assert.equal(shellWord("it's $HOME", false), "'it'\\''s $HOME'");
   assert.equal(shellWord('C:\\raft', true), 'C:\\raft');

@@ -14,7 +14,7 @@ import { Terminal } from '../../product/e2e/terminal.js';
 import { execute, executeLine } from '../../product/package/packed.js';
 import { root } from '../../product/style/source-files.js';
 
-/** What is typed when the shell has removed `--`, and what the program then names. */
+/** What a user types without `--`, and the option that the error message then names. */
 const lostOptions = {
   '-n 5': 'an option',
   '-n5': '--nodes',
@@ -23,24 +23,24 @@ const lostOptions = {
   '--no-pre-vote': '--no-pre-vote',
 };
 
-/** `rest` always ends the program with a usage error, so no cluster starts if a check fails. */
+/** `rest` always causes a usage error, so no cluster starts even if a check fails. */
 function npmStart(typed: string, rest = '--speed fast') {
   return executeLine(`npm start ${typed} -- ${rest}`, { cwd: root });
 }
 
 for (const [typed, named] of Object.entries(lostOptions)) {
-  test(`"npm start ${typed}" says what to type instead`, async () => {
+  test(`"npm start ${typed}" reports that npm swallowed the option, and suggests a command`, async () => {
     const stderr = new RegExp(`did not pass on ${named}; .*"node bin/leto-cluster.js up"`);
     await assert.rejects(npmStart(typed), { code: 2, stderr });
   });
 }
 
-test('"npm start -d" warns, and options after -- arrive', async () => {
+test('"npm start -d" warns that npm swallowed -d, while options after -- reach the program', async () => {
   await assert.rejects(npmStart('-d'), { stderr: /if you typed -d, npm did not pass it on/ });
   await assert.rejects(npmStart('', '-n 10'), { stderr: /^leto-cluster: (?!npm|if).*nodes/m });
 });
 
-test('a clone that is not built says what to run', async (t) => {
+test('in an unbuilt clone, both programs fail with a hint to run npm ci', async (t) => {
   const cwd = temporaryFolder(t);
   for (const name of ['bin', 'package.json'])
     cpSync(join(root, name), join(cwd, name), { recursive: true });
@@ -52,7 +52,7 @@ test('a clone that is not built says what to run', async (t) => {
   }
 });
 
-test('the terminal UI ignores the variables that its packages read', {
+test('the terminal UI works even with DEV, CI, DEBUG and other variables that its dependencies read', {
   skip: missing('tmux'),
   timeout: 120_000,
 }, async (t) => {
@@ -69,7 +69,7 @@ test('the terminal UI ignores the variables that its packages read', {
   assert.doesNotMatch(screen, /devtools/i);
 });
 
-/** Sends the signal at the moment when `leto` loads its logger, which is before it reads its flags. */
+/** Sends SIGHUP while `leto` loads its logger, which is before it reads its flags. */
 const earlyHangUp = `
 const { _extensions: loaders } = require('node:module');
 const load = loaders['.js'];
@@ -78,7 +78,7 @@ loaders['.js'] = (module, file) => {
   return load(module, file);
 };`;
 
-test('a SIGHUP while leto loads does not end it, and is honoured afterwards', async (t) => {
+test('a SIGHUP during startup does not kill leto, and triggers a reload afterwards', async (t) => {
   const cwd = temporaryFolder(t);
   writeFileSync(join(cwd, 'hang-up.cjs'), earlyHangUp);
   const port = await reservePorts(2);

@@ -1,4 +1,4 @@
-/** The flags of `leto`: their syntax, the plan they make, and what they refuse. */
+/** The flags of `leto`: their syntax, the resulting settings, and their errors. */
 
 import assert from 'node:assert/strict';
 import { writeFile } from 'node:fs/promises';
@@ -24,7 +24,7 @@ const spellings = [
 ];
 
 for (const line of spellings) {
-  test(`${line} is parsed as Go does, with Leto's defaults for the rest`, () => {
+  test(`"${line}" is parsed like Go's flag package does, and other settings get Leto's defaults`, () => {
     assert.deepEqual(plan(line), {
       id: 'id1',
       folder: resolve('id1'),
@@ -98,7 +98,7 @@ const refusals: readonly [line: string, message: RegExp][] = [
 ];
 
 for (const [line, message] of refusals) {
-  test(`leto ${line} is refused`, () => {
+  test(`"leto ${line}" is rejected with a usage error`, () => {
     assert.throws(() => plan(line), { code: 'LETO_BAD_OPTION', message });
   });
 }
@@ -115,7 +115,7 @@ const raftdLines: readonly [line: string, summary: string, folder: string][] = [
   ['-p 4001 -node N1 -cluster n1,:3031', 'n1 4001 0 3031 -', 'node-n1'],
 ];
 
-test("raftd's command lines give the id, the ports for HTTP, Redis and Raft, and the folder", () => {
+test('raftd-style command lines determine the node id, the HTTP, Redis and Raft ports, and the data folder', () => {
   for (const [line, summary, folder] of raftdLines) {
     const made = plan(line);
     const ports = [made.http, made.listen, made.raftBind, made.join].map((at) => at?.port ?? '-');
@@ -127,7 +127,7 @@ test("raftd's command lines give the id, the ports for HTTP, Redis and Raft, and
   }
 });
 
-test('an open address causes a warning, and is advertised with the host of -advertise', () => {
+test('with -insecure, listening on 0.0.0.0 gives a warning, and the host of -advertise is advertised', () => {
   const { advertised, warnings } = plan(
     '-id id1 -insecure -listen 0.0.0.0:5379 -http 0.0.0.0:80 -raftbind 0.0.0.0:15379 -advertise 10.0.0.7:15379',
   );
@@ -141,7 +141,7 @@ test('an open address causes a warning, and is advertised with the host of -adve
 
 const everywhere = '-id id1 -listen 10.0.0.7:5379 -raftbind 10.0.0.7:15379';
 
-test('ports may be open when clients need a password and peers a secret', async (t) => {
+test('non-loopback addresses are allowed once both a client password and a peer secret are set', async (t) => {
   const folder = temporaryFolder(t, 'flags');
   const file = join(folder, 'file');
   await writeFile(file, 'a secret of this test', { mode: 0o600 });
@@ -165,14 +165,14 @@ test('ports may be open when clients need a password and peers a secret', async 
   assert.match(half[0] ?? '', /^-listen .*: there is no password and no encryption$/);
 });
 
-test('-trace logs the most, then -debug, then -v', () => {
+test('-trace overrides -debug, which overrides -v', () => {
   const levels = ['-v', '-v -debug', '-trace -v', '-v=false'].map(
     (switches) => plan(`-id id1 ${switches}`).level,
   );
   assert.deepEqual(levels, ['v', 'debug', 'trace', 'quiet']);
 });
 
-test('-h asks for the usage, which names every flag with its default', () => {
+test('-h prints a usage text that lists every flag and the defaults', () => {
   for (const word of ['-h', '--help']) assert.equal(parseFlags(['-id', 'id1', word]), null);
   for (const line of ['-h', '-h -p 4001', '-p 4001 ./a -h', '-h join'])
     assert.equal(parseFlags(line.split(' ')), null, line);
@@ -192,7 +192,7 @@ test('adding -p to a command line with -id keeps its data folder', () => {
   assert.equal(plan('-id id1 -p 4001').folder, plan('-id id1').folder);
 });
 
-test('the election timeout and the heartbeat reach the node, and must fit together', () => {
+test('-election-timeout and -heartbeat are passed to the node, and rejected if they are incompatible', () => {
   const node = toLetoNodeSettings(plan('-id a -election-timeout 1-2s -heartbeat 200'), 'c1');
   const { electionTimeoutMsMin, electionTimeoutMsMax, heartbeatIntervalMs } = node;
   assert.deepEqual(

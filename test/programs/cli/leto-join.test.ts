@@ -1,4 +1,4 @@
-/** How a new `leto` node asks a member, against a fake member. */
+/** Tests how a new `leto` node asks to join, against a fake member. */
 
 import assert from 'node:assert/strict';
 import { createServer } from 'node:net';
@@ -16,7 +16,10 @@ import {
 import { exitCodeOf } from '../../../src/programs/cli/shell/exit-codes.js';
 import { endWithTest } from '../../helpers/resources.js';
 
-/** A member that gives one answer per call, and repeats the last one; null closes the connection. */
+/**
+ * Starts a fake member that sends one answer per request, and repeats the last. Null closes the
+ * connection.
+ */
 async function member(t: TestContext, ...answers: (string | null)[]) {
   const asked: string[] = [];
   const server = createServer((socket) => {
@@ -48,12 +51,12 @@ const introduction = `*6\r\n${bulks('voters')}*1\r\n${bulks('id1')}${bulks('lear
 const noCluster = `*4\r\n${bulks('voters')}*0\r\n${bulks('learners')}*0\r\n`;
 const supervised = `*2\r\n${bulks('voters')}*1\r\n${bulks('n1')}`;
 
-test('a member answers with the id of its cluster', async (t) => {
+test('askForCluster returns the cluster id that the member reports', async (t) => {
   const { address } = await member(t, introduction);
   assert.equal(await askForCluster(address, limits), 'c1');
 });
 
-test('a member is asked for the member list only when it has caught up with the leader', async (t) => {
+test('askForStatus requests the member list only after a linearizable read on that member succeeds', async (t) => {
   const { address, asked } = await member(t, '-not leader\r\n', ':0\r\n', introduction);
   assert.deepEqual(await askForStatus(address, signal), { retryReason: 'not leader' });
   const status = await askForStatus(address, signal);
@@ -62,8 +65,8 @@ test('a member is asked for the member list only when it has caught up with the 
   assert.deepEqual(asked, [read, read, `*2\r\n${bulks('raft', 'status')}`]);
 });
 
-test('a member that is not in a cluster yet, or hangs up, is asked again', async (t) => {
-  // The second hang-up answers the question whether this is a Raft port.
+test('askForCluster retries if the member has no cluster yet, disconnects or speaks an unknown protocol', async (t) => {
+  // The second disconnect answers the probe that checks whether this is a Raft port.
   const { address } = await member(t, noCluster, null, null, 'SSH-2.0\r\n', introduction);
   const reasons: string[] = [];
   const onRetry = (reason: string) => reasons.push(reason.split(';')[0] ?? '');
@@ -81,14 +84,14 @@ function httpAnswer(status: number, body: string): string {
   return `HTTP/1.1 ${status} X\r\ncontent-length: ${body.length}\r\n\r\n${body}`;
 }
 
-test('an HTTP port is asked for the Redis port of its node', async (t) => {
+test("given an HTTP address, askForCluster looks up the node's Redis port and uses that", async (t) => {
   const resp = await member(t, introduction);
   const status = httpAnswer(200, JSON.stringify({ respPort: resp.address.port }));
   const { address } = await member(t, badRequest, httpAnswer(503, ''), badRequest, status);
   assert.equal(await askForCluster(address, limits), 'c1');
 });
 
-test('an HTTP server that is no node, or wants a password, ends the attempts', async (t) => {
+test('askForCluster gives up on an HTTP server that is not a leto node or requires a password', async (t) => {
   const notNode = /is an HTTP server, but not a leto node/;
   for (const [answer, message] of [
     [httpAnswer(404, ''), notNode],
@@ -101,7 +104,7 @@ test('an HTTP server that is no node, or wants a password, ends the attempts', a
   }
 });
 
-test('a member tells where all members are, and itself where it runs now', async (t) => {
+test("askForAddresses returns all members' Raft addresses, with the current one for the member that it asks", async (t) => {
   const fields = [
     bulks('id', 'id1', 'clusterId', 'c1', 'raftAddress', '127.0.0.1:9', 'addresses'),
     `*4\r\n${bulks('id1', '127.0.0.1:1', 'id2', 'b:2')}`,
@@ -116,7 +119,7 @@ test('a member tells where all members are, and itself where it runs now', async
   assert.equal(await askForAddresses(address, 'c2', signal), null, 'it is of another cluster');
 });
 
-test('a node asks with its Raft address and id until it has joined', async (t) => {
+test("askToJoin sends JOIN with the node's Raft address and id, and retries until it succeeds", async (t) => {
   const { address, asked } = await member(t, '-CLUSTERDOWN no leader\r\n', null, '+OK\r\n');
   await askToJoin(address, joiner, limits);
   assert.equal(asked.length, 3);
@@ -124,16 +127,16 @@ test('a node asks with its Raft address and id until it has joined', async (t) =
 });
 
 const refusals: readonly [what: string, answer: string, message: RegExp][] = [
-  ['a final error', '-ERR no such thing\r\n', /refused the join: ERR no such thing$/],
+  ['a non-retryable error', '-ERR no such thing\r\n', /refused the join: ERR no such thing$/],
   [
-    'the demand for a password',
+    'a NOAUTH error',
     '-NOAUTH Authentication required.\r\n',
     /NOAUTH Authentication required\. Give its client password with -password-file$/,
   ],
 ];
 
 for (const [what, answer, message] of refusals) {
-  test(`${what} ends the attempts at once`, async (t) => {
+  test(`a join fails without retrying when the member replies with ${what}`, async (t) => {
     const { address, asked } = await member(t, answer);
     const refused = { code: 'LETO_NODE_STATE', message };
     await assert.rejects(askToJoin(address, joiner, limits), refused);
@@ -142,7 +145,7 @@ for (const [what, answer, message] of refusals) {
   });
 }
 
-test('a node that has a password sends it before its request', async (t) => {
+test('askToJoin sends AUTH before JOIN when it has a password', async (t) => {
   const { address, asked } = await member(t, '+OK\r\n');
   await askToJoin({ ...address, password: 'sesåme' }, joiner, limits);
   assert.equal(asked[0], '*2\r\n$4\r\nauth\r\n$7\r\nsesåme\r\n');
@@ -150,7 +153,7 @@ test('a node that has a password sends it before its request', async (t) => {
 });
 
 for (const answer of ['-WRONGPASS invalid password\r\n', '-ERR AUTH without any password\r\n']) {
-  test(`a node stops asking when its password is answered with ${answer.trim()}`, async (t) => {
+  test(`a join fails without retrying when AUTH gets ${answer.trim()}`, async (t) => {
     const { address, asked } = await member(t, answer);
     const asking = askToJoin({ ...address, password: 'sesame' }, joiner, limits);
     await assert.rejects(asking, (error: Error) => {
@@ -161,7 +164,7 @@ for (const answer of ['-WRONGPASS invalid password\r\n', '-ERR AUTH without any 
   });
 }
 
-test('a cluster with a supervisor refuses a join, and says what to do', async (t) => {
+test('joining a cluster managed by leto-cluster fails with a hint to use `leto-cluster add`', async (t) => {
   const { address } = await member(t, supervised);
   const message = /use `leto-cluster add`$/;
   await assert.rejects(askForCluster(address, limits), { code: 'LETO_NODE_STATE', message });
@@ -175,7 +178,7 @@ async function nowhere(t: TestContext): Promise<MemberEndpoint> {
   return { host: '127.0.0.1', port, password: null, tls: null };
 }
 
-test('Leto: a node that asks for too long gives up with exit code 4 and the last reason', async (t) => {
+test('a join that keeps failing times out with exit code 4 and the last error', async (t) => {
   const asking = askToJoin(await nowhere(t), joiner, { retryMsMax: 3000, signal });
   await assert.rejects(asking, (error: Error) => {
     assert.match(error.message, /timed out .*ECONNREFUSED/);
@@ -183,7 +186,7 @@ test('Leto: a node that asks for too long gives up with exit code 4 and the last
   });
 });
 
-test('a node that is told to stop asks no more, and waits for no answer', async (t) => {
+test('aborting askToJoin rejects without another retry or waiting for a reply', async (t) => {
   for (const answer of [null, '']) {
     const stop = new AbortController();
     const { address } = await member(t, answer);
@@ -193,13 +196,13 @@ test('a node that is told to stop asks no more, and waits for no answer', async 
   }
 });
 
-test('a silent member is not waited for beyond the time limit', async (t) => {
+test('askToJoin times out when the member never replies', async (t) => {
   const { address } = await member(t, '');
   const asking = askToJoin(address, joiner, { retryMsMax: 200, signal });
   await assert.rejects(asking, { code: 'LETO_TIMED_OUT' });
 });
 
-test('a failed join removes its own learner, but no voter and no namesake', async (t) => {
+test("withdrawJoin removes this node's learner entry, but not a voter or the same id at another address", async (t) => {
   for (const [role, raft, isRemoved] of [
     ['learners', '127.0.0.1:15380', true],
     ['learners', '127.0.0.1:15381', false],

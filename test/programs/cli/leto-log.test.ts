@@ -1,4 +1,4 @@
-/** The log of `leto`: levels, fields, and that values never appear in it. */
+/** The log of `leto`: its levels and fields. Stored values must never appear in it. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -27,7 +27,7 @@ function linesAt(level: LogLevel, use: (log: LetoLog) => void): string[] {
   });
 }
 
-test('a log line of an event has its name and its fields', () => {
+test('an event is logged as JSON with its name and fields', () => {
   let line = '';
   const log = new LetoLog(id, 'v', (written) => {
     line += written;
@@ -46,7 +46,7 @@ test('a log line of an event has its name and its fields', () => {
   });
 });
 
-test('each level logs what the levels before it log, and more', () => {
+test('the quiet, -v, -debug and -trace levels each log more than the previous one', () => {
   const counts = logLevels.map(
     (level) =>
       linesAt(level, (log) => {
@@ -76,13 +76,13 @@ const commands: readonly [words: readonly string[], text: string][] = [
 ];
 
 for (const [words, text] of commands) {
-  test(`the log shows ${JSON.stringify(words).slice(0, 40)} as: ${text.slice(0, 20)}`, () => {
+  test(`the trace log redacts ${JSON.stringify(words).slice(0, 40)} to "${text.slice(0, 20)}"`, () => {
     const lines = linesAt('trace', (log) => log.observe(toCommandActivity(7, words)));
     assert.deepEqual(lines, [`id1's client 7 sent ${text}`]);
   });
 }
 
-test('a log line is short and has no control character, and its JSON keeps the text', () => {
+test('a long message with control characters is logged truncated and escaped', () => {
   let line = '';
   new LetoLog(id, 'quiet', (written) => {
     line += written;

@@ -1,4 +1,7 @@
-/** `leto -init` and `-cluster-id`: when a node may create or enter a cluster. The member is a fake. */
+/**
+ * Tests when `leto -init` and `-cluster-id` let a node create or join a cluster, against a fake
+ * member.
+ */
 
 import assert from 'node:assert/strict';
 import { readdirSync, writeFileSync } from 'node:fs';
@@ -29,7 +32,7 @@ function encode(value: unknown): string {
 
 const host = '127.0.0.1';
 
-/** Returns the Raft address of id1, at which a node answers or nothing does. */
+/** Returns a Raft address for id1. A node answers there only if `isRunning`. */
 async function raftAddress(t: TestContext, isRunning: boolean): Promise<string> {
   const refusal = encodeFrame(encodeHelloAnswer({ type: 'refusal', reason: 'version' }));
   const server = createServer((socket) => {
@@ -41,7 +44,7 @@ async function raftAddress(t: TestContext, isRunning: boolean): Promise<string> 
 
 const usual = { clusterId: 'c1', voters: ['id2'], term: 1, lastLogIndex: 5, commitIndex: 5 };
 
-/** A member whose answers to RAFT STATUS differ so from the usual, one after the other. */
+/** Starts a fake member. Each RAFT STATUS reply is `usual` with the next of `changes` applied. */
 async function member(t: TestContext, ...changes: object[]) {
   const asked: string[] = [];
   const server = createServer((socket) => {
@@ -64,7 +67,7 @@ async function member(t: TestContext, ...changes: object[]) {
   return { asked, port, folder, untilNoMember };
 }
 
-test('a member without data starts only when its removal is committed', async (t) => {
+test('a node that lost its data sends LEAVE for its old membership, and waits until that is committed', async (t) => {
   const raft = await raftAddress(t, false);
   const { asked, untilNoMember } = await member(
     t,
@@ -77,27 +80,27 @@ test('a member without data starts only when its removal is committed', async (t
   assert.deepEqual(asked, ['status', 'leave', 'status', 'status', 'status']);
 });
 
-test('a member with the same id at another address is not removed', async (t) => {
+test('a node without data does not remove a member with the same id at another address', async (t) => {
   const addresses = ['id1', '127.0.0.1:16379'];
   const { asked, untilNoMember } = await member(t, { voters: ['id1'], addresses });
   await assert.rejects(untilNoMember(await raftAddress(t, false)), /already a member/);
   assert.deepEqual(asked, ['status']);
 });
 
-test('a member that still runs is not removed by a second start with an empty folder', async (t) => {
+test('a node without data does not remove a member with the same id that is still running', async (t) => {
   const raft = await raftAddress(t, true);
   const { asked, untilNoMember } = await member(t, { voters: ['id1'], addresses: ['id1', raft] });
   await assert.rejects(untilNoMember(raft), /a node already runs at its address/);
   assert.deepEqual(asked, ['status']);
 });
 
-test('the answer of another cluster does not count', async (t) => {
+test('with -cluster-id, a status reply from a different cluster is ignored and the request is retried', async (t) => {
   const { asked, untilNoMember } = await member(t, { clusterId: 'c2' }, {});
   await untilNoMember(await raftAddress(t, false));
   assert.deepEqual(asked, ['status', 'status']);
 });
 
-test('-init creates a cluster once, and none beside a known one', async (t) => {
+test('-init refuses to create a second cluster when one is already known, and is safe to repeat', async (t) => {
   const folder = temporaryFolder(t, 'init');
   const init = (line: string) =>
     initCluster(planLeto(flagsOf(line, '-raftdir', folder)), undefined);
@@ -109,7 +112,7 @@ test('-init creates a cluster once, and none beside a known one', async (t) => {
   await assert.rejects(init('-id id1 -cluster-id c1'), { code: 'LETO_DATA_FOREIGN' });
 });
 
-test('flags that would create a cluster despite -cluster-id are refused', () => {
+test('-cluster-id is rejected with flags that would create a new cluster', () => {
   const plan = planLeto(flagsOf('-id id1 -cluster-id c1'));
   assert.throws(() => checkOwnData(plan, null), /creates no cluster; give -join/);
   assert.throws(() => checkRestore(plan), /does not go with -cluster-id/);
@@ -119,7 +122,7 @@ test('flags that would create a cluster despite -cluster-id are refused', () => 
   assert.throws(() => checkInit(flagsOf(`${fixed} -init`)), /does not go with -cluster/);
 });
 
-test('a member that accepts a connection but is silent is neither removed nor replaced', async (t) => {
+test('a member that accepts connections but never replies counts as running, so it is not removed or replaced', async (t) => {
   const server = createServer((socket) => socket.on('error', () => {}).resume());
   const raft = `${host}:${await listen(endWithTest(t, server), { host, port: 0, flag: '' })}`;
   const { asked, untilNoMember } = await member(t, { voters: ['id1'], addresses: ['id1', raft] });
@@ -129,7 +132,7 @@ test('a member that accepts a connection but is silent is neither removed nor re
   await assert.rejects(initCluster(plan, undefined), /second cluster: .* is silent/);
 });
 
-test('a start that cannot use one of its ports or its folder removes no member', async (t) => {
+test('a node that cannot use its ports or data folder fails before it removes its old membership', async (t) => {
   const raft = await raftAddress(t, false);
   const statuses = Array(4).fill({ voters: ['id1'], addresses: ['id1', raft] });
   const { asked, port, folder, untilNoMember } = await member(t, ...statuses);

@@ -1,4 +1,4 @@
-/** A node of `leto` in this process: what a crash closes, and the next life. */
+/** Runs a `leto` node in this process, to test what a crash closes and whether it can restart. */
 
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
@@ -12,7 +12,7 @@ import { connectTo } from '../../helpers/load.js';
 import { reservePorts } from '../../helpers/ports.js';
 import { atEnd, temporaryFolder } from '../../helpers/resources.js';
 
-/** A node in this process; `run` starts its next life. */
+/** Prepares a node in this process. Each call of `run` starts it again. */
 async function createRunner(t: TestContext) {
   const folder = temporaryFolder(t, 'node');
   const port = await reservePorts(2);
@@ -33,7 +33,7 @@ async function createRunner(t: TestContext) {
   return { port, run };
 }
 
-test('a node that crashes closes its connections and its folder, and can run again', async (t) => {
+test('a crashed node closes its connections and releases its data folder, so it can be restarted', async (t) => {
   const { port, run } = await createRunner(t);
   const node = await run();
   const client = connectTo(t, port);
@@ -51,7 +51,7 @@ test('a node that crashes closes its connections and its folder, and can run aga
   again.disconnect();
 });
 
-test('a start that cannot read its snapshot fails with that cause', async (t) => {
+test('a node that cannot read its snapshot fails to start with the underlying error', async (t) => {
   const { port, run } = await createRunner(t);
   const node = await run();
   const client = connectTo(t, port);

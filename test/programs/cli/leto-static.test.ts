@@ -1,4 +1,7 @@
-/** Static clusters of `leto`: the plan of goraft's flags, and the list's digest. */
+/**
+ * Static clusters of `leto`: the settings derived from goraft's flags, and the digest of the member
+ * list.
+ */
 
 import assert from 'node:assert/strict';
 import { resolve } from 'node:path';
@@ -15,7 +18,7 @@ function plan(...args: string[]) {
   return planLeto(flags);
 }
 
-test("goraft's flags plan a member of a static cluster, with its own folder and ports", () => {
+test('--node, --cluster and --http configure a static member with its data folder and ports', () => {
   const { cluster, ...own } = plan('--node', '2', '--cluster', three, '--http', ':2022');
   assert.deepEqual(own, {
     id: '2',
@@ -38,7 +41,7 @@ test("goraft's flags plan a member of a static cluster, with its own folder and 
   assert.deepEqual([...(cluster?.members.keys() ?? [])], ['1', '2', '3']);
 });
 
-test('other flags take precedence over --cluster', () => {
+test('-listen, -raftdir and -raftbind override the values derived from --cluster', () => {
   const flags = ['-listen', ':6379', '-raftdir', 'here', '-raftbind', ':4000'];
   const { listen, folder, raftBind, advertised } = plan('-node=1', `-cluster=${three}`, ...flags);
   assert.deepEqual([listen.port, folder, raftBind.port], [6379, resolve('here'), 4000]);
@@ -48,7 +51,7 @@ test('other flags take precedence over --cluster', () => {
 const same = ['3,:3033;1,:3031;2,:3032', '1,127.0.0.1:3031; 2,:3032 ;3,:3033;'];
 const others = ['1,:3031;2,:3032', '1,:3031;2,:3032;3,:3034', 'a,:3031;2,:3032;3,:3033'];
 
-test('the clusterId depends on the members, and not on how the list is written', () => {
+test('the cluster id depends on the members in --cluster, not on their order or spacing', () => {
   const { clusterId } = parseStaticCluster(three);
   assert.match(clusterId, /^static-[0-9a-f]{32}$/);
   for (const text of same) assert.equal(parseStaticCluster(text).clusterId, clusterId, text);
@@ -77,7 +80,7 @@ const refusals: readonly [args: readonly string[], message: RegExp][] = [
 ];
 
 for (const [args, message] of refusals) {
-  test(`leto ${args.join(' ')} is refused`, () => {
+  test(`"leto ${args.join(' ')}" is rejected with a usage error`, () => {
     assert.throws(() => plan(...args), { code: 'LETO_BAD_OPTION', message });
   });
 }

@@ -1,4 +1,4 @@
-/** What the programs do when nobody reads their output, or when it goes to a full disk. */
+/** How the programs behave when their output goes to a closed pipe or a full disk. */
 
 import assert from 'node:assert/strict';
 import { spawn, spawnSync } from 'node:child_process';
@@ -21,12 +21,12 @@ function run(file: string, rest: string) {
   return { status, stderr };
 }
 
-test('a reader that goes away is no error', () => {
+test('the programs exit with code 0 when their stdout pipe is closed early', () => {
   assert.deepEqual(run(letoFile, '-h | true'), { status: 0, stderr: '' });
   assert.deepEqual(run(programFile, '-h | true'), { status: 0, stderr: '' });
 });
 
-test('a full disk below the output is an error, and one line', { skip }, () => {
+test('the programs exit with code 1 and a one-line error when stdout is on a full disk', { skip }, () => {
   const reason = "can't write all of the output (ENOSPC); free space on its disk";
   const leto = run(letoFile, `-h > ${fullDisk}`);
   assert.deepEqual(leto, { status: 1, stderr: `leto: ${reason}\n` });
@@ -34,12 +34,12 @@ test('a full disk below the output is an error, and one line', { skip }, () => {
   assert.deepEqual(cluster, { status: 1, stderr: `leto-cluster: ${reason}\n` });
 });
 
-test('a mistake has its exit code also when nobody can be told about it', { skip }, () => {
+test('a usage error exits with code 2 even when stderr cannot be written', { skip }, () => {
   assert.equal(run(letoFile, `-nonsense 2> ${fullDisk}`).status, 2);
   assert.equal(run(programFile, `nonsense 2> ${fullDisk}`).status, 2);
 });
 
-test('a cluster goes on when the disk with its log is full', { skip }, async (t) => {
+test('a cluster keeps running when its output goes to a full disk', { skip }, async (t) => {
   const program = Program.create(t);
   const readyFile = join(program.home, 'ready.json');
   const args = ['up', '--headless', '-p', `${await reservePorts(3)}`, '--ready-file', readyFile];

@@ -1,4 +1,4 @@
-/** What becomes of a file that a command cannot write completely. */
+/** What happens to an output file that a command cannot write completely. */
 
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
@@ -10,7 +10,7 @@ import { OutputFile } from '../../../src/programs/cli/shell/output-file.js';
 import { atEnd, temporaryFolder } from '../../helpers/resources.js';
 import { cannotMount, mount } from '../../helpers/small-disk.js';
 
-test('a full disk leaves the file that was there, and no part of the new one', {
+test('when the disk is full, OutputFile keeps the old file and leaves no partial one', {
   skip: cannotMount(),
 }, async (t) => {
   const disk = temporaryFolder(t, 'disk');
@@ -28,7 +28,7 @@ test('a full disk leaves the file that was there, and no part of the new one', {
   assert.deepEqual(readdirSync(disk), ['history']);
 });
 
-test('a link stays a link, and a device is written to', async (t) => {
+test('writeWhole writes through a symlink, and can write to /dev/null', async (t) => {
   const folder = temporaryFolder(t, 'links');
   const [path, link] = [join(folder, 'file'), join(folder, 'link')];
   writeFileSync(path, 'old');

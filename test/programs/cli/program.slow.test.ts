@@ -14,7 +14,7 @@ import { steadyFlags } from '../../helpers/timing.js';
 
 const program = Program.create(fileEnding());
 
-test('a cluster in the background: up, status, kill, restart, events, ps, down', async () => {
+test('a background cluster can be controlled with up, status, kill, restart, events, ps and down', async () => {
   const port = await reservePorts(3);
   const up = await program.run('up', '-d', '--port', String(port), '--json', ...steadyFlags);
   assert.equal(up.code, 0, up.stderr);
@@ -71,7 +71,7 @@ test('down keeps the data of a cluster, and destroy deletes it', async (t) => {
   assert.doesNotMatch((await program.run('ps')).stdout, /keep/);
 });
 
-test('in the foreground without a terminal: one line per event, a ready-file, a graceful stop at SIGTERM', async () => {
+test('without a terminal, up prints one line per event, writes its ready-file, and stops cleanly on SIGTERM', async () => {
   const readyFile = join(program.home, 'ready.json');
   const port = String(await reservePorts(3));
   const child = program.start(
@@ -119,7 +119,7 @@ test('a second cluster of the same name is refused, and the first keeps running'
   assert.equal((await program.run('status', '--name', 'twin')).code, 3);
 });
 
-test('a port in use is one clear error line, and leaves nothing behind', async (t) => {
+test('up fails with a one-line error when a port is in use, and leaves no files behind', async (t) => {
   const port = await reservePorts(3);
   await holdPort(t, port + 1);
   for (const flags of [['-d'], ['--headless']]) {
@@ -138,7 +138,7 @@ test('a port in use is one clear error line, and leaves nothing behind', async (
   assert.ok(!existsSync(join(program.home, 'home', 'taken')));
 });
 
-test('a data folder that cannot be written is one clear error line', async () => {
+test('up fails with a one-line error when the data folder cannot be written', async () => {
   const file = join(program.home, 'file');
   await writeFile(file, '');
   const { code, stderr } = await program.run('up', '--headless', '--data-dir', join(file, 'x'));
@@ -149,7 +149,7 @@ test('a data folder that cannot be written is one clear error line', async () =>
   );
 });
 
-test('nothing is left in the home folder of the clusters', async () => {
+test('LETO_CLUSTER_HOME is empty after all clusters are stopped', async () => {
   await program.run('down', '--all');
   const home = join(program.home, 'home');
   assert.deepEqual(existsSync(home) ? await readdir(home) : [], []);

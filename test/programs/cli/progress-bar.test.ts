@@ -21,7 +21,7 @@ test('on a terminal the bar is overwritten once per percent, and cleared at the 
   assert.equal(texts.at(-1), '\r\x1b[K');
 });
 
-test('without a terminal a few plain lines are printed', () => {
+test('without a terminal, progress is printed as a plain line every 25%', () => {
   const quarters = [0, 25, 50, 75, 100].map(
     (percent) => `inserting ${`${percent}`.padStart(3)} %\n`,
   );

@@ -27,12 +27,12 @@ const shown: readonly (readonly [RespReply, readonly string[]])[] = [
 ];
 
 for (const [reply, lines] of shown) {
-  test(`${JSON.stringify(reply)} is shown as redis-cli does`, () => {
+  test(`${JSON.stringify(reply)} is formatted as in redis-cli`, () => {
     assert.deepEqual(replyLines(reply), lines);
   });
 }
 
-test('only an error is a failure', () => {
+test('isFailure is true for an error reply, and false for a null reply', () => {
   assert.ok(isFailure({ type: 'error', text: 'ERR no' }));
   assert.ok(!isFailure({ type: 'null' }));
 });

@@ -21,7 +21,7 @@ async function fileWith(t: TestContext, text: string | Buffer, mode = 0o600): Pr
 const secret = 'sixteen letters.';
 
 for (const text of [secret, `${secret}\n`, `\n  ${secret}\r\n\n`]) {
-  test(`the secret in ${JSON.stringify(text)} is read without white space around it`, async (t) => {
+  test(`readSecret trims the whitespace around the secret in ${JSON.stringify(text)}`, async (t) => {
     for (const mode of [0o600, 0o400]) {
       assert.equal(readSecret(await fileWith(t, text, mode), '-secret-file').value, secret);
     }
@@ -41,7 +41,7 @@ const refusals: readonly [what: string, text: string, mode: number, message: Reg
 ];
 
 for (const [what, text, mode, message] of refusals) {
-  test(`a secret that ${what} is refused, and is not in the error`, async (t) => {
+  test(`a secret file that ${what} is rejected without revealing the secret`, async (t) => {
     const file = await fileWith(t, text, mode);
     assert.throws(
       () => readSecret(file, '-secret-file'),
@@ -54,7 +54,7 @@ for (const [what, text, mode, message] of refusals) {
   });
 }
 
-test('a missing file, or a folder, is reported with its flag', () => {
+test("a missing secret file, or a folder in its place, is reported with the flag's name", () => {
   for (const [file, code] of [
     ['/nowhere/secret', '(ENOENT): no such file'],
     [tmpdir(), '(EISDIR): it is a folder; give a file'],
@@ -64,14 +64,14 @@ test('a missing file, or a folder, is reported with its flag', () => {
   }
 });
 
-test('a password is the unchanged first line; an empty first line is refused', async (t) => {
+test('readPassword returns the first line untrimmed, and rejects an empty first line', async (t) => {
   assert.equal(readPassword(await fileWith(t, ' päss \r\nmore'), '-password-file').value, ' päss ');
   const empty = await fileWith(t, '\nmore');
   const message = `-password-file ${empty} has no password on its first line`;
   assert.throws(() => readPassword(empty, '-password-file'), { code: 'LETO_BAD_OPTION', message });
 });
 
-test('a password that other users can read is refused', async (t) => {
+test('a password file that other users can read is rejected', async (t) => {
   const message = /^--password-file .* can be read by other users .*; run chmod 600 /;
   for (const mode of [0o640, 0o604]) {
     const file = await fileWith(t, 'sesame', mode);
@@ -79,7 +79,7 @@ test('a password that other users can read is refused', async (t) => {
   }
 });
 
-test('root may lend a file to the group of a service, and nobody else may', () => {
+test('a group-readable secret file is accepted only if root owns it and the process is not root', () => {
   const service = 1000;
   assert.ok(!isOpenToOthers({ mode: 0o100440, uid: 0, nlink: 1 }, service));
   for (const [mode, uid, ownUid] of [
@@ -92,11 +92,11 @@ test('root may lend a file to the group of a service, and nobody else may', () =
   }
 });
 
-test('a pipe without a name is private, whatever its mode', () => {
+test('an anonymous pipe counts as private regardless of its permission bits', () => {
   assert.ok(!isOpenToOthers({ mode: 0o010660, uid: 501, nlink: 0 }, 501));
 });
 
-test('however a file was saved, both its bytes as UTF-8 and its visible text are accepted', async (t) => {
+test('in any encoding, a secret file is accepted both as raw UTF-8 and as its decoded text', async (t) => {
   for (const [form, bytes] of savedForms(`${secret}\n`)) {
     const file = await fileWith(t, bytes);
     const literal = bytes.toString('utf8');
@@ -119,7 +119,7 @@ const doubts: readonly [bytes: Buffer, value: string, alias: string | null, caus
   [Buffer.from('h\rorse\0\0\x01'), 'h\rorse\0\0\x01', null, /is a binary file/],
 ];
 
-test('a doubtful password keeps its value, with a warning that names the cause and hides the value', async (t) => {
+test('a password with quotes, a comment or invisible characters is used as is, with a warning that does not reveal it', async (t) => {
   for (const [bytes, value, alias, cause] of doubts) {
     const { warnings, ...read } = readPassword(await fileWith(t, bytes), '-password-file');
     assert.deepEqual(read, { value, alias });
@@ -128,7 +128,7 @@ test('a doubtful password keeps its value, with a warning that names the cause a
   }
 });
 
-test('rich text, or a byte order mark alone, is no password', async (t) => {
+test('a password file in RTF, or with only a byte order mark, is rejected', async (t) => {
   for (const [text, message] of [
     ['{\\rtf1\\ansi\nhorse}', /is rich text/],
     ['\ufeff\r\n', /has no password/],
@@ -138,7 +138,7 @@ test('rich text, or a byte order mark alone, is no password', async (t) => {
   }
 });
 
-test('a short secret in UTF-16 keeps working, but its visible text is not accepted', async (t) => {
+test('a UTF-16 secret that decodes to under 16 characters is accepted only in its raw form, with a warning', async (t) => {
   const bytes = Buffer.from('\ufeffonly nine', 'utf16le');
   const { warnings, ...read } = readSecret(await fileWith(t, bytes), '-secret-file');
   assert.deepEqual(read, { value: bytes.toString('utf8'), alias: null });

@@ -1,4 +1,4 @@
-/** The client behind the `:` line, against a fake node. */
+/** The Redis client behind the terminal UI's `:` prompt, tested against a fake node. */
 
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
@@ -37,7 +37,7 @@ test('a command is sent to the RESP port of the node, and its reply is returned'
   assert.deepEqual(node.received, ['*2\r\n$3\r\nget\r\n$1\r\na\r\n']);
 });
 
-test('a password is sent first, and the reply to the command is returned', async (t) => {
+test("with a password, AUTH is sent first, and only the command's reply is returned", async (t) => {
   const node = await nodeThatReplies(t, '+OK\r\n-ERR no\r\n');
   const shown = await sendCommandToNode(node.cluster, get, {
     password: 'sécret',
@@ -46,7 +46,7 @@ test('a password is sent first, and the reply to the command is returned', async
   assert.match(node.received.join(''), /^\*2\r\n\$4\r\nAUTH\r\n\$7\r\nsécret\r\n/);
 });
 
-test('the error names a node that hangs up, does not listen or does not exist', async (t) => {
+test("sendCommandToNode rejects with the node's id if the node disconnects or has no port", async (t) => {
   const node = await nodeThatReplies(t, '');
   const failure = { code: 'LETO_NODE_STATE', message: /^n1 does not answer: / };
   await assert.rejects(sendCommandToNode(node.cluster, get, {}), failure);

@@ -29,7 +29,7 @@ function report(change: Partial<StressRun> = {}) {
   return toStressReport({ insertion, stages, failures: [], ...change }, options);
 }
 
-test('the report of equal nodes has what was compared, the rate, and ok', () => {
+test('when all nodes agree, the report lists what was compared, the write rate and "ok"', () => {
   const equal = report();
   assert.equal(equal.ok, true);
   const lines = stressText(equal).split('\n');
@@ -40,14 +40,14 @@ test('the report of equal nodes has what was compared, the rate, and ok', () => 
   assert.deepEqual(lines.slice(-2), ['5000 entries in 1.25 s: 4000 entries/s', 'ok']);
 });
 
-test('the report says which entries could not be compared because they have left the memory', () => {
+test('the report notes log entries that were evicted from memory and could not be compared', () => {
   const stages = [phase('a', { log: { from: 4000, to: 5001 } }), phase('b', { log: null })];
   const text = stressText(report({ stages }));
   assert.match(text, /entries 4000 to 5001 of the log \(earlier ones have left the memory\)/);
   assert.match(text, /no entries of the log, since all have left the memory/);
 });
 
-test('the report of nodes that differ says what differs and where, and is not ok', () => {
+test('when nodes differ, the report lists the differences and ends with "NOT ok"', () => {
   const stages = [phase('the inserts', { differences: ['n2: key entry:3 is missing'] })];
   const differing = report({ stages });
   assert.equal(differing.ok, false);
@@ -59,7 +59,7 @@ test('the report of nodes that differ says what differs and where, and is not ok
   ]);
 });
 
-test('a run that failed or did not complete is not ok', () => {
+test('a run with a crash or missing stages is reported as not ok', () => {
   const failed = report({ failures: ['n3 crashed: it is broken'] });
   assert.equal(failed.ok, false);
   assert.match(stressText(failed), /\nn3 crashed: it is broken\n/);

@@ -26,7 +26,7 @@ async function put(authority: Authority, text: string): Promise<string> {
 }
 
 test(
-  'files that belong together are read, with a warning for a key that others can read',
+  'a matching certificate, key and CA are accepted, with a warning if others can read the key',
   openssl,
   async (t) => {
     const { files } = await signed(t);
@@ -76,7 +76,7 @@ const mistakes: readonly [
     /^-tls-key .* holds no unencrypted private key in PEM form$/,
   ],
   [
-    'another CA',
+    'a CA that did not sign the certificate',
     async (files, _, t) => ({ ...files, ca: join((await Authority.create(t)).folder, 'ca.crt') }),
     /^-tls-cert .*node\.crt is not signed by -tls-ca /,
   ],
@@ -90,7 +90,7 @@ for (const [what, change, message] of mistakes) {
   });
 }
 
-test('a certificate is refused when it has expired, and before it is valid', openssl, async (t) => {
+test('a certificate that has expired or is not yet valid is rejected', openssl, async (t) => {
   const { files } = await signed(t);
   const late = { code: 'LETO_BAD_OPTION', message: /^-tls-cert .*node\.crt expired on / };
   assert.throws(() => readTls(files, '-', Date.now() + 1.5 * dayMs), late);
@@ -98,7 +98,7 @@ test('a certificate is refused when it has expired, and before it is valid', ope
   assert.throws(() => readTls(files, '-', Date.now() - dayMs), early);
 });
 
-test('TLS protects all ports of a leto', openssl, async (t) => {
+test('with TLS, leto may listen on non-loopback addresses without a password or secret', openssl, async (t) => {
   const { cert, key, ca } = await (await Authority.create(t)).sign('node');
   const everywhere = '-id id1 -listen 10.0.0.7:5379 -raftbind 10.0.0.7:15379'.split(' ');
   const flags = parseFlags([...everywhere, '-tls-cert', cert, '-tls-key', key, '-tls-ca', ca]);

@@ -1,4 +1,4 @@
-/** What the verbs do about a control socket that cannot be used. */
+/** How the subcommands handle a control socket that cannot be used. */
 
 import assert from 'node:assert/strict';
 import { existsSync, renameSync, symlinkSync } from 'node:fs';
@@ -9,12 +9,12 @@ import { atEnd } from '../../helpers/resources.js';
 
 const up = ['up', '-d', '-n', '1', '--port', '0'];
 
-test('a cluster that cannot be reached is left alone, and does not hide the others', async (t) => {
+test('commands fail without touching a cluster whose control socket is unreachable, and other clusters still work', async (t) => {
   const program = Program.create(t);
   const dataDir = join(program.home, 'data');
   await program.run(...up, '--data-dir', dataDir);
   await program.run(...up, '--name', 'other');
-  // Permissions do not stop root, but a link to itself does.
+  // Use a symlink to itself, because permissions would not stop root.
   const socket = join(program.home, 'home/default/control.sock');
   renameSync(socket, `${socket}.real`);
   atEnd(t, () => renameSync(`${socket}.real`, socket));
@@ -31,7 +31,7 @@ test('a cluster that cannot be reached is left alone, and does not hide the othe
   assert.ok(existsSync(join(dataDir, 'n1')));
 });
 
-test('a path that is too long for a socket is named, and no folder is left', async (t) => {
+test('up rejects a LETO_CLUSTER_HOME that is too long for a socket path, and creates no folder', async (t) => {
   const program = Program.create(t);
   const home = join(program.home, 'h'.repeat(100));
   const { env } = program;

@@ -1,4 +1,4 @@
-/** The help of `leto-cluster`, and its answers to wrong usage: a process for each case. */
+/** The help and usage errors of `leto-cluster`, with one process per case. */
 
 import assert from 'node:assert/strict';
 import { existsSync } from 'node:fs';
@@ -45,7 +45,7 @@ const usageErrors: readonly (readonly [args: string[], says: RegExp])[] = [
 ];
 
 for (const [args, says] of usageErrors) {
-  test(`wrong usage exits with 2 and one line: ${args.join(' ')}`, async () => {
+  test(`"leto-cluster ${args.join(' ')}" exits with code 2 and a one-line usage error`, async () => {
     const { code, stdout, stderr } = await program.run(...args);
     assert.equal(code, 2, stderr);
     assert.match(stderr, says);
@@ -54,7 +54,7 @@ for (const [args, says] of usageErrors) {
   });
 }
 
-test('a verb for a cluster that does not run exits with 3', async () => {
+test('subcommands exit with code 3 when the named cluster is not running', async () => {
   const verbs = ['kill', 'restart', 'pause', 'resume', 'isolate', 'partition'];
   const about = verbs.map((verb) => [verb, 'n1']);
   for (const args of [
@@ -71,7 +71,7 @@ test('a verb for a cluster that does not run exits with 3', async () => {
   }
 });
 
-test('help and version exit with 0, and every verb has examples', async () => {
+test("--help and -V exit with code 0, and each subcommand's help has examples", async () => {
   const { version } = JSON.parse(
     await readFile(new URL('../../../../package.json', import.meta.url), 'utf8'),
   );
@@ -86,7 +86,7 @@ test('help and version exit with 0, and every verb has examples', async () => {
   }
 });
 
-test('wrong usage leaves nothing in the home folder of the clusters', async () => {
+test('usage errors leave no files in LETO_CLUSTER_HOME', async () => {
   const home = join(program.home, 'home');
   assert.deepEqual(existsSync(home) ? await readdir(home) : [], []);
 });

@@ -1,4 +1,7 @@
-/** The same words give the same intent, or the same error, in a shell and on the `:` line. */
+/**
+ * A command must parse to the same intent, or the same error, in a shell and at the UI's `:`
+ * prompt.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -36,7 +39,9 @@ function outcomeOf(parse: () => Intent | undefined): Outcome | undefined {
   }
 }
 
-/** One program serves all lines, because building it takes longer than parsing. No verb is carried out. */
+/**
+ * All cases share one parser, because building it takes longer than parsing. No verb is executed.
+ */
 const argv = ['node', 'leto-cluster'];
 let dispatched: Intent | undefined;
 const program = buildProgram(argv, async (intent) => {
@@ -82,7 +87,7 @@ const lines: readonly (readonly [line: string, expected: Intent | RegExp])[] = [
   ['record --stpo', /^unknown option '--stpo' \(Did you mean --stop\?\)$/],
   ['kill n1 -9', /^too many arguments for 'kill'/],
   ['kill n1 --force', /^unknown option '--force'; write it as: kill <node\|leader\|all>$/],
-  // Missing and surplus words
+  // Missing and extra arguments
   ['link n1 n2 --drop', /^option '--drop <share>' argument missing$/],
   ['link n1 n2 --drop --delay 5', /^option '--drop <share>' argument '--delay' is invalid/],
   ['link n1 n2 --one-way 5', /^too many arguments for 'link'/],
@@ -141,7 +146,7 @@ const lines: readonly (readonly [line: string, expected: Intent | RegExp])[] = [
   ['disk n1 Full', /It must be one of ok, slow, full, failing, lying\. \(Did you mean full\?\)$/],
 ];
 
-test('a line means the same in a shell and on the : line', () => {
+test("a command parses the same in a shell and at the terminal UI's : prompt", () => {
   for (const [line, expected] of lines) {
     const outcome = onLine(line);
     if (expected instanceof RegExp) assert.match(String(outcome), expected, line);
@@ -150,7 +155,7 @@ test('a line means the same in a shell and on the : line', () => {
   }
 });
 
-test('the options of shell verbs take units, also as a separate word', () => {
+test('flags of up, check and bench accept units such as MB and s, also as a separate argument', () => {
   const optionsOf = (line: string) => {
     const words = line.split(' ');
     assert.equal(inShell(words), undefined, line);
@@ -180,7 +185,7 @@ test('the options of shell verbs take units, also as a separate word', () => {
   assert.match(String(inShell(['up', '--data-dir', '5', 'm'])), /^too many arguments/);
 });
 
-test('the : line says what needs a shell, and answers a request for help', () => {
+test("the terminal UI's : prompt rejects shell-only commands with a hint, and answers --help", () => {
   assert.equal(onLine('log n1 --from 3'), 'log runs only in a shell: leto-cluster log n1 --from 3');
   assert.match(String(onLine('kill n1 --name demo')), /^--name works only in a shell/);
   assert.deepEqual(inShell(['--name', 'kill', 'heal', '--name=demo']), { type: 'heal' });
@@ -190,7 +195,9 @@ test('the : line says what needs a shell, and answers a request for help', () =>
   }
 });
 
-/** What commander makes of the words when it parses the fields itself, as the shell of each release did. */
+/**
+ * Returns the result when commander itself parses the verb's fields, as it did in earlier releases.
+ */
 function byCommander(verb: IntentVerb, words: readonly string[]): Outcome | undefined {
   const root = addGlobalOptions(new Command()).exitOverride();
   const command = root.configureOutput({ outputError() {} }).command(verb.name);
@@ -221,7 +228,10 @@ const oddWords = [
   ...['--', '--dorp', '--drop=0.3', '--delay=', '--one-way=1', '--Stop', '-x'],
 ];
 
-/** An example of a verb with some words inserted, among them its own options, and perhaps one removed. */
+/**
+ * Generates an example of a verb with random words inserted, including its own options, and
+ * sometimes one removed.
+ */
 const randomWords = fc.constantFrom(...intentVerbs).chain((verb) => {
   const options = Object.values(verb.fields).filter(isOption);
   const word = fc.oneof(
@@ -237,7 +247,7 @@ const randomWords = fc.constantFrom(...intentVerbs).chain((verb) => {
   });
 });
 
-test('random words mean the same in a shell, on the : line and to commander', () => {
+test('random command lines parse the same in a shell, at the : prompt and with plain commander', () => {
   const counts = { accepted: 0, refused: 0 };
   fc.assert(
     fc.property(randomWords, ({ name, words }) => {
@@ -261,7 +271,7 @@ function helpAt80Columns(command: Command): string {
   return help;
 }
 
-test('every example in a help is accepted, and no line of a help is wider than 80 columns', () => {
+test('every example in the help texts parses, and no help line exceeds 80 columns', () => {
   for (const command of [program, ...program.commands]) {
     const help = helpAt80Columns(command);
     const examples = [...help.matchAll(/^ {2}leto-cluster (.+?)(?: {2}.*| > .*)?$/gm)];
@@ -274,7 +284,7 @@ test('every example in a help is accepted, and no line of a help is wider than 8
   }
 });
 
-test('--help opens with three examples, and gives each verb one line in its group', () => {
+test('--help starts with three examples, and lists each subcommand on one line under its group', () => {
   const [, , examples = '', ...sections] = helpAt80Columns(program).split('\n\n');
   assert.match(examples, /^Examples:(\n {2}leto-cluster .*){3}$/);
   for (const [at, group] of Object.keys(verbGroups).entries()) {

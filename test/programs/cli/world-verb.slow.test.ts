@@ -1,4 +1,4 @@
-/** `world` writes a page with a teacher's own lessons, or says what is wrong and writes nothing. */
+/** `world` writes a page with a teacher's own lessons, or reports an error and writes nothing. */
 
 import assert from 'node:assert/strict';
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -18,7 +18,7 @@ function folderWith(name: string, files: Readonly<Record<string, string>>): stri
   return folder;
 }
 
-test("a teacher's lessons come first, and one with a built-in name takes its place", async () => {
+test('world --lesson lists custom lessons first, and replaces a built-in lesson of the same name', async () => {
   const files = { '10-Last One.md': quizText, '9-first.md': quizText, 'election.md': quizText };
   const folder = folderWith('good', { ...files, 'README.md': 'Hello', 'notes.txt': '' });
   const out = join(program.home, 'some/folder/index.html');
@@ -39,7 +39,7 @@ test("a teacher's lessons come first, and one with a built-in name takes its pla
   assert.ok(html.includes('content="https://example.org/a%22b/?c&amp;lt;">'));
 });
 
-test('wrong lessons and addresses are explained, and nothing is written', async () => {
+test('world rejects an invalid --lesson or --base-url with a reason, and writes nothing', async () => {
   const wrong = quizText.replace('- reply', '- replay');
   const cases = [
     ['--lesson', folderWith('bad', { 'a.md': wrong, 'b.md': 'x' }), /a\.md:\d+: .*\n.*b\.md:1: /s],
@@ -58,7 +58,7 @@ test('wrong lessons and addresses are explained, and nothing is written', async 
   }
 });
 
-test('a site gets the challenges beside its page, and no file of the user is replaced', async () => {
+test('world --out writes the challenges page next to index.html, and never overwrites an existing file', async () => {
   const site = folderWith('with-challenges', {});
   const [page, challenges] = [join(site, 'index.html'), join(site, 'break-a-rule.html')];
   const write = () => program.run('world', '--out', site, '--base-url', 'https://example.org/a');
@@ -73,7 +73,7 @@ test('a site gets the challenges beside its page, and no file of the user is rep
   assert.match(readFileSync(challenges, 'utf8'), /"https:\/\/example\.org\/a\/break-a-rule\.html"/);
 });
 
-test('lab break names the challenges when it does not know one', async () => {
+test('`lab break` with an unknown challenge fails and lists the valid ones', async () => {
   const { code, stderr } = await program.run('lab', 'break', 'votes');
   assert.notEqual(code, 0);
   assert.match(stderr, /no challenge "votes"; the challenges are vote-restriction, /);

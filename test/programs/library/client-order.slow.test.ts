@@ -12,7 +12,7 @@ import { fc } from '../../helpers/fast-check.js';
 import { until } from '../../helpers/leto.js';
 import { atEnd, endWithTest } from '../../helpers/resources.js';
 
-/** Makes ioredis 5 the one that is installed, until the test ends. */
+/** Makes `require('ioredis')` return ioredis 5 until the test ends. */
 function useIoredis5(t: TestContext) {
   const require = createRequire(import.meta.url);
   const exports = require('ioredis');
@@ -25,7 +25,10 @@ const valuesOf = (replies: [Error | null, unknown][] | null) =>
   (replies ?? []).map(([error, value]) => (error ? assert.fail(error) : value));
 const script = "redis.call('rpush', KEYS[1], ARGV[1]) return redis.call('lindex', KEYS[1], -1)";
 
-/** Each appends a number to the list `log`, and reads the end of that list. The read is last in its result. */
+/**
+ * Each form appends a number to the list `log`, and then reads the last item. The read is the last
+ * value in its result.
+ */
 const forms = {
   commands: (client, n) => Promise.all([client.rpush('log', n), client.lindex('log', -1)]),
   pipeline: (client, n) =>
@@ -79,7 +82,10 @@ const plans = fc.sample(
   2 * followerModes.length,
 );
 
-/** Sends without waiting for answers until `fault` is over. Returns each acknowledged number, with its read. */
+/**
+ * Sends commands without waiting for replies until `fault` is over. Returns each acknowledged
+ * number with the value read after it.
+ */
 async function sendDuring(
   client: Redis,
   sends: (typeof plans)[0]['sends'],
@@ -107,7 +113,7 @@ async function sendDuring(
 
 for (const [at, { order, sends }] of plans.entries()) {
   const [follower = 'error', version] = [followerModes[at >> 1], 5 + (at % 2)];
-  test(`ioredis ${version} keeps its order with follower ${follower}`, async (t) => {
+  test(`cluster.client() keeps commands in order through faults (ioredis ${version}, follower mode ${follower})`, async (t) => {
     if (version === 5) useIoredis5(t);
     const cluster = await endWithTest(t, startCluster({ follower }));
     const client = cluster.client();
@@ -125,12 +131,14 @@ for (const [at, { order, sends }] of plans.entries()) {
         .then(() => cluster.waitForReady());
       const acknowledged = await sendDuring(client, sends, done);
       const log = (await client.lrange('log', 0, -1)).map(Number);
-      // What a node that went silent had not answered is sent again, so a run of numbers may be repeated.
+      // Commands that a dead or paused node left unanswered are resent, so a range of numbers may
+      // repeat.
       const firsts = /kill|pause|stop/.test(name) ? [...new Set(log)] : log;
       const lasts = [...new Set(log.toReversed())].reverse();
       const sorted = lasts.toSorted((a, b) => a - b);
       const lost = acknowledged.filter(({ n }) => !log.includes(n));
-      // A read whose reply was lost is sent again too, and then sees the first copy of a later write that is repeated.
+      // A read whose reply was lost is resent too, and may then see the first copy of a later,
+      // repeated write.
       const isRepeated = (n: number) => log.indexOf(n) !== log.lastIndexOf(n);
       const misread = acknowledged.filter(
         ({ n, read }) => read !== n && !(read > n && isRepeated(read)),

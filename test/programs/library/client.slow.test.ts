@@ -1,4 +1,6 @@
-/** The client that a cluster returns. It must be as safe in a test as the ioredis that it is made of. */
+/**
+ * The client that `cluster.client()` returns. It must be as safe to use in a test as plain ioredis.
+ */
 
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
@@ -19,9 +21,9 @@ before(async () => {
 
 const transfer = async (of = cluster) => of.transfer((await of.leader()).id === 'n1' ? 'n2' : 'n1');
 
-test('an error that was caught is over, whether its command waited for a connection or not', async () => {
+test('a caught command error causes no unhandled rejection, before or after the client connects', async () => {
   const client = cluster.client();
-  // Node ends a test in which a promise rejects that nobody handles.
+  // Node fails the test if there is an unhandled rejection.
   await assert.rejects(client.lpush('key'), /wrong number of arguments/);
   await assert.rejects(client.lpush('key'), /wrong number of arguments/);
   const [[error] = []] = (await client.pipeline().lpush('key').exec()) ?? [];
@@ -29,7 +31,7 @@ test('an error that was caught is over, whether its command waited for a connect
   assert.equal(await client.ping(), 'PONG');
 });
 
-test('the client goes on while its leader is paused', async () => {
+test('the client fails over to a new leader while the old one is paused', async () => {
   const client = cluster.client();
   await client.set('greeting', 'hello');
   await cluster.during(cluster.pause('leader'), async () => {
@@ -38,7 +40,7 @@ test('the client goes on while its leader is paused', async () => {
   await cluster.waitForReady();
 });
 
-test('a client and its duplicates follow the leader, and end with the cluster', async (t) => {
+test('a client and its duplicates follow the leader, and disconnect when the cluster closes', async (t) => {
   const other = await endWithTest(t, startCluster(steadyTiming));
   const client = other.client();
   const subscriber = client.duplicate();
@@ -53,7 +55,7 @@ test('a client and its duplicates follow the leader, and end with the cluster', 
   await assert.rejects(client.get('a'), /Connection is closed/);
 });
 
-test('a command is rejected when its client ends in the handshake of the next connection', async () => {
+test('a pending command rejects if the client is disconnected while it is reconnecting', async () => {
   const client = cluster.client();
   await client.ping();
   const popped = client.blpop('nothing', 0);
@@ -65,7 +67,7 @@ test('a command is rejected when its client ends in the handshake of the next co
   await assert.rejects(popped, /Connection is closed/);
 });
 
-test('the client of a cluster with TLS and a password has both', {
+test("cluster.client() uses the cluster's TLS settings and password, also after a leader change", {
   skip: missing('openssl'),
 }, async (t) => {
   const tls = await (await Authority.create(t)).identity('test');
@@ -77,7 +79,7 @@ test('the client of a cluster with TLS and a password has both', {
   assert.equal(await other.during(other.pause('leader'), () => client.get('a')), 'b');
 });
 
-test('options reach ioredis and the duplicates, and an address is refused', async () => {
+test('cluster.client() passes options to ioredis and to duplicates, but rejects `port`', async () => {
   const client = cluster.client({ keyPrefix: 'shop:', db: 2, lazyConnect: true });
   assert.equal(client.status, 'wait');
   await client.duplicate().set('a', 'b');
@@ -86,11 +88,11 @@ test('options reach ioredis and the duplicates, and an address is refused', asyn
 });
 
 for (const follower of ['error', 'readonly', 'moved'] as const) {
-  test(`a client made from a copy of the options follows the leader in the mode ${follower}`, async (t) => {
+  test(`a plain ioredis client built from client.options follows the leader (follower mode ${follower})`, async (t) => {
     const other = await endWithTest(t, startCluster({ ...steadyTiming, follower }));
     const copy = endWithTest(t, new Redis({ ...other.client().options } as object));
     copy.on('error', () => {});
-    // A listener keeps the process alive, which the copy does not.
+    // Add a listener to keep the process alive, because the copied client does not.
     other.onEvent(() => {});
     let isWriting = true;
     const writer = async () => {
@@ -106,7 +108,7 @@ for (const follower of ['error', 'readonly', 'moved'] as const) {
   });
 }
 
-test("a client's options name the leader's port, or the primary port if there is one", async (t) => {
+test("client.options holds the current leader's port, or `primaryPort` if that is set", async (t) => {
   const { options } = cluster.client();
   await transfer();
   const { host, port } = { ...options };
@@ -115,7 +117,7 @@ test("a client's options name the leader's port, or the primary port if there is
   assert.equal(`redis://127.0.0.1:${other.client().options.port}`, other.primaryUrl);
 });
 
-test('a refused write takes effect once, although reconnectOnError asks to send it again', async (t) => {
+test('a write rejected by a former leader is applied only once, even if reconnectOnError requests a resend', async (t) => {
   const other = await endWithTest(t, startCluster({ ...steadyTiming, follower: 'readonly' }));
   const client = other.client({ reconnectOnError: () => 2 });
   let [count, isWriting] = [0, true];
@@ -130,7 +132,7 @@ test('a refused write takes effect once, although reconnectOnError asks to send 
   assert.equal(await client.get('count'), `${count}`);
 });
 
-test('a command that reconnectOnError resends after any other error is resent once', async () => {
+test('reconnectOnError resends a command exactly once after an error unrelated to leadership', async () => {
   await cluster.client().set('busy', 'yes');
   const script = `if redis.call('DEL', 'busy') == 1 then return redis.error_reply('TRYAGAIN') end
     return redis.call('INCR', 'tries')`;
@@ -139,13 +141,13 @@ test('a command that reconnectOnError resends after any other error is resent on
   assert.equal(await client.get('tries'), '1');
 });
 
-test('an option that is undefined counts as left out', async (t) => {
+test('cluster.client() ignores options whose value is undefined', async (t) => {
   const other = await endWithTest(t, startCluster({ nodes: 1, password: 'secret' }));
   const client = other.client({ password: undefined, host: undefined } as object);
   assert.equal(await client.ping(), 'PONG');
 });
 
-test('a node that has left can still be looked up and stopped', async (t) => {
+test('a node removed with LEAVE can still be looked up and stopped', async (t) => {
   const other = await endWithTest(t, startCluster(steadyTiming));
   await other.transfer('n1');
   const { url } = other.node('n3');
@@ -155,14 +157,14 @@ test('a node that has left can still be looked up and stopped', async (t) => {
   assert.deepEqual([other.node('n3').url, other.node('n3').status().state], [url, 'dead']);
 });
 
-test('a client that must not resend rejects what was unanswered', async () => {
+test('with autoResendUnfulfilledCommands off, unanswered commands reject on a leader change', async () => {
   const client = cluster.client({ autoResendUnfulfilledCommands: false });
   await client.ping();
   await Promise.all([assert.rejects(client.blpop('nothing', 0), /is closed/), transfer()]);
   assert.equal(await client.ping(), 'PONG');
 });
 
-test('a subscriber and a blocked client hear the first words after a change of leader', async () => {
+test('a subscriber and a BLPOP client receive the first message and item sent after a leader change', async () => {
   const [client, subscriber, worker] = [cluster.client(), cluster.client(), cluster.client()];
   await Promise.all([client.ping(), subscriber.subscribe('news'), worker.ping()]);
   const [heard, job] = [once(subscriber, 'message'), worker.blpop('jobs', 0)];
@@ -174,7 +176,7 @@ test('a subscriber and a blocked client hear the first words after a change of l
   ]);
 });
 
-test('commands keep their database while there is no leader', async () => {
+test('commands queued while there is no leader run in the database that was selected for them', async () => {
   const client = cluster.client();
   await client.select(3);
   await cluster.kill('all');
@@ -186,7 +188,7 @@ test('commands keep their database while there is no leader', async () => {
   await cluster.waitForReady();
 });
 
-test('a transaction whose WATCH was on the former leader does not run', async () => {
+test('EXEC aborts if its WATCH was set on the previous leader', async () => {
   const client = cluster.client();
   await client.watch('stock');
   await transfer();
@@ -196,7 +198,7 @@ test('a transaction whose WATCH was on the former leader does not run', async ()
   assert.deepEqual(await client.multi().incr('stock').exec(), [[null, 1]]);
 });
 
-test('a watched transaction that was sent and not answered is uncertain', async () => {
+test('a WATCH transaction rejects with UNCERTAIN if the connection drops before its reply', async () => {
   const client = cluster.client();
   await client.watch('seats');
   const result = client.multi().incr('seats').exec();
@@ -205,7 +207,7 @@ test('a watched transaction that was sent and not answered is uncertain', async 
   assert.deepEqual(await client.multi().ping().exec(), [[null, 'PONG']]);
 });
 
-test('a write is resent together with its session', async () => {
+test('a write resent after a lost reply keeps its RAFT SESSION and is applied once', async () => {
   const client = cluster.client();
   await client.call('RAFT', 'SESSION', 'till', 1);
   client.stream.pause();
@@ -216,7 +218,7 @@ test('a write is resent together with its session', async () => {
   assert.deepEqual([await count, await other.get('paid')], [1, '1']);
 });
 
-test('without a leader, a client with a retry limit gives up, and one without goes on', async () => {
+test('without a leader, a client with maxRetriesPerRequest gives up, and a client without it keeps waiting', async () => {
   const [limited, patient] = [1, null].map((maxRetriesPerRequest) =>
     cluster.client({ connectTimeout: 100, maxRetriesPerRequest }),
   );
@@ -228,14 +230,14 @@ test('without a leader, a client with a retry limit gives up, and one without go
   await cluster.waitForReady();
 });
 
-test("a script's own error is not taken for a refusal", async () => {
+test('a READONLY error returned by a script reaches the caller instead of causing a retry', async () => {
   await assert.rejects(
     cluster.client().eval("return redis.error_reply('READONLY x')", 0),
     /READONLY x/,
   );
 });
 
-test('waitForLeader warns of a `not` that names no single node, and ignores it as 0.2.0 did', async (t) => {
+test('waitForLeader ignores a `not` option that is not a single node, with a warning', async (t) => {
   const { mock } = t.mock.method(process, 'emitWarning', () => {});
   const { id } = await cluster.leader();
   for (const not of ['leader', ['n1'], { nodes: ['n1'] }, cluster.leader(), 'n9'])

@@ -1,4 +1,4 @@
-/** Whatever ends a program, nothing of its clusters stays. */
+/** However a program ends, its clusters must leave nothing behind. */
 
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
@@ -32,37 +32,37 @@ async function run(t: TestContext, end: string) {
   return { code, stdout, stderr };
 }
 
-test('a test that fails before it closes its cluster ends the run with its message', async (t) => {
+test('a test that fails without closing its cluster still exits, and leaves no data behind', async (t) => {
   const { code, stdout } = await run(t, 'fails');
   assert.equal(code, 1);
   assert.match(stdout, /as planned/);
   assert.deepEqual(readdirSync(clusters), []);
 });
 
-test('a cluster that was never closed says in one line where it was started', async (t) => {
+test('a program that never closes its cluster exits with a warning that shows where it was started', async (t) => {
   const { code, stderr } = await run(t, 'forgets');
   assert.equal(code, 0);
   assert.match(stderr, /^leto-cluster: the cluster started at \S+program\.js:\d+:\d+ .*\n$/);
   assert.deepEqual(readdirSync(clusters), []);
 });
 
-test('a client whose handshake was cut off lets the program end', async (t) => {
+test('a client whose handshake was interrupted does not keep the process alive', async (t) => {
   const { code, stdout } = await run(t, 'reconnects');
   assert.deepEqual({ code, stdout }, { code: 0, stdout: 'OK' });
 });
 
-test('a listener keeps the program alive until it is removed, or the cluster is closed', async (t) => {
+test('an event listener keeps the process alive until it is removed or the cluster is closed', async (t) => {
   const listening = await run(t, 'listens');
   assert.deepEqual([listening.code, listening.stdout], [0, 'killed']);
   assert.deepEqual(await run(t, 'closes while it listens'), { code: 0, stdout: '', stderr: '' });
 });
 
-test('what a listener throws is an uncaught exception, and the cluster goes on', async (t) => {
+test('an error thrown by a listener becomes an uncaught exception, and the cluster keeps working', async (t) => {
   const { code, stdout } = await run(t, 'has a listener that throws');
   assert.deepEqual({ code, stdout }, { code: 0, stdout: 'as planned' });
 });
 
-test('signals end a program as they would without a cluster, and the next start clears up', async (t) => {
+test('a cluster does not change how signals terminate a program, and the next start deletes leftover data', async (t) => {
   const signals = ['SIGINT', 'SIGTERM', 'SIGKILL'] as const;
   const ends = signals.map(async (signal) => {
     const child = start(t, 'waits');

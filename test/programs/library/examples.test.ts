@@ -1,4 +1,4 @@
-/** The examples that drive the pure core run as they are, with the package by its own name. */
+/** The examples that use the pure core run unchanged, and import the package by name. */
 
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
@@ -13,7 +13,7 @@ async function outputOf(example: string): Promise<string[]> {
   return stdout.trimEnd().split('\n');
 }
 
-test('the example driver serves a client before and after the death of its leader', async () => {
+test('the own-driver example serves a client before and after its leader dies', async () => {
   assert.deepEqual(await outputOf('own-driver'), [
     "{ type: 'simple', text: 'OK' }",
     'the leader is dead',
@@ -21,7 +21,7 @@ test('the example driver serves a client before and after the death of its leade
   ]);
 });
 
-test("a state machine of one's own ends in the same state on all nodes", async () => {
+test('the own-machine example reaches the same state on all nodes with a custom state machine', async () => {
   assert.deepEqual(await outputOf('own-machine'), [
     '60 from Ann to Bob: done',
     '60 from Ann to Bob: refused',

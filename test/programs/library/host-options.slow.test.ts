@@ -1,4 +1,4 @@
-/** The library works whatever options the host's Node was started with. */
+/** The library works regardless of the options that the host's Node was started with. */
 
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
@@ -11,7 +11,7 @@ import { root } from '../../product/style/source-files.js';
 const folder = temporaryFolder(fileEnding());
 const library = JSON.stringify(join(root, 'dist/app/library/index.cjs'));
 
-/** It fails if a thread runs it, instead of starting clusters without end. */
+/** The script throws if a worker thread runs it, instead of starting clusters endlessly. */
 const job = (require: string) => `
 if (!${require}('node:worker_threads').isMainThread) throw new Error('a thread ran the set-up');
 ${require}(${library}).startCluster({ nodes: 1 }).then(async (cluster) => {
@@ -28,25 +28,25 @@ writeFileSync(join(folder, 'empty.cjs'), '');
 writeFileSync(join(folder, 'job.env'), 'NODE_OPTIONS="--import ./job.mjs"');
 
 const hosts: Record<string, { args: string[]; env?: NodeJS.ProcessEnv }> = {
-  'in a file of --import': { args: ['--import', './job.mjs', 'empty.cjs'] },
-  'in a file of --require': { args: ['-r', './job.cjs', 'empty.cjs'] },
-  'in a file that NODE_OPTIONS loads': {
+  'in a file preloaded with --import': { args: ['--import', './job.mjs', 'empty.cjs'] },
+  'in a file preloaded with --require': { args: ['-r', './job.cjs', 'empty.cjs'] },
+  'in a file preloaded through NODE_OPTIONS': {
     args: ['empty.cjs'],
     env: { NODE_OPTIONS: '--require=./job.cjs' },
   },
-  'in a file that --env-file loads': {
+  'in a file preloaded through --env-file': {
     args: ['--env-file=job.env', 'empty.cjs'],
     env: { NODE_OPTIONS: undefined },
   },
-  'under --input-type': { args: ['--input-type=module', '-e', moduleJob] },
-  'under options that a thread would refuse': {
+  'when Node runs with --input-type': { args: ['--input-type=module', '-e', moduleJob] },
+  'when Node runs with flags that worker threads reject': {
     args: ['--expose-gc', '--title=host', 'job.cjs'],
     env: { NODE_OPTIONS: '--max-old-space-size=500 --use-openssl-ca' },
   },
 };
 
 for (const [where, { args, env }] of Object.entries(hosts)) {
-  test(`one cluster starts ${where}`, async () => {
+  test(`startCluster works ${where}`, async () => {
     const options = { cwd: folder, env: { ...process.env, ...env } };
     assert.equal((await execute(process.execPath, args, options)).stdout, 'done');
   });

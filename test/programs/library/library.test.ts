@@ -1,4 +1,4 @@
-/** What `startCluster` of the package returns. Most tests of this file share one cluster. */
+/** The cluster object that `startCluster` returns. Most tests in this file share one cluster. */
 
 import assert from 'node:assert/strict';
 import { before, test } from 'node:test';
@@ -12,7 +12,7 @@ before(async () => {
   cluster = await endWithTest(ending, startCluster(steadyTiming));
 });
 
-test('a cluster serves writes as soon as it has started, without any option', async () => {
+test('startCluster() with no options resolves with a cluster that is ready for writes', async () => {
   await using cluster = await startCluster();
   assert.equal(await cluster.client().set('a', 'b'), 'OK');
   assert.equal(cluster.urls.length, 3);
@@ -33,7 +33,7 @@ test('the client follows the leader through a kill and a transfer', async () => 
   assert.equal(await client.incr('count'), 3);
 });
 
-test('a node that was killed while leading is met, replaced, and comes back on its port', async () => {
+test("kill('leader') returns the killed node, which is replaced as leader and restarts on the same port", async () => {
   await cluster.leader();
   const { nodes: killed } = await cluster.kill('leader');
   const old = cluster.node(killed[0] ?? '');
@@ -48,7 +48,7 @@ test('a node that was killed while leading is met, replaced, and comes back on i
   assert.equal(old.url, url);
 });
 
-test('a node shows its log and the history of an entry', async () => {
+test("node.log() returns log entries, and why() returns an entry's history", async () => {
   const leader = await cluster.leader();
   const [first] = await leader.log({ from: 1, to: 1 });
   assert.equal(first?.index, 1);
@@ -57,7 +57,7 @@ test('a node shows its log and the history of an entry', async () => {
   assert.throws(() => cluster.node('n7'), { code: 'LETO_NO_SUCH_NODE' });
 });
 
-test('a fault is taken back, whatever the function does during it', async () => {
+test('during() undoes its fault whether the callback returns or throws', async () => {
   const broken = new Error('broken');
   await cluster.leader();
   const during = cluster.during(cluster.isolate('leader'), async ({ nodes: [lonely = ''] }) => {
@@ -72,7 +72,7 @@ test('a fault is taken back, whatever the function does during it', async () => 
   assert.equal(cluster.node('n2').status().state, 'running');
 });
 
-test('faults that overlap are each taken back alone', async () => {
+test('nested during() calls each undo only their own fault', async () => {
   await cluster.during(cluster.cut('n1', 'n2'), async () => {
     const inner = await cluster.cut('n2', 'n3');
     await cluster.during(inner, () => cluster.heal('n1', 'n2'));
@@ -90,7 +90,7 @@ test('faults that overlap are each taken back alone', async () => {
   );
 });
 
-test('faults that are made at the same time are each taken back alone', async () => {
+test('during() undoes only its own fault when two faults were injected concurrently', async () => {
   const [cut] = await Promise.all([cluster.cut('n1', 'n2'), cluster.cut('n2', 'n3')]);
   await cluster.during(cut, () => {});
   const left = cluster.status().links.map(({ from, to }) => `${from} ${to}`);
@@ -98,7 +98,7 @@ test('faults that are made at the same time are each taken back alone', async ()
   assert.deepEqual(left, ['n2 n3', 'n3 n2']);
 });
 
-test('a predicate that throws rejects its own wait, and the cluster goes on', async () => {
+test('waitFor rejects with the error that its predicate throws, and the cluster keeps working', async () => {
   const broken = new Error('broken');
   const thrower = (isDue: () => boolean) => () => {
     if (isDue()) throw broken;
@@ -114,7 +114,7 @@ test('a predicate that throws rejects its own wait, and the cluster goes on', as
   await cluster.waitForReady();
 });
 
-test('a wait that asks for the impossible says what it waited for', async () => {
+test('a waitFor timeout error includes the `what` description', async () => {
   const wait = cluster.waitFor(() => false, { timeoutMs: 20, what: 'a miracle' });
   await assert.rejects(wait, {
     code: 'LETO_TIMED_OUT',
@@ -122,7 +122,7 @@ test('a wait that asks for the impossible says what it waited for', async () => 
   });
 });
 
-test('every wait takes a number as its limit', async () => {
+test('every wait method accepts a plain number as its timeout in milliseconds', async () => {
   await using cluster = await startCluster({ nodes: 1 });
   await cluster.kill('n1');
   const timedOut = { code: 'LETO_TIMED_OUT', message: /after 0\.01 s/ };
@@ -135,7 +135,7 @@ test('every wait takes a number as its limit', async () => {
   }
 });
 
-test('events come in order from the call on, also before somebody reads them', async () => {
+test('events() buffers events in order from the call on, even before iteration starts', async () => {
   const events = cluster.events();
   await cluster.pause('n3');
   await cluster.resume('n3');
@@ -147,7 +147,7 @@ test('events come in order from the call on, also before somebody reads them', a
   assert.deepEqual(seen, ['paused', 'resumed']);
 });
 
-test('events and clients outlive a node that is stopped', async () => {
+test('an event stream and a client keep working when a node is stopped and restarted', async () => {
   const [events, client] = [cluster.events(), cluster.client()];
   await client.set('a', 'b');
   await cluster.stop('n3');
@@ -158,7 +158,7 @@ test('events and clients outlive a node that is stopped', async () => {
   assert.ok(seen.has('stopped') && seen.has('restarted'));
 });
 
-test('a method refuses an option that it does not know, since it would do nothing', async () => {
+test('cluster methods reject unknown options with LETO_BAD_OPTION', async () => {
   const misspelt = { delay: 100 } as object;
   const code = 'LETO_BAD_OPTION';
   for (const call of [
@@ -174,7 +174,7 @@ test('a method refuses an option that it does not know, since it would do nothin
   assert.deepEqual(cluster.status().links, []);
 });
 
-test('a transfer to a dead node is refused at once, and says what to do', async () => {
+test('transfer() to a dead node rejects with a hint to restart it', async () => {
   await cluster.kill('n3');
   const message = 'n3 is dead; restart it';
   await assert.rejects(cluster.transfer('n3'), { code: 'LETO_NODE_STATE', message });
@@ -182,7 +182,7 @@ test('a transfer to a dead node is refused at once, and says what to do', async 
   await cluster.waitForReady();
 });
 
-test('an aborted signal closes the cluster, and a start that was aborted leaves none', async (t) => {
+test('aborting `signal` closes the cluster, and startCluster rejects if it is already aborted', async (t) => {
   const controller = new AbortController();
   const other = await endWithTest(t, startCluster({ nodes: 1, signal: controller.signal }));
   const events = other.events();

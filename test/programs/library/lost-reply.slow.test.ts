@@ -1,4 +1,4 @@
-/** `loseNextReply()` does the same on each way to the leader, and on both engines. */
+/** `loseNextReply()` behaves the same through `client()` and `primaryUrl`, on both engines. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -23,12 +23,15 @@ type Open = (options?: RedisOptions) => Redis;
 
 const clusters = new Map<object, Promise<Cluster>>();
 
-/** Runs a test once for each way, on a cluster that all tests of that way share. */
+/**
+ * Runs a test once for each engine and kind of connection. Tests of the same combination share a
+ * cluster.
+ */
 function check(title: string, run: (open: Open, cluster: Cluster) => Promise<void>): void {
   for (const each of ways) {
     const { way, ...options } = each;
     const isSkipped = options.engine === 'sentinel' && skip;
-    test(`${title}: ${way} on ${options.engine}`, { skip: isSkipped }, async (t) => {
+    test(`${title} (${way}, ${options.engine} engine)`, { skip: isSkipped }, async (t) => {
       const starting =
         clusters.get(each) ?? endWithTest(ending, startCluster({ nodes: 1, ...options }));
       clusters.set(each, starting);
@@ -44,7 +47,7 @@ function check(title: string, run: (open: Open, cluster: Cluster) => Promise<voi
 }
 
 check(
-  'the command takes effect, also in a transaction, and each fault hits once',
+  'each loseNextReply() call drops one reply after its command or transaction was applied',
   async (open, cluster) => {
     const sends = [
       (redis: Redis) => redis.incr('count'),
@@ -69,7 +72,7 @@ check(
 );
 
 check(
-  'an aimed fault passes over other commands and keys, and says what it hit',
+  'loseNextReply({ command, key }) skips other commands, and resolves with the matching one',
   async (open, cluster) => {
     const redis = open({ keyPrefix: 'café:' });
     const lost = cluster.loseNextReply({ command: ['INCRBY', 'decr'], key: 'café:a' });
@@ -79,7 +82,7 @@ check(
   },
 );
 
-check('a key is found in a script, but a value is not taken for it', async (open, cluster) => {
+check('loseNextReply({ key }) matches the key of a script, but not an equal value', async (open, cluster) => {
   const redis = open();
   const lost = cluster.loseNextReply({ key: 'count' });
   assert.equal(await redis.rpush('list', 'count'), 1);
@@ -87,7 +90,7 @@ check('a key is found in a script, but a value is not taken for it', async (open
   assert.deepEqual(await lost, ['eval', increment, '1', 'count']);
 });
 
-check('a command that had no effect does not use the fault up', async (open, cluster) => {
+check('loseNextReply() skips failed commands and aborted transactions', async (open, cluster) => {
   const [redis, other] = [open(), open()];
   await redis.set('text', 'a');
   await redis.watch('count');
@@ -102,7 +105,7 @@ check('a command that had no effect does not use the fault up', async (open, clu
 });
 
 check(
-  'a fault that is aimed into a transaction or a pipeline makes the client resend all of it',
+  'losing one reply in a transaction or pipeline makes the client resend the whole batch',
   async (open, cluster) => {
     const redis = open();
     for (const [at, batch] of (['multi', 'pipeline'] as const).entries()) {
@@ -115,7 +118,7 @@ check(
   },
 );
 
-check('a long pipeline takes effect whole', async (open, cluster) => {
+check('a long pipeline is applied completely when its reply is lost', async (open, cluster) => {
   const redis = open(noRetry);
   await redis.ping();
   const pipeline = redis.pipeline();
@@ -126,7 +129,7 @@ check('a long pipeline takes effect whole', async (open, cluster) => {
 });
 
 check(
-  'a fault that waits for a blocked command lets earlier replies pass',
+  'while loseNextReply() waits for a blocked BLPOP, earlier replies are still delivered',
   async (open, cluster) => {
     const redis = open();
     await redis.ping();
@@ -143,7 +146,7 @@ check(
 
 for (const protocol of [2, 3] as const) {
   check(
-    `in RESP${protocol}, a subscriber's messages are not taken for replies`,
+    `in RESP${protocol}, loseNextReply() does not mistake pub/sub messages for replies`,
     async (open, cluster) => {
       const [redis, other] = [open({ protocol }), open()];
       await redis.subscribe('a', 'b');
@@ -158,7 +161,7 @@ for (const protocol of [2, 3] as const) {
 }
 
 check(
-  'a reset disarms a fault, and its promise says that nothing was hit',
+  'reset() cancels a pending loseNextReply(), whose promise rejects',
   async (open, cluster) => {
     const redis = open();
     cluster.loseNextReply();
@@ -169,7 +172,7 @@ check(
   },
 );
 
-test('one fault hits one command, when client() and primaryUrl send at once', async (t) => {
+test('loseNextReply() drops only one reply when client() and primaryUrl send concurrently', async (t) => {
   const cluster = await endWithTest(t, startCluster({ nodes: 1, primaryPort: 0 }));
   const clients = [cluster.client(), endWithTest(t, new Redis(cluster.primaryUrl))];
   for (let round = 1; round <= 5; round += 1) {
@@ -179,7 +182,7 @@ test('one fault hits one command, when client() and primaryUrl send at once', as
   }
 });
 
-test('a program may await the call before it sends the command, as it could in 0.3.0', async (t) => {
+test('awaiting loseNextReply() before sending the command does not hang, as in 0.3.0', async (t) => {
   const cluster = await endWithTest(t, startCluster({ nodes: 1, primaryPort: 0 }));
   const client = cluster.client();
   assert.deepEqual(await cluster.loseNextReply(), []);
@@ -189,7 +192,7 @@ test('a program may await the call before it sends the command, as it could in 0
   assert.equal(await hit, 'incr,count');
 });
 
-test('a wrong aim is refused, and closing the cluster rejects the promise', async (t) => {
+test('loseNextReply() throws on an invalid filter, and rejects when the cluster closes', async (t) => {
   const cluster = await endWithTest(t, startCluster({ nodes: 1, primaryPort: 0 }));
   for (const [aim, message] of [
     [{ comand: 'incr' }, /no option comand; the nearest is command/],

@@ -1,4 +1,4 @@
-/** The library as it ships keeps real time in a test that mocks the timers. */
+/** The shipped library uses real timers even in a test that mocks them. */
 
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
@@ -31,7 +31,7 @@ const program = `
     await cluster.close();
   });`;
 
-test('a cluster starts, waits, reconnects its client, answers on its control socket and ends while all timers are mocked', async (t) => {
+test('a cluster, its client and its control socket work while node:test mocks all timers', async (t) => {
   const options = { cwd: root, env: { ...process.env, LETO_CLUSTER_HOME: temporaryFolder(t) } };
   const { stdout } = await promisify(execFile)(process.execPath, ['-e', program], options);
   assert.equal(stdout, 'LETO_TIMED_OUT\nhello\nn1\n');

@@ -17,7 +17,7 @@ const refused: readonly (readonly [options: unknown, message: string])[] = [
 ];
 
 for (const [options, message] of refused) {
-  test(`the options ${JSON.stringify(options)} are refused with what is meant`, () => {
+  test(`checkOptions rejects ${JSON.stringify(options)} with a helpful message`, () => {
     assert.throws(() => checkOptions(options as StartOptions), {
       code: 'LETO_BAD_OPTION',
       message,
@@ -25,18 +25,18 @@ for (const [options, message] of refused) {
   });
 }
 
-test('an option that is undefined counts as absent', () => {
+test('checkOptions drops options whose value is undefined', () => {
   assert.deepEqual(checkOptions({ nodes: 5, port: undefined } as unknown as StartOptions), {
     nodes: 5,
   });
 });
 
-test('null stands for no HTTP port, no data folder and no password', () => {
+test('checkOptions treats a null httpPort, dataDir or password as not set', () => {
   const options = { httpPort: null, dataDir: null, password: null };
   assert.deepEqual(checkOptions(options as unknown as StartOptions), {});
 });
 
-test('messages speak of options and methods, not of flags and verbs', () => {
+test('inLibraryWords rewrites CLI flags and subcommands in messages as library options and methods', () => {
   assert.equal(inLibraryWords('choose another --data-dir'), 'choose another `dataDir`');
   assert.equal(inLibraryWords('clear them: leto-cluster heal'), 'clear them: cluster.heal()');
   assert.equal(

@@ -1,4 +1,7 @@
-/** A program that starts a cluster and ends as its argument says. The tests beside it run it. */
+/**
+ * A program that starts a cluster and ends in the way that its argument selects. The tests in this
+ * folder run it.
+ */
 
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';

@@ -1,4 +1,4 @@
-/** A cluster that is found by its name: `connectCluster`, the verbs, and `reset()` between tests. */
+/** Named clusters: `connectCluster`, the command line, and `reset()` between tests. */
 
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
@@ -31,7 +31,7 @@ const start = (t: TestContext, options: StartOptions = {}) =>
   endWithTest(t, startCluster({ ...steadyTiming, name, ...options }));
 const connect = (t: TestContext) => endWithTest(t, connectCluster({ name }));
 
-test('the verbs find a named cluster, and down closes it without a trace', async (t) => {
+test('the CLI controls a named library cluster, and `down` closes it and deletes its files', async (t) => {
   const cluster = await start(t);
   const connected = await connect(t);
   assert.equal((await program.run('kill', 'n2', '--name', name)).code, 0);
@@ -42,14 +42,14 @@ test('the verbs find a named cluster, and down closes it without a trace', async
   await assert.rejects(connect(t), /no cluster named shared .* startCluster\(\{ name: 'shared'/);
 });
 
-test('a cluster without a name is not found', async (t) => {
+test('connectCluster does not find an unnamed cluster, and rejects invalid options', async (t) => {
   await endWithTest(t, startCluster({ nodes: 1 }));
   await assert.rejects(connectCluster(), { code: 'LETO_NO_SUCH_CLUSTER' });
   await assert.rejects(connectCluster({ nodes: 1 } as object), /no option nodes; use name/);
   await assert.rejects(connectCluster(name as never), /it must be an object/);
 });
 
-test('a connected cluster has the API of a started one, and closing it only disconnects', async (t) => {
+test('connectCluster returns the same API as startCluster, but close() only disconnects', async (t) => {
   const host = await start(t, { password: 'secret' });
   const cluster = await connect(t);
   for (const member of ['name', 'dataDir', 'isTemporary', 'urls', 'sentinels'] as const)
@@ -79,7 +79,7 @@ test('a connected cluster has the API of a started one, and closing it only disc
   assert.equal(await host.client().get('a'), 'b');
 });
 
-test('a cluster of up -d loses the very next reply, and its faults end with the connection', async (t) => {
+test('loseNextReply() works on a cluster started by `up -d`, and is cancelled on disconnect', async (t) => {
   const passwordFile = join(program.home, 'password');
   await writeFile(passwordFile, 'secret\n', { mode: 0o600 });
   const flags = ['--port', '0', '--primary-port', '0', '--password-file', passwordFile];
@@ -98,7 +98,7 @@ test('a cluster of up -d loses the very next reply, and its faults end with the 
   assert.equal(await redis.incr('later'), 1);
 });
 
-test('a second cluster of the same name works, with a warning, and the name stays with the first', async (t) => {
+test('a second cluster with the same name starts with a warning, and the name still refers to the first', async (t) => {
   const first = await start(t, { nodes: 1 });
   const [[warning], second] = await Promise.all([once(process, 'warning'), start(t, { nodes: 1 })]);
   assert.match(warning.message, /as shared: another cluster has that name/);
@@ -107,7 +107,7 @@ test('a second cluster of the same name works, with a warning, and the name stay
   assert.equal((await connect(t)).url, first.url);
 });
 
-test('the deprecated ControlServer still takes the name of a running cluster', async (t) => {
+test('the deprecated ControlServer.take still works for the name of a running library cluster', async (t) => {
   const cluster = await start(t, { nodes: 1 });
   const server = await ControlServer.take(name, () => {});
   await server.serve(cluster);
@@ -115,7 +115,7 @@ test('the deprecated ControlServer still takes the name of a running cluster', a
   await server.release(false);
 });
 
-test('reset ends every kind of fault, and deletes the keys of all databases', async (t) => {
+test('reset() clears every kind of fault, and deletes the keys of all databases', async (t) => {
   await start(t, { nodes: 5, password: 'secret' });
   const cluster = await connect(t);
   const client = cluster.client({ db: 3 });
@@ -138,7 +138,7 @@ test('reset ends every kind of fault, and deletes the keys of all databases', as
   assert.equal(await client.get('a'), null);
 });
 
-test('reset ends a pause of all clients', async (t) => {
+test('reset() ends a CLIENT PAUSE', async (t) => {
   const cluster = await start(t, { nodes: 1 });
   const client = cluster.client();
   await client.client('PAUSE', 600_000);
@@ -146,7 +146,7 @@ test('reset ends a pause of all clients', async (t) => {
   assert.equal(await client.incr('count'), 1);
 });
 
-test('a program hears of a reply that was lost while it was blocked, and leaves a stopped cluster registered', async () => {
+test('loseNextReply() resolves after a blocked event loop, and a stopped cluster of the same name stays listed', async () => {
   const flags = ['--name', 'kept', '--port', '0', '--nodes', '1'];
   await program.run('up', '-d', ...flags, '--data-dir', join(program.home, 'kept'));
   await program.run('down', '--name', 'kept');
@@ -158,13 +158,13 @@ test('a program hears of a reply that was lost while it was blocked, and leaves 
   assert.deepEqual(await program.run('ps', '--json'), before);
 });
 
-test('reset says what to do if it may not restore the default user', async (t) => {
+test('reset() rejects with instructions if the default user may not run ACL', async (t) => {
   const cluster = await start(t, { nodes: 1 });
   await cluster.client().acl('SETUSER', 'default', '-acl');
   await assert.rejects(cluster.reset(), /NOPERM .* let the default user run ACL again/);
 });
 
-test('reset works on Redis with Sentinel', { skip }, async (t) => {
+test('reset() works on the Redis Sentinel engine', { skip }, async (t) => {
   await start(t, { engine: 'sentinel' });
   const cluster = await connect(t);
   const client = cluster.client();

@@ -1,4 +1,4 @@
-/** What holds at the moment when a wait or a verb resolves, on both engines. */
+/** What is guaranteed when a wait or a cluster method resolves, on both engines. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -13,7 +13,7 @@ const otherThan = ({ id }: { id: string }) => (id === 'n1' ? 'n2' : 'n1');
 for (const engine of ['raft', 'sentinel'] as const) {
   const skip = engine === 'sentinel' && withoutRedis;
 
-  test(`on ${engine}, waitForReady waits for acknowledged writes, and names who lags`, {
+  test(`${engine} engine: waitForReady waits until all nodes have the acknowledged writes, and its timeout names a lagging node`, {
     skip,
   }, async (t) => {
     const cluster = await start(t, { engine, failover: 'fast' });
@@ -42,7 +42,7 @@ for (const engine of ['raft', 'sentinel'] as const) {
     ]);
   });
 
-  test(`on ${engine}, later writes do not prolong waitForReady`, { skip }, async (t) => {
+  test(`${engine} engine: waitForReady resolves even while new writes keep arriving`, { skip }, async (t) => {
     const cluster = await start(t, { engine });
     const node = otherThan(await cluster.leader());
     if (engine === 'raft') await cluster.link((await cluster.leader()).id, node, { delayMs: 100 });
@@ -60,7 +60,7 @@ for (const engine of ['raft', 'sentinel'] as const) {
     assert.equal(pairs.length, 1);
   });
 
-  test(`on ${engine}, a restart, a quorum and a transfer show at once`, { skip }, async (t) => {
+  test(`${engine} engine: status() is up to date as soon as restart, transfer or waitForQuorum resolves`, { skip }, async (t) => {
     const cluster = await start(t, { engine });
     const other = cluster.node(otherThan(await cluster.leader()));
     await other.kill();
@@ -73,7 +73,7 @@ for (const engine of ['raft', 'sentinel'] as const) {
     assert.ok(cluster.status().nodes.filter(({ leader }) => leader === other.id).length >= 2);
   });
 
-  test(`on ${engine}, a replaced leader does not count once its successor is dead`, {
+  test(`${engine} engine: waitForLeader ignores a stale isolated leader after its successor is killed`, {
     skip,
   }, async (t) => {
     const cluster = await start(t, { engine, ...(engine === 'raft' && { checkQuorum: false }) });
@@ -87,7 +87,7 @@ for (const engine of ['raft', 'sentinel'] as const) {
   });
 }
 
-test('waitForReady waits for a Redis that is too busy to give its offset', {
+test('waitForReady waits for a Redis server that is blocked by a busy script', {
   skip: withoutRedis,
 }, async (t) => {
   const cluster = await start(t, { nodes: 1, electionTimeoutMs: [20_000, 30_000] });

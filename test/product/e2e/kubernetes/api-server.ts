@@ -1,6 +1,6 @@
 /**
- * A real API server of Kubernetes with its StatefulSet controller, on the loopback address of a network namespace.
- * There is no scheduler and no kubelet: kubelet.ts stands in for both.
+ * A real Kubernetes API server and StatefulSet controller, on the loopback address of a network
+ * namespace. There is no scheduler and no kubelet: kubelet.ts replaces both.
  */
 
 import { execFile, spawn } from 'node:child_process';
@@ -17,7 +17,7 @@ const run = promisify(execFile);
 const server = 'https://127.0.0.1:6443';
 
 export class ApiServer {
-  /** The words that run kubectl against this server, and against no other. */
+  /** The command line that runs kubectl against this server only. */
   readonly kubectl: readonly string[];
   readonly #socket: string;
 
@@ -27,7 +27,7 @@ export class ApiServer {
     this.#socket = join(folder, 'socket');
   }
 
-  /** `within` are the words that run a command in the network namespace. */
+  /** `within` is the prefix that runs a command in the network namespace. */
   static async start(t: Ending, within: readonly string[]): Promise<ApiServer> {
     const folder = temporaryFolder(t, 'api');
     const api = new ApiServer(folder, within);
@@ -47,7 +47,7 @@ export class ApiServer {
     return (await run(program, [...before, ...words])).stdout;
   }
 
-  /** Resolves with the body of the answer, which is an error's too. */
+  /** Resolves with the response body, even for an error status. */
   async ask(method: string, path: string, body?: object): Promise<string> {
     const json = body ? JSON.stringify(body) : '';
     const headers = {

@@ -1,6 +1,7 @@
 /**
- * Runs the command of a pod, unchanged, as a container would: as the pod's user, with its volumes at their
- * paths, in a network namespace, and on a read-only root that has this machine's programs and today's `leto`.
+ * Runs a pod's command unchanged, as a container would: as the pod's user, with its volumes
+ * mounted, in a network namespace, and on a read-only root that has this machine's programs and the
+ * current build of `leto`.
  */
 
 import { type ChildProcess, spawn } from 'node:child_process';
@@ -10,7 +11,7 @@ import { dirname, join } from 'node:path';
 import { type Ending, endWithTest } from '../../../helpers/resources.js';
 import { root } from '../../style/source-files.js';
 
-/** The parts of a pod that the stand-in for the kubelet reads. */
+/** The parts of a pod that the fake kubelet reads. */
 export interface Pod {
   readonly metadata: { name: string; uid: string; deletionTimestamp?: string };
   readonly spec: {
@@ -49,7 +50,7 @@ export function shellWords(words: readonly string[]): string {
 export class Container {
   /** A program that runs its arguments in this container. */
   readonly entrance: string;
-  /** What the command has printed, in all its runs. */
+  /** The command's output, accumulated across restarts. */
   log = '';
   readonly #pod: Pod;
   readonly #folder: string;
@@ -84,7 +85,7 @@ export class Container {
     return `exec ${shellWords([...chroot, ...env])} "$@"`;
   }
 
-  /** Brings the files of ConfigMaps and Secrets up to date, each in one step. */
+  /** Updates the mounted files of ConfigMaps and Secrets, each with an atomic rename. */
   project(files: MountedFiles): void {
     const { volumes, securityContext } = this.#pod.spec;
     for (const { name, configMap, secret } of volumes) {

@@ -1,6 +1,6 @@
 /**
- * Stands in for the scheduler, the kubelet and DNS in one namespace of Kubernetes: it runs the pods that the API
- * server lists, probes them, and reports their status. Each new pod gets another address.
+ * Fakes the scheduler, the kubelet and DNS for one Kubernetes namespace: it runs the pods that the
+ * API server lists, probes them, and reports their status. Each new pod gets a different address.
  */
 
 import { mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
@@ -16,8 +16,9 @@ const roundIntervalMs = 200;
 const restartMsMin = 2000;
 const probeMsMax = 1000;
 /**
- * `kubectl delete` waits for one pod after the other, and hangs if a pod is replaced by one of the same name just while
- * it begins to watch it. So pods go one at a time, and not at once, as on a real machine.
+ * `kubectl delete` waits for the pods one by one, and hangs if a pod is replaced by one of the same
+ * name just as it starts to watch that pod. Pods are therefore removed one at a time and with a
+ * delay, as on a real machine.
  */
 const removalMsMin = 1000;
 
@@ -37,7 +38,7 @@ interface Listed {
 }
 
 export class Kubelet {
-  /** Has a program for each running pod, by its name, that runs a command in that pod. */
+  /** A folder with one script per running pod, named after the pod, that runs a command in it. */
   readonly entrances: string;
   /** The ids of the clusters whose data a pod has held while it was ready. */
   readonly readyClusters = new Set<string>();
@@ -51,7 +52,7 @@ export class Kubelet {
   readonly #freeHosts: number[];
   readonly #folder: string;
   #names = '';
-  /** When a pod last began to end, or was removed. */
+  /** When a pod last started terminating, or was removed. */
   #endedAtMs = 0;
 
   constructor(t: Ending, api: ApiServer, namespace: string, hosts: Hosts, free: number[]) {
@@ -103,7 +104,7 @@ export class Kubelet {
     for (const name of names) this.#down.delete(name);
   }
 
-  /** Empties the volumes of pods that are down, without a word to Kubernetes. */
+  /** Empties the volumes of pods that are down, without notifying Kubernetes. */
   wipe(...names: string[]): void {
     for (const { volume } of names.map((name) => this.#running(name))) {
       for (const file of readdirSync(volume)) rmSync(join(volume, file), { recursive: true });
@@ -182,7 +183,10 @@ export class Kubelet {
     await this.#ask('DELETE', `pods/${name}`, { gracePeriodSeconds: 0, preconditions: { uid } });
   }
 
-  /** The Service for clients leads to the last ready pod, which is the likeliest to be astray. */
+  /**
+   * Publishes the DNS names. The client Service resolves to the last ready pod, which is the most
+   * likely to have formed a second cluster.
+   */
   async #publishNames(): Promise<void> {
     const names: Record<string, number> = {};
     for (const [name, { host }] of this.#pods)

@@ -1,4 +1,4 @@
-/** A person with kubectl and a namespace of Kubernetes, who types the commands of the manual. */
+/** Simulates an operator who types the manual's kubectl commands in one Kubernetes namespace. */
 
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
@@ -21,7 +21,7 @@ const commandMsMax = 90_000;
 
 export class Operator {
   readonly kubelet: Kubelet;
-  /** The working directory, in which `deploy` is that of the repository. */
+  /** The working directory. Its `deploy` is a link to the repository's folder. */
   readonly folder: string;
 
   /** The pods run on all `hosts` but the first. */
@@ -41,14 +41,16 @@ export class Operator {
     writeFileSync(join(this.folder, 'bin/kubectl'), kubectl, { mode: 0o700 });
   }
 
-  /** Resolves with the output of a line of the shell, and rejects when any part of it fails. */
+  /**
+   * Runs a shell command line and resolves with its output. Rejects if any part of a pipe fails.
+   */
   async type(line: string): Promise<string> {
     const env = { PATH: `${join(this.folder, 'bin')}:${process.env.PATH}`, HOME: this.folder };
     const options = { cwd: this.folder, env, timeout: commandMsMax };
     return (await run('bash', ['-o', 'pipefail', '-c', line], options)).stdout.trim();
   }
 
-  /** Types a block of commands from a section of the manual, and checks the output that it shows. */
+  /** Runs a block of commands from a section of the manual, and checks the documented output. */
   async follow(heading: string, block = 0): Promise<void> {
     for (const { words, output } of documentedCommands(heading, block)) {
       const printed = await this.type(words);
@@ -61,7 +63,7 @@ export class Operator {
     return this.type(`kubectl exec ${pod} -- sh -c '${line}'`);
   }
 
-  /** Repeats the command, because an election may get in its way. */
+  /** Repeats the command until the reply matches, because an election may make it fail. */
   async untilReply(pod: string, command: string, expected: RegExp): Promise<void> {
     await until(async () => expected.test(await this.redis(pod, command).catch(String)));
   }
@@ -79,7 +81,7 @@ export class Operator {
   }
 }
 
-/** Returns the commands of a block in the section of the manual whose heading begins so. */
+/** Returns the commands of a block in the manual's section whose heading starts with `heading`. */
 export function documentedCommands(heading: string, number = 0) {
   const section = readDocument(manual)
     .split(/^#+ /m)

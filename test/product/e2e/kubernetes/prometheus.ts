@@ -1,4 +1,4 @@
-/** A real Prometheus that scrapes the pods with the job of the manual, and the queries that we publish. */
+/** Runs a real Prometheus with the scrape job from the manual, and lists the documented queries. */
 
 import { execFile, spawn } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
@@ -10,7 +10,7 @@ import { blocksOfDocument, readDocument } from '../../docs/documents.js';
 const run = promisify(execFile);
 const page = 'docs/operating/deploy.md';
 
-/** The queries of the page and of the Grafana dashboard. */
+/** Returns the queries from the deployment page and from the Grafana dashboard. */
 export function publishedQueries(): string[] {
   const [, table = ''] = readDocument(page).split('## Useful queries');
   const { panels } = JSON.parse(readDocument('docs/operating/grafana-dashboard.json')) as {
@@ -34,7 +34,7 @@ export function startPrometheus(
   const folder = temporaryFolder(t, 'prometheus');
   const job = blocksOfDocument(page).find(({ language }) => language === 'yaml')?.text ?? '';
   const settings = [
-    // The second is the step of a subquery.
+    // `evaluation_interval` sets the default step of a subquery.
     'global: { scrape_interval: 1s, evaluation_interval: 1s }',
     job.replace('/etc/leto-secret/', ''),
     `      - targets: ['${address}:4001']`,

@@ -1,4 +1,4 @@
-/** Starts clients in processes of their own, and follows what they report. */
+/** Starts clients in separate processes, and collects their reports. */
 
 import { spawn, spawnSync } from 'node:child_process';
 import { createInterface } from 'node:readline';
@@ -21,7 +21,7 @@ export interface RunningClient {
   readonly row: ClientRow;
   readonly key: string;
   readonly acknowledged: string[];
-  /** How many writes and reads in a row have succeeded. */
+  /** The number of consecutive successful rounds of a write and a read. */
   goodRounds: number;
   lastFailure?: string;
 }
@@ -43,7 +43,8 @@ export function startClientProcesses(t: Ending) {
     createInterface(child.stdout).on('line', follow);
     return child.stdin;
   };
-  // Connecting keeps node-redis busy for so long that timeouts of ioredis would fire in the same process.
+  // Each library gets a separate process: node-redis blocks the event loop for so long while it
+  // connects that ioredis would time out.
   const inputs = {
     ioredis: run(process.execPath, nodeClients),
     'node-redis': run(process.execPath, nodeClients),

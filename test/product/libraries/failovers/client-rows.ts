@@ -9,11 +9,14 @@ export interface ClientRow {
   readonly options: Readonly<Record<string, unknown>>;
 }
 
-/** Starts one client. A process of clients reads these as JSON, one a line. */
+/** A request to start one client. A client process reads these as JSON, one per line. */
 export interface ClientTask extends ClientRow {
-  /** The nodes or Sentinels, that of the first leader first. A plain client takes the second. */
+  /**
+   * The ports of the nodes or Sentinels, starting with the initial leader's. A plain client uses
+   * the second.
+   */
   readonly ports: readonly number[];
-  /** The client adds the numbers from 1 on to this set. */
+  /** The key of the set to which the client adds 1, 2, 3, ... */
   readonly key: string;
 }
 

@@ -1,7 +1,8 @@
 /**
- * A process of ioredis or node-redis clients, as python-clients.py is one of redis-py clients. Each writes and reads
- * in turn, awaits every call, and prints `<key> wrote <number>`, `<key> read` or `<key> failed`. It is ended by a
- * kill, because a client that is stuck cannot always be closed.
+ * Runs ioredis or node-redis clients, as python-clients.py does for redis-py. Each client
+ * alternates between a write and a read, awaits every call, and prints `<key> wrote <number>`,
+ * `<key> read` or `<key> failed`. The test kills this process, because a stuck client cannot always
+ * be closed.
  */
 
 import { createInterface } from 'node:readline';
@@ -22,7 +23,7 @@ function openIoredis({ mode, options, ports }: ClientTask): { write: Send; read:
     plain: () => new Redis({ ...nodes[1], ...options }),
   }[mode]();
   client.on('error', () => {});
-  // It closes for good when `+switch-master` arrives while it is connecting.
+  // ioredis closes permanently if `+switch-master` arrives while it is connecting.
   if (options.failoverDetector) client.on('end', () => client.connect().catch(() => {}));
   return { write: (key, member) => client.sadd(key, member), read: (key) => client.scard(key) };
 }
@@ -62,5 +63,5 @@ async function work(task: ClientTask): Promise<never> {
 }
 
 for await (const line of createInterface(process.stdin)) void work(JSON.parse(line));
-// The pipe closes also when the test is killed.
+// stdin closes even if the test is killed, so this process never outlives it.
 process.exit();

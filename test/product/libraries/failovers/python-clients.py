@@ -50,6 +50,6 @@ def work(key, mode, options, ports, library):
         time.sleep(ROUND_INTERVAL_SECONDS)
 
 
-# The pipe closes also when the test is killed.
+# stdin closes even if the test is killed, so this process never outlives it.
 for line in sys.stdin:
     threading.Thread(target=work, kwargs=json.loads(line), daemon=True).start()

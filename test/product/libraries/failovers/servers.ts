@@ -1,4 +1,7 @@
-/** The servers of the table: our nodes in each mode, Redis with Sentinel, and Redis Cluster. */
+/**
+ * The servers in the failover table: our nodes in each follower mode, Redis with Sentinel, and
+ * Redis Cluster.
+ */
 
 import { spawn } from 'node:child_process';
 import { type StartOptions, startCluster } from '../../../../src/programs/library/index.js';
@@ -12,7 +15,7 @@ export const tableFaults = ['kill', 'pause', 'isolate', 'dead follower'] as cons
 export type TableFault = (typeof tableFaults)[number];
 
 export interface FaultyServers {
-  /** What clients are given; see `ClientTask`. */
+  /** The ports that clients connect to. See `ClientTask`. */
   readonly ports: readonly number[];
   /** Resolves with the port of the master, once the fault has had its effect. The fault is never healed. */
   inject(fault: TableFault): Promise<number>;
@@ -49,7 +52,10 @@ async function startEngine(t: Ending, options: StartOptions): Promise<FaultyServ
   };
 }
 
-/** One master has two replicas and all slots but two. Those belong to two more masters, which a failover needs as voters. */
+/**
+ * Starts a Redis Cluster in which one master has two replicas and all but two slots. Two more
+ * masters own one slot each, because a failover needs them as voters.
+ */
 async function startRedisCluster(t: Ending): Promise<FaultyServers> {
   const slots = [['2', '16383'], null, null, ['0', '0'], ['1', '1']];
   const first = await reservePorts(2 * slots.length);

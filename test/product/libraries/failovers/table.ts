@@ -1,4 +1,4 @@
-/** The table of clients and faults in docs/guides/clients.md: how it is measured, written and read. */
+/** Measures, writes and reads the table of clients and faults in docs/guides/clients.md. */
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { Endings } from '../../../helpers/resources.js';
@@ -17,7 +17,7 @@ export function documentTable(table: string): void {
   writeFileSync(page, readFileSync(page, 'utf8').replace(tablePattern, table));
 }
 
-/** Writes an option as its language does. */
+/** Formats an option in the syntax of the client's language. */
 function optionText({ library }: ClientRow, [name, value]: [string, unknown]): string {
   if (library === 'redis-py') return `${name}=${value === true ? 'True' : value}`;
   const text = JSON.stringify(value)
@@ -26,13 +26,13 @@ function optionText({ library }: ClientRow, [name, value]: [string, unknown]): s
   return `${name}: ${text.replaceAll('"', "'")}`;
 }
 
-/** Returns the cells that tell a line from all others. */
+/** Returns the leading cells, which identify a row of the table. */
 function headOf(row: ClientRow, { server }: Setup): string {
   const options = Object.entries(row.options).map((option) => `\`${optionText(row, option)}\``);
   return `| ${row.library}, ${row.mode} | ${options.join(', ') || 'none'} | ${server} |`;
 }
 
-/** Returns what the docs say now; undefined for a new line. */
+/** Returns the currently documented result, or undefined if the row is not in the docs yet. */
 export function documentedCell(row: ClientRow, setup: Setup, fault: TableFault) {
   const head = headOf(row, setup);
   const line = documentedTable()

@@ -1,4 +1,6 @@
-/** Runs all clients of one mode through the faults of a setup, and says what became of each. */
+/**
+ * Runs all clients of one mode through the faults of a setup, and reports each client's outcome.
+ */
 
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Redis } from 'ioredis';
@@ -8,7 +10,7 @@ import { type RunningClient, startClientProcesses } from './client-processes.js'
 import { type ClientRow, clientRows } from './client-rows.js';
 import type { Setup, TableFault } from './servers.js';
 
-/** This many rounds without an error reach every replica that a client may choose. */
+/** This many error-free rounds are enough to reach every replica that a client may choose. */
 const goodRoundsMin = 15;
 const pollIntervalMs = 100;
 const startMsMax = 120_000;
@@ -23,14 +25,14 @@ export interface TableCell {
   readonly text: string;
 }
 
-/** The faults happen at the same time, each to servers of its own. */
+/** Runs the faults concurrently, each on a separate set of servers. */
 export async function runTrials(
   t: Ending,
   setup: Setup,
   patienceMs: Patience,
 ): Promise<TableCell[]> {
   const starts = setup.faults.map(async (fault) => ({ fault, ...(await setup.start(t)) }));
-  // Nothing may start after the test has ended.
+  // Wait for every start, even after a failure, so that nothing starts after the test has ended.
   await Promise.allSettled(starts);
   const started = await Promise.all(starts);
   const startClient = startClientProcesses(t);
@@ -43,7 +45,8 @@ export async function runTrials(
     // On Redis, timing decides whether a kill or a pause loses writes, and whether a client leaves an isolated master.
     const isRedis = setup.server === 'Redis';
     const countsLoss = !isRedis || (fault !== 'kill' && fault !== 'pause');
-    // So it does for a client of Redis Cluster anywhere, because an isolated node goes on naming itself.
+    // Timing also decides this for Redis Cluster clients on our nodes, because an isolated node
+    // keeps reporting itself as the master.
     const countsRecovery = fault !== 'isolate' || (!isRedis && setup.mode !== 'Cluster');
     const cellOf = async (client: RunningClient): Promise<TableCell> => {
       const { row } = client;
