@@ -16,7 +16,7 @@ const execute = promisify(execFile);
 /** The test fails if a node is not ready within this time. */
 const readyMsMax = 60_000;
 /** The polling interval while a node starts. */
-const lookIntervalMs = 50;
+const pollIntervalMs = 50;
 /** A cluster uses consecutive ports, so each documented port maps to a range of this many. */
 const neighboursMax = 10;
 
@@ -33,7 +33,7 @@ const usualRaftPort = 15379;
 const portForm = /(?<=(?:^|[\s"':,/])(?:[\w.-]*):|-p |-http-port |-port )\d{4,5}(?=\D|$)/g;
 
 /** Matches commands that stay in the foreground, so a reader needs another terminal for each. */
-const inFront =
+const foregroundCommand =
   /^(leto (?!.*-(verify|backup|init|h|-help)\b)|leto-cluster (up(?!.* -d)\b|(events|logs).* -f\b))/;
 
 /**
@@ -96,7 +96,7 @@ export class Walk {
     const differences: string[] = [];
     for (const { line, words, output } of commandsOf(block)) {
       const command = this.#withOwnPorts(words);
-      if (inFront.test(command)) {
+      if (foregroundCommand.test(command)) {
         if (!this.#running.some((one) => one.words === command)) this.#start(command);
         continue;
       }
@@ -125,7 +125,7 @@ export class Walk {
       // The nodes of a static cluster serve Redis clients at other ports, and all of them redirect.
       if (leader === id || printed.includes('Could not connect')) return;
       if (port !== undefined) await this.#run(`redis-cli -p ${port} raft transfer ${id}`);
-      await pause(lookIntervalMs);
+      await pause(pollIntervalMs);
     }
   }
 
@@ -203,7 +203,7 @@ export class Walk {
       while (!(await this.#isReady(words))) {
         if (child.exitCode !== null) throw new Error(`it ended with ${child.exitCode}: ${words}`);
         if (performance.now() > deadlineMs) throw new Error(`it is not ready: ${words}`);
-        await pause(lookIntervalMs);
+        await pause(pollIntervalMs);
       }
       this.#readyCount += 1;
     }

@@ -9,7 +9,9 @@ const skip = missing('redis-cli') || missing('curl') || missing('openssl');
 for (const name of documents()) {
   const blocks = blocksOfDocument(name);
   for (const walkName of walkNames(blocks)) {
-    test(`the shell commands in ${name} print the documented output (${walkName})`, { skip }, async () => {
+    test(`the shell commands in ${name} print the documented output (${walkName})`, {
+      skip,
+    }, async () => {
       const walk = await Walk.begin();
       try {
         for (const block of blocks) {

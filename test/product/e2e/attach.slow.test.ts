@@ -22,25 +22,29 @@ function attach(t: TestContext): Terminal {
   return terminal;
 }
 
-test('attach shows a cluster run by another process, and quitting leaves the cluster running', options, async (t) => {
-  const port = String(await reservePorts(3));
-  assert.equal((await program.run('up', '-d', '-p', port, ...steadyFlags)).code, 0);
-  const terminal = attach(t);
-  await terminal.shows(allServing);
-  await terminal.shows(selected('n1'));
-  assert.equal((await program.run('kill', 'n2')).code, 0);
-  await terminal.shows(card('n2', '✗ DEAD'));
-  terminal.keys('q');
-  const left = await terminal.shows(/ended with 0/);
-  assert.match(left, /left default, which keeps running; stop it with: leto-cluster down/);
-  const { nodes } = JSON.parse((await program.run('status', '--json')).stdout) as Status;
-  assert.deepEqual(
-    nodes.map(({ state }) => state),
-    ['running', 'dead', 'running'],
-  );
+test(
+  'attach shows a cluster run by another process, and quitting leaves the cluster running',
+  options,
+  async (t) => {
+    const port = String(await reservePorts(3));
+    assert.equal((await program.run('up', '-d', '-p', port, ...steadyFlags)).code, 0);
+    const terminal = attach(t);
+    await terminal.shows(allServing);
+    await terminal.shows(selected('n1'));
+    assert.equal((await program.run('kill', 'n2')).code, 0);
+    await terminal.shows(card('n2', '✗ DEAD'));
+    terminal.keys('q');
+    const left = await terminal.shows(/ended with 0/);
+    assert.match(left, /left default, which keeps running; stop it with: leto-cluster down/);
+    const { nodes } = JSON.parse((await program.run('status', '--json')).stdout) as Status;
+    assert.deepEqual(
+      nodes.map(({ state }) => state),
+      ['running', 'dead', 'running'],
+    );
 
-  terminal.keys(`clear; ${process.execPath} ${programFile} attach; echo ended with $?`, 'Enter');
-  await terminal.shows(card('n2', '✗ DEAD'));
-  assert.equal((await program.run('down')).code, 0);
-  assert.match(await terminal.shows(/ended with 0/), /cluster default has ended/);
-});
+    terminal.keys(`clear; ${process.execPath} ${programFile} attach; echo ended with $?`, 'Enter');
+    await terminal.shows(card('n2', '✗ DEAD'));
+    assert.equal((await program.run('down')).code, 0);
+    assert.match(await terminal.shows(/ended with 0/), /cluster default has ended/);
+  },
+);

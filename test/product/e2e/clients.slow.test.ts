@@ -28,16 +28,12 @@ before(async () => {
 
 const cli = { skip: missing('redis-cli') };
 
-test(
-  'redis-cli: a value written on the leader can be read on every node',
-  cli,
-  async () => {
-    assert.equal(await redisCli(leaderPort, 'set', 'a', 'b'), 'OK');
-    for (const { port } of cluster.addresses()) {
-      assert.equal(await redisCli(port, 'get', 'a'), 'b');
-    }
-  },
-);
+test('redis-cli: a value written on the leader can be read on every node', cli, async () => {
+  assert.equal(await redisCli(leaderPort, 'set', 'a', 'b'), 'OK');
+  for (const { port } of cluster.addresses()) {
+    assert.equal(await redisCli(port, 'get', 'a'), 'b');
+  }
+});
 
 test("redis-cli: a follower rejects a write with the leader's id and address", cli, async () => {
   const { leader } = cluster.status();

@@ -51,9 +51,9 @@ test('`up -d` starts without a damaged node and exits with code 4, and the sugge
   for (const [verb, state] of Object.entries(effects)) {
     // The previous fault may have deposed the leader.
     await until(async () => JSON.parse((await program.run('status', '--json')).stdout).ready);
-    const met = JSON.parse((await program.run(verb, 'leader', '--json')).stdout);
-    assert.deepEqual([met.verb, met.nodes.length], [verb, 1]);
-    const [id] = met.nodes;
+    const result = JSON.parse((await program.run(verb, 'leader', '--json')).stdout);
+    assert.deepEqual([result.verb, result.nodes.length], [verb, 1]);
+    const [id] = result.nodes;
     const { nodes, links } = JSON.parse(
       (await program.run('status', '--json')).stdout,
     ) as StatusDocument;

@@ -104,7 +104,9 @@ test('/healthz and password-protected /metrics accept any Host header, except ov
   assert.equal(await statuses(2, '127.0.0.1', guarded), '403 403 403');
 });
 
-test('compose.yaml builds the image in one service and never pulls it', { skip: missing('docker-compose') }, () => {
+test('compose.yaml builds the image in one service and never pulls it', {
+  skip: missing('docker-compose'),
+}, () => {
   const words = ['--file', join(root, 'deploy/compose.yaml'), 'config', '--format', 'json'];
   const { services } = JSON.parse(execFileSync('docker-compose', words, { encoding: 'utf8' }));
   const images = Object.values<Record<string, unknown>>(services).map(
@@ -113,7 +115,9 @@ test('compose.yaml builds the image in one service and never pulls it', { skip: 
   assert.deepEqual(images, ['leto never true', 'leto never false', 'leto never false']);
 });
 
-test('.gitignore and .dockerignore cover the secret files of compose.yaml', { skip: missing('git') }, () => {
+test('.gitignore and .dockerignore cover the secret files of compose.yaml', {
+  skip: missing('git'),
+}, () => {
   const files = [...deployed('compose.yaml').matchAll(/^ {4}file: (.+)$/gm)];
   assert.equal(files.length, 2);
   const ignored = readFileSync(join(root, '.dockerignore'), 'utf8').split('\n');

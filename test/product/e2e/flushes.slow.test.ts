@@ -60,7 +60,8 @@ for (const [options, expected] of [
 }
 
 for (const line of ['up --headless --port 0 -n 1 --flush', 'bench', 'check', 'stress'])
-  test(`leto-cluster ${line} flushes log batches, files and folders to disk`, (t) => assertFlushes(t, programFile, ...line.split(' ')));
+  test(`leto-cluster ${line} flushes log batches, files and folders to disk`, (t) =>
+    assertFlushes(t, programFile, ...line.split(' ')));
 
 test('leto flushes log batches, files and folders to disk', async (t) => {
   const port = await reservePorts(2);

@@ -50,7 +50,7 @@ test('floods of pipelined commands and idle connections cause no election and no
   await cluster.waitForReady();
   const load = new WriteLoad(leaderIn(cluster), 2);
   await load.acknowledged(100);
-  const isCalmWith = (clientCount: number, use: (sockets: Socket[]) => Promise<unknown>) =>
+  const assertUndisturbedBy = (clientCount: number, use: (sockets: Socket[]) => Promise<unknown>) =>
     keepsTerm(cluster, async (port) => {
       const { unknown, refused } = load.tally;
       const connecting = Array.from({ length: clientCount }, () => connectTo(port, t));
@@ -62,7 +62,7 @@ test('floods of pipelined commands and idle connections cause no election and no
   for (const [name, command] of Object.entries(pipelines)) {
     await t.test(name, async () => {
       const pipeline = command.repeat(pipelineLength);
-      await isCalmWith(greedyClients, async (sockets) => {
+      await assertUndisturbedBy(greedyClients, async (sockets) => {
         const sent = sockets.map((socket) => sendPipeline(socket, pipeline, `end of ${name}`));
         await Promise.all(sent);
         await load.acknowledged(10);
@@ -70,7 +70,7 @@ test('floods of pipelined commands and idle connections cause no election and no
     });
   }
   await t.test('idle connections', async () => {
-    await isCalmWith(idleClients, () => load.acknowledged(100));
+    await assertUndisturbedBy(idleClients, () => load.acknowledged(100));
   });
   await load.stop();
 });

@@ -61,26 +61,30 @@ for (const signal of ['SIGTERM', 'SIGINT'] as const) {
   });
 }
 
-test('repeated SIGHUP terminates `up` while a disk flush hangs, and its temporary data is deleted', needs, async (t) => {
-  const nodes = await LetoNodes.create(t);
-  const flags = ['--nodes', '1', '--flush', '--port', `${nodes.respPort(1)}`];
-  const { start, hang, cwd, temporary } = run(
-    t,
-    programFile,
-    'up',
-    ...flags,
-    '--ready-file',
-    'ready',
-  );
-  const child = start();
-  await until(() => existsSync(join(cwd, 'ready')));
-  await hang(() => nodes.ask(1, 'set', 'key', 'stuck').catch(() => {}));
-  await signalUntilEnded(child, 'SIGHUP');
-  assert.deepEqual(
-    readdirSync(temporary).filter((name) => name.startsWith('leto-cluster-')),
-    [],
-  );
-});
+test(
+  'repeated SIGHUP terminates `up` while a disk flush hangs, and its temporary data is deleted',
+  needs,
+  async (t) => {
+    const nodes = await LetoNodes.create(t);
+    const flags = ['--nodes', '1', '--flush', '--port', `${nodes.respPort(1)}`];
+    const { start, hang, cwd, temporary } = run(
+      t,
+      programFile,
+      'up',
+      ...flags,
+      '--ready-file',
+      'ready',
+    );
+    const child = start();
+    await until(() => existsSync(join(cwd, 'ready')));
+    await hang(() => nodes.ask(1, 'set', 'key', 'stuck').catch(() => {}));
+    await signalUntilEnded(child, 'SIGHUP');
+    assert.deepEqual(
+      readdirSync(temporary).filter((name) => name.startsWith('leto-cluster-')),
+      [],
+    );
+  },
+);
 
 test(
   'a single SIGINT terminates a backup whose flush hangs, and the partial file is deleted',

@@ -74,8 +74,8 @@ for (const [name, ask, skip] of asks) {
     assert.equal((await program.run('restart', old)).code, 0);
     await until(async () => (await ask('GET', `${urls.get(old)}/healthz`)).status === 200);
     assert.deepEqual(await ask('GET', `${urls.get(old)}/db/a`), { status: 200, body: 'two' });
-    const told = JSON.parse((await ask('GET', `${urls.get(old)}/status`)).body);
-    assert.deepEqual([told.id, told.state], [old, 'running']);
+    const response = JSON.parse((await ask('GET', `${urls.get(old)}/status`)).body);
+    assert.deepEqual([response.id, response.state], [old, 'running']);
     assert.equal((await ask('PUT', `${urls.get(old)}/db/a`, 'three')).status, 200);
     assert.equal((await ask('DELETE', `${urls.get(old)}/db/a`)).status, 200);
     for (const url of urls.values()) assert.equal((await ask('GET', `${url}/db/a`)).status, 404);

@@ -23,7 +23,7 @@ async function connect(t: TestContext, port: number): Promise<Redis> {
   return client;
 }
 
-async function lettersAt(t: TestContext, port: number): Promise<string | undefined> {
+async function eventFlagsAt(t: TestContext, port: number): Promise<string | undefined> {
   const reply = await (await connect(t, port)).config('GET', 'notify-keyspace-events');
   return (reply as string[])[1];
 }
@@ -55,7 +55,7 @@ for (const engine of ['raft', 'sentinel'] as const) {
     await expire('after');
     await old.restart();
     await cluster.waitForReady();
-    assert.equal(await lettersAt(t, old.port), 'xE');
+    assert.equal(await eventFlagsAt(t, old.port), 'xE');
   });
 }
 
@@ -97,7 +97,7 @@ test('up --notify-keyspace-events applies the setting to every node', async (t) 
   const program = Program.create(t);
   await program.run('up', '-d', '--port', '0', ...steadyFlags, '--notify-keyspace-events', 'KEA');
   const { nodes } = JSON.parse((await program.run('status', '--json')).stdout);
-  for (const { respPort } of nodes) assert.equal(await lettersAt(t, respPort), 'AKE');
+  for (const { respPort } of nodes) assert.equal(await eventFlagsAt(t, respPort), 'AKE');
 });
 
 test('leto reads notify-keyspace-events from its settings file', async (t) => {
@@ -105,5 +105,5 @@ test('leto reads notify-keyspace-events from its settings file', async (t) => {
   const file = join(nodes.folder, 'leto.conf');
   await writeFile(file, 'notify-keyspace-events "K$"\n');
   await nodes.run(1, '-config', file).says(/id1 is running/);
-  assert.equal(await lettersAt(t, nodes.respPort(1)), '$K');
+  assert.equal(await eventFlagsAt(t, nodes.respPort(1)), '$K');
 });

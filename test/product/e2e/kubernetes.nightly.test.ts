@@ -19,14 +19,18 @@ const apply = 'kubectl apply -f deploy/kubernetes.yaml';
 const five = ['leto-0', 'leto-1', 'leto-2', 'leto-3', 'leto-4'];
 const four = five.slice(0, 4);
 
-test('the Kubernetes manifest and the documented commands work against a real API server', { skip }, async (t) => {
+test('the Kubernetes manifest and the documented commands work against a real API server', {
+  skip,
+}, async (t) => {
   const hosts = await Hosts.create(t, 7);
   const api = await ApiServer.start(t, hosts.on(1));
   await t.test('a new cluster', async (t) => {
     await api.run('label', 'namespace/default', 'pod-security.kubernetes.io/enforce=restricted');
     const operator = new Operator(t, api, 'default', hosts);
     await step(t, 'starts under the restricted Pod Security profile', operator, create);
-    await step(t, 'has data for every documented Prometheus query', operator, () => scrape(t, operator, hosts));
+    await step(t, 'has data for every documented Prometheus query', operator, () =>
+      scrape(t, operator, hosts),
+    );
     await step(t, 'scales up, and keeps its size when the manifest is reapplied', operator, grow);
     await step(t, 'recovers when the volume of the first pod is replaced', operator, replace);
     await step(t, 'scales down, and lets a removed pod rejoin', operator, shrink);
@@ -59,7 +63,7 @@ async function step(
   assert.ok(isDone, logs.join('\n'));
 }
 
-async function allHoldTheBalance(operator: Operator, pods: readonly string[]): Promise<void> {
+async function untilAllHaveBalance(operator: Operator, pods: readonly string[]): Promise<void> {
   await operator.untilReady(...pods);
   for (const pod of pods) await operator.untilReply(pod, 'get balance', /^100$/);
   const voters = new RegExp(`\nvoters(\n(${pods.join('|')})){${pods.length}}\nlearners`);
@@ -75,7 +79,7 @@ function init(operator: Operator): Promise<string> {
 async function create(operator: Operator): Promise<void> {
   await operator.follow('Create the cluster');
   await operator.untilReply('leto-2', 'set balance 100', /^OK$/);
-  await allHoldTheBalance(operator, five.slice(0, 3));
+  await untilAllHaveBalance(operator, five.slice(0, 3));
   await assert.rejects(init(operator), /"leto-cluster" already exists/);
   const policy = 'kubectl get pod/leto-0 -o jsonpath={.spec.containers[0].imagePullPolicy}';
   assert.equal(await operator.type(policy), 'IfNotPresent');
@@ -102,20 +106,20 @@ async function grow(operator: Operator): Promise<void> {
   await operator.follow('Add and remove pods');
   await operator.type(apply);
   assert.equal(await operator.replicas(), '5');
-  await allHoldTheBalance(operator, five);
+  await untilAllHaveBalance(operator, five);
 }
 
 async function replace(operator: Operator): Promise<void> {
   await operator.follow('Replace a volume');
   await operator.untilSays('leto-0', /has lost its data.*has joined/s);
-  await allHoldTheBalance(operator, five);
+  await untilAllHaveBalance(operator, five);
 }
 
 async function shrink(operator: Operator): Promise<void> {
   await operator.follow('Add and remove pods', 1);
-  await allHoldTheBalance(operator, four);
+  await untilAllHaveBalance(operator, four);
   await operator.follow('Add and remove pods');
-  await allHoldTheBalance(operator, five);
+  await untilAllHaveBalance(operator, five);
 }
 
 async function loseMajority(operator: Operator): Promise<void> {
@@ -138,7 +142,7 @@ async function loseMajority(operator: Operator): Promise<void> {
 async function restore(operator: Operator): Promise<void> {
   await operator.type('kubectl scale statefulset/leto --replicas=3');
   for (const block of [0, 1, 2]) await operator.follow('Restore a backup', block);
-  await allHoldTheBalance(operator, five.slice(0, 3));
+  await untilAllHaveBalance(operator, five.slice(0, 3));
   // The volumes of the pods that were scaled away are gone too.
   assert.equal((await operator.type('kubectl get pvc -o name')).split('\n').length, 3);
 }
@@ -166,6 +170,6 @@ async function upgrade(operator: Operator): Promise<void> {
   operator.kubelet.readyClusters.clear();
   await operator.type('kubectl delete pvc/data-leto-3 pod/leto-3');
   await operator.type(commands.at(-1) ?? '');
-  await allHoldTheBalance(operator, four);
+  await untilAllHaveBalance(operator, four);
   assert.equal(operator.kubelet.readyClusters.size, 1);
 }

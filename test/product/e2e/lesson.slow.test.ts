@@ -18,7 +18,7 @@ import { fixtureText } from '../releases/format-fixtures.js';
 const program = Program.create(fileEnding());
 const lessons = readLessons();
 
-function notesIn(stdout: string): TimedLessonEvent[] {
+function eventsIn(stdout: string): TimedLessonEvent[] {
   return stdout
     .trim()
     .split('\n')
@@ -34,11 +34,11 @@ function earlySteps(notes: readonly TimedLessonEvent[]): string[] {
  * Runs a lesson to its end with --auto. The lesson controls time, so a busy machine does not affect
  * the result.
  */
-async function notesOfWhole(name: string, file: string): Promise<TimedLessonEvent[]> {
+async function runToEnd(name: string, file: string): Promise<TimedLessonEvent[]> {
   const flags = ['--auto', '--json', '--report', file, '--name', name];
   const { code, stdout, stderr } = await program.run('lesson', name, ...flags);
   assert.equal(code, 0, stderr + stdout);
-  const notes = notesIn(stdout);
+  const notes = eventsIn(stdout);
   assert.deepEqual(earlySteps(notes), [], 'complete before anything was done');
   return notes;
 }
@@ -61,9 +61,11 @@ describe('lessons', { concurrency: 2 }, () => {
   for (const lesson of lessons) {
     const { name, steps } = lesson;
     const skip = needsRedis(lesson) && missing('redis-server');
-    test(`lesson ${name} completes with --auto, and its report lists the evidence for each step`, { skip }, async () => {
+    test(`lesson ${name} completes with --auto, and its report lists the evidence for each step`, {
+      skip,
+    }, async () => {
       const file = join(program.home, `${name}.md`);
-      const notes = await notesOfWhole(name, file);
+      const notes = await runToEnd(name, file);
       const evidence = notes.flatMap((note) => (note.type === 'evidence' ? [note.text] : []));
       assert.equal(evidence.length, steps.filter(({ answer }) => answer !== '').length);
       const end = notes.at(-1);
@@ -94,7 +96,7 @@ test('lesson --web prints the URL of its page and runs to the end', async () => 
   const { code, stdout, stderr } = await program.run('lesson', 'first-write', ...flags);
   assert.equal(code, 0, stderr + stdout);
   assert.match(stderr, /^leto-cluster: page: http:\/\/127\.0\.0\.1:\d+\/#\S+$/m);
-  const end = notesIn(stdout).at(-1);
+  const end = eventsIn(stdout).at(-1);
   assert.ok(end?.type === 'end' && end.outcome.type === 'done');
 });
 
@@ -117,7 +119,7 @@ test('a lesson advances on Enter or on a command from another shell, and Ctrl-C 
   await says(/"type":"step","number":3/);
   child.stdin?.write('\n');
   await says(/"type":"step","number":4/);
-  const by = notesIn(output()).flatMap((note) => (note.type === 'evidence' ? [note.by] : []));
+  const by = eventsIn(output()).flatMap((note) => (note.type === 'evidence' ? [note.by] : []));
   assert.deepEqual(by, ['student', 'program']);
   const status = await program.run('status', '--name', 'lesson', '--json');
   assert.ok((JSON.parse(status.stdout) as Status).nodes.some(({ state }) => state === 'dead'));

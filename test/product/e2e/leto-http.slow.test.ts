@@ -24,9 +24,9 @@ test('an HTTP write at a follower is redirected to the leader, and reaches every
   const text = 'raft.Server: Not current leader';
   await retryUntil('the leader changed', async () => {
     const [leader, follower] = await nodes.roles();
-    const told = await nodes.http(follower, '/db/a', { ...request, redirect: 'manual' });
+    const response = await nodes.http(follower, '/db/a', { ...request, redirect: 'manual' });
     const location = `http://127.0.0.1:${nodes.httpPort(leader)}/db/a`;
-    return told.status === 307 && told.location === location && told.text === text;
+    return response.status === 307 && response.location === location && response.text === text;
   });
   assert.equal((await nodes.http(3, '/db/a', request)).status, 200);
   for (const number of [1, 2, 3]) assert.equal((await nodes.http(number, '/db/a')).text, 'one');
@@ -36,17 +36,21 @@ test('an HTTP write at a follower is redirected to the leader, and reaches every
   const refused = await ask(nodes.httpPort(1), 'GET /db/a', undefined, foreign);
   assert.equal(refused.status, 403);
 
-  await t.test('curl -L follows the redirect to the leader', { skip: missing('curl') }, async () => {
-    const url = `http://localhost:${nodes.httpPort(3)}/db/a`;
-    await retryUntil(
-      'an HTTP request was refused',
-      async () => (await curl('-L', '-X', 'PUT', '--data-binary', 'two', url)).status === 200,
-    );
-    await retryUntil(
-      'an HTTP request was refused',
-      async () => (await curl('-L', url)).body === 'two',
-    );
-  });
+  await t.test(
+    'curl -L follows the redirect to the leader',
+    { skip: missing('curl') },
+    async () => {
+      const url = `http://localhost:${nodes.httpPort(3)}/db/a`;
+      await retryUntil(
+        'an HTTP request was refused',
+        async () => (await curl('-L', '-X', 'PUT', '--data-binary', 'two', url)).status === 200,
+      );
+      await retryUntil(
+        'an HTTP request was refused',
+        async () => (await curl('-L', url)).body === 'two',
+      );
+    },
+  );
   await t.test('the error for an HTTP port in use names the -http flag', async () => {
     const port = nodes.httpPort(1);
     const node = nodes.run(4, '-http', `:${port}`);
@@ -67,8 +71,8 @@ test('a follower answers HTTP writes with 503 while the leader has no HTTP port,
   await retryUntil('the leader changed', async () => {
     await nodes.command(1, 'del', 'a');
     await nodes.ask(2, 'raft', 'transfer', 'id1');
-    const told = await nodes.http(2, '/db/a', { method: 'PUT', body: 'x' });
-    return told.status === 503 && told.text === text;
+    const response = await nodes.http(2, '/db/a', { method: 'PUT', body: 'x' });
+    return response.status === 503 && response.text === text;
   });
   assert.equal((await nodes.http(2, '/db/a')).status, 404);
 

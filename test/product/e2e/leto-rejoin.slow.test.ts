@@ -51,7 +51,7 @@ async function fillLog(t: TestContext, nodes: LetoNodes, log = longLog): Promise
  * Starts a proxy in front of a node's Raft port. It forwards only the first part of the log until
  * `open` is called.
  */
-async function gateBefore(t: TestContext, port: number) {
+async function startGate(t: TestContext, port: number) {
   let bytesLeft = gateBytesMax;
   const stalled = new Set<Socket>();
   const server = createServer((outer) => {
@@ -78,7 +78,7 @@ async function gateBefore(t: TestContext, port: number) {
 /** Starts a node that joins, and resolves when it has some of the log, but not the entry that adds it. */
 async function beginJoin(t: TestContext, nodes: LetoNodes, number: number, ...flags: string[]) {
   await fillLog(t, nodes);
-  const gate = await gateBefore(t, nodes.raftPort(number));
+  const gate = await startGate(t, nodes.raftPort(number));
   const joiner = nodes.run(number, ...flags, ...gate.flags);
   await untilListed(nodes, number, 'voters', 'id1');
   return { joiner, gate };
@@ -180,7 +180,7 @@ test('a node that restarts before it learns of its promotion catches up as a vot
   const { nodes, viaFirst } = await startVoters(t, 2);
   // The leader measures a learner's lag in entries, so a few large ones do not delay promotion.
   await fillLog(t, nodes, { entries: 10, valueBytes: 500_000 });
-  const gate = await gateBefore(t, nodes.raftPort(3));
+  const gate = await startGate(t, nodes.raftPort(3));
   const joiner = await nodes.join(3, 1, ...gate.flags);
   await untilListed(nodes, 3, 'voters', 'id1');
   assert.deepEqual(await fieldOf(nodes, 3, 'voters'), ['id1', 'id2']);

@@ -12,7 +12,7 @@ import { steadyFlags } from '../../helpers/timing.js';
 
 const program = Program.create(fileEnding());
 
-async function done(...args: string[]): Promise<string> {
+async function succeed(...args: string[]): Promise<string> {
   const { code, stdout, stderr } = await program.run(...args);
   assert.equal(code, 0, stderr);
   return stdout;
@@ -20,7 +20,9 @@ async function done(...args: string[]): Promise<string> {
 
 test("log, why and logs print a node's entries, an entry's history and a node's log lines, and reject bad arguments", async (t) => {
   const port = String(await reservePorts(3));
-  const status = JSON.parse(await done('up', '-d', '-p', port, '--json', ...steadyFlags)) as Status;
+  const status = JSON.parse(
+    await succeed('up', '-d', '-p', port, '--json', ...steadyFlags),
+  ) as Status;
   const leader = status.leader ?? '';
   const client = connectTo(t, status.nodes.find(({ id }) => id === leader)?.respPort ?? 0);
   await client.connect();
@@ -28,30 +30,30 @@ test("log, why and logs print a node's entries, an entry's history and a node's 
   client.disconnect();
 
   await showLog(leader);
-  await tellWhy(leader);
+  await showEntryHistory(leader);
   await followLines(leader);
-  await refuse(leader);
+  await checkErrors(leader);
 });
 
 async function showLog(leader: string): Promise<void> {
-  const answer = JSON.parse(await done('log', leader, '--json')) as LogAnswer;
+  const answer = JSON.parse(await succeed('log', leader, '--json')) as LogAnswer;
   assert.deepEqual([answer.node, answer.firstLogIndex], [leader, 1]);
   const last = answer.entries.at(-1);
   const { index = 0, term = 0 } = last ?? {};
   const written = { index, term, command: 'SET city Bern', committed: true, applied: true };
   assert.deepEqual(last, written);
-  const table = await done('log', leader, '--from', String(index), '--to', String(index));
+  const table = await succeed('log', leader, '--from', String(index), '--to', String(index));
   const [head, row, end] = table.split('\n');
   assert.match(head ?? '', /^INDEX +TERM +COMMITTED +APPLIED +COMMAND$/);
   assert.match(row ?? '', new RegExp(`^${index} +${term} +yes +yes +SET city Bern$`));
   assert.equal(end, '');
-  await done('snapshot', leader);
+  await succeed('snapshot', leader);
 }
 
-async function tellWhy(leader: string): Promise<void> {
-  const log = JSON.parse(await done('log', leader, '--json')) as LogAnswer;
+async function showEntryHistory(leader: string): Promise<void> {
+  const log = JSON.parse(await succeed('log', leader, '--json')) as LogAnswer;
   const { index = 0, term = 0 } = log.entries.at(-1) ?? {};
-  const history = await done('why', String(index));
+  const history = await succeed('why', String(index));
   const time = /^ {2}\d\d:\d\d:\d\d\.\d{3} {2}/m;
   assert.match(
     history,
@@ -60,13 +62,13 @@ async function tellWhy(leader: string): Promise<void> {
   assert.match(history, new RegExp(`${time.source}${leader} appended it as leader of term`, 'm'));
   assert.match(history, new RegExp(`${time.source}${leader} answered OK`, 'm'));
   const own = JSON.parse(
-    await done('why', String(index), '--node', 'leader', '--json'),
+    await succeed('why', String(index), '--node', 'leader', '--json'),
   ) as Biography;
   assert.deepEqual([own.index, own.entries[0]?.heldBy], [index, [leader]]);
 }
 
 async function followLines(node: string): Promise<void> {
-  const lines = (await done('logs', node)).trim().split('\n');
+  const lines = (await succeed('logs', node)).trim().split('\n');
   assert.match(lines[0] ?? '', new RegExp(`^\\S+Z ${node} started$`));
   assert.ok(lines.some((line) => line.includes(`${node} won the election of term 1: `)));
   assert.ok(!lines.join().includes('Bern'), 'log lines must not contain values');
@@ -79,14 +81,14 @@ async function followLines(node: string): Promise<void> {
     });
   });
   await once(follower.stdout ?? follower, 'data');
-  await done('kill', node);
+  await succeed('kill', node);
   await killSeen;
   const last = JSON.parse(output.trim().split('\n').at(-1) ?? '');
   assert.deepEqual(last, { at: last.at, node, line: `${node} was killed` });
-  assert.ok((await done('logs', node)).includes('was killed'));
+  assert.ok((await succeed('logs', node)).includes('was killed'));
 }
 
-async function refuse(dead: string): Promise<void> {
+async function checkErrors(dead: string): Promise<void> {
   const refusals: readonly (readonly [code: number, says: RegExp, ...args: string[]])[] = [
     [1, /is dead; restart it/, 'log', dead],
     [2, /It must be a whole number/, 'why', '0'],

@@ -31,11 +31,11 @@ for (const transport of ['message-port', 'tcp'] as const) {
       [() => third.pause(), () => third.resume()],
       [() => cluster.isolate(third.id), () => cluster.heal()],
     ] as const;
-    for (const [fail, mend] of faults) {
+    for (const [fail, recover] of faults) {
       const { port } = third;
       await fail();
       await untilDown([first.port, second.port], [port]);
-      await mend();
+      await recover();
       await untilDown([first.port, second.port, third.port], []);
     }
   });

@@ -87,11 +87,15 @@ test(
   },
 );
 
-test("without a browser, --open prints the page's URL with a hint, and the lesson still runs", options, async (t) => {
-  const words = ['lesson', 'first-write', '--open', '--auto', '--pace', '0'];
-  const folder = join(program.home, 'none');
-  const child = startWithOpener(t, folder, 'exit 3', ...words);
-  const closed = once(child, 'close');
-  await untilPrinted(child, /^page: http\S+ \(found no browser .*\)\n[\s\S]*\ndone\n/m);
-  assert.deepEqual(await closed, [0, null]);
-});
+test(
+  "without a browser, --open prints the page's URL with a hint, and the lesson still runs",
+  options,
+  async (t) => {
+    const words = ['lesson', 'first-write', '--open', '--auto', '--pace', '0'];
+    const folder = join(program.home, 'none');
+    const child = startWithOpener(t, folder, 'exit 3', ...words);
+    const closed = once(child, 'close');
+    await untilPrinted(child, /^page: http\S+ \(found no browser .*\)\n[\s\S]*\ndone\n/m);
+    assert.deepEqual(await closed, [0, null]);
+  },
+);

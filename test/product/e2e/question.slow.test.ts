@@ -19,7 +19,7 @@ import { Terminal } from './terminal.js';
 const file = fileEnding();
 const program = Program.create(file);
 
-async function done(...args: string[]): Promise<string> {
+async function succeed(...args: string[]): Promise<string> {
   const { code, stdout, stderr } = await program.run(...args);
   assert.equal(code, 0, stderr);
   return stdout;
@@ -41,7 +41,7 @@ async function set(port: number, value: string): Promise<string> {
  */
 before(async () => {
   const port = await reservePorts(3);
-  await done('up', '-d', '-p', String(port), ...steadyFlags);
+  await succeed('up', '-d', '-p', String(port), ...steadyFlags);
   process.env.LETO_CLUSTER_HOME = program.env.LETO_CLUSTER_HOME;
   const client = await endWithTest(file, ControlClient.connect('default'));
   const seen = await client.watch();
@@ -63,7 +63,7 @@ before(async () => {
 const withoutNumbers = (text: string) => text.trim().replaceAll(/(?<!n)\d+/g, '#');
 
 test('`why` explains a dropped log entry exactly as docs/tour.md shows', async () => {
-  const history = await done('why');
+  const history = await succeed('why');
   const [block] = blocksOfDocument('docs/tour.md').filter(({ text }) =>
     text.startsWith('$ leto-cluster why\n'),
   );

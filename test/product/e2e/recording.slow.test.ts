@@ -115,26 +115,30 @@ test('a cluster that fails to start leaves no recording', options, async (t) => 
   assert.ok(!existsSync(path));
 });
 
-test('replay and report reject invalid files and flags with a one-line error', options, async () => {
-  const foreign = join(program.home, 'foreign.jsonl');
-  await writeFile(foreign, '{"hello":"world"}\n');
-  const refusals: readonly (readonly [args: readonly string[], code: number, says: RegExp])[] = [
-    [['replay', foreign, '--json'], 1, /foreign\.jsonl, line 1: not a recording/],
-    [['report', foreign, '--out', '-'], 1, /foreign\.jsonl, line 1: not a recording/],
-    [['replay', join(program.home, 'none'), '--json'], 1, /no such file/],
-    [['replay', file], 2, /replay needs a terminal; without one use --json/],
-    [['replay', file, '--json', '--at', 'soon'], 2, /It must be a time/],
-    [['replay', file, '--json', '--at', '9h'], 2, /--at is beyond the end/],
-    [['report', file], 2, /--out/],
-  ];
-  for (const [args, code, says] of refusals) {
-    const refused = await program.run(...args);
-    assert.equal(refused.code, code, refused.stderr);
-    assert.match(refused.stderr, says);
-    assert.equal(refused.stderr.trim().split('\n').length, 1);
-    assert.equal(refused.stdout, '');
-  }
-});
+test(
+  'replay and report reject invalid files and flags with a one-line error',
+  options,
+  async () => {
+    const foreign = join(program.home, 'foreign.jsonl');
+    await writeFile(foreign, '{"hello":"world"}\n');
+    const refusals: readonly (readonly [args: readonly string[], code: number, says: RegExp])[] = [
+      [['replay', foreign, '--json'], 1, /foreign\.jsonl, line 1: not a recording/],
+      [['report', foreign, '--out', '-'], 1, /foreign\.jsonl, line 1: not a recording/],
+      [['replay', join(program.home, 'none'), '--json'], 1, /no such file/],
+      [['replay', file], 2, /replay needs a terminal; without one use --json/],
+      [['replay', file, '--json', '--at', 'soon'], 2, /It must be a time/],
+      [['replay', file, '--json', '--at', '9h'], 2, /--at is beyond the end/],
+      [['report', file], 2, /--out/],
+    ];
+    for (const [args, code, says] of refusals) {
+      const refused = await program.run(...args);
+      assert.equal(refused.code, code, refused.stderr);
+      assert.match(refused.stderr, says);
+      assert.equal(refused.stderr.trim().split('\n').length, 1);
+      assert.equal(refused.stdout, '');
+    }
+  },
+);
 
 test('replay plays a recording in the terminal', {
   ...options,

@@ -95,8 +95,8 @@ test('leto does not have the known problems of goraft', async (t) => {
     await retryUntil('the leader changed', async () => {
       const leads = await nodes.leader(0);
       const follower = all.find((number) => number !== leads) as number;
-      const told = await nodes.http(follower, '/set?key=a&value=1', { redirect: 'manual' });
-      return told.status === 307 && told.text === 'raft.Server: Not current leader';
+      const response = await nodes.http(follower, '/set?key=a&value=1', { redirect: 'manual' });
+      return response.status === 307 && response.text === 'raft.Server: Not current leader';
     });
     assert.equal((await nodes.http(one, '/set?key=a&value=1')).status, 200);
     for (const number of all) assert.equal((await nodes.http(number, '/get?key=a')).text, '1');
@@ -111,11 +111,15 @@ test('leto does not have the known problems of goraft', async (t) => {
     }
   });
 
-  await t.test('goraft: 100 writes do not leak sockets between peers', { skip: noProcesses }, async () => {
-    const { pid } = get(one);
-    for (let count = 0; count < 100; count += 1) await nodes.command(one, 'set', 'a', `${count}`);
-    await until(async () => (await socketCount(pid)) <= socketsMax);
-  });
+  await t.test(
+    'goraft: 100 writes do not leak sockets between peers',
+    { skip: noProcesses },
+    async () => {
+      const { pid } = get(one);
+      for (let count = 0; count < 100; count += 1) await nodes.command(one, 'set', 'a', `${count}`);
+      await until(async () => (await socketCount(pid)) <= socketsMax);
+    },
+  );
 
   await t.test('goraft: idle nodes do not keep a core busy', { skip: noProcesses }, async () => {
     const pids = all.map((number) => get(number).pid);
@@ -131,7 +135,7 @@ test('leto does not have the known problems of goraft', async (t) => {
   });
 });
 
-test('goraft: a value of the maximum size, 64 MiB, survives a restart', async (t) => {
+test('a value of the maximum size, 64 MiB, survives a restart', async (t) => {
   const { nodes, run, get } = await start(t, 1);
   const body = Buffer.alloc(64 * 1024 * 1024, 'leto').toString();
   // On a busy machine the write may time out with 504, and still be applied afterwards.

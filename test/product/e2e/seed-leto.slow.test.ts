@@ -70,7 +70,7 @@ function wasLeader({ log }: LetoProcess): boolean {
 }
 
 /** Sends bytes; resolves with all bytes received up to `end`, or until the node hangs up. */
-async function talk(
+async function sendRaw(
   t: TestContext,
   port: number,
   bytes: string,
@@ -131,7 +131,7 @@ test('leto does not have the known problems of the original Leto', async (t) => 
     });
   });
 
-  await t.test('Leto: binary values that are not UTF-8 are read back on every node', async () => {
+  await t.test('Leto: non-UTF-8 values are read back intact on every node', async () => {
     for (const value of values) {
       assert.equal(await atLeader((leader) => leader.set(value, value)), 'OK');
       for (const client of clients) {
@@ -149,10 +149,10 @@ test('leto does not have the known problems of the original Leto', async (t) => 
     }
   });
 
-  await t.test('Leto: a huge multibulk length closes the connection without a crash', async () => {
+  await t.test('Leto: a huge multibulk length closes only the connection', async () => {
     assert.equal(attack.length, 13);
     const error = '-ERR Protocol error: invalid multibulk length\r\n';
-    assert.equal(await talk(t, nodes.respPort(1), attack, null), error);
+    assert.equal(await sendRaw(t, nodes.respPort(1), attack, null), error);
     assert.equal(await one.ping(), 'PONG');
   });
 
@@ -162,7 +162,7 @@ test('leto does not have the known problems of the original Leto', async (t) => 
       const bytes = lines.map((line) => `${line}\r\n`).join('');
       let received = '';
       await retryUntil('the leader changed', async () => {
-        received = await talk(t, nodes.respPort(await nodes.leader(1)), bytes, 'hello\r\n');
+        received = await sendRaw(t, nodes.respPort(await nodes.leader(1)), bytes, 'hello\r\n');
         return !/^-(not leader|UNCERTAIN)/m.test(received);
       });
       assert.equal(received, `${replies.join('\r\n')}\r\n`);

@@ -31,7 +31,7 @@ async function three(t: TestContext) {
 }
 
 /** Retries a request that fails during an election, as a user would. */
-async function patiently(...words: string[]): Promise<HttpReply> {
+async function curlWithRetry(...words: string[]): Promise<HttpReply> {
   let reply: HttpReply = { status: 0, body: '' };
   await retryUntil('an HTTP request was refused', async () => {
     reply = await curl(...words);
@@ -49,34 +49,36 @@ test("the examples in raftd's README work: POST, GET on every node, and killing 
   const urlsByRole = async () => (await nodes.roles()).map((number) => urlOf(nodes, number));
   await retryUntil('the leader changed', async () => {
     const [leader] = await urlsByRole();
-    return (await patiently('-XPOST', `${leader}/db/foo`, '-d', 'bar')).status === written.status;
+    return (
+      (await curlWithRetry('-XPOST', `${leader}/db/foo`, '-d', 'bar')).status === written.status
+    );
   });
   for (const url of urls) {
-    assert.deepEqual(await patiently(`${url}/db/foo`), { status: 200, body: 'bar' });
+    assert.deepEqual(await curlWithRetry(`${url}/db/foo`), { status: 200, body: 'bar' });
   }
   await retryUntil('the leader changed', async () => {
     const [, follower] = await urlsByRole();
-    const { status, body } = await patiently('-XPOST', `${follower}/db/foo`, '-d', 'baz');
+    const { status, body } = await curlWithRetry('-XPOST', `${follower}/db/foo`, '-d', 'baz');
     return status === 307 && body === 'raft.Server: Not current leader';
   });
-  assert.deepEqual(await patiently('-L', `${urls[1]}/db/foo`, '-d', 'baz'), written);
-  for (const url of urls) assert.equal((await patiently(`${url}/db/foo`)).body, 'baz');
+  assert.deepEqual(await curlWithRetry('-L', `${urls[1]}/db/foo`, '-d', 'baz'), written);
+  for (const url of urls) assert.equal((await curlWithRetry(`${url}/db/foo`)).body, 'baz');
 
   const [killed, ...others] = await nodes.roles();
   await processes[killed - 1]?.end('SIGKILL');
   await nodes.serveHttp(...others);
   for (const number of others) {
     const expected = { status: 200, body: 'baz' };
-    assert.deepEqual(await patiently(`${urlOf(nodes, number)}/db/foo`), expected);
+    assert.deepEqual(await curlWithRetry(`${urlOf(nodes, number)}/db/foo`), expected);
   }
   for (const number of others) {
     const url = `${urlOf(nodes, number)}/db/foo`;
-    assert.deepEqual(await patiently('-L', url, '-d', 'qux'), written);
+    assert.deepEqual(await curlWithRetry('-L', url, '-d', 'qux'), written);
   }
   run(killed);
   await nodes.serveHttp(killed);
   const expected = { status: 200, body: 'qux' };
-  assert.deepEqual(await patiently(`${urlOf(nodes, killed)}/db/foo`), expected);
+  assert.deepEqual(await curlWithRetry(`${urlOf(nodes, killed)}/db/foo`), expected);
 });
 
 test('leto does not have the known problems of raftd', { skip }, async (t) => {
@@ -84,25 +86,25 @@ test('leto does not have the known problems of raftd', { skip }, async (t) => {
   const [one, two, three_] = urls as [string, string, string];
 
   await t.test('raftd: a missing key is 404, not an empty value', async () => {
-    assert.equal((await patiently(`${two}/db/missing`)).status, 404);
-    assert.deepEqual(await patiently('-L', '-XPOST', `${one}/db/empty`), written);
-    assert.deepEqual(await patiently(`${two}/db/empty`), { status: 200, body: '' });
+    assert.equal((await curlWithRetry(`${two}/db/missing`)).status, 404);
+    assert.deepEqual(await curlWithRetry('-L', '-XPOST', `${one}/db/empty`), written);
+    assert.deepEqual(await curlWithRetry(`${two}/db/empty`), { status: 200, body: '' });
   });
 
   await t.test('raftd: a key can be deleted', async () => {
     // A repeated DELETE may find no key the second time.
     await retryUntil('the leader changed', async () => {
-      await patiently('-L', '-XPOST', `${one}/db/empty`);
-      return (await patiently('-L', '-XDELETE', `${three_}/db/empty`)).status === 200;
+      await curlWithRetry('-L', '-XPOST', `${one}/db/empty`);
+      return (await curlWithRetry('-L', '-XDELETE', `${three_}/db/empty`)).status === 200;
     });
-    assert.equal((await patiently(`${two}/db/empty`)).status, 404);
+    assert.equal((await curlWithRetry(`${two}/db/empty`)).status, 404);
   });
 
   await t.test(
     'raftd: a node can join through a follower, and every node serves its status',
     async () => {
       for (const [at, url] of urls.entries()) {
-        const status = JSON.parse((await patiently(`${url}/status`)).body);
+        const status = JSON.parse((await curlWithRetry(`${url}/status`)).body);
         assert.deepEqual([status.id, status.voter], [`id${at + 1}`, true]);
       }
     },
@@ -110,8 +112,9 @@ test('leto does not have the known problems of raftd', { skip }, async (t) => {
 
   await t.test('raftd: a read returns the last write, on every node', async () => {
     for (let count = 0; count < 10; count += 1) {
-      await patiently('-L', `${one}/db/count`, '-d', `${count}`);
-      for (const url of urls) assert.equal((await patiently(`${url}/db/count`)).body, `${count}`);
+      await curlWithRetry('-L', `${one}/db/count`, '-d', `${count}`);
+      for (const url of urls)
+        assert.equal((await curlWithRetry(`${url}/db/count`)).body, `${count}`);
     }
   });
 
@@ -120,7 +123,7 @@ test('leto does not have the known problems of raftd', { skip }, async (t) => {
     await processes[0]?.end('SIGKILL');
     const again = run(1, '-join', `:${nodes.respPort(2)}`);
     await nodes.serveHttp(1);
-    assert.deepEqual(await patiently(`${one}/db/count`), { status: 200, body: '9' });
+    assert.deepEqual(await curlWithRetry(`${one}/db/count`), { status: 200, body: '9' });
     assert.doesNotMatch(again.log, /^leto: /m);
   });
 });

@@ -60,51 +60,55 @@ function acknowledgedOn(screen: string): number {
   return Number(/(\d+) writes? acknowledged/.exec(screen)?.[1]);
 }
 
-test('the terminal UI handles key presses and resizing in a real terminal, and restores it on exit', options, async (t) => {
-  const terminal = await open(t, 80, 24);
-  const leader = (await status()).leader ?? '';
+test(
+  'the terminal UI handles key presses and resizing in a real terminal, and restores it on exit',
+  options,
+  async (t) => {
+    const terminal = await open(t, 80, 24);
+    const leader = (await status()).leader ?? '';
 
-  terminal.keys('w');
-  await readBackBeyond(terminal, 0);
-  terminal.keys('L');
-  await terminal.shows(lastAction('kill leader'));
-  assert.equal((await node(leader))?.state, 'dead');
-  const replaced = await terminal.shows(/★ LEADER/);
-  await readBackBeyond(terminal, acknowledgedOn(replaced));
-  terminal.keys('w');
-  await terminal.shows(/accepts writes, 2 of 3/);
+    terminal.keys('w');
+    await readBackBeyond(terminal, 0);
+    terminal.keys('L');
+    await terminal.shows(lastAction('kill leader'));
+    assert.equal((await node(leader))?.state, 'dead');
+    const replaced = await terminal.shows(/★ LEADER/);
+    await readBackBeyond(terminal, acknowledgedOn(replaced));
+    terminal.keys('w');
+    await terminal.shows(/accepts writes, 2 of 3/);
 
-  terminal.keys('r');
-  await terminal.shows(lastAction(`restart ${leader}`));
-  assert.match(await terminal.shows(card(leader, '● follower')), selected(leader));
-  const lastIndexes = async () => (await status()).nodes.map(({ lastLogIndex }) => lastLogIndex);
-  while (new Set(await lastIndexes()).size > 1);
+    terminal.keys('r');
+    await terminal.shows(lastAction(`restart ${leader}`));
+    assert.match(await terminal.shows(card(leader, '● follower')), selected(leader));
+    const lastIndexes = async () => (await status()).nodes.map(({ lastLogIndex }) => lastLogIndex);
+    while (new Set(await lastIndexes()).size > 1);
 
-  terminal.keys('k', 'k', 'k');
-  await terminal.shows(selected('n1'));
-  terminal.keys('j');
-  await terminal.shows(selected('n2'));
-  terminal.keys('Down');
-  await terminal.shows(selected('n3'));
-  terminal.keys('x');
-  await terminal.shows(lastAction('kill n3'));
-  assert.equal((await node('n3'))?.state, 'dead');
+    terminal.keys('k', 'k', 'k');
+    await terminal.shows(selected('n1'));
+    terminal.keys('j');
+    await terminal.shows(selected('n2'));
+    terminal.keys('Down');
+    await terminal.shows(selected('n3'));
+    terminal.keys('x');
+    await terminal.shows(lastAction('kill n3'));
+    assert.equal((await node('n3'))?.state, 'dead');
 
-  terminal.keys('?');
-  await terminal.shows(/in any panel:/);
-  terminal.keys('Escape');
-  await terminal.shows(noPrompt);
+    terminal.keys('?');
+    await terminal.shows(/in any panel:/);
+    terminal.keys('Escape');
+    await terminal.shows(noPrompt);
 
-  terminal.resize(59, 14);
-  await terminal.shows(/at least 60x15/);
-  terminal.resize(60, 15);
-  await terminal.shows(selected('n3'));
+    terminal.resize(59, 14);
+    await terminal.shows(/at least 60x15/);
+    terminal.resize(60, 15);
+    await terminal.shows(selected('n3'));
 
-  terminal.keys('q');
-  const restored = await terminal.shows(/ended with 0/);
-  assert.doesNotMatch(restored, /[╭│]|q quit/);
-  assert.equal((await program.run('status')).code, 3);
-});
+    terminal.keys('q');
+    const restored = await terminal.shows(/ended with 0/);
+    assert.doesNotMatch(restored, /[╭│]|q quit/);
+    assert.equal((await program.run('status')).code, 3);
+  },
+);
 
 test(
   'commands from another terminal update the UI without stale messages, and `down` restores the screen',
@@ -140,72 +144,76 @@ y
 exit
 `;
 
-test('pasted text triggers no shortcuts and runs no commands, even in a prompt', options, async (t) => {
-  const terminal = await open(t, 80, 24);
-  const before = await status();
-  terminal.paste(shellSession);
-  await terminal.shows(/to paste a command, press : first/);
-  terminal.keys('d');
-  await terminal.shows(/remove n1 from the cluster\?/);
-  terminal.paste(shellSession);
-  terminal.keys('n', ':');
-  await terminal.shows(/n1> _/);
-  terminal.paste(shellSession);
-  await terminal.shows(/n1> \$ leto-cluster kill leader_/);
-  terminal.keys('Escape');
-  await terminal.shows(noPrompt);
-  const after = await status();
-  assert.deepEqual([after.leader, after.term], [before.leader, before.term]);
-  assert.deepEqual(
-    after.nodes.map(({ id, state, lastLogIndex }) => [id, state, lastLogIndex]),
-    before.nodes.map(({ id, state, lastLogIndex }) => [id, state, lastLogIndex]),
-  );
-  terminal.keys('q');
-  await terminal.shows(/ended with 0/);
-});
-
-test('q asks for confirmation before it deletes a temporary cluster that holds keys', options, async (t) => {
-  const terminal = await open(t, 80, 24);
-  const { leader } = await status();
-  terminal.keys(...Array.from({ length: Number(leader?.slice(1)) - 1 }, () => 'j'));
-  terminal.keys(':', 'set a 1', 'Enter');
-  await terminal.shows(/> set a 1 +│\n│ OK/);
-  // Nodes report their keys a moment later.
-  process.env.LETO_CLUSTER_HOME = program.env.LETO_CLUSTER_HOME;
-  const client = await endWithTest(t, ControlClient.connect('default'));
-  const seen = await client.watch();
-  while (!seen.view().nodes.some(({ report }) => report?.keys === 1)) await turn();
-  terminal.keys('q');
-  await terminal.shows(/1 key will be lost \(y\/N\)/);
-  terminal.keys('q');
-  await terminal.shows(noPrompt);
-  terminal.keys('q');
-  await terminal.shows(/stop the cluster\?/);
-  terminal.keys('y');
-  await terminal.shows(/ended with 0/);
-});
-
 test(
-  'Ctrl-Z and SIGTSTP suspend the terminal UI, and fg resumes it',
+  'pasted text triggers no shortcuts and runs no commands, even in a prompt',
   options,
   async (t) => {
     const terminal = await open(t, 80, 24);
-    for (const stop of [() => terminal.keys('C-z'), () => signal('SIGTSTP')]) {
-      stop();
-      await terminal.shows(/Stopped/);
-      terminal.keys('echo shell $((6 * 7))', 'Enter');
-      await terminal.shows(/shell 42/);
-      terminal.keys('fg', 'Enter');
-      await terminal.shows(noPrompt);
-      terminal.keys('j');
-      await terminal.shows(selected('n2'));
-      terminal.keys('k');
-      await terminal.shows(selected('n1'));
-    }
+    const before = await status();
+    terminal.paste(shellSession);
+    await terminal.shows(/to paste a command, press : first/);
+    terminal.keys('d');
+    await terminal.shows(/remove n1 from the cluster\?/);
+    terminal.paste(shellSession);
+    terminal.keys('n', ':');
+    await terminal.shows(/n1> _/);
+    terminal.paste(shellSession);
+    await terminal.shows(/n1> \$ leto-cluster kill leader_/);
+    terminal.keys('Escape');
+    await terminal.shows(noPrompt);
+    const after = await status();
+    assert.deepEqual([after.leader, after.term], [before.leader, before.term]);
+    assert.deepEqual(
+      after.nodes.map(({ id, state, lastLogIndex }) => [id, state, lastLogIndex]),
+      before.nodes.map(({ id, state, lastLogIndex }) => [id, state, lastLogIndex]),
+    );
     terminal.keys('q');
-    await terminal.shows(/stopping default/);
+    await terminal.shows(/ended with 0/);
   },
 );
+
+test(
+  'q asks for confirmation before it deletes a temporary cluster that holds keys',
+  options,
+  async (t) => {
+    const terminal = await open(t, 80, 24);
+    const { leader } = await status();
+    terminal.keys(...Array.from({ length: Number(leader?.slice(1)) - 1 }, () => 'j'));
+    terminal.keys(':', 'set a 1', 'Enter');
+    await terminal.shows(/> set a 1 +│\n│ OK/);
+    // Nodes report their keys a moment later.
+    process.env.LETO_CLUSTER_HOME = program.env.LETO_CLUSTER_HOME;
+    const client = await endWithTest(t, ControlClient.connect('default'));
+    const seen = await client.watch();
+    while (!seen.view().nodes.some(({ report }) => report?.keys === 1)) await turn();
+    terminal.keys('q');
+    await terminal.shows(/1 key will be lost \(y\/N\)/);
+    terminal.keys('q');
+    await terminal.shows(noPrompt);
+    terminal.keys('q');
+    await terminal.shows(/stop the cluster\?/);
+    terminal.keys('y');
+    await terminal.shows(/ended with 0/);
+  },
+);
+
+test('Ctrl-Z and SIGTSTP suspend the terminal UI, and fg resumes it', options, async (t) => {
+  const terminal = await open(t, 80, 24);
+  for (const stop of [() => terminal.keys('C-z'), () => signal('SIGTSTP')]) {
+    stop();
+    await terminal.shows(/Stopped/);
+    terminal.keys('echo shell $((6 * 7))', 'Enter');
+    await terminal.shows(/shell 42/);
+    terminal.keys('fg', 'Enter');
+    await terminal.shows(noPrompt);
+    terminal.keys('j');
+    await terminal.shows(selected('n2'));
+    terminal.keys('k');
+    await terminal.shows(selected('n1'));
+  }
+  terminal.keys('q');
+  await terminal.shows(/stopping default/);
+});
 
 test('after kill -9, `reset; tput rmcup` restores the terminal', options, async (t) => {
   const terminal = await open(t, 80, 24);

@@ -10,7 +10,7 @@ import { atEnd, type Ending } from '../../helpers/resources.js';
  * The polling interval. Each screen capture starts a process, which takes CPU time from the program
  * under test.
  */
-const lookIntervalMs = 25;
+const pollIntervalMs = 25;
 
 /** In the host's locale, the terminal UI might draw in ASCII. */
 const utf8Locale = { LC_ALL: 'C.UTF-8' };
@@ -72,7 +72,7 @@ export class Terminal {
     for (;;) {
       const screen = this.screen();
       if (pattern.test(screen)) return screen;
-      await pause(lookIntervalMs);
+      await pause(pollIntervalMs);
     }
   }
 

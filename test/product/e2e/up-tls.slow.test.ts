@@ -18,7 +18,9 @@ import { missing } from '../../helpers/tools.js';
 
 const skip = missing('openssl') || missing('redis-cli') || missing('curl') || (await lacksTls());
 
-test('up with TLS flags serves redis-cli, ioredis and curl over TLS, and prints TLS URLs', { skip }, async (t) => {
+test('up with TLS flags serves redis-cli, ioredis and curl over TLS, and prints TLS URLs', {
+  skip,
+}, async (t) => {
   const program = Program.create(t);
   const { cert, key, ca } = await (await Authority.create(t)).sign('nodes');
   const ports = await reservePorts(6);

@@ -17,13 +17,13 @@ import { endWithTest } from '../../helpers/resources.js';
 const openMax = 400;
 
 /** The outcome of a write: its reply, or the kind of error that its client got. */
-type Fate = number | 'open' | 'refused' | 'uncertain';
+type WriteOutcome = number | 'open' | 'refused' | 'uncertain';
 
 /** Appends 0, 1, 2, ... to a separate list, with many writes in flight, until `check` is called. */
 class Writer {
   readonly #client: Redis;
   readonly #list: string;
-  readonly #fates: Fate[] = [];
+  readonly #outcomes: WriteOutcome[] = [];
   #openCount = 0;
   #isOn = true;
   readonly #done: Promise<void>;
@@ -36,8 +36,8 @@ class Writer {
 
   /** Resolves when `count` more writes have been answered. */
   async answered(count: number): Promise<void> {
-    const goal = this.#fates.length - this.#openCount + count;
-    while (this.#fates.length - this.#openCount < goal) await turn();
+    const goal = this.#outcomes.length - this.#openCount + count;
+    while (this.#outcomes.length - this.#openCount < goal) await turn();
   }
 
   /** Stops writing, and checks the contents of the list. */
@@ -46,15 +46,17 @@ class Writer {
     await this.#done;
     const numbers = (await this.#client.lrange(this.#list, 0, -1)).map(Number);
     assert.equal(new Set(numbers).size, numbers.length, 'a write has taken effect twice');
-    const certain = numbers.filter((number) => this.#fates[number] !== 'uncertain');
-    const expected = [...this.#fates.keys()].filter((n) => typeof this.#fates[n] === 'number');
+    const certain = numbers.filter((number) => this.#outcomes[number] !== 'uncertain');
+    const expected = [...this.#outcomes.keys()].filter(
+      (n) => typeof this.#outcomes[n] === 'number',
+    );
     // Report only the first difference, because the lists are too long to print.
     const wrongAt = expected.findIndex((number, at) => certain[at] !== number);
     const found = certain.slice(wrongAt, wrongAt + 5).join();
     assert.equal(wrongAt, -1, `${found} in ${this.#list} instead of ${expected[wrongAt]}`);
     assert.equal(certain.length, expected.length, 'a refused write has taken effect');
     for (const [at, number] of numbers.entries())
-      if (this.#fates[number] !== 'uncertain') assert.equal(this.#fates[number], at + 1);
+      if (this.#outcomes[number] !== 'uncertain') assert.equal(this.#outcomes[number], at + 1);
   }
 
   async #write(): Promise<void> {
@@ -63,13 +65,13 @@ class Writer {
   }
 
   async #push(): Promise<void> {
-    const number = this.#fates.push('open') - 1;
+    const number = this.#outcomes.push('open') - 1;
     this.#openCount += 1;
     try {
-      this.#fates[number] = await this.#client.rpush(this.#list, number);
+      this.#outcomes[number] = await this.#client.rpush(this.#list, number);
     } catch (error) {
       const isRefused = /^(CLUSTERDOWN|BUSY)/.test((error as Error).message);
-      this.#fates[number] = isRefused ? 'refused' : 'uncertain';
+      this.#outcomes[number] = isRefused ? 'refused' : 'uncertain';
     }
     this.#openCount -= 1;
   }

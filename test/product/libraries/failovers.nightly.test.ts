@@ -12,11 +12,15 @@ const skip = missing('redis-server') || (!pythonWithRedis && 'python3-redis is n
  * A client that should recover gets plenty of time. A client that should be stuck is observed only
  * briefly.
  */
-const patienceMs = { recovers: 60_000, stuck: 2000 };
+const recoveryTimeoutMs = { recovers: 60_000, stuck: 2000 };
 
-test('each Redis client recovers from each fault, or gets stuck, as docs/guides/clients.md says', { skip }, async () => {
+test('each Redis client recovers from each fault, or gets stuck, as docs/guides/clients.md says', {
+  skip,
+}, async () => {
   const measured = await measureTable((row, setup, fault) =>
-    documentedCell(row, setup, fault)?.startsWith('stuck') ? patienceMs.stuck : patienceMs.recovers,
+    documentedCell(row, setup, fault)?.startsWith('stuck')
+      ? recoveryTimeoutMs.stuck
+      : recoveryTimeoutMs.recovers,
   );
   assert.deepEqual(
     measured.split('\n'),

@@ -3,8 +3,8 @@
 import { documentTable, measureTable } from './failovers/table.js';
 
 /** Several times the recovery time of the slowest client. */
-const patienceMs = 30_000;
+const recoveryTimeoutMs = 30_000;
 
-const table = await measureTable(() => patienceMs);
+const table = await measureTable(() => recoveryTimeoutMs);
 documentTable(table);
 process.stdout.write(table);

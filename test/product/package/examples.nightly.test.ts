@@ -37,10 +37,13 @@ describe('the examples', { skip: offline() }, () => {
   });
 
   for (const example of examples)
-    test(`the ${example} example passes its tests with the packed package`, async (t) => installAndTest(await projectOf(t, example)));
+    test(`the ${example} example passes its tests with the packed package`, async (t) =>
+      installAndTest(await projectOf(t, example)));
 
   const skip = missing('redis-server');
-  test("the vitest example also passes on real Redis with `engine: 'sentinel'`", { skip }, async (t) => {
+  test("the vitest example also passes on real Redis with `engine: 'sentinel'`", {
+    skip,
+  }, async (t) => {
     const cwd = await projectOf(t, 'vitest');
     const file = join(cwd, 'failover.test.js');
     const text = readFileSync(file, 'utf8');

@@ -18,7 +18,7 @@ export const callGroups = {
   'expiry times': dateCalls,
   bitmaps: bitmapCalls,
   hyperloglogs: hyperLogLogCalls,
-'geospatial indexes': geoCalls,
+  'geospatial indexes': geoCalls,
   keys: keyCalls,
   databases: databaseCalls,
   functions: functionCalls,

@@ -39,7 +39,7 @@ function textOf(reply: ReplyTree | undefined): string {
 }
 
 /** Returns the events of each step in an empty Redis that has only these classes turned on. */
-async function heardFromRedis(steps: readonly Step[], letters: string) {
+async function notificationsFromRedis(steps: readonly Step[], letters: string) {
   const { redis, listener } = (await started) ?? assert.fail();
   const partsOf = (reply: ReplyTree) => ('items' in reply ? reply.items.slice(2).map(textOf) : []);
   const hearing = listener.until([], (reply) => partsOf(reply)[0] === '__keyevent@end');
@@ -65,9 +65,9 @@ async function heardFromRedis(steps: readonly Step[], letters: string) {
 async function eventsInRedis(steps: readonly Step[]): Promise<string[][]> {
   const kindByName = new Map<string, string>();
   for (const kind of kinds)
-    for (const { name } of (await heardFromRedis(steps, kind)).flat())
+    for (const { name } of (await notificationsFromRedis(steps, kind)).flat())
       kindByName.set(name, (kindByName.get(name)?.replace(kind, '') ?? '') + kind);
-  return (await heardFromRedis(steps, kinds.join(''))).map((events) =>
+  return (await notificationsFromRedis(steps, kinds.join(''))).map((events) =>
     events.map((event) => eventText({ ...event, kind: kindByName.get(event.name) ?? '?' })),
   );
 }

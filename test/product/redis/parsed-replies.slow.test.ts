@@ -122,7 +122,9 @@ function assertSameTypes(words: Words, own: ReplyTree, other: ReplyTree): void {
 }
 
 for (const place of ['leader', ...followerModes]) {
-  test(`replies to introspection commands have the same RESP types as in Redis (${place === 'leader' ? place : `follower in ${place} mode`})`, { skip }, async (t) => {
+  test(`replies to introspection commands have the same RESP types as in Redis (${place === 'leader' ? place : `follower in ${place} mode`})`, {
+    skip,
+  }, async (t) => {
     const { ours, theirs } = await connectBoth(t, place);
     for (const protocol of ['2', '3']) {
       const start = wordsIn(`hello ${protocol}, acl log reset, auth nobody x, auth default x`);
@@ -206,7 +208,9 @@ const furtherCalls = [
 ];
 
 for (const mode of followerModes.filter((each) => each !== 'proxy')) {
-  test(`a follower in ${mode} mode serves every command that a Redis replica serves`, { skip }, async (t) => {
+  test(`a follower in ${mode} mode serves every command that a Redis replica serves`, {
+    skip,
+  }, async (t) => {
     const { ours, theirs } = await connectBoth(t, mode);
     const drawer = new CommandDrawer(new Prng(1));
     const drawn = [...formsByName.keys()]

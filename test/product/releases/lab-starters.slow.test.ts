@@ -20,7 +20,9 @@ for (const [commit, language] of [
 ] as const) {
   const skip = skips[language];
 
-  test(`the ${language} lab solution from release ${commit} still passes every grading stage`, { skip }, async (t) => {
+  test(`the ${language} lab solution from release ${commit} still passes every grading stage`, {
+    skip,
+  }, async (t) => {
     const grade = await checkLab(releasedStarter(t, commit, language, 'solution'));
     assert.deepEqual([grade.failure, grade.passed, grade.stages.length], [null, true, 4]);
   });

@@ -56,7 +56,7 @@ test('a cluster with slow disks elects a leader and commits writes', async () =>
 test('a disk that fakes fsync loses an acknowledged write on a kill, and a normal disk does not', async () => {
   await using cluster = await startCluster({ nodes: 1, port: 0 });
   const get = (key: string) => withClient(cluster, 'n1', (client) => client.get(key));
-  const liveAgain = async () => {
+  const killAndRestart = async () => {
     await cluster.kill('n1');
     await cluster.restart('n1');
     await cluster.waitForReady();
@@ -66,12 +66,12 @@ test('a disk that fakes fsync loses an acknowledged write on a kill, and a norma
   await cluster.disk('n1', { type: 'lying' });
   await write(cluster, 'n1', 'lie', 'value');
   assert.equal(await get('lie'), 'value');
-  await liveAgain();
+  await killAndRestart();
   assert.equal(await get('before'), 'value');
   assert.equal(await get('lie'), null);
   await cluster.disk('n1', { type: 'ok' });
   await write(cluster, 'n1', 'truth', 'value');
-  await liveAgain();
+  await killAndRestart();
   assert.equal(await get('truth'), 'value');
 });
 
@@ -85,10 +85,10 @@ test('a node that lost entries to a faked fsync gets them back from the next lea
   await assertEqualLogs(cluster);
   await cluster.kill('n1');
   await cluster.restart('n1');
-  const believer = await leaderAfter(cluster, null);
-  await cluster.kill(believer);
-  await leaderAfter(cluster, believer);
-  await cluster.restart(believer);
+  const staleLeader = await leaderAfter(cluster, null);
+  await cluster.kill(staleLeader);
+  await leaderAfter(cluster, staleLeader);
+  await cluster.restart(staleLeader);
   await assertEqualLogs(cluster);
   assert.equal(await withClient(cluster, 'n1', (client) => client.get('key')), 'value');
 });

@@ -27,15 +27,15 @@ test('watch() reports message traffic until it is stopped, including that of a r
   const stop = cluster.watch(({ type }) => seen.push(type));
   const leader = await leaderAfter(cluster, null);
   const [other = ''] = othersThan(cluster, leader);
-  const speaks = (id: string) => cluster.view().rates.some(({ from }) => from === id);
-  await cluster.waitUntil(() => speaks(leader) && speaks(other), patienceMs, 'traffic');
+  const hasTraffic = (id: string) => cluster.view().rates.some(({ from }) => from === id);
+  await cluster.waitUntil(() => hasTraffic(leader) && hasTraffic(other), patienceMs, 'traffic');
   const { notes } = cluster.view();
   assert.ok(notes.some(({ from, type }) => from === leader && type === 'AppendEntries'));
   assert.ok(notes.every(({ isLost }) => !isLost));
   await cluster.kill(other);
-  assert.ok(!speaks(other), 'a dead node sends nothing');
+  assert.ok(!hasTraffic(other), 'a dead node sends nothing');
   await cluster.restart(other);
-  await cluster.waitUntil(() => speaks(other), patienceMs, 'traffic of the next life');
+  await cluster.waitUntil(() => hasTraffic(other), patienceMs, 'traffic after the restart');
   assert.ok(seen.includes('traffic') && seen.includes('node') && seen.includes('event'));
   stop();
   stop();
@@ -62,10 +62,10 @@ test('with two watchers, traffic reporting continues until the last one stops', 
   const [first, second] = [cluster.watch(() => {}), cluster.watch(() => {})];
   first();
   await cluster.add({ learner: true });
-  const speaks = () => cluster.view().rates.length > 0;
-  await cluster.waitUntil(speaks, patienceMs, 'traffic');
+  const hasTraffic = () => cluster.view().rates.length > 0;
+  await cluster.waitUntil(hasTraffic, patienceMs, 'traffic');
   second();
-  assert.ok(!speaks());
+  assert.ok(!hasTraffic());
 });
 
 test('while watched, nodes report their fsync latency and followers their election timer', async () => {

@@ -59,7 +59,7 @@ export async function write(cluster: Cluster, id: string, key: string, value: st
  * Writes to the current leader, and retries until it succeeds, because links may be slow or lossy.
  */
 export async function writeAnyhow(cluster: Cluster, key: string, value: string): Promise<void> {
-  for (let look = 0; look < looksMax; look += 1) {
+  for (let attempt = 0; attempt < attemptsMax; attempt += 1) {
     try {
       await write(cluster, await leaderAfter(cluster, null), key, value);
       return;
@@ -72,13 +72,13 @@ export async function writeAnyhow(cluster: Cluster, key: string, value: string):
   assert.fail(`${key} is never written`);
 }
 
-const looksMax = 2000;
+const attemptsMax = 2000;
 
 /** Asserts that all nodes eventually have the same log, fully committed and applied. */
 export async function assertEqualLogs(cluster: Cluster): Promise<void> {
   await cluster.waitForReady(patienceMs);
   let logs = await logsOf(cluster);
-  for (let look = 0; look < looksMax && new Set(logs).size > 1; look += 1) {
+  for (let attempt = 0; attempt < attemptsMax && new Set(logs).size > 1; attempt += 1) {
     await turn();
     logs = await logsOf(cluster);
   }

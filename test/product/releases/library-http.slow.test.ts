@@ -55,14 +55,14 @@ test("GET /status on a node matches that node's entry in cluster.status()", asyn
   await cluster.waitForReady();
   for (const known of cluster.status().nodes) {
     const { text } = await ask(known.httpPort ?? 0, 'GET /status');
-    const told = JSON.parse(text);
-    assert.deepEqual(Object.keys(told), Object.keys(known));
+    const reported = JSON.parse(text);
+    assert.deepEqual(Object.keys(reported), Object.keys(known));
     const same = ['id', 'state', 'role', 'term', 'votedFor', 'leader', 'snapshotIndex', 'voter'];
     const where = ['respPort', 'raftPort', 'httpPort', 'dataDir'];
     for (const field of [...same, ...where] as (keyof typeof known)[]) {
-      assert.equal(told[field], known[field], field);
+      assert.equal(reported[field], known[field], field);
     }
-    assert.equal(told.peers.length, known.peers.length);
+    assert.equal(reported.peers.length, known.peers.length);
   }
 });
 

@@ -30,10 +30,13 @@ type Fact = readonly [
  * links need longer ones.
  */
 const facts: readonly Fact[] = [
-  ['an isolated leader acknowledges nothing and steps down, and the others elect a new one', isolateLeader],
+  [
+    'an isolated leader acknowledges nothing and steps down, and the others elect a new one',
+    isolateLeader,
+  ],
   ['in a 2-3 partition of five nodes, only the majority accepts writes', splitFive, { nodes: 5 }],
-  ['a follower cut off from the leader starts PreVote, and writes continue', deafenFollower],
-  ['an isolated node stays isolated after it or its peers restart', isolateLives],
+  ['a follower cut off from the leader starts PreVote, and writes continue', cutLinkToFollower],
+  ['an isolated node stays isolated after it or its peers restart', isolateAcrossRestarts],
   [
     'a cluster elects a leader and commits over links with 100 ms of delay',
     (cluster) => electOver(cluster, { delayMs: 100, jitterMs: 50 }),
@@ -91,7 +94,7 @@ async function splitFive(cluster: Cluster): Promise<void> {
   assert.equal(await withClient(cluster, friend, (client) => client.get('key')), 'of the three');
 }
 
-async function deafenFollower(cluster: Cluster): Promise<void> {
+async function cutLinkToFollower(cluster: Cluster): Promise<void> {
   const leader = await leaderAfter(cluster, null);
   const [deaf = ''] = othersThan(cluster, leader);
   await cluster.cut(leader, deaf, { oneWay: true });
@@ -100,7 +103,7 @@ async function deafenFollower(cluster: Cluster): Promise<void> {
   assert.equal(cluster.status().links.length, 1);
 }
 
-async function isolateLives(cluster: Cluster): Promise<void> {
+async function isolateAcrossRestarts(cluster: Cluster): Promise<void> {
   await cluster.isolate('n2');
   await cluster.kill('n2');
   await cluster.restart('n2');

@@ -63,7 +63,7 @@ for (const transport of ['message-port', 'tcp'] as TransportKind[]) {
     test('a paused node can be killed and restarted', async () => {
       await using cluster = await startCluster({ ...steadyTimeouts, port: 0, transport });
       await cluster.waitForReady();
-      for (let life = 0; life < 3; life += 1) {
+      for (let round = 0; round < 3; round += 1) {
         await cluster.pause('n2');
         await cluster.kill('n2');
         assert.equal(stateOf(cluster, 'n2'), 'dead');

@@ -47,7 +47,7 @@ async function checkAndWrite(port: number, expected: StoredState): Promise<void>
 }
 
 /** Returns the state after `checkAndWrite`. */
-function withMore(state: StoredState): StoredState {
+function withWrittenKey(state: StoredState): StoredState {
   const { size = 0, keys = {} } = state.databases[0] ?? {};
   const first = { size: size + 1, keys: { ...keys, today: ['string', null, 'written'] as const } };
   return { ...state, databases: { ...state.databases, 0: first } };
@@ -89,7 +89,8 @@ function testData(fixture: DataFixture): void {
     }
     assert.deepEqual(readFiles(data), files);
     await run(state.voters, (port) => checkAndWrite(port, state));
-    if (isOfRelease) await run(state.voters.slice(-1), (port) => checkState(port, withMore(state)));
+    if (isOfRelease)
+      await run(state.voters.slice(-1), (port) => checkState(port, withWrittenKey(state)));
   });
 }
 

@@ -47,7 +47,8 @@ const usesInternals = /\bLocalCluster\b|src\/(transfer|programs\/export)\//;
 
 /** Test files that are not run, by reason. */
 const leftOut: Readonly<Record<string, RegExp>> = {
-  'how a screen looks is not promised': /\/(attach|cockpit-\w+|lesson-screen|terminal)\./,
+  // Releases up to 0.3.0 name the tui-* files cockpit-*.
+  'how a screen looks is not promised': /\/(attach|(cockpit|tui)-\w+|lesson-screen|terminal)\./,
   "they test the release's own files, or build other releases": /\/(deploy|saved-files)\./,
   'library-*.test.ts are copies of these tests of 7d4de23': /^cluster\/(?!stop-snapshot)/,
   'they take many minutes': /\/(lesson|stress)\./,
@@ -61,7 +62,9 @@ export async function testRelease(release: Release): Promise<void> {
   const files = testFilesIn(folder);
   assert.ok(files.length > 0);
   for (const file of files) {
-    test(`${file} from release ${release} passes against the current build`, { skip: missing('redis-server') }, async (t) => {
+    test(`${file} from release ${release} passes against the current build`, {
+      skip: missing('redis-server'),
+    }, async (t) => {
       const failures = await failuresOf(t, folder, file);
       assert.ok(failures.length === 0, `${failures.join('\n\n')}\n\n${advice}`);
     });

@@ -67,7 +67,7 @@ function fewest(candidates: readonly Loss[][]): Loss[] | undefined {
 }
 
 /** These types guarantee nothing, so they cannot lose anything. */
-const emptyPromises = ts.TypeFlags.Void | ts.TypeFlags.Any | ts.TypeFlags.Never;
+const typesWithoutGuarantees = ts.TypeFlags.Void | ts.TypeFlags.Any | ts.TypeFlags.Never;
 
 /**
  * In the methods, `before` is the released type, and `isInput` is true for values that the user
@@ -122,7 +122,7 @@ class Comparison {
   /** Compares one member of a released union with the most similar current member. */
   #ofVariant(before: ts.Type, now: readonly ts.Type[], isInput: boolean): Loss[] {
     const checker = this.#checker;
-    if (before.flags & emptyPromises || now.some(({ flags }) => flags & ts.TypeFlags.Any))
+    if (before.flags & typesWithoutGuarantees || now.some(({ flags }) => flags & ts.TypeFlags.Any))
       return [];
     if (!isObject(before) && now.some((other) => checker.isTypeAssignableTo(before, other)))
       return [];

@@ -20,7 +20,9 @@ const halves = [
 ];
 const skip = missing('redis-server') || missing('etcd');
 
-test("bench:peers prints our figure and a competitor's in every row, and leaves no files behind", { skip }, async (t) => {
+test("bench:peers prints our figure and a competitor's in every row, and leaves no files behind", {
+  skip,
+}, async (t) => {
   const folder = temporaryFolder(t);
   const options = { env: { ...process.env, TMPDIR: folder }, signal: t.signal };
   const runs = halves.map((sections) =>
@@ -64,7 +66,9 @@ test('bench:peers --against shows a dash for a server that cannot run BullMQ, an
   assert.deepEqual(await able.ask([['dbsize']]), [{ line: ':1' }]);
 });
 
-test('the deprecated bench:peers flags --json and --save run `leto-cluster bench` against Redis', { skip }, async (t) => {
+test('the deprecated bench:peers flags --json and --save run `leto-cluster bench` against Redis', {
+  skip,
+}, async (t) => {
   const folder = temporaryFolder(t);
   const options = { env: { ...process.env, TMPDIR: folder }, signal: t.signal };
   const flags = ['--rounds', '1', '--seconds', '0.1', '--json', '--save', join(folder, 'saved')];

@@ -29,9 +29,13 @@ test('the profiler reports throughput, per-thread CPU use and hot functions of a
   assert.match(text, /^\d+ commands\/s, p50 [\d.]+ ms, p99 [\d.]+ ms; the leader is n1\n/);
   assert.match(text, /^THREAD +CPU +BUSY .*(\n(n1|n1-disk) +[-\d].*){2}/m);
   assert.match(text, /^[\d.]+ +[\d.]+ % +\S.* src\/\w+\/\w+\/[\w-]+\.ts:\d+$/m);
-  await t.test('the profile counts the system calls of the disk thread', { skip: whyNoSyscalls() ?? false }, () => {
-    assert.match(text, /^n1-disk: system calls .*pwrite/m);
-  });
+  await t.test(
+    'the profile counts the system calls of the disk thread',
+    { skip: whyNoSyscalls() ?? false },
+    () => {
+      assert.match(text, /^n1-disk: system calls .*pwrite/m);
+    },
+  );
   assert.ok(run.cpu.result.get('n1')?.samples?.length);
 });
 

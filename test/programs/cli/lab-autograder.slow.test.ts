@@ -37,7 +37,7 @@ const seed = '804613927';
 const nobody = 65534;
 
 /** Stubs that replace the network: each download is empty, and the package is this checkout. */
-const standIns = new Map([
+const stubs = new Map([
   ['curl', `#!/bin/sh\nmkdir -p top/bin top/lib && tar -cz top`],
   [
     'npm',
@@ -71,7 +71,7 @@ function installNode(): void {
 
 async function setUp(): Promise<void> {
   await writeNewFiles(cwd, autograderFiles());
-  await writeNewFiles(join(cwd, 'stand-ins'), standIns);
+  await writeNewFiles(join(cwd, 'stand-ins'), stubs);
   renameSync(join(cwd, 'autograder'), join(cwd, 'source'));
   copyFileSync(join(cwd, 'source/run_autograder'), join(cwd, 'run_autograder'));
   mkdirSync(join(cwd, 'results'));
@@ -100,7 +100,7 @@ function solution(language: StarterLanguage, right = '', wrong = '') {
   return new Map(files).set(ownFile, files.get(ownFile)?.replace(right, wrong) ?? '');
 }
 
-async function handIn(files: ReadonlyMap<string, string>, folder = '.'): Promise<void> {
+async function submit(files: ReadonlyMap<string, string>, folder = '.'): Promise<void> {
   await rm(join(cwd, 'submission'), { recursive: true, force: true });
   mkdirSync(join(cwd, 'submission'));
   await writeNewFiles(join(cwd, 'submission', folder), files);
@@ -130,7 +130,7 @@ function github() {
 const script = (code: string) => new Map([...solution('js'), ['raft.mjs', code]]);
 
 async function assertNoPoints(files: ReadonlyMap<string, string>, reason: RegExp): Promise<void> {
-  await handIn(files);
+  await submit(files);
   const { scores, output } = gradescope();
   assert.deepEqual(scores, [0, 0, 0, 0, 0, 0]);
   assert.match(output, reason);
@@ -140,7 +140,7 @@ if (!skip) before(setUp);
 
 describe('autograder scoring', { skip }, () => {
   test('the Go solution earns full points, even in a subfolder, and is compiled as user nobody', async () => {
-    await handIn(solution('go'), 'my raft');
+    await submit(solution('go'), 'my raft');
     const { names, scores } = gradescope();
     assert.deepEqual(names, labStages);
     assert.deepEqual(scores, [20, 20, 15, 15, 15, 15]);
@@ -148,7 +148,7 @@ describe('autograder scoring', { skip }, () => {
   });
 
   test('Gradescope and GitHub both credit the passed stages of a partial solution, and report its failure', async () => {
-    await handIn(solution('js', 'this.log.push(', 'this.log.psuh('));
+    await submit(solution('js', 'this.log.push(', 'this.log.psuh('));
     const { scores, output } = gradescope();
     assert.deepEqual(scores, [20, 0, 0, 0, 0, 0]);
     assert.match(output, /psuh.*Not graded, because replication failed/s);
@@ -161,7 +161,7 @@ describe('autograder scoring', { skip }, () => {
     edit(t, 'grade.mjs', /points = \{.*?\}/s, 'points = { snapshots: 3, election: 2 }');
     const files = solution('js');
     const plumbing = files.get('plumbing.mjs')?.replace('hasSnapshots ? 3', 'hasSnapshots ? 2');
-    await handIn(files.set('plumbing.mjs', plumbing ?? ''));
+    await submit(files.set('plumbing.mjs', plumbing ?? ''));
     const { scores, output } = gradescope();
     assert.deepEqual(scores, [0, 2]);
     assert.match(output, /^Your node does not declare version 3/);
@@ -169,7 +169,7 @@ describe('autograder scoring', { skip }, () => {
 
   test('the GitHub workflow succeeds when all configured stages pass', async (t) => {
     edit(t, 'grade.mjs', /points = \{.*?\}/s, 'points = { election: 1 }');
-    await handIn(solution('js'));
+    await submit(solution('js'));
     assert.equal(github().status, 0);
   });
 
@@ -208,7 +208,7 @@ describe('autograder sandbox', { skip }, () => {
         () => fs.writeFileSync('../source/tools/node/bin/new', ''),
         () => process.kill(process.ppid, 0),
       ].map(outcome).join(' '));`;
-    await handIn(script(code));
+    await submit(script(code));
     symlinkSync('../source/seed.txt', join(cwd, 'submission/link'));
     assert.match(gradescope().output, /(EACCES ){6}EPERM/);
   });
@@ -220,7 +220,7 @@ describe('autograder setup', { skip }, () => {
       console.error('drew', JSON.parse(line).random);
       process.exit(1);
     });`;
-    await handIn(script(code));
+    await submit(script(code));
     const drawn = (report: string) => /drew [\d.]+/.exec(report)?.[0] ?? assert.fail(report);
     const first = drawn(gradescope().output);
     assert.equal(drawn(gradescope().output), first);
@@ -233,7 +233,7 @@ describe('autograder setup', { skip }, () => {
     const setup = (...flags: string[]) =>
       execFileSync('source/setup.sh', flags, { cwd, env, stdio: 'pipe' });
     assert.throws(() => setup('--feedback'), /Students can read autograder\/seed\.txt\. Remove/);
-    await handIn(new Map());
+    await submit(new Map());
     edit(t, 'seed.txt', seed, '1');
     assert.throws(gradescope, /Write a secret number from 1000 to/);
     rmSync(join(cwd, 'source/seed.txt'));
@@ -243,7 +243,7 @@ describe('autograder setup', { skip }, () => {
   });
 
   test('a broken grader setup fails without a result, instead of awarding 0 points', async (t) => {
-    await handIn(solution('python'));
+    await submit(solution('python'));
     edit(t, 'grade.mjs', "'python3'", "'no-such-python'");
     assert.throws(gradescope, /Install no-such-python in setup\.sh/);
     t.after(() => chmodSync(join(cwd, 'source'), 0o755));

@@ -26,7 +26,9 @@ test('the programs exit with code 0 when their stdout pipe is closed early', () 
   assert.deepEqual(run(programFile, '-h | true'), { status: 0, stderr: '' });
 });
 
-test('the programs exit with code 1 and a one-line error when stdout is on a full disk', { skip }, () => {
+test('the programs exit with code 1 and a one-line error when stdout is on a full disk', {
+  skip,
+}, () => {
   const reason = "can't write all of the output (ENOSPC); free space on its disk";
   const leto = run(letoFile, `-h > ${fullDisk}`);
   assert.deepEqual(leto, { status: 1, stderr: `leto: ${reason}\n` });

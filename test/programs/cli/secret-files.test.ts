@@ -110,7 +110,12 @@ test('in any encoding, a secret file is accepted both as raw UTF-8 and as its de
   }
 });
 
-const doubts: readonly [bytes: Buffer, value: string, alias: string | null, cause: RegExp][] = [
+const suspiciousPasswords: readonly [
+  bytes: Buffer,
+  value: string,
+  alias: string | null,
+  cause: RegExp,
+][] = [
   [Buffer.from('horse \r\n'), 'horse ', null, /a space or an invisible character/],
   [Buffer.from('horse\u200b'), 'horse\u200b', null, /a space or an invisible character/],
   [Buffer.from('"horse"'), '"horse"', null, /quotes around it/],
@@ -120,7 +125,7 @@ const doubts: readonly [bytes: Buffer, value: string, alias: string | null, caus
 ];
 
 test('a password with quotes, a comment or invisible characters is used as is, with a warning that does not reveal it', async (t) => {
-  for (const [bytes, value, alias, cause] of doubts) {
+  for (const [bytes, value, alias, cause] of suspiciousPasswords) {
     const { warnings, ...read } = readPassword(await fileWith(t, bytes), '-password-file');
     assert.deepEqual(read, { value, alias });
     assert.match(warnings.join(), cause);

@@ -98,13 +98,17 @@ test('a certificate that has expired or is not yet valid is rejected', openssl, 
   assert.throws(() => readTls(files, '-', Date.now() - dayMs), early);
 });
 
-test('with TLS, leto may listen on non-loopback addresses without a password or secret', openssl, async (t) => {
-  const { cert, key, ca } = await (await Authority.create(t)).sign('node');
-  const everywhere = '-id id1 -listen 10.0.0.7:5379 -raftbind 10.0.0.7:15379'.split(' ');
-  const flags = parseFlags([...everywhere, '-tls-cert', cert, '-tls-key', key, '-tls-ca', ca]);
-  assert.ok(flags);
-  const { protection, warnings } = planLeto(flags);
-  assert.match(protection.tls?.cert ?? '', /BEGIN CERTIFICATE/);
-  assert.equal(warnings.length, 1);
-  assert.match(warnings[0] ?? '', /any certificate of the -tls-ca counts as a node/);
-});
+test(
+  'with TLS, leto may listen on non-loopback addresses without a password or secret',
+  openssl,
+  async (t) => {
+    const { cert, key, ca } = await (await Authority.create(t)).sign('node');
+    const everywhere = '-id id1 -listen 10.0.0.7:5379 -raftbind 10.0.0.7:15379'.split(' ');
+    const flags = parseFlags([...everywhere, '-tls-cert', cert, '-tls-key', key, '-tls-ca', ca]);
+    assert.ok(flags);
+    const { protection, warnings } = planLeto(flags);
+    assert.match(protection.tls?.cert ?? '', /BEGIN CERTIFICATE/);
+    assert.equal(warnings.length, 1);
+    assert.match(warnings[0] ?? '', /any certificate of the -tls-ca counts as a node/);
+  },
+);

@@ -60,9 +60,9 @@ test("node.log() returns log entries, and why() returns an entry's history", asy
 test('during() undoes its fault whether the callback returns or throws', async () => {
   const broken = new Error('broken');
   await cluster.leader();
-  const during = cluster.during(cluster.isolate('leader'), async ({ nodes: [lonely = ''] }) => {
+  const during = cluster.during(cluster.isolate('leader'), async ({ nodes: [isolated = ''] }) => {
     assert.equal(cluster.status().links.length, 4);
-    await cluster.waitForLeader({ not: lonely });
+    await cluster.waitForLeader({ not: isolated });
     throw broken;
   });
   await assert.rejects(during, broken);

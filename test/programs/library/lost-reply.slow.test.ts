@@ -82,13 +82,16 @@ check(
   },
 );
 
-check('loseNextReply({ key }) matches the key of a script, but not an equal value', async (open, cluster) => {
-  const redis = open();
-  const lost = cluster.loseNextReply({ key: 'count' });
-  assert.equal(await redis.rpush('list', 'count'), 1);
-  assert.equal(await redis.eval(increment, 1, 'count'), 2);
-  assert.deepEqual(await lost, ['eval', increment, '1', 'count']);
-});
+check(
+  'loseNextReply({ key }) matches the key of a script, but not an equal value',
+  async (open, cluster) => {
+    const redis = open();
+    const lost = cluster.loseNextReply({ key: 'count' });
+    assert.equal(await redis.rpush('list', 'count'), 1);
+    assert.equal(await redis.eval(increment, 1, 'count'), 2);
+    assert.deepEqual(await lost, ['eval', increment, '1', 'count']);
+  },
+);
 
 check('loseNextReply() skips failed commands and aborted transactions', async (open, cluster) => {
   const [redis, other] = [open(), open()];
@@ -160,17 +163,14 @@ for (const protocol of [2, 3] as const) {
   );
 }
 
-check(
-  'reset() cancels a pending loseNextReply(), whose promise rejects',
-  async (open, cluster) => {
-    const redis = open();
-    cluster.loseNextReply();
-    const lost = cluster.loseNextReply({ command: 'incr', key: 'a' });
-    await cluster.reset();
-    await assert.rejects(lost, /no incr on the key "a" took effect before the cluster was reset/);
-    assert.equal(await redis.incr('a'), 1);
-  },
-);
+check('reset() cancels a pending loseNextReply(), whose promise rejects', async (open, cluster) => {
+  const redis = open();
+  cluster.loseNextReply();
+  const lost = cluster.loseNextReply({ command: 'incr', key: 'a' });
+  await cluster.reset();
+  await assert.rejects(lost, /no incr on the key "a" took effect before the cluster was reset/);
+  assert.equal(await redis.incr('a'), 1);
+});
 
 test('loseNextReply() drops only one reply when client() and primaryUrl send concurrently', async (t) => {
   const cluster = await endWithTest(t, startCluster({ nodes: 1, primaryPort: 0 }));

@@ -42,7 +42,9 @@ for (const engine of ['raft', 'sentinel'] as const) {
     ]);
   });
 
-  test(`${engine} engine: waitForReady resolves even while new writes keep arriving`, { skip }, async (t) => {
+  test(`${engine} engine: waitForReady resolves even while new writes keep arriving`, {
+    skip,
+  }, async (t) => {
     const cluster = await start(t, { engine });
     const node = otherThan(await cluster.leader());
     if (engine === 'raft') await cluster.link((await cluster.leader()).id, node, { delayMs: 100 });
@@ -60,7 +62,9 @@ for (const engine of ['raft', 'sentinel'] as const) {
     assert.equal(pairs.length, 1);
   });
 
-  test(`${engine} engine: status() is up to date as soon as restart, transfer or waitForQuorum resolves`, { skip }, async (t) => {
+  test(`${engine} engine: status() is up to date as soon as restart, transfer or waitForQuorum resolves`, {
+    skip,
+  }, async (t) => {
     const cluster = await start(t, { engine });
     const other = cluster.node(otherThan(await cluster.leader()));
     await other.kill();

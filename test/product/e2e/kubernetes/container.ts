@@ -49,7 +49,7 @@ export function shellWords(words: readonly string[]): string {
 
 export class Container {
   /** A program that runs its arguments in this container. */
-  readonly entrance: string;
+  readonly execScript: string;
   /** The command's output, accumulated across restarts. */
   log = '';
   readonly #pod: Pod;
@@ -60,7 +60,7 @@ export class Container {
   constructor(pod: Pod, folder: string, claim: string, within: readonly string[]) {
     this.#pod = pod;
     this.#folder = folder;
-    this.entrance = join(folder, 'enter');
+    this.execScript = join(folder, 'enter');
     const { volumes, containers, securityContext } = pod.spec;
     const own = containers[0].volumeMounts.map(({ name, mountPath }) => {
       const isClaim = volumes.find((volume) => volume.name === name)?.persistentVolumeClaim;
@@ -71,7 +71,7 @@ export class Container {
     });
     const script = [...mountLines(join(folder, 'root'), own), this.#chrootLine()].join('\n');
     const words = shellWords([...within, 'sh', '-ec', script, 'sh']);
-    fs.writeFileSync(this.entrance, `#!/bin/sh\nexec ${words} "$@"\n`, { mode: 0o700 });
+    fs.writeFileSync(this.execScript, `#!/bin/sh\nexec ${words} "$@"\n`, { mode: 0o700 });
   }
 
   #chrootLine(): string {
@@ -105,7 +105,7 @@ export class Container {
   }
 
   start(t: Ending): void {
-    this.#child = endWithTest(t, spawn(this.entrance, this.#pod.spec.containers[0].command));
+    this.#child = endWithTest(t, spawn(this.execScript, this.#pod.spec.containers[0].command));
     for (const stream of [this.#child.stdout, this.#child.stderr]) {
       stream?.on('data', (chunk) => {
         this.log += chunk;

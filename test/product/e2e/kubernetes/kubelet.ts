@@ -39,7 +39,7 @@ interface Listed {
 
 export class Kubelet {
   /** A folder with one script per running pod, named after the pod, that runs a command in it. */
-  readonly entrances: string;
+  readonly execScripts: string;
   /** The ids of the clusters whose data a pod has held while it was ready. */
   readonly readyClusters = new Set<string>();
   /** The pods whose machines are down. */
@@ -62,8 +62,8 @@ export class Kubelet {
     this.#hosts = hosts;
     this.#freeHosts = free;
     this.#folder = temporaryFolder(t, 'pods');
-    this.entrances = join(this.#folder, 'entrances');
-    mkdirSync(this.entrances);
+    this.execScripts = join(this.#folder, 'entrances');
+    mkdirSync(this.execScripts);
   }
 
   /** Runs pods until the test ends. */
@@ -174,7 +174,7 @@ export class Kubelet {
         this.#endedAtMs = performance.now();
       }
       running.isEnding = true;
-      rmSync(join(this.entrances, name), { force: true });
+      rmSync(join(this.execScripts, name), { force: true });
       if (running.container.isRunning || performance.now() < this.#endedAtMs + removalMsMin) return;
       this.#endedAtMs = performance.now();
       this.#pods.delete(name);
@@ -201,7 +201,7 @@ export class Kubelet {
     const { name } = pod.metadata;
     container.project(files);
     if (running.isReady === null && !isEnding)
-      symlinkSync(container.entrance, join(this.entrances, name));
+      symlinkSync(container.execScript, join(this.execScripts, name));
     const isDue = performance.now() >= running.startedAtMs + restartMsMin;
     if (!container.isRunning && !isEnding && !this.#down.has(name) && isDue) {
       running.startedAtMs = performance.now();

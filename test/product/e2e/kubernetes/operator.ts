@@ -37,7 +37,7 @@ export class Operator {
       [ "$1" = exec ] || exec ${shellWords(api.kubectl)} --namespace=${namespace} "$@"
       if [ "$2" = -i ]; then shift; else exec </dev/null; fi
       pod=$2; shift 3
-      exec ${shellWords([this.kubelet.entrances])}/"$pod" "$@"`;
+      exec ${shellWords([this.kubelet.execScripts])}/"$pod" "$@"`;
     writeFileSync(join(this.folder, 'bin/kubectl'), kubectl, { mode: 0o700 });
   }
 

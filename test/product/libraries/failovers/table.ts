@@ -4,7 +4,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { Endings } from '../../../helpers/resources.js';
 import { type ClientRow, clientRows } from './client-rows.js';
 import { type Setup, setups, type TableFault, tableFaults } from './servers.js';
-import { type Patience, runTrials, type TableCell } from './trial.js';
+import { type RecoveryTimeout, runTrials, type TableCell } from './trial.js';
 
 const page = new URL('../../../../../docs/guides/clients.md', import.meta.url);
 const tablePattern = /(?<=<!-- npm run tool -- failovers writes this table -->\n)(\|.*\n)*/;
@@ -41,11 +41,13 @@ export function documentedCell(row: ClientRow, setup: Setup, fault: TableFault) 
   return line?.slice(head.length).split('|')[tableFaults.indexOf(fault)]?.trim();
 }
 
-export async function measureTable(patienceMs: Patience): Promise<string> {
+export async function measureTable(recoveryTimeoutMs: RecoveryTimeout): Promise<string> {
   const measured: TableCell[] = [];
   for (const setup of setups) {
     const endings = new Endings();
-    measured.push(...(await runTrials(endings, setup, patienceMs).finally(() => endings.run())));
+    measured.push(
+      ...(await runTrials(endings, setup, recoveryTimeoutMs).finally(() => endings.run())),
+    );
   }
   const lines = clientRows.flatMap((row) =>
     setups

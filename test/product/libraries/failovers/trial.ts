@@ -16,7 +16,7 @@ const pollIntervalMs = 100;
 const startMsMax = 120_000;
 
 /** Returns how long after the failover a client is watched before it counts as stuck. */
-export type Patience = (row: ClientRow, setup: Setup, fault: TableFault) => number;
+export type RecoveryTimeout = (row: ClientRow, setup: Setup, fault: TableFault) => number;
 
 export interface TableCell {
   readonly row: ClientRow;
@@ -29,7 +29,7 @@ export interface TableCell {
 export async function runTrials(
   t: Ending,
   setup: Setup,
-  patienceMs: Patience,
+  recoveryTimeoutMs: RecoveryTimeout,
 ): Promise<TableCell[]> {
   const starts = setup.faults.map(async (fault) => ({ fault, ...(await setup.start(t)) }));
   // Wait for every start, even after a failure, so that nothing starts after the test has ended.
@@ -52,7 +52,7 @@ export async function runTrials(
       const { row } = client;
       const words: string[] = [];
       if (countsRecovery) {
-        const isBack = await recovers(client, master, patienceMs(row, setup, fault));
+        const isBack = await recovers(client, master, recoveryTimeoutMs(row, setup, fault));
         words.push(isBack ? 'recovers' : 'stuck');
       }
       if (countsLoss && (await hasLostWrites(client, master))) words.push('**loses writes**');

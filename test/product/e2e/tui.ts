@@ -13,7 +13,7 @@ import { steadyFlags } from '../../helpers/timing.js';
 import { allServing, lastAction, selected } from './screen-patterns.js';
 import { Terminal } from './terminal.js';
 
-interface CockpitOptions {
+interface TuiDriverOptions {
   readonly program: Program;
   readonly nodes: number;
   readonly columns: number;
@@ -25,7 +25,7 @@ interface CockpitOptions {
 
 const refusal = /^ (failed: leto-cluster|this is a timer)/m;
 
-export class Cockpit {
+export class TuiDriver {
   readonly terminal: Terminal;
   /** All keys that were pressed, by their tmux names. */
   readonly pressed = new Set<string>();
@@ -36,7 +36,7 @@ export class Cockpit {
     this.#seen = seen;
   }
 
-  static async open(t: Ending, options: CockpitOptions): Promise<Cockpit> {
+  static async open(t: Ending, options: TuiDriverOptions): Promise<TuiDriver> {
     const { program, nodes, columns, rows, timing = steadyFlags } = options;
     const env = { ...program.env, TERM: 'xterm-256color', ...options.env };
     const terminal = new Terminal(t, columns, rows, env);
@@ -46,7 +46,7 @@ export class Cockpit {
     await terminal.shows(allServing);
     process.env.LETO_CLUSTER_HOME = program.env.LETO_CLUSTER_HOME;
     const client = await endWithTest(t, ControlClient.connect('default'));
-    return new Cockpit(terminal, await client.watch());
+    return new TuiDriver(terminal, await client.watch());
   }
 
   view(): ClusterView {
@@ -62,7 +62,8 @@ export class Cockpit {
     this.terminal.keys(...keys);
   }
 
-  async isSeen(pattern: RegExp, ...keys: string[]): Promise<string> {
+  /** Presses the keys, and resolves with the screen once it matches the pattern. */
+  async waitForScreen(pattern: RegExp, ...keys: string[]): Promise<string> {
     this.press(...keys);
     return this.terminal.shows(pattern);
   }
@@ -80,11 +81,11 @@ export class Cockpit {
   async select(id: string): Promise<void> {
     const at = this.view().nodes.findIndex((node) => node.id === id);
     this.press('1', ...Array.from({ length: 9 }, () => 'k'));
-    await this.isSeen(selected(id), ...Array.from({ length: at }, () => 'j'));
+    await this.waitForScreen(selected(id), ...Array.from({ length: at }, () => 'j'));
   }
 
   /** Presses keys, and resolves with whether their action succeeded. `verb` is a pattern, as for `lastAction`. */
-  async tries(verb: string, ...keys: string[]): Promise<boolean> {
+  async tryPerform(verb: string, ...keys: string[]): Promise<boolean> {
     const before = this.view().lastAct;
     const outcome = new RegExp(`${lastAction(verb).source}|${refusal.source}`, 'm');
     this.press(...keys);
@@ -97,12 +98,12 @@ export class Cockpit {
   }
 
   /** Presses keys, and checks that their action succeeds. */
-  async does(verb: string, ...keys: string[]): Promise<void> {
-    if (!(await this.tries(verb, ...keys))) assert.fail(this.terminal.screen());
+  async perform(verb: string, ...keys: string[]): Promise<void> {
+    if (!(await this.tryPerform(verb, ...keys))) assert.fail(this.terminal.screen());
   }
 
-  async doesWhenReady(verb: string, ...keys: string[]): Promise<void> {
+  async performWhenReady(verb: string, ...keys: string[]): Promise<void> {
     await this.untilReady();
-    await this.does(verb, ...keys);
+    await this.perform(verb, ...keys);
   }
 }
