@@ -1,4 +1,4 @@
-/** The plumbing of each starter shows where a handler is stuck. */
+/** Each starter's support code reports the line at which a student's handler is stuck. */
 
 import assert from 'node:assert/strict';
 import { execFileSync, spawn } from 'node:child_process';
@@ -41,7 +41,9 @@ for (const [language, [program, ...words], loop, place, skip] of [
     missing('go'),
   ],
 ] as const) {
-  test(`an endless loop in ${language} prints its file and line`, { skip }, async (t) => {
+  test(`the ${language} starter prints the file and line of a handler that loops forever`, {
+    skip,
+  }, async (t) => {
     const cwd = temporaryFolder(t);
     const { files, ownFile } = starterOf(language, false);
     await writeNewFiles(

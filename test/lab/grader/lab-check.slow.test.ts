@@ -1,4 +1,4 @@
-/** `lab check` and `leto-cluster/lab`, on the solution of the starter with mistakes put into it. */
+/** Tests `lab check` and `leto-cluster/lab` by inserting bugs into the starter's solution. */
 
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
@@ -47,7 +47,7 @@ function check(t: TestContext, cwd: string, ...flags: string[]) {
   return runNode(t, cwd, programFile, 'lab', 'check', ...flags, '--', ...command);
 }
 
-test('a failure is printed and saved, replayed only in its stage, and deleted once fixed', async (t) => {
+test('lab check prints and saves a failure, replays it on later runs, and deletes it once fixed', async (t) => {
   const folder = writeNode(temporaryFolder(t), votesTwice);
   const file = join(folder, 'lab-failures', 'election.html');
   const first = await check(t, folder);
@@ -71,7 +71,7 @@ test('a failure is printed and saved, replayed only in its stage, and deleted on
   assert.equal(existsSync(file), false);
 });
 
-test('a saved failure whose steps no longer apply is kept, and is not called fixed', async (t) => {
+test('a saved failure that can no longer be replayed is kept and not reported as fixed', async (t) => {
   const cwd = writeNode(temporaryFolder(t), votesTwice);
   const options = { command, cwd, failuresDir: cwd };
   const { file } = await checkLab({ ...options, stages: ['replication'] });
@@ -86,7 +86,7 @@ test('a saved failure whose steps no longer apply is kept, and is not called fix
   assert.ok(file && existsSync(file));
 });
 
-test('a harmless departure is one warning, which fails only a strict check', async (t) => {
+test('a harmless deviation from Figure 2 prints one warning, and fails the check only with --strict', async (t) => {
   const cwd = writeNode(temporaryFolder(t), [
     'const isFree',
     'console.log("asked"); this.resetElectionTimer(); const isFree',
@@ -107,14 +107,14 @@ test('a harmless departure is one warning, which fails only a strict check', asy
   assert.match(steps.at(-1) ?? '', /refuses its vote/);
 });
 
-test('--timeout ends a check with a grade', async (t) => {
+test('lab check --timeout stops a hanging node and still prints a grade', async (t) => {
   const cwd = writeNode(temporaryFolder(t), ['const isFree', 'for (;;); const isFree']);
   const { code, stdout } = await check(t, cwd, '--timeout', '1s', '--json');
   assert.equal(code, 1);
   assert.match(JSON.parse(stdout).failure.text, /time limit of 1 s/);
 });
 
-test('the time limit keeps the stages that passed, and a failure that is not yet shrunk', async (t) => {
+test('a grade cut short by the time limit keeps the passed stages and any failure found so far', async (t) => {
   const cwd = writeNode(temporaryFolder(t), ['ok: true', 'ok: false']);
   const timeoutMs = 1000;
   t.mock.timers.enable({ apis: ['setTimeout'] });
@@ -133,7 +133,7 @@ test('the time limit keeps the stages that passed, and a failure that is not yet
   }
 });
 
-test('a damaged or newer file, or a folder that cannot be written, changes no grade', async (t) => {
+test('a failure file that is damaged, too new or unwritable causes a warning but does not change the grade', async (t) => {
   const cwd = writeNode(temporaryFolder(t), votesTwice);
   const file = join(cwd, 'election.html');
   const plain = await checkLab({ command, cwd, stages: ['election'] });
@@ -157,7 +157,7 @@ test('a damaged or newer file, or a folder that cannot be written, changes no gr
   assert.match(await warningsWith(join(file, 'below')), /can't save the failure/);
 });
 
-test('non-determinism is named, with the field that differs and its likely cause', async (t) => {
+test('a non-deterministic node is reported with the field that differs and the likely cause', async (t) => {
   const textWith = async (...edits: Edit[]) => {
     const cwd = writeNode(temporaryFolder(t), ...edits);
     return (await checkLab({ command, cwd, stages: ['election'] })).failure?.text ?? 'passed';
@@ -173,7 +173,7 @@ test('non-determinism is named, with the field that differs and its likely cause
   assert.match(leak, /Done\.currentTerm.*state that survives Init/s);
 });
 
-test('a store that survives a restart is reported first, as not deterministic', async (t) => {
+test('a key-value store kept in a global across restarts is reported as non-determinism', async (t) => {
   const cwd = writeNode(temporaryFolder(t), [
     'this.store = new Map();',
     'this.store = globalThis.store ??= new Map();',
@@ -183,11 +183,11 @@ test('a store that survives a restart is reported first, as not deterministic', 
   assert.equal(lines.filter((line) => /^[ >]*\d+\. /.test(line)).length, 1);
 });
 
-test('a nextIndex below 1 is named as the cause', async (t) => {
+test('the failure message explains that nextIndex has fallen below 1', async (t) => {
   const cwd = writeNode(
     temporaryFolder(t),
     ['Math.max(matchIndex + 1, stepBack)', 'stepBack'],
-    // A node at this stage has no snapshots yet.
+    // A student's node does not have snapshots yet at this stage.
     ['prevLogIndex < this.snapshotIndex) {', 'false) {'],
   );
   const { failure } = await checkLab({ command, cwd, stages: ['replication'] });
@@ -198,25 +198,25 @@ test('a nextIndex below 1 is named as the cause', async (t) => {
   );
 });
 
-test('a node without snapshots is told how to get them', async (t) => {
+test('a node without snapshot support fails the snapshots stage with a hint to use --upgrade', async (t) => {
   const cwd = writeNode(temporaryFolder(t), ['onTakeSnapshot', 'unused']);
   const { failure } = await checkLab({ command, cwd, stages: ['snapshots'] });
   assert.match(failure?.text ?? '', /does not declare version 3.*--upgrade/);
 });
 
-test('a program that answers one line and exits is told to keep reading', async () => {
+test('a node that exits after answering one line fails with a hint to keep reading its input', async () => {
   const command = idleNode('setImmediate(() => process.exit(0))');
   const { failure } = await checkLab({ command, stages: ['election'] });
   assert.match(failure?.text ?? '', /^n1 exited with code 0\. A node must keep reading/);
 });
 
-test('output that comes after Done is named as such, wherever it lands', async () => {
+test('a node that writes output after its Done line fails with a message that says so', async () => {
   const late = `if (count > 1) setImmediate(() => console.log(JSON.stringify({ src: dest, dest: 'c1', body: { type: 'ClientReply', ok: false } })))`;
   const { failure } = await checkLab({ command: idleNode(late), stages: ['election'] });
   assert.match(failure?.text ?? '', /wrote after its Done line/);
 });
 
-test('the scripts of the manual grade a class and replay a scenario', async (t) => {
+test('the example scripts in lab-course.md grade a folder of submissions and replay a scenario', async (t) => {
   const folder = writeNode(temporaryFolder(t), forgetsVote);
   writeNode(join(folder, 'submissions', 'a'), ['ok: true', 'ok: false']);
   writeNode(join(folder, 'submissions', 'b'), votesTwice);
@@ -231,7 +231,7 @@ test('the scripts of the manual grade a class and replay a scenario', async (t) 
   assert.match(readFileSync(join(folder, 'forgotten-vote.html'), 'utf8'), /^<!doctype html>/);
 });
 
-test('wrong options and command lines say what to do', async (t) => {
+test('invalid API options and command lines are rejected with a hint on how to fix them', async (t) => {
   const trace = (step: object) => ({ command, trace: { nodes: 3, seed: 1, steps: [step] } });
   const cases: [call: (options: never) => Promise<unknown>, options: unknown, message: RegExp][] = [
     [checkLab, undefined, /must be an object/],
@@ -267,10 +267,11 @@ function isRunning(pid: number): boolean {
   }
 }
 
-test('no grandchild outlives a check, however that ends', {
+test('no grandchild process survives when a check is interrupted, killed or aborted', {
   skip: !existsSync('/proc/self/stat') && 'it needs /proc',
 }, async (t) => {
-  // A line arrives only once the start of the program is complete, and its guard knows it.
+  // The script first waits for a line of input. The grader sends one only after the program has
+  // started and has been registered for cleanup.
   const script = `read line || exit; sleep 600 & echo $! $$ > new$$; mv new$$ pids
     while :; do sleep 1; done`;
   const wrapper = ['sh', '-c', script];

@@ -1,4 +1,6 @@
-/** `lab up` as a student runs it: with real processes, a Redis client and a second terminal. */
+/**
+ * Tests `lab up` as a student runs it: with real processes, a Redis client and a second terminal.
+ */
 
 import assert from 'node:assert/strict';
 import { readdirSync, writeFileSync } from 'node:fs';
@@ -12,7 +14,9 @@ import { holdPort, reservePorts } from '../../helpers/ports.js';
 import { Program } from '../../helpers/program.js';
 import { endWithTest, temporaryFolder } from '../../helpers/resources.js';
 
-/** Leaves its process id in a folder, and crashes at a certain key. */
+/**
+ * A wrapper around the node that records its process id in a file, and crashes on the key "poison".
+ */
 const wrapper = `
 import { writeFileSync } from 'node:fs';
 writeFileSync(new URL('pid-' + process.pid, import.meta.url), '');
@@ -31,7 +35,7 @@ function isRunning(pid: number): boolean {
   }
 }
 
-test('the solution keeps its writes through a kill and a crash, and leaves no process', async (t) => {
+test('lab up with the reference solution keeps writes across a kill and a crash, and leaves no process behind', async (t) => {
   const [program, folder, port] = [Program.create(t), temporaryFolder(t), await reservePorts(3)];
   await program.run('lab', 'init', folder, '--solution');
   writeFileSync(join(folder, 'node.mjs'), wrapper);

@@ -1,4 +1,4 @@
-/** The pure part of `lab up`, on nodes in this thread. */
+/** Tests the logic of `lab up` without I/O, using nodes that run in this thread. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -19,7 +19,7 @@ import {
 import { encodeReply } from '../../../src/node/resp/index.js';
 import { ForwardingRaft } from '../harness/forwarding-raft.js';
 
-/** Returns a cluster of three in which n1 leads. */
+/** Returns a three-node cluster whose leader is n1. */
 function liveLab(NodeClass: LabNodeClass = PaperRaft, proxies = true) {
   const carryOut = nodesOfClass(NodeClass);
   const board = new LiveBoard({ cluster: 'lab', dateMs: () => 0, onChange() {}, onLines() {} });
@@ -33,7 +33,7 @@ function liveLab(NodeClass: LabNodeClass = PaperRaft, proxies = true) {
     const untilMs = run.moment.nowMs + ms;
     while (run.moment.nowMs < untilMs || run.dueAtMs <= untilMs) carryOut(run.advance(untilMs));
   };
-  /** The reply is in the returned object once there is one. */
+  /** Sends a command and returns an object whose `reply` is filled in when the reply arrives. */
   const send = (node: string, ...words: string[]) => {
     const read = readLabCommand(node, words);
     const call = { reply: 'node' in read ? '' : encodeReply(read, 2).trim() };
@@ -64,7 +64,7 @@ function liveLab(NodeClass: LabNodeClass = PaperRaft, proxies = true) {
   };
 }
 
-test('a request at a follower goes to the leader, and waits for an election', () => {
+test('a request sent to a follower is forwarded to the leader, waiting for an election if necessary', () => {
   const { act, ask } = liveLab();
   assert.equal(ask('n2', 'SET', 'a', '\xef\xbb\xbf\xc3\xa9\0'), '+OK');
   act('kill leader');
@@ -72,7 +72,7 @@ test('a request at a follower goes to the leader, and waits for an election', ()
   assert.equal(ask('n3', 'get', 'b'), '$-1');
 });
 
-test('when the leader dies, a write is uncertain and not sent again, and a read is', () => {
+test('when the leader dies, a pending write fails with UNCERTAIN and a pending read is retried', () => {
   const { act, send, pass, run } = liveLab();
   const [write, read] = [send('n2', 'set', 'a', '1'), send('n2', 'get', 'b')];
   act('kill n1');
@@ -82,7 +82,7 @@ test('when the leader dies, a write is uncertain and not sent again, and a read 
   assert.equal(run.moment.calls.filter(({ command }) => command.op === 'set').length, 1);
 });
 
-test('no request crosses a cut link, and none waits for ever', () => {
+test('requests to an isolated or paused node fail with an error instead of hanging', () => {
   const { act, ask, logs, board } = liveLab();
   act('isolate n3');
   assert.equal(ask('n3', 'set', 'a', '1'), '-CLUSTERDOWN no leader');
@@ -95,7 +95,7 @@ test('no request crosses a cut link, and none waits for ever', () => {
   assert.equal(board.view.nodes[0]?.requests?.waitingCount, 0);
 });
 
-test('a paused leader is replaced, and follows once the pause is undone', () => {
+test('a paused leader is replaced, and becomes a follower when it resumes', () => {
   const { act, pass, board, run } = liveLab();
   act('pause leader');
   pass(1000);
@@ -106,7 +106,7 @@ test('a paused leader is replaced, and follows once the pause is undone', () => 
   assert.equal(run.moment.nodes[0]?.role, 'follower');
 });
 
-test('while time is stopped, held messages are delayed, lost and stepped', () => {
+test('while time is stopped, pending messages can be delayed, dropped and delivered one at a time', () => {
   const { act, send, board, logs } = liveLab();
   act('speed 0');
   const write = send('n1', 'set', 'a', '1');
@@ -122,7 +122,7 @@ test('while time is stopped, held messages are delayed, lost and stepped', () =>
   assert.deepEqual([logs(), write.reply], [[1, 0, 1], '+OK']);
 });
 
-test('a slow link delays messages, and a cut loses those on their way', () => {
+test('a slow link delays messages, and cutting the link drops the messages in flight', () => {
   const { act, send, pass, logs } = liveLab();
   act('link n1 n2 --delay 60');
   act('link n1 n3 --delay 60');
@@ -134,7 +134,7 @@ test('a slow link delays messages, and a cut loses those on their way', () => {
   assert.deepEqual(logs(), [1, 1, 0]);
 });
 
-test('a broken guarantee stays in the view', () => {
+test('a violation of Leader Completeness is recorded in the cluster view', () => {
   const { act, ask, pass, board, run } = liveLab(raftWithout['vote-restriction']);
   act('kill n3');
   assert.equal(ask('n1', 'set', 'a', '1'), '+OK');
@@ -149,7 +149,7 @@ test('a broken guarantee stays in the view', () => {
   assert.equal(run.harms[0], board.view.faults.harm);
 });
 
-test('a full log refuses writes, and can still be read', () => {
+test('when the log is full, writes are rejected with OOM and reads still succeed', () => {
   const { ask } = liveLab();
   const value = '\x01'.repeat(liveLimits.textBytesMax);
   let reply = '+OK';
@@ -159,7 +159,7 @@ test('a full log refuses writes, and can still be read', () => {
   assert.equal(ask('n1', 'get', 'a'), `$1024\r\n${value}`);
 });
 
-test('what the lab cannot do is refused with a reason', () => {
+test('unsupported commands, invalid arguments and too many pending requests are rejected with a reason', () => {
   const { ask, act, send } = liveLab();
   assert.match(ask('n1', 'incr', 'a'), /^-ERR unknown command 'incr'.* GET and SET/);
   assert.match(ask('n1', 'set', 'a', '1', 'nx'), /without options/);
@@ -171,14 +171,14 @@ test('what the lab cannot do is refused with a reason', () => {
   assert.match(ask('n1', 'get', 'a'), /^-BUSY/);
 });
 
-test('a node may answer every client of a full log in one turn, as after a restart', () => {
+test('a node may send a client reply for every entry of a full log at once, as happens after a restart', () => {
   const line = (dest: string, body: object) => `${JSON.stringify({ src: 'n1', dest, body })}\n`;
   const reader = new AnswerReader({ nodeId: 'n1', nodeIds: ['n1'] });
   const replies = line('c1', { type: 'ClientReply', ok: true }).repeat(liveLimits.logEntriesMax);
   assert.equal(reader.take(replies), null);
 });
 
-test('the clock follows the speed, and waits for nodes that fall behind', () => {
+test('PacedClock advances at the configured speed, and waits for nodes that fall behind', () => {
   const clock = new PacedClock();
   clock.set(0, 0.5, 1000);
   assert.equal(clock.waitMs(50, 1000), 100);
@@ -187,7 +187,7 @@ test('the clock follows the speed, and waits for nodes that fall behind', () => 
   assert.equal(clock.read(9010, 1000), 65 + liveLimits.lagMsMax);
 });
 
-test('without the proxy, a follower forwards a request in a message that can be lost', () => {
+test("with the lab's proxy turned off, a follower forwards requests in its own messages, which can be dropped", () => {
   const { act, ask, send, board, logs } = liveLab(ForwardingRaft, false);
   assert.equal(ask('n2', 'set', 'a', '1'), '+OK');
   act('speed 0');
@@ -203,7 +203,7 @@ test('without the proxy, a follower forwards a request in a message that can be 
   assert.match(liveLab(PaperRaft, false).ask('n2', 'set', 'a', '1'), /^-UNCERTAIN .* ok: false/);
 });
 
-test('nodes without a timer get advice, with what they print, until one sets a timer', () => {
+test("if no node sets an election timer, the view shows a hint with the nodes' stderr until one does", () => {
   const Starter = class extends PaperRaft {
     override onStart(): void {}
     override answer(...input: Parameters<PaperRaft['answer']>) {

@@ -1,4 +1,4 @@
-/** Programs that misbehave behind real pipes. */
+/** Tests NodePrograms with misbehaving child processes, over real pipes. */
 
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
@@ -24,7 +24,7 @@ async function faultOf(programs: NodePrograms) {
   return answer;
 }
 
-test('stderr belongs to the input that caused it, also after the file was emptied', async (t) => {
+test('stderr output is attributed to the input that caused it, even after the capture file is truncated', async (t) => {
   const node = idleNode('console.error(count, "x".repeat(count % 2 ? 10 : 20000), count)');
   const answers = await answersTo(programsOf(t, node), 200);
   assert.equal(answers.length, 201);
@@ -34,7 +34,7 @@ test('stderr belongs to the input that caused it, also after the file was emptie
   }
 });
 
-test('a crash comes with its traceback, and the next Init gets a new process', async (t) => {
+test('a crash is reported with its stack trace, and the next Init message starts a new process', async (t) => {
   const programs = programsOf(t, idleNode('if (count === 2) throw new Error("no " + "vote")'));
   for (const _ of ['first process', 'second process']) {
     const { fault, text, stderr } = await faultOf(programs);
@@ -44,7 +44,7 @@ test('a crash comes with its traceback, and the next Init gets a new process', a
   }
 });
 
-test('an exit, a hang, a flood and a missing program each get their advice', async (t) => {
+test('an early exit, a hang, a flood on stderr and a missing executable each produce a specific hint', async (t) => {
   const second = (code: string) => idleNode(`if (count === 2) ${code}`);
   const cases: [NodePrograms, RegExp][] = [
     [programsOf(t, second('process.exit(0)')), /keep reading lines/],
@@ -56,7 +56,7 @@ test('an exit, a hang, a flood and a missing program each get their advice', asy
   for (const [programs, advice] of cases) assert.match((await faultOf(programs)).text, advice);
 });
 
-test('close ends a task that waits for an answer', async (t) => {
+test("close() rejects a task that is still waiting for a node's answer", async (t) => {
   const programs = programsOf(t, idleNode('if (count === 2) for (;;);'));
   await answersTo(programs, 0);
   const refused = assert.rejects(answersTo(programs, 0), { code: 'LETO_CLUSTER_GONE' });

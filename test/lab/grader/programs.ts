@@ -1,6 +1,9 @@
-/** Small programs that speak the protocol of the lab. */
+/** Small programs that speak the lab's protocol. */
 
-/** A follower that never acts. `code` runs before each answer, with `count`, the number of the input, and `done`. */
+/**
+ * Returns the command line of a follower that does nothing. `code` runs before each answer. It can
+ * use `count`, the number of inputs so far, and `done`, the body of the answer.
+ */
 export function idleNode(code: string): string[] {
   const program = `let count = 0;
     readline.createInterface({ input: process.stdin }).on('line', (line) => {

@@ -1,4 +1,4 @@
-/** "Find it for me" solves each challenge. */
+/** Checks that the search behind the "Find it for me" button solves every challenge. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -23,7 +23,7 @@ function searched(challenge: Challenge, steps: readonly LabStep[]): FoundSolutio
 }
 
 for (const challenge of challenges) {
-  test(`${challenge.name}: the search continues a player's steps to a win that a link can hold`, () => {
+  test(`${challenge.name}: the search extends the player's steps to a solution that can be encoded in a URL`, () => {
     const own = stepsOfText(challenge.solution).slice(0, 1);
     const { steps, keptSteps } = searched(challenge, own);
     assert.deepEqual([keptSteps, steps[0]], [1, own[0]]);
@@ -31,7 +31,7 @@ for (const challenge of challenges) {
   });
 }
 
-test('the search starts over when an attempt has no steps left', () => {
+test('the solution search starts from scratch when the player has already reached the step limit', () => {
   const challenge = assertPresent(challenges[0], 'there are challenges');
   const own = Array.from({ length: challengeStepsMax }, () => stepsOfText('r2')).flat();
   const { steps, keptSteps } = searched(challenge, own);

@@ -1,4 +1,4 @@
-/** The challenges: each can be won, and only because its rule is missing. */
+/** Checks that each challenge can be won, and only because one of Raft's rules has been removed. */
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
@@ -45,7 +45,7 @@ for (const challenge of challenges) {
   const { name } = challenge;
   const solution = stepsOfText(challenge.solution);
 
-  test(`${name}: the shortest known solution takes only offered moves, and wins at its last`, () => {
+  test(`${name}: the shortest known solution uses only moves offered to the player, and wins on its last step`, () => {
     const { win, start, records } = playChallenge(challenge, solution);
     assert.equal(win?.step, start + solution.length);
     assert.ok(records.every(({ isSkipped }) => !isSkipped));
@@ -60,14 +60,14 @@ for (const challenge of challenges) {
     assert.match(page, new RegExp(`^\\| \`${name}\` .* ${solution.length} steps \\|$`, 'm'));
   });
 
-  test(`${name}: with the rule, the same steps go differently and do no harm`, () => {
+  test(`${name}: the solution violates no guarantee once the removed Raft rule is restored`, () => {
     const { harms, difference } = playRestored(challenge, solution);
     assert.deepEqual(harms, []);
     assert.match(difference?.text ?? '', /^With the rule, n\d .*\. Without it, n\d /);
   });
 }
 
-test('the first difference is the step at which the rule acts', () => {
+test("playRestored reports the first step at which the restored rule changes a node's state", () => {
   const challenge = named('persistent-vote');
   assert.deepEqual(playRestored(challenge, stepsOfText('t1-t3-d12V-r2-d32V')).difference, {
     step: 4,
@@ -76,17 +76,17 @@ test('the first difference is the step at which the rule acts', () => {
   assert.equal(playRestored(challenge, stepsOfText('t1-t3-d12V')).difference, null);
 });
 
-test('two leaders are a harm, but not yet a win', () => {
+test('electing two leaders violates Election Safety but is not enough to win the persistent-vote challenge', () => {
   const { harms, win } = playChallenge(named('persistent-vote'), stepsOfText('t1-t3-d12V-r2-d32V'));
   assert.deepEqual([harms.map(({ guarantee }) => guarantee), win], [['election-safety'], null]);
 });
 
-test('to stall elections, it is not enough to kill the leader, or a majority', () => {
+test('killing the leader or a majority does not win the random-timeouts challenge', () => {
   for (const text of ['k1-cl', 'r1-cl', 'k1-k2-cl'])
     assert.equal(playChallenge(named('random-timeouts'), stepsOfText(text)).win, null, text);
 });
 
-test('no random play stalls elections with the rule restored', () => {
+test('with randomized timeouts restored, no random sequence of moves stalls elections', () => {
   const challenge = named('random-timeouts');
   const prng = new Prng(1);
   for (let round = 0; round < 60; round += 1) {
@@ -97,7 +97,7 @@ test('no random play stalls elections with the rule restored', () => {
   }
 });
 
-test('every form of a step is read as it was written', () => {
+test('every kind of step round-trips through stepsOfText and stepsAsText', () => {
   const text = 't1-h2-k3-r1-s1_x_12-g2_calm-cl-cw-cr-x12VRp0-d21AR-d13Am2oe1c-d32Vp11';
   assert.equal(stepsAsText(stepsOfText(text)), text);
 });

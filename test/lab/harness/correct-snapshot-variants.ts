@@ -1,4 +1,4 @@
-/** Correct ways to pass the stages `retries` and `snapshots`. */
+/** Different correct implementations of the `retries` and `snapshots` stages. */
 
 import type {
   AppendEntriesBody,
@@ -10,8 +10,8 @@ import type {
 import { RetryRaft, type Snapshot, SnapshotRaft } from './snapshot-raft.js';
 
 export const retryVariants: Readonly<Record<string, LabNodeClass>> = {
-  'skips a repeat when it applies it': RetryRaft,
-  'answers an applied write on any node': class extends RetryRaft {
+  'skips duplicate commands at apply time': RetryRaft,
+  'any node answers a retry of an applied write': class extends RetryRaft {
     override onClientRequest(command: LabCommand): void {
       if (this.applied.has(command.client)) this.reply(command);
       else super.onClientRequest(command);
@@ -30,13 +30,13 @@ export const retryVariants: Readonly<Record<string, LabNodeClass>> = {
 
 export const snapshotVariants: Readonly<Record<string, LabNodeClass>> = {
   'follows Figure 13': SnapshotRaft,
-  'takes snapshots unasked': class extends SnapshotRaft {
+  'takes snapshots without being asked': class extends SnapshotRaft {
     override applyCommitted(): void {
       super.applyCommitted();
       if (this.lastApplied > this.snapshotIndex + 1) this.onTakeSnapshot();
     }
   },
-  'puts a snapshot off until its next heartbeat, after it has sent one': class extends SnapshotRaft {
+  'takes no new snapshot between sending one and the next heartbeat': class extends SnapshotRaft {
     isSending = false;
     override sendSnapshot(peer: string): void {
       this.isSending = true;
@@ -50,7 +50,7 @@ export const snapshotVariants: Readonly<Record<string, LabNodeClass>> = {
       if (!this.isSending) super.onTakeSnapshot();
     }
   },
-  'applies its own entries in place of a snapshot that matches': class extends SnapshotRaft {
+  'applies its own log instead of installing a matching snapshot': class extends SnapshotRaft {
     override install(snapshot: Snapshot): void {
       if (this.keepsSuffix(snapshot)) {
         this.commitIndex = snapshot.lastIncludedIndex;
@@ -58,7 +58,7 @@ export const snapshotVariants: Readonly<Record<string, LabNodeClass>> = {
       } else super.install(snapshot);
     }
   },
-  'answers a request below its snapshot with its commitIndex': class extends SnapshotRaft {
+  'replies with its commitIndex to an AppendEntries for compacted entries': class extends SnapshotRaft {
     override onAppendEntries(from: string, request: AppendEntriesBody): void {
       const { currentTerm: term, commitIndex: matchIndex } = this;
       if (request.term !== term || request.prevLogIndex >= this.snapshotIndex) {

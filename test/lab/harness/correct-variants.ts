@@ -1,4 +1,7 @@
-/** Correct nodes that choose differently from the paper's Raft. The search must never accuse one. */
+/**
+ * Correct nodes whose design choices differ from the Raft paper's. The grader must never report a
+ * failure for any of them.
+ */
 
 import {
   type AppendEntriesBody,
@@ -24,7 +27,10 @@ export class NoOpRaft extends PaperRaft {
   }
 }
 
-/** Serves reads outside the log (8). Each AppendEntries has the number of its round, which the reply repeats. */
+/**
+ * Serves reads without writing to the log (section 8 of the paper). Each AppendEntries carries a
+ * round number, which the reply echoes.
+ */
 export class ReadIndexRaft extends NoOpRaft {
   #round = 0;
   #roundToRepeat = 0;
@@ -88,7 +94,10 @@ export class ReadIndexRaft extends NoOpRaft {
   }
 }
 
-/** Its heartbeats have no entries. It sends those when a reply shows that they are missing. */
+/**
+ * Sends heartbeats without entries, and sends entries only when a reply shows that they are
+ * missing.
+ */
 export class EmptyHeartbeatRaft extends PaperRaft {
   #isBeating = false;
 
@@ -177,7 +186,7 @@ function withTimeouts(msMin: number, msMax: number): LabNodeClass {
 
 class ForgetfulRaft extends PaperRaft {
   override persist(): void {
-    // It has not reached the stage that needs a disk.
+    // Does nothing, like a student's node before the persistence stage.
   }
 }
 
@@ -213,7 +222,7 @@ const finishedNodes: Readonly<Record<string, LabNodeClass>> = {
       super.observeTerm(term);
     }
   },
-  'confirms its highest match of the term': class extends PaperRaft {
+  'replies with its highest matchIndex of the term': class extends PaperRaft {
     matched = new Map<number, number>();
     override send(...[dest, body]: Sent): void {
       if (body.type !== 'AppendEntriesReply' || !body.success) {
@@ -225,7 +234,7 @@ const finishedNodes: Readonly<Record<string, LabNodeClass>> = {
       super.send(dest, { ...body, matchIndex });
     }
   },
-  'lets commitIndex and matchIndex fall, as Figure 2 does': class extends PaperRaft {
+  'lets commitIndex and matchIndex decrease, as Figure 2 allows': class extends PaperRaft {
     override onAppendEntries(from: string, request: AppendEntriesBody): void {
       const { term, leaderCommit, prevLogIndex, entries } = request;
       const isNews = leaderCommit > this.commitIndex;
@@ -240,10 +249,10 @@ const finishedNodes: Readonly<Record<string, LabNodeClass>> = {
   },
 };
 
-/** By the last stage that they are written for. */
+/** The correct nodes, keyed by the last stage that each is meant to pass. */
 export const correctVariants: Readonly<Record<LabStage, Readonly<Record<string, LabNodeClass>>>> = {
   election: {
-    'knows no log': class extends ForgetfulRaft {
+    'implements elections only': class extends ForgetfulRaft {
       override isUpToDate(): boolean {
         return true;
       }
@@ -257,7 +266,7 @@ export const correctVariants: Readonly<Record<LabStage, Readonly<Record<string, 
   },
   replication: { 'persists nothing': ForgetfulRaft },
   persistence: {
-    'knows no reads': class extends PaperRaft {
+    'does not implement reads': class extends PaperRaft {
       override onClientRequest(command: LabCommand): void {
         if (command.op === 'get') throw new Error('not written yet');
         super.onClientRequest(command);

@@ -1,4 +1,7 @@
-/** Grades a class of nodes in this thread, and counts their inputs. An exception is a crash, as in a process. */
+/**
+ * Runs nodes of a given class in this thread, and counts the inputs they receive. An exception
+ * counts as a crash, as it would in a child process.
+ */
 
 import { assertPresent, thrownMessage } from '../../../src/core/base/index.js';
 import {
@@ -44,7 +47,7 @@ export class CountedNodes {
   }
 }
 
-/** Returns the first trace of the stage that does harm. */
+/** Returns the first trace of the stage that violates a guarantee, or null if there is none. */
 export function* searchStage(stage: LabStage, seed: number): LabTask<LabTrace | null> {
   for (const trial of trialsOf(stage, seed)) {
     const trace = yield* trial();

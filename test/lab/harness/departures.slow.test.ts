@@ -1,4 +1,7 @@
-/** Departures from Figure 2: which are warned of, and which are blamed for a harm. */
+/**
+ * Tests which deviations from Figure 2 ("departures") cause a warning, and which are reported as
+ * the likely cause of a failure.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -42,8 +45,8 @@ function failureOf(steps: readonly LabStep[], NodeClass: LabNodeClass) {
   return { trace, records, harm, cause: likelyCause(records, harm) };
 }
 
-/** Sends its PreVote as a RequestVote with the field `poll`. */
-function polling(termsAhead: number, role: 'follower' | 'candidate'): LabNodeClass {
+/** Returns a node class that implements PreVote as a RequestVote with an extra `poll` field. */
+function withPreVote(termsAhead: number, role: 'follower' | 'candidate'): LabNodeClass {
   return class extends PaperRaft {
     #grants: Set<string> | null = null;
     override onElectionTimeout(): void {
@@ -86,10 +89,10 @@ function polling(termsAhead: number, role: 'follower' | 'candidate'): LabNodeCla
 }
 
 const extended: Readonly<Record<string, LabNodeClass>> = {
-  'a follower that polls in its term': polling(0, 'follower'),
-  'a follower that polls in the next term': polling(1, 'follower'),
-  'a candidate that polls in its term': polling(0, 'candidate'),
-  'a candidate that polls in the next term': polling(1, 'candidate'),
+  'a follower that polls in its term': withPreVote(0, 'follower'),
+  'a follower that polls in the next term': withPreVote(1, 'follower'),
+  'a candidate that polls in its term': withPreVote(0, 'candidate'),
+  'a candidate that polls in the next term': withPreVote(1, 'candidate'),
   'a timer that each new term restarts': class extends PaperRaft {
     override observeTerm(term: number): void {
       if (term > this.currentTerm) this.resetElectionTimer();
@@ -99,7 +102,7 @@ const extended: Readonly<Record<string, LabNodeClass>> = {
 };
 
 for (const stage of labStages) {
-  test(`correct nodes of the stage ${stage} get no warning`, () => {
+  test(`correct nodes get no warning about Figure 2 in the ${stage} stage`, () => {
     const nodes = { ...correctVariants[stage], ...(stage === 'kv' && extended) };
     for (const [name, NodeClass] of Object.entries(nodes))
       assert.equal(warningsOf(NodeClass, stage), '', name);
@@ -108,7 +111,7 @@ for (const stage of labStages) {
 
 const deposed = [...electWith('n1', 'n2'), ...electWith('n2', 'n3')];
 
-test('a timer that an old leader restarts, and a reply with its term, are departures', () => {
+test('resetting the election timer for a stale leader, or replying with its old term, is reported as a deviation', () => {
   class Restarts extends PaperRaft {
     override onAppendEntries(from: string, request: AppendEntriesBody): void {
       this.resetElectionTimer();
@@ -131,7 +134,7 @@ test('a timer that an old leader restarts, and a reply with its term, are depart
   ]);
 });
 
-test('an earlier departure that did no harm is not blamed', () => {
+test('an earlier, harmless deviation from Figure 2 is not reported as the cause of a failure', () => {
   class Forgets extends PaperRaft {
     override isUpToDate = raftWithout['vote-restriction'].prototype.isUpToDate;
     override onAppendEntries(from: string, request: AppendEntriesBody): void {
@@ -152,7 +155,7 @@ test('an earlier departure that did no harm is not blamed', () => {
   assert.match(cause?.text ?? '', /^n2 voted for n3, whose log is empty/);
 });
 
-test('a node that refuses a request and commits anyway is not said to accept it', () => {
+test('when a node rejects an AppendEntries but still raises commitIndex, the commit is reported as the cause', () => {
   class Commits extends PaperRaft {
     override onAppendEntries(from: string, request: AppendEntriesBody): void {
       super.onAppendEntries(from, request);
@@ -172,8 +175,8 @@ test('a node that refuses a request and commits anyway is not said to accept it'
   assert.match(failureOf(steps, Commits).cause?.text ?? '', /^n1 raised commitIndex to 1 on/);
 });
 
-test('a stale read is blamed on the late reply that confirmed it', () => {
-  class Trusts extends ReadIndexRaft {
+test('a stale read is traced to an AppendEntries reply for a heartbeat sent before the read arrived', () => {
+  class TrustsAnyReply extends ReadIndexRaft {
     #isReply = false;
     override answer(input: LabInput) {
       this.#isReply = input.body.type === 'AppendEntriesReply';
@@ -193,21 +196,21 @@ test('a stale read is blamed on the late reply that confirmed it', () => {
     { type: 'get', node: 'n1', key: 'x' },
     { type: 'deliver', from: 'n2', to: 'n1', message: 'AppendEntriesReply', position: 0 },
   ];
-  assert.match(failureOf(steps, Trusts).cause?.text ?? '', /sent after the read arrived/);
+  assert.match(failureOf(steps, TrustsAnyReply).cause?.text ?? '', /sent after the read arrived/);
 });
 
-test('a cause within a long step shows the prints of its own turn', () => {
-  class Talks extends PaperRaft {
+test('when the cause lies inside a long step, the report shows the stderr of the input that caused it', () => {
+  class WritesToStderr extends PaperRaft {
     override readonly majority = 4;
     override answer(input: LabInput) {
       return { ...super.answer(input), stderr: `${this.votes.size} votes` };
     }
   }
-  const lines = failureLines(failureOf([{ type: 'calm', goal: 'leader' }], Talks));
+  const lines = failureLines(failureOf([{ type: 'calm', goal: 'leader' }], WritesToStderr));
   assert.match(lines.slice(-3).join('\n'), /^Likely cause.*\n +n\d \| [23] votes\n +The rule/);
 });
 
-test('a node that renames the standard messages gets that warning, and no false ones', () => {
+test('a node that renames a standard message type gets one warning about the name and no others', () => {
   for (const type of ['RequestVote', 'RequestVoteReply', 'AppendEntries', 'AppendEntriesReply']) {
     class Renames extends PaperRaft {
       override answer(input: LabInput) {

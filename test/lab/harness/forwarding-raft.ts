@@ -1,4 +1,7 @@
-/** A node that uses the open protocol: it forwards requests to the leader, and persists how many it forwarded. */
+/**
+ * A node that uses custom messages and custom persistent state. It forwards requests to the leader,
+ * and persists the number of requests it has forwarded.
+ */
 
 import { type CustomMessage, type LabCommand, PaperRaft } from '../../../src/lab/harness/index.js';
 

@@ -13,29 +13,29 @@ const mistakes = {
 };
 
 const kinds: [needs: string, stage: LabStage, name: string][] = [
-  ['an even size', 'election', 'half-elects'],
+  ['an even number of nodes', 'election', 'half-elects'],
   ['a long log', 'replication', 'a batch of ten skips the entries before it'],
   ['a bare majority', 'replication', 'vote-needs-term-and-length'],
-  ['PreVote to be played through', 'replication', 'log-checked-only-in-pre-vote'],
-  ['a restart at one step', 'persistence', 'term-from-append-unsaved'],
+  ['a completed PreVote round', 'replication', 'log-checked-only-in-pre-vote'],
+  ['a restart at one particular step', 'persistence', 'term-from-append-unsaved'],
   ['a very late reply', 'kv', 'read-takes-earlier-ack'],
 ];
 
 for (const [needs, stage, name] of kinds) {
-  test(`a mistake that needs ${needs} is caught, shrunk and named`, () => {
+  test(`the grader finds, shrinks and explains a bug that shows only with ${needs}`, () => {
     const NodeClass = mistakes[name];
     assert.ok(NodeClass);
     assertCaught(NodeClass, stage, 1);
   });
 }
 
-test('a correct node with every extension passes without a warning', async () => {
+test('a correct node that uses every Raft extension passes without a warning', async () => {
   const NodeClass = (await independentNodes('first', 'correct'))['streaming-library'];
   assert.ok(NodeClass);
   for (const stage of stagesOfVersion(2)) assertPassesCleanly(NodeClass, stage);
 });
 
-test('PreVote does not hide a vote that is persisted only along with a new term', async () => {
+test('the grader catches a node with PreVote that persists its vote only when its term changes', async () => {
   const NodeClass = (await independentNodes('second', 'harmful', ['pre-vote']))[
     'vote-saved-only-with-term'
   ];
@@ -43,7 +43,7 @@ test('PreVote does not hide a vote that is persisted only along with a new term'
   assertCaught(NodeClass, 'persistence', 1);
 });
 
-test('a stall that no rule explains shows the last inputs', () => {
+test('when no Raft rule explains a lack of progress, the report lists the last inputs', () => {
   const NodeClass = mistakes['leader-never-forgotten'];
   const failure = NodeClass && caught(NodeClass, 'election', 1)?.failure;
   assert.ok(failure);

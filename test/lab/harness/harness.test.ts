@@ -11,12 +11,12 @@ import { askVote, electWith, runSteps, sendAppend, setAt, timeoutAt } from './sh
 
 const logLengths = (run: JudgedRun) => run.moment.nodes.map(({ log }) => log.length);
 
-test('the same trace gives the same run', () => {
+test('replaying the same steps twice produces identical records', () => {
   const steps = [{ type: 'calm', goal: 'read' }] as const;
   assert.deepEqual(runSteps(steps).records, runSteps(steps).records);
 });
 
-test('a restart hands back what was persisted, and nothing else', () => {
+test('a restarted node gets back only the state that it persisted', () => {
   const steps = [...electWith('n1', 'n2'), { type: 'restart', node: 'n2' }] as const;
   const disk = (NodeClass: LabNodeClass) => runSteps(steps, NodeClass).moment.nodes[1]?.disk;
   assert.deepEqual(disk(PaperRaft), { currentTerm: 1, votedFor: 'n1', log: [] });
@@ -27,7 +27,7 @@ test('a restart hands back what was persisted, and nothing else', () => {
   });
 });
 
-test('a step that does not apply is skipped', () => {
+test('a step that is impossible in the current state is skipped', () => {
   const run = runSteps([
     askVote('n1', 'n2'),
     { type: 'heartbeat', node: 'n1' },
@@ -42,14 +42,14 @@ test('a step that does not apply is skipped', () => {
   assert.deepEqual(taken, [0, 3, 6, 7]);
 });
 
-test('a message can arrive cut short, and twice', () => {
+test('an AppendEntries can be delivered with only some of its entries, and then delivered again', () => {
   const written = [...electWith('n1', 'n2'), setAt('n1', '1'), setAt('n1', '2')];
   const cut = sendAppend('n1', 'n2', { entriesMax: 1, keepsCopy: true });
   assert.deepEqual(logLengths(runSteps([...written, cut])), [2, 1, 0]);
   assert.deepEqual(logLengths(runSteps([...written, cut, sendAppend('n1', 'n2')])), [2, 2, 0]);
 });
 
-test('a node reports only what changed in its log', () => {
+test("a node's Done message contains only the log entries that changed", () => {
   const changes: unknown[] = [];
   class Watched extends PaperRaft {
     override answer(input: LabInput) {
@@ -73,7 +73,7 @@ test('a node reports only what changed in its log', () => {
   ]);
 });
 
-test('a link holds a bounded number of messages', () => {
+test('a link keeps only the newest 64 undelivered messages', () => {
   const { messages } = runSteps(Array.from({ length: 100 }, () => timeoutAt('n1'))).moment;
   assert.equal(messages.length, 2 * 64);
   assert.equal(messages.at(-1)?.body.term, 100);

@@ -23,7 +23,7 @@ class ReadsLocally extends PaperRaft {
   }
 }
 
-class RepliesAtOnce extends PaperRaft {
+class RepliesBeforeCommit extends PaperRaft {
   override onClientRequest(command: LabCommand) {
     super.onClientRequest(command);
     if (this.role === 'leader') this.send(command.client, { type: 'ClientReply', ok: true });
@@ -48,7 +48,7 @@ const cases = [
     expected: ['leader-completeness', true, 7, 7, '5.4.1'],
   },
   {
-    node: RepliesAtOnce,
+    node: RepliesBeforeCommit,
     steps: [...electWith('n1', 'n2'), setAt('n1', '1'), ...electWith('n2', 'n3')],
     expected: ['leader-completeness', true, 5, 3, '5.3'],
   },
@@ -76,7 +76,7 @@ const cases = [
 ] as const;
 
 for (const [at, { node, steps, expected }] of cases.entries()) {
-  test(`case ${at + 1}: ${expected[0]} is broken, and the paper's Raft survives the same steps`, () => {
+  test(`case ${at + 1}: the checker reports a violation of ${expected[0]} for a buggy node, and none for a correct one`, () => {
     const { harms, records } = runSteps(steps, node);
     const [harm] = harms;
     assert.ok(harm);
@@ -89,7 +89,7 @@ for (const [at, { node, steps, expected }] of cases.entries()) {
   });
 }
 
-test('a calm without a majority does no harm', () => {
+test('lack of progress is not a violation while a majority of the nodes is down', () => {
   const run = runSteps([
     { type: 'kill', node: 'n1' },
     { type: 'kill', node: 'n2' },
@@ -99,7 +99,7 @@ test('a calm without a majority does no harm', () => {
   assert.ok(run.moment.nodes.every(({ role }) => role !== 'leader'));
 });
 
-test('a history that is too long to keep is not judged by what is left of it', () => {
+test('a client history that exceeds the size limit causes no false linearizability violation', () => {
   const refused = Array.from(
     { length: 1000 },
     () => ({ type: 'get', node: 'n3', key: 'y' }) as const,
@@ -114,8 +114,8 @@ test('a history that is too long to keep is not judged by what is left of it', (
   assert.deepEqual(run.harms, []);
 });
 
-test('a failure is told step by step, with stderr as text', () => {
-  class Talks extends PaperRaft {
+test('a failure report describes each step, and escapes control characters in stderr', () => {
+  class WritesToStderr extends PaperRaft {
     override storeEntries = raftWithout['conflict-truncation'].prototype.storeEntries;
     override answer(input: LabInput) {
       const isLate = input.body.type === 'AppendEntries' && input.body.entries.length === 0;
@@ -127,7 +127,7 @@ test('a failure is told step by step, with stderr as text', () => {
     trace,
     records,
     harms: [harm],
-  } = runSteps(steps, Talks);
+  } = runSteps(steps, WritesToStderr);
   assert.ok(harm);
   const lines = failureLines({
     trace,

@@ -9,7 +9,7 @@ import { electWith, runSteps, sendAppend, setAt } from './short-steps.js';
 const noteOf = (body: object) =>
   noteOfMessage({ src: 'n1', dest: 'n2', body: body as PeerBody }, false);
 
-test('a custom message gets a reply of any type, and the custom field survives a restart', () => {
+test('a custom message can be answered with any message type, and persisted custom state survives a restart', () => {
   const { records } = runSteps(
     [
       ...electWith('n1', 'n2'),
@@ -33,7 +33,7 @@ test('a custom message gets a reply of any type, and the custom field survives a
   );
 });
 
-test('a custom message is shown short and as text, and its name implies no meaning', () => {
+test('a custom message is displayed shortened and escaped, and is not classified by its type name', () => {
   const note = noteOf({
     type: 'A\x1b[2J',
     'b\n': '\x9b'.repeat(999),

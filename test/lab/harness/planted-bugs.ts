@@ -1,4 +1,4 @@
-/** The mistakes that students make, each planted alone in the paper's Raft. */
+/** Typical student bugs. Each class adds exactly one to the Raft of the paper. */
 
 import {
   type AppendEntriesBody,
@@ -34,7 +34,10 @@ function committingWholeLog(Base: typeof PaperRaft): LabNodeClass {
   };
 }
 
-/** Lets a mistake change how the entries reach the store, and how a read is answered. */
+/**
+ * A base class with hooks, so that a bug can change how entries are applied to the store or how a
+ * read is answered.
+ */
 class StoreRaft extends PaperRaft {
   override applyCommitted(): void {
     for (const index of this.indexesToApply()) {
@@ -159,12 +162,12 @@ const replicationBugs: Bugs = {
       return super.isUpToDate(request) || request.lastLogIndex >= this.lastLogIndex;
     }
   },
-  'only the last term decides the vote': class extends PaperRaft {
+  'a vote compares last terms but ignores log length': class extends PaperRaft {
     override isUpToDate({ lastLogTerm }: RequestVoteBody): boolean {
       return lastLogTerm >= this.termAt(this.lastLogIndex);
     }
   },
-  'a vote needs both the last term and the length': class extends PaperRaft {
+  'a vote is refused to a shorter log even if its last term is later': class extends PaperRaft {
     override isUpToDate(request: RequestVoteBody): boolean {
       return super.isUpToDate(request) && request.lastLogIndex >= this.lastLogIndex;
     }
@@ -179,8 +182,9 @@ const replicationBugs: Bugs = {
       );
     }
   },
-  'an old term is committed (Figure 8)': raftWithout['own-term-commit'],
-  'Figure 8, with a no-op on election': class extends NoOpRaft {
+  'an entry of an old term is committed by counting replicas (Figure 8)':
+    raftWithout['own-term-commit'],
+  'the Figure 8 bug in a node that appends a no-op on election': class extends NoOpRaft {
     override mayCommit(): boolean {
       return true;
     }
@@ -210,7 +214,7 @@ const replicationBugs: Bugs = {
       super.onAppendEntries(from, { ...request, term: Math.max(request.term, this.currentTerm) });
     }
   },
-  'commitIndex is leaderCommit, without min': class extends PaperRaft {
+  'commitIndex is set to leaderCommit without an upper bound': class extends PaperRaft {
     override onAppendEntries(from: string, request: AppendEntriesBody): void {
       super.onAppendEntries(from, request);
       if (request.term !== this.currentTerm || !this.hasPreviousEntry(request)) return;
@@ -291,7 +295,7 @@ const replicationBugs: Bugs = {
       this.send(command.client, { type: 'ClientReply', ok: true });
     }
   },
-  'a client is answered by index alone': class extends PaperRaft {
+  'a client is acknowledged even if another entry was committed at its index': class extends PaperRaft {
     readonly #waiting = new Map<number, LabCommand>();
     override onClientRequest(command: LabCommand): void {
       if (this.role === 'leader') this.#waiting.set(this.lastLogIndex + 1, command);
@@ -404,14 +408,14 @@ const kvBugs: Bugs = {
       if (!this.store.has(this.log[index]?.command?.key ?? '')) super.updateStore(index);
     }
   },
-  'a leader reads its own state': class extends PaperRaft {
+  'a leader serves reads without confirming its leadership': class extends PaperRaft {
     override onClientRequest(command: LabCommand): void {
       const value = this.store.get(command.key) ?? null;
       if (command.op === 'set' || this.role !== 'leader') super.onClientRequest(command);
       else this.send(command.client, { type: 'ClientReply', ok: true, value });
     }
   },
-  'a follower reads its own state': class extends PaperRaft {
+  'a follower serves reads from its local store': class extends PaperRaft {
     override onClientRequest(command: LabCommand): void {
       const value = this.store.get(command.key) ?? null;
       if (command.op === 'set' || this.role === 'leader') super.onClientRequest(command);
@@ -434,7 +438,7 @@ function classesOf(bugs: Readonly<Record<string, NamedBug>>): Bugs {
   return Object.fromEntries(Object.entries(bugs).map(([name, [, NodeClass]]) => [name, NodeClass]));
 }
 
-/** By the earliest stage that can show them. */
+/** The bugs, keyed by the earliest stage that can detect them. */
 export const plantedBugs: Readonly<Record<LabStage, Bugs>> = {
   election: electionBugs,
   replication: replicationBugs,

@@ -1,4 +1,4 @@
-/** The mistakes of the stages `retries` and `snapshots`, each planted alone. */
+/** Bugs for the `retries` and `snapshots` stages. Each class contains exactly one. */
 
 import type {
   AppendEntriesBody,
@@ -14,12 +14,14 @@ import {
   SnapshotRaft,
 } from './snapshot-raft.js';
 
-/** The rule of each mistake's likely cause must match this. */
+/**
+ * A buggy node class, with a pattern for the rule that the grader must report as the likely cause.
+ */
 export type NamedBug = readonly [cause: RegExp, NodeClass: LabNodeClass];
 
 export const retryBugs: Readonly<Record<string, NamedBug>> = {
   'a repeated write is applied twice': [/skips a repeat/, PaperRaft],
-  'only the leader remembers what it applied': [
+  'only the leader records applied commands for deduplication': [
     /skips a repeat/,
     class extends RetryRaft {
       override apply(command: LabCommand): void {
@@ -28,7 +30,7 @@ export const retryBugs: Readonly<Record<string, NamedBug>> = {
       }
     },
   ],
-  'a repeat is looked for before appending, and not when applying': [
+  'duplicates are detected when appending but not when applying': [
     /skips a repeat/,
     class extends RetryRaft {
       override onClientRequest(command: LabCommand): void {
@@ -41,7 +43,7 @@ export const retryBugs: Readonly<Record<string, NamedBug>> = {
       }
     },
   ],
-  'a repeat gets no reply': [
+  'a retried command gets no reply': [
     /answers it again/,
     class extends RetryRaft {
       override apply(command: LabCommand): void {
@@ -49,7 +51,7 @@ export const retryBugs: Readonly<Record<string, NamedBug>> = {
       }
     },
   ],
-  'a repeat is acknowledged as soon as it is in the log': [
+  'a retry is acknowledged before the original entry commits': [
     /after it has committed/,
     class extends RetryRaft {
       override onClientRequest(command: LabCommand): void {
@@ -59,7 +61,7 @@ export const retryBugs: Readonly<Record<string, NamedBug>> = {
       }
     },
   ],
-  'a command counts as done when it is appended': [
+  'a command is marked as executed when it is appended': [
     /after it has committed/,
     class extends RetryRaft {
       seen = new Set<string>();
@@ -92,7 +94,7 @@ export const snapshotBugs: Readonly<Record<string, NamedBug>> = {
       }
     },
   ],
-  'a late snapshot resets the keys, and nothing else': [
+  'a stale snapshot overwrites the key-value store': [
     /late or twice/,
     class extends SnapshotRaft {
       override isNews(snapshot: Snapshot): boolean {
@@ -119,7 +121,7 @@ export const snapshotBugs: Readonly<Record<string, NamedBug>> = {
       }
     },
   ],
-  'an install does not raise lastApplied': [
+  'installing a snapshot does not raise lastApplied': [
     /raises commitIndex and lastApplied/,
     class extends SnapshotRaft {
       override install(snapshot: Snapshot): void {
@@ -129,7 +131,7 @@ export const snapshotBugs: Readonly<Record<string, NamedBug>> = {
       }
     },
   ],
-  'an install leaves the keys as they were': [
+  'installing a snapshot does not update the key-value store': [
     /replaces its whole state/,
     class extends SnapshotRaft {
       override install(snapshot: Snapshot): void {
@@ -139,7 +141,7 @@ export const snapshotBugs: Readonly<Record<string, NamedBug>> = {
       }
     },
   ],
-  'an install is not persisted': [
+  'an installed snapshot is not persisted': [
     /saves a snapshot/,
     class extends SnapshotRaft {
       isInstalling = false;
@@ -169,7 +171,7 @@ export const snapshotBugs: Readonly<Record<string, NamedBug>> = {
       }
     },
   ],
-  'entries below the snapshot are stored again': [
+  'entries covered by the snapshot are stored again': [
     /./,
     class extends SnapshotRaft {
       override storeEntries(prevLogIndex: number, entries: AppendEntriesBody['entries']): void {
@@ -215,7 +217,7 @@ export const snapshotBugs: Readonly<Record<string, NamedBug>> = {
       }
     },
   ],
-  'an install keeps a conflicting suffix': [
+  'installing a snapshot keeps a conflicting log suffix': [
     /discards its whole log/,
     class extends SnapshotRaft {
       override keepsSuffix(): boolean {
@@ -223,7 +225,7 @@ export const snapshotBugs: Readonly<Record<string, NamedBug>> = {
       }
     },
   ],
-  'an install drops a matching suffix': [
+  'installing a snapshot drops a matching log suffix': [
     /keeps the later ones/,
     class extends SnapshotRaft {
       override keepsSuffix(): boolean {
@@ -231,7 +233,7 @@ export const snapshotBugs: Readonly<Record<string, NamedBug>> = {
       }
     },
   ],
-  'a longer log refuses the snapshot': [
+  'a follower with a longer log ignores the snapshot': [
     /however long its own log/,
     class extends SnapshotRaft {
       override isNews({ lastIncludedIndex }: Snapshot): boolean {

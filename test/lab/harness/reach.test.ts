@@ -25,7 +25,7 @@ const append = (from: string, to: string): LabStep => ({
   withReply: true,
 });
 
-test('what a run reaches during faults is counted, and too little is a warning', () => {
+test('the grader counts the elections, log repairs and restarts a run covered, and warns if there are too few', () => {
   const reach = emptyReach();
   addReach(
     reach,
@@ -57,7 +57,7 @@ test('what a run reaches during faults is counted, and too little is a warning',
   assert.match(reachLines('replication', enough).join('\n'), /^Warning: .* too few repaired logs/m);
 });
 
-test('a leader that is replaced just after it acknowledges the last write has not stalled', () => {
+test('a leader change right after the last write is acknowledged is not reported as lack of progress', () => {
   for (let seed = 1; seed <= 20; seed += 1) {
     const { harms } = played(
       [
@@ -71,7 +71,7 @@ test('a leader that is replaced just after it acknowledges the last write has no
   }
 });
 
-test('a node that sends one entry per heartbeat gets time for a long log', () => {
+test('a node that sends one entry per heartbeat is given enough time to replicate a long log', () => {
   const NodeClass = correctVariants.kv['one entry per heartbeat'];
   assert.ok(NodeClass);
   const steps: LabStep[] = [
@@ -90,7 +90,7 @@ test('a node that sends one entry per heartbeat gets time for a long log', () =>
   );
 });
 
-test('long timeouts and many keys get the time that they need', () => {
+test('slow but correct nodes are not reported as stalled when timeouts are long or keys are many', () => {
   const slowCases: Record<string, LabStep[]> = {
     'timeouts of 5 to 10 s': [{ type: 'calm', goal: 'leader', timeouts: 4 }],
     'sends only on heartbeats': [

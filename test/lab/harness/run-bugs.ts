@@ -1,10 +1,12 @@
 /**
- * Prints how soon each planted bug is caught in its stage, and in how many steps: the worst of ten seeds.
+ * Prints how many inputs the grader needs to catch each planted bug, and how many steps the
+ * resulting trace has. Each figure is the worst of ten seeds.
  *
  *     npm run tool -- lab:bugs [--seed <first>] [--seeds <count>] [--processes] [--set first|second|third] [<part of a name>]
  *
- * `--processes` adds the seconds of a whole check through child processes, with the slowest seed. `--correct` runs the correct
- * variants instead. `--set` runs an independent set instead, through all its stages.
+ * `--processes` also times a full check in child processes, using the slowest seed.
+ * `--correct` runs the correct variants instead of the bugs.
+ * `--set` runs one of the sets in test/lab/independent instead, through all of its stages.
  */
 
 import { fileURLToPath } from 'node:url';
@@ -65,9 +67,11 @@ async function printBug(name: string, NodeClass: AnyNodeClass, stage: LabStage):
 
 function printVariant(name: string, NodeClass: AnyNodeClass, last: LabStage): void {
   const stages = labStages.slice(0, labStages.indexOf(last) + 1);
-  const accused = seeds.filter((seed) => stages.some((stage) => caught(NodeClass, stage, seed)));
-  if (accused.length > 0) process.exitCode = 1;
-  printRow([name, last, accused.join(', ') || 'none']);
+  const failingSeeds = seeds.filter((seed) =>
+    stages.some((stage) => caught(NodeClass, stage, seed)),
+  );
+  if (failingSeeds.length > 0) process.exitCode = 1;
+  printRow([name, last, failingSeeds.join(', ') || 'none']);
 }
 
 const bugHeads = ['Bug', 'Stage', 'Caught', 'Inputs to catch', 'Inputs to shrink', 'Steps', 'Harm'];

@@ -1,4 +1,7 @@
-/** Serves a planted bug or a correct variant over stdin and stdout: `run-planted-node.js <name>`. */
+/**
+ * Runs a planted bug or a correct variant as a lab node on stdin and stdout. Usage:
+ * `run-planted-node.js <name>`.
+ */
 
 import { createInterface } from 'node:readline';
 import { assertPresent } from '../../../src/core/base/index.js';

@@ -6,7 +6,7 @@ import { caught } from './counted-nodes.js';
 
 const unwrapped = (text: string) => text.replace(/\s+/g, ' ').trim();
 
-test('the sample failure in the lab guide is what a check prints', () => {
+test('the sample failure in the lab guide matches the output of lab check', () => {
   const { failure } = caught(raftWithout['persistent-vote'], 'persistence', 1) ?? {};
   assert.ok(failure);
   const printed = failureLines(failure).join('\n');

@@ -1,4 +1,7 @@
-/** What the quick and the slow tests of the search demand of one node and one seed. */
+/**
+ * Assertions about one node class and one seed, shared by the fast and slow tests of the bug
+ * search.
+ */
 
 import assert from 'node:assert/strict';
 import { Prng } from '../../../src/core/base/index.js';
@@ -36,7 +39,7 @@ export function assertCaught(
   assert.ok(explainInputs <= 60_000, message);
 }
 
-/** One random run does no harm, and causes no warning. */
+/** Asserts that one random run violates no guarantee and causes no warning. */
 export function assertBlameless(NodeClass: AnyNodeClass, stage: LabStage, seed: number): void {
   const cluster = { nodes: 2 + (seed % 4), seed };
   const explorer = new Explorer(cluster, powersOfStage(stage), () => true);
@@ -49,7 +52,10 @@ export function assertBlameless(NodeClass: AnyNodeClass, stage: LabStage, seed: 
   assert.deepEqual(departuresOf(records), [], `seed ${seed}`);
 }
 
-/** All trials of a stage do no harm, cause no warning, and reach their aims. */
+/**
+ * Asserts that the trials of a stage violate no guarantee, cause no warning, and meet the stage's
+ * coverage goals.
+ */
 export function assertPassesCleanly(NodeClass: AnyNodeClass, stage: LabStage): void {
   const nodes = new CountedNodes(NodeClass);
   const reach = emptyReach();

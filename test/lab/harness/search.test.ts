@@ -21,7 +21,7 @@ import { electWith, setAt } from './short-steps.js';
 
 const losesWrite = (harm: Harm) => harm.losesWrite;
 
-test('each rule that a challenge removes is caught, shrunk and named', () => {
+test('for each Raft rule that a challenge removes, the search finds, shrinks and explains a failure', () => {
   assertCaught(raftWithout['random-timeouts'], 'election', 1);
   assertCaught(raftWithout['vote-restriction'], 'replication', 1);
   assertCaught(raftWithout['own-term-commit'], 'replication', 1);
@@ -30,7 +30,7 @@ test('each rule that a challenge removes is caught, shrunk and named', () => {
   assertCaught(raftWithout['persistent-vote'], 'persistence', 1);
 });
 
-test('no correct variant is blamed', () => {
+test('random runs report no failure or warning for any correct variant of Raft', () => {
   for (const stage of labStages) {
     for (const NodeClass of Object.values(correctVariants[stage])) {
       for (let seed = 1; seed <= 4; seed += 1) assertBlameless(NodeClass, stage, seed);
@@ -38,7 +38,7 @@ test('no correct variant is blamed', () => {
   }
 });
 
-test('a trial gives the same trace whenever it runs', () => {
+test('search trials produce the same traces regardless of the order in which they run', () => {
   const run = nodesOfClass(raftWithout['vote-restriction']);
   const trials = trialsOf('replication', 7).slice(16, 20);
   const traces = trials.map((trial) => run(trial()));
@@ -47,7 +47,7 @@ test('a trial gives the same trace whenever it runs', () => {
   assert.deepEqual(backwards.reverse(), traces);
 });
 
-test('a shrunk trace loses a write, and has plain names', () => {
+test('a shrunk trace still loses a write, and uses the simplest node ids, keys and values', () => {
   const { failure } = caught(raftWithout['vote-restriction'], 'replication', 2) ?? {};
   assert.equal(failure?.harm.losesWrite, true);
   assert.equal(failure.trace.nodes, 3);
@@ -57,7 +57,7 @@ test('a shrunk trace loses a write, and has plain names', () => {
   assert.deepEqual(requests, [['x', '1']]);
 });
 
-test('a calm gives way to the few steps that matter', () => {
+test('shrinking replaces a long fault-free period with the few steps that trigger the crash', () => {
   const steps = [
     { type: 'calm', goal: 'write' },
     { type: 'restart', node: 'n1' },
@@ -73,7 +73,7 @@ test('a calm gives way to the few steps that matter', () => {
   assert.deepEqual(types, ['timeout', 'deliver', 'set', 'deliver']);
 });
 
-test('a hang is replayed once, and not shrunk', () => {
+test('a trace that makes a node hang is replayed once and not shrunk', () => {
   let hangs = 0;
   class Hanging extends CountedNodes {
     override answer(input: LabInput) {
@@ -87,12 +87,12 @@ test('a hang is replayed once, and not shrunk', () => {
   assert.deepEqual([failure?.trace.steps, hangs], [steps, 1]);
 });
 
-test('a trace that does no harm has no explanation', () => {
+test('explainTrace returns null for a trace that violates no guarantee', () => {
   const trace = { nodes: 3, seed: 1, steps: electWith('n1', 'n2') };
   assert.equal(nodesOfClass(PaperRaft)(explainTrace(trace)), null);
 });
 
-test('a search continues the given steps, and shrinking keeps them', () => {
+test('searchOn extends a given prefix of steps, and shrinkTrace preserves that prefix', () => {
   const run = nodesOfClass(raftWithout['vote-restriction']);
   const steps = [{ type: 'heartbeat', node: 'n1' } as const, ...electWith('n3', 'n2')];
   let found: LabTrace | null = null;

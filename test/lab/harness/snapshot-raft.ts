@@ -1,6 +1,7 @@
 /**
- * The paper's Raft with the retries of section 8 and the snapshots of section 7, as in the starters' solutions. An entry
- * that a snapshot covers leaves a hole in `log`, so indexes stay absolute.
+ * The Raft of the paper with client retries (section 8) and snapshots (section 7), as in the
+ * starters' solutions. Entries covered by a snapshot leave holes in `log`, so indexes stay
+ * absolute.
  */
 
 import {
@@ -188,7 +189,10 @@ export class SnapshotRaft extends RetryRaft {
   }
 }
 
-/** Holes for the covered entries, and then a placeholder with the term of the last. */
+/**
+ * Returns a hole for each covered entry, followed by a placeholder with the last covered entry's
+ * term.
+ */
 function placeholders({ lastIncludedIndex, lastIncludedTerm }: Snapshot) {
   return [...Array(lastIncludedIndex), { term: lastIncludedTerm, command: null }];
 }

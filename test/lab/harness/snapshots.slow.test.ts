@@ -1,4 +1,4 @@
-/** The search in the stages `retries` and `snapshots`. */
+/** Tests the bug search in the `retries` and `snapshots` stages. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -13,14 +13,14 @@ for (const [stage, bugs, variants] of [
   ['snapshots', snapshotBugs, snapshotVariants],
 ] as const) {
   for (const [name, [rule, NodeClass]] of Object.entries(bugs)) {
-    test(`the stage ${stage} catches a mistake and names its cause: ${name}`, () => {
+    test(`the ${stage} stage catches this bug and reports its cause: ${name}`, () => {
       const failure = caught(NodeClass, stage, 1)?.failure;
       assert.ok(failure);
       assert.match(failure.cause?.rule ?? '', rule, failureLines(failure).join('\n'));
     });
   }
   for (const [name, NodeClass] of Object.entries(variants)) {
-    test(`the stage ${stage} passes a correct node without a warning: ${name}`, () => {
+    test(`the ${stage} stage passes this correct variant without a warning: ${name}`, () => {
       assertPassesCleanly(NodeClass, stage);
     });
   }

@@ -1,4 +1,4 @@
-/** Retries, snapshots and the clock in version 3 of the lab's protocol, step by step. */
+/** Step-by-step tests of retries, snapshots and the clock in version 3 of the lab's protocol. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -45,7 +45,7 @@ function viewAfter(steps: readonly LabStep[]) {
   return watcher.view;
 }
 
-test('a repeated write that takes effect twice breaks linearizability', () => {
+test('a retried write that is applied twice is reported as a linearizability violation', () => {
   const steps = [...twoWrites, ...retryAndRead];
   assert.equal(runSteps(steps, PaperRaft).harms[0]?.guarantee, 'linearizability');
   const { harms, moment } = runSteps(steps, RetryRaft);
@@ -54,7 +54,7 @@ test('a repeated write that takes effect twice breaks linearizability', () => {
   assert.deepEqual(viewAfter(steps).nodes[0]?.store?.pairs, [{ key: 'x', value: '2' }]);
 });
 
-test('the second copy of an acknowledged command may be lost', () => {
+test('losing a duplicate log entry of an acknowledged command is not a violation', () => {
   const steps = [
     ...electWith('n1', 'n2'),
     sendAppend('n1', 'n2'),
@@ -76,7 +76,7 @@ test('the second copy of an acknowledged command may be lost', () => {
   );
 });
 
-test('a node restarts from its snapshot and the later entries', () => {
+test('a restarted node receives its snapshot and the log entries after it', () => {
   const steps: LabStep[] = [
     ...twoWrites,
     setAt('n1', '3'),
@@ -103,7 +103,7 @@ test('a node restarts from its snapshot and the later entries', () => {
   );
 });
 
-test('an installed snapshot is told and drawn as one', () => {
+test("installing a snapshot appears in the step's description and in the cluster view", () => {
   const steps = [...twoWrites, ...install];
   const { records, harms } = runSteps(steps, SnapshotRaft);
   assert.deepEqual(harms, []);
@@ -116,12 +116,12 @@ test('an installed snapshot is told and drawn as one', () => {
   );
 });
 
-test('a node that declares no version is never asked for a snapshot', () => {
+test('a node that declares no protocol version is never asked to take a snapshot', () => {
   const { records } = runSteps([{ type: 'snapshot', node: 'n1' }], PaperRaft);
   assert.equal(records.at(-1)?.isSkipped, true);
 });
 
-test('a wrong report of a snapshot says what to report', () => {
+test('a missing or inconsistent snapshot in a Done message fails with a specific error', () => {
   const cases: [change: (done: DoneBody) => object, text: RegExp][] = [
     [() => ({ snapshot: undefined }), /answered TakeSnapshot with no new snapshot/],
     [
@@ -146,7 +146,7 @@ test('a wrong report of a snapshot says what to report', () => {
   }
 });
 
-test('the field snapshot of Done is read only from a node of version 3', () => {
+test('the snapshot field of a Done message is read only if the node declares protocol version 3', () => {
   const body = { type: 'Done', role: 'follower', currentTerm: 0, commitIndex: 0, lastApplied: 0 };
   const read = (protocolVersion: number | undefined, snapshot: object) =>
     JSON.stringify(
@@ -162,7 +162,7 @@ test('the field snapshot of Done is read only from a node of version 3', () => {
   assert.match(read(3, { last_included_index: 0 }), /did you mean lastIncludedIndex/);
 });
 
-test("a node's clock jumps to a timer that is fired early, and the other clocks stay", () => {
+test("firing a timer early advances that node's clock to the deadline and leaves the other clocks unchanged", () => {
   const { records } = runSteps([
     ...electWith('n1', 'n2'),
     { type: 'heartbeat', node: 'n1' },

@@ -10,7 +10,9 @@ import { testStarter } from './starter-tests.js';
 
 const skip = spawnSync('go', ['version']).status !== 0 && 'Go is not installed';
 
-/** A struct sends these fields even where the protocol does not need them. */
+/**
+ * Go serializes these struct fields with zero values even where the protocol does not require them.
+ */
 const zeroFields: Record<string, object> = {
   AppendEntriesReply: { matchIndex: 0 },
   ClientReply: { value: null },
@@ -89,7 +91,9 @@ async function builtStarter(t: TestContext, edit = (source: string) => source) {
   return { cwd, start: () => spawnSync('./raft', { cwd, input, encoding: 'utf8' }) };
 }
 
-test('a Go node refuses to start until a changed or new file is compiled', { skip }, async (t) => {
+test('a Go node refuses to start if a source file was changed or added since the last build', {
+  skip,
+}, async (t) => {
   const { cwd, start } = await builtStarter(t);
   for (const [name, text] of Object.entries({ 'raft.go': '\n', 'votes.go': 'package main\n' })) {
     appendFileSync(join(cwd, name), text);
@@ -101,7 +105,9 @@ test('a Go node refuses to start until a changed or new file is compiled', { ski
   }
 });
 
-test('a Go node cannot keep a field of Figure 2 out of sight', { skip }, async (t) => {
+test('a Go node refuses to start if its struct shadows a Figure 2 field such as votedFor', {
+  skip,
+}, async (t) => {
   const { start } = await builtStarter(t, (source) =>
     source.replace('\tNode\n', 'Node; votedFor int\n'),
   );

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { testStarter } from './starter-tests.js';
 
-// Windows has a python3 that only offers to install Python, and fails.
+// On Windows, python3 may be a stub that offers to install Python and then fails, so try each name.
 const runner = ['python3', 'python', 'py'].find(
   (name) => spawnSync(name, ['--version']).status === 0,
 );

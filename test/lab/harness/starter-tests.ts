@@ -33,18 +33,29 @@ interface StarterUnderTest {
   readonly language: StarterLanguage;
   /** Returns the command that starts the node in this folder, after compiling it if necessary. */
   prepare(folder: string): readonly string[];
-  /** Adapts an expected line to what the language's types make of it. */
+  /** Adapts an expected output line to the way this language serializes it. */
   asWritten?(line: Line): Line;
-  /** A value that the language's strings can hold, if they cannot hold half of a surrogate pair. */
+  /**
+   * A test value to use instead of the default, for languages whose strings cannot hold a lone
+   * surrogate.
+   */
   readonly value?: string;
-  /** Adds a handler that adds a Ping's `count` to that of `custom`, persists it unless it was 0, and sends it in a Pong. */
+  /**
+   * Adds a handler for Ping messages. It adds the Ping's `count` to `custom.count`, persists the
+   * sum unless `count` was 0, and replies with the sum in a Pong.
+   */
   withOnMessage(source: string): string;
   readonly skip?: string | false;
-  /** Prints "é ✓", sends a ClientReply and changes it, then changes the term and the key of log[2] and log[3] in turn. */
+  /**
+   * Code that prints "é ✓", then sends a ClientReply and mutates it. Its first run also changes the
+   * term of log[2] in place, and later runs change the key of log[3].
+   */
   readonly changesInPlace: string;
-  /** Lines of an election timeout's handler, each with its error. */
+  /**
+   * Faulty lines to insert into the election timeout handler, each with the error it must cause.
+   */
   readonly slips: readonly (readonly [line: string, error: RegExp])[];
-  /** Puts a line into that handler. */
+  /** Inserts a line into the election timeout handler. */
   withLine(source: string, line: string): string;
 }
 
@@ -62,7 +73,9 @@ export function testStarter(starter: StarterUnderTest): void {
 function testSolution(starter: StarterUnderTest): void {
   const { language, skip = false, asWritten = (line) => line } = starter;
 
-  test(`the solution in ${language} answers exactly as the paper's Raft does`, { skip }, (t) => {
+  test(`the ${language} solution gives exactly the same output as the reference Raft on random runs`, {
+    skip,
+  }, (t) => {
     const turns = [1, 3, 3, 3, 4, 5, 5, 2, 7].flatMap(randomTurns);
     assert.ok(
       turns.some(({ before, after }) => after.isRunning && after.log.length < before.log.length),
@@ -74,7 +87,9 @@ function testSolution(starter: StarterUnderTest): void {
     assert.deepEqual(lines, linesOfPaper(paper).map(asWritten));
   });
 
-  test(`the exchange on the page of the protocol is real in ${language}`, { skip }, (t) => {
+  test(`the ${language} solution reproduces the example exchange in lab-protocol.md`, {
+    skip,
+  }, (t) => {
     const [block] = blocksOfDocument('docs/reference/lab-protocol.md');
     const marked = (mark: string) =>
       (block?.text.split('\n') ?? [])
@@ -97,7 +112,7 @@ function testPlumbing(starter: StarterUnderTest): void {
   const init = fromLab({ ...start, log: entries });
   const adding = (line: string) => (source: string) => starter.withLine(source, line);
 
-  test(`the plumbing in ${language} copies messages, and reports changes in place`, {
+  test(`the ${language} starter copies messages when they are sent, and detects log entries changed in place`, {
     skip,
   }, (t) => {
     const { lines, stderr } = answers(
@@ -121,7 +136,7 @@ function testPlumbing(starter: StarterUnderTest): void {
     );
   });
 
-  test(`a slip in ${language} ends the program, with an error that says what to do`, {
+  test(`misusing the ${language} starter's API exits with code 1 and an error that explains the fix`, {
     skip,
   }, (t) => {
     for (const [line, error] of starter.slips) {
@@ -137,7 +152,7 @@ function testOpenProtocol(starter: StarterUnderTest): void {
   const { language, skip = false } = starter;
   const init = fromLab({ ...start, log: [] });
 
-  test(`a node in ${language} has messages and persistent state of its own`, { skip }, (t) => {
+  test(`a ${language} node can send custom messages and persist custom state`, { skip }, (t) => {
     const restart = fromLab({ ...init.body, custom: { count: 10 } });
     const inputs = [init, ping(2), ping(0), restart, ping(3), init, ping(1)];
     const { lines } = answers(t, starter, inputs, starter.withOnMessage);
@@ -151,14 +166,19 @@ function testOpenProtocol(starter: StarterUnderTest): void {
     );
   });
 
-  test(`a message without a handler in ${language} names the one to add`, { skip }, (t) => {
+  test(`an unhandled message type makes the ${language} starter exit and name the method to add`, {
+    skip,
+  }, (t) => {
     const { status, stderr } = answers(t, starter, [init, ping(1)], null);
     assert.equal(status, 1);
     assert.match(stderr, /n2 sent a Ping\..*add the method on_?message\(/i);
   });
 }
 
-/** Runs the solution, or the empty starter with `edit` applied to each file but the plumbing. */
+/**
+ * Feeds `inputs` to the solution if `edit` is null. Otherwise feeds them to the empty starter,
+ * after applying `edit` to every file except the support code.
+ */
 function answers(
   t: TestContext,
   starter: StarterUnderTest,
@@ -196,7 +216,9 @@ function linesOfPaper(inputs: readonly LabInput[]): Line[] {
   });
 }
 
-/** Returns the turns of a random run, one node after the other, so that a single process can take them all. */
+/**
+ * Returns the turns of a random run, sorted by node so that a single process can replay them all.
+ */
 function randomTurns(nodes: number, seed: number): LabTurn[] {
   const prng = new Prng(seed);
   const run = new JudgedRun(nodes, seed);

@@ -66,7 +66,7 @@ function watch(steps: readonly LabStep[], NodeClass: LabNodeClass = PaperRaft) {
 
 const firstWrite = [...electWith('n1', 'n2'), setAt('n1', '1'), sendAppend('n1', 'n2')];
 
-test('a write shows as events, a reply, a key and an entry', () => {
+test("a committed write appears in the view's events, client replies, key-value store and log", () => {
   const { watcher, view, texts } = watch(firstWrite);
   assert.deepEqual(texts.slice(3), [
     'n1 is a candidate in term 1 and votes for itself: its election timer was made to expire',
@@ -84,7 +84,7 @@ test('a write shows as events, a reply, a key and an entry', () => {
   assert.equal(serviceOf(toStatus(view, 0), view).text, 'reaches 3 of 3 nodes');
 });
 
-test('a forgotten vote shows as a loss, a second vote and a second leader', () => {
+test('a vote that was not persisted appears in the view as a lost vote, a second vote and a second leader', () => {
   const { view, texts } = watch(
     [...electWith('n1', 'n2'), { type: 'restart', node: 'n2' }, ...electWith('n3', 'n2')],
     raftWithout['persistent-vote'],
@@ -94,7 +94,7 @@ test('a forgotten vote shows as a loss, a second vote and a second leader', () =
   assert.equal(describeLeader(toStatus(view, 0)), 'leader n1 in term 1; n3 also leads in term 1');
 });
 
-test('an event has no reason when the node broke the rule', () => {
+test('an event has no explanatory reason when the node acted against the Raft rule', () => {
   const lastOf = (type: string, { events }: ClusterView) => {
     const { text, reason } = events.findLast(({ event }) => event === type) ?? {};
     return [text, reason];
@@ -111,7 +111,7 @@ test('an event has no reason when the node broke the rule', () => {
   ]);
 });
 
-test('intents become steps, or the errors of a cluster', () => {
+test('user actions on pending messages and timers become lab steps, or throw if they are invalid', () => {
   const { view, moment } = watch([...electWith('n1', 'n2'), { type: 'kill', node: 'n3' }]);
   const [message, ...others] = heldEventsOf(moment);
   assert.ok(message?.type === 'message');
@@ -132,7 +132,7 @@ test('intents become steps, or the errors of a cluster', () => {
   assert.throws(() => heldStep('run', '99', moment), /nothing called 99 is held/);
 });
 
-test('both screens hide or refuse what a view does not support', () => {
+test('the terminal UI and the web page hide or reject features that a lab cluster does not support', () => {
   const { view } = watch(firstWrite);
   const scene = sceneOf(view);
   const shown = [
@@ -162,8 +162,8 @@ test('both screens hide or refuse what a view does not support', () => {
   assert.deepEqual(keyBindings('held', 'page', { supports: labSupport.failure }), []);
 });
 
-/** Now and then it does what no Raft does. */
-class WildRaft extends PaperRaft {
+/** A node that occasionally corrupts its own state or reports impossible indexes. */
+class ErraticRaft extends PaperRaft {
   override answer(input: LabInput): LabAnswer {
     const dice = Math.floor(input.random * 1000) % 40;
     const command = { client: 'c0', op: 'set', key: 'x', value: `\x1b${this.id}` } as const;
@@ -188,7 +188,9 @@ function randomStep(prng: Prng, { nodes, messages }: LabMoment): LabStep {
   return prng.next() < 0.4 ? setAt(node, `${messages.length}`) : { type, node };
 }
 
-/** Each cell of the logs must show what its own node holds and claims. */
+/**
+ * Asserts that each cell of the log grid shows the entry and commit state reported by its own node.
+ */
 function checkLog(view: ClusterView, { id, log, commitIndex, isRunning }: LabNodeState): void {
   const { columns, rows } = logGrid(view, { narrow: 12, wide: 6 }, null);
   const row = rows.find(({ node }) => node.id === id);
@@ -220,8 +222,12 @@ function checkScreens(view: ClusterView): void {
   assert.doesNotMatch(JSON.stringify(figure), /undefined|NaN/);
 }
 
-test('the screens show random runs of faulty nodes as they are', () => {
-  for (const [seed, NodeClass] of [...Object.values(raftWithout), WildRaft, WildRaft].entries()) {
+test('the screens show the actual logs and roles of buggy nodes throughout random runs', () => {
+  for (const [seed, NodeClass] of [
+    ...Object.values(raftWithout),
+    ErraticRaft,
+    ErraticRaft,
+  ].entries()) {
     const [prng, run, carryOut] = [new Prng(seed), new JudgedRun(3, seed), nodesOfClass(NodeClass)];
     const watcher = new LabWatcher('lab', labSupport.live);
     let folded = watcher.view;
@@ -230,7 +236,7 @@ test('the screens show random runs of faulty nodes as they are', () => {
       folded = watcher.see(record).reduce(foldTelemetry, folded);
       for (const node of run.moment.nodes) checkLog(folded, node);
       if (count % 25 === 24) checkScreens({ ...folded, held: heldEventsOf(run.moment) });
-      if (NodeClass === WildRaft) continue;
+      if (NodeClass === ErraticRaft) continue;
       assert.deepEqual(
         roleHistoryOf(folded, 0).lanes.map(({ intervals }) => intervals.at(-1)?.value),
         run.moment.nodes.map(({ isRunning, role, currentTerm: term }) => ({
@@ -243,7 +249,7 @@ test('the screens show random runs of faulty nodes as they are', () => {
   }
 });
 
-test('a cluster whose leader appends no no-op is ready once all nodes follow it', () => {
+test('a cluster whose leader appends no no-op entry is reported ready once all nodes follow that leader', () => {
   assert.equal(toStatus(watch(electWith('n1', 'n2')).view, 0).ready, false);
   assert.equal(toStatus(watch([{ type: 'calm', goal: 'leader' }]).view, 0).ready, true);
 });

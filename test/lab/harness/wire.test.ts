@@ -1,4 +1,4 @@
-/** What a node writes becomes an answer, or a fault that says what to do. */
+/** Tests how a node's stdout is parsed into an answer, or into an error that explains the fix. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -25,7 +25,7 @@ function faultText(result: WireResult | null): string {
   return result.text;
 }
 
-test('an answer may come in pieces, with a BOM, CRLF, blank lines, nulls and fields of its own', () => {
+test('AnswerReader accepts output split into pieces, with a BOM, CRLF, blank lines, nulls and extra fields', () => {
   const own = { ...granted, hint: { at: 3 } };
   const last = done({ log: null, persist: null, electionTimerMs: null, votedFor: undefined });
   const output = `\ufeff${line('n2', own)}\n${sent(null)}${sent([{ term: 1 }])}${last}`;
@@ -41,11 +41,11 @@ test('an answer may come in pieces, with a BOM, CRLF, blank lines, nulls and fie
   ]);
 });
 
-test('a node may name version 1 of the protocol', () => {
+test('declaring protocol version 1 is the same as declaring no version', () => {
   assert.deepEqual(newReader().take(done({ protocolVersion: 1 })), newReader().take(done()));
 });
 
-test('a peer may be sent any other type, with any fields', () => {
+test('a node may send a peer a custom message type with arbitrary fields', () => {
   for (const body of [{ type: 'RequestPreVote', term: 'next' }, { type: 'constructor' }]) {
     const result = newReader().take(line('n2', body) + done({ protocolVersion: 2 }));
     assert.ok(result && 'messages' in result);
@@ -53,7 +53,7 @@ test('a peer may be sent any other type, with any fields', () => {
   }
 });
 
-test('custom counts only when it is persisted', () => {
+test('the custom field of a Done message is ignored unless it is listed in persist', () => {
   for (const unsaved of [{ custom: 'x'.repeat(2 ** 21) }, { Custom: 1 }])
     assert.deepEqual(newReader().take(done(unsaved)), newReader().take(done()));
   const result = newReader().take(done({ custom: false, persist: ['custom'] }));
@@ -61,7 +61,7 @@ test('custom counts only when it is persisted', () => {
   assert.equal(result.done.custom, false);
 });
 
-test('each breach of the protocol is named, with what to do', () => {
+test('each protocol violation produces a short error that explains the fix', () => {
   const command = { client: 'c1', op: 'set', key: 'x', value: 1 };
   const deep = JSON.parse(`${'['.repeat(50)}${']'.repeat(50)}`);
   const cases: [output: string, advice: string][] = [
@@ -110,7 +110,7 @@ test('each breach of the protocol is named, with what to do', () => {
   }
 });
 
-test('an answer that does not end is told by what has arrived', () => {
+test('for incomplete output, AnswerReader reports whether a flush, a newline or the Done line is missing', () => {
   const shortfallAfter = (output: string) => {
     const reader = newReader();
     assert.equal(reader.take(output), null);

@@ -22,7 +22,10 @@ function viewAfter(steps: readonly LabStep[], NodeClass: LabNodeClass) {
   return { ...watcher.view, nodes, indexes: nodes.map(({ wrong }) => wrong?.indexes) };
 }
 
-/** n1 still believes that it leads, and holds another entry than the one that n2 has committed. */
+/**
+ * After these steps, n1 still believes it is the leader, and its entry at index 1 differs from the
+ * one that n2 has committed.
+ */
 const deposed = [
   ...electWith('n1', 'n2'),
   setAt('n1', '1'),
@@ -31,7 +34,7 @@ const deposed = [
   sendAppend('n2', 'n3'),
 ];
 
-test('an entry applied in place of a committed one is wrong, and does not make the right value stale', () => {
+test('a node that applied a different entry than the committed one is marked wrong, and the correct value is not marked stale', () => {
   const steps = [
     ...deposed,
     ...electWith('n3', 'n2'),
@@ -46,7 +49,7 @@ test('an entry applied in place of a committed one is wrong, and does not make t
   );
 });
 
-test('a later leader is wrong to lack a committed entry, and an earlier one is not', () => {
+test('a missing committed entry is marked wrong on a leader of a later term, but not on a deposed leader', () => {
   assert.deepEqual(viewAfter(deposed, PaperRaft).indexes, [[], [], []]);
   const steps: LabStep[] = [
     ...deposed,
@@ -57,7 +60,7 @@ test('a later leader is wrong to lack a committed entry, and an earlier one is n
   assert.deepEqual(viewAfter(steps, raftWithout['vote-restriction']).indexes, [[1], [], []]);
 });
 
-test('only the stale read is marked', () => {
+test('among several reads, only the one that returned a stale value is marked wrong', () => {
   const ReadsLocally = class extends PaperRaft {
     override onClientRequest(command: LabCommand): void {
       const value = this.store.get(command.key) ?? null;

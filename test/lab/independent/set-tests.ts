@@ -1,4 +1,7 @@
-/** The tests of one independent set. Each set has its own test file, because together they would near a file's time limit. */
+/**
+ * Defines the tests for one set of independently written nodes. Each set has a separate test file,
+ * because together they would come close to the time limit per file.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -8,14 +11,14 @@ import { independentNodes, stagesOfSet } from './sets.js';
 
 export async function testSet(set: string): Promise<void> {
   for (const [name, NodeClass] of Object.entries(await independentNodes(set, 'harmful'))) {
-    test(`the default seed catches, in the ${set} set: ${name}`, () => {
+    test(`the grader catches this bug from the ${set} set with the default seed: ${name}`, () => {
       assert.ok(
         stagesOfSet(set).some((stage) => new CountedNodes(NodeClass).run(searchStage(stage, 1))),
       );
     });
   }
   for (const [name, NodeClass] of Object.entries(await independentNodes(set, 'correct'))) {
-    test(`a correct node of the ${set} set passes without a warning: ${name}`, () => {
+    test(`this correct variant from the ${set} set passes without a warning: ${name}`, () => {
       for (const stage of stagesOfSet(set)) assertPassesCleanly(NodeClass, stage);
     });
   }

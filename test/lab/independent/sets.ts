@@ -1,6 +1,7 @@
 /**
- * Three Raft nodes with switches for mistakes and for correct variants. Each was written by a model that knew only the
- * protocol of the lab. `set.json` names the public report that a mistake follows, if there is one.
+ * Loads three Raft implementations, each with flags that enable bugs or correct variants. Each was
+ * written by a model that knew only the lab's protocol. Where a bug is based on a public bug
+ * report, `set.json` cites it.
  */
 
 import { readFileSync } from 'node:fs';
@@ -19,7 +20,10 @@ export function stagesOfSet(set: string): readonly LabStage[] {
   return set === 'third' ? ['retries', 'snapshots'] : stagesOfVersion(2);
 }
 
-/** Returns the nodes of a set by name. Their inputs and answers pass through JSON, as those of a process do. */
+/**
+ * Returns the node classes of a set, by name. Inputs and answers are serialized as JSON, as they
+ * would be for a child process.
+ */
 export async function independentNodes(
   set: string,
   kind: 'harmful' | 'correct',

@@ -1,4 +1,7 @@
-/** Grades the release of etcd's Raft library that Debian 12 packages, 3.4.23, through examples/lab-etcd. */
+/**
+ * Grades etcd's Raft library (3.4.23, as packaged by Debian 12) through the adapter in
+ * examples/lab-etcd.
+ */
 
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
@@ -19,14 +22,17 @@ const skip =
   missing('go') ||
   (!existsSync(join(goPath, 'src', importPath)) && 'golang-etcd-server-dev is not installed');
 
-/** Release 3.4 has another import path, and a message holds its snapshot by value. */
+/**
+ * Adapts the source to release 3.4, which has a different import path and stores a message's
+ * snapshot by value.
+ */
 function forDebian(source: string): string {
   return source
     .replaceAll('go.etcd.io/raft/v3', importPath)
     .replace('m.Snapshot = &snapshot', 'm.Snapshot = snapshot');
 }
 
-/** Builds a copy of the adapter, and returns the program. */
+/** Builds a copy of the adapter, and returns the path of the executable. */
 function build(t: TestContext): string {
   const cwd = temporaryFolder(t);
   for (const name of readdirSync(example).filter((file) => file.endsWith('.go'))) {

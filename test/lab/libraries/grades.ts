@@ -1,12 +1,16 @@
 /**
- * What the tests of libraries share. These libraries were not written for the lab, and their adapters only translate.
- * So if one fails or gets a warning, suspect the grader first, and do not bend the adapter to it.
+ * Shared by the tests that grade real Raft libraries. The libraries were not written for the lab,
+ * and their adapters only translate messages. So if one fails or gets a warning, suspect the grader
+ * first, and do not change the adapter just to satisfy it.
  */
 
 import assert from 'node:assert/strict';
 import type { LabGrade } from '../../../src/programs/library/lab.js';
 
-/** Asserts that each stage passed and reached its aims, with no warning but those that are `known`. */
+/**
+ * Asserts that each stage passed and met its coverage goals, with no warnings except the `known`
+ * ones.
+ */
 export function assertPassed(
   { failure, departures, stages }: LabGrade,
   known: RegExp[] = [],

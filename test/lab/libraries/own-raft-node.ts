@@ -1,4 +1,7 @@
-/** A node of the lab around `leto-cluster/raft`. It translates and keeps the store, and has no rule of Raft. */
+/**
+ * Adapts `leto-cluster/raft` to the lab's protocol. The adapter translates messages and holds the
+ * key-value store, but contains no Raft logic.
+ */
 
 import type { InitBody, LabCommand, LabEntry, LabInput } from '../../../src/lab/harness/index.js';
 import {
@@ -16,7 +19,7 @@ import {
 } from '../../../src/programs/library/raft.js';
 
 interface OwnRaftOptions extends Pick<RaftOptions, 'preVote' | 'checkQuorum'> {
-  /** Serves a GET by `requestRead`, on followers too, instead of the log. */
+  /** Whether to serve GET with `requestRead` (on followers too) instead of through the log. */
   readonly readIndex: boolean;
 }
 
@@ -26,10 +29,10 @@ interface Machine {
   readonly applied: string[];
 }
 
-/** The lab keeps the chunks in its snapshot, so that a restarted node can send them. */
+/** The chunks are saved inside the lab's snapshot, so that a restarted node can still send them. */
 type SavedSnapshot = InitBody['snapshot'] & { readonly chunks: readonly SnapshotChunk[] };
 
-/** So small that most snapshots have several chunks. */
+/** This is small on purpose, so that most snapshots have several chunks. */
 const chunkBytesMax = 32;
 
 const labOptions = {
@@ -40,7 +43,7 @@ const labOptions = {
   trailingBytesMax: 0,
 };
 
-/** One incarnation of a node, from its `Init` on. */
+/** One incarnation of a node, starting with its `Init` message. */
 export class OwnRaftNode {
   readonly #options: OwnRaftOptions;
   readonly #disk: MemoryDisk;
@@ -59,7 +62,7 @@ export class OwnRaftNode {
     this.#disk = loadDisk(init);
     this.#machine = machineOf(this.#disk.chunks);
     const { preVote, checkQuorum } = options;
-    const own = { id: nodeId(init.nodeId), prngSeed: wholeOf(random), preVote, checkQuorum };
+    const own = { id: nodeId(init.nodeId), prngSeed: toUint32(random), preVote, checkQuorum };
     this.#raft = new Raft({ ...labOptions, ...own }, this.#disk.load(), nowMs);
   }
 
@@ -75,7 +78,8 @@ export class OwnRaftNode {
     this.#answerReads();
 
     const { role, currentTerm, votedFor, commitIndex, lastApplied, leaderId } = state;
-    // A restarted timer may happen to have the same deadline, or the same length.
+    // Check both the deadline and the duration, because a restarted timer may keep one of them by
+    // chance.
     const restartsTimer =
       input.body.type === 'Init' ||
       state.electionDeadlineMs !== electionDeadlineMs ||
@@ -101,7 +105,7 @@ export class OwnRaftNode {
     if (body.type === 'ElectionTimeout' || body.type === 'HeartbeatTimeout') {
       raft.tick();
     } else if (body.type === 'ClientRequest') {
-      this.#request(body.command, wholeOf(random));
+      this.#request(body.command, toUint32(random));
     } else if (src === 'lab') {
       if (!raft.maySnapshot) return;
       raft.beginSnapshot();
@@ -127,7 +131,7 @@ export class OwnRaftNode {
     }
   }
 
-  /** Carries out one `Ready`. Returns whether that may have made more work. */
+  /** Processes one `Ready`. Returns true if doing so may have produced more work. */
   #takeTurn(): boolean {
     const raft = this.#raft;
     while (raft.wantsChunk) {
@@ -151,7 +155,7 @@ export class OwnRaftNode {
     if (from) this.#changedFrom = replacesLog ? from : Math.min(from, this.#changedFrom);
     this.#disk.write(persist);
     this.#raft.persisted();
-    // The disk has these too.
+    // Discard the received chunks, because the disk already has them.
     this.#raft.takeReceivedChunks();
     if (this.#raft.takeHasInstalledSnapshot()) this.#machine = machineOf(this.#disk.chunks);
   }
@@ -189,11 +193,14 @@ export class OwnRaftNode {
   }
 }
 
-function wholeOf(random: number): number {
+function toUint32(random: number): number {
   return Math.floor(random * 2 ** 32);
 }
 
-/** Rounds up, because the lab's clock is whole, and must have reached the deadline when the timer fires. */
+/**
+ * Rounds up, because the lab's clock counts whole milliseconds and must have reached the deadline
+ * when the timer fires.
+ */
 function timerMsOf(ms: number): number {
   return Math.min(Math.max(Math.ceil(ms), 10), 10_000);
 }
@@ -234,7 +241,9 @@ function entriesFromLab(after: number, entries: readonly LabEntry[]): Entry[] {
   });
 }
 
-/** The library has the paper's names, but leaves out the fields that follow from others. */
+/**
+ * The library uses the paper's field names but omits fields that can be derived, so add them here.
+ */
 function messageToLab(message: Message): object {
   const { from, to: _to, ...body } = message;
   if (message.type === 'RequestVote') return { ...body, candidateId: from };
@@ -242,6 +251,6 @@ function messageToLab(message: Message): object {
     return { ...body, leaderId: from, entries: message.entries.map(entryToLab) };
   }
   if (message.type !== 'AppendEntriesReply') return body;
-  // Round 0 is how the library refuses a leader of an earlier term.
+  // The library rejects a leader of an earlier term by replying with round 0.
   return { ...body, success: !message.rejection && message.round > 0 };
 }

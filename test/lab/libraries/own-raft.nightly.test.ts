@@ -7,17 +7,22 @@ import { assertPassed } from './grades.js';
 
 const program = [process.execPath, fileURLToPath(new URL('run-own-raft.js', import.meta.url))];
 
-/** A true warning: the refusal of an earlier term's RequestVote replaces a vote that the same node has granted. */
+/**
+ * This warning is correct: when a node rejects a RequestVote from an earlier term, the rejection
+ * overwrites a vote that the same node has already granted.
+ */
 const losesVote = /has the votes of .* and is still a candidate/;
 
-/** With CheckQuorum, the library departs from Figure 2 on purpose while a leader may be alive. */
+/**
+ * With CheckQuorum, the library deliberately deviates from Figure 2 while a leader may be alive.
+ */
 const protectsLeader = /saw term \d+ in RequestVoteReply, and stayed in term/;
 
-test('our Raft passes all stages', async () => {
+test('leto-cluster/raft passes all stages of the lab', async () => {
   assertPassed(await checkLab({ command: program }), [losesVote]);
 });
 
-test('our Raft passes them with PreVote, CheckQuorum and ReadIndex too', async () => {
+test('leto-cluster/raft passes all stages with PreVote, CheckQuorum and ReadIndex enabled', async () => {
   const command = [...program, 'prevote', 'checkquorum', 'readindex'];
   assertPassed(await checkLab({ command }), [losesVote, protectsLeader]);
 });

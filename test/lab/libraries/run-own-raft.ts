@@ -1,4 +1,7 @@
-/** Serves `leto-cluster/raft` over stdin and stdout: `run-own-raft.js [prevote] [checkquorum] [readindex]`. */
+/**
+ * Runs `leto-cluster/raft` as a lab node on stdin and stdout. Usage: `run-own-raft.js [prevote]
+ * [checkquorum] [readindex]`.
+ */
 
 import { createInterface } from 'node:readline';
 import { assertPresent } from '../../../src/core/base/index.js';

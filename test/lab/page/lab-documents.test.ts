@@ -1,4 +1,4 @@
-/** The documents of the lab, without a browser. */
+/** Tests the lab's HTML documents without a browser. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -8,12 +8,12 @@ import { playbackOfTable, valueTableOf } from '../../../src/lab/page/playback.js
 import { hostile } from '../../helpers/hostile-text.js';
 import { lostWriteFailure, stalledFailure } from './lab-failures.js';
 
-/** The size of the lab's page when it is compressed. */
+/** The size limit for the lab's page after gzip. */
 const labPageBytesMax = 195_000;
-/** What calms of thousands of turns may add to the file. */
+/** The most that fault-free periods with thousands of turns may add to a failure's HTML file. */
 const longCalmBytesMax = 150_000;
 
-test('the page of the lab loads fast, and carries its licenses', () => {
+test("the lab's page stays within its gzipped size limit, and includes the licenses of bundled packages", () => {
   const html = failureDocument(lostWriteFailure(), '');
   const bytes = gzipSync(html).length;
   assert.ok(bytes < labPageBytesMax, `${bytes} bytes`);
@@ -21,19 +21,19 @@ test('the page of the lab loads fast, and carries its licenses', () => {
     assert.match(html, new RegExp(`^${name} \\d\\S+\\n\\n.*(MIT|Copyright)`, 'm'), name);
 });
 
-test('a long calm adds little to the file of a failure', () => {
+test("thousands of fault-free turns add less than 150 kB to a failure's HTML file", () => {
   const long = stalledFailure();
   assert.ok(long.records.flatMap(({ turns }) => turns).length > 2000);
   const added = failureDocument(long, '').length - failureDocument(lostWriteFailure(), '').length;
   assert.ok(added < longCalmBytesMax, `${added}`);
 });
 
-test('the player gets the failure whole', () => {
+test('a failure round-trips unchanged through the value table embedded in the page', () => {
   const playback = { title: hostile, failure: lostWriteFailure(), stderr: [[hostile]] };
   assert.deepEqual(playbackOfTable(JSON.parse(valueTableOf(playback))), playback);
 });
 
-test('the trace is read back from the file, whatever its texts are', () => {
+test("the trace can be read back from a failure's HTML file even if its values contain script tags", () => {
   const failure = lostWriteFailure();
   const value = '</script><script type="application/json" id="trace">{}';
   const steps = [...failure.trace.steps, { type: 'set', node: 'n1', key: 'x', value } as const];
@@ -43,7 +43,7 @@ test('the trace is read back from the file, whatever its texts are', () => {
   assert.equal(html.match(/<\/script>/g)?.length, 3);
 });
 
-test('another file, or a damaged one, has no trace', () => {
+test('traceOfFailureDocument returns null for an unrelated or damaged file', () => {
   const html = failureDocument(lostWriteFailure(), '');
   const cut = html.slice(0, html.indexOf('"steps":['));
   const changes = [html.replace('"nodes":3', '"nodes":1e9'), html.replace('"timeout"', '"eval"')];

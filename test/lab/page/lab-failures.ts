@@ -1,4 +1,4 @@
-/** Failures of the lab, for the tests of their player. */
+/** Sample lab failures for testing the page that replays them. */
 
 import { assertPresent } from '../../../src/core/base/index.js';
 import {
@@ -20,7 +20,9 @@ function failureOf(NodeClass: LabNodeClass, steps: readonly LabStep[]): LabFailu
   return { trace, records, harm, cause: likelyCause(records, harm) };
 }
 
-/** Each turn writes `stderr`. */
+/**
+ * Returns a failure in which an acknowledged write is lost. Every turn prints the given `stderr`.
+ */
 export function lostWriteFailure(stderr = ''): LabFailure {
   const newest = { type: 'deliver', position: -1, withReply: true } as const;
   const failure = failureOf(raftWithout['vote-restriction'], [
@@ -39,7 +41,10 @@ export function lostWriteFailure(stderr = ''): LabFailure {
   return { ...failure, records };
 }
 
-/** Nothing is ever committed, so the log grows throughout the calms. */
+/**
+ * Returns a failure in which nothing is ever committed, so the log keeps growing while no faults
+ * occur.
+ */
 export function stalledFailure(): LabFailure {
   const NeverCommits = class extends PaperRaft {
     override mayCommit(): boolean {

@@ -1,4 +1,4 @@
-/** The lab's page in a browser: the challenges, and the file that plays a failure. */
+/** Tests the lab's page in a browser: the challenges, and the HTML file that replays a failure. */
 
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
@@ -27,7 +27,7 @@ async function openAddress(address: string): Promise<Page> {
   browser ??= openBrowser(end);
   const page = await newPage(await browser);
   page.on('console', (message) => assert.fail(`the browser complains: ${message.text()}`));
-  // While a colour fades into another, axe measures the wrong contrast.
+  // Turn off transitions, because axe measures the wrong contrast while a colour is fading.
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto(address);
   return page;
@@ -42,7 +42,10 @@ function button(page: Page, name: string) {
   return page.getByRole('button', { name, exact: true });
 }
 
-/** `group` is a node, or the start of the name of a message. Of several messages it takes the newest. */
+/**
+ * Returns the button for a move. `group` is a node id or the start of a message's name. If several
+ * messages match, the newest is used.
+ */
 function move(page: Page, group: string, name: string) {
   const row = page.getByRole('group', { name: new RegExp(`^${group}(?:$|:| \\()`) }).first();
   return row.getByRole('button', { name, exact: true });
@@ -53,76 +56,92 @@ async function assertAccessible(page: Page): Promise<void> {
   assert.ok(await page.evaluate('document.documentElement.scrollWidth <= innerWidth'));
 }
 
-test('a challenge is won on a phone, past a lesser harm and a reload', options, async () => {
-  const page = await openChallenges('');
-  await page.setViewportSize({ width: 390, height: 844 });
-  await page.getByRole('link', { name: /Persisting the vote/ }).click();
-  await move(page, 'n1', 'Time out').click();
-  await move(page, 'n3', 'Time out').press('Enter');
-  await move(page, 'n1 to n2', 'Deliver').click();
-  await move(page, 'n2', 'Kill').click();
-  await page.keyboard.press('u');
-  await move(page, 'n2', 'Restart').click();
-  await move(page, 'n3 to n2', 'Deliver').click();
-  await page.getByRole('heading', { name: 'Election Safety is broken' }).waitFor();
-  await assertAccessible(page);
-  await page.reload();
-  await move(page, 'n1', 'Write').click();
-  await move(page, 'n1 to n2', 'Deliver').click();
-  await page.getByRole('heading', { name: 'Leader Completeness is broken' }).waitFor();
-  await page.getByRole('heading', { name: 'Solved in 7 steps' }).waitFor();
-  await button(page, 'Replay with the rule restored').click();
-  await page.getByText('Step 4 is the first to go differently.').waitFor();
-  await page.getByText('With the rule, n2 has voted for n1.').waitFor();
-  await assertAccessible(page);
-});
+test(
+  'a challenge can be solved on a phone-sized screen, with a page reload halfway through',
+  options,
+  async () => {
+    const page = await openChallenges('');
+    await page.setViewportSize({ width: 390, height: 844 });
+    await page.getByRole('link', { name: /Persisting the vote/ }).click();
+    await move(page, 'n1', 'Time out').click();
+    await move(page, 'n3', 'Time out').press('Enter');
+    await move(page, 'n1 to n2', 'Deliver').click();
+    await move(page, 'n2', 'Kill').click();
+    await page.keyboard.press('u');
+    await move(page, 'n2', 'Restart').click();
+    await move(page, 'n3 to n2', 'Deliver').click();
+    await page.getByRole('heading', { name: 'Election Safety is broken' }).waitFor();
+    await assertAccessible(page);
+    await page.reload();
+    await move(page, 'n1', 'Write').click();
+    await move(page, 'n1 to n2', 'Deliver').click();
+    await page.getByRole('heading', { name: 'Leader Completeness is broken' }).waitFor();
+    await page.getByRole('heading', { name: 'Solved in 7 steps' }).waitFor();
+    await button(page, 'Replay with the rule restored').click();
+    await page.getByText('Step 4 is the first to go differently.').waitFor();
+    await page.getByText('With the rule, n2 has voted for n1.').waitFor();
+    await assertAccessible(page);
+  },
+);
 
-test('the search goes on from a link, and its steps can be shared', options, async () => {
-  const page = await openChallenges('#challenge=vote-restriction&v=1&steps=s1_x_1');
-  await page.getByRole('button', { name: /^AppendEntries from n1 to n2/ }).click();
-  await page
-    .getByRole('region', { name: /^Fields/ })
-    .getByText('Deliver')
-    .click();
-  await page.getByRole('region', { name: 'Client' }).getByText('OK').waitFor();
-  await assertAccessible(page);
-  await button(page, 'Find it for me').click();
-  await page.getByText('The search went on from your step 2').waitFor();
-  await page.getByRole('heading', { name: /is broken$/ }).waitFor();
-  await button(page, 'Copy link').click();
-  await page.getByText('It works only on this device.').waitFor();
-  await page.goto(await page.getByRole('dialog').getByLabel('Address').inputValue());
-  await page.getByRole('heading', { name: /^Solved in/ }).waitFor();
-});
+test(
+  '"Find it for me" continues from the steps in the URL, and the solution can be shared as a link',
+  options,
+  async () => {
+    const page = await openChallenges('#challenge=vote-restriction&v=1&steps=s1_x_1');
+    await page.getByRole('button', { name: /^AppendEntries from n1 to n2/ }).click();
+    await page
+      .getByRole('region', { name: /^Fields/ })
+      .getByText('Deliver')
+      .click();
+    await page.getByRole('region', { name: 'Client' }).getByText('OK').waitFor();
+    await assertAccessible(page);
+    await button(page, 'Find it for me').click();
+    await page.getByText('The search went on from your step 2').waitFor();
+    await page.getByRole('heading', { name: /is broken$/ }).waitFor();
+    await button(page, 'Copy link').click();
+    await page.getByText('It works only on this device.').waitFor();
+    await page.goto(await page.getByRole('dialog').getByLabel('Address').inputValue());
+    await page.getByRole('heading', { name: /^Solved in/ }).waitFor();
+  },
+);
 
-test('the main page links to the challenges, where a bad link is explained', options, async () => {
-  const linked = { '?challenges': challengesDocument() };
-  const document = pageDocument({}, null, '?challenges');
-  const started = DocumentServer.start({ document, linked, fragment: '#world', port: 0 });
-  const page = await openAddress((await endWithTest(end, started)).address);
-  await page.getByRole('link', { name: /Break a rule/ }).click();
-  await page.getByRole('link', { name: /Random timeouts/ }).waitFor();
-  await assertAccessible(page);
-  await page.goto(`${page.url()}#challenge=random-timeouts&v=1&steps=k1-alert`);
-  await page.getByText(/This link does not work: its step 2 /).waitFor();
-});
+test(
+  'the main page links to the challenges page, which shows an error for an invalid challenge link',
+  options,
+  async () => {
+    const linked = { '?challenges': challengesDocument() };
+    const document = pageDocument({}, null, '?challenges');
+    const started = DocumentServer.start({ document, linked, fragment: '#world', port: 0 });
+    const page = await openAddress((await endWithTest(end, started)).address);
+    await page.getByRole('link', { name: /Break a rule/ }).click();
+    await page.getByRole('link', { name: /Random timeouts/ }).waitFor();
+    await assertAccessible(page);
+    await page.goto(`${page.url()}#challenge=random-timeouts&v=1&steps=k1-alert`);
+    await page.getByText(/This link does not work: its step 2 /).waitFor();
+  },
+);
 
-test('a failure plays from a file, and the text of its nodes stays text', options, async (t) => {
-  const file = join(temporaryFolder(t), 'failure.html');
-  writeFileSync(file, failureDocument(lostWriteFailure(hostile), hostile));
-  const page = await openAddress(pathToFileURL(file).href);
-  await page.getByRole('heading', { name: 'Leader Completeness is broken' }).waitFor();
-  await button(page, 'Next').click();
-  await page.getByRole('button', { name: /^n1 term 1 . candidate$/ }).waitFor();
-  await page.keyboard.press('ArrowRight');
-  await page.getByRole('button', { name: /^n1 term 1 . leader$/ }).waitFor();
-  await button(page, 'Likely cause: step 7').click();
-  await page.getByRole('button', { name: /^n3 term 2 . leader$/ }).click();
-  await page.getByRole('region', { name: 'State of n3' }).waitFor();
-  await page.locator('[aria-current=step]').getByText('n2 voted for n3').waitFor();
-  const text = await page.locator('body').innerText();
-  assert.match(text, /n2 \| .*<img\/src=x/);
-  assertNoControls(text + (await page.title()));
-  assert.equal(await page.locator('img').count(), 0);
-  await assertAccessible(page);
-});
+test(
+  "a saved failure can be replayed from a local file, and HTML in a node's output is escaped",
+  options,
+  async (t) => {
+    const file = join(temporaryFolder(t), 'failure.html');
+    writeFileSync(file, failureDocument(lostWriteFailure(hostile), hostile));
+    const page = await openAddress(pathToFileURL(file).href);
+    await page.getByRole('heading', { name: 'Leader Completeness is broken' }).waitFor();
+    await button(page, 'Next').click();
+    await page.getByRole('button', { name: /^n1 term 1 . candidate$/ }).waitFor();
+    await page.keyboard.press('ArrowRight');
+    await page.getByRole('button', { name: /^n1 term 1 . leader$/ }).waitFor();
+    await button(page, 'Likely cause: step 7').click();
+    await page.getByRole('button', { name: /^n3 term 2 . leader$/ }).click();
+    await page.getByRole('region', { name: 'State of n3' }).waitFor();
+    await page.locator('[aria-current=step]').getByText('n2 voted for n3').waitFor();
+    const text = await page.locator('body').innerText();
+    assert.match(text, /n2 \| .*<img\/src=x/);
+    assertNoControls(text + (await page.title()));
+    assert.equal(await page.locator('img').count(), 0);
+    await assertAccessible(page);
+  },
+);
